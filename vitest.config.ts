@@ -3,7 +3,7 @@ import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
-import { workspaceFolders } from './scripts/workspace.ts';
+import { workspaceDirectories } from './scripts/workspace.ts';
 
 const repositoryRoot = import.meta.dirname;
 // Tests run from source; what is published is tested from packed tarballs by `pnpm verify`.
@@ -69,7 +69,7 @@ function project(name: string, directories: readonly string[]): TestProjectInlin
 
 /** Each package is a project of the same name. Ordinary files of several packages form one project, to share its workers. */
 function projects(): TestProjectInlineConfiguration[] {
-  const directories = workspaceFolders(repositoryRoot);
+  const directories = workspaceDirectories(repositoryRoot);
   const named = parseArgs({ options: { project: { type: 'string', multiple: true } }, strict: false }).values.project;
   if (named === undefined && set === sets.ordinary) return [project('ordinary', directories)];
   const packages = directories.map((directory) => ({

@@ -5,7 +5,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { readChangesets } from '@changesets/read';
-import { workspaceFolders } from './workspace.ts';
+import { workspaceDirectories } from './workspace.ts';
 
 interface Manifest {
   readonly name: string;
@@ -26,7 +26,7 @@ interface Release {
 
 const root = process.cwd();
 const manifests = new Map(
-  workspaceFolders(root)
+  workspaceDirectories(root)
     .map((directory): Manifest => JSON.parse(readFileSync(join(root, directory, 'package.json'), 'utf8')))
     .map((manifest) => [manifest.name, manifest]),
 );

@@ -17,18 +17,18 @@ export async function runReadmeExample(
   run: (file: string) => Promise<void> = load,
   heading = '',
 ): Promise<void> {
-  const packageFolder = dirname(dirname(new URL(testUrl).pathname));
-  const readme = await readFile(join(packageFolder, 'README.md'), 'utf8');
+  const packageDirectory = dirname(dirname(new URL(testUrl).pathname));
+  const readme = await readFile(join(packageDirectory, 'README.md'), 'utf8');
   const section = heading === '' ? readme : (readme.split(`\n## ${heading}\n`)[1] ?? '');
   const code = /```ts(?: postgres)?\n([\s\S]*?)```/.exec(section)?.[1];
-  if (code === undefined) throw new Error(`${packageFolder}/README.md has no \`\`\`ts block`);
-  const folder = await mkdtemp(join(packageFolder, 'test', 'readme-example-'));
+  if (code === undefined) throw new Error(`${packageDirectory}/README.md has no \`\`\`ts block`);
+  const directory = await mkdtemp(join(packageDirectory, 'test', 'readme-example-'));
   try {
-    const file = join(folder, 'example.ts');
+    const file = join(directory, 'example.ts');
     await writeFile(file, code);
     await run(file);
   } finally {
-    await rm(folder, { recursive: true, force: true });
+    await rm(directory, { recursive: true, force: true });
   }
 }
 

@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 
 export const repositoryRoot = dirname(dirname(fileURLToPath(import.meta.url)));
 
-const binFolder = join(repositoryRoot, 'node_modules', '.bin');
+const binDirectory = join(repositoryRoot, 'node_modules', '.bin');
 const lockfile = join(repositoryRoot, 'pnpm-lock.yaml');
 const windows = process.platform === 'win32';
 const passedOn = /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP']);
@@ -37,7 +37,7 @@ export function selectTests(set) {
 export function toolchainEnvironment() {
   // Windows spells it `Path`, and a child would get only one of the two spellings.
   const { Path: _, ...others } = process.env;
-  const PATH = `${binFolder}${delimiter}${process.env['PATH'] ?? ''}`;
+  const PATH = `${binDirectory}${delimiter}${process.env['PATH'] ?? ''}`;
   return { ...(windows ? others : process.env), PATH, TURBO_TELEMETRY_DISABLED: '1' };
 }
 
@@ -85,7 +85,7 @@ export async function preparePackage() {
 async function bundle(node = pinnedNode) {
   const script = join(repositoryRoot, 'apps', 'broker', 'scripts', 'bundle.ts');
   const bundled = changedMs(join(repositoryRoot, 'apps', 'broker', 'dist', 'bundle', 'main.cjs'));
-  const sources = packageFolders().flatMap((folder) => sourcesIn(join(folder, 'src')));
+  const sources = packageDirectories().flatMap((directory) => sourcesIn(join(directory, 'src')));
   const isCurrent = [script, lockfile, ...sources].every((file) => changedMs(file) < bundled);
   if (isCurrent) return undefined;
   process.stderr.write('Building the streambus command.\n');
@@ -98,13 +98,13 @@ async function bundle(node = pinnedNode) {
  * @param {string} folder
  * @returns {readonly string[]}
  */
-function sourcesIn(folder) {
-  if (!existsSync(folder)) return [];
-  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' });
-  return [folder, ...names.filter((name) => !name.endsWith('.test.ts')).map((name) => join(folder, name))];
+function sourcesIn(directory) {
+  if (!existsSync(directory)) return [];
+  const names = readdirSync(directory, { recursive: true, encoding: 'utf8' });
+  return [directory, ...names.filter((name) => !name.endsWith('.test.ts')).map((name) => join(directory, name))];
 }
 
-function packageFolders() {
+function packageDirectories() {
   return ['packages', 'internal/kernel', 'internal/services', 'internal/tools', 'apps'].flatMap((group) =>
     readdirSync(join(repositoryRoot, group)).map((name) => join(repositoryRoot, group, name)),
   );
@@ -152,7 +152,7 @@ function withoutInstallFlags(environment) {
 /** pnpm leaves a copy of the lockfile that it installed; as long as it is the same there is nothing to do. */
 function isInstalled() {
   const installed = join(repositoryRoot, 'node_modules', '.pnpm', 'lock.yaml');
-  if (!existsSync(pinnedNode) || !existsSync(join(binFolder, 'streambus')) || !existsSync(installed)) return false;
+  if (!existsSync(pinnedNode) || !existsSync(join(binDirectory, 'streambus')) || !existsSync(installed)) return false;
   return readFileSync(installed).equals(readFileSync(lockfile));
 }
 

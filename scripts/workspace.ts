@@ -2,12 +2,12 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 /** The folders of the workspace's packages, from the root: what the patterns of pnpm-workspace.yaml match. */
-export function workspaceFolders(root: string): string[] {
+export function workspaceDirectories(root: string): string[] {
   const text = readFileSync(join(root, 'pnpm-workspace.yaml'), 'utf8');
   const list = /^packages:\n((?: +- .*\n)+)/m.exec(text)?.[1] ?? '';
   return [...list.matchAll(/- (\S+)/g)]
     .flatMap(([, pattern = '']) => expand(root, pattern))
-    .filter((folder) => existsSync(join(root, folder, 'package.json')));
+    .filter((directory) => existsSync(join(root, directory, 'package.json')));
 }
 
 /** The only wildcard is a last `*`: every folder there. */

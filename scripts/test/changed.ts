@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { workspaceFolders } from '../workspace.ts';
+import { workspaceDirectories } from '../workspace.ts';
 import { dependents, isTest, readFileGraph, readTree } from './file-graph.ts';
 
 /** A change in one of these may concern any test. */
@@ -33,9 +33,9 @@ function mergeBase(root: string, since: string): string {
 export function testsConcernedBy(root: string, changed: readonly string[], files: readonly string[]): string[] {
   if (changed.length === 0) return [];
   if (changed.some((file) => common.has(file))) return files.filter(isTest);
-  const folders = workspaceFolders(root);
-  const manifests = folders.filter((folder) => changed.includes(`${folder}/package.json`));
-  const ofManifests = files.filter((file) => manifests.some((folder) => file.startsWith(`${folder}/`)));
-  const concerned = dependents(readFileGraph(readTree(root, files, folders)), [...changed, ...ofManifests]);
+  const directories = workspaceDirectories(root);
+  const manifests = directories.filter((directory) => changed.includes(`${directory}/package.json`));
+  const ofManifests = files.filter((file) => manifests.some((directory) => file.startsWith(`${directory}/`)));
+  const concerned = dependents(readFileGraph(readTree(root, files, directories)), [...changed, ...ofManifests]);
   return files.filter((file) => isTest(file) && (concerned.has(file) || file.startsWith(aboutEverything)));
 }

@@ -6,7 +6,7 @@ export interface SourceTree {
   /** Every file, from the root. */
   readonly files: readonly string[];
   /** The folders of the workspace's packages. */
-  readonly packageFolders: readonly string[];
+  readonly packageDirectories: readonly string[];
   read(file: string): string;
 }
 
@@ -39,21 +39,21 @@ export function readFileGraph(tree: SourceTree): FileGraph {
 function relativeTarget(file: string, reference: string, known: ReadonlySet<string>): string {
   const path = posix.join(posix.dirname(file), reference).replace(/\/$/, '');
   if (known.has(path)) return path;
-  const [folder, built] = path.split(/\/dist(?:\/|$)/);
-  return built === undefined ? `${path}/` : `${folder}/src/`;
+  const [directory, built] = path.split(/\/dist(?:\/|$)/);
+  return built === undefined ? `${path}/` : `${directory}/src/`;
 }
 
 /** The source behind each name that a package can be imported by, such as `@streambus/log/testing`. */
 function packageEntries(tree: SourceTree): ReadonlyMap<string, string> {
   const entries = new Map<string, string>();
-  for (const folder of tree.packageFolders) {
-    const { name, exports = {} } = JSON.parse(tree.read(`${folder}/package.json`)) as {
+  for (const directory of tree.packageDirectories) {
+    const { name, exports = {} } = JSON.parse(tree.read(`${directory}/package.json`)) as {
       name: string;
       exports?: Record<string, string | Record<string, string>>;
     };
     for (const [entry, target] of Object.entries(exports)) {
       const source = typeof target === 'string' ? target : target['@streambus/source'];
-      if (source !== undefined) entries.set(posix.join(name, entry), posix.join(folder, source));
+      if (source !== undefined) entries.set(posix.join(name, entry), posix.join(directory, source));
     }
   }
   return entries;
@@ -71,12 +71,12 @@ export function dependents(graph: FileGraph, changed: readonly string[]): Readon
   const found = new Set(changed);
   // A set's iteration goes on with what is added meanwhile.
   for (const file of found) {
-    for (const name of [file, ...foldersAbove(file)]) for (const user of users.get(name) ?? []) found.add(user);
+    for (const name of [file, ...directoriesAbove(file)]) for (const user of users.get(name) ?? []) found.add(user);
   }
   return found;
 }
 
-function foldersAbove(file: string): string[] {
+function directoriesAbove(file: string): string[] {
   if (isTest(file)) return [];
   const parts = file.split('/').slice(0, -1);
   return parts.map((_, index) => `${parts.slice(0, index + 1).join('/')}/`);
@@ -88,10 +88,10 @@ export function isTest(file: string): boolean {
 }
 
 /** The repository at `root` for {@link readFileGraph}. */
-export function readTree(root: string, files: readonly string[], packageFolders: readonly string[]): SourceTree {
+export function readTree(root: string, files: readonly string[], packageDirectories: readonly string[]): SourceTree {
   return {
     files: files.filter((file) => existsSync(join(root, file)) && statSync(join(root, file)).isFile()),
-    packageFolders,
+    packageDirectories,
     read: (file) => readFileSync(join(root, file), 'utf8'),
   };
 }

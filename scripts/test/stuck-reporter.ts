@@ -8,7 +8,7 @@ import { whereIs } from './where-is.ts';
 const defaultLimitMs = (process.env['TEST_SET'] === 'ordinary' ? 10 : 35) * 60_000;
 
 /** How long a stuck worker may take to say where it is. */
-const maxAnswerMs = 20_000;
+const maxResponseMs = 20_000;
 
 /**
  * Ends a run in which nothing has happened for longer than any test may take: what never returns to the event loop, or waits while a file
@@ -66,7 +66,7 @@ export default class StuckReporter implements Reporter {
     this.#running.clear();
     for (const worker of this.#workers) {
       if (!worker.spawnargs.some((arg) => /workers[\\/]forks\.js$/.test(arg))) continue;
-      console.log(`worker ${worker.pid}: ${await whereIs(worker, Math.min(this.#limitMs, maxAnswerMs))}`);
+      console.log(`worker ${worker.pid}: ${await whereIs(worker, Math.min(this.#limitMs, maxResponseMs))}`);
       worker.kill('SIGKILL');
     }
   }

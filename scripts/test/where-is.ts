@@ -17,23 +17,23 @@ interface Message {
 /**
  * Tells where a process of Node is that no longer gets on: in which functions, or what it waits for.
  *
- * @param answerMs - how long it may take to answer; a busy machine takes some seconds
+ * @param responseTimeoutMs - how long it may take to answer; a busy machine takes some seconds
  */
-export async function whereIs(child: ChildProcess, answerMs: number): Promise<string> {
-  const address = await startInspector(child, answerMs);
-  const place = address === undefined ? 'in a call of the system' : await inspect(address, answerMs);
+export async function whereIs(child: ChildProcess, responseTimeoutMs: number): Promise<string> {
+  const address = await startInspector(child, responseTimeoutMs);
+  const place = address === undefined ? 'in a call of the system' : await inspect(address, responseTimeoutMs);
   return [place, ...childrenOf(child.pid ?? 0).map((command) => `child process: ${command}`)].join('\n    ');
 }
 
 /** A process that does not answer waits in a call of the system. */
-async function startInspector(child: ChildProcess, answerMs: number): Promise<string | undefined> {
+async function startInspector(child: ChildProcess, responseTimeoutMs: number): Promise<string | undefined> {
   const { promise, resolve } = Promise.withResolvers<string | undefined>();
   const find = (chunk: Buffer): void => {
     const [address] = /ws:\/\/\S+/.exec(chunk.toString()) ?? [];
     if (address !== undefined) resolve(address);
   };
   child.stderr?.on('data', find);
-  const timer = setTimeout(() => resolve(undefined), answerMs);
+  const timer = setTimeout(() => resolve(undefined), responseTimeoutMs);
   child.kill('SIGUSR1');
   const address = await promise;
   clearTimeout(timer);
@@ -41,7 +41,7 @@ async function startInspector(child: ChildProcess, answerMs: number): Promise<st
   return address;
 }
 
-async function inspect(address: string, answerMs: number): Promise<string> {
+async function inspect(address: string, responseTimeoutMs: number): Promise<string> {
   const socket = new WebSocket(address);
   const scripts = new Map<string, string>();
   const { promise, resolve } = Promise.withResolvers<string>();
@@ -67,7 +67,7 @@ async function inspect(address: string, answerMs: number): Promise<string> {
     resolve(['runs', ...frames.filter((frame) => !frame.includes('/node_modules/vitest/'))].join('\n    '));
   });
   // Nothing runs that could be paused.
-  const timer = setTimeout(() => resolve(place), answerMs);
+  const timer = setTimeout(() => resolve(place), responseTimeoutMs);
   await promise;
   clearTimeout(timer);
   socket.close();

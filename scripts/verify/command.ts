@@ -1,13 +1,13 @@
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { workspaceFolders } from '../workspace.ts';
+import { workspaceDirectories } from '../workspace.ts';
 
 /** The repository's root. */
 export const root: string = dirname(dirname(import.meta.dirname));
 
 /** Where the tools of the repository are, the pinned Node among them. */
-export const binFolder: string = join(root, 'node_modules', '.bin');
+export const binDirectory: string = join(root, 'node_modules', '.bin');
 
 /** How a command ended: in order or not, and everything it said. */
 export interface CommandResult {
@@ -16,11 +16,11 @@ export interface CommandResult {
 }
 
 /** Runs a command to its end, keeping what it says. */
-export function run(command: string, args: readonly string[], folder: string = root): Promise<CommandResult> {
+export function run(command: string, args: readonly string[], directory: string = root): Promise<CommandResult> {
   return new Promise((resolve) => {
     const child = spawn(command, args, {
-      cwd: folder,
-      env: { ...process.env, ...quiet, PATH: `${binFolder}:${process.env['PATH'] ?? ''}` },
+      cwd: directory,
+      env: { ...process.env, ...quiet, PATH: `${binDirectory}:${process.env['PATH'] ?? ''}` },
       stdio: ['ignore', 'pipe', 'pipe'],
     });
     const said: Buffer[] = [];
@@ -36,7 +36,7 @@ const quiet = { CI: 'true', TURBO_TELEMETRY_DISABLED: '1', DO_NOT_TRACK: '1', NO
 
 /** Runs one of the repository's tools. */
 export function tool(name: string, ...args: readonly string[]): Promise<CommandResult> {
-  return run(join(binFolder, name), args);
+  return run(join(binDirectory, name), args);
 }
 
 /** What the checks read of a package.json. */
@@ -52,13 +52,13 @@ export interface Manifest {
   readonly devDependencies?: Readonly<Record<string, string>>;
 }
 
-export function manifestOf(folder: string): Manifest {
-  return JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as Manifest;
+export function manifestOf(directory: string): Manifest {
+  return JSON.parse(readFileSync(join(directory, 'package.json'), 'utf8')) as Manifest;
 }
 
 /** The folders of every workspace package. */
-export function packageFolders(): string[] {
-  return workspaceFolders(root).map((folder) => join(root, folder));
+export function packageDirectories(): string[] {
+  return workspaceDirectories(root).map((directory) => join(root, directory));
 }
 
 /** Runs `work` over `items`, at most `width` at a time, and keeps their order. */

@@ -1,7 +1,7 @@
 import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type CommandResult, inParallel, type Manifest, manifestOf, packageFolders, tool } from './command.ts';
+import { type CommandResult, inParallel, type Manifest, manifestOf, packageDirectories, tool } from './command.ts';
 import { type PackedPackage, tryOut } from './user-project.ts';
 
 /**
@@ -10,22 +10,22 @@ import { type PackedPackage, tryOut } from './user-project.ts';
  * run with each of the given versions of Node.
  */
 export async function checkPublishable(nodeVersions: readonly string[]): Promise<CommandResult> {
-  const folder = await mkdtemp(join(tmpdir(), 'streambus-publishable-'));
+  const directory = await mkdtemp(join(tmpdir(), 'streambus-publishable-'));
   try {
-    const packed = await pack(join(folder, 'tarballs'));
+    const packed = await pack(join(directory, 'tarballs'));
     if (typeof packed === 'string') return { ok: false, output: packed };
     const looks = await inParallel(2, packed, lookAt);
-    const problems = [...looks.flat(), ...(await tryOut(join(folder, 'project'), packed, nodeVersions))];
+    const problems = [...looks.flat(), ...(await tryOut(join(directory, 'project'), packed, nodeVersions))];
     return { ok: problems.length === 0, output: problems.join('\n') };
   } finally {
-    await rm(folder, { recursive: true, force: true });
+    await rm(directory, { recursive: true, force: true });
   }
 }
 
 async function pack(target: string): Promise<PackedPackage[] | string> {
   await mkdir(target);
-  const published = packageFolders()
-    .map((folder) => ({ folder, manifest: manifestOf(folder) }))
+  const published = packageDirectories()
+    .map((directory) => ({ directory, manifest: manifestOf(directory) }))
     .filter(({ manifest }) => manifest.private !== true);
   const filters = published.flatMap(({ manifest }) => ['--filter', manifest.name]);
   const { ok, output } = await tool('pnpm', '--recursive', ...filters, 'pack', '--pack-destination', target);

@@ -17,9 +17,9 @@ export interface Example {
 }
 
 /** The programs of a README: `ts` blocks, and `js` blocks that import something. Other `js` blocks, and `ts excerpt`, are not run. */
-export function examplesOf(folder: string): Example[] {
-  const text = readmeOf(folder);
-  const readme = join(relative(root, folder), 'README.md');
+export function examplesOf(directory: string): Example[] {
+  const text = readmeOf(directory);
+  const readme = join(relative(root, directory), 'README.md');
   const name = readme.replaceAll(/\W+/g, '-');
   return [...text.matchAll(/^```(ts|js)\n([\s\S]*?)^```/gm)]
     .filter(([, language, code = '']) => language === 'ts' || /^import /m.test(code))
@@ -31,9 +31,9 @@ export function examplesOf(folder: string): Example[] {
 }
 
 /** The packages that a README tells to install for a program. */
-export function installedBy(folder: string): string[] {
+export function installedBy(directory: string): string[] {
   return (
-    [...readmeOf(folder).matchAll(/npm install ([^`\n]*)/g)]
+    [...readmeOf(directory).matchAll(/npm install ([^`\n]*)/g)]
       .map(([, args = '']) => args.split(' '))
       .filter((args) => !args.includes('--global'))
       .flatMap((args) => args.filter((arg) => !arg.startsWith('-')))
@@ -43,14 +43,14 @@ export function installedBy(folder: string): string[] {
 }
 
 /** The packages that a README's examples import. */
-export function importedBy(folder: string): string[] {
-  const specifiers = examplesOf(folder).flatMap(({ code }) => [...code.matchAll(/ from '([^']+)'/g)]);
+export function importedBy(directory: string): string[] {
+  const specifiers = examplesOf(directory).flatMap(({ code }) => [...code.matchAll(/ from '([^']+)'/g)]);
   const packages = specifiers.map(([, specifier = '']) => /^(@[^/]+\/)?[^/]+/.exec(specifier)?.[0] ?? '');
   return [...new Set(packages)].filter((name) => !name.startsWith('node:'));
 }
 
-function readmeOf(folder: string): string {
-  const path = join(folder, 'README.md');
+function readmeOf(directory: string): string {
+  const path = join(directory, 'README.md');
   return existsSync(path) ? readFileSync(path, 'utf8') : '';
 }
 

@@ -1,12 +1,12 @@
 import { mkdir, symlink, writeFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import {
-  binFolder,
+  binDirectory,
   type CommandResult,
   inParallel,
   type Manifest,
   manifestOf,
-  packageFolders,
+  packageDirectories,
   root,
   run,
 } from './command.ts';
@@ -15,7 +15,7 @@ import { runExamples } from './run-examples.ts';
 
 /** A package as its users get it. */
 export interface PackedPackage {
-  readonly folder: string;
+  readonly directory: string;
   readonly manifest: Manifest;
   readonly tarball: string;
 }
@@ -27,14 +27,14 @@ export async function tryOut(
   nodeVersions: readonly string[],
 ): Promise<string[]> {
   await mkdir(project);
-  const folders = [root, ...packages.map(({ folder }) => folder)];
+  const directories = [root, ...packages.map(({ directory }) => directory)];
   const nodes = nodePackages(nodeVersions);
-  const installed = await install(project, packages, folders.flatMap(installedBy), nodes);
+  const installed = await install(project, packages, directories.flatMap(installedBy), nodes);
   if (!installed.ok) return [`the tarballs cannot be installed:\n${installed.output}`];
-  const examples = folders.flatMap(examplesOf);
+  const examples = directories.flatMap(examplesOf);
   for (const { file, code } of examples) await writeFile(join(project, file), code);
   const results = [await makeCertificates(project), await checkTypes(project, examples)];
-  const problems = [...folders.flatMap(missingInstalls)];
+  const problems = [...directories.flatMap(missingInstalls)];
   for (const name of nodes.keys()) {
     const node = join(project, 'node_modules', name, 'bin', 'node');
     results.push(...(await inParallel(2, packages, (one) => importEntries(project, node, one))));
@@ -44,13 +44,13 @@ export async function tryOut(
 }
 
 /** Package managers other than npm give a program only what it has installed by name. */
-function missingInstalls(folder: string): string[] {
-  const installed = installedBy(folder);
-  return importedBy(folder)
+function missingInstalls(directory: string): string[] {
+  const installed = installedBy(directory);
+  return importedBy(directory)
     .filter((used) => !installed.includes(used))
     .map(
       (used) =>
-        `${join(relative(root, folder), 'README.md')} has an example with ${used}, which none of its npm install lines names`,
+        `${join(relative(root, directory), 'README.md')} has an example with ${used}, which none of its npm install lines names`,
     );
 }
 
@@ -79,7 +79,7 @@ async function install(
   const overrides = Object.entries(tarballs).map(([name, tarball]) => `  '${name}': '${tarball}'`);
   await writeFile(join(project, 'pnpm-workspace.yaml'), `packages: []\noverrides:\n${overrides.join('\n')}\n`);
   const installed = await run(
-    join(binFolder, 'pnpm'),
+    join(binDirectory, 'pnpm'),
     ['install', '--prefer-offline', '--no-frozen-lockfile', '--ignore-scripts'],
     project,
   );
@@ -93,7 +93,7 @@ async function install(
 
 /** Other packages that READMEs install, in the versions that this repository uses. */
 function versionsOf(names: readonly string[]): Record<string, string> {
-  const used = packageFolders()
+  const used = packageDirectories()
     .map(manifestOf)
     .flatMap(({ dependencies, devDependencies }) => Object.entries({ ...dependencies, ...devDependencies }));
   return Object.fromEntries(names.map((name) => [name, used.find(([one]) => one === name)?.[1] ?? '*']));
@@ -109,7 +109,7 @@ function makeCertificates(project: string): Promise<CommandResult> {
     const files = { 'authorities.crt': authority.certificate, 'node-1.crt': certificate, 'node-1.key': privateKey };
     for (const [name, text] of Object.entries(files)) writeFileSync(${JSON.stringify(`${project}/`)} + name, text);`;
   const args = ['--conditions=@streambus/source', '--input-type=module', '-e', script];
-  return run(join(binFolder, 'node'), args, join(root, 'packages', 'transport'));
+  return run(join(binDirectory, 'node'), args, join(root, 'packages', 'transport'));
 }
 
 /** Every entry can be imported by plain Node, and exports something. */
@@ -137,5 +137,5 @@ async function checkTypes(project: string, examples: readonly Example[]): Promis
   };
   const files = examples.map(({ file }) => file).filter((file) => file.endsWith('.ts'));
   await writeFile(join(project, 'tsconfig.json'), JSON.stringify({ compilerOptions, files }));
-  return run(join(binFolder, 'tsc'), ['-p', 'tsconfig.json'], project);
+  return run(join(binDirectory, 'tsc'), ['-p', 'tsconfig.json'], project);
 }

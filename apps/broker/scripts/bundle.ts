@@ -23,8 +23,8 @@ import { groupStartModules } from './start-chunks.ts';
  *
  * They are CommonJS, which both can load, and so can Jest.
  */
-const packageFolder = fileURLToPath(new URL('..', import.meta.url));
-const bundleFolder = join(packageFolder, 'dist', 'bundle');
+const packageDirectory = fileURLToPath(new URL('..', import.meta.url));
+const bundleDirectory = join(packageDirectory, 'dist', 'bundle');
 const pageName = 'console-page';
 const licenseName = 'LICENSE.txt';
 const noticesName = 'THIRD-PARTY-NOTICES.txt';
@@ -47,10 +47,10 @@ const startLibrary = /[\\/]node_modules[\\/](?:pino|commander)[\\/]/;
 const checks = { bundlerTimings: false };
 
 const manifest: Readonly<Record<'dependencies' | 'optionalDependencies', Readonly<Record<string, string>>>> =
-  JSON.parse(readFileSync(join(packageFolder, 'package.json'), 'utf8'));
+  JSON.parse(readFileSync(join(packageDirectory, 'package.json'), 'utf8'));
 const external = Object.keys({ ...manifest.dependencies, ...manifest.optionalDependencies });
 
-mkdirSync(bundleFolder, { recursive: true });
+mkdirSync(bundleDirectory, { recursive: true });
 await buildPage();
 const chunks = [...(await bundleTypes()), ...(await bundleCode())];
 // What begins something last: whoever starts meanwhile runs the old files or the new ones.
@@ -58,32 +58,32 @@ for (const chunk of chunks.toSorted((a, b) => Number(a.isEntry) - Number(b.isEnt
   replace(chunk.fileName, chunk.code);
 replace(noticesName, collectNotices(chunks));
 // `npm pack`, which builds the image and the tarball of the manual, does not add the repository's license.
-replace(licenseName, readFileSync(join(packageFolder, '..', '..', 'LICENSE'), 'utf8'));
+replace(licenseName, readFileSync(join(packageDirectory, '..', '..', 'LICENSE'), 'utf8'));
 removeLeftovers(new Set([licenseName, noticesName, pageName, ...chunks.map((chunk) => chunk.fileName)]));
 
 /** Files of the console's page have a hash in their names, so that those of an earlier bundle can stay. */
 async function buildPage(): Promise<void> {
   await build({
-    root: join(packageFolder, '../../internal/tools/console-page'),
+    root: join(packageDirectory, '../../internal/tools/console-page'),
     logLevel: 'warn',
-    build: { outDir: join(bundleFolder, pageName), emptyOutDir: true, rolldownOptions: { checks } },
+    build: { outDir: join(bundleDirectory, pageName), emptyOutDir: true, rolldownOptions: { checks } },
   });
 }
 
 async function bundleCode(): Promise<readonly OutputChunk[]> {
   const bundle = await rolldown({
     input: {
-      'load-bundle': join(packageFolder, 'src/loading/load-bundle.ts'),
-      main: join(packageFolder, 'src/cli/main.ts'),
-      library: join(packageFolder, 'src/index.ts'),
-      testing: join(packageFolder, 'src/testing.ts'),
-      'tested-broker': join(packageFolder, 'src/cli/tested-broker.ts'),
+      'load-bundle': join(packageDirectory, 'src/loading/load-bundle.ts'),
+      main: join(packageDirectory, 'src/cli/main.ts'),
+      library: join(packageDirectory, 'src/index.ts'),
+      testing: join(packageDirectory, 'src/testing.ts'),
+      'tested-broker': join(packageDirectory, 'src/cli/tested-broker.ts'),
       // Threads and processes begin with a file of their own, which is looked for by this name beside the code that starts them.
-      'record-worker': join(packageFolder, '../../packages/kafka/src/processing/record-worker.ts'),
-      'schema-process': join(packageFolder, '../../internal/services/registry/src/schemas/schema-process.ts'),
-      'schema-worker': join(packageFolder, '../../internal/services/registry/src/schemas/schema-worker.ts'),
-      'small-file-worker': join(packageFolder, '../../packages/runtime/src/node/small-file-worker.ts'),
-      'write-worker': join(packageFolder, '../../packages/runtime/src/node/write-worker.ts'),
+      'record-worker': join(packageDirectory, '../../packages/kafka/src/processing/record-worker.ts'),
+      'schema-process': join(packageDirectory, '../../internal/services/registry/src/schemas/schema-process.ts'),
+      'schema-worker': join(packageDirectory, '../../internal/services/registry/src/schemas/schema-worker.ts'),
+      'small-file-worker': join(packageDirectory, '../../packages/runtime/src/node/small-file-worker.ts'),
+      'write-worker': join(packageDirectory, '../../packages/runtime/src/node/write-worker.ts'),
     },
     platform: 'node',
     external,
@@ -144,7 +144,7 @@ function toAscii(code: string): string {
 /** The declarations of both entries, which name no other package, and what they have in common in a file of its own. */
 async function bundleTypes(): Promise<readonly OutputChunk[]> {
   const bundle = await rolldown({
-    input: { library: join(packageFolder, 'src/index.ts'), testing: join(packageFolder, 'src/testing.ts') },
+    input: { library: join(packageDirectory, 'src/index.ts'), testing: join(packageDirectory, 'src/testing.ts') },
     platform: 'node',
     external: (id) => !isAbsolute(id) && !/^\.|^@streambus\//.test(id),
     resolve: { conditionNames: ['@streambus/source'] },
@@ -169,14 +169,14 @@ function refuseUnresolved(level: LogLevel, log: RolldownLog, next: LogOrStringHa
 
 /** In one step, so that nobody reads half of it. */
 function replace(name: string, content: string): void {
-  const temporary = join(bundleFolder, `${name}.${process.pid}.tmp`);
+  const temporary = join(bundleDirectory, `${name}.${process.pid}.tmp`);
   writeFileSync(temporary, content);
-  renameSync(temporary, join(bundleFolder, name));
+  renameSync(temporary, join(bundleDirectory, name));
 }
 
 function removeLeftovers(current: ReadonlySet<string>): void {
-  for (const name of readdirSync(bundleFolder)) {
-    const path = join(bundleFolder, name);
+  for (const name of readdirSync(bundleDirectory)) {
+    const path = join(bundleDirectory, name);
     // Another process that bundles may have renamed or removed the file by now.
     const modifiedMs = statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? Number.POSITIVE_INFINITY;
     if (!current.has(name) && Date.now() - modifiedMs > keepMs) rmSync(path, { force: true });
@@ -185,13 +185,13 @@ function removeLeftovers(current: ReadonlySet<string>): void {
 
 /** The licences of what other people wrote and is in the bundle. */
 function collectNotices(from: readonly OutputChunk[]): string {
-  const folders = new Set<string>();
+  const directories = new Set<string>();
   for (const id of from.flatMap((chunk) => Object.keys(chunk.modules))) {
     const inside = /^(.*\/node_modules\/(?:@[^/]+\/)?[^/]+)\//.exec(id.replaceAll(sep, '/'))?.[1];
-    if (inside !== undefined) folders.add(inside);
+    if (inside !== undefined) directories.add(inside);
   }
   // Many packages have the same text, which is printed once.
-  const byText = Map.groupBy([...folders].map(noticeOf), ({ text }) => text);
+  const byText = Map.groupBy([...directories].map(noticeOf), ({ text }) => text);
   const notices = Array.from(byText, ([text, same]) => {
     const titles = same.map(({ title }) => title).sort();
     return `${titles.join('\n')}\n${'='.repeat(60)}\n${text}\n`;
@@ -199,10 +199,10 @@ function collectNotices(from: readonly OutputChunk[]): string {
   return notices.sort().join('\n');
 }
 
-function noticeOf(folder: string): { readonly title: string; readonly text: string } {
+function noticeOf(directory: string): { readonly title: string; readonly text: string } {
   const { name, version, license }: { readonly name: string; readonly version: string; readonly license?: string } =
-    JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
-  const file = readdirSync(folder).find((each) => /^licen[cs]e/i.test(each));
-  const text = file === undefined ? `Licence: ${license ?? 'unknown'}` : readFileSync(join(folder, file), 'utf8');
+    JSON.parse(readFileSync(join(directory, 'package.json'), 'utf8'));
+  const file = readdirSync(directory).find((each) => /^licen[cs]e/i.test(each));
+  const text = file === undefined ? `Licence: ${license ?? 'unknown'}` : readFileSync(join(directory, file), 'utf8');
   return { title: `${name} ${version}`, text: text.trim() };
 }

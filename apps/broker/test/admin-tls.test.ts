@@ -4,40 +4,40 @@ import { request } from 'node:https';
 import { join } from 'node:path';
 import type { TLSSocket } from 'node:tls';
 import { describe, expect, it } from 'vitest';
-import { type Cli, makeFolder, runCli, startCli } from './cli-process.ts';
+import { type Cli, makeDirectory, runCli, startCli } from './cli-process.ts';
 import { hostOf } from './machine-processes.ts';
-import { patience } from './patience.ts';
+import { waitOptions } from './patience.ts';
 
 const password = 'correct horse';
 
 /** A broker or machine whose admin listener has TLS and logins, with the administrator `root`. */
 async function start(
-  folder: string,
+  directory: string,
   ...args: readonly string[]
 ): Promise<{ readonly cli: Cli; readonly port: number }> {
-  await runCli(['certs', 'create', '--brokers', '1', '--dir', join(folder, 'streambus-certs')]);
-  writeFileSync(join(folder, 'password'), `${password}\n`);
-  chmodSync(join(folder, 'password'), 0o600);
+  await runCli(['certs', 'create', '--brokers', '1', '--dir', join(directory, 'streambus-certs')]);
+  writeFileSync(join(directory, 'password'), `${password}\n`);
+  chmodSync(join(directory, 'password'), 0o600);
   const cli = startCli(
     [
       ...['start', '--data-dir', './data', '--admin-listen', '127.0.0.1:0', '--admin-tls'],
       ...['--ssl-keystore-location', 'streambus-certs/broker-1/broker.pem'],
       ...['--admin-user', 'root', '--admin-password-file', 'password', ...args],
     ],
-    { cwd: folder },
+    { cwd: directory },
   );
   const [, port] = await cli.line(/^streambus ready .* admin=127\.0\.0\.1:(\d+) /m);
   return { cli, port: Number(port) };
 }
 
-interface Answer {
+interface Result {
   readonly status: number;
   readonly text: string;
   readonly serial: string;
 }
 
-function get(folder: string, port: number, path: string, auth?: string): Promise<Answer> {
-  const ca = readFileSync(join(folder, 'streambus-certs/authority.pem'));
+function get(directory: string, port: number, path: string, auth?: string): Promise<Result> {
+  const ca = readFileSync(join(directory, 'streambus-certs/authority.pem'));
   return new Promise((resolve, reject) => {
     const options = { host: 'localhost', port, path, ca, agent: false, ...(auth !== undefined && { auth }) };
     const sent = request(options, (response) => {
@@ -52,7 +52,7 @@ function get(folder: string, port: number, path: string, auth?: string): Promise
   });
 }
 
-async function expectLoginRequired(ask: (path: string, auth?: string) => Promise<Answer>): Promise<void> {
+async function expectLoginRequired(ask: (path: string, auth?: string) => Promise<Result>): Promise<void> {
   expect(await ask('/health/ready')).toMatchObject({ status: 200, text: '{"status":"ready"}' });
   expect((await ask('/metrics')).status).toBe(401);
   expect((await ask('/metrics', 'root:wrong')).status).toBe(401);
@@ -63,10 +63,10 @@ async function expectLoginRequired(ask: (path: string, auth?: string) => Promise
 
 describe('an admin listener with TLS', () => {
   it('shows metrics to users of the cluster, answers health checks, and gets new certificates without a restart', async () => {
-    using folder = makeFolder();
-    const { cli, port } = await start(folder.path, '--kafka-listen', '127.0.0.1:0');
+    using directory = makeDirectory();
+    const { cli, port } = await start(directory.path, '--kafka-listen', '127.0.0.1:0');
     await using _ = cli;
-    const ask = (path: string, auth?: string): Promise<Answer> => get(folder.path, port, path, auth);
+    const ask = (path: string, auth?: string): Promise<Result> => get(directory.path, port, path, auth);
     await expectLoginRequired(ask);
     const { status, text, serial } = await ask('/metrics', `root:${password}`);
     expect([status, text]).toEqual([
@@ -77,8 +77,8 @@ describe('an admin listener with TLS', () => {
       plainRequest({ port, path: '/health/live' }, resolve).once('error', reject).end();
     });
     await expect(plain).rejects.toThrow();
-    await runCli(['certs', 'renew', '--dir', join(folder.path, 'streambus-certs')]);
-    await expect.poll(async () => (await ask('/health/live')).serial, patience).not.toBe(serial);
+    await runCli(['certs', 'renew', '--dir', join(directory.path, 'streambus-certs')]);
+    await expect.poll(async () => (await ask('/health/live')).serial, waitOptions).not.toBe(serial);
     cli.process.kill('SIGTERM');
     const { stderr } = await cli.ended;
     expect(stderr).toContain('authentication failed');
@@ -87,9 +87,9 @@ describe('an admin listener with TLS', () => {
   });
 
   it('of a machine with several processes lets one of them check the login, while they connect to each other with the certificate of the first', async () => {
-    using folder = makeFolder();
+    using directory = makeDirectory();
     const { cli, port } = await start(
-      folder.path,
+      directory.path,
       ...['--peer-tls', 'required', '--ssl-truststore-location', 'streambus-certs/authority.pem'],
       '--processes',
       '2',
@@ -97,7 +97,7 @@ describe('an admin listener with TLS', () => {
       `${hostOf(1)}:9092`,
     );
     await using _ = cli;
-    const ask = (path: string, auth?: string): Promise<Answer> => get(folder.path, port, path, auth);
+    const ask = (path: string, auth?: string): Promise<Result> => get(directory.path, port, path, auth);
     await expectLoginRequired(ask);
     expect(await ask('/metrics', `root:${password}`)).toMatchObject({
       status: 200,

@@ -3,7 +3,7 @@ import { defer } from '@streambus/runtime';
 import { startCommand, useBroker } from '@streambus-testing/broker';
 import { expect, it, onTestFinished } from 'vitest';
 import type { Ended } from './cli-process.ts';
-import { patience } from './patience.ts';
+import { waitOptions } from './patience.ts';
 
 const test = useBroker({ config: { authorizerClassName: 'StandardAuthorizer', allowEveryoneIfNoAclFound: true } });
 
@@ -89,5 +89,5 @@ it.each([
   expect([listed, aborted]).toMatchObject([refusal, refusal]);
   expect(listed.stdout).not.toContain('Hanging');
   const read = async () => (await run(`consume ${name} --from-beginning --exit-on-end`)).stdout;
-  await expect.poll(read, { timeout: patience.timeout }).toBe('a\n');
+  await expect.poll(read, { timeout: waitOptions.timeout }).toBe('a\n');
 });

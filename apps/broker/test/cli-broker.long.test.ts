@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { connect as connectTls } from 'node:tls';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { type Broker, onFreePorts, startBroker } from './cli-broker.ts';
-import { freePort, makeFolder, runCli, startCli } from './cli-process.ts';
+import { freePort, makeDirectory, runCli, startCli } from './cli-process.ts';
 
 describe('against a broker', () => {
   let broker: Broker;
@@ -324,15 +324,15 @@ it.each(['SIGINT', 'SIGHUP'] as const)(
 );
 
 it('start says who connects to kafka.listen without speaking the Kafka protocol', async () => {
-  using folder = makeFolder();
-  const { cli, bootstrap } = await startBroker('start', '--data-dir', join(folder.path, 'one'));
+  using directory = makeDirectory();
+  const { cli, bootstrap } = await startBroker('start', '--data-dir', join(directory.path, 'one'));
   await using _ = cli;
   const port = Number(bootstrap.slice(bootstrap.lastIndexOf(':') + 1));
   await expect(fetch(`http://${bootstrap}/metrics`)).rejects.toThrow();
   await once(connectTls({ port, host: '127.0.0.1', rejectUnauthorized: false }), 'error');
   const other = startCli([
     ...['start', ...onFreePorts, '--peer-listen', `127.0.0.1:${await freePort()}`],
-    ...['--data-dir', join(folder.path, 'two'), '--join', bootstrap, '--node-id', '2'],
+    ...['--data-dir', join(directory.path, 'two'), '--join', bootstrap, '--node-id', '2'],
   ]);
   await using __ = other;
   for (const hint of [

@@ -3,12 +3,12 @@ import { join } from 'node:path';
 import { given } from '@streambus-testing/broker';
 import { describe, expect, it } from 'vitest';
 import { onFreePorts, ready, startBroker } from './cli-broker.ts';
-import { makeFolder, runCli } from './cli-process.ts';
+import { makeDirectory, runCli } from './cli-process.ts';
 
 describe('start', () => {
   it('prints one line when clients can produce, nothing more on stdout, and ends in order on SIGTERM', async () => {
-    using folder = makeFolder();
-    const data = join(folder.path, 'data');
+    using directory = makeDirectory();
+    const data = join(directory.path, 'data');
     const { cli, bootstrap, admin } = await startBroker('start', '--data-dir', data);
     await using _ = cli;
     expect(bootstrap).toMatch(/^127\.0\.0\.1:[1-9]\d*$/);
@@ -26,10 +26,10 @@ describe('start', () => {
   });
 
   it('a directory or a port in use is one clear line and exit code 1', async () => {
-    using folder = makeFolder();
-    const { cli, bootstrap } = await startBroker('start', '--data-dir', folder.path);
+    using directory = makeDirectory();
+    const { cli, bootstrap } = await startBroker('start', '--data-dir', directory.path);
     await using _ = cli;
-    const locked = await runCli(['start', ...onFreePorts, '--data-dir', folder.path]);
+    const locked = await runCli(['start', ...onFreePorts, '--data-dir', directory.path]);
     const taken = await runCli(['start', '--storage', 'memory', '--kafka-listen', bootstrap, '--admin-listen', 'none']);
     const oneLine = {
       code: 1,
@@ -37,7 +37,7 @@ describe('start', () => {
       stderr: expect.stringMatching(/^streambus: the broker cannot start: .+\n$/),
     };
     expect([locked, taken]).toEqual([oneLine, oneLine]);
-    expect(locked.stderr).toMatch(new RegExp(`${folder.path} is in use by process ${cli.process.pid}\\b`));
+    expect(locked.stderr).toMatch(new RegExp(`${directory.path} is in use by process ${cli.process.pid}\\b`));
     const holder = `process ${cli.process.pid} (node streambus.js start --kafka-listen 127.0.0.1:0 `;
     expect(taken.stderr).toContain(`kafka.listen is ${bootstrap}, and ${holder}`);
     expect(taken.stderr).toMatch(
@@ -47,12 +47,12 @@ describe('start', () => {
   });
 
   it('starts again on its folder after kill -9, with what was acknowledged and without topics on first use', async () => {
-    using folder = makeFolder();
-    const first = await startBroker('start', '--data-dir', folder.path, '--auto-create-topics-enable');
+    using directory = makeDirectory();
+    const first = await startBroker('start', '--data-dir', directory.path, '--auto-create-topics-enable');
     await runCli(['produce', 'orders', '--bootstrap', first.bootstrap], { input: 'one\ntwo\n' });
     first.cli.process.kill('SIGKILL');
     await first.cli.ended;
-    const second = await startBroker('start', '--data-dir', folder.path);
+    const second = await startBroker('start', '--data-dir', directory.path);
     await using _ = second.cli;
     const { stdout } = await runCli([
       'consume',

@@ -3,7 +3,7 @@ import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { readdirSync, readFileSync, renameSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { type Ended, makeFolder, runCli } from './cli-process.ts';
+import { type Ended, makeDirectory, runCli } from './cli-process.ts';
 
 const hasOpenssl = spawnSync('openssl', ['version']).status === 0;
 
@@ -20,12 +20,12 @@ function certs(parent: string, ...args: readonly string[]): Promise<Ended> {
 }
 
 /** The content of every file, and its mode. */
-function filesIn(folder: string): ReadonlyMap<string, { readonly text: string; readonly mode: number }> {
-  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' });
-  const files = names.filter((name) => statSync(join(folder, name)).isFile()).sort();
+function filesIn(directory: string): ReadonlyMap<string, { readonly text: string; readonly mode: number }> {
+  const names = readdirSync(directory, { recursive: true, encoding: 'utf8' });
+  const files = names.filter((name) => statSync(join(directory, name)).isFile()).sort();
   return new Map(
     files.map((name) => {
-      const path = join(folder, name);
+      const path = join(directory, name);
       return [name, { text: readFileSync(path, 'utf8'), mode: statSync(path).mode & 0o777 }];
     }),
   );
@@ -33,9 +33,9 @@ function filesIn(folder: string): ReadonlyMap<string, { readonly text: string; r
 
 describe('streambus certs', () => {
   it('creates an authority and certificates, whose keys only their owner can read', async () => {
-    using folder = makeFolder();
+    using directory = makeDirectory();
     const created = await certs(
-      folder.path,
+      directory.path,
       ...['create', '--broker', '1=broker-1.example,10.0.0.1', '--broker', '2=::1', '--client', 'billing', '--json'],
     );
     expect([created.code, created.stderr]).toEqual([0, '']);
@@ -47,7 +47,7 @@ describe('streambus certs', () => {
       ['broker-1', 'broker-1.example,10.0.0.1,localhost,127.0.0.1,::1,node-1', 365],
       ['broker-2', '::1,localhost,127.0.0.1,node-2', 365],
     ]);
-    const files = filesIn(join(folder.path, 'streambus-certs'));
+    const files = filesIn(join(directory.path, 'streambus-certs'));
     expect(files.size).toBe(14);
     for (const { text, mode } of files.values()) expect(mode).toBe(text.includes('PRIVATE KEY') ? 0o600 : 0o644);
     const broker = files.get('broker-1/broker.pem')?.text ?? '';
@@ -55,15 +55,24 @@ describe('streambus certs', () => {
   });
 
   it('writes settings for each broker, and for those that join later', async () => {
-    using folder = makeFolder();
+    using directory = makeDirectory();
     const settingsOf = async (id: number): Promise<Readonly<Record<string, string>>> => {
-      const file = join(folder.path, `streambus-certs/broker-${id}/broker.json`);
+      const file = join(directory.path, `streambus-certs/broker-${id}/broker.json`);
       const { stdout, stderr } = await runCli(['config', '--json', '--config', file]);
       expect(stderr).toBe('');
       const entries = Object.entries<{ readonly value: string }>(JSON.parse(stdout));
       return Object.fromEntries(entries.map(([key, { value }]) => [key, value]));
     };
-    await certs(folder.path, 'create', '--broker', '1=one.example', '--broker', '2=::1', '--broker', '3=one.example');
+    await certs(
+      directory.path,
+      'create',
+      '--broker',
+      '1=one.example',
+      '--broker',
+      '2=::1',
+      '--broker',
+      '3=one.example',
+    );
     const peers = '1@one.example:19092,2@[::1]:9093,3@one.example:19093';
     expect(await settingsOf(1)).toMatchObject({ peers, listeners: 'SSL://0.0.0.0:9092', 'min.insync.replicas': '2' });
     expect(await settingsOf(2)).toMatchObject({ peers, listeners: 'SSL://[::1]:9092', 'admin.listen': '[::1]:9644' });
@@ -71,40 +80,40 @@ describe('streambus certs', () => {
       peers,
       'advertised.listeners': 'SSL://one.example:9093',
       'admin.listen': '0.0.0.0:9645',
-      'ssl.keystore.location': join(folder.path, 'streambus-certs/broker-3/broker.pem'),
+      'ssl.keystore.location': join(directory.path, 'streambus-certs/broker-3/broker.pem'),
     });
-    expect((await certs(folder.path, 'add', '--broker', '4=four.example', '--client', 'billing')).code).toBe(0);
+    expect((await certs(directory.path, 'add', '--broker', '4=four.example', '--client', 'billing')).code).toBe(0);
     expect(await settingsOf(4)).toMatchObject({ join: 'one.example:19092', peers: 'none', 'peer.tls': 'required' });
-    const properties = readFileSync(join(folder.path, 'streambus-certs/billing/client.properties'), 'utf8');
+    const properties = readFileSync(join(directory.path, 'streambus-certs/billing/client.properties'), 'utf8');
     expect(properties).toContain('bootstrap.servers=one.example:9092,[::1]:9092,one.example:9093,four.example:9092\n');
   });
 
   it('overwrites nothing unless asked, and adds what is new', async () => {
-    using folder = makeFolder();
-    const path = join(folder.path, 'streambus-certs');
-    await certs(folder.path, 'create', '--broker', '1=a');
+    using directory = makeDirectory();
+    const path = join(directory.path, 'streambus-certs');
+    await certs(directory.path, 'create', '--broker', '1=a');
     const before = filesIn(path);
     for (const args of [['create'], ['add', '--client', 'new', '--broker', '1=b']]) {
-      const { code, stderr } = await certs(folder.path, ...args);
+      const { code, stderr } = await certs(directory.path, ...args);
       expect([code, stderr]).toEqual([
         1,
         expect.stringMatching(/(authority|broker)\.pem exists; nothing was changed\n$/),
       ]);
     }
     expect(filesIn(path)).toEqual(before);
-    expect((await certs(folder.path, 'add', '--client', 'new', '--broker', '2=b')).code).toBe(0);
+    expect((await certs(directory.path, 'add', '--client', 'new', '--broker', '2=b')).code).toBe(0);
     for (const [name, file] of before) expect(filesIn(path).get(name)).toEqual(file);
-    const replaced = await certs(folder.path, 'add', '--broker', '1=b', '--replace', '--json');
+    const replaced = await certs(directory.path, 'add', '--broker', '1=b', '--replace', '--json');
     const { certificates } = JSON.parse(replaced.stdout) as Listed;
     expect(certificates.find(({ name }) => name === 'broker-1')?.hosts).toContain('b');
   });
 
   it('renews certificates with new keys and the same names, and the authority with its key', async () => {
-    using folder = makeFolder();
-    const path = join(folder.path, 'streambus-certs');
-    await certs(folder.path, 'create', '--broker', '1=a', '--client', 'billing', '--days', '3');
+    using directory = makeDirectory();
+    const path = join(directory.path, 'streambus-certs');
+    await certs(directory.path, 'create', '--broker', '1=a', '--client', 'billing', '--days', '3');
     const before = filesIn(path);
-    const { stdout } = await certs(folder.path, 'renew', '--json', '--days', '9999', 'broker-1');
+    const { stdout } = await certs(directory.path, 'renew', '--json', '--days', '9999', 'broker-1');
     const { certificates } = JSON.parse(stdout) as Listed;
     // No certificate outlasts its authority.
     expect(certificates.map(({ name, daysLeft }) => [name, daysLeft])).toEqual([
@@ -117,7 +126,7 @@ describe('streambus certs', () => {
     const changed = [...after.keys()].filter((name) => after.get(name)?.text !== before.get(name)?.text);
     expect(changed).toEqual(['broker-1/broker.pem']);
     expect(after.get('broker-1/broker.pem')?.mode).toBe(0o600);
-    await certs(folder.path, 'renew', '--authority');
+    await certs(directory.path, 'renew', '--authority');
     const renewed = filesIn(path);
     expect(renewed.get('authority.key')).toEqual(before.get('authority.key'));
     const own = new X509Certificate(renewed.get('billing/authority.pem')?.text ?? '');
@@ -129,12 +138,12 @@ describe('streambus certs', () => {
   });
 
   it('says what is missing or wrong', async () => {
-    using folder = makeFolder();
+    using directory = makeDirectory();
     const run = async (...args: readonly string[]) => {
-      const { code, stderr } = await certs(folder.path, ...args);
+      const { code, stderr } = await certs(directory.path, ...args);
       return `${code} ${stderr}`;
     };
-    expect(await runCli(['certs', 'list'], { cwd: folder.path })).toMatchObject({
+    expect(await runCli(['certs', 'list'], { cwd: directory.path })).toMatchObject({
       code: 1,
       stderr:
         'streambus: ./streambus-certs/authority.pem does not exist; "streambus certs create" creates it, and --dir names another directory\n',
@@ -143,22 +152,22 @@ describe('streambus certs', () => {
     expect(await run('create', '--broker', '1=a b')).toContain('2 streambus: --broker is "1=a b"; allowed: ID=HOST');
     expect(await run('create', '--client', '../x')).toContain('2 streambus: --client is "../x"; allowed: 1 to 64');
     expect(await run('create', '--client', 'x', '--client', 'x')).toBe('2 streambus: x is given twice\n');
-    await certs(folder.path, 'create', '--client', 'x');
+    await certs(directory.path, 'create', '--client', 'x');
     expect(await run('renew', 'y')).toBe(
-      `2 streambus: ${folder.path}/streambus-certs has no certificate of y; allowed: x\n`,
+      `2 streambus: ${directory.path}/streambus-certs has no certificate of y; allowed: x\n`,
     );
-    renameSync(join(folder.path, 'streambus-certs/authority.key'), join(folder.path, 'kept'));
+    renameSync(join(directory.path, 'streambus-certs/authority.key'), join(directory.path, 'kept'));
     expect(await run('add', '--client', 'y')).toContain('put the CA key there');
   });
 });
 
 describe('the certificates are accepted by', () => {
   it.skipIf(!hasOpenssl)('OpenSSL, with its strict checks (needs openssl)', async () => {
-    using folder = makeFolder();
-    await certs(folder.path, 'create', '--broker', '1=broker-1.example,10.0.0.1', '--client', 'billing');
+    using directory = makeDirectory();
+    await certs(directory.path, 'create', '--broker', '1=broker-1.example,10.0.0.1', '--client', 'billing');
     const verify = (file: string, ...args: readonly string[]) =>
       execFileSync('openssl', ['verify', '-x509_strict', '-CAfile', 'authority.pem', ...args, file], {
-        cwd: join(folder.path, 'streambus-certs'),
+        cwd: join(directory.path, 'streambus-certs'),
         encoding: 'utf8',
       });
     const asBroker = ['-purpose', 'sslserver', '-verify_hostname', 'broker-1.example'];

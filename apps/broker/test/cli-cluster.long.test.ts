@@ -5,15 +5,15 @@ import { join } from 'node:path';
 import { apis } from '@streambus/kafka';
 import { connectClient } from '@streambus-testing/broker';
 import { describe, expect, it } from 'vitest';
-import { type Cli, makeFolder, runCli, startCli } from './cli-process.ts';
+import { type Cli, makeDirectory, runCli, startCli } from './cli-process.ts';
 
 /** A loopback address that no other process's test has, so that a row of ports is free. */
 const host = `127.${4 + ((process.pid >>> 8) % 250)}.${process.pid & 0xff}.1`;
 
 describe('dev --brokers 3', () => {
   it('runs three brokers with one log, whose lines say whose they are, and ends them all on SIGINT', async () => {
-    using folder = makeFolder();
-    const data = join(folder.path, 'data');
+    using directory = makeDirectory();
+    const data = join(directory.path, 'data');
     await using cli = startCli([
       ...['dev', '--brokers', '3', '--data-dir', data],
       ...['--kafka-listen', `${host}:9092`, '--admin-listen', `${host}:9644`, '--log-level', 'info'],
@@ -38,8 +38,8 @@ describe('dev --brokers 3', () => {
   });
 
   it('keeps its data apart from that of one broker, and says so', async () => {
-    using folder = makeFolder();
-    const data = join(folder.path, 'data');
+    using directory = makeDirectory();
+    const data = join(directory.path, 'data');
     const start = (port: number, ...more: readonly string[]): Cli =>
       startCli(['dev', '--data-dir', data, '--kafka-listen', `${host}:${port}`, '--admin-listen', 'none', ...more]);
     const runWith = async (topic: string, port: number, ...more: readonly string[]): Promise<string> => {
@@ -66,8 +66,8 @@ describe('dev --brokers 3', () => {
   });
 
   it('starts no broker when another process has a port of one, and names the port', async () => {
-    using folder = makeFolder();
-    const data = join(folder.path, 'data');
+    using directory = makeDirectory();
+    const data = join(directory.path, 'data');
     const taken = createServer().listen(9493, host);
     await once(taken, 'listening');
     const { code, stderr } = await runCli([

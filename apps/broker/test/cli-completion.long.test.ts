@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { useBroker, useDirectory } from '@streambus-testing/broker';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { binary, freePort, runCli } from './cli-process.ts';
-import { patience } from './patience.ts';
+import { waitOptions } from './patience.ts';
 import { hasTerminals, needsTerminal, startTerminal } from './terminal.ts';
 
 /** A group can have any name. */
@@ -124,7 +124,7 @@ describe.each(Object.entries(shells))('in %s', (shell, { start, load }) => {
     await terminal.shows(/ready> /);
     terminal.type(`${keys}\r`);
     const called = (): string => readFileSync(join(directory, 'called'), 'utf8');
-    await expect.poll(called, patience).toBe(words.map((word) => `${word}\n`).join(''));
+    await expect.poll(called, waitOptions).toBe(words.map((word) => `${word}\n`).join(''));
     terminal.type('exit\r');
     await terminal.ended;
   });

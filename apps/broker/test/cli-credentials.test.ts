@@ -2,10 +2,10 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { startFakeS3 } from '@streambus/object-store/testing';
 import { expect, it, onTestFinished } from 'vitest';
-import { makeFolder, startCli } from './cli-process.ts';
+import { makeDirectory, startCli } from './cli-process.ts';
 
 it('has the credential providers of the AWS SDK in its bundle', async () => {
-  using home = makeFolder();
+  using home = makeDirectory();
   const server = await startFakeS3();
   onTestFinished(() => server.close());
   const secrets = { SecretAccessKey: 's', Expiration: '2100-01-01T00:00:00Z' };

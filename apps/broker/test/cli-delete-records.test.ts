@@ -68,12 +68,12 @@ it('shows what will be deleted and who has not read it, and needs a confirmation
 });
 
 /** Deletes all records of a topic on a terminal, and answers the prompt after `meanwhile`. */
-async function answerPrompt(topic: string, answer: string, meanwhile?: () => Promise<void>): Promise<Ended> {
+async function answerPrompt(topic: string, response: string, meanwhile?: () => Promise<void>): Promise<Ended> {
   const args = ['records', 'delete', topic, '--all', '--bootstrap', test.broker.bootstrap];
   const command = startCommand(args, { isTerminal: true });
   await expect.poll(command.stderr).toContain('Delete 9 records of 2 partitions? [yes/no] ');
   await meanwhile?.();
-  command.stdin.write(`${answer}\n`);
+  command.stdin.write(`${response}\n`);
   return command.ended;
 }
 

@@ -5,7 +5,7 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, it } from 'vitest';
-import { binary, freePort, makeFolder, runCli, startCli } from './cli-process.ts';
+import { binary, freePort, makeDirectory, runCli, startCli } from './cli-process.ts';
 
 interface Report {
   readonly problems: number;
@@ -27,23 +27,23 @@ function of(report: Report, check: string): readonly string[] {
 }
 
 it('checks a machine before the first start, and leaves nothing there', async () => {
-  using folder = makeFolder();
-  const data = join(folder.path, 'new/data');
+  using directory = makeDirectory();
+  const data = join(directory.path, 'new/data');
   const report = await examine(['--data-dir', data, '--kafka-listen', `127.0.0.1:${await freePort()}`]);
   expect([report.code, report.problems]).toEqual([0, 0]);
   const checks = new Set(report.findings.map(({ check }) => check));
   for (const check of ['configuration', 'data folder', 'disk space', 'disk speed', 'memory', 'clock', 'ports']) {
     expect(checks).toContain(check);
   }
-  expect(readdirSync(folder.path)).toEqual([]);
+  expect(readdirSync(directory.path)).toEqual([]);
 });
 
 it('finds in the settings of Apache Kafka what "start" refuses or does not use', async () => {
-  using folder = makeFolder();
-  const settings = join(folder.path, 'server.properties');
+  using directory = makeDirectory();
+  const settings = join(directory.path, 'server.properties');
   const listeners = `listeners=PLAINTEXT://127.0.0.1:${await freePort()}`;
-  writeFileSync(settings, `node.id=1\nlog.dirs=${folder.path}\nmesage.max.bytes=2000000\n${listeners}\n`);
-  writeFileSync(join(folder.path, 'meta.properties'), 'version=1\n');
+  writeFileSync(settings, `node.id=1\nlog.dirs=${directory.path}\nmesage.max.bytes=2000000\n${listeners}\n`);
+  writeFileSync(join(directory.path, 'meta.properties'), 'version=1\n');
   const { code, stdout, stderr } = await runCli(['doctor', '--admin-listen', 'none', '--json', '--config', settings]);
   expect(code).toBe(1);
   expect(of(JSON.parse(stdout), 'data folder')).toEqual([
@@ -55,21 +55,21 @@ it('finds in the settings of Apache Kafka what "start" refuses or does not use',
 });
 
 it('checks a broker that runs, and compares its clock', async () => {
-  using folder = makeFolder();
+  using directory = makeDirectory();
   const port = await freePort();
-  const options = ['--data-dir', folder.path, '--kafka-listen', `127.0.0.1:${port}`];
+  const options = ['--data-dir', directory.path, '--kafka-listen', `127.0.0.1:${port}`];
   await using broker = startCli(['start', '--admin-listen', 'none', '--log-level', 'warn', ...options]);
   await broker.line(/^streambus ready/);
-  const before = readdirSync(folder.path);
+  const before = readdirSync(directory.path);
   const report = await examine(options);
   expect(report.code).toBe(0);
   expect(of(report, 'ports')).toEqual([expect.stringMatching(/^ok: .* which runs with this data directory$/)]);
   expect(of(report, 'clock')).toEqual([expect.stringMatching(/^ok: .*; this broker is the controller/)]);
   // From another machine, on which no broker runs.
-  const other = ['--data-dir', join(folder.path, '../none'), '--bootstrap', `127.0.0.1:${port}`];
+  const other = ['--data-dir', join(directory.path, '../none'), '--bootstrap', `127.0.0.1:${port}`];
   const clock = /^ok: \d+ ms (ahead of|behind) the controller, broker 1$/;
   expect(of(await examine(other), 'clock')).toEqual([expect.stringMatching(clock)]);
-  expect(readdirSync(folder.path)).toEqual(before);
+  expect(readdirSync(directory.path)).toEqual(before);
   // The limits are those of the broker, and not of this process.
   const text = await examineWithFewFiles(['--admin-listen', 'none', ...options]);
   expect(text.includes('up to 3000')).toBe(process.platform !== 'linux');
@@ -78,17 +78,17 @@ it('checks a broker that runs, and compares its clock', async () => {
 });
 
 it('names the process that has the port, and ends with 1', async () => {
-  using folder = makeFolder();
+  using directory = makeDirectory();
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
   const { port } = server.address() as { readonly port: number };
-  const args = ['--data-dir', folder.path, '--kafka-listen', `127.0.0.1:${port}`, '--admin-listen', 'none'];
+  const args = ['--data-dir', directory.path, '--kafka-listen', `127.0.0.1:${port}`, '--admin-listen', 'none'];
   const { code, stdout, stderr } = await runCli(['doctor', ...args]);
   server.close();
   expect([code, stderr]).toEqual([1, 'streambus: found a problem\n']);
   expect(stdout).toMatch(/^PROBLEM {2}ports .*already listens.*-> stop that process, or choose another port/ms);
   // A pipe has no columns, and a terminal usually 80.
-  expect(stdout.split('\n').filter((line) => line.length > 80 && !line.includes(folder.path))).toEqual([]);
+  expect(stdout.split('\n').filter((line) => line.length > 80 && !line.includes(directory.path))).toEqual([]);
 });
 
 it('reports each mistake in the configuration', async () => {
@@ -99,11 +99,11 @@ it('reports each mistake in the configuration', async () => {
 });
 
 it('reads certificates: names, expiry, and whether the key fits', async () => {
-  using folder = makeFolder();
-  const dir = join(folder.path, 'certs');
+  using directory = makeDirectory();
+  const dir = join(directory.path, 'certs');
   await runCli(['certs', 'create', '--broker', '1=127.0.0.1', '--broker', '2=127.0.0.2', '--days', '5', '--dir', dir]);
   const config = join(dir, 'broker-1/broker.json');
-  const data = ['--config', config, '--data-dir', join(folder.path, 'data'), '--set', 'admin.tls=false'];
+  const data = ['--config', config, '--data-dir', join(directory.path, 'data'), '--set', 'admin.tls=false'];
   const found = async (...more: readonly string[]): Promise<string> =>
     of(await examine([...data, ...more]), 'certificates').join('\n');
   expect(await found()).toMatch(/^warning: listener SSL: the certificate expires on \d{4}-\d\d-\d\d$/m);
@@ -114,25 +114,32 @@ it('reads certificates: names, expiry, and whether the key fits', async () => {
     new RegExp(`-----BEGIN ${name}-----.*?-----END ${name}-----\n`, 's').exec(text)?.[0] ?? '';
   writeFileSync(join(dir, 'broker-1/broker.pem'), part(one, '[A-Z ]*PRIVATE KEY') + part(two, 'CERTIFICATE'));
   expect(await found()).toMatch(/^problem: listener SSL: .*key/m);
-  expect(existsSync(join(folder.path, 'data'))).toBe(false);
+  expect(existsSync(join(directory.path, 'data'))).toBe(false);
 });
 
 it('knows the limit of open files', async () => {
-  using folder = makeFolder();
-  const args = ['--data-dir', folder.path, '--admin-listen', 'none', '--kafka-listen', `127.0.0.1:${await freePort()}`];
+  using directory = makeDirectory();
+  const args = [
+    '--data-dir',
+    directory.path,
+    '--admin-listen',
+    'none',
+    '--kafka-listen',
+    `127.0.0.1:${await freePort()}`,
+  ];
   expect(await examineWithFewFiles(args)).toMatch(/WARNING {2}open files +up to 3000, and max\.connections/);
 });
 
 it('does not disturb a running broker whose clients need certificates', async () => {
-  using folder = makeFolder();
-  const dir = join(folder.path, 'certs');
+  using directory = makeDirectory();
+  const dir = join(directory.path, 'certs');
   await runCli(['certs', 'create', '--broker', '1=127.0.0.1', '--dir', dir]);
   const port = await freePort();
   const file = join(dir, 'broker-1/own.json');
   const tls = { 'ssl.keystore.location': 'broker.pem', 'ssl.truststore.location': 'authority.pem' };
   const access = { 'ssl.client.auth': 'required', 'super.users': 'User:CN=admin' };
   writeFileSync(file, JSON.stringify({ ...tls, ...access, listeners: `SSL://127.0.0.1:${port}` }));
-  const settings = ['--config', file, '--data-dir', join(folder.path, 'data'), '--log-level', 'warn'];
+  const settings = ['--config', file, '--data-dir', join(directory.path, 'data'), '--log-level', 'warn'];
   await using broker = startCli(['start', '--admin-listen', 'none', ...settings]);
   await broker.line(/^streambus ready/);
   expect(of(await examine(settings), 'clock')).toEqual([expect.stringMatching(/^skipped: .*--bootstrap HOST:PORT/)]);

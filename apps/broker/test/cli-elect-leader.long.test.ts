@@ -1,7 +1,7 @@
 import { type RunningCluster, startCluster } from 'streambus';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { type Ended, runCli } from './cli-process.ts';
-import { patience } from './patience.ts';
+import { waitOptions } from './patience.ts';
 
 let cluster: RunningCluster;
 beforeAll(async () => {
@@ -51,14 +51,14 @@ it('shows what each replica of a partition without a leader has, and elects the 
   const [complete = 0, behind = 0] = replicas;
   await cluster.kill(behind);
   await done(['produce', 'orders'], 'three\n');
-  await vi.waitUntil(async () => (await partitionOf('orders')).inSyncReplicas.length === 1, patience);
+  await vi.waitUntil(async () => (await partitionOf('orders')).inSyncReplicas.length === 1, waitOptions);
   await cluster.kill(complete);
   await cluster.restart(behind);
 
   const status = await vi.waitUntil(async () => {
     const text = await done(['cluster', 'status']);
     return text.includes(' 1 offline') && text;
-  }, patience);
+  }, waitOptions);
   expect(status).toContain('streambus cluster elect-leader --unclean --dry-run');
 
   const health = (path: string): Promise<Response> => fetch(`http://${adminOf(behind)}/health/${path}`);
@@ -90,7 +90,7 @@ it('shows what each replica of a partition without a leader has, and elects the 
   expect(await done(['consume', 'orders', '--from-beginning', '--exit-on-end'])).toBe('one\ntwo\n');
   expect(await done([...electLeader, '--unclean', '--yes'])).toBe('every partition has a leader\n');
   await cluster.restart(complete);
-  await vi.waitUntil(async () => (await partitionOf('orders')).inSyncReplicas.length === 2, patience);
+  await vi.waitUntil(async () => (await partitionOf('orders')).inSyncReplicas.length === 2, waitOptions);
 });
 
 it('gives partitions back to their preferred leaders', async () => {

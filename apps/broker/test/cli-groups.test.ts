@@ -5,7 +5,7 @@ import { startCommand, useBroker, useDirectory } from '@streambus-testing/broker
 import { ShareConsumer } from 'streambus';
 import { beforeAll, expect, it, vi } from 'vitest';
 import { type Ended, runBinary } from './cli-process.ts';
-import { patience } from './patience.ts';
+import { waitOptions } from './patience.ts';
 
 const test = useBroker({ config: { autoCreateTopicsEnable: false } });
 const { run } = test;
@@ -42,16 +42,16 @@ async function commit(groupId: string, offsets: Readonly<Record<number, number>>
     }));
     const topics = [{ name: 'orders', partitions }];
     const request = { groupId, generationIdOrMemberEpoch: -1, memberId: '', topics };
-    const answer = await client.call(apis.offsetCommit, 7, request);
-    expect(answer.topics[0]?.partitions[0]?.errorCode).toBe(0);
-  }, patience);
+    const response = await client.call(apis.offsetCommit, 7, request);
+    expect(response.topics[0]?.partitions[0]?.errorCode).toBe(0);
+  }, waitOptions);
 }
 
 /** The committed offsets, sorted by partition. */
 async function committed(groupId: string): Promise<readonly number[]> {
   const { client } = test;
-  const answer = await client.call(apis.offsetFetch, 7, { groupId, topics: null });
-  const partitions = answer.topics[0]?.partitions ?? [];
+  const response = await client.call(apis.offsetFetch, 7, { groupId, topics: null });
+  const partitions = response.topics[0]?.partitions ?? [];
   return partitions
     .toSorted((one, other) => one.partitionIndex - other.partitionIndex)
     .map(({ committedOffset }) => committedOffset);
@@ -87,7 +87,7 @@ it('shows who reads a partition, and changes nothing while the group has members
       'streambus: "live" is a classic group, which does not use consumer.session.timeout.ms\n',
     );
     expect(stdout).toMatch(/^orders-1 +0 +5 +5 +streambus-cli-\w+ at 127\.0\.0\.1$/m);
-  }, patience);
+  }, waitOptions);
   const inUse = /"live".* it has a member: streambus-cli-\w+ at 127\.0\.0\.1; stop its consumers first\n$/;
   for (const args of [
     ['reset', 'live', '--to-beginning', '--yes'],
@@ -130,7 +130,7 @@ it('manages share groups too', async () => {
     const { responses } = await client.call(apis.alterShareGroupOffsets, 0, request);
     return responses[0]?.partitions.map((each) => each.errorCode);
   };
-  await expect.poll(alter, patience).toEqual([0, 0]);
+  await expect.poll(alter, waitOptions).toEqual([0, 0]);
   expect((await groups('list')).stdout).toMatch(/^mailers +6 +0 +Empty +share$/m);
   expect((await groups('reset', 'mailers', '--by', '-2', '--yes')).stdout).toBe('reset in 2 partitions\n');
   const { stdout } = await groups('describe', 'mailers');

@@ -1,7 +1,7 @@
-import { makeFolder, useCluster } from '@streambus-testing/broker';
+import { makeDirectory, useCluster } from '@streambus-testing/broker';
 import { afterAll, expect, it, vi } from 'vitest';
 
-const backup = makeFolder();
+const backup = makeDirectory();
 const { broker, leadersOf, run } = useCluster(
   3,
   { authorizerClassName: 'StandardAuthorizer', allowEveryoneIfNoAclFound: true, backupLocation: `file:${backup.path}` },

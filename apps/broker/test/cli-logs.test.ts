@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { createFullPipe } from '@streambus/logging/testing';
 import { describe, expect, it } from 'vitest';
-import { binary, makeFolder } from './cli-process.ts';
+import { binary, makeDirectory } from './cli-process.ts';
 
 interface LoggingBroker extends Disposable {
   kill(signal: NodeJS.Signals): void;
@@ -26,16 +26,16 @@ async function startBroker(log: string): Promise<LoggingBroker> {
 
 describe('a reader of the log output that has stopped reading', () => {
   it('does not keep the broker from ending on SIGTERM', async () => {
-    using folder = makeFolder();
-    using pipe = createFullPipe(join(folder.path, 'log'));
+    using directory = makeDirectory();
+    using pipe = createFullPipe(join(directory.path, 'log'));
     using broker = await startBroker(pipe.path);
     broker.kill('SIGTERM');
     expect(await broker.ended).toBe(0);
   });
 
   it('gets the lines when it reads again', async () => {
-    using folder = makeFolder();
-    using pipe = createFullPipe(join(folder.path, 'log'));
+    using directory = makeDirectory();
+    using pipe = createFullPipe(join(directory.path, 'log'));
     using broker = await startBroker(pipe.path);
     broker.kill('SIGTERM');
     await expect.poll(pipe.read).toContain('"msg":"shutdown complete"');

@@ -3,8 +3,8 @@ import { apis } from '@streambus/kafka';
 import { connectClient, createTopic, fresh } from '@streambus-testing/broker';
 import { type RunningCluster, startCluster } from 'streambus';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { makeFolder, runCli, startCli } from './cli-process.ts';
-import { patience } from './patience.ts';
+import { makeDirectory, runCli, startCli } from './cli-process.ts';
+import { waitOptions } from './patience.ts';
 
 let cluster: RunningCluster;
 
@@ -54,7 +54,7 @@ describe('cluster', () => {
     const topic = fresh('drained');
     await createTopic(client, topic, 8, {}, 3);
     const leads = async (): Promise<number> => (await status()).brokers[1]?.leaders ?? -1;
-    await vi.waitFor(async () => expect(await leads()).toBe(2), patience);
+    await vi.waitFor(async () => expect(await leads()).toBe(2), waitOptions);
     expect(await run('drain', '2')).toBe('broker 2 is drained; it leads no partitions\n');
     expect([await leads(), (await brokers('status'))[1]]).toEqual([0, 'draining']);
     const { replicas = 0 } = (await status()).brokers[1] ?? {};
@@ -68,10 +68,10 @@ describe('cluster', () => {
   it('a broker that was away while others came and led finds them', async () => {
     await cluster.kill(3);
     const fifth = await cluster.add();
-    await vi.waitFor(async () => expect(await brokers('metadata')).not.toContain('learner'), patience);
+    await vi.waitFor(async () => expect(await brokers('metadata')).not.toContain('learner'), waitOptions);
     expect(await run('transfer-leader', String(fifth))).toBe(`broker ${fifth} is the controller\n`);
     await cluster.restart(3);
-    await vi.waitFor(async () => expect((await brokers('status'))[2]).toBe('active'), patience);
+    await vi.waitFor(async () => expect((await brokers('status'))[2]).toBe('active'), waitOptions);
     expect((await status()).controller).toBe(fifth);
   });
 
@@ -82,7 +82,7 @@ describe('cluster', () => {
     await expect(run('remove', String(id))).rejects.toThrow(/it holds \d+ replicas/);
     expect(await run('remove', String(id), '--move')).toBe(`removed broker ${id}\n`);
     expect(await brokers('status')).toHaveLength(4);
-    await vi.waitFor(() => expect(cluster.pidOf(id)).toBeUndefined(), patience);
+    await vi.waitFor(() => expect(cluster.pidOf(id)).toBeUndefined(), waitOptions);
     await expect(cluster.restart(id)).rejects.toThrow(`broker ${id} was removed from cluster`);
     await expect(run('remove', String(id))).rejects.toThrow('there is no such broker');
   });
@@ -90,16 +90,16 @@ describe('cluster', () => {
   it('add has a new data folder take the place of one that is lost, and nothing else does', async () => {
     await expect(run('add', '4')).rejects.toThrow('it is running, so its data directory is not lost');
     await expect(cluster.restart(4, { onNewDisk: true })).rejects.toThrow('node.id 4 is used by the broker at');
-    await vi.waitFor(() => run('add', '4'), patience);
+    await vi.waitFor(() => run('add', '4'), waitOptions);
     expect((await brokers('status'))[3]).toBe('vacant');
     await cluster.restart(4, { onNewDisk: true });
-    await vi.waitFor(async () => expect((await brokers('status'))[3]).toBe('active'), patience);
-    await vi.waitFor(async () => expect((await status()).underReplicated).toBe(0), patience);
+    await vi.waitFor(async () => expect((await brokers('status'))[3]).toBe('active'), waitOptions);
+    await vi.waitFor(async () => expect((await status()).underReplicated).toBe(0), waitOptions);
   });
 
   it('a data folder of another cluster does not join', async () => {
-    using folder = makeFolder();
-    const other = ['start', '--node-id', '7', '--data-dir', folder.path, '--kafka-listen', '127.0.0.1:0'];
+    using directory = makeDirectory();
+    const other = ['start', '--node-id', '7', '--data-dir', directory.path, '--kafka-listen', '127.0.0.1:0'];
     await using alone = startCli([...other, '--admin-listen', 'none']);
     await alone.line(/^streambus ready/);
     alone.process.kill('SIGTERM');
@@ -117,7 +117,7 @@ describe('cluster', () => {
     await vi.waitFor(async () => {
       const { coordinators } = await client.call(apis.findCoordinator, 4, { coordinatorKeys: ['billing'] });
       expect(coordinators[0]?.errorCode).toBe(0);
-    }, patience);
+    }, waitOptions);
     const { topics } = await client.call(apis.metadata, 9, { topics: [{ name: '__consumer_offsets' }] });
     expect(new Set(topics[0]?.partitions.map(({ replicaNodes }) => replicaNodes.length))).toEqual(new Set([3]));
   });

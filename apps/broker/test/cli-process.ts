@@ -6,10 +6,10 @@ import { forwardProgrammingErrors } from '@streambus/runtime/testing';
 import { type Ended, runCommand } from '@streambus-testing/broker';
 
 export { freePort } from '@streambus/runtime/node';
-export { type Ended, makeFolder } from '@streambus-testing/broker';
+export { type Ended, makeDirectory } from '@streambus-testing/broker';
 
-const packageFolder = fileURLToPath(new URL('..', import.meta.url));
-export const binary: string = join(packageFolder, 'bin', 'streambus.js');
+const packageDirectory = fileURLToPath(new URL('..', import.meta.url));
+export const binary: string = join(packageDirectory, 'bin', 'streambus.js');
 
 /** A running `streambus`. */
 export interface Cli extends AsyncDisposable {

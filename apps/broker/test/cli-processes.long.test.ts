@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { apis } from '@streambus/kafka';
 import { connectClient } from '@streambus-testing/broker';
 import { describe, expect, it, vi } from 'vitest';
-import { makeFolder, runCli } from './cli-process.ts';
+import { makeDirectory, runCli } from './cli-process.ts';
 import {
   ask,
   hostOf,
@@ -13,7 +13,7 @@ import {
   type TestMachine,
   untilHealthy,
 } from './machine-processes.ts';
-import { patience } from './patience.ts';
+import { waitOptions } from './patience.ts';
 
 interface Status {
   readonly brokers: readonly {
@@ -30,8 +30,8 @@ function numbers(count: number): readonly number[] {
 
 describe('start --processes 2', () => {
   it('continues with the data of one broker, spreads it over both on command, and restarts a process that is killed', async () => {
-    using folder = makeFolder();
-    const data = join(folder.path, 'data');
+    using directory = makeDirectory();
+    const data = join(directory.path, 'data');
     {
       await using alone = await startMachine(1, data, 1);
       await ask(alone.bootstrap, 'topics', 'create', 'orders', '--partitions', '4');
@@ -51,7 +51,7 @@ describe('start --processes 2', () => {
         await vi.waitFor(async () => {
           const now = (await machine.brokers()).get(id);
           expect([now, now === killed]).toEqual([expect.any(Number), false]);
-        }, patience);
+        }, waitOptions);
         await untilHealthy(1, '/health/cluster');
         await untilHealthy(1, '/health/ready');
       }
@@ -79,15 +79,15 @@ describe('start --processes 2', () => {
   });
 
   it('ends a process that was removed from the cluster, after which fewer can be started', async () => {
-    using folder = makeFolder();
-    const data = join(folder.path, 'data');
+    using directory = makeDirectory();
+    const data = join(directory.path, 'data');
     {
       await using machine = await startMachine(1, data, 2);
       const { bootstrap } = machine;
       await ask(bootstrap, 'topics', 'create', 'orders', '--partitions', '4');
       await produceNumbers(bootstrap, 'orders', 0, 100);
       await ask(bootstrap, 'cluster', 'remove', '1001', '--move');
-      await vi.waitFor(() => expect(machine.cli.stderr()).toContain('its directory can be deleted'), patience);
+      await vi.waitFor(() => expect(machine.cli.stderr()).toContain('its directory can be deleted'), waitOptions);
       expect([...(await machine.brokers()).keys()]).toEqual([1]);
       machine.cli.process.kill('SIGTERM');
       await machine.cli.ended;
@@ -122,10 +122,10 @@ describe('start --processes 2', () => {
 
 describe('three machines with two processes each', () => {
   it('never have two replicas of a partition, have one vote each, and survive the loss of a process and of a machine', async () => {
-    using folder = makeFolder();
+    using directory = makeDirectory();
     const peers = [1, 2, 3].map((machine) => `${machine}@${hostOf(machine)}:9093`).join(',');
     const start = (machine: number): Promise<TestMachine> =>
-      startMachine(machine, join(folder.path, String(machine)), 2, [
+      startMachine(machine, join(directory.path, String(machine)), 2, [
         ...['--peers', peers, '--default-replication-factor', '3', '--min-insync-replicas', '2'],
       ]);
     const machines = await Promise.all([1, 2, 3].map(start));
@@ -140,7 +140,7 @@ describe('three machines with two processes each', () => {
         ...[1, 2, 3].map((id) => [1000 + id, id]),
       ]);
       expect(brokers.filter(({ metadata }) => metadata !== 'learner').map(({ id }) => id)).toEqual([1, 2, 3]);
-    }, patience);
+    }, waitOptions);
     // Either process answers at the machine's address, and names the addresses at which each of them is reached.
     for (let connection = 0; connection < 4; connection += 1) {
       await using client = await connectClient(one.bootstrap);

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { connect } from '@streambus/client';
 import { useCluster } from '@streambus-testing/broker';
 import { describe, expect, it, vi } from 'vitest';
-import { makeFolder } from './cli-process.ts';
-import { patience } from './patience.ts';
+import { makeDirectory } from './cli-process.ts';
+import { waitOptions } from './patience.ts';
 
 const { broker, run } = useCluster(3);
 
@@ -50,11 +50,11 @@ describe('cluster reassign', () => {
   });
 
   it('takes a plan in the form in which it prints one, shows what is on its way, and gives it up', async () => {
-    using folder = makeFolder();
+    using directory = makeDirectory();
     await run(['topics', 'create', 'parcels', '--partitions', '1', '--replicas', '1']);
     const [[from = 0] = []] = await replicasOf('parcels');
     const to = (from % 3) + 1;
-    const path = join(folder.path, 'plan.json');
+    const path = join(directory.path, 'plan.json');
     const plan = { version: 1, partitions: [{ topic: 'parcels', partition: 0, replicas: [to] }] };
     await writeFile(path, JSON.stringify(plan));
     expect(JSON.parse(await reassign('--plan', path, '--dry-run', '--json'))).toEqual(plan);
@@ -74,7 +74,7 @@ describe('cluster reassign', () => {
     for (const topic of ['cancelled', 'deleted']) await run(['produce', topic], 'one\n');
     const wish = ['--replicas', '3', '--topic', 'cancelled,deleted', '--throttle', '0'];
     const waiting = run(['cluster', 'reassign', ...wish, '--wait']);
-    await vi.waitUntil(async () => JSON.parse(await reassign('--json')).length === 2, patience);
+    await vi.waitUntil(async () => JSON.parse(await reassign('--json')).length === 2, waitOptions);
     await run(['topics', 'delete', 'deleted']);
     await reassign('--cancel', '--throttle', 'none');
     expect(await waiting).toMatchObject({
@@ -87,9 +87,9 @@ describe('cluster reassign', () => {
   });
 
   it('reads a plan as editors save it, and refuses in a dry run what it would refuse for real', async () => {
-    using folder = makeFolder();
+    using directory = makeDirectory();
     await run(['topics', 'create', 'letters', '--partitions', '2', '--replicas', '1']);
-    const path = join(folder.path, 'plan.json');
+    const path = join(directory.path, 'plan.json');
     const plan = (...replicas: readonly number[][]): string =>
       JSON.stringify({
         version: 1,
@@ -143,7 +143,7 @@ describe('cluster reassign', () => {
     await using cluster = connect(broker(1).bootstrap);
     await cluster.admin.configure({ broker: 'all' }, { 'plugin.setting': 'a' });
     await cluster.admin.configure({ broker: 2 }, { 'plugin.own': 'a' });
-    await vi.waitUntil(async () => /plugin.setting.*plugin.own/s.test((await settings()).stdout), patience);
+    await vi.waitUntil(async () => /plugin.setting.*plugin.own/s.test((await settings()).stdout), waitOptions);
     expect(await settings('--unset', 'plugin.setting')).toMatchObject({ code: 0 });
     expect(await settings('--unset', 'plugin.own', '--broker', '2')).toMatchObject({ code: 0 });
     expect(await settings('--unset', 'log.retention.ms')).toMatchObject({ code: 0 });

@@ -7,7 +7,7 @@ import { promisify } from 'node:util';
 import { createNodeDisk } from '@streambus/runtime/node';
 import { startCommand, useBroker } from '@streambus-testing/broker';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { binary, makeFolder, runCli } from './cli-process.ts';
+import { binary, makeDirectory, runCli } from './cli-process.ts';
 
 function hasGnuTail(): boolean {
   return spawnSync('tail', ['--version'], { encoding: 'utf8' }).stdout?.includes('GNU') === true;
@@ -51,8 +51,8 @@ describe('produce reads what lines mean', () => {
 
 describe('files and expressions', () => {
   it('rows of a file become records, which a filter finds and a format prints', async () => {
-    using folder = makeFolder();
-    const csv = join(folder.path, 'customers.csv');
+    using directory = makeDirectory();
+    const csv = join(directory.path, 'customers.csv');
     writeFileSync(csv, '\uFEFFid;name\r\n202201180000000014;"Ann ""A"""\r\n\r\n0012;Zoë\r\n');
     await send('customers', '', csv, '--csv', '--key-field', 'id');
     expect(await read('customers', '--format', '%k %o %v\\n')).toBe(
@@ -66,7 +66,7 @@ describe('files and expressions', () => {
     expect(await read('named', '--key-separator', ' ')).toMatch(/^same id;name\n.*same last\n$/s);
     const missing = await run(['produce', 'customers', 'none.csv']);
     expect(missing.stderr).toBe('streambus: the file none.csv does not exist\n');
-    const broken = join(folder.path, 'broken.json');
+    const broken = join(directory.path, 'broken.json');
     writeFileSync(broken, '{"value":"a"}\n{');
     const refused = await run(['produce', 'customers', broken, '--from-json']);
     expect(refused.stderr).toContain(`${broken}, line 2 is not valid JSON`);
@@ -76,8 +76,8 @@ describe('files and expressions', () => {
   it.skipIf(process.platform === 'win32')(
     'refuses a named pipe without opening it, and reads /dev/stdin (needs a POSIX system)',
     async () => {
-      using folder = makeFolder();
-      const pipe = join(folder.path, 'pipe');
+      using directory = makeDirectory();
+      const pipe = join(directory.path, 'pipe');
       spawnSync('mkfifo', [pipe]);
       expect(await run(['produce', 'piped', pipe])).toMatchObject({
         code: 1,
@@ -101,8 +101,8 @@ describe('files and expressions', () => {
   });
 
   it('each file gets its own warning', async () => {
-    using folder = makeFolder();
-    const paths = ['first.txt', 'second.txt'].map((name) => join(folder.path, name));
+    using directory = makeDirectory();
+    const paths = ['first.txt', 'second.txt'].map((name) => join(directory.path, name));
     for (const path of paths) writeFileSync(path, 'Zürich\nGenève\n', 'latin1');
     const { stderr } = await run(['produce', 'latin', ...paths]);
     expect(stderr.trimEnd().split('\n')).toEqual(paths.map((path) => expect.stringContaining(`${path}, line 1`)));
@@ -113,8 +113,8 @@ it.each([
   ['checked', 2],
   ['sent', 3],
 ])('produce fails when it is interrupted while a file is %s', async (_, openings) => {
-  using folder = makeFolder();
-  const path = join(folder.path, 'lines.txt');
+  using directory = makeDirectory();
+  const path = join(directory.path, 'lines.txt');
   writeFileSync(path, `${'x'.repeat(999)}\n`.repeat(600));
   const disk = createNodeDisk();
   let opened = 0;
@@ -130,8 +130,8 @@ it.each([
 });
 
 it('produce fails when it is interrupted while stdin is redirected from a file', async () => {
-  using folder = makeFolder();
-  const path = join(folder.path, 'lines.txt');
+  using directory = makeDirectory();
+  const path = join(directory.path, 'lines.txt');
   // The first line causes a warning, which shows that reading has begun.
   writeFileSync(path, `\0\n${'x\n'.repeat(5_000_000)}`);
   await using file = await openFile(path);
@@ -228,8 +228,8 @@ describe('whole records', () => {
 
   it('that fail in one of several files are named by file and line', async () => {
     await run(['topics', 'create', 'several', '--config', 'max.message.bytes=1000']);
-    await using folder = await makeFolder();
-    const [first, second] = [join(folder.path, 'a.txt'), join(folder.path, 'b.txt')];
+    await using directory = await makeDirectory();
+    const [first, second] = [join(directory.path, 'a.txt'), join(directory.path, 'b.txt')];
     writeFileSync(first, `one\ntwo\n${'x'.repeat(2000)}\n`);
     writeFileSync(second, 'four\n');
     const { stderr } = await run(['produce', 'several', first, second]);

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { useBroker } from '@streambus-testing/broker';
 import { expect, it } from 'vitest';
-import { makeFolder } from './cli-process.ts';
+import { makeDirectory } from './cli-process.ts';
 
 const test = useBroker();
 
@@ -12,9 +12,9 @@ const order = (...fields: readonly string[]) =>
   JSON.stringify({ type: 'record', name: 'Order', fields: fields.map((name) => ({ name, type: 'string' })) });
 
 it('schemas are registered, listed, shown, kept compatible and deleted', async () => {
-  using folder = makeFolder();
+  using directory = makeDirectory();
   const file = (name: string, text: string): string => {
-    const path = join(folder.path, name);
+    const path = join(directory.path, name);
     writeFileSync(path, text);
     return path;
   };
@@ -65,15 +65,15 @@ it('wrong options are named before anything is asked', async () => {
   expect((await run('show', 'a', '--schema-version', '0')).stderr).toContain(
     'Allowed: an integer of at least 1, or latest',
   );
-  using folder = makeFolder();
-  const path = join(folder.path, 'a.avsc');
+  using directory = makeDirectory();
+  const path = join(directory.path, 'a.avsc');
   writeFileSync(path, '"int"');
   expect((await run('register', 'a', path, '--reference', 'b=c')).stderr).toContain('NAME=SUBJECT:VERSION');
 });
 
 it('a permanent deletion of the latest version deletes no other version', async () => {
-  using folder = makeFolder();
-  const path = join(folder.path, 'a.avsc');
+  using directory = makeDirectory();
+  const path = join(directory.path, 'a.avsc');
   for (const type of ['int', 'long', 'double']) {
     writeFileSync(path, `"${type}"`);
     await run('register', 'numbers', path);
@@ -88,8 +88,8 @@ it('a permanent deletion of the latest version deletes no other version', async 
 });
 
 it('a schema is shown with its exact numbers and order, and registers as the same version', async () => {
-  using folder = makeFolder();
-  const path = join(folder.path, 'a.json');
+  using directory = makeDirectory();
+  const path = join(directory.path, 'a.json');
   const schema = `{
   "title": "a \\"b\\", {c}: [d]",
   "required": [],
@@ -123,8 +123,8 @@ it.each([
 });
 
 it.each(['', ':.staging:'])('level and delete name the target of an alias in the context "%s"', async (context) => {
-  using folder = makeFolder();
-  const path = join(folder.path, 'a.avsc');
+  using directory = makeDirectory();
+  const path = join(directory.path, 'a.avsc');
   const [alias, target] = [`${context}former`, `${context}current`];
   writeFileSync(path, '"int"');
   await run('register', target, path);

@@ -2,37 +2,37 @@ import { chmodSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connect } from '@streambus/client';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { type Cli, type CliOptions, freePort, makeFolder, runCli, startCli } from './cli-process.ts';
-import { patience } from './patience.ts';
+import { type Cli, type CliOptions, freePort, makeDirectory, runCli, startCli } from './cli-process.ts';
+import { waitOptions } from './patience.ts';
 import { binaryCommand, hasTerminals, needsTerminal, startTerminal } from './terminal.ts';
 
-const folder = makeFolder();
-const adminFile = join(folder.path, 'admin.txt');
-const auditFile = join(folder.path, 'audit.log');
+const directory = makeDirectory();
+const adminFile = join(directory.path, 'admin.txt');
+const auditFile = join(directory.path, 'audit.log');
 let broker: Cli;
 let bootstrap = '';
 /** The address of the listener with TLS. */
 let secured = '';
-const authority = join(folder.path, 'certs', 'authority.pem');
+const ca = join(directory.path, 'certs', 'authority.pem');
 
 beforeAll(async () => {
   writeFileSync(adminFile, 'admin-secret\n');
   chmodSync(adminFile, 0o600);
   const admin = ['--admin-user', 'admin', '--admin-password-file', adminFile, '--admin-listen', 'none'];
-  await runCli(['certs', 'create', '--dir', join(folder.path, 'certs'), '--broker', '1=127.0.0.1']);
+  await runCli(['certs', 'create', '--dir', join(directory.path, 'certs'), '--broker', '1=127.0.0.1']);
   secured = `127.0.0.1:${await freePort()}`;
   const listeners = ['--listeners', `SASL_PLAINTEXT://127.0.0.1:0,SASL_SSL://${secured}`];
-  const certificate = ['--ssl-keystore-location', join(folder.path, 'certs', 'broker-1', 'broker.pem')];
+  const certificate = ['--ssl-keystore-location', join(directory.path, 'certs', 'broker-1', 'broker.pem')];
   const noDelays = ['--group-initial-rebalance-delay-ms', '0', '--offsets-topic-num-partitions', '1'];
   const audit = ['--audit-log-file', auditFile];
-  const data = ['--data-dir', join(folder.path, 'data')];
+  const data = ['--data-dir', join(directory.path, 'data')];
   broker = startCli(['start', ...data, ...admin, ...listeners, ...certificate, ...audit, ...noDelays]);
   [, bootstrap = ''] = await broker.line(/ready kafka=(\S+)/);
 });
 
 afterAll(async () => {
   await broker[Symbol.asyncDispose]();
-  folder[Symbol.dispose]();
+  directory[Symbol.dispose]();
 });
 
 /** Runs a command line as a user, and returns what it wrote. */
@@ -126,7 +126,7 @@ it('says what is missing where a login or TLS is', async () => {
 });
 
 it('stays on the listener that it was given', async () => {
-  const login = `--bootstrap ${secured} --tls-ca ${authority}`;
+  const login = `--bootstrap ${secured} --tls-ca ${ca}`;
   const { brokers } = JSON.parse(await asAdmin(`cluster status --json ${login}`));
   expect(brokers).toMatchObject([{ address: secured }]);
   expect(JSON.parse(await asAdmin(`cluster settings --json ${login}`))).toEqual([]);
@@ -166,15 +166,22 @@ it('writes the audit log to a file of its own, which only its user can read', as
     topic: 'audited',
     result: 'NONE',
   };
-  await vi.waitFor(() => expect(lines()).toContainEqual(expect.objectContaining(created)), patience);
+  await vi.waitFor(() => expect(lines()).toContainEqual(expect.objectContaining(created)), waitOptions);
   expect(broker.stderr()).not.toContain('"log":"audit"');
   expect(statSync(auditFile).mode & 0o777).toBe(0o600);
-  const options = ['--data-dir', join(folder.path, 'other'), '--kafka-listen', '127.0.0.1:0', '--admin-listen', 'none'];
+  const options = [
+    '--data-dir',
+    join(directory.path, 'other'),
+    '--kafka-listen',
+    '127.0.0.1:0',
+    '--admin-listen',
+    'none',
+  ];
   const { code, stderr } = await runCli([
     'start',
     ...options,
     '--audit-log-file',
-    join(folder.path, 'none', 'audit.log'),
+    join(directory.path, 'none', 'audit.log'),
   ]);
   expect([code, stderr]).toEqual([
     2,
@@ -188,7 +195,7 @@ it('changes both credentials of its own user, and removes that user last', async
   await asAdmin('acls add erin --allow all --cluster');
   expect(await as('erin', 'old', 'users add erin', { input: 'new' })).toBe('changed the password of erin\n');
   for (const mechanism of ['SCRAM-SHA-256', 'SCRAM-SHA-512']) {
-    const file = join(folder.path, `${mechanism}.properties`);
+    const file = join(directory.path, `${mechanism}.properties`);
     const jaas = 'sasl.jaas.config=ScramLoginModule required username="erin" password="new";';
     writeFileSync(file, `security.protocol=SASL_PLAINTEXT\nsasl.mechanism=${mechanism}\n${jaas}\n`);
     expect(await as('erin', 'new', `users list erin --command-config ${file}`)).toMatch(/^USER.*\nerin /);
@@ -207,7 +214,7 @@ it('lists groups without a refusal in the audit log', async () => {
 it('says that a password for one mechanism may leave the old one valid for the other', async () => {
   await asAdmin('users add heidi --mechanism SCRAM-SHA-256', { input: 'old' });
   const changed = await asAdmin('users add heidi --mechanism SCRAM-SHA-512', { input: 'new' });
-  const file = join(folder.path, 'heidi.properties');
+  const file = join(directory.path, 'heidi.properties');
   const jaas = 'sasl.jaas.config=ScramLoginModule required username="heidi" password="old";';
   writeFileSync(file, `security.protocol=SASL_PLAINTEXT\nsasl.mechanism=SCRAM-SHA-256\n${jaas}\n`);
   expect(await as('heidi', 'old', `groups list --json --command-config ${file}`)).toBe('[]\n');

@@ -1,6 +1,6 @@
 import { startCommand } from '@streambus-testing/broker';
 import { expect, it } from 'vitest';
-import { makeFolder } from './cli-process.ts';
+import { makeDirectory } from './cli-process.ts';
 
 /** Runs `streambus dev` as if a person watched, until it says how to stop, and then does that. */
 async function watch(args: readonly string[], environment: Readonly<Record<string, string>>): Promise<string> {
@@ -14,8 +14,8 @@ async function watch(args: readonly string[], environment: Readonly<Record<strin
 }
 
 it('dev tells a person what to try, how to stop and where the data is', async () => {
-  using folder = makeFolder();
-  const shown = await watch(['--data-dir', folder.path], {
+  using directory = makeDirectory();
+  const shown = await watch(['--data-dir', directory.path], {
     npm_config_user_agent: 'npm/11',
     npm_lifecycle_event: 'start',
   });
@@ -27,9 +27,9 @@ Try it in another terminal:
   echo 'two coffees' | node_modules/.bin/streambus produce orders --bootstrap ${bootstrap}
   node_modules/.bin/streambus consume orders --from-beginning --bootstrap ${bootstrap}
 
-Ctrl-C stops the broker; the data stays in ${folder.path}.
+Ctrl-C stops the broker; the data stays in ${directory.path}.
 
-Stopped. The data is in ${folder.path}.
+Stopped. The data is in ${directory.path}.
 `);
 });
 

@@ -3,28 +3,28 @@ import { join } from 'node:path';
 import { apis, encodeRecordBatch } from '@streambus/kafka';
 import { connectClient, type ProtocolClient } from '@streambus-testing/broker';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { type Cli, type Ended, makeFolder, runCli, startCli } from './cli-process.ts';
-import { patience } from './patience.ts';
+import { type Cli, type Ended, makeDirectory, runCli, startCli } from './cli-process.ts';
+import { waitOptions } from './patience.ts';
 
 const id = 'billing-1';
-let folder: ReturnType<typeof makeFolder>;
+let directory: ReturnType<typeof makeDirectory>;
 let broker: Cli;
 let client: ProtocolClient;
 let environment = {};
 
 beforeEach(async () => {
-  folder = makeFolder();
+  directory = makeDirectory();
   await start();
   await run('topics create orders');
 });
 
 afterEach(async () => {
   await stop();
-  folder[Symbol.dispose]();
+  directory[Symbol.dispose]();
 });
 
 async function start(...settings: readonly string[]): Promise<void> {
-  const data = ['--data-dir', join(folder.path, 'data'), ...settings];
+  const data = ['--data-dir', join(directory.path, 'data'), ...settings];
   broker = startCli(['start', ...data, '--kafka-listen', '127.0.0.1:0', '--admin-listen', 'none']);
   const [, bootstrap = ''] = await broker.line(/ready kafka=(\S+)/);
   environment = { STREAMBUS_BOOTSTRAP: bootstrap };
@@ -53,7 +53,7 @@ async function startProducer(): Promise<{
   await vi.waitFor(async () => {
     const { errorCode } = await client.call(apis.findCoordinator, 2, { key: id, keyType: 1 });
     expect(errorCode).toBe(0);
-  }, patience);
+  }, waitOptions);
   const request = { transactionalId: id, transactionTimeoutMs: 600_000 };
   let { producerId, producerEpoch } = await client.call(apis.initProducerId, 4, request);
   let baseSequence = 0;
@@ -63,14 +63,19 @@ async function startProducer(): Promise<{
       const options = { producerId, producerEpoch, baseSequence, isTransactional: true, timestamp: Date.now() };
       const partitionData = [{ index: 0, records: encodeRecordBatch([{ value }], options) }];
       const topicData = [{ name: 'orders', partitionData }];
-      const answer = await client.call(apis.produce, 12, { transactionalId: id, acks: -1, timeoutMs: 5000, topicData });
-      expect(answer.responses[0]?.partitionResponses[0]?.errorCode).toBe(0);
+      const response = await client.call(apis.produce, 12, {
+        transactionalId: id,
+        acks: -1,
+        timeoutMs: 5000,
+        topicData,
+      });
+      expect(response.responses[0]?.partitionResponses[0]?.errorCode).toBe(0);
       baseSequence++;
     },
     async end(committed) {
-      const answer = await client.call(apis.endTxn, 5, { transactionalId: id, producerId, producerEpoch, committed });
-      expect(answer.errorCode).toBe(0);
-      ({ producerId, producerEpoch } = answer);
+      const response = await client.call(apis.endTxn, 5, { transactionalId: id, producerId, producerEpoch, committed });
+      expect(response.errorCode).toBe(0);
+      ({ producerId, producerEpoch } = response);
       baseSequence = 0;
     },
   };
@@ -110,7 +115,7 @@ it('shows an open transaction, and aborts it by fencing its producer', async () 
   });
   expect(await run(`transactions abort ${id} --yes`)).toMatchObject({ code: 0, stdout: 'aborted in 1 partition\n' });
   expect(await list()).toEqual([]);
-  await vi.waitFor(async () => expect(await read()).toBe('a\nc\nplain\n'), patience);
+  await vi.waitFor(async () => expect(await read()).toBe('a\nc\nplain\n'), waitOptions);
   expect((await run(`transactions abort ${id}`)).stdout).toBe(`${id} has no open transaction\n`);
 });
 
@@ -118,7 +123,7 @@ it('aborts a transaction that lasts longer than the brokers allow by now', async
   await (await startProducer()).write('a');
   await stop();
   await start('--set', 'transaction.max.timeout.ms=60000');
-  await vi.waitFor(async () => expect(await list()).toMatchObject([{ state: 'Ongoing' }]), patience);
+  await vi.waitFor(async () => expect(await list()).toMatchObject([{ state: 'Ongoing' }]), waitOptions);
   expect(await run(`transactions abort ${id} --yes`)).toMatchObject({ code: 0, stdout: 'aborted in 1 partition\n' });
 });
 
@@ -126,7 +131,7 @@ it('finds a transaction whose coordinator has lost its records, and aborts it', 
   const { producerId, write } = await startProducer();
   await write('a');
   await stop();
-  const topic = join(folder.path, 'data', 'topics', '__transaction_state');
+  const topic = join(directory.path, 'data', 'topics', '__transaction_state');
   for (const name of readdirSync(topic)) {
     for (const partition of readdirSync(join(topic, name))) rmSync(join(topic, name, partition), { recursive: true });
   }

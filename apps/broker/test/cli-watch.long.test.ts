@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { useBroker, useDirectory } from '@streambus-testing/broker';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { makeFolder, runCli, startCli } from './cli-process.ts';
+import { makeDirectory, runCli, startCli } from './cli-process.ts';
 import { binaryCommand, hasTerminals, needsTerminal, startTerminal } from './terminal.ts';
 
 const test = useBroker();
@@ -50,7 +50,7 @@ it('prints a line each time into a pipe, and ends with its reader', async () => 
 });
 
 it('prints JSON, and reports a cluster that is gone', async () => {
-  using own = makeFolder();
+  using own = makeDirectory();
   const listen = ['--kafka-listen', '127.0.0.1:0', '--admin-listen', 'none'];
   await using mortal = startCli(['start', '--data-dir', own.path, ...listen]);
   const [, bootstrap = ''] = await mortal.line(/ready kafka=(\S+)/);

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runCommand } from '@streambus-testing/broker';
 import { describe, expect, it } from 'vitest';
-import { freePort, makeFolder } from './cli-process.ts';
+import { freePort, makeDirectory } from './cli-process.ts';
 
 const commands = 'start dev config certs topics cluster users acls quotas transactions produce consume'.split(' ');
 
@@ -56,8 +56,8 @@ describe('--version', () => {
 
 describe('config', () => {
   it('takes flag over --set over environment over file over preset over default, and says so', async () => {
-    using folder = makeFolder();
-    const file = join(folder.path, 'broker.json');
+    using directory = makeDirectory();
+    const file = join(directory.path, 'broker.json');
     const five = ['node.id', 'num.partitions', 'group.max.size', 'max.connections', 'log.segment.bytes'] as const;
     const all = (value: number, keys: readonly string[]) => Object.fromEntries(keys.map((key) => [key, value]));
     writeFileSync(
@@ -104,8 +104,8 @@ describe('config', () => {
   });
 
   it('takes the file from the environment too', async () => {
-    using folder = makeFolder();
-    const file = join(folder.path, 'broker.json');
+    using directory = makeDirectory();
+    const file = join(directory.path, 'broker.json');
     writeFileSync(file, '{"node.id": 9}');
     const { stdout } = await runCommand(['config', '--json'], { environment: { STREAMBUS_CONFIG: file } });
     expect(JSON.parse(stdout)['node.id'].value).toBe('9');
@@ -169,8 +169,8 @@ describe('a mistake is one line that says what to do, and exit code 2', () => {
   });
 
   it('a file that does not exist, or is invalid', async () => {
-    using folder = makeFolder();
-    const file = join(folder.path, 'broker.json');
+    using directory = makeDirectory();
+    const file = join(directory.path, 'broker.json');
     const missing = await runCommand(['start', '--config', file]);
     expect(missing.code).toBe(2);
     expect(missing.stderr).toMatch(/^streambus: the configuration file .*broker\.json cannot be read: .*\n$/);

@@ -2,7 +2,7 @@ import { apis } from '@streambus/kafka';
 import { connectClient, errorName, given, produce } from '@streambus-testing/broker';
 import { type RunningCluster, startCluster, type TestTopic } from 'streambus/testing';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
-import { patience } from './patience.ts';
+import { waitOptions } from './patience.ts';
 
 let cluster: RunningCluster;
 let topic: TestTopic;
@@ -46,7 +46,7 @@ it('keeps its faults for a broker that is restarted, and for one that is paused'
   const fault = await cluster.failRequests('Produce', 'NOT_ENOUGH_REPLICAS', { times: Number.POSITIVE_INFINITY });
   cluster.resume(3);
   await cluster.restart(2);
-  await vi.waitFor(async () => expect(new Set(await leadersFrom(1)).size).toBe(3), patience);
+  await vi.waitFor(async () => expect(new Set(await leadersFrom(1)).size).toBe(3), waitOptions);
   expect(await sendToAll('a')).toEqual(Array.from({ length: 3 }, () => 'NOT_ENOUGH_REPLICAS'));
   await fault.clear();
   expect(await sendToAll('a')).toEqual(['NONE', 'NONE', 'NONE']);
@@ -74,18 +74,18 @@ it('says why a broker cannot lead', async () => {
 it('cuts a broker off from the others and from clients', async () => {
   await cluster.moveLeader(topic.name, 0, 1);
   await cluster.isolate(1);
-  let answered = false;
+  let hasResponded = false;
   const leaders = leadersFrom(1).then((found) => {
-    answered = true;
+    hasResponded = true;
     return found;
   });
   await topic.send('written elsewhere');
   expect(await topic.records()).toMatchObject([{ value: 'written elsewhere' }]);
-  expect([answered, (await leadersFrom(2))[0]]).not.toContain(1);
+  expect([hasResponded, (await leadersFrom(2))[0]]).not.toContain(1);
   cluster.heal();
   expect(await leaders).toHaveLength(3);
-  expect(answered).toBe(true);
-  await vi.waitFor(async () => expect(await leadersFrom(1)).toEqual(await leadersFrom(2)), patience);
+  expect(hasResponded).toBe(true);
+  await vi.waitFor(async () => expect(await leadersFrom(1)).toEqual(await leadersFrom(2)), waitOptions);
 });
 
 it('removes old records from all replicas', async () => {

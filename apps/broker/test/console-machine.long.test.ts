@@ -1,12 +1,12 @@
 import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
-import { makeFolder } from './cli-process.ts';
+import { makeDirectory } from './cli-process.ts';
 import { ask, hostOf, startMachine } from './machine-processes.ts';
-import { patience } from './patience.ts';
+import { waitOptions } from './patience.ts';
 
 it('the console of a machine with several processes is served by one that is ready', async () => {
-  using folder = makeFolder();
-  await using machine = await startMachine(5, join(folder.path, 'data'), 2, ['--admin-login', 'remote']);
+  using directory = makeDirectory();
+  await using machine = await startMachine(5, join(directory.path, 'data'), 2, ['--admin-login', 'remote']);
   await ask(machine.bootstrap, 'topics', 'create', 'orders');
   const base = `http://${hostOf(5)}:9644`;
   const get = async (path: string, headers: Record<string, string> = {}): Promise<[number, string]> => {
@@ -37,5 +37,5 @@ it('the console of a machine with several processes is served by one that is rea
   expect((await get('/api/v1/topics', { 'x-forwarded-for': '203.0.113.7' }))[0]).toBe(401);
 
   await machine.kill(5);
-  await vi.waitFor(async () => expect(await listTopics()).toEqual(['orders', 'payments']), patience);
+  await vi.waitFor(async () => expect(await listTopics()).toEqual(['orders', 'payments']), waitOptions);
 });

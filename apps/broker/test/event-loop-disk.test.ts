@@ -3,7 +3,7 @@ import { syncBuiltinESMExports } from 'node:module';
 import { connect } from '@streambus/client';
 import { expect, it, vi } from 'vitest';
 import { assignmentsLayer, resolveConfig, runBroker, silentLogger } from '../src/internal.ts';
-import { makeFolder } from './cli-process.ts';
+import { makeDirectory } from './cli-process.ts';
 
 /** The calls that change files or their directories, and block while a disk hangs. */
 const blockingCalls = [
@@ -22,8 +22,8 @@ const blockingCalls = [
 
 /** Creates, fills, reads and deletes a topic. @returns the blocking calls that were made meanwhile */
 async function blockingCallsWith(settings: readonly string[]): Promise<string[]> {
-  using folder = makeFolder();
-  const common = ['kafka.listen=127.0.0.1:0', 'admin.listen=none', `data.dir=${folder.path}`];
+  using directory = makeDirectory();
+  const common = ['kafka.listen=127.0.0.1:0', 'admin.listen=none', `data.dir=${directory.path}`];
   const broker = await runBroker(resolveConfig([assignmentsLayer([...common, ...settings])]).config, {
     logger: silentLogger,
   });

@@ -13,34 +13,41 @@ async function start(dataDir: string, logger = createRecordingLogger()): Promise
 }
 
 it('starts whatever else lies in its data folder, and serves every partition but those that it is in the way of', async () => {
-  const folder = await mkdtemp(join(tmpdir(), 'streambus-foreign-'));
+  const directory = await mkdtemp(join(tmpdir(), 'streambus-foreign-'));
   try {
     const ids = new Map<string, string>();
     {
-      await using broker = await start(folder);
+      await using broker = await start(directory);
       await using client = await connectClient(broker.bootstrap);
       for (const topic of ['whole', 'file', 'inner']) {
         ids.set(topic, await createTopic(client, topic));
         await produceValues(client, topic, [topic]);
       }
     }
-    const whole = join(folder, 'topics/whole', String(ids.get('whole')));
-    const levels = [folder, `${folder}/raft`, `${folder}/topics`, `${folder}/topics/whole`, whole, `${whole}/0`];
+    const whole = join(directory, 'topics/whole', String(ids.get('whole')));
+    const levels = [
+      directory,
+      `${directory}/raft`,
+      `${directory}/topics`,
+      `${directory}/topics/whole`,
+      whole,
+      `${whole}/0`,
+    ];
     for (const level of levels) {
       await writeFile(join(level, '.DS_Store'), '');
       await writeFile(join(level, 'two\nlines'), '');
       await mkdir(join(level, 'lost+found'));
       await symlink('/nowhere', join(level, 'dangling'));
-      await symlink(folder, join(level, 'circle'));
+      await symlink(directory, join(level, 'circle'));
     }
-    await rm(join(folder, 'topics/file'), { recursive: true });
-    await writeFile(join(folder, 'topics/file'), 'not a folder');
-    const inner = join(folder, 'topics/inner', String(ids.get('inner')), '0');
+    await rm(join(directory, 'topics/file'), { recursive: true });
+    await writeFile(join(directory, 'topics/file'), 'not a folder');
+    const inner = join(directory, 'topics/inner', String(ids.get('inner')), '0');
     await rm(inner, { recursive: true });
     await writeFile(inner, 'not a folder');
 
     const logger = createRecordingLogger();
-    await using broker = await start(folder, logger);
+    await using broker = await start(directory, logger);
     await using client = await connectClient(broker.bootstrap);
     expect(await valuesFrom(client, 'whole')).toEqual(['whole']);
     for (const topic of ['file', 'inner']) {
@@ -49,12 +56,12 @@ it('starts whatever else lies in its data folder, and serves every partition but
     for (const level of levels) expect(await readdir(level)).toEqual(expect.arrayContaining(['.DS_Store', 'circle']));
     const named = logger.lines.filter(({ fields }) => (fields['names'] as string[] | undefined)?.includes('circle'));
     expect(named.map(({ fields }) => fields['folder'])).toEqual([
-      folder,
-      `${folder}/topics`,
-      `${folder}/topics/whole`,
+      directory,
+      `${directory}/topics`,
+      `${directory}/topics/whole`,
       whole,
     ]);
   } finally {
-    await rm(folder, { recursive: true });
+    await rm(directory, { recursive: true });
   }
 });

@@ -4,8 +4,8 @@ import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, it, vi } from 'vitest';
-import { makeFolder } from './cli-process.ts';
-import { patience } from './patience.ts';
+import { makeDirectory } from './cli-process.ts';
+import { waitOptions } from './patience.ts';
 
 const program = fileURLToPath(new URL('./left-behind.ts', import.meta.url));
 
@@ -24,7 +24,7 @@ it.each<[string, (pid: number) => unknown]>([
   ['Ctrl-C', (pid) => process.kill(-pid, 'SIGINT')],
   ['its own exit', () => undefined],
 ])('no broker and no folder outlives a test process that is ended by %s', async (name, end) => {
-  using temporary = makeFolder();
+  using temporary = makeDirectory();
   const args = ['--conditions=@streambus/source', program, ...(name === 'its own exit' ? ['--exit'] : [])];
   const child = spawn(process.execPath, args, {
     detached: true,
@@ -35,18 +35,19 @@ it.each<[string, (pid: number) => unknown]>([
   const pids: readonly number[] = JSON.parse(line);
   expect(pids).toHaveLength(2);
   // Node keeps compiled code there too.
-  const folders = (): readonly string[] => readdirSync(temporary.path).filter((name) => name.startsWith('streambus-'));
+  const directories = (): readonly string[] =>
+    readdirSync(temporary.path).filter((name) => name.startsWith('streambus-'));
   end(child.pid ?? 0);
-  await vi.waitFor(() => expect([pids.filter(isRunning), folders()]).toEqual([[], []]), patience);
+  await vi.waitFor(() => expect([pids.filter(isRunning), directories()]).toEqual([[], []]), waitOptions);
 });
 
 it('a closed broker leaves no socket, timer or file, so that the process ends', async () => {
-  using folder = makeFolder();
+  using directory = makeDirectory();
   const probe = fileURLToPath(new URL('life-probe.ts', import.meta.url));
   const { stdout } = await promisify(execFile)(process.execPath, [
     '--conditions=@streambus/source',
     probe,
-    folder.path,
+    directory.path,
   ]);
   expect(JSON.parse(stdout)).toEqual({ resources: [], files: [] });
 });

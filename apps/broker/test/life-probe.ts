@@ -13,12 +13,12 @@ function resources(): string[] {
 }
 
 /** Open files below a folder, where the system tells. */
-function openFiles(folder: string): string[] {
+function openFiles(directory: string): string[] {
   if (process.platform !== 'linux') return [];
   return readdirSync('/proc/self/fd').flatMap((fd) => {
     try {
       const path = readlinkSync(`/proc/self/fd/${fd}`);
-      return path.startsWith(folder) ? [path] : [];
+      return path.startsWith(directory) ? [path] : [];
     } catch {
       return [];
     }

@@ -3,10 +3,10 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { Machines } from './machines.ts';
 
 /** The files under a folder, by path. */
-async function filesIn(disk: Disk, folder: string): Promise<ReadonlyMap<string, Uint8Array>> {
+async function filesIn(disk: Disk, directory: string): Promise<ReadonlyMap<string, Uint8Array>> {
   const files = new Map<string, Uint8Array>();
-  for (const { name, kind } of await disk.list(folder)) {
-    const path = `${folder}/${name}`;
+  for (const { name, kind } of await disk.list(directory)) {
+    const path = `${directory}/${name}`;
     if (kind === 'directory') for (const [inner, content] of await filesIn(disk, path)) files.set(inner, content);
     else files.set(path, (await readWholeFile(disk, path)).slice());
   }

@@ -14,21 +14,21 @@ import {
 } from '@streambus-testing/broker';
 import { describe, expect, it, vi } from 'vitest';
 import { Machines, toldOf } from './machines.ts';
-import { patience } from './patience.ts';
+import { waitOptions } from './patience.ts';
 
 const topic = 'orders';
 const ids = [1, 2, 3];
 const before = ['a', 'b', 'c', 'd', 'e', 'f'];
 
 /** Where a broker keeps the topic's first partition. */
-async function folderOn(disk: MemoryDisk): Promise<string> {
+async function directoryOn(disk: MemoryDisk): Promise<string> {
   const { name: topicId } = given((await disk.list(`/data/topics/${topic}`))[0]);
   return `/data/topics/${topic}/${topicId}/0`;
 }
 
 async function segmentsOn(disk: MemoryDisk): Promise<readonly string[]> {
-  const folder = await folderOn(disk);
-  return (await disk.list(folder)).flatMap(({ name }) => (name.endsWith('.log') ? [`${folder}/${name}`] : []));
+  const directory = await directoryOn(disk);
+  return (await disk.list(directory)).flatMap(({ name }) => (name.endsWith('.log') ? [`${directory}/${name}`] : []));
 }
 
 /** Three brokers with a replica of each record on each, in several segments. */
@@ -38,7 +38,7 @@ async function fill(machines: Machines): Promise<void> {
   await createTopic(client, topic, 1, { 'min.insync.replicas': '2', 'internal.segment.bytes': '100' }, 3);
   const { leader } = await toldOf(machines, topic, 1);
   await using producer = await connectClient(machines.bootstrapOf(leader));
-  for (const value of before) await vi.waitFor(() => produceValues(producer, topic, [value]), patience);
+  for (const value of before) await vi.waitFor(() => produceValues(producer, topic, [value]), waitOptions);
   await expectWhole(machines, before);
 }
 
@@ -61,19 +61,19 @@ async function expectWhole(machines: Machines, values: readonly string[]): Promi
     expect(isr.toSorted()).toEqual(ids);
     await using client = await connectClient(machines.bootstrapOf(leader));
     expect(await allValues(client)).toEqual(values);
-  }, patience);
+  }, waitOptions);
 }
 
 const losses: Readonly<Record<string, (disk: MemoryDisk) => Promise<void>>> = {
-  'the folder of the partition': async (disk) => disk.remove(await folderOn(disk)),
+  'the folder of the partition': async (disk) => disk.remove(await directoryOn(disk)),
   'the folder of the topic': async (disk) => disk.remove(`/data/topics/${topic}`),
   'everything in the folder of the partition': async (disk) => {
-    const folder = await folderOn(disk);
-    for (const { name } of await disk.list(folder)) await disk.remove(`${folder}/${name}`);
+    const directory = await directoryOn(disk);
+    for (const { name } of await disk.list(directory)) await disk.remove(`${directory}/${name}`);
   },
   'the newest segment': async (disk) => disk.remove(given((await segmentsOn(disk)).at(-1))),
   'a segment in the middle': async (disk) => disk.remove(given((await segmentsOn(disk)).at(2))),
-  'the checkpoint': async (disk) => disk.remove(`${await folderOn(disk)}/log-checkpoint`),
+  'the checkpoint': async (disk) => disk.remove(`${await directoryOn(disk)}/log-checkpoint`),
   'one byte of a segment': async (disk) => {
     const file = await disk.open(given((await segmentsOn(disk)).at(2)), 'write');
     await file.write([Buffer.from('?')], 65);
@@ -96,9 +96,9 @@ describe('a replica that lost', () => {
     await Promise.all(ids.map((id) => machines.start(id)));
     await expectWhole(machines, before);
     const disk = machines.diskOf(leader);
-    const topicFolder = (await folderOn(disk)).slice(0, -'/0'.length);
+    const topicDirectory = (await directoryOn(disk)).slice(0, -'/0'.length);
     // What was damaged is kept as long as the replica is not in sync.
-    await vi.waitFor(async () => expect(await disk.list(topicFolder)).toHaveLength(1), patience);
+    await vi.waitFor(async () => expect(await disk.list(topicDirectory)).toHaveLength(1), waitOptions);
   });
 });
 
@@ -127,7 +127,7 @@ describe('the only replica of a partition, when it lost records', () => {
     await createTopic(client, topic, 1, { 'internal.segment.bytes': '100' }, 1);
     const { leader } = await toldOf(machines, topic, 1);
     await using producer = await connectClient(machines.bootstrapOf(leader));
-    for (const value of whole) await vi.waitFor(() => produceValues(producer, topic, [value]), patience);
+    for (const value of whole) await vi.waitFor(() => produceValues(producer, topic, [value]), waitOptions);
     return leader;
   }
 
@@ -136,7 +136,7 @@ describe('the only replica of a partition, when it lost records', () => {
       expect((await toldOf(machines, topic, owner)).leader).toBe(owner);
       await using client = await connectClient(machines.bootstrapOf(owner));
       expect(await allValues(client)).toEqual(values);
-    }, patience);
+    }, waitOptions);
   }
 
   it.each([
@@ -160,7 +160,7 @@ describe('the only replica of a partition, when it lost records', () => {
     const elect = { electionType: 1, topicPartitions: [{ topic, partitions: [0] }], timeoutMs: 10_000 };
     expect((await client.call(apis.electLeaders, 2, elect)).errorCode).toBe(0);
     await expectValues(machines, owner, left);
-    await vi.waitFor(() => produceValues(client, topic, ['new']), patience);
+    await vi.waitFor(() => produceValues(client, topic, ['new']), waitOptions);
     await machines.lose(owner, 'none');
     await machines.start(owner);
     await expectValues(machines, owner, [...left, 'new']);
@@ -171,13 +171,13 @@ describe('the only replica of a partition, when it lost records', () => {
     const owner = await startAlone(machines);
     await machines.lose(owner, 'none');
     const disk = machines.diskOf(owner);
-    const folder = await folderOn(disk);
-    await disk.rename(folder, '/data/backup');
+    const directory = await directoryOn(disk);
+    await disk.rename(directory, '/data/backup');
     await machines.start(owner);
     expect(await toldOf(machines, topic, owner)).toEqual({ leader: -1, isr: [] });
     await machines.lose(owner, 'none');
-    await disk.remove(folder);
-    await disk.rename('/data/backup', folder);
+    await disk.remove(directory);
+    await disk.rename('/data/backup', directory);
     await machines.start(owner);
     await expectValues(machines, owner, whole);
   });

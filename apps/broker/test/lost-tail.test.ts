@@ -6,7 +6,7 @@ import { connectClient, createTopic, given, produceValues, valuesFrom } from '@s
 import { describe, expect, it, vi } from 'vitest';
 import { runBroker } from '../src/broker/start.ts';
 import { Machines, toldOf } from './machines.ts';
-import { patience } from './patience.ts';
+import { waitOptions } from './patience.ts';
 
 const topic = 'orders';
 const values = ['a', 'b', 'c'];
@@ -19,7 +19,7 @@ const values = ['a', 'b', 'c'];
 async function comeBackAlone(
   machines: Machines,
   loss: DiskLoss,
-): Promise<{ first: number; back: number; witness: number }> {
+): Promise<{ first: number; back: number; otherBroker: number }> {
   await Promise.all([1, 2, 3].map((id) => machines.start(id)));
   {
     await using client = await connectClient(machines.bootstrapOf(1));
@@ -27,45 +27,45 @@ async function comeBackAlone(
   }
   const { leader: first, isr } = await toldOf(machines, topic, 1);
   const back = given(isr.find((id) => id !== first));
-  const witness = given([1, 2, 3].find((id) => !isr.includes(id)));
+  const otherBroker = given([1, 2, 3].find((id) => !isr.includes(id)));
   {
     await using client = await connectClient(machines.bootstrapOf(first));
-    await vi.waitFor(() => produceValues(client, topic, values), patience);
+    await vi.waitFor(() => produceValues(client, topic, values), waitOptions);
   }
   // Below min.insync.replicas nothing more is acknowledged: whoever leaves now has everything, as far as it keeps it.
   await machines.lose(back, loss);
   const alone = { leader: first, isr: [first] };
-  await vi.waitFor(async () => expect(await toldOf(machines, topic, witness)).toEqual(alone), patience);
+  await vi.waitFor(async () => expect(await toldOf(machines, topic, otherBroker)).toEqual(alone), waitOptions);
   await machines.lose(first, 'none');
   await machines.start(back);
-  return { first, back, witness };
+  return { first, back, otherBroker };
 }
 
-async function expectBothInSync(machines: Machines, leader: number, witness: number): Promise<void> {
+async function expectBothInSync(machines: Machines, leader: number, otherBroker: number): Promise<void> {
   await vi.waitFor(async () => {
-    const told = await toldOf(machines, topic, witness);
+    const told = await toldOf(machines, topic, otherBroker);
     expect([told.leader, told.isr.length]).toEqual([leader, 2]);
     await using client = await connectClient(machines.bootstrapOf(leader));
     expect(await valuesFrom(client, topic)).toEqual(values);
-  }, patience);
+  }, waitOptions);
 }
 
 describe('a copy that was in sync and comes back alone', () => {
   it('leads when only its process had ended: it has everything', async () => {
     await using machines = new Machines({ flushPolicy: 'os' });
-    const { first, back, witness } = await comeBackAlone(machines, 'none');
-    await vi.waitFor(async () => expect((await toldOf(machines, topic, witness)).leader).toBe(back), patience);
+    const { first, back, otherBroker } = await comeBackAlone(machines, 'none');
+    await vi.waitFor(async () => expect((await toldOf(machines, topic, otherBroker)).leader).toBe(back), waitOptions);
     await machines.start(first);
-    await expectBothInSync(machines, back, witness);
+    await expectBothInSync(machines, back, otherBroker);
   });
 
   it('does not after a loss of power under flush.policy=os: whoever has more leads when it is back (KIP-966)', async () => {
     await using machines = new Machines({ flushPolicy: 'os' });
-    const { first, witness } = await comeBackAlone(machines, 'unsynced');
+    const { first, otherBroker } = await comeBackAlone(machines, 'unsynced');
     const nobody = { leader: -1, isr: [] };
-    await vi.waitFor(async () => expect(await toldOf(machines, topic, witness)).toEqual(nobody), patience);
+    await vi.waitFor(async () => expect(await toldOf(machines, topic, otherBroker)).toEqual(nobody), waitOptions);
     await machines.start(first);
-    await expectBothInSync(machines, first, witness);
+    await expectBothInSync(machines, first, otherBroker);
   });
 });
 
@@ -79,23 +79,23 @@ it('does not lead without the files whose records the journal keeps, even withou
   const { leader } = await toldOf(machines, topic, 1);
   {
     await using client = await connectClient(machines.bootstrapOf(leader));
-    await vi.waitFor(() => produceValues(client, topic, values), patience);
+    await vi.waitFor(() => produceValues(client, topic, values), waitOptions);
   }
   const disk = machines.diskOf(leader);
-  const topicFolder = `/data/topics/${topic}`;
-  const folder = `${topicFolder}/${given((await disk.list(topicFolder))[0]).name}/0`;
+  const topicDirectory = `/data/topics/${topic}`;
+  const directory = `${topicDirectory}/${given((await disk.list(topicDirectory))[0]).name}/0`;
   await machines.lose(leader, 'none');
-  await disk.rename(folder, '/data/unmounted');
+  await disk.rename(directory, '/data/unmounted');
   await disk.remove('/data/high-watermarks');
   for (let start = 0; start < 2; start++) {
     await machines.start(leader);
     expect((await toldOf(machines, topic, leader)).leader).toBe(-1);
     await machines.lose(leader, 'none');
   }
-  await disk.rename('/data/unmounted', folder);
+  await disk.rename('/data/unmounted', directory);
   await machines.start(leader);
   await using client = await connectClient(machines.bootstrapOf(leader));
-  await vi.waitFor(async () => expect(await valuesFrom(client, topic)).toEqual(values), patience);
+  await vi.waitFor(async () => expect(await valuesFrom(client, topic)).toEqual(values), waitOptions);
 });
 
 it('notices missing files after a loss of power, and accepts the unsynced records that it has cost', async () => {

@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { expect, vi } from 'vitest';
 import { type Cli, runCli, startCli } from './cli-process.ts';
-import { patience } from './patience.ts';
+import { waitOptions } from './patience.ts';
 
 /** A loopback address that no other process's test has, for each machine: all of them can use the same ports. */
 export function hostOf(machine: number): string {
@@ -58,7 +58,7 @@ export async function startMachine(
     await vi.waitUntil(async () => {
       for (const { pid, args } of await listProcesses()) if (isOfMachine(args)) killIfRunning(pid);
       return hasEnded;
-    }, patience);
+    }, waitOptions);
   };
   await cli.line(processes === 1 ? /^streambus ready/ : new RegExp(`^streambus ready .* processes=${processes} in`));
   return {
@@ -106,12 +106,12 @@ function killIfRunning(pid: number): void {
 }
 
 /** Runs a client command that knows one address, until it succeeds, and returns its JSON output. */
-export async function ask<Answer>(bootstrap: string, ...args: readonly string[]): Promise<Answer> {
+export async function ask<Result>(bootstrap: string, ...args: readonly string[]): Promise<Result> {
   return await vi.waitFor(async () => {
     const { code, stdout, stderr } = await runCli([...args, '--json', '--bootstrap', bootstrap]);
     expect([code, stderr]).toEqual([0, expect.any(String)]);
     return JSON.parse(stdout);
-  }, patience);
+  }, waitOptions);
 }
 
 /** The replicas of each partition of a topic, the preferred leader first. */
@@ -137,7 +137,7 @@ export async function numbersIn(bootstrap: string, topic: string): Promise<reado
     expect([code, stderr]).toEqual([0, '']);
     const numbers = stdout.trim().split('\n').map(Number);
     return [...new Set(numbers)].sort((one, other) => one - other);
-  }, patience);
+  }, waitOptions);
 }
 
 /** Resolves when a path of the machine's admin listener answers 200. */
@@ -147,5 +147,5 @@ export async function untilHealthy(machine: number, path: string): Promise<strin
     const text = await response.text();
     expect([response.status, text]).toEqual([200, expect.any(String)]);
     return text;
-  }, patience);
+  }, waitOptions);
 }

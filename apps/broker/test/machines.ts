@@ -65,8 +65,8 @@ export interface Told {
   readonly isr: readonly number[];
 }
 
-export async function toldOf(machines: Machines, topic: string, witness: number): Promise<Told> {
-  await using client = await connectClient(machines.bootstrapOf(witness));
+export async function toldOf(machines: Machines, topic: string, otherBroker: number): Promise<Told> {
+  await using client = await connectClient(machines.bootstrapOf(otherBroker));
   const { topics } = await client.call(apis.metadata, 9, { topics: [{ name: topic }] });
   const { leaderId: leader, isrNodes: isr } = given(given(topics[0]).partitions[0]);
   return { leader, isr };

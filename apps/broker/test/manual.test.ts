@@ -2,7 +2,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { makeFolder, runCli } from './cli-process.ts';
+import { makeDirectory, runCli } from './cli-process.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
@@ -47,9 +47,9 @@ function shownCommands(): ReadonlyMap<string, ReadonlySet<string>> {
 }
 
 describe('the manual', () => {
-  it.each(['docs', 'docs/formats'])('has an index of all pages in %s', (folder) => {
-    const names = readdirSync(join(root, folder)).filter((name) => /^[a-z].*\.md$/.test(name));
-    expect(names.filter((name) => !read(`${folder}/README.md`).includes(`](${name})`))).toEqual([]);
+  it.each(['docs', 'docs/formats'])('has an index of all pages in %s', (directory) => {
+    const names = readdirSync(join(root, directory)).filter((name) => /^[a-z].*\.md$/.test(name));
+    expect(names.filter((name) => !read(`${directory}/README.md`).includes(`](${name})`))).toEqual([]);
   });
 
   it.each([...shownCommands()])('shows options that streambus %s has', async (command, options) => {
@@ -59,8 +59,8 @@ describe('the manual', () => {
   });
 
   it('has a configuration file for production that is accepted', async () => {
-    using folder = makeFolder();
-    const file = join(folder.path, 'broker.json');
+    using directory = makeDirectory();
+    const file = join(directory.path, 'broker.json');
     writeFileSync(file, blocksOf('docs/production.md', 'json')[0] ?? '');
     const { code, stdout, stderr } = await runCli(['config', '--config', file]);
     expect([code, stderr]).toEqual([0, '']);
@@ -70,14 +70,14 @@ describe('the manual', () => {
 
 /** All source text of the product. */
 function sources(): string {
-  const folders = ['packages', 'internal/kernel', 'internal/services', 'internal/tools', 'apps'].flatMap((group) =>
+  const directories = ['packages', 'internal/kernel', 'internal/services', 'internal/tools', 'apps'].flatMap((group) =>
     readdirSync(join(root, group)).map((name) => `${group}/${name}/src`),
   );
-  return folders
-    .flatMap((folder) =>
-      readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
+  return directories
+    .flatMap((directory) =>
+      readdirSync(join(root, directory), { recursive: true, encoding: 'utf8' })
         .filter((name) => name.endsWith('.ts') && !name.endsWith('.test.ts'))
-        .map((name) => read(`${folder}/${name}`)),
+        .map((name) => read(`${directory}/${name}`)),
     )
     .join('\n');
 }

@@ -5,7 +5,7 @@ import { makeBrokerConfig } from '@streambus/settings';
 import { connectClient, createTopic, errorName, given } from '@streambus-testing/broker';
 import { expect, it, vi } from 'vitest';
 import { runBroker } from '../src/broker/start.ts';
-import { patience } from './patience.ts';
+import { waitOptions } from './patience.ts';
 
 const topic = 'large';
 /** Together more than a log takes before the disk has written any of it. */
@@ -25,7 +25,7 @@ it('records that come faster than the disk takes them wait, and keep their order
   await using client = await connectClient(broker.bootstrap);
   await createTopic(client, topic);
   const release = disk.hang();
-  const answers = Array.from({ length: requestCount }, () => {
+  const responses = Array.from({ length: requestCount }, () => {
     const records = encodeRecordBatch([{ value: new Uint8Array(recordBytes) }], { timestamp: Date.now() });
     const topicData = [{ name: topic, partitionData: [{ index: 0, records }] }];
     return client.call(apis.produce, 9, { acks: 1, timeoutMs: 30_000, topicData });
@@ -35,9 +35,9 @@ it('records that come faster than the disk takes them wait, and keep their order
     const metrics = await (await fetch(`http://${host}:${port}/metrics`)).text();
     const [, bytes] = /^streambus_produced_bytes_total\{topic="large"\} (.+)$/m.exec(metrics) ?? [];
     expect(Number(bytes)).toBeGreaterThan(queuedBytes - 2 * recordBytes);
-  }, patience);
+  }, waitOptions);
   release();
-  const parts = (await Promise.all(answers)).map(({ responses }) => given(responses[0]?.partitionResponses[0]));
+  const parts = (await Promise.all(responses)).map(({ responses }) => given(responses[0]?.partitionResponses[0]));
   expect(parts.map(({ errorCode, baseOffset }) => `${errorName(errorCode)} at ${baseOffset}`)).toEqual(
     Array.from({ length: requestCount }, (_, offset) => `NONE at ${offset}`),
   );

@@ -6,7 +6,7 @@ import { connectClient, errorName, given, type ProtocolClient } from '@streambus
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { runBroker } from '../src/broker/start.ts';
 import { Machines, toldOf } from './machines.ts';
-import { patience } from './patience.ts';
+import { waitOptions } from './patience.ts';
 
 const topic = 'slow';
 
@@ -34,10 +34,10 @@ it.each([1, -1])('acks=%i waits for the disk, however short the time that the cl
   await clock.until(client.call(apis.createTopics, 7, { topics }));
   expect(await clock.until(produceWithin(client, 0, acks))).toBe('NONE');
   const release = disk.hang();
-  const answer = produceWithin(client, 5, acks);
+  const response = produceWithin(client, 5, acks);
   await clock.advance(1000);
   release();
-  expect(await clock.until(answer)).toBe('NONE');
+  expect(await clock.until(response)).toBe('NONE');
 });
 
 it('acks=all does not wait longer than that for the other replicas', async () => {
@@ -50,7 +50,7 @@ it('acks=all does not wait longer than that for the other replicas', async () =>
     assignments: [{ partitionIndex: 0, brokerIds: [1, 2, 3] }],
   };
   await client.call(apis.createTopics, 7, { topics: [{ name: topic, ...placement, configs: [] }], timeoutMs: 10_000 });
-  await vi.waitFor(async () => expect((await toldOf(machines, topic, 1)).isr).toHaveLength(3), patience);
+  await vi.waitFor(async () => expect((await toldOf(machines, topic, 1)).isr).toHaveLength(3), waitOptions);
   expect(await produceWithin(client, 10_000, -1)).toBe('NONE');
   const release = machines.diskOf(3).hang();
   expect(await produceWithin(client, 50, -1)).toBe('REQUEST_TIMED_OUT');

@@ -19,10 +19,10 @@ import { connectClient } from '@streambus-testing/broker';
 import { type StartBrokerOptions, startBroker } from 'streambus';
 import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { runBroker } from '../src/broker/start.ts';
-import { makeFolder, runCli } from './cli-process.ts';
+import { makeDirectory, runCli } from './cli-process.ts';
 
-const folder = makeFolder();
-const [backup, temporary] = [join(folder.path, 'backup'), join(folder.path, 'temporary')];
+const directory = makeDirectory();
+const [backup, temporary] = [join(directory.path, 'backup'), join(directory.path, 'temporary')];
 const yearAgoMs = Date.now() - 365 * 86_400_000;
 const headers = [
   { key: 'b', value: null },
@@ -110,7 +110,7 @@ beforeAll(async () => {
     logRetentionMs: -1,
     messageMaxBytes: 900_000,
   };
-  const source = await start({ storage: { dir: join(folder.path, 'source') }, config });
+  const source = await start({ storage: { dir: join(directory.path, 'source') }, config });
   const codec = await createCompression().load('gzip');
   for (const [name, { config = {}, later, records }] of Object.entries(topics)) {
     await source.admin.createTopic(name, { config });
@@ -138,7 +138,7 @@ afterEach(() => {
 
 afterAll(async () => {
   await target.close();
-  folder[Symbol.dispose]();
+  directory[Symbol.dispose]();
 });
 
 async function copy(
@@ -197,10 +197,10 @@ it('turns retention off on request, and warns that another name has other ACLs',
 });
 
 it('keeps remote storage if the target cluster has it', async () => {
-  const location = join(folder.path, 'other-backup');
+  const location = join(directory.path, 'other-backup');
   mkdirSync(location);
   const config = { ...small, ...remote, backupLocation: `file:${location}`, logRetentionMs: -1 };
-  const tiering = await start({ storage: { dir: join(folder.path, 'tiering') }, config });
+  const tiering = await start({ storage: { dir: join(directory.path, 'tiering') }, config });
   try {
     expect((await copy(tiering, { topic: 'tiered' })).notes).toEqual([
       expect.stringContaining('inherits max.message.bytes'),
@@ -294,10 +294,10 @@ it('fails, and leaves the topic alone, if it is deleted and created again during
 });
 
 it('names no changed setting if both clusters have the defaults', async () => {
-  const location = join(folder.path, 'plain-backup');
+  const location = join(directory.path, 'plain-backup');
   mkdirSync(location);
   const config = { ...small, logSegmentBytes: 2 ** 30 };
-  const storage = { dir: join(folder.path, 'plain') };
+  const storage = { dir: join(directory.path, 'plain') };
   const source = await start({ storage, config: { ...config, backupLocation: `file:${location}` } });
   await source.admin.createTopic('plain');
   await source.write('plain', encodeRecordBatch([{ value: 'a' }], { timestamp: Date.now() }));
@@ -328,7 +328,7 @@ it('restores a damaged backup only as a failure, unless the loss is accepted', a
   expect(await runCli([...one, '--accept-loss'])).toMatchObject({ code: 0, stdout: lacks });
   expect((await copy(target, { topic: 'punctual', as: 'intact' })).copied).toMatchObject([{ records: 1 }]);
 
-  const dir = join(folder.path, 'new cluster');
+  const dir = join(directory.path, 'new cluster');
   const { code, stdout } = await runCli([...from, '--data-dir', dir, '--node-id', '0']);
   expect({ code, stdout }).toEqual({ code: 1, stdout: lacks });
   expect(stdout).toContain(
@@ -348,10 +348,10 @@ it('restores a damaged backup only as a failure, unless the loss is accepted', a
 });
 
 it('is not throttled by the quotas of the saved cluster', async () => {
-  const from = join(folder.path, 'throttled-backup');
+  const from = join(directory.path, 'throttled-backup');
   mkdirSync(from);
   const source = await start({
-    storage: { dir: join(folder.path, 'throttled') },
+    storage: { dir: join(directory.path, 'throttled') },
     config: { ...small, backupLocation: `file:${from}` },
   });
   await source.admin.createTopic('throttled');

@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { type Cli, freePort, startCli } from './cli-process.ts';
 import { listProcesses } from './machine-processes.ts';
-import { patience } from './patience.ts';
+import { waitOptions } from './patience.ts';
 
 async function startDev(environment: Record<string, string> = {}) {
   const address = `127.0.0.1:${await freePort()}`;
@@ -49,5 +49,5 @@ it('passes no preload on, replaces a killed process, and leaves none behind when
   const [child] = await childrenOf(broker.cli);
   expect(await isRunning(child)).toBe(true);
   broker.cli.process.kill('SIGKILL');
-  await vi.waitUntil(async () => !(await isRunning(child)), patience);
+  await vi.waitUntil(async () => !(await isRunning(child)), waitOptions);
 });

@@ -2,7 +2,7 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { type StartBrokerOptions, startBroker } from 'streambus';
 import { expect, it } from 'vitest';
-import { makeFolder, runCli } from './cli-process.ts';
+import { makeDirectory, runCli } from './cli-process.ts';
 
 async function start(dir: string, config: StartBrokerOptions['config'] = {}) {
   const broker = await startBroker({ storage: { dir }, config });
@@ -22,10 +22,13 @@ async function start(dir: string, config: StartBrokerOptions['config'] = {}) {
 }
 
 it('a restored registry has its schemas, and gives no id a second time', async () => {
-  using folder = makeFolder();
-  const backup = join(folder.path, 'backup');
+  using directory = makeDirectory();
+  const backup = join(directory.path, 'backup');
   mkdirSync(backup);
-  const first = await start(join(folder.path, 'first'), { backupLocation: `file:${backup}`, backupMaxDelayMs: 1000 });
+  const first = await start(join(directory.path, 'first'), {
+    backupLocation: `file:${backup}`,
+    backupMaxDelayMs: 1000,
+  });
   await first.register('orders', '"int"');
   await first.register('orders', '"long"');
   await first.register('gone', '"string"');
@@ -35,7 +38,7 @@ it('a restored registry has its schemas, and gives no id a second time', async (
   await first.broker.close();
 
   const from = ['restore', '--from', `file:${backup}`];
-  const dir = join(folder.path, 'restored');
+  const dir = join(directory.path, 'restored');
   expect(await runCli([...from, '--data-dir', dir])).toMatchObject({ code: 0, stderr: '' });
   const restored = await start(dir);
   expect(await restored.ask('GET', '/schemas')).toEqual(schemas);
@@ -44,7 +47,7 @@ it('a restored registry has its schemas, and gives no id a second time', async (
   expect(await restored.register('next', '"bytes"')).toMatchObject(afterLostIds);
   await restored.broker.close();
 
-  const other = await start(join(folder.path, 'other'));
+  const other = await start(join(directory.path, 'other'));
   const copied = await runCli([...from, '--bootstrap', other.broker.bootstrap, '--topic', '_schemas']);
   expect(copied).toMatchObject({ code: 0, stderr: '' });
   expect(await other.ask('GET', '/subjects/orders/versions')).toEqual([1, 2]);
@@ -53,8 +56,8 @@ it('a restored registry has its schemas, and gives no id a second time', async (
 });
 
 it('gives no id a second time after records of _schemas were deleted', async () => {
-  using folder = makeFolder();
-  const first = await start(folder.path);
+  using directory = makeDirectory();
+  const first = await start(directory.path);
   await first.register('orders', '"int"');
   const run = async (...command: string[]) =>
     expect(await runCli([...command, '--bootstrap', first.broker.bootstrap])).toMatchObject({ code: 0 });
@@ -63,7 +66,7 @@ it('gives no id a second time after records of _schemas were deleted', async () 
   await run('topics', 'alter', '_schemas', '--config', 'cleanup.policy=compact');
   await first.broker.close();
 
-  const second = await start(folder.path);
+  const second = await start(directory.path);
   const { id } = (await second.register('next', '"bytes"')) as { id: number };
   const later = await second.register('later', '"long"');
   await second.broker.close();
@@ -72,9 +75,9 @@ it('gives no id a second time after records of _schemas were deleted', async () 
 });
 
 it('refuses a second --topic, rather than restoring only one of them', async () => {
-  using folder = makeFolder();
+  using directory = makeDirectory();
   expect(
-    await runCli(['restore', '--from', `file:${folder.path}`, '--topic', 'orders', '--topic', '_schemas']),
+    await runCli(['restore', '--from', `file:${directory.path}`, '--topic', 'orders', '--topic', '_schemas']),
   ).toMatchObject({
     code: 2,
     stderr: expect.stringContaining('--topic is given twice'),

@@ -2,7 +2,7 @@ import { apis } from '@streambus/kafka';
 import { connectClient, createTopic, fresh, given, produceValues, valuesFrom } from '@streambus-testing/broker';
 import { type RunningCluster, startCluster } from 'streambus';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { patience } from './patience.ts';
+import { waitOptions } from './patience.ts';
 
 let cluster: RunningCluster;
 
@@ -17,7 +17,7 @@ async function leadersOf(topic: string, told: number): Promise<readonly number[]
 
 /** Resolves when a broker tells these leaders. */
 async function untilLed(topic: string, told: number, leaders: readonly number[]): Promise<void> {
-  await vi.waitFor(async () => expect(await leadersOf(topic, told)).toEqual(leaders), patience);
+  await vi.waitFor(async () => expect(await leadersOf(topic, told)).toEqual(leaders), waitOptions);
 }
 
 /** A topic of which each broker leads one partition: their numbers, by broker. */
@@ -46,14 +46,14 @@ describe('a cluster of three processes', () => {
     const { topic, leaders } = await spreadTopic();
     const leader = given(leaders[0]);
     await using writer = await connectClient(cluster.bootstrapOf(leader));
-    await vi.waitFor(() => produceValues(writer, topic, ['kept']), patience);
-    const witness = given(cluster.ids.find((id) => id !== leader));
+    await vi.waitFor(() => produceValues(writer, topic, ['kept']), waitOptions);
+    const otherBroker = given(cluster.ids.find((id) => id !== leader));
     await cluster.kill(leader);
-    await untilLed(topic, witness, without(leaders, leader));
+    await untilLed(topic, otherBroker, without(leaders, leader));
     await cluster.restart(leader);
-    await untilLed(topic, witness, leaders);
+    await untilLed(topic, otherBroker, leaders);
     await using reader = await connectClient(cluster.bootstrapOf(leader));
-    await vi.waitFor(async () => expect(await valuesFrom(reader, topic)).toEqual(['kept']), patience);
+    await vi.waitFor(async () => expect(await valuesFrom(reader, topic)).toEqual(['kept']), waitOptions);
   });
 
   it('moves on without a broker that is cut off, and lets it in when it is back', async () => {

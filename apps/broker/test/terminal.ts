@@ -1,7 +1,7 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { vi } from 'vitest';
 import { binary } from './cli-process.ts';
-import { patience } from './patience.ts';
+import { waitOptions } from './patience.ts';
 
 /** A program in a terminal of its own. */
 export interface Terminal extends AsyncDisposable {
@@ -56,7 +56,7 @@ export function startTerminal(command: string, options: TerminalOptions = {}): T
         if (match === null) throw new Error(`no ${pattern} in ${JSON.stringify(written.slice(seen).slice(-2000))}`);
         seen += match.index + match[0].length;
         return match;
-      }, patience),
+      }, waitOptions),
     type: (keys) => void child.stdin.write(keys),
     ended,
     async [Symbol.asyncDispose]() {

@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, it } from 'vitest';
-import { binary, makeFolder, runCli } from './cli-process.ts';
+import { binary, makeDirectory, runCli } from './cli-process.ts';
 
 const inNetwork = ['--net', 'sh', '-c', 'ip link set lo up && echo up'];
 const hasNamespaces = spawnSync('unshare', inNetwork, { encoding: 'utf8' }).stdout === 'up\n';
@@ -17,15 +17,15 @@ const commands = block.trimEnd().split('\n');
 it.skipIf(!hasNamespaces)(
   `three commands of docs/security.md start three brokers with TLS everywhere${reason}`,
   async () => {
-    using folder = makeFolder();
-    mkdirSync(join(folder.path, 'bin'));
-    mkdirSync(join(folder.path, 'empty'));
-    writeFileSync(join(folder.path, 'bin/streambus'), `#!/bin/sh\nexec '${process.execPath}' '${binary}' "$@"\n`, {
+    using directory = makeDirectory();
+    mkdirSync(join(directory.path, 'bin'));
+    mkdirSync(join(directory.path, 'empty'));
+    writeFileSync(join(directory.path, 'bin/streambus'), `#!/bin/sh\nexec '${process.execPath}' '${binary}' "$@"\n`, {
       mode: 0o755,
     });
     const options = {
-      cwd: join(folder.path, 'empty'),
-      env: { ...process.env, PATH: `${folder.path}/bin:${process.env['PATH']}` },
+      cwd: join(directory.path, 'empty'),
+      env: { ...process.env, PATH: `${directory.path}/bin:${process.env['PATH']}` },
     };
     const network = spawn('unshare', ['--net', 'sh', '-c', 'ip link set lo up && echo up && exec sleep 600']);
     await new Promise((resolve) => network.stdout.once('data', resolve));
@@ -62,11 +62,9 @@ it.skipIf(!hasNamespaces)(
         .sort((one, other) => one - other);
       expect(ports).toEqual([9092, 9093, 9094, 9644, 9645, 9646, 19092, 19093, 19094]);
       for (const port of ports) {
-        const authority = '-CAfile streambus-certs/authority.pem -verify_return_error';
+        const ca = '-CAfile streambus-certs/authority.pem -verify_return_error';
         // The broker may close the connection first, which openssl counts as an error.
-        const handshake = await run(`openssl s_client -connect 127.0.0.1:${port} ${authority}`).catch(
-          ({ stdout }) => stdout,
-        );
+        const handshake = await run(`openssl s_client -connect 127.0.0.1:${port} ${ca}`).catch(({ stdout }) => stdout);
         expect(handshake, `port ${port}`).toContain('Verify return code: 0 (ok)');
       }
     } finally {
@@ -81,13 +79,13 @@ it.skipIf(!hasNamespaces)(
 const hasKeytool = spawnSync('keytool', ['-help']).error === undefined;
 
 it.skipIf(!hasKeytool)('Java accepts the CA certificate (needs keytool)', async () => {
-  using folder = makeFolder();
-  await runCli(['certs', 'create', '--client', 'billing'], { cwd: folder.path });
+  using directory = makeDirectory();
+  await runCli(['certs', 'create', '--client', 'billing'], { cwd: directory.path });
   const store = ['-keystore', 'trust.p12', '-storepass', 'changeit'];
   execFileSync('keytool', ['-importcert', '-noprompt', '-file', 'streambus-certs/authority.pem', ...store], {
-    cwd: folder.path,
+    cwd: directory.path,
     stdio: 'ignore',
   });
-  const listed = execFileSync('keytool', ['-list', ...store], { cwd: folder.path, encoding: 'utf8' });
+  const listed = execFileSync('keytool', ['-list', ...store], { cwd: directory.path, encoding: 'utf8' });
   expect(listed).toContain('trustedCertEntry');
 });

@@ -2,38 +2,38 @@ import { mkdtemp, rename, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import * as tls from 'node:tls';
-import { createAuthority } from '@streambus/certificates';
+import { createCa } from '@streambus/certificates';
 import { apis, createProtocolClient } from '@streambus/kafka';
 import { createNodeNetwork, createNodeTls, nodeClock } from '@streambus/runtime/node';
 import { createRecordingLogger } from '@streambus/runtime/testing';
 import { startBroker } from 'streambus';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { patience } from './patience.ts';
+import { waitOptions } from './patience.ts';
 
 const validity = { notBefore: new Date(Date.now() - 60_000), notAfter: new Date(Date.now() + 90 * 24 * 3_600_000) };
-const authority = createAuthority({ name: 'Orders', validity });
+const ca = createCa({ name: 'Orders', validity });
 const issue = (...names: readonly string[]) =>
-  authority.issue({ subject: 'test', names, roles: ['client', 'server'], validity });
+  ca.issue({ subject: 'test', names, roles: ['client', 'server'], validity });
 const listeners = [{ name: 'SSL', host: '127.0.0.1', port: 0 }];
-let folder: string;
+let directory: string;
 
 beforeAll(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'streambus-'));
-  await Promise.all([writeKeyStore('broker-1'), writeFile(join(folder, 'ca.pem'), authority.certificate)]);
+  directory = await mkdtemp(join(tmpdir(), 'streambus-'));
+  await Promise.all([writeKeyStore('broker-1'), writeFile(join(directory, 'ca.pem'), ca.certificate)]);
 });
 
-afterAll(() => rm(folder, { recursive: true }));
+afterAll(() => rm(directory, { recursive: true }));
 
 /** As `streambus certs` writes it: in one file, which is replaced as a whole. */
 async function writeKeyStore(name: string): Promise<void> {
   const { privateKey, certificate } = issue('localhost', name);
-  await writeFile(join(folder, 'new.pem'), privateKey + certificate, { mode: 0o600 });
-  await rename(join(folder, 'new.pem'), join(folder, 'broker.pem'));
+  await writeFile(join(directory, 'new.pem'), privateKey + certificate, { mode: 0o600 });
+  await rename(join(directory, 'new.pem'), join(directory, 'broker.pem'));
 }
 
 /** The names in the certificate that new clients get. */
 async function namesAt(port: number): Promise<string | undefined> {
-  const socket = tls.connect({ host: '127.0.0.1', port, ca: authority.certificate, servername: 'localhost' });
+  const socket = tls.connect({ host: '127.0.0.1', port, ca: ca.certificate, servername: 'localhost' });
   try {
     await new Promise((resolve, reject) => socket.once('secureConnect', resolve).once('error', reject));
     return socket.getPeerX509Certificate()?.subjectAltName;
@@ -49,8 +49,8 @@ describe('a listener with TLS', () => {
       logger,
       config: {
         listeners,
-        sslKeystoreLocation: join(folder, 'broker.pem'),
-        sslTruststoreLocation: join(folder, 'ca.pem'),
+        sslKeystoreLocation: join(directory, 'broker.pem'),
+        sslTruststoreLocation: join(directory, 'ca.pem'),
         sslClientAuth: 'requested',
       },
     });
@@ -62,9 +62,9 @@ describe('a listener with TLS', () => {
     expect((await metadata()).brokers).toMatchObject([broker.kafkaAddress]);
 
     await writeKeyStore('renewed');
-    await vi.waitFor(async () => expect(await namesAt(broker.kafkaAddress.port)).toContain('renewed'), patience);
-    await writeFile(join(folder, 'broker.pem'), 'damaged');
-    await vi.waitFor(() => expect(JSON.stringify(logger.lines)).toContain('cannot be used'), patience);
+    await vi.waitFor(async () => expect(await namesAt(broker.kafkaAddress.port)).toContain('renewed'), waitOptions);
+    await writeFile(join(directory, 'broker.pem'), 'damaged');
+    await vi.waitFor(() => expect(JSON.stringify(logger.lines)).toContain('cannot be used'), waitOptions);
     expect(await namesAt(broker.kafkaAddress.port)).toContain('renewed');
     expect((await metadata()).brokers).toHaveLength(1);
     client.close();
@@ -72,9 +72,9 @@ describe('a listener with TLS', () => {
   });
 
   it('says what is wrong with its files, and refuses to start', async () => {
-    const config = { listeners, sslKeystoreLocation: join(folder, 'ca.pem') };
+    const config = { listeners, sslKeystoreLocation: join(directory, 'ca.pem') };
     await expect(startBroker({ config })).rejects.toThrow(
-      `ssl.keystore.location=${folder}/ca.pem contains no private key`,
+      `ssl.keystore.location=${directory}/ca.pem contains no private key`,
     );
   });
 });

@@ -3,19 +3,19 @@ import { createRecordingLogger } from '@streambus/runtime/testing';
 import { makeBrokerConfig } from '@streambus/settings';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { type RunningBroker, runBroker } from '../src/broker/start.ts';
-import { type Cli, makeFolder, startCli } from './cli-process.ts';
-import { patience } from './patience.ts';
+import { type Cli, makeDirectory, startCli } from './cli-process.ts';
+import { waitOptions } from './patience.ts';
 
 /** Loopback addresses that no other test uses. */
 const network = `127.${103 + ((process.pid >>> 8) % 100)}.${process.pid & 0xff}`;
 const peer = (id: number, port = 9093) => `${id}@${network}.${id}:${port}`;
 
 describe('a broker that waits for others says for whom and why, and stops at once', () => {
-  let folder: ReturnType<typeof makeFolder>;
+  let directory: ReturnType<typeof makeDirectory>;
   beforeAll(async () => {
-    folder = makeFolder();
+    directory = makeDirectory();
   });
-  afterAll(() => folder[Symbol.dispose]());
+  afterAll(() => directory[Symbol.dispose]());
 
   function start(id: number, ...args: readonly string[]): Cli {
     const listeners = ['--kafka-listen', `${network}.${id}:9092`, '--admin-listen', `${network}.${id}:9644`];
@@ -24,7 +24,7 @@ describe('a broker that waits for others says for whom and why, and stops at onc
       '--node-id',
       `${id}`,
       '--data-dir',
-      `${folder.path}/${args.join('')}${id}`,
+      `${directory.path}/${args.join('')}${id}`,
       ...listeners,
       ...args,
     ]);
@@ -32,7 +32,7 @@ describe('a broker that waits for others says for whom and why, and stops at onc
 
   /** What it says, in the log and to those who ask for its health; then it is told to stop. */
   async function reasonsOf(id: number, broker: Cli, reason: string, signal: 'SIGTERM' | 'SIGINT'): Promise<void> {
-    await vi.waitFor(() => expect(broker.stderr()).toContain(reason), patience);
+    await vi.waitFor(() => expect(broker.stderr()).toContain(reason), waitOptions);
     const response = await fetch(`http://${network}.${id}:9644/health/ready`);
     expect([response.status, await response.text()]).toEqual([503, expect.stringContaining(reason)]);
     broker.process.kill(signal);
@@ -58,7 +58,7 @@ describe('a broker that waits for others says for whom and why, and stops at onc
     await using two = start(2, '--peers', [peer(1, 9092), peer(2)].join());
     await Promise.all([
       reasonsOf(1, one, `waits for 2 of 2 voters: broker 2 at ${network}.2:9093 belongs to another cluster`, 'SIGINT'),
-      vi.waitFor(() => expect(two.stderr()).toContain(`broker 1 at ${network}.1:9092`), patience),
+      vi.waitFor(() => expect(two.stderr()).toContain(`broker 1 at ${network}.1:9092`), waitOptions),
     ]);
     two.process.kill('SIGTERM');
     expect(await two.ended).toMatchObject({ code: 0 });
@@ -77,7 +77,7 @@ it('a broker that has lost its majority asks nobody to take over when it stops',
     ),
   )) as [RunningBroker, RunningBroker];
   await two.close();
-  await vi.waitFor(() => expect(JSON.stringify(logger.lines)).toContain('waits for 2 of 2 voters'), patience);
+  await vi.waitFor(() => expect(JSON.stringify(logger.lines)).toContain('waits for 2 of 2 voters'), waitOptions);
   const told = logger.lines.length;
   await one.close();
   expect(logger.lines.slice(told).map(({ message }) => message)).not.toContainEqual(expect.stringMatching(/could not/));
@@ -107,7 +107,7 @@ it('brokers named by host find themselves and each other when a name appears lat
   };
   const starting = Promise.all([1, 2].map(start));
   // Longer than an attempt to connect.
-  await vi.waitFor(() => expect(JSON.stringify(logger.lines)).toContain('has not been resolved within'), patience);
+  await vi.waitFor(() => expect(JSON.stringify(logger.lines)).toContain('has not been resolved within'), waitOptions);
   // Where nobody is by now.
   slow.resolve([`${network}.99`]);
   for (const broker of await starting) await broker.close();

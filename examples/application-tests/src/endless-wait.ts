@@ -18,16 +18,16 @@ export const endlessWait = example<Partial<KafkaConfig>, TestBroker>({
     await producer.connect();
     await producer.send({ topic: orders.name, messages: [{ value: 'a tea' }] });
     await broker.pause();
-    const answer = producer.send({ topic: orders.name, messages: [{ value: 'two coffees' }] }).then(
+    const response = producer.send({ topic: orders.name, messages: [{ value: 'two coffees' }] }).then(
       () => 'stored',
       () => 'please try again',
     );
     try {
-      const patience = new Promise((resolve) => setTimeout(resolve, 5_000, 'none'));
-      assert.equal(await Promise.race([answer, patience]), 'please try again');
+      const timeout = new Promise((resolve) => setTimeout(resolve, 5_000, 'none'));
+      assert.equal(await Promise.race([response, timeout]), 'please try again');
     } finally {
       await broker.resume();
-      await answer;
+      await response;
       await producer.disconnect();
     }
   },

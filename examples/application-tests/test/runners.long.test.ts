@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 
-const folder = fileURLToPath(new URL('..', import.meta.url));
+const directory = fileURLToPath(new URL('..', import.meta.url));
 const run = promisify(execFile);
 
 /** As in a shell: what this runner has set would change the other one. */
@@ -13,7 +13,7 @@ const environment = Object.fromEntries(
 
 test('all examples run with Jest', async () => {
   const { stderr } = await run('npx', ['--no', 'jest', '--', '--config', 'jest/jest.config.json'], {
-    cwd: folder,
+    cwd: directory,
     env: { ...environment, NODE_OPTIONS: '--experimental-vm-modules' },
   });
   expect(stderr).toMatch(/^Tests: +20 passed, 20 total$/m);
@@ -23,7 +23,7 @@ test('all examples run with node:test', async () => {
   const { stdout } = await run(
     process.execPath,
     ['--conditions=@streambus/source', '--test', '--test-reporter=tap', 'node-test/applications.spec.ts'],
-    { cwd: folder, env: environment },
+    { cwd: directory, env: environment },
   );
   expect(stdout).toMatch(/^# pass 20$/m);
 });

@@ -4,7 +4,7 @@ import { connect } from '@streambus/client';
 import {
   freePort,
   type LineProcess,
-  makeTemporaryFolder,
+  makeTemporaryDirectory,
   runProgram,
   startLineProcess,
 } from '@streambus-testing/harness';
@@ -37,8 +37,8 @@ it('the examples work together', async () => {
   expect(await run('set-up')).toBe('orders is ready\nparcels is ready\nfailed-orders is ready\n');
   expect(await run('set-up')).toContain('orders is ready');
 
-  await using folder = await makeTemporaryFolder();
-  const file = `${folder.path}/orders.csv`;
+  await using directory = await makeTemporaryDirectory();
+  const file = `${directory.path}/orders.csv`;
   await writeFile(file, 'customer-1,tea,2\ncustomer-2,stone,1\ncustomer-1,cake,1\n');
   expect(await run('import-file', file)).toBe('imported 3 orders\n');
   expect(await run('last-hour')).toContain('tea: 2');

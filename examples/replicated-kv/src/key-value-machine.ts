@@ -3,7 +3,7 @@ import type { AppliedEntry, StateMachine } from '@streambus/raft-node';
 /** A write. With `ifVersion`, it applies only if the key has that version; 0 stands for a missing key. */
 export type Put = { readonly key: string; readonly value: string; readonly ifVersion?: number };
 /** The result of a write, and the key's current version: the index of the entry that wrote it. */
-export type PutAnswer = { readonly written: boolean; readonly version: number };
+export type PutResult = { readonly written: boolean; readonly version: number };
 export type Versioned = { readonly value: string; readonly version: number };
 
 export const toBytes = (value: unknown): Uint8Array => new TextEncoder().encode(JSON.stringify(value));

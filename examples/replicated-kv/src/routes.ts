@@ -1,6 +1,6 @@
 import { type RaftNode, RaftNodeError } from '@streambus/raft-node';
 import type { FastifyInstance } from 'fastify';
-import { fromBytes, type KeyValueMachine, type PutAnswer, toBytes } from './key-value-machine.ts';
+import { fromBytes, type KeyValueMachine, type PutResult, toBytes } from './key-value-machine.ts';
 
 type Put = { Params: { key: string }; Body: string };
 type Get = { Params: { key: string }; Querystring: { stale?: string } };
@@ -21,7 +21,7 @@ export function addRoutes(http: FastifyInstance, node: RaftNode, machine: KeyVal
   http.put<Put>('/keys/:key', async ({ params, body = '', headers }, reply) => {
     const ifMatch = headers['if-match']?.replaceAll('"', '');
     const put = { key: params.key, value: body, ...(ifMatch === undefined ? {} : { ifVersion: Number(ifMatch) }) };
-    const { written, version } = fromBytes<PutAnswer>(await node.proposeOnce(toBytes(put), { signal: deadline() }));
+    const { written, version } = fromBytes<PutResult>(await node.proposeOnce(toBytes(put), { signal: deadline() }));
     return reply
       .code(written ? 204 : 412)
       .header('etag', `"${version}"`)

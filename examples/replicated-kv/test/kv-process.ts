@@ -13,7 +13,7 @@ export interface KvEnvironment {
 }
 
 /** An HTTP response. */
-export interface KvAnswer {
+export interface KvResponse {
   readonly status: number;
   readonly version: number;
   readonly body: string;
@@ -41,21 +41,21 @@ export class KvProcess {
   }
 
   /** @param ifMatch - the version to be written over */
-  put(key: string, value: string, ifMatch?: number): Promise<KvAnswer> {
+  put(key: string, value: string, ifMatch?: number): Promise<KvResponse> {
     const headers = ifMatch === undefined ? {} : { 'if-match': `"${ifMatch}"` };
     return this.#fetch(`/keys/${key}`, { method: 'PUT', body: value, headers });
   }
 
-  get(path: string): Promise<KvAnswer> {
+  get(path: string): Promise<KvResponse> {
     return this.#fetch(path, {});
   }
 
   /** Adds a member, which is started afterwards. */
-  add(id: number, address: string): Promise<KvAnswer> {
+  add(id: number, address: string): Promise<KvResponse> {
     return this.#fetch(`/members/${id}`, { method: 'PUT', body: address });
   }
 
-  remove(id: number): Promise<KvAnswer> {
+  remove(id: number): Promise<KvResponse> {
     return this.#fetch(`/members/${id}`, { method: 'DELETE' });
   }
 
@@ -78,7 +78,7 @@ export class KvProcess {
     return this.#child.kill(signal);
   }
 
-  async #fetch(path: string, options: RequestInit): Promise<KvAnswer> {
+  async #fetch(path: string, options: RequestInit): Promise<KvResponse> {
     const response = await fetch(`${this.#url}${path}`, options);
     const version = Number(response.headers.get('etag')?.replaceAll('"', ''));
     return { status: response.status, version, body: await response.text() };

@@ -11,7 +11,7 @@ const network = `127.${2 + ((process.pid >>> 8) % 250)}.${process.pid & 0xff}`;
 
 describe('three processes', () => {
   const nodes = new Map<number, KvProcess>();
-  let folder: string;
+  let directory: string;
 
   const node = (id: number): KvProcess => {
     const found = nodes.get(id);
@@ -26,20 +26,20 @@ describe('three processes', () => {
       KV_ID: `${id}`,
       KV_MEMBERS: ids.map((member) => `${network}.${member}:7001`).join(),
       KV_HTTP: `${network}.${id}:8001`,
-      KV_DATA: join(folder, `${id}`),
+      KV_DATA: join(directory, `${id}`),
       ...options,
     });
     nodes.set(id, started);
   }
 
   beforeAll(async () => {
-    folder = await mkdtemp(join(tmpdir(), 'replicated-kv-'));
+    directory = await mkdtemp(join(tmpdir(), 'replicated-kv-'));
     await Promise.all(ids.map((id) => start(id)));
   });
 
   afterAll(async () => {
     await Promise.all(living().map((one) => one.end('SIGKILL')));
-    await rm(folder, { recursive: true });
+    await rm(directory, { recursive: true });
   });
 
   it('what is written through one node is read through each of them', async () => {
@@ -74,15 +74,15 @@ describe('three processes', () => {
   it('the leader is killed: acknowledged writes are readable on the other nodes, and on it after a restart', async () => {
     const leader = await node(1).leader();
     const acknowledged = new Map<string, string>();
-    const isAnswered = async (through: KvProcess, key: string, value: string): Promise<boolean> => {
+    const hasResponse = async (through: KvProcess, key: string, value: string): Promise<boolean> => {
       // The one that is killed may have written it or not, so it is written again.
-      const answer = await through.put(key, value).catch(() => undefined);
-      return answer?.status === 204;
+      const result = await through.put(key, value).catch(() => undefined);
+      return result?.status === 204;
     };
     const write = async (writer: number): Promise<void> => {
       const key = `writer-${writer}`;
       for (let number = 1; number <= 30; number++) {
-        for (let turn = writer; !(await isAnswered(inTurn(turn), key, `${number}`)); turn++);
+        for (let turn = writer; !(await hasResponse(inTurn(turn), key, `${number}`)); turn++);
         acknowledged.set(key, `${number}`);
         const reader = inTurn(writer + number);
         const seen = await reader.get(`/keys/${key}`).catch(() => undefined);

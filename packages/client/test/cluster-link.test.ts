@@ -62,9 +62,9 @@ it('returns to an earlier id that the brokers agree on', async () => {
 it.each(['is opening', 'waits for metadata'])('closes a lane whose connection %s', async (stage) => {
   const { clock, link, refresh } = await start();
   if (stage === 'is opening') await refresh(oldId, [oldId, oldId, oldId]);
-  const lane = link.openLane('fetch');
-  const connecting = link.connect({ broker: 0 }, lane).catch((thrown: unknown) => thrown);
+  const connectionId = link.reserveConnection('fetch');
+  const connecting = link.connect({ broker: 0 }, connectionId).catch((thrown: unknown) => thrown);
   await Promise.resolve();
-  link.closeLane(lane);
+  link.releaseConnection(connectionId);
   expect(await clock.until(connecting)).toMatchObject({ code: 'CLIENT_CLOSED' });
 });

@@ -9,9 +9,9 @@ import { fileURLToPath } from 'node:url';
  * Generates the message classes from the schemas. With `--check` it writes nothing and fails when what is in the tree
  * is not what would be generated.
  */
-const packageFolder = dirname(dirname(fileURLToPath(import.meta.url)));
-const generatedFolder = join(packageFolder, 'src', 'generated');
-const schemas = ['raft.proto', 'metadata.proto'].map((name) => join(packageFolder, 'proto', name));
+const packageDirectory = dirname(dirname(fileURLToPath(import.meta.url)));
+const generatedDirectory = join(packageDirectory, 'src', 'generated');
+const schemas = ['raft.proto', 'metadata.proto'].map((name) => join(packageDirectory, 'proto', name));
 const pbjs = join(dirname(createRequire(import.meta.url).resolve('protobufjs-cli/package.json')), 'bin', 'pbjs');
 const options = [
   ...['--target', 'static-module', '--wrap', 'esm', '--dts', '--dependency', 'protobufjs/minimal.js'],
@@ -21,17 +21,17 @@ const options = [
 ];
 
 function generate(): Map<string, string> {
-  const folder = mkdtempSync(join(tmpdir(), 'streambus-codec-'));
+  const directory = mkdtempSync(join(tmpdir(), 'streambus-codec-'));
   try {
-    const out = join(folder, 'wire.js');
+    const out = join(directory, 'wire.js');
     execFileSync(process.execPath, [pbjs, ...options, '--out', out, ...schemas], { stdio: 'inherit' });
     return new Map([
       ['wire.js', withPlainFields(withNumberDefaults(withoutComments(readFileSync(out, 'utf8'))))],
       // With --force-number no field is a Long, and the package of that name is not installed.
-      ['wire.d.ts', readFileSync(join(folder, 'wire.d.ts'), 'utf8').replace('import Long = require("long");\n', '')],
+      ['wire.d.ts', readFileSync(join(directory, 'wire.d.ts'), 'utf8').replace('import Long = require("long");\n', '')],
     ]);
   } finally {
-    rmSync(folder, { recursive: true });
+    rmSync(directory, { recursive: true });
   }
 }
 
@@ -63,7 +63,7 @@ function withPlainFields(code: string): string {
 
 const isCheck = process.argv.includes('--check');
 for (const [name, content] of generate()) {
-  const file = join(generatedFolder, name);
+  const file = join(generatedDirectory, name);
   if (!isCheck) writeFileSync(file, content);
   else if (readFileSync(file, 'utf8') !== content) {
     console.error(`${file} is not what the schemas give: run \`pnpm --filter @streambus/codec generate\``);

@@ -22,22 +22,22 @@ import { brokerStatuses, given } from './metadata-fields.ts';
 import { fromBytes, toBytes } from './wire.ts';
 
 /** Encodes a result of the metadata state machine. @throws CodecError `CODEC_NOT_ENCODABLE` */
-export function encodeMetadataAnswer(answer: CommandAnswer): Uint8Array {
-  const version = count(answer.version, 'metadata version');
+export function encodeMetadataAnswer(result: CommandAnswer): Uint8Array {
+  const version = count(result.version, 'metadata version');
   return toBytes(
     wire.Answer,
-    answer.status === 'applied'
-      ? { version, applied: resultToWire(answer.result) }
-      : { version, refused: refusalToWire(answer.refusal) },
+    result.status === 'applied'
+      ? { version, applied: resultToWire(result.result) }
+      : { version, refused: refusalToWire(result.refusal) },
   );
 }
 
 /** Decodes a result of the metadata state machine. @throws CodecError */
 export function decodeMetadataAnswer(bytes: Uint8Array): CommandAnswer {
-  return fromBytes('metadata answer', wire.Answer, bytes, (answer): CommandAnswer => {
-    const version = metadataVersion(answer.version);
-    if (answer.outcome === 'applied') return { status: 'applied', version, result: resultFromWire(answer.applied) };
-    const refusal = refusalFromWire(present(answer.refused, 'the outcome of a metadata answer'));
+  return fromBytes('metadata answer', wire.Answer, bytes, (result): CommandAnswer => {
+    const version = metadataVersion(result.version);
+    if (result.outcome === 'applied') return { status: 'applied', version, result: resultFromWire(result.applied) };
+    const refusal = refusalFromWire(present(result.refused, 'the outcome of a metadata answer'));
     return { status: 'refused', version, refusal };
   });
 }

@@ -217,14 +217,14 @@ function partitionFromWire(partition: wire.Partition.$Properties): Partition {
   };
 }
 
-const nobody: readonly number[] = [];
+const noBrokers: readonly number[] = [];
 
 /**
  * Copies a decoded array to its exact size. V8 reserves 17 slots for it, and each of up to a million partitions has
  * five such arrays.
  */
 function compact(brokerIds: readonly number[] | null | undefined): readonly number[] {
-  return brokerIds?.length ? brokerIds.slice() : nobody;
+  return brokerIds?.length ? brokerIds.slice() : noBrokers;
 }
 
 function lostReplicaFromWire(lost: wire.LostReplica.$Properties): LostReplica {

@@ -46,9 +46,9 @@ describe('what the first version wrote', () => {
 
   it('is read as the same answers, which are still written so', () => {
     for (const { hex, value } of written.answers) {
-      const answer = decodeMetadataAnswer(bytesOf(hex));
-      expect(answer).toEqual(value as unknown as CommandAnswer);
-      expect(hexOf(encodeMetadataAnswer(answer))).toBe(hex);
+      const result = decodeMetadataAnswer(bytesOf(hex));
+      expect(result).toEqual(value as unknown as CommandAnswer);
+      expect(hexOf(encodeMetadataAnswer(result))).toBe(hex);
     }
   });
 

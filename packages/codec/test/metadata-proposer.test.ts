@@ -87,7 +87,7 @@ function createTestLog(): TestLog {
     },
   };
   const proposalOf = (session: LogSession, data: Uint8Array): ReturnType<LogSession['prepare']> => {
-    let answer: Uint8Array | undefined;
+    let result: Uint8Array | undefined;
     let mayBeApplied = false;
     return {
       async submit() {
@@ -100,10 +100,10 @@ function createTestLog(): TestLog {
         const behaviour = log.submissions.shift();
         if (behaviour === 'notLeader') throw new NodeFailure('NOT_LEADER', { retriable: true });
         if (behaviour === 'garbage') return Uint8Array.of(0xff);
-        answer ??= bytes.apply({ data });
+        result ??= bytes.apply({ data });
         mayBeApplied = true;
         if (behaviour === 'lose') throw new NodeFailure('LOST', { outcome: 'unknown', retriable: true });
-        return answer;
+        return result;
       },
       abandon() {
         log.abandoned += 1;
@@ -125,8 +125,8 @@ describe('proposing metadata to a replicated log', () => {
   it('gives the answer of the state machine', async () => {
     const proposer = createMetadataProposer(createTestLog());
     const proposals = await Promise.all([1, 2, 3].map(() => proposer.prepare(command, { signal })));
-    const answers = await Promise.all(proposals.map((proposal) => proposal.submit({ signal })));
-    expect(answers.map((answer) => answer.version)).toEqual([1, 2, 3]);
+    const results = await Promise.all(proposals.map((proposal) => proposal.submit({ signal })));
+    expect(results.map((result) => result.version)).toEqual([1, 2, 3]);
   });
 
   it('opens sessions itself where the log has no prepare, and another when one has expired', async () => {

@@ -87,10 +87,10 @@ describe('metadata commands and answers', () => {
   it('that do not fit their fields are not written', () => {
     const half: MetadataCommand = { kind: 'unregisterBroker', brokerId: 0.5 };
     const large: MetadataCommand = { kind: 'setFeatureLevel', name: 'f', level: 2 ** 31 };
-    const answer: CommandAnswer = { status: 'applied', version: -1 as never, result: { kind: 'updateBroker' } };
+    const result: CommandAnswer = { status: 'applied', version: -1 as never, result: { kind: 'updateBroker' } };
     expect(codeOf(() => encodeMetadataCommand(half))).toBe('CODEC_NOT_ENCODABLE');
     expect(codeOf(() => encodeMetadataCommand(large))).toBe('CODEC_NOT_ENCODABLE');
-    expect(codeOf(() => encodeMetadataAnswer(answer))).toBe('CODEC_NOT_ENCODABLE');
+    expect(codeOf(() => encodeMetadataAnswer(result))).toBe('CODEC_NOT_ENCODABLE');
   });
 
   it('of two kinds at once are of the last, as protobuf has it', () => {
@@ -220,17 +220,17 @@ const two = [1, 2].map(
 );
 
 function partition(replicas: readonly number[]): Partition {
-  const nobody: readonly number[] = [];
+  const noBrokers: readonly number[] = [];
   return {
     replicas,
     isr: replicas,
-    eligibleReplicas: nobody,
+    eligibleReplicas: noBrokers,
     leader: replicas[0],
     leaderEpoch: leaderEpoch(0),
     partitionEpoch: partitionEpoch(0),
-    addingReplicas: nobody,
-    removingReplicas: nobody,
-    originalReplicas: nobody,
+    addingReplicas: noBrokers,
+    removingReplicas: noBrokers,
+    originalReplicas: noBrokers,
   };
 }
 

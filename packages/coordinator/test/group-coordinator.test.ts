@@ -125,8 +125,8 @@ describe('commits', () => {
     const log = createMemoryOffsetsLog({ beforeAppend: () => gate.promise });
     const { coordinator, until, clock } = createDriverFixture({ appendTimeoutMs: 700 }, { log });
     await until(coordinator.load(0));
-    const answer = await until(coordinator.commitOffsets(commitRequest(1)));
-    expect([commitErrorOf(answer), clock.monotonicMs()]).toEqual(['COORDINATOR_NOT_AVAILABLE', 700]);
+    const response = await until(coordinator.commitOffsets(commitRequest(1)));
+    expect([commitErrorOf(response), clock.monotonicMs()]).toEqual(['COORDINATOR_NOT_AVAILABLE', 700]);
     gate.resolve();
     await clock.settle();
     expect(committedOffset(coordinator)).toBe(1);

@@ -8,12 +8,12 @@ const options = { assignedPerTurn: 1 };
 const joining = { memberEpoch: 0, topicPartitions: [], rebalanceTimeoutMs: 30_000, subscribedTopicNames: ['orders'] };
 
 /** Lets time pass until a call is answered; all records are durable at once. */
-function nextAnswer(fixture: ConsumerFixture | StreamsFixture) {
+function nextResponse(fixture: ConsumerFixture | StreamsFixture) {
   for (;;) {
     fixture.nowMs = Math.max(fixture.nowMs, fixture.core.nextDeadlineMs);
     const effects = fixture.core.advance(fixture.moment);
-    const answers = [...effects, ...fixture.store(effects)].filter(({ type }) => type === 'answer');
-    if (answers.length > 0) return answers;
+    const responses = [...effects, ...fixture.store(effects)].filter(({ type }) => type === 'answer');
+    if (responses.length > 0) return responses;
   }
 }
 
@@ -28,7 +28,7 @@ describe('a target assignment that takes several turns', () => {
     const consumers = createConsumers();
     const effects = consumers.send({ memberId: 'a', ...joining });
     expect(responsesOf([...effects, ...consumers.store(effects)])).toEqual([]);
-    const [response] = responsesOf(nextAnswer(consumers));
+    const [response] = responsesOf(nextResponse(consumers));
     expect(response && consumers.shown(response)).toEqual([2, ['orders:0,1,2,3,4,5,6,7']]);
     expect(consumers.describe().groupState).toBe('Stable');
   });
@@ -36,11 +36,11 @@ describe('a target assignment that takes several turns', () => {
   it('does not delay other members, which keep what they have', () => {
     const consumers = createConsumers();
     consumers.store(consumers.send({ memberId: 'a', ...joining }));
-    nextAnswer(consumers);
+    nextResponse(consumers);
     consumers.nowMs += 5000;
     consumers.store(consumers.send({ memberId: 'b', ...joining }));
     expect(consumers.heartbeat('a', 2)).toMatchObject({ error: 'NONE', memberEpoch: 2, assignment: null });
-    const [response] = responsesOf(nextAnswer(consumers));
+    const [response] = responsesOf(nextResponse(consumers));
     // The first member has not given anything up yet.
     expect(response && consumers.shown(response)).toEqual([3, []]);
     expect(consumers.shown(consumers.heartbeat('a', 2))).toEqual([2, ['orders:0,1,2,3']]);
@@ -51,7 +51,7 @@ describe('a target assignment that takes several turns', () => {
     consumers.store(consumers.send({ memberId: 'a', instanceId: 'one', ...joining }));
     consumers.heartbeat('a', -2, { instanceId: 'one' });
     consumers.store(consumers.send({ memberId: 'again', instanceId: 'one', ...joining }));
-    nextAnswer(consumers);
+    nextResponse(consumers);
     consumers.advance(1000);
     consumers.send({ memberId: 'again', memberEpoch: 1, instanceId: 'one' });
     consumers.advance(1000);
@@ -61,8 +61,8 @@ describe('a target assignment that takes several turns', () => {
   it('is not waited for when the coordinator moves', () => {
     const consumers = createConsumers();
     consumers.store(consumers.send({ memberId: 'a', ...joining }));
-    const answers = responsesOf(consumers.core.end(consumers.moment));
-    expect(answers).toMatchObject([{ error: 'NOT_COORDINATOR' }]);
+    const responses = responsesOf(consumers.core.end(consumers.moment));
+    expect(responses).toMatchObject([{ error: 'NOT_COORDINATOR' }]);
   });
 
   it('is in the response to the streams client that has asked for it', () => {
@@ -71,7 +71,7 @@ describe('a target assignment that takes several turns', () => {
     const none = { activeTasks: [], standbyTasks: [], warmupTasks: [] };
     const { topology } = streams;
     streams.store(streams.send({ ...none, memberId: 'a', topology, processId: 'one', rebalanceTimeoutMs: 30_000 }));
-    const [response] = streamsResponsesOf(nextAnswer(streams));
+    const [response] = streamsResponsesOf(nextResponse(streams));
     expect(shownTasks(response?.activeTasks)).toEqual(['0:0,1,2,3']);
     expect(response?.status).toEqual([]);
   });

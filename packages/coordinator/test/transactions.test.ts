@@ -58,8 +58,8 @@ it('a transaction that the log refuses does not disturb other commits', async ()
     coordinator.endTransaction(0, marker),
     coordinator.commitOffsets(commitRequest(3)).then(commitErrorOf),
   ];
-  const answers = ['NONE', 'INVALID_TXN_STATE', 'TRANSACTION_COORDINATOR_FENCED', 'NONE'];
-  expect(await until(Promise.all(calls))).toEqual(answers);
+  const responses = ['NONE', 'INVALID_TXN_STATE', 'TRANSACTION_COORDINATOR_FENCED', 'NONE'];
+  expect(await until(Promise.all(calls))).toEqual(responses);
   expect(committedOffset(coordinator)).toBe(3);
 });
 

@@ -262,8 +262,8 @@ it('both choose the same partitions', () => {
     const [one, other] = [original.Partitioners[kind](), alias.Partitioners[kind]()];
     for (let length = 0; length < 200; length++) {
       const message = { key: 'añ€𝄞x'.repeat(length).slice(0, length), value: '' };
-      const question = { topic: 'orders', partitionMetadata, message };
-      expect(other(question)).toBe(one(question));
+      const request = { topic: 'orders', partitionMetadata, message };
+      expect(other(request)).toBe(one(request));
     }
   }
 });

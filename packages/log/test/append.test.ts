@@ -1,6 +1,6 @@
 import { checksummedFramePayload, checksummedFrames, framesIn, LogError } from '@streambus/log';
 import { describe, expect, it } from 'vitest';
-import { appendFrames, bytesOf, createBench, folder, frame, offsetsIn, readAll } from './support/test-log.ts';
+import { appendFrames, bytesOf, createBench, directory, frame, offsetsIn, readAll } from './support/test-log.ts';
 
 describe('append of a payload', () => {
   it('numbers and encodes it', async () => {
@@ -283,7 +283,7 @@ describe('append: the end of a life', () => {
     const rejected = expect(durable).rejects.toMatchObject({ code: 'LOG_CLOSED' });
     await clock.until(log.destroy());
     await rejected;
-    expect(await disk.stat(folder)).toBeUndefined();
+    expect(await disk.stat(directory)).toBeUndefined();
     expect(clock.pendingTimers).toBe(0);
   });
 });

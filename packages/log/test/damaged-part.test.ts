@@ -2,9 +2,9 @@ import type { Disk } from '@streambus/runtime';
 import { describe, expect, it } from 'vitest';
 import { type LogDamage, moveDamagedPart } from '../src/index.ts';
 import { flipBit, namesIn, segmentPath } from './support/files.ts';
-import { appendFrames, createBench, folder, type TestBench } from './support/test-log.ts';
+import { appendFrames, createBench, directory, type TestBench } from './support/test-log.ts';
 
-const to = `${folder}.damaged`;
+const to = `${directory}.damaged`;
 
 /** A log of five frames in the segments 0, 2 and 4, with a wrong bit in frame 3. */
 async function damagedLog(): Promise<{ readonly bench: TestBench; readonly damage: LogDamage }> {
@@ -48,16 +48,16 @@ function dyingDisk(disk: Disk, changes: number): Disk {
 describe('the damaged part of a log', () => {
   it('is moved, and the log continues before it', async () => {
     const { bench, damage } = await damagedLog();
-    await moveDamagedPart(bench.disk, { folder, damage, to });
+    await moveDamagedPart(bench.disk, { folder: directory, damage, to });
     expect((await bench.disk.list(to)).map(({ name }) => name)).toEqual(
-      expect.arrayContaining([segmentPath(2), segmentPath(4)].map((path) => path.slice(folder.length + 1))),
+      expect.arrayContaining([segmentPath(2), segmentPath(4)].map((path) => path.slice(directory.length + 1))),
     );
     expect(await endOffsetOf(bench)).toBe(3);
   });
 
   it('leaves a checkpoint that reveals a segment lost before the next one', async () => {
     const { bench, damage } = await damagedLog();
-    await moveDamagedPart(bench.disk, { folder, damage, to });
+    await moveDamagedPart(bench.disk, { folder: directory, damage, to });
     await bench.disk.remove(segmentPath(0));
     await expect(bench.open()).rejects.toMatchObject({ code: 'LOG_DAMAGED', file: segmentPath(0) });
   });
@@ -66,10 +66,10 @@ describe('the damaged part of a log', () => {
     for (let changes = 0, isDone = false; !isDone; changes++) {
       const { bench, damage } = await damagedLog();
       try {
-        await moveDamagedPart(dyingDisk(bench.disk, changes), { folder, damage, to });
+        await moveDamagedPart(dyingDisk(bench.disk, changes), { folder: directory, damage, to });
         isDone = true;
       } catch {
-        await moveDamagedPart(bench.disk, { folder, damage, to });
+        await moveDamagedPart(bench.disk, { folder: directory, damage, to });
       }
       expect(await endOffsetOf(bench), `after ${changes} changes`).toBe(3);
       expect(await namesIn(bench.disk)).not.toContain(segmentPath(4));

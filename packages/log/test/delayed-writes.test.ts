@@ -1,7 +1,7 @@
 import { checksummedFrames, createLogResources, type Log, openJournal, openLog } from '@streambus/log';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
-import { Bench, journalFolder } from './support/journal-bench.ts';
+import { Bench, journalDirectory } from './support/journal-bench.ts';
 import { appendFrames, frame } from './support/test-log.ts';
 
 const blockBytes = 1024;
@@ -68,7 +68,7 @@ describe.each([false, true])('delayed writes to segments, wantsUnsyncedFrames %s
     await bench.append(log, 2);
     await act(bench, log);
     expect(await missingBytes(bench, log)).toBe(0);
-    await bench.disk.remove(journalFolder);
+    await bench.disk.remove(journalDirectory);
     expect(await offsetsAfterCrash(bench, 'none')).toEqual(upTo(log.endOffset));
   });
 
@@ -76,7 +76,8 @@ describe.each([false, true])('delayed writes to segments, wantsUnsyncedFrames %s
     const { bench, log } = await start({ wantsUnsyncedFrames });
     // This syncs the segment, so that its file need not stay open.
     await bench.clock.until(log.truncatePrefix(2));
-    bench.onOperation = ({ path }) => void (path.startsWith(journalFolder) && log.configure({ sync: { kind: 'os' } }));
+    bench.onOperation = ({ path }) =>
+      void (path.startsWith(journalDirectory) && log.configure({ sync: { kind: 'os' } }));
     await bench.append(log);
     expect(await missingBytes(bench, log)).toBeGreaterThan(0);
     await bench.clock.advance(delayMs);
@@ -126,7 +127,7 @@ describe.each([false, true])('delayed writes to segments, wantsUnsyncedFrames %s
 
   it('are made and synced at once if the journal fails', async () => {
     const { bench, log } = await start({ wantsUnsyncedFrames });
-    bench.disk.failNext({ operation: 'write', code: 'DISK_FULL', pathIncludes: journalFolder });
+    bench.disk.failNext({ operation: 'write', code: 'DISK_FULL', pathIncludes: journalDirectory });
     await bench.append(log);
     expect(bench.syncsOf(segment)).toBe(1);
     expect(await offsetsAfterCrash(bench, 'unsynced')).toEqual(upTo(3));
@@ -134,7 +135,7 @@ describe.each([false, true])('delayed writes to segments, wantsUnsyncedFrames %s
 
   it('fail the log if neither write succeeds, because a replay of the entry would overwrite the next frame', async () => {
     const { bench, log } = await start({ wantsUnsyncedFrames });
-    bench.disk.failNext({ operation: 'sync', code: 'DISK_FULL', pathIncludes: journalFolder });
+    bench.disk.failNext({ operation: 'sync', code: 'DISK_FULL', pathIncludes: journalDirectory });
     bench.disk.failNext({ operation: 'write', code: 'DISK_FULL', pathIncludes: segment });
     await expect(bench.append(log)).rejects.toMatchObject({ code: 'LOG_FAILED', outcome: 'unknown' });
     expect(() => appendFrames(log, 1)).toThrow(expect.objectContaining({ code: 'LOG_FAILED' }));
@@ -158,7 +159,7 @@ it('offers a delayed frame for replication before anything is written, and not d
 
 it('never sends bytes from a file that lacks them', async () => {
   const { clock, disk } = new Bench(1000, blockBytes, true);
-  const options = { folder: journalFolder, root: '/data/logs', segmentWriteDelayMs: delayMs };
+  const options = { folder: journalDirectory, root: '/data/logs', segmentWriteDelayMs: delayMs };
   const { journal } = await clock.until(openJournal(options, { disk, clock, random: createSeededRandom(1) }));
   journal.start();
   const resources = createLogResources({ disk, journal });

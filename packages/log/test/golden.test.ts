@@ -2,7 +2,7 @@ import { checksummedFramePayload, encodeChecksummedFrame, framesIn } from '@stre
 import { readWholeFile } from '@streambus/runtime';
 import { expect, it } from 'vitest';
 import { namesIn, overwrite } from './support/files.ts';
-import { createBench, folder } from './support/test-log.ts';
+import { createBench, directory } from './support/test-log.ts';
 
 /** The files that docs/formats/log.md describes, byte by byte. Later versions must open them. */
 const binaryFiles: Readonly<Record<string, string>> = {
@@ -51,14 +51,14 @@ it('writes the bytes that are written down', async () => {
   log.note = 'kept';
   await bench.clock.until(log.close());
   const written: Record<string, Uint8Array> = {};
-  for (const name of await namesIn(bench.disk)) written[name] = await readWholeFile(bench.disk, `${folder}/${name}`);
+  for (const name of await namesIn(bench.disk)) written[name] = await readWholeFile(bench.disk, `${directory}/${name}`);
   expect(written).toEqual(goldenFiles);
 });
 
 it('opens the bytes that are written down', async () => {
   const bench = createBench();
-  await bench.disk.makeDirectory(folder);
-  for (const [name, bytes] of Object.entries(goldenFiles)) await overwrite(bench.disk, `${folder}/${name}`, bytes);
+  await bench.disk.makeDirectory(directory);
+  for (const [name, bytes] of Object.entries(goldenFiles)) await overwrite(bench.disk, `${directory}/${name}`, bytes);
   const { log, recovery } = await bench.open({ verify: 'all' });
   expect(recovery).toMatchObject({ clean: true, segments: 2, scannedBytes: 107 });
   expect(log.note).toBe('kept');

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { Bench, journalFolder } from './support/journal-bench.ts';
+import { Bench, journalDirectory } from './support/journal-bench.ts';
 import { appendFrames } from './support/test-log.ts';
 
 const segmentOfA = '/data/logs/a/0';
@@ -15,7 +15,7 @@ it('replays an entry that was written while the older entries of its log were re
     kind === 'sync' && path.startsWith(segmentOfA) ? release.promise : undefined;
   while (bench.syncsOf(segmentOfA) === 0) await bench.append(other);
   bench.onOperation = ({ kind, path }) =>
-    kind === 'write' && (path.startsWith(segmentOfA) || path.startsWith(journalFolder)) ? group.promise : undefined;
+    kind === 'write' && (path.startsWith(segmentOfA) || path.startsWith(journalDirectory)) ? group.promise : undefined;
   appendFrames(log, 1);
   await clock.advance(1);
   release.resolve();
@@ -80,7 +80,7 @@ it('gets the space of a failed log back when that is destroyed', async () => {
   const usesJournal = async (): Promise<boolean> => {
     bench.operations.length = 0;
     await bench.append(other);
-    return bench.operations.some(({ kind, path }) => kind === 'write' && path.startsWith(journalFolder));
+    return bench.operations.some(({ kind, path }) => kind === 'write' && path.startsWith(journalDirectory));
   };
   while (await usesJournal());
   await bench.clock.until(failing.destroy());

@@ -4,7 +4,7 @@ import { createSeededRandom } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import { encodeJournalGroup, journalBlockBytes, journalGroupsIn } from '../src/journal/journal-format.ts';
 import { flipBit, overwrite } from './support/files.ts';
-import { Bench, journalFolder } from './support/journal-bench.ts';
+import { Bench, journalDirectory } from './support/journal-bench.ts';
 import { appendFrames, bytesOf, frame, readAll } from './support/test-log.ts';
 
 it('one sync makes the frames of many logs durable, and they are there after a loss of power', async () => {
@@ -14,7 +14,7 @@ it('one sync makes the frames of many logs durable, and they are there after a l
   await Promise.all(logs.map((log) => bench.append(log)));
   bench.operations.length = 0;
   await bench.clock.until(Promise.all(logs.map((log) => log.whenDurable(appendFrames(log, 2)))));
-  expect([bench.syncsOf(journalFolder), bench.syncsOf('/data/logs')]).toEqual([1, 0]);
+  expect([bench.syncsOf(journalDirectory), bench.syncsOf('/data/logs')]).toEqual([1, 0]);
   bench.disk.crash('unsynced');
   await bench.start();
   expect(bench.recovery).toMatchObject({ logs: 20, failedLogs: 0 });
@@ -25,7 +25,7 @@ it('has no files before the first write and after an orderly end, and is not use
   const bench = new Bench();
   const { clock, disk } = bench;
   const { journal, recovery } = await openJournal(
-    { folder: journalFolder, root: '/data/logs' },
+    { folder: journalDirectory, root: '/data/logs' },
     { disk, clock, random: createSeededRandom(1) },
   );
   expect(recovery).toBeUndefined();
@@ -60,7 +60,7 @@ it('uses its files again once the logs have synced their segments, and stays wit
   for (let round = 0; round < 100; round++) for (const log of logs) await bench.append(log);
   const files = await bench.journalFiles();
   expect(files).toHaveLength(2);
-  for (const name of files) expect((await bench.disk.stat(`${journalFolder}/${name}`))?.sizeBytes).toBe(65_536);
+  for (const name of files) expect((await bench.disk.stat(`${journalDirectory}/${name}`))?.sizeBytes).toBe(65_536);
   // A file has 16 groups.
   expect(bench.syncsOf('/data/logs')).toBeLessThan(60);
   bench.disk.crash('unsynced');
@@ -90,13 +90,13 @@ it.each([
   const bench = await new Bench().start();
   const log = await bench.open('a');
   await bench.append(log);
-  bench.disk.failNext({ operation: 'write', code, pathIncludes: journalFolder });
+  bench.disk.failNext({ operation: 'write', code, pathIncludes: journalDirectory });
   await bench.append(log);
   expect(bench.logger.lines.filter(({ level }) => level === 'warn')).toHaveLength(1);
   await bench.clock.advance(10_000);
   bench.operations.length = 0;
   await bench.append(log);
-  expect(bench.syncsOf(journalFolder)).toBe(isUsedAgain ? 1 : 0);
+  expect(bench.syncsOf(journalDirectory)).toBe(isUsedAgain ? 1 : 0);
   bench.disk.crash('unsynced');
   await bench.start();
   expect(await bench.offsets(await bench.open('a'))).toEqual([0, 1, 2]);
@@ -196,7 +196,7 @@ it('uses everything of a damaged journal but the damaged part', async () => {
   await bench.append(other, 2);
   bench.disk.crash('unsynced');
   const [file] = await bench.journalFiles();
-  await flipBit(bench.disk, `${journalFolder}/${file}`, 4096 + 40);
+  await flipBit(bench.disk, `${journalDirectory}/${file}`, 4096 + 40);
   await bench.start();
   expect(await bench.offsets(await bench.open('one'))).toEqual([]);
   expect(await bench.offsets(await bench.open('other'))).toEqual([0, 1, 2, 3]);
@@ -243,7 +243,7 @@ it('a start on a full disk fails and loses nothing; one with an unwritable log k
 
 it('refuses files that are too small', async () => {
   const { disk, clock } = new Bench();
-  const options = { folder: journalFolder, root: '/data/logs', fileBytes: 4096 };
+  const options = { folder: journalDirectory, root: '/data/logs', fileBytes: 4096 };
   await expect(openJournal(options, { disk, clock, random: createSeededRandom(1) })).rejects.toMatchObject({
     code: 'LOG_INVALID_OPTION',
     message: expect.stringContaining('65536'),
@@ -279,7 +279,7 @@ it.each([
   const before = await bench.clock.until(readAll(orders));
   bench.disk.crash('unsynced');
   const files = await Promise.all(
-    (await bench.journalFiles()).map((name) => readWholeFile(bench.disk, `${journalFolder}/${name}`)),
+    (await bench.journalFiles()).map((name) => readWholeFile(bench.disk, `${journalDirectory}/${name}`)),
   );
   expect(files.flatMap((file) => [...journalGroupsIn(file)]).map(({ sequence }) => sequence)).toContain(2 ** 40);
   const after = await bench.clock.until(readAll(await (await bench.start()).open('orders')));
@@ -292,7 +292,7 @@ it('a record that imitates a group is ignored when the first write of records is
   await bench.append(orders, 1, 6000);
   await appendForged(bench, uploads, groupFor('orders', 2 ** 40));
   bench.disk.crash('unsynced');
-  const path = `${journalFolder}/${(await bench.journalFiles())[0]}`;
+  const path = `${journalDirectory}/${(await bench.journalFiles())[0]}`;
   const content = Buffer.from(await readWholeFile(bench.disk, path));
   const start = content.indexOf('uploads') - 60;
   await overwrite(bench.disk, path, content.fill(0, start, start + journalBlockBytes));
@@ -306,12 +306,12 @@ it.each([
   ['a/../../outside', 0],
 ])('a journal without a secret writes to logs below its root only: %s', async (name, bytes) => {
   const bench = new Bench();
-  for (const folder of ['/data/logs/a', '/data/outside']) {
-    await bench.disk.makeDirectory(folder);
-    await overwrite(bench.disk, `${folder}/${'0'.repeat(20)}.log`, new Uint8Array(0));
+  for (const directory of ['/data/logs/a', '/data/outside']) {
+    await bench.disk.makeDirectory(directory);
+    await overwrite(bench.disk, `${directory}/${'0'.repeat(20)}.log`, new Uint8Array(0));
   }
-  await bench.disk.makeDirectory(journalFolder);
-  await overwrite(bench.disk, `${journalFolder}/0123456789abcdef.0`, groupFor(name, 1));
+  await bench.disk.makeDirectory(journalDirectory);
+  await overwrite(bench.disk, `${journalDirectory}/0123456789abcdef.0`, groupFor(name, 1));
   await bench.start();
   expect(bench.recovery).toMatchObject({ bytes });
   expect(bench.logger.lines.filter(({ level }) => level === 'warn')).toHaveLength(bytes === 0 ? 1 : 0);
@@ -330,7 +330,7 @@ it('writes the bytes that are written down', async () => {
   log.append({ payload: [new TextEncoder().encode('one')], timestampMs: 1_735_689_600_123 });
   await bench.clock.until(log.whenDurable(1));
   const [name] = await bench.journalFiles();
-  const bytes = await readWholeFile(bench.disk, `${journalFolder}/${name}`);
+  const bytes = await readWholeFile(bench.disk, `${journalDirectory}/${name}`);
   const group = Buffer.from(bytes.subarray(journalBlockBytes, journalBlockBytes + 0x77));
   expect([name, group.toString('hex')]).toEqual(['83cb1ea0a65a85bb.0', golden.replace(/\s/g, '')]);
 });

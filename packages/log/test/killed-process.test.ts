@@ -2,7 +2,7 @@ import { createLogResources, type Log, type LogOptions } from '@streambus/log';
 import { DiskError } from '@streambus/runtime';
 import { describe, expect, it } from 'vitest';
 import { Bench } from './support/journal-bench.ts';
-import { appendFrames, bytesOf, createBench, folder, frame, offsetsIn, readAll } from './support/test-log.ts';
+import { appendFrames, bytesOf, createBench, directory, frame, offsetsIn, readAll } from './support/test-log.ts';
 
 const policies: NonNullable<LogOptions['sync']>[] = [
   { kind: 'acked' },
@@ -79,8 +79,8 @@ it.each([false, true])(
 
 it('syncs the name of a directory in which a killed process has left only its lock', async () => {
   const { disk, clock, open } = createBench();
-  await disk.makeDirectory(folder);
-  await (await disk.open(`${folder}/lock`, 'write')).close();
+  await disk.makeDirectory(directory);
+  await (await disk.open(`${directory}/lock`, 'write')).close();
   const { log } = await open({ lock: true });
   await clock.until(log.whenDurable(appendFrames(log, 1)));
   disk.crash('unsynced');
@@ -91,7 +91,7 @@ it.each([
   ['it may not read', new DiskError('DISK_DENIED', '/data')],
   ['cannot be synced', new DiskError('DISK_IO', '/data', { cause: Object.assign(new Error(), { code: 'EINVAL' }) })],
 ])('works in an empty directory whose parent %s', async (_, error) => {
-  const { disk, clock, open } = createBench(1, { directories: [folder] });
+  const { disk, clock, open } = createBench(1, { directories: [directory] });
   const syncDirectory = disk.syncDirectory.bind(disk);
   disk.syncDirectory = (path) => (path === '/data' ? Promise.reject(error) : syncDirectory(path));
   const { log } = await open({ lock: true });
@@ -216,7 +216,7 @@ it('syncs the name of an inherited segment before a closing mark names it', asyn
   appendFrames(first, 1, 900);
   first.note = 'first';
   await clock.until(first.close());
-  await disk.syncDirectory(folder);
+  await disk.syncDirectory(directory);
 
   const killed = await start();
   isKilled = true;
@@ -229,7 +229,7 @@ it('syncs the name of an inherited segment before a closing mark names it', asyn
   idle.note = 'idle';
   await clock.until(idle.close());
   // The kernel may write the mark back before the directory.
-  await (await disk.open(`${folder}/log-closed`, 'write')).sync();
+  await (await disk.open(`${directory}/log-closed`, 'write')).sync();
   disk.crash('unsynced');
   expect((await start()).endOffset).toBe(1);
 });

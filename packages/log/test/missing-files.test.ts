@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { namesIn, segmentPath } from './support/files.ts';
-import { appendFrames, createBench, folder, frame, type TestBench } from './support/test-log.ts';
+import { appendFrames, createBench, directory, frame, type TestBench } from './support/test-log.ts';
 
 const bases = [0, 2, 4] as const;
-const checkpoint = `${folder}/log-checkpoint`;
+const checkpoint = `${directory}/log-checkpoint`;
 
 /** A log of five frames in three segments, the newest with one frame that is just acknowledged, whose machine lost power. */
 async function crashedLog(): Promise<TestBench> {

@@ -1,6 +1,6 @@
 import { type Log, moveDamagedPart } from '@streambus/log';
 import { describe, expect, it } from 'vitest';
-import { Bench, journalFolder } from './support/journal-bench.ts';
+import { Bench, journalDirectory } from './support/journal-bench.ts';
 
 const folder = '/data/logs/a';
 const segment = `${folder}/00000000000000000000.log`;
@@ -210,7 +210,7 @@ it.each(['', '{}', '[null]', '[{"journal":"../x","log":"a","baseOffset":0}]'])(
   'names the list if it is %j',
   async (text) => {
     const bench = await (await crashAndHide(folder)).start();
-    const file = await bench.disk.open(`${journalFolder}/missing.json`, 'write');
+    const file = await bench.disk.open(`${journalDirectory}/missing.json`, 'write');
     await file.truncate(0);
     await file.write([new TextEncoder().encode(text)], 0);
     await expect(bench.start()).rejects.toThrow('missing.json is damaged');

@@ -1,7 +1,7 @@
 import { checksummedFrames, createLogResources, framesIn } from '@streambus/log';
 import { describe, expect, it } from 'vitest';
 import { flipBit, namesIn, overwrite, segmentPath } from './support/files.ts';
-import { appendFrames, bytesOf, createBench, folder, frame, offsetsIn, readAll } from './support/test-log.ts';
+import { appendFrames, bytesOf, createBench, directory, frame, offsetsIn, readAll } from './support/test-log.ts';
 
 const frameBytes = 52;
 
@@ -351,7 +351,7 @@ describe('read: indexes are never believed', () => {
   it('whole ones of another segment are found out by the frames they point to', async () => {
     const bench = await closedLog();
     const other = (await namesIn(bench.disk)).filter((name) => name.endsWith('.index'))[0] ?? '';
-    expect(`${folder}/${other}`).toBe(indexPath);
+    expect(`${directory}/${other}`).toBe(indexPath);
     const source = createBench();
     const { log } = await source.open({ indexIntervalBytes: 200 });
     for (let index = 0; index < 40; index++) log.append(frame(index * 2, 41, 2, 1000));

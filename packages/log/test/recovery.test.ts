@@ -2,7 +2,7 @@ import { encodeChecksummedFrame } from '@streambus/log';
 import { readWholeFile } from '@streambus/runtime';
 import { describe, expect, it } from 'vitest';
 import { flipBit, namesIn, overwrite, segmentPath } from './support/files.ts';
-import { appendFrames, createBench, folder, frame, offsetsIn, readAll, type TestBench } from './support/test-log.ts';
+import { appendFrames, createBench, directory, frame, offsetsIn, readAll, type TestBench } from './support/test-log.ts';
 
 /** A log of ten frames of 52 bytes whose process died: no checkpoint says more than that it exists. */
 async function killedLog(): Promise<TestBench & { content: Uint8Array }> {
@@ -11,7 +11,7 @@ async function killedLog(): Promise<TestBench & { content: Uint8Array }> {
   appendFrames(log, 10);
   await bench.clock.until(log.flush());
   bench.disk.crash('none');
-  await bench.disk.remove(`${folder}/log-checkpoint`);
+  await bench.disk.remove(`${directory}/log-checkpoint`);
   return { ...bench, content: await readWholeFile(bench.disk, segmentPath(0)) };
 }
 
@@ -22,7 +22,7 @@ describe('recovery: a torn tail is cut, reported, and the log goes on', () => {
     const { content, disk, open, clock } = await killedLog();
     for (let length = 0; length < content.length; length++) {
       await overwrite(disk, segmentPath(0), content.subarray(0, length));
-      await disk.remove(`${folder}/log-checkpoint`);
+      await disk.remove(`${directory}/log-checkpoint`);
       const { log, recovery } = await open();
       const whole = Math.floor(length / frameBytes);
       const rest = length % frameBytes;
@@ -53,7 +53,7 @@ describe('recovery: a torn tail is cut, reported, and the log goes on', () => {
       const zeroed = new Uint8Array(content.length + 100);
       zeroed.set(content.subarray(0, from));
       await overwrite(disk, segmentPath(0), zeroed);
-      await disk.remove(`${folder}/log-checkpoint`);
+      await disk.remove(`${directory}/log-checkpoint`);
       const { log, recovery } = await open();
       const whole = Math.floor(from / frameBytes);
       expect(log.endOffset).toBe(whole);
@@ -73,7 +73,7 @@ describe('recovery: a torn tail is cut, reported, and the log goes on', () => {
       new Uint8Array([...lying, ...lying]),
     ]) {
       await overwrite(disk, segmentPath(0), new Uint8Array([...content, ...garbage]));
-      await disk.remove(`${folder}/log-checkpoint`);
+      await disk.remove(`${directory}/log-checkpoint`);
       const { log, recovery } = await open();
       expect(log.endOffset).toBe(10);
       expect(recovery.truncated).toMatchObject({ position: content.length, bytes: garbage.length });
@@ -87,7 +87,7 @@ describe('recovery: a torn tail is cut, reported, and the log goes on', () => {
     const torn = Buffer.concat(encodeChecksummedFrame({ firstOffset: 10, payload }).chunks).subarray(0, -10);
     for (const tail of [torn, Buffer.concat([torn, new Uint8Array(10)])]) {
       await overwrite(disk, segmentPath(0), Buffer.concat([content, tail]));
-      await disk.remove(`${folder}/log-checkpoint`);
+      await disk.remove(`${directory}/log-checkpoint`);
       const { log, recovery } = await open();
       expect(recovery.truncated).toMatchObject({ position: content.length, reason: 'torn', endOffset: 10 });
       await clock.until(log.close());
@@ -149,7 +149,7 @@ describe('recovery: damage is refused, with file and byte, and nothing is change
     await clock.until(log.checkpoint());
     disk.crash('none');
     const last = (await namesIn(disk)).filter((name) => name.endsWith('.log')).at(-1) ?? '';
-    const paths = [segmentPath(5), `${folder}/${last}`];
+    const paths = [segmentPath(5), `${directory}/${last}`];
     for (const path of paths) {
       const content = await readWholeFile(disk, path);
       await overwrite(disk, path, content.subarray(0, content.length - 1));
@@ -169,7 +169,7 @@ describe('recovery: damage is refused, with file and byte, and nothing is change
     appendFrames(log, 20);
     await clock.until(log.flush());
     disk.crash('none');
-    await disk.remove(`${folder}/log-checkpoint`);
+    await disk.remove(`${directory}/log-checkpoint`);
     const content = await readWholeFile(disk, segmentPath(5));
     for (const cut of [frameBytes, frameBytes - 7]) {
       await overwrite(disk, segmentPath(5), content.subarray(0, content.length - cut));
@@ -182,8 +182,8 @@ describe('recovery: damage is refused, with file and byte, and nothing is change
     const { log } = await open();
     appendFrames(log, 3);
     await clock.until(log.close());
-    await flipBit(disk, `${folder}/log-checkpoint`, 40);
-    await expect(open()).rejects.toMatchObject({ code: 'LOG_DAMAGED', file: `${folder}/log-checkpoint` });
+    await flipBit(disk, `${directory}/log-checkpoint`, 40);
+    await expect(open()).rejects.toMatchObject({ code: 'LOG_DAMAGED', file: `${directory}/log-checkpoint` });
   });
 
   it('a flipped bit before the recovery point, when everything is verified or read with verification', async () => {
@@ -229,7 +229,7 @@ describe('recovery: damage is refused, with file and byte, and nothing is change
     // The header of that frame stays as it was, so that only its checksum tells.
     const content = (await readWholeFile(disk, segmentPath(0))).fill(0, 2 * frameBytes + 45);
     await overwrite(disk, segmentPath(0), content);
-    for (const name of await namesIn(disk)) if (name.includes('index')) await disk.remove(`${folder}/${name}`);
+    for (const name of await namesIn(disk)) if (name.includes('index')) await disk.remove(`${directory}/${name}`);
     await expect(open()).rejects.toMatchObject({ code: 'LOG_DAMAGED', file: segmentPath(0), position: 2 * frameBytes });
   });
 
@@ -247,7 +247,7 @@ describe('recovery: damage is refused, with file and byte, and nothing is change
     disk.crash('none');
     // The timestamp is in bytes 24 to 31 of a frame; here it becomes one of a year far ahead.
     await flipBit(disk, segmentPath(0), 8 * frameBytes + 26);
-    for (const name of await namesIn(disk)) if (name.includes('index')) await disk.remove(`${folder}/${name}`);
+    for (const name of await namesIn(disk)) if (name.includes('index')) await disk.remove(`${directory}/${name}`);
     const { log: again } = await open({ indexIntervalBytes: frameBytes });
     expect(again.endOffset).toBe(15);
     expect(offsetsIn(await clock.until(again.read({ fromOffset: 12, maxBytes: 1000, verify: true })))).toEqual([
@@ -404,7 +404,7 @@ describe('recovery: reads no more than it must', () => {
     while (log.endOffset < 100_000) log.append(encodeChecksummedFrame({ firstOffset: log.endOffset, payload }));
     await clock.until(log.flush());
     disk.crash('none');
-    await disk.remove(`${folder}/log-checkpoint`);
+    await disk.remove(`${directory}/log-checkpoint`);
     const before = disk.operationCounts.read;
     const { log: again, recovery } = await open();
     expect(again.endOffset).toBe(100_000);

@@ -2,7 +2,7 @@ import { checksummedFrames, framesIn, type Log } from '@streambus/log';
 import { readWholeFile } from '@streambus/runtime';
 import { describe, expect, it } from 'vitest';
 import { namesIn, overwrite } from './support/files.ts';
-import { appendFrames, bytesOf, createBench, folder, frame, offsetsIn, readAll } from './support/test-log.ts';
+import { appendFrames, bytesOf, createBench, directory, frame, offsetsIn, readAll } from './support/test-log.ts';
 
 /** Ten frames of 52 bytes in segments of four. */
 async function tenFrames() {
@@ -61,10 +61,10 @@ describe('writing segments anew', () => {
   it('is not removed as a leftover because of an older checkpoint', async () => {
     const { log, clock, open, disk } = await tenFrames();
     await clock.until(log.checkpoint());
-    const older = await readWholeFile(disk, `${folder}/log-checkpoint`);
+    const older = await readWholeFile(disk, `${directory}/log-checkpoint`);
     await clock.until(shorten(log, 0, 8));
     await clock.until(log.close());
-    await overwrite(disk, `${folder}/log-checkpoint`, older);
+    await overwrite(disk, `${directory}/log-checkpoint`, older);
     await expect(open({ segmentBytes: 210 })).rejects.toMatchObject({ code: 'LOG_DAMAGED' });
     expect(await segmentNames(disk)).toEqual(['0.1.log', '8.log']);
   });

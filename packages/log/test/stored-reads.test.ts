@@ -10,7 +10,7 @@ import type { Disk, DiskFile } from '@streambus/runtime';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { flipBit, namesIn, segmentPath } from './support/files.ts';
-import { appendFrames, bytesOf, createBench, folder, frame, readAll } from './support/test-log.ts';
+import { appendFrames, bytesOf, createBench, directory, frame, readAll } from './support/test-log.ts';
 
 const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
 const seeds = Array.from({ length: 2 }, (_, index) => firstSeed + index);
@@ -101,7 +101,7 @@ describe('reads for a connection that sends files', () => {
     const forgetful = withFiles(disk, (file) => ({
       isSendable: (position: number, sizeBytes: number) => isInMemory && file.isSendable?.(position, sizeBytes),
     }));
-    const options = { folder, format: checksummedFrames, lock: false, ...smallTail };
+    const options = { folder: directory, format: checksummedFrames, lock: false, ...smallTail };
     const { log } = await clock.until(openLog(options, { disk: forgetful, clock }));
     appendFrames(log, 1000, 1000);
     await clock.until(log.flush());

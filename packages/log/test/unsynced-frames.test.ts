@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Bench, journalFolder } from './support/journal-bench.ts';
+import { Bench, journalDirectory } from './support/journal-bench.ts';
 import { appendFrames } from './support/test-log.ts';
 
 describe.each([0, 1, 100])('a log whose observer wants unsynced frames, with %i writes per call', (writesInOrder) => {
@@ -13,7 +13,7 @@ describe.each([0, 1, 100])('a log whose observer wants unsynced frames, with %i 
   /** @returns a function that lets the journal continue */
   function stallJournal(bench: Bench): () => void {
     const { promise, resolve } = Promise.withResolvers<void>();
-    bench.onOperation = ({ path }) => (path.startsWith(journalFolder) ? promise : undefined);
+    bench.onOperation = ({ path }) => (path.startsWith(journalDirectory) ? promise : undefined);
     return resolve;
   }
 
@@ -33,7 +33,7 @@ describe.each([0, 1, 100])('a log whose observer wants unsynced frames, with %i 
 
   it('syncs its segment if the journal fails', async () => {
     const { bench, log } = await start();
-    bench.disk.failNext({ operation: 'write', code: 'DISK_FULL', pathIncludes: journalFolder });
+    bench.disk.failNext({ operation: 'write', code: 'DISK_FULL', pathIncludes: journalDirectory });
     await bench.append(log);
     bench.disk.crash('unsynced');
     expect(await bench.offsets(await (await bench.start()).open('a'))).toEqual([0, 1]);

@@ -47,8 +47,8 @@ function threeMachines(): MetadataStateMachine {
 }
 
 function refusalOf(machine: MetadataStateMachine, command: MetadataCommand): string {
-  const answer = machine.apply(command);
-  return answer.status === 'refused' ? `${answer.refusal.code}: ${answer.refusal.message}` : 'none';
+  const result = machine.apply(command);
+  return result.status === 'refused' ? `${result.refusal.code}: ${result.refusal.message}` : 'none';
 }
 
 describe('brokers that share a machine', () => {

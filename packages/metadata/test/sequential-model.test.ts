@@ -16,7 +16,7 @@ import { randomCommand } from '@streambus/metadata/testing';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { plainAnswer, plainState, SequentialModel } from './model/sequential-model.ts';
+import { plainResult, plainState, SequentialModel } from './model/sequential-model.ts';
 
 const seeds = fc.integer({ min: 0, max: 2 ** 32 });
 const modelRuns = Number(process.env['METADATA_MODEL_RUNS'] ?? 10);
@@ -55,7 +55,7 @@ describe('the state machine beside a model that copies everything and is never c
         for (const command of randomCommands(seed, 120)) {
           const { state: next, answer } = applyCommand(state, command);
           state = next;
-          expectSame(plainAnswer(answer), model.apply(command), command);
+          expectSame(plainResult(answer), model.apply(command), command);
           expectSame(plainState(state), model.plain(), command);
           checkState(state);
           if (answer.status === 'refused') refused.add(answer.refusal.code);
@@ -144,12 +144,12 @@ describe('a batch', () => {
         const before = replay(emptyState(), singles.slice(0, 30));
         const commands = singles.slice(30, 30 + 1 + (seed % 12));
         const { state, answer } = applyCommand(before, { kind: 'batch', commands });
-        const answers: unknown[] = [];
+        const results: unknown[] = [];
         let one = before;
         for (const command of commands) {
           const step = applyCommand(one, command);
           one = step.state;
-          answers.push(step.answer);
+          results.push(step.answer);
           if (step.answer.status === 'applied') continue;
           const { code } = step.answer.refusal;
           // In a batch an id that a deleted topic had counts as taken still.

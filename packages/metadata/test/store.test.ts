@@ -547,9 +547,9 @@ describe('the local proposer', () => {
     const command: MetadataCommand = { kind: 'registerBroker', ...registration };
     const signal = new AbortController().signal;
     const proposal = await proposer.prepare(command, { signal });
-    const answer = await proposal.submit({ signal });
-    expect(answer).toEqual(applyCommand(before, command).answer);
-    expect(await proposal.submit({ signal })).toBe(answer);
+    const result = await proposal.submit({ signal });
+    expect(result).toEqual(applyCommand(before, command).answer);
+    expect(await proposal.submit({ signal })).toBe(result);
     expect(machine.state.version).toBe(1);
   });
 });

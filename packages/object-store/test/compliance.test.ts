@@ -21,10 +21,10 @@ const stores: Readonly<Record<string, () => Opened | Promise<Opened>>> = {
     close: () => {},
   }),
   'a folder on disk': () => {
-    const folder = mkdtempSync(join(tmpdir(), 'object-store-'));
+    const directory = mkdtempSync(join(tmpdir(), 'object-store-'));
     return {
-      store: openFolderStore(folder, { ...ports, disk: createNodeDisk() }),
-      close: () => rmSync(folder, { recursive: true }),
+      store: openFolderStore(directory, { ...ports, disk: createNodeDisk() }),
+      close: () => rmSync(directory, { recursive: true }),
     };
   },
   S3: async () => {

@@ -9,7 +9,7 @@ import { type ObjectStore, openFolderStore } from '../src/index.ts';
 import { objectStoreCompliance } from '../src/testing/index.ts';
 
 const [one, two] = ['one', 'two'].map((text) => new TextEncoder().encode(text)) as [Uint8Array, Uint8Array];
-const folder = { directories: ['/backup'] };
+const directory = { directories: ['/backup'] };
 
 function open(disk: Disk, wallTimeMs = nodeClock.wallTimeMs): ObjectStore {
   return openFolderStore('/backup', { disk, clock: { ...nodeClock, wallTimeMs }, random: nodeRandom });
@@ -23,7 +23,7 @@ async function keysOf(store: ObjectStore): Promise<readonly string[]> {
 function diskOfVictim(isLast: (operation: DiskOperation) => boolean, loss: DiskLoss) {
   let [isDead, isWatched] = [false, true];
   const disk = createMemoryDisk({
-    ...folder,
+    ...directory,
     beforeOperation: (operation) => {
       if (isWatched && !isDead && isLast(operation)) {
         isDead = true;
@@ -83,7 +83,7 @@ it('does not mistake the backup copies of other programs for its temporary files
 
 describe('a folder on a file system without hard links', () => {
   it.each(objectStoreCompliance)('$name', async ({ run }) => {
-    const disk = createMemoryDisk(folder);
+    const disk = createMemoryDisk(directory);
     disk.renameNew = async () => false;
     await run({ store: open(disk) });
   });
@@ -114,7 +114,7 @@ it('occupies few threads while its file system hangs, and finishes every call af
   const server = defer<void>();
   let blocked = 0;
   const disk = createMemoryDisk({
-    ...folder,
+    ...directory,
     beforeOperation() {
       blocked++;
       return server.promise;
@@ -143,7 +143,7 @@ it('lists the root of a file system, whose lost+found only root may read', async
 });
 
 it.each(['/backup/a', '/backup/a/b'])('syncs the name of %s, which a killed process had just created', async (path) => {
-  const disk = createMemoryDisk(folder);
+  const disk = createMemoryDisk(directory);
   await disk.makeDirectory(path);
   await open(disk).put('a/b/c', one);
   disk.crash('unsynced');

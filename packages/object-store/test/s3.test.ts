@@ -220,8 +220,8 @@ describe('a response that does not come from a working store', () => {
   it('does not acknowledge a write', async () => {
     const store = await open({ options: { maxAttempts: 1 } });
     const upload = await store.startUpload('b');
-    for (const answer of [page, { body: 'ok' }, { body: '  ' }, failure(200, 'InternalError')]) {
-      server.fault = () => ({ ...answer, status: 200 });
+    for (const response of [page, { body: 'ok' }, { body: '  ' }, failure(200, 'InternalError')]) {
+      server.fault = () => ({ ...response, status: 200 });
       await expect(store.put('a', bytes)).rejects.toMatchObject({ outcome: 'unknown' });
       await expect(upload.complete()).rejects.toMatchObject({ outcome: 'unknown' });
       await expect(store.startUpload('c')).rejects.toThrow('unexpected response');

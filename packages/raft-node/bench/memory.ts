@@ -47,7 +47,7 @@ const seconds = (performance.now() - startMs) / 1000;
 console.log(`${Math.round(Number(values.proposals) / seconds)} proposals a second for ${seconds.toFixed(0)} s`);
 const after = await cluster.leadership();
 if (after.term !== before.term) console.log(`${after.term - before.term} elections`);
-const leaks = nodes.flatMap(judge);
+const leaks = nodes.flatMap(evaluate);
 const isLong = Number(values.proposals) >= minProposals;
 if (!isLong) console.log(`what grows is told from the engine's own warming up by ${minProposals} proposals or more`);
 conclude([...(isLong ? leaks : []), ...(await findFaults(cluster))]);
@@ -58,7 +58,7 @@ function row({ heapBytes, arrayBufferBytes, rssBytes, diskBytes, descriptors }: 
 }
 
 /** Prints a node's trend. @returns what is wrong with it */
-function judge(node: NodeSamples): readonly string[] {
+function evaluate(node: NodeSamples): readonly string[] {
   const growth = growthOf(node);
   const bounds = {
     heapBytes: maxBytesPerProposal,

@@ -43,8 +43,8 @@ function row(what: string, durationsMs: number[], elapsedMs?: number): Row {
 }
 
 /** One write and one sync after the other, as fast as the disk goes: what no node with one proposal in flight can beat. */
-async function measureDisk(folder: string, sizeBytes: number): Promise<Row> {
-  const file = await createNodeDisk().open(join(folder, `bare-${sizeBytes}`), 'create');
+async function measureDisk(directory: string, sizeBytes: number): Promise<Row> {
+  const file = await createNodeDisk().open(join(directory, `bare-${sizeBytes}`), 'create');
   const chunk = new Uint8Array(sizeBytes).fill(7);
   const durationsMs: number[] = [];
   const startMs = performance.now();
@@ -60,8 +60,8 @@ async function measureDisk(folder: string, sizeBytes: number): Promise<Row> {
 }
 
 /** What is written beside each record of the log: how far the log is. Nothing waits for a sync of it. */
-async function measureNote(folder: string): Promise<Row> {
-  const file = await createNodeDisk().open(join(folder, 'bare-note'), 'write');
+async function measureNote(directory: string): Promise<Row> {
+  const file = await createNodeDisk().open(join(directory, 'bare-note'), 'write');
   const chunk = new Uint8Array(12).fill(7);
   const durationsMs: number[] = [];
   const startMs = performance.now();
@@ -73,8 +73,8 @@ async function measureNote(folder: string): Promise<Row> {
   return row('bare disk: overwrite 12 B', durationsMs, performance.now() - startMs);
 }
 
-async function measureProposals(folder: string, inFlight: number): Promise<Row> {
-  const node = createNode(join(folder, `node-${inFlight}`));
+async function measureProposals(directory: string, inFlight: number): Promise<Row> {
+  const node = createNode(join(directory, `node-${inFlight}`));
   await node.start();
   await node.readBarrier();
   const data = new Uint8Array(entryBytes).fill(7);
@@ -92,10 +92,10 @@ async function measureProposals(folder: string, inFlight: number): Promise<Row> 
   return row(`propose, ${inFlight} in flight`, durationsMs, elapsedMs);
 }
 
-async function measureStart(folder: string, again: boolean): Promise<Row> {
+async function measureStart(directory: string, again: boolean): Promise<Row> {
   const durationsMs: number[] = [];
   for (let round = 0; round < startRounds; round++) {
-    const node = createNode(join(folder, again ? 'start-again' : `start-${round}`));
+    const node = createNode(join(directory, again ? 'start-again' : `start-${round}`));
     const startMs = performance.now();
     await node.start();
     await node.readBarrier();
@@ -105,15 +105,15 @@ async function measureStart(folder: string, again: boolean): Promise<Row> {
   return row(`start to leader, ${again ? 'existing' : 'empty'} folder`, again ? durationsMs.slice(1) : durationsMs);
 }
 
-const folder = fs.mkdtempSync(join(tmpdir(), 'raft-node-bench-'));
+const directory = fs.mkdtempSync(join(tmpdir(), 'raft-node-bench-'));
 const rows: Row[] = [];
 try {
-  rows.push(await measureStart(folder, false), await measureStart(folder, true));
-  rows.push(await measureDisk(folder, entryBytes), await measureDisk(folder, 64 * entryBytes));
-  rows.push(await measureNote(folder));
-  for (const inFlight of [1, 64, 1024]) rows.push(await measureProposals(folder, inFlight));
+  rows.push(await measureStart(directory, false), await measureStart(directory, true));
+  rows.push(await measureDisk(directory, entryBytes), await measureDisk(directory, 64 * entryBytes));
+  rows.push(await measureNote(directory));
+  for (const inFlight of [1, 64, 1024]) rows.push(await measureProposals(directory, inFlight));
 } finally {
-  fs.rmSync(folder, { recursive: true });
+  fs.rmSync(directory, { recursive: true });
 }
 if (process.argv.includes('--json')) process.stdout.write(`${JSON.stringify(rows)}\n`);
 else

@@ -36,10 +36,10 @@ const cases: readonly (readonly [string, Omit<RecoveryTask, 'folder'>])[] = [
   ['with snapshots, by the defaults', { write: { entries, entryBytes, clients: 64, outstanding: 64 } }],
 ];
 
-const folder = await mkdtemp(join(tmpdir(), 'raft-node-recovery-'));
+const directory = await mkdtemp(join(tmpdir(), 'raft-node-recovery-'));
 try {
   for (const [at, [what, { write, ...options }]] of cases.entries()) {
-    const task = { folder: join(folder, `${at}`), ...options };
+    const task = { folder: join(directory, `${at}`), ...options };
     const written = await writeAndKill({ ...task, ...(write === undefined ? {} : { write }) });
     if (written.entries !== entries) throw new Error(`${written.entries} entries were applied of ${entries}`);
     const starts: RecoveryFigures[] = [];
@@ -51,7 +51,7 @@ try {
     print(what, starts);
   }
 } finally {
-  await rm(folder, { recursive: true });
+  await rm(directory, { recursive: true });
 }
 
 function print(what: string, starts: readonly RecoveryFigures[]): void {

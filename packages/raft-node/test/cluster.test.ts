@@ -20,7 +20,7 @@ describe('a cluster of three', () => {
     const proposed = cluster.living.flatMap(({ id, node }) => {
       return Array.from({ length: 100 }, (_, number) => node.propose(encode(`${id}-${number}`)));
     });
-    const places = (await cluster.clock.until(Promise.all(proposed))).map((answer) => Number(decode(answer)));
+    const places = (await cluster.clock.until(Promise.all(proposed))).map((result) => Number(decode(result)));
     expect([...places].sort((one, other) => one - other)).toEqual(Array.from({ length: 300 }, (_, at) => at + 1));
     for (const { node, machine } of cluster.living) {
       await cluster.clock.until(node.readBarrier());
@@ -75,8 +75,8 @@ describe('membership and leadership', () => {
   it('leadership is handed over when asked, from any node', async () => {
     await using cluster = await startTestCluster(createJournal);
     const leader = await cluster.leader();
-    const [next, asker] = cluster.living.map(({ id }) => id).filter((id) => id !== leader) as [number, number];
-    await cluster.clock.until(cluster.member(asker).node.transferLeadership(next));
+    const [next, requester] = cluster.living.map(({ id }) => id).filter((id) => id !== leader) as [number, number];
+    await cluster.clock.until(cluster.member(requester).node.transferLeadership(next));
     expect(await cluster.leader()).toBe(next);
     await cluster.clock.until(cluster.member(leader).node.propose(encode('after')));
   });
@@ -84,22 +84,22 @@ describe('membership and leadership', () => {
   it('a removed follower is no member; a removed leader hands over; each change resolves when it takes effect', async () => {
     await using cluster = await startTestCluster(createJournal, { size: 5 });
     const leader = await cluster.leader();
-    const [follower, asker] = cluster.living.map(({ id }) => id).filter((id) => id !== leader) as [number, number];
+    const [follower, requester] = cluster.living.map(({ id }) => id).filter((id) => id !== leader) as [number, number];
     const without = await cluster.clock.until(
-      cluster.member(asker).node.changeMembership([{ type: 'remove', id: follower }]),
+      cluster.member(requester).node.changeMembership([{ type: 'remove', id: follower }]),
     );
     expect(without.voters).toEqual([1, 2, 3, 4, 5].filter((id) => id !== follower));
     await cluster.kill(follower);
     const changed = await cluster.clock.until(
-      cluster.member(asker).node.changeMembership([
+      cluster.member(requester).node.changeMembership([
         { type: 'remove', id: leader },
-        { type: 'demote', id: asker },
+        { type: 'demote', id: requester },
       ]),
     );
-    expect(changed).toMatchObject({ votersOutgoing: [], learners: [asker] });
+    expect(changed).toMatchObject({ votersOutgoing: [], learners: [requester] });
     await cluster.kill(leader);
     expect(changed.voters).toContain(await cluster.leader());
-    await cluster.clock.until(cluster.member(asker).node.propose(encode('goes on')));
+    await cluster.clock.until(cluster.member(requester).node.propose(encode('goes on')));
   });
 
   it('one change at a time: a second is refused, and can be made again', async () => {
@@ -131,11 +131,11 @@ describe('membership and leadership', () => {
     ['the leader, which is removed', 0],
     ['another one that is removed', 1],
     ['one that stays', 2],
-  ])('the remaining nodes need no removed node, whatever data all lose; reported by %s', async (_, asker) => {
+  ])('the remaining nodes need no removed node, whatever data all lose; reported by %s', async (_, requester) => {
     await using cluster = await startTestCluster(createJournal, { size: 4 });
     const leader = await cluster.leader();
     const [other, ...staying] = [1, 2, 3, 4].filter((id) => id !== leader) as [number, number, number];
-    const { node } = cluster.member([leader, other, ...staying][asker] as number);
+    const { node } = cluster.member([leader, other, ...staying][requester] as number);
     const settled = node.changeMembership([leader, other].map((id) => ({ type: 'remove', id })));
     expect(await cluster.clock.until(settled)).toMatchObject({ voters: staying, votersOutgoing: [] });
     for (const id of [1, 2, 3, 4]) await cluster.kill(id);
@@ -271,10 +271,10 @@ describe('changes that would end a cluster', () => {
         const leader = await cluster.leader();
         const { voters } = cluster.member(leader).node.status().members;
         const staying = voters.filter((id) => id !== leader);
-        const [asker] = isAskedByLeader ? [leader] : staying;
+        const [requester] = isAskedByLeader ? [leader] : staying;
         const sinceMs = cluster.clock.monotonicMs();
         const changed = await cluster.clock.until(
-          cluster.member(asker ?? leader).node.changeMembership([{ type, id: leader }]),
+          cluster.member(requester ?? leader).node.changeMembership([{ type, id: leader }]),
         );
         expect(changed.voters).toEqual(staying);
         if (type === 'remove') await cluster.kill(leader);

@@ -163,10 +163,10 @@ describe('nodes of which most have full disks', () => {
       const members = [leader, ...others];
       const { term } = leader.node.status();
       for (const { disk } of members.slice(0, count)) disk.setCapacity(disk.usedBytes + 10);
-      let answered = 0;
-      const underWay = leader.node.propose(encode('under way')).finally(() => answered++);
+      let responseCount = 0;
+      const underWay = leader.node.propose(encode('under way')).finally(() => responseCount++);
       await cluster.clock.advance(60_000);
-      expect(answered).toBe(0);
+      expect(responseCount).toBe(0);
       for (const { node, machine } of members) {
         expect(machine.entries).toEqual(['before']);
         // The heir's, who was told to campaign.

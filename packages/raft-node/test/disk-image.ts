@@ -4,10 +4,10 @@ import { createMemoryDisk, type MemoryDisk } from '@streambus/runtime/testing';
 /** The files under a folder, by path. */
 export type DiskImage = ReadonlyMap<string, Uint8Array>;
 
-export async function takeImage(disk: Disk, folder: string): Promise<DiskImage> {
+export async function takeImage(disk: Disk, directory: string): Promise<DiskImage> {
   const image = new Map<string, Uint8Array>();
-  for (const { name, kind } of await disk.list(folder)) {
-    const path = `${folder}/${name}`;
+  for (const { name, kind } of await disk.list(directory)) {
+    const path = `${directory}/${name}`;
     if (kind === 'directory') for (const [inner, content] of await takeImage(disk, path)) image.set(inner, content);
     else image.set(path, await readWholeFile(disk, path));
   }

@@ -82,7 +82,7 @@ describe('three processes under load lose no acknowledged entry, and apply each 
     async () => {
       // With so long a timeout, only a handover can give the cluster another leader.
       await using cluster = await ProcessCluster.spawn({ raft: longTimeout });
-      using disk = new SmallDisk(cluster.folderOf(1), 128 * 1024);
+      using disk = new SmallDisk(cluster.directoryOf(1), 128 * 1024);
       await cluster.startAll();
       await cluster.node((await cluster.leadership()).leader).call('transferLeadership', 1);
       const full = cluster.node(1);

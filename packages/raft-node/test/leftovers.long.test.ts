@@ -14,13 +14,13 @@ function countObjects(): number {
 async function propose(cluster: TestCluster<Tally>, sessions: readonly Session[], rounds: number): Promise<void> {
   const data = encode('some data');
   for (let round = 0; round < rounds; round++) {
-    const answers = cluster.living.flatMap(({ node }, at) => {
+    const results = cluster.living.flatMap(({ node }, at) => {
       const session = sessions[at] as Session;
       const { signal } = new AbortController();
       const inSession = Array.from({ length: 20 }, () => session.prepare(data).submit());
       return [...inSession, node.propose(data), node.propose(data, { signal }), node.readBarrier({ signal })];
     });
-    await cluster.clock.until(Promise.all<unknown>(answers));
+    await cluster.clock.until(Promise.all<unknown>(results));
   }
   await cluster.clock.until(Promise.all(cluster.living.map(({ node }) => node.takeSnapshot())));
 }

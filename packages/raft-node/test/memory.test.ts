@@ -34,8 +34,8 @@ describe('a node', () => {
     const journal = createJournal();
     await using test = await startTestNode(journal);
     const { node, clock } = test;
-    const answers = await clock.until(Promise.all(['a', 'b', 'c'].map((text) => node.propose(encode(text)))));
-    expect(answers.map(decode)).toEqual(['1', '2', '3']);
+    const results = await clock.until(Promise.all(['a', 'b', 'c'].map((text) => node.propose(encode(text)))));
+    expect(results.map(decode)).toEqual(['1', '2', '3']);
     expect(journal.entries).toEqual(['a', 'b', 'c']);
   });
 
@@ -43,9 +43,9 @@ describe('a node', () => {
     const journal = createJournal();
     await using test = await startTestNode(journal);
     const bytes = encode('mine');
-    const answer = test.node.propose(bytes);
+    const result = test.node.propose(bytes);
     bytes.fill(0);
-    await test.clock.until(answer);
+    await test.clock.until(result);
     expect(journal.entries).toEqual(['mine']);
   });
 
@@ -110,11 +110,11 @@ describe('a node', () => {
     const { node, clock } = test;
     const tooLarge = { code: 'RAFT_NODE_TOO_LARGE', outcome: 'rejected', retriable: false };
     await expect(node.propose(encode('12345'))).rejects.toMatchObject(tooLarge);
-    const answers = Promise.all([node.propose(encode('1234')), node.propose(encode('1234'))]);
+    const results = Promise.all([node.propose(encode('1234')), node.propose(encode('1234'))]);
     const full = { code: 'RAFT_NODE_QUEUE_FULL', outcome: 'rejected', retriable: true };
     await expect(node.propose(encode('1'))).rejects.toMatchObject(full);
     expect(node.status()).toMatchObject({ queuedProposals: 2, queuedProposalBytes: 10 });
-    await clock.until(answers);
+    await clock.until(results);
     expect(node.status()).toMatchObject({ queuedProposals: 0, queuedProposalBytes: 0 });
     await expect(test.propose(encode('1'))).resolves.toEqual(encode('3'));
   });
@@ -163,8 +163,8 @@ describe('a read barrier', () => {
     const journal = createJournal();
     await using test = await startTestNode(journal);
     const { node, clock } = test;
-    const answers = Promise.all(['a', 'b'].map((text) => node.propose(encode(text))));
-    await clock.until(answers);
+    const results = Promise.all(['a', 'b'].map((text) => node.propose(encode(text))));
+    await clock.until(results);
     const index = await clock.until(node.readBarrier());
     expect(index).toBe(node.status().applied);
     expect(journal.entries).toEqual(['a', 'b']);

@@ -5,10 +5,10 @@ import { expect, it } from 'vitest';
 import { createJournal, encode } from './journal.ts';
 
 /** Reads all files below a folder, by path. */
-async function filesBelow(disk: MemoryDisk, folder: string): Promise<ReadonlyMap<string, Uint8Array>> {
+async function filesBelow(disk: MemoryDisk, directory: string): Promise<ReadonlyMap<string, Uint8Array>> {
   const files = new Map<string, Uint8Array>();
-  for (const { name, kind } of await disk.list(folder)) {
-    const path = `${folder}/${name}`;
+  for (const { name, kind } of await disk.list(directory)) {
+    const path = `${directory}/${name}`;
     if (kind === 'file') files.set(path, await readWholeFile(disk, path));
     else for (const [below, bytes] of await filesBelow(disk, path)) files.set(below, bytes);
   }

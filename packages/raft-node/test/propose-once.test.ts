@@ -5,13 +5,13 @@ import { createJournal, decode, encode } from './journal.ts';
 it('proposeOnce outlives leaders that are killed while it waits, and is applied once', async () => {
   await using cluster = await startTestCluster(createJournal);
   const texts = Array.from({ length: 60 }, (_, number) => `${number}`);
-  const answers: Promise<Uint8Array>[] = [];
+  const results: Promise<Uint8Array>[] = [];
   for (const [at, text] of texts.entries()) {
     const leader = await cluster.leader();
     const proposer = cluster.living.find(({ id }) => id !== leader);
     // Node 3 stays, because a proposal ends with the process that made it.
     if (proposer === undefined || leader === 3) await cluster.clock.until(cluster.member(3).node.transferLeadership(1));
-    answers.push(cluster.member(3).node.proposeOnce(encode(text)));
+    results.push(cluster.member(3).node.proposeOnce(encode(text)));
     if (at % 15 !== 7) continue;
     const killed = await cluster.leader();
     if (killed === 3) continue;
@@ -19,7 +19,7 @@ it('proposeOnce outlives leaders that are killed while it waits, and is applied 
     await cluster.clock.advance(50);
     await cluster.restart(killed);
   }
-  const places = (await cluster.clock.until(Promise.all(answers))).map((answer) => Number(decode(answer)));
+  const places = (await cluster.clock.until(Promise.all(results))).map((result) => Number(decode(result)));
   expect(new Set(places).size).toBe(texts.length);
   expect([...cluster.member(3).machine.entries].sort()).toEqual([...texts].sort());
 });

@@ -27,8 +27,8 @@ async function entriesAfterStart(folder: string): Promise<number> {
   return found;
 }
 
-async function refusal(folder: string): Promise<RaftNodeError> {
-  return entriesAfterStart(folder).then(
+async function refusal(directory: string): Promise<RaftNodeError> {
+  return entriesAfterStart(directory).then(
     () => expect.unreachable('the node has started'),
     (error: RaftNodeError) => error,
   );

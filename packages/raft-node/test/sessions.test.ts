@@ -25,8 +25,8 @@ describe('a session', () => {
   it('applies once what is submitted twice at the same time', () =>
     withSession(async ({ test, session, journal }) => {
       const proposal = session.prepare(encode('a'));
-      const answers = await test.clock.until(Promise.all([proposal.submit(), proposal.submit()]));
-      expect(answers.map(decode)).toEqual(['1', '1']);
+      const results = await test.clock.until(Promise.all([proposal.submit(), proposal.submit()]));
+      expect(results.map(decode)).toEqual(['1', '1']);
       expect(journal.entries).toEqual(['a']);
     }));
 
@@ -110,13 +110,13 @@ describe('a session', () => {
     const first = await startTestNode(createJournal(), options);
     const session = await first.clock.until(first.node.openSession());
     const stamp = { id: session.id, sequence: 1, firstOutstanding: 1 };
-    const answer = await first.clock.until(first.node.propose(encode('a'), { session: stamp }));
+    const result = await first.clock.until(first.node.propose(encode('a'), { session: stamp }));
     await first.clock.settle();
     disk.crash('unsynced');
 
     const journal = createJournal();
     const second = await startTestNode(journal, options);
-    expect(await second.clock.until(second.node.propose(encode('a'), { session: stamp }))).toEqual(answer);
+    expect(await second.clock.until(second.node.propose(encode('a'), { session: stamp }))).toEqual(result);
     expect(journal.entries).toEqual(['a']);
     await second[Symbol.asyncDispose]();
   });

@@ -94,12 +94,12 @@ describe('a follower that lacks what the leader has compacted', () => {
     const { node } = cluster.member(leader);
     const session = await cluster.clock.until(node.openSession());
     const stamp = { id: session.id, sequence: 1, firstOutstanding: 1 };
-    const answer = await cluster.clock.until(node.propose(encode('once'), { session: stamp }));
+    const result = await cluster.clock.until(node.propose(encode('once'), { session: stamp }));
     const { laggard } = await withLaggard(cluster);
     await cluster.restart(laggard);
     await until(cluster, () => cluster.member(laggard).machine.restores > 0);
     expect(await cluster.clock.until(cluster.member(laggard).node.propose(encode('once'), { session: stamp }))).toEqual(
-      answer,
+      result,
     );
     await untilEqual(cluster);
     expect(cluster.member(laggard).machine.entries.filter((entry) => entry === 'once')).toEqual(['once']);

@@ -69,8 +69,8 @@ describe('when a voter has lost a committed entry', () => {
     const cluster = createMemoryCluster({ voters: 3, seed: 1 });
     const { raft } = cluster.elect(1);
     const index = logIndex(raft.lastIndex + 10);
-    const answer = { type: MessageType.appendResponse, from: nodeId(2), to: nodeId(1), term: raft.term, index };
-    raft.step(createMessage(answer));
+    const result = { type: MessageType.appendResponse, from: nodeId(2), to: nodeId(1), term: raft.term, index };
+    raft.step(createMessage(result));
     raft.propose([bytes('after')]);
     cluster.settle();
     expect([raft.role, raft.commit]).toEqual(['leader', raft.lastIndex]);

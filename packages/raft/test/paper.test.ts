@@ -243,8 +243,8 @@ describe('section 7: log compaction', () => {
     exchange(node, { ...request, entries: [entryOf(2, 2), entryOf(3, 2), entryOf(4, 2)] });
     const { confState } = node.storage.snapshot().metadata;
     const snapshot = { data: new Uint8Array(4), metadata: { index: logIndex(3), term: term(2), confState } };
-    const answer = exchange(node, { type: MessageType.snapshot, from: nodeId(2), term: term(2), snapshot });
-    expect(answer).toMatchObject([{ type: MessageType.appendResponse, index: 3 }]);
+    const result = exchange(node, { type: MessageType.snapshot, from: nodeId(2), term: term(2), snapshot });
+    expect(result).toMatchObject([{ type: MessageType.appendResponse, index: 3 }]);
     expect([node.raft.commit, node.lastIndex]).toEqual([3, 4]);
   });
 
@@ -254,8 +254,8 @@ describe('section 7: log compaction', () => {
     cluster.settle();
     const node = cluster.node(2);
     const snapshot = node.storage.snapshot();
-    const answer = exchange(node, { type: MessageType.snapshot, from: nodeId(1), term: term(1), snapshot });
-    expect(answer).toMatchObject([{ type: MessageType.appendResponse, index: node.raft.commit }]);
+    const result = exchange(node, { type: MessageType.snapshot, from: nodeId(1), term: term(1), snapshot });
+    expect(result).toMatchObject([{ type: MessageType.appendResponse, index: node.raft.commit }]);
   });
 });
 

@@ -104,8 +104,8 @@ describe('section 6.4: reads without a log entry', () => {
   it('a heartbeat response for an unknown read is ignored', () => {
     const cluster = createMemoryCluster({ voters: 3, seed: 4 });
     const leader = cluster.elect(1);
-    const answer = { type: MessageType.heartbeatResponse, from: nodeId(2), term: term(1), context: context('z') };
-    leader.raft.step(createMessage(answer));
+    const result = { type: MessageType.heartbeatResponse, from: nodeId(2), term: term(1), context: context('z') };
+    leader.raft.step(createMessage(result));
     expect(leader.takeReadStates()).toEqual([]);
   });
 });
@@ -124,7 +124,7 @@ describe('section 6.4.1: reads by a lease', () => {
   }
 
   /** Whether a read is answered without a message to anybody. */
-  function answersAtOnce({ raft }: MemoryNode): boolean {
+  function respondsAtOnce({ raft }: MemoryNode): boolean {
     raft.readIndex(context('now?'));
     if (!raft.hasReady()) return false;
     const { readStates, messages } = raft.ready();
@@ -135,7 +135,7 @@ describe('section 6.4.1: reads by a lease', () => {
   it('are served immediately when a quorum has acknowledged a heartbeat', () => {
     const { cluster, leader } = createLeased();
     passTicks(cluster, 1);
-    expect(answersAtOnce(leader)).toBe(true);
+    expect(respondsAtOnce(leader)).toBe(true);
   });
 
   it('take a round before there is a lease, and the round gives one', () => {
@@ -145,7 +145,7 @@ describe('section 6.4.1: reads by a lease', () => {
     expect(leader.takeReadStates()).toEqual([]);
     cluster.settle();
     expect(leader.takeReadStates()).toHaveLength(1);
-    expect(answersAtOnce(leader)).toBe(true);
+    expect(respondsAtOnce(leader)).toBe(true);
   });
 
   it('are not served immediately an election timeout after the last acknowledged heartbeat', () => {
@@ -154,10 +154,10 @@ describe('section 6.4.1: reads by a lease', () => {
     cluster.partition([[1], [2, 3]]);
     cluster.tick(1, 8);
     cluster.process(1);
-    expect(answersAtOnce(leader)).toBe(true);
+    expect(respondsAtOnce(leader)).toBe(true);
     cluster.tick(1);
     cluster.process(1);
-    expect([leader.raft.role, answersAtOnce(leader)]).toEqual(['leader', false]);
+    expect([leader.raft.role, respondsAtOnce(leader)]).toEqual(['leader', false]);
   });
 
   it('count from when the heartbeat was sent, however late its response is', () => {
@@ -168,7 +168,7 @@ describe('section 6.4.1: reads by a lease', () => {
     for (let left = cluster.inFlight.length; left > 0; left -= 1) cluster.deliver();
     for (const id of [2, 3]) cluster.process(id);
     for (let left = cluster.inFlight.length; left > 0; left -= 1) cluster.deliver();
-    expect([leader.raft.role, answersAtOnce(leader)]).toEqual(['leader', false]);
+    expect([leader.raft.role, respondsAtOnce(leader)]).toEqual(['leader', false]);
   });
 
   it('take a round for the rest of the term once leadership was offered to another', () => {
@@ -176,7 +176,7 @@ describe('section 6.4.1: reads by a lease', () => {
     passTicks(cluster, 1);
     leader.raft.transferLeadership(nodeId(2));
     cluster.process(1);
-    expect(answersAtOnce(leader)).toBe(false);
+    expect(respondsAtOnce(leader)).toBe(false);
   });
 
   it('take a round after the membership changed', () => {
@@ -187,7 +187,7 @@ describe('section 6.4.1: reads by a lease', () => {
       changes: [{ type: ConfChangeType.removeNode, nodeId: nodeId(3) }],
       context: new Uint8Array(0),
     });
-    expect(answersAtOnce(leader)).toBe(false);
+    expect(respondsAtOnce(leader)).toBe(false);
   });
 
   it('bind a node that has restarted, and one that has heard of a later term', () => {

@@ -47,7 +47,7 @@ export class CommittedReader {
   /** Reads once from any replica. @returns whether it has read all that is stable, and compared the map */
   async step(partition: Partition, maxBytes: number): Promise<boolean> {
     if (this.nextOffset > partition.highWatermark) return false;
-    const answer = await partition.fetch({
+    const response = await partition.fetch({
       reader: { kind: 'consumer', readsFromFollowers: true, isolation: 'committed' },
       maxBytes,
       minOneBatch: true,
@@ -55,11 +55,11 @@ export class CommittedReader {
       fetchOffset: this.nextOffset,
       lastFetchedEpoch: -1,
     });
-    if (answer.kind !== 'records') throw new Error(`${answer.kind} at ${this.nextOffset}`);
-    const { lastStableOffset } = answer;
+    if (response.kind !== 'records') throw new Error(`${response.kind} at ${this.nextOffset}`);
+    const { lastStableOffset } = response;
     this.#seenEndOffset = Math.max(this.#seenEndOffset, lastStableOffset);
-    this.#take(answer);
-    const isAtEnd = this.nextOffset >= lastStableOffset || answer.chunks.length === 0;
+    this.#take(response);
+    const isAtEnd = this.nextOffset >= lastStableOffset || response.chunks.length === 0;
     if (!isAtEnd || lastStableOffset < this.#seenEndOffset) return false;
     expect(sorted(this.#map)).toEqual(sorted(committedMap(this.#sent, lastStableOffset)));
     return true;

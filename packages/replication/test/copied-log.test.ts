@@ -16,7 +16,7 @@ const settings = testSettings({ log: {}, timestampAfterMaxMs: Number.MAX_SAFE_IN
 const producer = { producerId: 7, producerEpoch: 3 };
 
 /** Opens the same partition again and again, each time as its leader. */
-function createFolder() {
+function createDirectory() {
   const disk = createMemoryDisk({ directories: ['/data'] });
   let leaderEpoch = 0;
   return async (mirroredBy?: string): Promise<Partition> => {
@@ -37,7 +37,7 @@ function copied(firstOffset: number, baseSequence: number, isTransactional = fal
 }
 
 it('keeps offsets, fills gaps, and skips what the log has', async () => {
-  const partition = await createFolder()('old');
+  const partition = await createDirectory()('old');
   expect(partition.copies.append(copied(5, 0))).toMatchObject({ kind: 'copied', endOffset: 6 });
   expect(partition.copies.append(copied(5, 0))).toMatchObject({ kind: 'copied', endOffset: 6, sizeBytes: 0 });
   expect(partition.copies.skipTo(9)).toMatchObject({ kind: 'copied', endOffset: 9 });
@@ -49,7 +49,7 @@ it('keeps offsets, fills gaps, and skips what the log has', async () => {
 });
 
 it.each([{}, { isolation: 'committed' as const }])('moves a consumer past a gap at the end: %o', async (options) => {
-  await using partition = await createFolder()('old');
+  await using partition = await createDirectory()('old');
   const reader = { kind: 'consumer' as const, readsFromFollowers: false, ...options };
   const request = { reader, currentLeaderEpoch: -1, lastFetchedEpoch: -1, maxBytes: 1, minOneBatch: true };
   const fetch = async (fetchOffset: number) => partition.fetch({ ...request, fetchOffset });
@@ -70,7 +70,7 @@ it.each([
   ['it is cut', (batch: Buffer) => batch.writeInt32BE(1_000_000, 8), 'incomplete'],
   ['its offset is beyond the next batch', (batch: Buffer) => batch.writeBigInt64BE(9n, 0), 'what follows begins at 2'],
 ])('stops at a damaged batch: %s', async (_case, damage, message) => {
-  const partition = await createFolder()('old');
+  const partition = await createDirectory()('old');
   const batches = [copied(0, 0), copied(1, 1), copied(2, 2)].map((batch) => Buffer.from(batch));
   damage(batches[1] as Buffer);
   const first = partition.copies.append(Buffer.concat(batches), 3);
@@ -81,7 +81,7 @@ it.each([
 });
 
 it('refuses producers until the copy ends, and then forgets those of the other cluster', async () => {
-  const open = createFolder();
+  const open = createDirectory();
   const mirrored = await open('old');
   const own = (): Uint8Array =>
     encodeRecordBatch([{ value: 'b' }], { timestamp: 6, ...producer, producerEpoch: 0, baseSequence: 0 });
@@ -101,7 +101,7 @@ it('refuses producers until the copy ends, and then forgets those of the other c
 });
 
 it('copies committed transactions with their markers', async () => {
-  const partition = await createFolder()('old');
+  const partition = await createDirectory()('old');
   const marker = encodeTransactionMarker({ ...producer, coordinatorEpoch: 2, committed: true }, 7);
   stampBatch(marker, 0, 1, 40);
   partition.copies.append(Buffer.concat([copied(0, 0, true), marker]));
@@ -112,7 +112,7 @@ it('copies committed transactions with their markers', async () => {
 });
 
 it('removes what earlier leaders appended after the end of the common records, once', async () => {
-  const open = createFolder();
+  const open = createDirectory();
   const partition = await open();
   const send = (value: string): void => {
     partition.append(encodeRecordBatch([{ value }], { timestamp: 5 }));
@@ -132,7 +132,7 @@ it('removes what earlier leaders appended after the end of the common records, o
 });
 
 it('applies no retention to an open transaction, whose first offset identifies its outcome', async () => {
-  await using partition = await createFolder()('old');
+  await using partition = await createDirectory()('old');
   partition.configure({ ...settings, mirroredBy: 'old', retentionMs: 1000 });
   partition.copies.append(copied(0, 0, true));
   await partition.whenAcknowledged(1);

@@ -187,9 +187,9 @@ describe('a follower’s session (KIP-227)', () => {
     const { clock, leaders, ask, server } = await createBench(2);
     const { sessionId } = await clock.until(ask({}, from(0, 0)));
     const forgottenTopicsData = [{ topicId, partitions: [0] }];
-    const answer = ask({ sessionId, sessionEpoch: 1, forgottenTopicsData, maxWaitMs: 50 });
+    const response = ask({ sessionId, sessionEpoch: 1, forgottenTopicsData, maxWaitMs: 50 });
     send(leaders[0] as Partition, ['x']);
-    expect(told(await clock.until(answer))).toEqual([]);
+    expect(told(await clock.until(response))).toEqual([]);
     expect(server.partitionCount).toBe(1);
     server.forget(2);
     expect(server.partitionCount).toBe(0);
@@ -262,9 +262,9 @@ describe('a fetcher and a follower server', () => {
             // Every seventh is lost on its way, every fifth answer on its way back, and once the leader was started anew.
             if (requests % 7 === 0) throw new Error('lost');
             if (requests === 60) server.forget(2);
-            const answer = receivedResponse(await server.answer(2, receivedRequest(request), aborted));
+            const response = receivedResponse(await server.answer(2, receivedRequest(request), aborted));
             if (requests % 5 === 0) throw new Error('lost');
-            return answer;
+            return response;
           },
         },
       },
@@ -343,6 +343,6 @@ function numbered(partition: Partition, index: number): Parameters<ReturnType<ty
     partition: index,
     nextFetch: () => partition.nextFetch(),
     whenFetchable: () => partition.whenFetchable(),
-    takeAnswer: (fetch, answer) => partition.takeAnswer(fetch, answer),
+    takeAnswer: (fetch, response) => partition.takeAnswer(fetch, response),
   };
 }

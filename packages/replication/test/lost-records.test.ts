@@ -3,7 +3,7 @@ import { openPartition, type Partition, type ReplicaMemory } from '@streambus/re
 import { defer, silentLogger } from '@streambus/runtime';
 import { createManualClock, createMemoryDisk, type MemoryDisk } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
-import { createReplicas, followerRequest, leaderAnswer, registration, send, valuesIn } from './replicas.ts';
+import { createReplicas, followerRequest, leaderResponse, registration, send, valuesIn } from './replicas.ts';
 import { testSettings } from './settings.ts';
 
 /** A memory of one replica that says what it was told; what it is told is durable when `isDurable` resolves. */
@@ -74,7 +74,7 @@ describe('the first records of a replica', () => {
     await clock.settle();
     const fetch = follower.nextFetch();
     if (fetch === undefined) throw new Error('the follower must ask');
-    const taken = follower.takeAnswer(fetch, leaderAnswer(await leader.fetch(followerRequest(fetch, 2))));
+    const taken = follower.takeAnswer(fetch, leaderResponse(await leader.fetch(followerRequest(fetch, 2))));
     await clock.settle();
     expect([follower.logEndOffset, follower.nextFetch()]).toEqual([1, undefined]);
     durable.resolve();
@@ -135,7 +135,7 @@ describe('a replica whose files are gone, or end too early', () => {
     memory.lower = (endOffset) => lower(endOffset).then(() => lowered.promise);
     const fetch = follower.nextFetch();
     if (fetch === undefined) throw new Error('the follower must ask');
-    const truncated = follower.takeAnswer(fetch, leaderAnswer(await empty.fetch(followerRequest(fetch, 2))));
+    const truncated = follower.takeAnswer(fetch, leaderResponse(await empty.fetch(followerRequest(fetch, 2))));
     await replicas.clock.settle();
     expect([told, follower.logEndOffset]).toEqual([['begin', 'lower 0'], 3]);
     const stored = follower.whenStored(3);

@@ -101,9 +101,9 @@ async function fetch(partition: Partition, fetchOffset: number, reader = consume
 async function readAll(partition: Partition): Promise<readonly number[]> {
   const found: number[] = [];
   for (let offset = partition.earliestOffset; offset < partition.highWatermark; ) {
-    const answer = await fetch(partition, offset);
-    if (answer.kind !== 'records') throw new Error(JSON.stringify(answer));
-    for (const chunk of answer.chunks) {
+    const response = await fetch(partition, offset);
+    if (response.kind !== 'records') throw new Error(JSON.stringify(response));
+    for (const chunk of response.chunks) {
       for (let at = 0; at < chunk.length; at = nextBatch(chunk, at)) {
         found.push(...Array.from(decodeRecords(chunk, at), (record) => record.offset));
       }
@@ -235,8 +235,8 @@ describe('a partition with remote storage', () => {
     partition.becomeLeader({ ...soleReplica(1, 0), partitionEpoch: 1, replicas: [1, 2] });
     const follower: FetchReader = { kind: 'follower', brokerId: 2, brokerEpoch: 1, logStartOffset: 0 };
     const { logStartOffset } = partition;
-    const answer = { kind: 'refused', error: 'OFFSET_OUT_OF_RANGE', logStartOffset };
-    expect(await fetch(partition, 0, follower)).toMatchObject(answer);
+    const response = { kind: 'refused', error: 'OFFSET_OUT_OF_RANGE', logStartOffset };
+    expect(await fetch(partition, 0, follower)).toMatchObject(response);
     expect(await fetch(partition, logStartOffset, follower)).toMatchObject({ kind: 'records', logStartOffset });
   });
 

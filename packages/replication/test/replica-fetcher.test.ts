@@ -66,7 +66,7 @@ interface Bench {
 /** @param leader - how long it takes to answer, and whether it has sessions and can stream records */
 function createBench(
   options: Partial<ReplicaFetcherOptions> = {},
-  { answersAfterMs = rtt, hasStreams = false, exemptsNewRecords = false } = {},
+  { respondsAfterMs = rtt, hasStreams = false, exemptsNewRecords = false } = {},
 ): Bench {
   const clock = createManualClock();
   const throttle = new ByteRate(Number.POSITIVE_INFINITY, clock.monotonicMs());
@@ -81,7 +81,7 @@ function createBench(
     isDown: false,
     mostUnderWay: 0,
   };
-  const answer = (request: FetchRequestInput): FetchResponse => ({
+  const makeResponse = (request: FetchRequestInput): FetchResponse => ({
     throttleTimeMs: 0,
     errorCode: bench.errorCode,
     sessionId: hasStreams ? 1 : 0,
@@ -130,8 +130,8 @@ function createBench(
               underWay--;
               settle();
             };
-            const timer = clock.setTimer(has ? answersAfterMs : request.maxWaitMs, () =>
-              end(() => resolve(answer(request))),
+            const timer = clock.setTimer(has ? respondsAfterMs : request.maxWaitMs, () =>
+              end(() => resolve(makeResponse(request))),
             );
             signal.addEventListener('abort', () => end(() => reject(new Error('aborted'))), { once: true });
           });
@@ -220,7 +220,7 @@ describe('a replica fetcher', () => {
   });
 
   it('adds 200 partitions per request after a change of leader, and lets the leader answer each', async () => {
-    const bench = createBench({ waitMs: 500 }, { answersAfterMs: 20, hasStreams: true });
+    const bench = createBench({ waitMs: 500 }, { respondsAfterMs: 20, hasStreams: true });
     const { clock, fetcher, requests } = bench;
     const partitions = Array.from({ length: 1000 }, (_, index) => fakePartition(index));
     // They are named in the answer, without records.

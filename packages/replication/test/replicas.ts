@@ -42,8 +42,8 @@ export function createReplicas(): Replicas {
   const replicate = async (leader: Partition, follower: Partition, brokerId: number): Promise<FollowerOutcome> => {
     const fetch = follower.nextFetch();
     if (fetch === undefined) throw new Error(`broker ${brokerId} has nothing to ask`);
-    const answer = await clock.until(Promise.resolve(leader.fetch(followerRequest(fetch, brokerId))));
-    return clock.until(follower.takeAnswer(fetch, leaderAnswer(answer)));
+    const response = await clock.until(Promise.resolve(leader.fetch(followerRequest(fetch, brokerId))));
+    return clock.until(follower.takeAnswer(fetch, leaderResponse(response)));
   };
   return {
     clock,
@@ -100,15 +100,17 @@ export function followerRequest(fetch: FollowerFetch, brokerId: number): Paramet
 }
 
 /** An answer as the follower gets it. */
-export function leaderAnswer(answer: PartitionFetchAnswer): LeaderAnswer {
-  const { highWatermark, logStartOffset } = answer;
+export function leaderResponse(response: PartitionFetchAnswer): LeaderAnswer {
+  const { highWatermark, logStartOffset } = response;
   return {
     highWatermark,
     logStartOffset,
-    errorCode: answer.kind === 'refused' ? errorCodes[answer.error] : 0,
+    errorCode: response.kind === 'refused' ? errorCodes[response.error] : 0,
     divergingEpoch:
-      answer.kind === 'diverging' ? { epoch: answer.epoch, endOffset: answer.endOffset } : { epoch: -1, endOffset: -1 },
-    records: answer.kind === 'records' ? Uint8Array.from(Buffer.concat(answer.chunks)) : null,
+      response.kind === 'diverging'
+        ? { epoch: response.epoch, endOffset: response.endOffset }
+        : { epoch: -1, endOffset: -1 },
+    records: response.kind === 'records' ? Uint8Array.from(Buffer.concat(response.chunks)) : null,
   };
 }
 

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import {
   createReplicas,
   followerRequest,
-  leaderAnswer,
+  leaderResponse,
   type Replicas,
   registration,
   send,
@@ -55,8 +55,8 @@ describe('a follower', () => {
     await clock.settle();
     const fetch = follower.nextFetch();
     if (fetch === undefined) throw new Error('it has nothing to ask');
-    const answer = await leader.fetch(followerRequest(fetch, 2));
-    const taken = follower.takeAnswer(fetch, leaderAnswer(answer));
+    const response = await leader.fetch(followerRequest(fetch, 2));
+    const taken = follower.takeAnswer(fetch, leaderResponse(response));
     await clock.settle();
     expect(follower.logEndOffset).toBe(1);
     expect(follower.nextFetch()).toBeUndefined();
@@ -70,13 +70,13 @@ describe('a follower', () => {
     await clock.settle();
     const fetch = follower.nextFetch();
     if (fetch === undefined) throw new Error('it has nothing to ask');
-    const answer = leaderAnswer(await leader.fetch(followerRequest(fetch, 2)));
-    expect(await clock.until(follower.takeAnswer(fetch, answer))).toMatchObject({ kind: 'appended' });
-    expect(await clock.until(follower.takeAnswer(fetch, answer))).toEqual({ kind: 'stale' });
+    const response = leaderResponse(await leader.fetch(followerRequest(fetch, 2)));
+    expect(await clock.until(follower.takeAnswer(fetch, response))).toMatchObject({ kind: 'appended' });
+    expect(await clock.until(follower.takeAnswer(fetch, response))).toEqual({ kind: 'stale' });
     const next = follower.nextFetch();
     if (next === undefined) throw new Error('it has nothing to ask');
     follower.becomeFollower({ leaderEpoch: 2, leader: 3 });
-    expect(await clock.until(follower.takeAnswer(next, answer))).toEqual({ kind: 'stale' });
+    expect(await clock.until(follower.takeAnswer(next, response))).toEqual({ kind: 'stale' });
     expect(follower.logEndOffset).toBe(1);
   });
 
@@ -192,7 +192,7 @@ describe('after a change of leader', () => {
     old.becomeFollower({ leaderEpoch: 2, leader: 2 });
     const fetch = old.nextFetch();
     if (fetch === undefined) throw new Error('it has nothing to ask');
-    const taken = old.takeAnswer(fetch, leaderAnswer(await next.fetch(followerRequest(fetch, 1))));
+    const taken = old.takeAnswer(fetch, leaderResponse(await next.fetch(followerRequest(fetch, 1))));
     old.becomeLeader(registration({ leaderEpoch: 3, partitionEpoch: 3, isr: [1] }));
     expect(old.leaderEpoch).toBe(-1);
     expect(old.append(encodeRecordBatch([{ value: 'x' }]))).toMatchObject({ code: 'NOT_LEADER_OR_FOLLOWER' });
@@ -278,12 +278,12 @@ describe('an acknowledgement', () => {
   it('ends with its time, and the others wait on', async () => {
     const { clock, leader, follower, catchUp } = await pair();
     const endOffset = send(leader, ['a']);
-    const patient = leader.whenAcknowledged(endOffset, { timeoutMs: 500 });
+    const waiting = leader.whenAcknowledged(endOffset, { timeoutMs: 500 });
     const hasty = leader.whenAcknowledged(endOffset, { timeoutMs: 100 });
     await expect(clock.until(hasty)).rejects.toMatchObject({ code: 'PARTITION_TIMED_OUT', outcome: 'unknown' });
     expect(clock.monotonicMs()).toBe(100);
     await catchUp(leader, follower, 2);
-    await clock.until(patient);
+    await clock.until(waiting);
     expect(clock.pendingTimers).toBe(0);
   });
 

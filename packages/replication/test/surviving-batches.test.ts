@@ -3,7 +3,7 @@ import { survivingBatches } from '@streambus/replication';
 import { createMemoryDisk } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 
-const folder = '/data/0';
+const directory = '/data/0';
 
 /** Batches of one record each, as a leader has stamped them. */
 function batches(from: number, values: readonly string[]): Buffer[] {
@@ -16,19 +16,19 @@ function batches(from: number, values: readonly string[]): Buffer[] {
 
 /** A disk with a segment from offset 0 on and one from 3 on, after a change of their bytes. */
 async function damaged(change: (first: Buffer, second: Buffer) => void = () => {}) {
-  const disk = createMemoryDisk({ directories: [folder] });
+  const disk = createMemoryDisk({ directories: [directory] });
   const [first, second] = [Buffer.concat(batches(0, ['a', 'b', 'c'])), Buffer.concat(batches(3, ['d', 'e', 'f']))];
   change(first, second);
   for (const [name, bytes] of [
     ['00000000000000000000.log', first],
     ['00000000000000000003.log', second],
   ] as const) {
-    const file = await disk.open(`${folder}/${name}`, 'create');
+    const file = await disk.open(`${directory}/${name}`, 'create');
     await file.write([bytes], 0);
     await file.close();
   }
   return async (fromOffset: number, sizeBytes = 1_000_000): Promise<readonly number[]> => {
-    const found = await survivingBatches(disk, { folders: ['/nowhere', folder], fromOffset, sizeBytes });
+    const found = await survivingBatches(disk, { folders: ['/nowhere', directory], fromOffset, sizeBytes });
     const offsets: number[] = [];
     for (let at = 0; found !== undefined && at < found.length; at = nextBatch(found, at))
       offsets.push(batchBaseOffset(found, at));
@@ -53,13 +53,13 @@ it('ends where the lengths of batches are not to be trusted', async () => {
 });
 
 it('never takes what a record holds for a batch of the log', async () => {
-  const disk = createMemoryDisk({ directories: [folder] });
+  const disk = createMemoryDisk({ directories: [directory] });
   const [forged = Buffer.alloc(0)] = batches(1, ['forged']);
   const holder = encodeRecordBatch([{ value: forged }]);
   stampBatch(holder, 0, 0, 1);
-  const file = await disk.open(`${folder}/00000000000000000000.log`, 'create');
+  const file = await disk.open(`${directory}/00000000000000000000.log`, 'create');
   await file.write([holder], 0);
-  expect(await survivingBatches(disk, { folders: [folder], fromOffset: 1, sizeBytes: 1000 })).toBeUndefined();
+  expect(await survivingBatches(disk, { folders: [directory], fromOffset: 1, sizeBytes: 1000 })).toBeUndefined();
 });
 
 const batchLength = batches(0, ['a'])[0]?.length ?? 0;

@@ -3,7 +3,7 @@ import type { FollowerFetch, Partition } from '@streambus/replication';
 import { createMemoryDisk } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { mortalDisk } from './mortal-disk.ts';
-import { createReplicas, followerRequest, leaderAnswer, registration, valuesIn } from './replicas.ts';
+import { createReplicas, followerRequest, leaderResponse, registration, valuesIn } from './replicas.ts';
 import { alone, fetchCommitted, marker, write } from './transactional.ts';
 
 describe('a transaction in a partition', () => {
@@ -139,7 +139,7 @@ describe('the transactions of a replica', () => {
       const read = await clock.until(
         Promise.resolve(leader.fetch(followerRequest(follower.nextFetch() as FollowerFetch, 2))),
       );
-      const { records, ...ends } = leaderAnswer(read);
+      const { records, ...ends } = leaderResponse(read);
       expect(follower.takeStreamed(1, { ...ends, records: records ?? new Uint8Array(0) }).kind).toBe('appended');
       await clock.until(follower.whenStored(3));
     } else {

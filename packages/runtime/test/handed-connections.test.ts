@@ -31,8 +31,8 @@ describe('a listener that several processes share', () => {
     listener.share(one);
     expect(await early).toBe(`${one.pid} hello`);
     listener.share(other);
-    const answers = new Set([await ask(port), await ask(port)]);
-    expect(answers).toEqual(new Set([`${one.pid} hello`, `${other.pid} hello`]));
+    const responses = new Set([await ask(port), await ask(port)]);
+    expect(responses).toEqual(new Set([`${one.pid} hello`, `${other.pid} hello`]));
     one.kill('SIGKILL');
     await once(one, 'exit');
     expect([await ask(port), await ask(port)]).toEqual([`${other.pid} hello`, `${other.pid} hello`]);

@@ -18,15 +18,15 @@ const withoutLinks = `
   syncBuiltinESMExports();`;
 
 describe('the lock of createNodeDisk between processes', () => {
-  let folder: string;
+  let directory: string;
   let path: string;
 
   beforeEach(async () => {
-    folder = await mkdtemp(join(tmpdir(), 'streambus-lock-'));
-    path = join(folder, 'lock');
+    directory = await mkdtemp(join(tmpdir(), 'streambus-lock-'));
+    path = join(directory, 'lock');
   });
 
-  afterEach(() => rm(folder, { recursive: true, force: true }));
+  afterEach(() => rm(directory, { recursive: true, force: true }));
 
   /** Tries to take the lock in another process; its output begins with `locked`, or is the refusal. */
   function lockElsewhere({ prefix = [] as readonly string[], prelude = '' } = {}): ChildProcess {
@@ -66,7 +66,7 @@ describe('the lock of createNodeDisk between processes', () => {
     expect(await outputOf(child)).toBe('locked');
     await expect(disk.lock(path)).rejects.toMatchObject({
       code: 'DISK_LOCKED',
-      message: expect.stringMatching(new RegExp(`${folder} .* process ${child.pid} on host`)),
+      message: expect.stringMatching(new RegExp(`${directory} .* process ${child.pid} on host`)),
     });
     await kill(child);
     expect(warnings).toBe('');
@@ -79,7 +79,7 @@ describe('the lock of createNodeDisk between processes', () => {
     const first = lockElsewhere({ prefix: newPidNamespace });
     expect(await outputOf(first)).toBe('locked');
     const second = lockElsewhere({ prefix: newPidNamespace });
-    expect(await outputOf(second)).toContain(`the directory ${folder} is in use by process 1 on host`);
+    expect(await outputOf(second)).toContain(`the directory ${directory} is in use by process 1 on host`);
     await expect(createNodeDisk().lock(path)).rejects.toMatchObject({ code: 'DISK_LOCKED' });
     await kill(first);
     // The process in the namespace is killed with the one that made it, a moment later.
@@ -116,7 +116,7 @@ describe('the lock of createNodeDisk between processes', () => {
     await expect(link(path, path)).rejects.toMatchObject({ code: 'EEXIST' });
     expect(await readFile(path, 'utf8')).toMatch(new RegExp(`^${process.pid} (\\d+|unknown) `));
     await lock.release();
-    expect(await readdir(folder)).toEqual(['lock.db']);
+    expect(await readdir(directory)).toEqual(['lock.db']);
   });
 
   it('a process id that is in use again does not count as the holder', async () => {

@@ -270,12 +270,12 @@ describe('requests of all connections', () => {
   });
 
   it('take turns: one client is answered between the requests of another', async () => {
-    const answered: string[] = [];
+    const responses: string[] = [];
     const leaving = {
       api: apis.leaveGroup,
       pipelined: true,
       handle: ({ groupId }: { readonly groupId: string }) => {
-        answered.push(groupId);
+        responses.push(groupId);
         return { errorCode: 0 };
       },
     } as unknown as Handler;
@@ -284,7 +284,7 @@ describe('requests of all connections', () => {
     for (let id = 0; id < 50; id++) busy.send(apis.leaveGroup, 0, id, { groupId: 'busy', memberId: 'm' });
     other.send(apis.leaveGroup, 0, 1, { groupId: 'other', memberId: 'm' });
     expect(await busy.answers()).toEqual(Array.from({ length: 50 }, (_, id) => id));
-    expect(answered.indexOf('other')).toBeLessThan(25);
+    expect(responses.indexOf('other')).toBeLessThan(25);
     expect(await other.answers()).toEqual([1]);
   });
 });
@@ -365,7 +365,7 @@ describe('connections', () => {
 
 describe('onSent', () => {
   it('tells a handler when its response has left, not when it is ready', async () => {
-    const answers = [defer<{ errorCode: number }>(), defer<{ errorCode: number }>()];
+    const responses = [defer<{ errorCode: number }>(), defer<{ errorCode: number }>()];
     const told: number[] = [];
     let begun = 0;
     const leaving = {
@@ -374,17 +374,17 @@ describe('onSent', () => {
       handle(_request: object, context: RequestContext) {
         const index = begun++;
         context.onSent(() => void told.push(index));
-        return answers[index]?.promise;
+        return responses[index]?.promise;
       },
     } as unknown as Handler;
     await using bench = await makeBench({}, [leaving]);
     const client = await bench.connect();
     for (const id of [1, 2]) client.send(apis.leaveGroup, 0, id, { groupId: 'g', memberId: 'm' });
     await bench.clock.settle();
-    answers[1]?.resolve({ errorCode: 0 });
+    responses[1]?.resolve({ errorCode: 0 });
     await bench.clock.settle();
     expect(told).toEqual([]);
-    answers[0]?.resolve({ errorCode: 0 });
+    responses[0]?.resolve({ errorCode: 0 });
     expect(await client.answers()).toEqual([1, 2]);
     expect(told).toEqual([0, 1]);
   });

@@ -28,9 +28,9 @@ import { RequestError } from './errors.ts';
 import { explainForeignProtocol } from './foreign-protocol.ts';
 import type { ClientSoftware, RequestContext } from './handler.ts';
 import { HandedConnection, isHttpRequest, type ServeHttp } from './http-client.ts';
-import { ConnectionLogin, type LoginConnection } from './login/connection-login.ts';
+import { type AuthenticatingConnection, ConnectionAuthenticator } from './login/connection-login.ts';
 import type { LoginService } from './login/login-service.ts';
-import type { LoginRefusal, Session } from './login/login-steps.ts';
+import type { AuthenticationRefusal, Session } from './login/login-steps.ts';
 import { type Routes, type SessionConnection, SessionRoutes } from './login/session-routes.ts';
 import type { MemoryBudget } from './memory-budget.ts';
 import { createPending, type Pending } from './pending-request.ts';
@@ -86,7 +86,7 @@ export interface ConnectionDependencies {
   /** Authentication has succeeded or failed. @param mechanism - undefined if the client chose no known mechanism */
   onLogin(mechanism: string | undefined, isAccepted: boolean): void;
   /** An HTTP client has authenticated. */
-  onHttpLogin(): void;
+  onHttpAuthenticated(): void;
   onClosed(connection: KafkaConnection): void;
   /** The server closed the connection. */
   onRefused(reason: ConnectionRefusal): void;
@@ -120,7 +120,7 @@ export class KafkaConnection implements BufferHolder {
   readonly #sendsFiles: boolean;
   readonly #software: ClientSoftware = { name: '', version: '' };
   /** Receives the data until the client has authenticated. */
-  #login: ConnectionLogin | undefined;
+  #authenticator: ConnectionAuthenticator | undefined;
   #principal: Principal;
   readonly #quotas: ConnectionQuotas | undefined;
   /** Requests that were read but not started. It holds at most two socket reads' worth. */
@@ -190,7 +190,7 @@ export class KafkaConnection implements BufferHolder {
 
   /** Whether the client is waiting for a response during authentication. */
   get isLoggingIn(): boolean {
-    return this.#login?.isAnswering === true;
+    return this.#authenticator?.isResponding === true;
   }
 
   /** Bytes that the client has not read. */
@@ -201,7 +201,7 @@ export class KafkaConnection implements BufferHolder {
   /** Bytes that this connection makes the server buffer: parts of requests, queued requests, unread responses. */
   get bufferedBytes(): number {
     if (this.#refused) return 0;
-    let bytes = this.#cutter.pendingBytes + this.#connection.queuedBytes + (this.#login?.bufferedBytes ?? 0);
+    let bytes = this.#cutter.pendingBytes + this.#connection.queuedBytes + (this.#authenticator?.bufferedBytes ?? 0);
     for (let index = this.#next; index < this.#backlog.length; index++) bytes += this.#backlog[index]?.length ?? 0;
     return bytes;
   }
@@ -209,7 +209,7 @@ export class KafkaConnection implements BufferHolder {
   /** Starts reading; requests go to this router. */
   start(router: RequestRouter): void {
     this.#router = router;
-    if (this.#options.login !== undefined) this.#login = this.#startLogin(this.#options.login, router);
+    if (this.#options.login !== undefined) this.#authenticator = this.#startAuthentication(this.#options.login, router);
     this.#connection.start({
       borrowsData: true,
       onData: (chunk) => this.#onData(chunk),
@@ -261,34 +261,34 @@ export class KafkaConnection implements BufferHolder {
     this.#connection.destroy();
   }
 
-  #startLogin(service: LoginService, router: RequestRouter): ConnectionLogin {
+  #startAuthentication(service: LoginService, router: RequestRouter): ConnectionAuthenticator {
     const { clock } = this.#dependencies;
     const maxFrameBytes = this.#options.maxLoginFrameBytes ?? defaultMaxLoginFrameBytes;
-    const connection: LoginConnection = {
+    const connection: AuthenticatingConnection = {
       remoteAddress: this.remoteAddress,
       signal: this.#closed.signal,
       tellVersions: (frame, header) =>
         router.dispatch(frame, header, this.#context(header, createPending(undefined, 0, 0)), () => {}),
-      send: ({ apiKey, bytes, startedMs }, answer) => {
+      send: ({ apiKey, bytes, startedMs }, response) => {
         const route = apiKey === undefined ? undefined : router.route(apiKey);
-        this.#pending.push({ ...createPending(route, bytes, startedMs), response: answer });
+        this.#pending.push({ ...createPending(route, bytes, startedMs), response: response });
         this.#dependencies.budget.take(bytes);
         this.#flush();
       },
       pause: () => this.#pause(),
       resume: () => this.#resume(),
       accept: (session, rest) => {
-        this.#login = undefined;
+        this.#authenticator = undefined;
         this.#prolong(session);
         if (session.endsMs !== undefined) this.#router = this.#routesOf(session, service, router);
         this.#resume();
         if (rest.length > 0) this.#onData(rest);
       },
-      refuse: (refusal) => this.#refuseLogin(refusal),
+      refuse: (refusal) => this.#refuseAuthentication(refusal),
       refuseRequest: (reason) => this.#refuseRequest(reason),
       fail: (thrown, firstBytes) => this.#protocolError(thrown, firstBytes && explainForeignProtocol(firstBytes)),
     };
-    return new ConnectionLogin(connection, { service, clock, maxFrameBytes });
+    return new ConnectionAuthenticator(connection, { service, clock, maxFrameBytes });
   }
 
   /** The client has to re-authenticate before the session ends. */
@@ -301,7 +301,7 @@ export class KafkaConnection implements BufferHolder {
       remoteAddress: this.remoteAddress,
       signal: this.#closed.signal,
       prolong: (next) => this.#prolong(next),
-      refuse: (refusal) => this.#refuseLogin(refusal),
+      refuse: (refusal) => this.#refuseAuthentication(refusal),
       refuseRequest: (reason) => this.#refuseRequest(reason),
       expire: () => this.refuse('session_expired'),
     };
@@ -318,7 +318,7 @@ export class KafkaConnection implements BufferHolder {
     onLogin(mechanism, true);
   }
 
-  #refuseLogin({ reason, user, mechanism }: LoginRefusal): void {
+  #refuseAuthentication({ reason, user, mechanism }: AuthenticationRefusal): void {
     const { logger, onLogin, onRefused } = this.#dependencies;
     logger.warn({ client: formatAddress(this.remoteAddress), user, mechanism }, `authentication failed: ${reason}`);
     onLogin(mechanism, false);
@@ -343,9 +343,9 @@ export class KafkaConnection implements BufferHolder {
     const connection = new HandedConnection(this.#connection, chunk, () => {
       this.#lastActiveMs = this.#dependencies.clock.monotonicMs();
     });
-    const onLogin = (): void => this.#dependencies.onHttpLogin();
+    const onLogin = (): void => this.#dependencies.onHttpAuthenticated();
     const finish = serveHttp({ connection, principal: this.#principal, login, onLogin });
-    this.#login = undefined;
+    this.#authenticator = undefined;
     this.#http = { connection, finish };
     return true;
   }
@@ -374,8 +374,8 @@ export class KafkaConnection implements BufferHolder {
     const { clock, buffered } = this.#dependencies;
     this.#lastActiveMs = clock.monotonicMs();
     if (this.#draining || this.#refused || this.#closed.signal.aborted || this.#serveHttp(chunk)) return;
-    if (this.#login !== undefined) {
-      this.#login.receive(chunk);
+    if (this.#authenticator !== undefined) {
+      this.#authenticator.receive(chunk);
       buffered.add(chunk.length);
       return;
     }
@@ -446,7 +446,7 @@ export class KafkaConnection implements BufferHolder {
       const follows = last.route?.handler.pipelined === true && apiKeyOf(frame) === last.route.handler.api.key;
       if (!follows || last.isReading) return false;
     }
-    if (budget.hasRoom(frame.length)) {
+    if (budget.hasCapacity(frame.length)) {
       this.#waitsForTurn = !this.#hasMemory && !turns.admit(this.#continue);
       return !this.#waitsForTurn;
     }
@@ -516,7 +516,7 @@ export class KafkaConnection implements BufferHolder {
     if (this.#pending[0]?.response === undefined) return false;
     const nowMs = clock.monotonicMs();
     let done = 0;
-    let answeredBytes = 0;
+    let respondedBytes = 0;
     let memoryBytes = 0;
     const chunks: SendablePiece[] = [];
     const listeners: (() => void)[] = [];
@@ -544,7 +544,7 @@ export class KafkaConnection implements BufferHolder {
         usage.sent();
         waitMs = Math.max(waitMs, usage.waitMs);
       }
-      answeredBytes += requestBytes;
+      respondedBytes += requestBytes;
     }
     if (waitMs > 0) this.#quotas?.throttle(waitMs);
     this.#pending = this.#pending.slice(done);
@@ -557,7 +557,7 @@ export class KafkaConnection implements BufferHolder {
     }
     this.#dependencies.buffered.add(memoryBytes);
     // Last, because it may wake this connection.
-    budget.release(answeredBytes);
+    budget.release(respondedBytes);
     if (failure === undefined) this.#endWhenDone();
     else this.#endAfterFailure(failure);
     return true;

@@ -83,7 +83,7 @@ class ServerNewcomer implements Newcomer {
     return this.#socket.remoteAddress.host;
   }
 
-  isAnswering(): boolean {
+  isResponding(): boolean {
     return this.connection?.isLoggingIn === true;
   }
 
@@ -310,7 +310,7 @@ export class KafkaServer {
         metrics.login(mechanism, isAccepted);
         if (isAccepted) this.#newcomers.delete(newcomer);
       },
-      onHttpLogin: () => this.#newcomers.delete(newcomer),
+      onHttpAuthenticated: () => this.#newcomers.delete(newcomer),
       onClosed: (closed) => {
         this.#newcomers.delete(newcomer);
         this.#forget(closed, newcomer.host);

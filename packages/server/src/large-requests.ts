@@ -36,11 +36,11 @@ export class LargeRequests {
    * @param steps - decodes the request, and ends with it
    * @param signal - aborted when the client has disconnected; the promise then rejects
    */
-  async answer<Request, Answer>(
+  async answer<Request, Result>(
     steps: Generator<void, Request>,
     signal: AbortSignal,
-    handle: (request: Request) => Answer | Promise<Answer>,
-  ): Promise<Answer> {
+    handle: (request: Request) => Result | Promise<Result>,
+  ): Promise<Result> {
     while (this.#isReading || this.#heldElements >= maxHeldElements) {
       await new Promise<void>((resolve) => this.#waiting.push(resolve));
     }

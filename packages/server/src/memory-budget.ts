@@ -19,7 +19,7 @@ export class MemoryBudget {
   }
 
   /** Whether a request of this size may start now. A single request is always admitted, or a large one would starve. */
-  hasRoom(bytes: number): boolean {
+  hasCapacity(bytes: number): boolean {
     return this.#usedBytes === 0 || this.#usedBytes + bytes <= this.#limitBytes;
   }
 

@@ -103,10 +103,10 @@ export class RequestRouter {
       }
       throw thrown;
     }
-    const answer = handler.handle(request, context);
-    return answer instanceof Promise
-      ? answer.then((response) => this.#encode(handler.api, header, response, usage))
-      : this.#encode(handler.api, header, answer, usage);
+    const response = handler.handle(request, context);
+    return response instanceof Promise
+      ? response.then((response) => this.#encode(handler.api, header, response, usage))
+      : this.#encode(handler.api, header, response, usage);
   }
 
   #handleLargeRequest(
@@ -121,9 +121,9 @@ export class RequestRouter {
     onReading(true);
     const steps = decodeRequestInSteps(api, header.apiVersion, frame, header.bodyStart, { maxElements });
     return this.#largeRequests.answer(steps, context.signal, async (request) => {
-      const answer = handler.handle(request, context);
+      const response = handler.handle(request, context);
       onReading(false);
-      return this.#encode(api, header, await answer, usage);
+      return this.#encode(api, header, await response, usage);
     });
   }
 

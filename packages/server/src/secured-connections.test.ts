@@ -60,11 +60,11 @@ it('serves a client under the name in its certificate, once its connection is se
   await using bench = await startServer();
   const { clock, handshakes } = bench;
   const client = createProtocolClient(await bench.connect(), { clock, clientId: 'test' });
-  const answer = client.call(apis.metadata, 9, { topics: [] });
+  const response = client.call(apis.metadata, 9, { topics: [] });
   await clock.settle();
   const [handshake] = handshakes;
   handshake?.result.resolve({ connection: handshake.raw, principal: { type: 'User', name: 'CN=billing' } });
-  expect(await clock.until(answer)).toMatchObject({ clusterId: 'CN=billing' });
+  expect(await clock.until(response)).toMatchObject({ clusterId: 'CN=billing' });
 });
 
 it('counts connections during their handshake, and says why one has failed', async () => {

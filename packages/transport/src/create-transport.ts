@@ -258,7 +258,7 @@ class SocketTransport implements Transport {
       security: this.#security,
       links: this.#links,
       answer: (request, address, certificate) =>
-        respondToQuestion(
+        respondToRequest(
           request,
           { address, names: certificate?.verified === true ? certificate.names : [] },
           this.#options.answer,
@@ -365,20 +365,20 @@ function refuse(reason: Refusal['reason'], detail: string): Admission {
 }
 
 /** Returns the response to a one-off request, or the reason for rejecting it. */
-async function respondToQuestion(
+async function respondToRequest(
   request: Uint8Array,
-  asker: Asker,
-  answer: AnswerQuestion | undefined,
+  requester: Asker,
+  respond: AnswerQuestion | undefined,
   logger: Logger,
 ): Promise<Uint8Array | Refusal> {
-  if (answer === undefined) return { reason: 'unknown-node', detail: 'this node accepts no one-off requests' };
+  if (respond === undefined) return { reason: 'unknown-node', detail: 'this node accepts no one-off requests' };
   try {
-    const content = await answer(request, asker);
+    const content = await respond(request, requester);
     if (content.length <= maxBodyBytes) return content;
     throw inputError(new RangeError(`the response has ${content.length} bytes; at most ${maxBodyBytes} are allowed`));
   } catch (thrown) {
     reportIfProgrammingError(thrown);
-    logger.warn({ err: toError(thrown), address: asker.address }, 'could not handle a one-off request');
+    logger.warn({ err: toError(thrown), address: requester.address }, 'could not handle a one-off request');
     return { reason: 'stopping', detail: 'this node cannot respond now' };
   }
 }

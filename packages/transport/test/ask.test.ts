@@ -4,7 +4,7 @@ import { ask, createTransport, defineChannel, jsonCodec, type TransportOptions }
 import { createCertificateAuthority } from '@streambus-testing/certificates';
 import { describe, expect, it } from 'vitest';
 import { longTimeouts } from './support/long-timeouts.ts';
-import { authority, startTlsNode } from './tls/tls-node.ts';
+import { ca, startTlsNode } from './tls/tls-node.ts';
 
 const notes = defineChannel<unknown>({ name: 'notes', codec: jsonCodec() });
 const timeoutMs = longTimeouts.handshakeTimeoutMs;
@@ -23,9 +23,9 @@ async function start(options: Partial<TransportOptions>) {
   const address = transport.address ?? listen;
   return {
     address,
-    ask: async (question: string): Promise<string> =>
+    ask: async (request: string): Promise<string> =>
       new TextDecoder().decode(
-        await ask({ address, question: encode(question), timeoutMs }, { clock: nodeClock, network }),
+        await ask({ address, question: encode(request), timeoutMs }, { clock: nodeClock, network }),
       ),
     [Symbol.asyncDispose]: () => transport.stop(),
   };
@@ -34,8 +34,7 @@ async function start(options: Partial<TransportOptions>) {
 describe('one-off requests from clients that are not peers', () => {
   it('get a response, which closes the connection', async () => {
     await using node = await start({
-      answer: async (question, { address, names }) =>
-        encode(`${question.length} bytes from ${address.host} [${names}]`),
+      answer: async (request, { address, names }) => encode(`${request.length} bytes from ${address.host} [${names}]`),
     });
     const longest = 'x'.repeat(8192);
     expect(await Promise.all([node.ask('who'), node.ask(longest)])).toEqual([
@@ -77,12 +76,12 @@ describe('one-off requests from clients that are not peers', () => {
     await using node = await startTlsNode({ nodeId: 1, answer: async (_, { names }) => encode(`hello ${names}`) });
     const { address } = node.asPeer;
     const dependencies = { clock: nodeClock, network, tls: createNodeTls() };
-    const askWith = (issuer: typeof authority): Promise<Uint8Array> =>
+    const askWith = (issuer: typeof ca): Promise<Uint8Array> =>
       ask(
         { address, question: encode('who'), timeoutMs, credentials: issuer.issue({ names: ['node-4'] }) },
         dependencies,
       );
-    expect(new TextDecoder().decode(await askWith(authority))).toBe('hello node-4');
+    expect(new TextDecoder().decode(await askWith(ca))).toBe('hello node-4');
     const foreign = createCertificateAuthority({ name: 'Foreign authority' });
     await expect(askWith(foreign)).rejects.toMatchObject({ code: 'TRANSPORT_UNANSWERED', retriable: false });
   });

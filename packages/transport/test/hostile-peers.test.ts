@@ -48,9 +48,9 @@ async function startVictim(): Promise<Victim> {
 /** Dials as a peer, and has the victim's answer. */
 async function dialAs(nodeId: number, port: number, channelNames: readonly string[] = ['notes']): Promise<RawPeer> {
   const peer = await dialRaw(port);
-  const answer = peer.untilData();
+  const response = peer.untilData();
   peer.send(helloBytes({ nodeId, meantNodeId: ownId, channelNames }));
-  await answer;
+  await response;
   return peer;
 }
 

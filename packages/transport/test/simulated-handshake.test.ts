@@ -204,11 +204,11 @@ describe('concurrent handshakes', () => {
 
 describe('an outgoing connection', () => {
   /** Node 2 dials node 3, which does this. */
-  async function dialled(answer: (raw: RawConnection) => void): Promise<RawConnection> {
+  async function dialled(respond: (raw: RawConnection) => void): Promise<RawConnection> {
     const accepted: RawConnection[] = [];
     const listener = await listenRaw(world.between(2, 3), 3, (raw) => {
       accepted.push(raw);
-      answer(raw);
+      respond(raw);
     });
     await startNode({ peers: [{ id: 3, address: addressOf(3) }] });
     await world.clock.advance(10);

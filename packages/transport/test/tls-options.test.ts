@@ -3,9 +3,9 @@ import type { TlsCredentials } from '@streambus/runtime';
 import { createNodeNetwork, createNodeTls, nodeClock, nodeRandom } from '@streambus/runtime/node';
 import { createTransport, type Transport, type TransportOptions } from '@streambus/transport';
 import { describe, expect, it } from 'vitest';
-import { authority, connected, notes, startTlsNode } from './tls/tls-node.ts';
+import { ca, connected, notes, startTlsNode } from './tls/tls-node.ts';
 
-const good = authority.issue({ names: ['node-1'] });
+const good = ca.issue({ names: ['node-1'] });
 const ports = { clock: nodeClock, random: nodeRandom, network: createNodeNetwork() };
 
 /** Makes a transport of node 1 that is never started. */
@@ -15,7 +15,7 @@ const create = (options: Partial<TransportOptions>, dependencies = { ...ports, t
 const unusable: readonly { what: string; credentials: TlsCredentials; message: string | RegExp }[] = [
   {
     what: 'the key of another certificate',
-    credentials: { ...good, privateKey: authority.issue().privateKey },
+    credentials: { ...good, privateKey: ca.issue().privateKey },
     message: 'TLS credentials: privateKey does not match the certificate of CN=node-1',
   },
   {
@@ -40,32 +40,32 @@ const unusable: readonly { what: string; credentials: TlsCredentials; message: s
   },
   {
     what: 'an expired certificate',
-    credentials: authority.issue({ names: ['node-1'], notAfter: new Date('2020-02-01T00:00:00Z') }),
+    credentials: ca.issue({ names: ['node-1'], notAfter: new Date('2020-02-01T00:00:00Z') }),
     message: 'the certificate of node 1 expired at 2020-02-01T00:00:00.000Z',
   },
   {
     what: 'a certificate that is not valid yet',
-    credentials: authority.issue({ names: ['node-1'], notBefore: new Date('2090-02-01T00:00:00Z') }),
+    credentials: ca.issue({ names: ['node-1'], notBefore: new Date('2090-02-01T00:00:00Z') }),
     message: 'the certificate of node 1 is not valid before 2090-02-01T00:00:00.000Z',
   },
   {
     what: "another node's certificate",
-    credentials: authority.issue({ names: ['node-2', 'node-10'] }),
+    credentials: ca.issue({ names: ['node-2', 'node-10'] }),
     message: "the certificate of node 1 needs the name 'node-1'; it has: node-2, node-10",
   },
   {
     what: 'a certificate without names',
-    credentials: authority.issue(),
+    credentials: ca.issue(),
     message: "the certificate of node 1 needs the name 'node-1'; it has: none",
   },
   {
     what: 'a certificate for servers alone',
-    credentials: authority.issue({ names: ['node-1'], roles: ['server'] }),
+    credentials: ca.issue({ names: ['node-1'], roles: ['server'] }),
     message: 'the certificate of node 1 has to serve as client and as server; its extended key usage allows: server',
   },
   {
     what: 'a certificate for clients alone',
-    credentials: authority.issue({ names: ['node-1'], roles: ['client'] }),
+    credentials: ca.issue({ names: ['node-1'], roles: ['client'] }),
     message: 'the certificate of node 1 has to serve as client and as server; its extended key usage allows: client',
   },
 ];

@@ -3,20 +3,12 @@ import { ask, type TransportTlsOptions } from '@streambus/transport';
 import { createCertificateAuthority } from '@streambus-testing/certificates';
 import { describe, expect, it } from 'vitest';
 import { longTimeouts } from './support/long-timeouts.ts';
-import {
-  authority,
-  connected,
-  logged,
-  startTlsNode,
-  type TlsNode,
-  type TlsNodeOptions,
-  until,
-} from './tls/tls-node.ts';
+import { ca, connected, logged, startTlsNode, type TlsNode, type TlsNodeOptions, until } from './tls/tls-node.ts';
 
 type Use = 'none' | 'preferred' | 'required';
 
 function tlsOf(nodeId: number, use: Use): TransportTlsOptions | 'none' {
-  return use === 'none' ? use : { credentials: authority.issue({ names: [`node-${nodeId}`] }), use };
+  return use === 'none' ? use : { credentials: ca.issue({ names: [`node-${nodeId}`] }), use };
 }
 
 function start(stack: AsyncDisposableStack, nodeId: number, use: Use, options: Partial<TlsNodeOptions> = {}) {
@@ -60,7 +52,7 @@ describe.concurrent('TLS that is preferred', () => {
   it('falls back to plaintext when a certificate is not trusted, and logs why', async () => {
     await using stack = new AsyncDisposableStack();
     const foreign = createCertificateAuthority({ name: 'Another authority' }).issue({ names: ['node-2'] });
-    const tls = { credentials: { ...foreign, authorities: authority.certificate }, use: 'preferred' } as const;
+    const tls = { credentials: { ...foreign, authorities: ca.certificate }, use: 'preferred' } as const;
     const nodes = [await start(stack, 1, 'preferred'), await start(stack, 2, 'preferred', { tls })];
     introduce(...nodes);
     await connected(...nodes);
@@ -83,7 +75,7 @@ describe.concurrent('TLS that is preferred', () => {
     const plain = await start(stack, 1, 'none', { answer });
     const both = await start(stack, 2, 'preferred', { answer });
     const dependencies = { clock: nodeClock, network: createNodeNetwork(), tls: createNodeTls() };
-    const credentials = authority.issue({ names: ['node-3'] });
+    const credentials = ca.issue({ names: ['node-3'] });
     const timeoutMs = longTimeouts.handshakeTimeoutMs;
     for (const { asPeer } of [plain, both]) {
       const { address } = asPeer;
@@ -101,14 +93,14 @@ describe('a certificate name among several', () => {
   it('is enough', async () => {
     await using stack = new AsyncDisposableStack();
     const certificateName = (id: number): readonly string[] => [`node-${id}`, 'any-node'];
-    const shared = { credentials: authority.issue({ names: ['any-node'] }), certificateName };
+    const shared = { credentials: ca.issue({ names: ['any-node'] }), certificateName };
     const nodes = [
       await start(stack, 1, 'required', { tls: shared }),
       await start(stack, 2, 'required', { tls: shared }),
     ];
     introduce(...nodes);
     await connected(...nodes);
-    const stranger = { credentials: authority.issue({ names: ['node-4'] }), certificateName };
+    const stranger = { credentials: ca.issue({ names: ['node-4'] }), certificateName };
     await expect(startTlsNode({ nodeId: 3, tls: stranger })).rejects.toThrow(
       "the certificate of node 3 needs the name 'node-3' or 'any-node'; it has: node-4",
     );

@@ -6,7 +6,7 @@ import { createInterface } from 'node:readline';
 import type { TlsCredentials } from '@streambus/runtime';
 import { expect, it } from 'vitest';
 import { TcpProxy } from './tls/tcp-proxy.ts';
-import { authority, describe, nowhere, startTlsNode, until, watchingTls } from './tls/tls-node.ts';
+import { ca, describe, nowhere, startTlsNode, until, watchingTls } from './tls/tls-node.ts';
 
 const here = new URL('.', import.meta.url).pathname;
 
@@ -19,28 +19,28 @@ async function readExample(): Promise<string> {
   return example;
 }
 
-async function writeCredentials(folder: string, credentials: TlsCredentials): Promise<void> {
-  await writeFile(join(folder, 'node-1.crt'), credentials.certificate);
-  await writeFile(join(folder, 'node-1.key'), credentials.privateKey);
-  await writeFile(join(folder, 'authorities.crt'), credentials.authorities);
+async function writeCredentials(directory: string, credentials: TlsCredentials): Promise<void> {
+  await writeFile(join(directory, 'node-1.crt'), credentials.certificate);
+  await writeFile(join(directory, 'node-1.key'), credentials.privateKey);
+  await writeFile(join(directory, 'authorities.crt'), credentials.authorities);
 }
 
 it('the TLS example in README.md connects, reloads valid credentials, and keeps them when a reload fails', async () => {
   await using stack = new AsyncDisposableStack();
-  const folder = await mkdtemp(join(here, 'readme-example-'));
-  stack.defer(() => rm(folder, { recursive: true, force: true }));
-  await writeFile(join(folder, 'broker.ts'), await readExample());
+  const directory = await mkdtemp(join(here, 'readme-example-'));
+  stack.defer(() => rm(directory, { recursive: true, force: true }));
+  await writeFile(join(directory, 'broker.ts'), await readExample());
 
   const tlsPort = watchingTls();
-  const issue = (notAfter: string) => authority.issue({ names: ['node-1'], notAfter: new Date(notAfter) });
+  const issue = (notAfter: string) => ca.issue({ names: ['node-1'], notAfter: new Date(notAfter) });
   const first = issue('2071-01-01T00:00:00Z');
-  await writeCredentials(folder, first);
+  await writeCredentials(directory, first);
   const two = stack.use(await startTlsNode({ nodeId: 2, clusterId: 'orders', tlsPort }));
   two.transport.setPeers([{ id: 1, address: nowhere }]);
   const proxy = stack.use(await TcpProxy.start(two.port));
 
   const parameters = ['--conditions=@streambus/source', 'broker.ts', '0', String(proxy.address.port)];
-  const child = spawn(process.execPath, parameters, { cwd: folder, stdio: ['ignore', 'pipe', 'inherit'] });
+  const child = spawn(process.execPath, parameters, { cwd: directory, stdio: ['ignore', 'pipe', 'inherit'] });
   stack.defer(async () => {
     child.kill('SIGKILL');
     if (child.exitCode === null && child.signalCode === null) await once(child, 'exit');
@@ -67,14 +67,14 @@ it('the TLS example in README.md connects, reloads valid credentials, and keeps 
   isShown(first);
 
   const second = issue('2072-01-01T00:00:00Z');
-  await writeCredentials(folder, second);
+  await writeCredentials(directory, second);
   await hangUp(1);
   expect(printed).toEqual(['reloaded; valid until 2072-01-01T00:00:00.000Z']);
   expect(connects()).toBe(1);
   await reconnect();
   isShown(second);
 
-  await writeCredentials(folder, { ...issue('2073-01-01T00:00:00Z'), privateKey: first.privateKey });
+  await writeCredentials(directory, { ...issue('2073-01-01T00:00:00Z'), privateKey: first.privateKey });
   await hangUp(2);
   expect(printed[1]).toMatch(/^the earlier credentials stay in use: .*privateKey does not match the certificate/);
   await reconnect();

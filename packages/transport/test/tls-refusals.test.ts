@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { dialRaw, helloBytes, refusalBytes } from './support/raw-peer.ts';
 import { selfSigned } from './tls/self-signed.ts';
 import {
-  authority,
+  ca,
   carelessTls,
   connected,
   host,
@@ -26,12 +26,12 @@ const noTrust = 'the certificate was not issued by a trusted CA';
 const badCertificates: readonly { what: string; issue(name: string): IssuedCertificate; detail: string }[] = [
   {
     what: 'expired',
-    issue: (name) => authority.issue({ names: [name], notAfter: new Date('2020-02-01T00:00:00Z') }),
+    issue: (name) => ca.issue({ names: [name], notAfter: new Date('2020-02-01T00:00:00Z') }),
     detail: 'the certificate expired at 2020-02-01T00:00:00.000Z',
   },
   {
     what: 'not valid yet',
-    issue: (name) => authority.issue({ names: [name], notBefore: new Date('2090-02-01T00:00:00Z') }),
+    issue: (name) => ca.issue({ names: [name], notBefore: new Date('2090-02-01T00:00:00Z') }),
     detail: 'the certificate is not valid before 2090-02-01T00:00:00.000Z',
   },
   { what: 'of a foreign CA', issue: (name) => foreign.issue({ names: [name] }), detail: noTrust },
@@ -44,16 +44,14 @@ const badCertificates: readonly { what: string; issue(name: string): IssuedCerti
   {
     what: 'expired, and of an intermediate CA',
     issue: (name) =>
-      authority
-        .createIntermediate({ name: 'Below' })
-        .issue({ names: [name], notAfter: new Date('2020-02-01T00:00:00Z') }),
+      ca.createIntermediate({ name: 'Below' }).issue({ names: [name], notAfter: new Date('2020-02-01T00:00:00Z') }),
     detail: 'the certificate expired at 2020-02-01T00:00:00.000Z',
   },
 ];
 
 /** A node that shows this certificate, and trusts the others. */
 function badNode(nodeId: number, issue: (name: string) => IssuedCertificate): Promise<TlsNode> {
-  const credentials = { ...issue(`node-${nodeId}`), authorities: authority.certificate };
+  const credentials = { ...issue(`node-${nodeId}`), authorities: ca.certificate };
   return startTlsNode({ nodeId, tls: { credentials }, tlsPort: carelessTls([`node-${nodeId}`]) });
 }
 
@@ -103,14 +101,14 @@ describe.concurrent('a certificate that is refused, with the reason in both logs
   }
 
   it("for servers alone: the dialler's", async () => {
-    await using bad = await badNode(1, (name) => authority.issue({ names: [name], roles: ['server'] }));
+    await using bad = await badNode(1, (name) => ca.issue({ names: [name], roles: ['server'] }));
     await using good = await startTlsNode({ nodeId: 2 });
     await expectRefusedDialler(good, bad, 'the certificate may not be used by a client');
   });
 
   it("for clients alone: the acceptor's", async () => {
     await using good = await startTlsNode({ nodeId: 1 });
-    await using bad = await badNode(2, (name) => authority.issue({ names: [name], roles: ['client'] }));
+    await using bad = await badNode(2, (name) => ca.issue({ names: [name], roles: ['client'] }));
     await expectRefusedAcceptor(good, bad, 'the certificate may not be used by a server');
   });
 
@@ -140,7 +138,7 @@ describe.concurrent('a certificate that is refused, with the reason in both logs
 
   it('a valid certificate with another protocol: malformed, in either direction', async () => {
     await using node = await startTlsNode({ nodeId: 2 });
-    const credentials = authority.issue({ names: ['node-3'] });
+    const credentials = ca.issue({ names: ['node-3'] });
     using stranger = await dialTls(node.port, optionsOf(credentials));
     stranger.socket.write('GET / HTTP/1.1\r\n\r\n');
     await stranger.ended;
@@ -158,7 +156,7 @@ describe.concurrent('a certificate that is refused, with the reason in both logs
 
   it('TLS 1.2 is refused', async () => {
     await using node = await startTlsNode({ nodeId: 2 });
-    const credentials = optionsOf(authority.issue({ names: ['node-1'] }));
+    const credentials = optionsOf(ca.issue({ names: ['node-1'] }));
     using stranger = await dialTls(node.port, { ...credentials, maxVersion: 'TLSv1.2' });
     expect(String(await stranger.ended)).toContain('alert protocol version');
     await logged(node, 'refused a handshake', {
@@ -250,14 +248,14 @@ describe.concurrent('slow TLS handshakes', () => {
 
   it('time out if no hello follows', async () => {
     await using node = await startTlsNode({ nodeId: 2, handshakeTimeoutMs: 200 });
-    using silent = await dialTls(node.port, optionsOf(authority.issue({ names: ['node-1'] })));
+    using silent = await dialTls(node.port, optionsOf(ca.issue({ names: ['node-1'] })));
     await silent.ended;
     await logged(node, 'refused a handshake', { reason: 'timeout' });
     expect(node.transport.metrics().handshakesInProgress).toBe(0);
   });
 
   it('time out for the dialer, before and after TLS', async () => {
-    const servers = [createServer(), createTlsServer(optionsOf(authority.issue({ names: ['node-2'] })))];
+    const servers = [createServer(), createTlsServer(optionsOf(ca.issue({ names: ['node-2'] })))];
     for (const server of servers) {
       await using silent = await listening(server);
       await using node = await startTlsNode({ nodeId: 1, handshakeTimeoutMs: 200 });

@@ -6,7 +6,7 @@ import { createCertificateAuthority } from '@streambus-testing/certificates';
 import { describe, expect, it } from 'vitest';
 import { TcpProxy } from './tls/tcp-proxy.ts';
 import {
-  authority,
+  ca,
   connected,
   describe as describeCertificate,
   logged,
@@ -19,7 +19,7 @@ import {
   watchingTls,
 } from './tls/tls-node.ts';
 
-const old = authority;
+const old = ca;
 const renewed = createCertificateAuthority({ name: 'Renewed authority' });
 
 const issue = (id: number, by = old, trusted = by.certificate): TlsCredentials => ({
@@ -167,7 +167,7 @@ describe.concurrent('a certificate that expires while it is in use', () => {
     const notAfter = new Date('2077-01-01T00:00:00Z');
     const clock = createManualClock({ wallTimeMs: notAfter.getTime() - 1000 });
     const inMemory = { network: createMemoryNetwork({ clock: nodeClock }), tlsPort: createMemoryTls({ clock }) };
-    const credentials = authority.issue({ names: ['node-2'], notAfter });
+    const credentials = ca.issue({ names: ['node-2'], notAfter });
     await using one = await startTlsNode({ nodeId: 1, ...inMemory });
     await using two = await startTlsNode({ nodeId: 2, tls: { credentials }, ...inMemory });
     two.transport.setPeers([{ id: 1, address: nowhere }]);
@@ -189,7 +189,7 @@ describe.concurrent('a certificate that expires while it is in use', () => {
 
   it('is shown in the metrics, which have no expiry without TLS', async () => {
     const notAfter = new Date('2077-01-01T00:00:00Z');
-    const credentials = authority.issue({ names: ['node-1'], notAfter });
+    const credentials = ca.issue({ names: ['node-1'], notAfter });
     await using node = await startTlsNode({ nodeId: 1, tls: { credentials } });
     const validUntilMs = () => node.transport.metrics().certificateValidUntilMs;
     expect(validUntilMs()).toBe(notAfter.getTime());

@@ -3,9 +3,9 @@ import type { TransportTlsOptions } from '@streambus/transport';
 import { describe, expect, it } from 'vitest';
 import { TcpProxy } from './tls/tcp-proxy.ts';
 import {
-  authority,
   beats,
   blobs,
+  ca,
   carelessTls,
   connected,
   logged,
@@ -137,7 +137,7 @@ describe.concurrent('mutual TLS', () => {
 /** A process that says that it is this node, and has the certificate of that one. */
 const liar = (nodeId: number, certificateOf: number): TlsNodeOptions => ({
   nodeId,
-  tls: { credentials: authority.issue({ names: [`node-${certificateOf}`] }) },
+  tls: { credentials: ca.issue({ names: [`node-${certificateOf}`] }) },
   tlsPort: carelessTls([`node-${nodeId}`]),
 });
 
@@ -232,7 +232,7 @@ describe.concurrent('peer identity', () => {
     await using stack = new AsyncDisposableStack();
     const certificateName = (id: number): string => `spiffe://streambus.example/broker/${id}`;
     const issue = (...names: readonly string[]): TransportTlsOptions => ({
-      credentials: authority.issue({ names }),
+      credentials: ca.issue({ names }),
       certificateName,
     });
     const one = stack.use(
@@ -245,7 +245,7 @@ describe.concurrent('peer identity', () => {
     const other = stack.use(
       await startTlsNode({
         nodeId: 3,
-        tls: { credentials: authority.issue({ names: ['node-3', `${certificateName(3)}0`] }), certificateName },
+        tls: { credentials: ca.issue({ names: ['node-3', `${certificateName(3)}0`] }), certificateName },
         tlsPort: carelessTls([certificateName(3)]),
       }),
     );
@@ -265,7 +265,7 @@ describe.concurrent('peer identity', () => {
     const other = stack.use(
       await startTlsNode({
         nodeId: 2,
-        tls: { credentials: authority.issue({ names: ['node-*', 'NODE-2', '*'] }) },
+        tls: { credentials: ca.issue({ names: ['node-*', 'NODE-2', '*'] }) },
         tlsPort: carelessTls(['node-2']),
       }),
     );

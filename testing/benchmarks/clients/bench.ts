@@ -1,6 +1,6 @@
 import { parseArgs } from 'node:util';
 import { startApacheKafka } from '@streambus-testing/ecosystem';
-import { makeTemporaryFolder, startBrokerProcess } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, startBrokerProcess } from '@streambus-testing/harness';
 import { bulkClients, clientNames, javaScriptClients } from '../src/clients/driven-client.ts';
 import { measureSpeed, type SpeedTask, speedMeasures, type Window } from '../src/clients/speed/measure.ts';
 import type { Contender } from '../src/cluster/contender.ts';
@@ -37,18 +37,18 @@ await using stack = new AsyncDisposableStack();
 for (const signal of ['SIGINT', 'SIGTERM'])
   process.once(signal, () => void stack.disposeAsync().finally(() => process.exit(1)));
 stack.use(program);
-const { path: folder } = stack.use(await makeTemporaryFolder());
+const { path: directory } = stack.use(await makeTemporaryDirectory());
 const contenders: Contender[] = [];
 if (wanted.includes('streambus')) {
   // As Apache Kafka: the system writes to the disk when it wants to.
   const settings = ['flush.policy=os', 'group.initial.rebalance.delay.ms=0'];
-  const broker = stack.use(await startBrokerProcess({ dataDir: folder, settings }));
+  const broker = stack.use(await startBrokerProcess({ dataDir: directory, settings }));
   contenders.push({ name: 'StreamBus', bootstrap: broker.bootstrap, pids: [broker.pid] });
 }
 if (wanted.includes('kafka')) {
   const javaOptions = ['-Xms1g', '-Xmx1g', '-XX:+UseG1GC', '-XX:MaxGCPauseMillis=20'];
   const settings = { 'broker.session.timeout.ms': 600_000 };
-  const { bootstrap, pids } = stack.use(await startApacheKafka({ folder, count: 1, javaOptions, settings }));
+  const { bootstrap, pids } = stack.use(await startApacheKafka({ directory, count: 1, javaOptions, settings }));
   contenders.push({ name: 'Apache Kafka', bootstrap, pids });
 }
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { createCertificateAuthority } from '@streambus-testing/certificates';
 import { startApacheKafka } from '@streambus-testing/ecosystem';
-import { freePort, makeTemporaryFolder, startBrokerProcesses } from '@streambus-testing/harness';
+import { freePort, makeTemporaryDirectory, startBrokerProcesses } from '@streambus-testing/harness';
 import type { Contender } from '../src/cluster/contender.ts';
 import { createLoad } from '../src/cluster/load.ts';
 import { type ClusterFigures, measureClusters } from '../src/cluster/measure.ts';
@@ -56,16 +56,16 @@ await using stack = new AsyncDisposableStack();
 for (const signal of ['SIGINT', 'SIGTERM'])
   process.once(signal, () => void stack.disposeAsync().finally(() => process.exit(1)));
 stack.use(program);
-const dataFolder = await createDataFolder();
+const dataDirectory = await createDataDirectory();
 const contenders = [values.bootstrap === undefined ? await startOurs() : given('given', values.bootstrap, values.pids)];
 if (values.beside === 'kafka') contenders.push(await startKafka());
 else if (values.beside !== undefined) {
   const beside = given('beside', values.beside, values['beside-pids']);
-  const { 'beside-clients': bootstrap, 'beside-authority': authority } = values;
-  const isSecured = bootstrap !== undefined && authority !== undefined;
+  const { 'beside-clients': bootstrap, 'beside-authority': ca } = values;
+  const isSecured = bootstrap !== undefined && ca !== undefined;
   const administration = values.beside.split(',')[0] ?? '';
   contenders.push(
-    isSecured ? { ...beside, clients: await createSecuredClient(administration, bootstrap, authority) } : beside,
+    isSecured ? { ...beside, clients: await createSecuredClient(administration, bootstrap, ca) } : beside,
   );
 }
 
@@ -93,17 +93,17 @@ printMachine();
 console.log(file);
 
 /** Where all brokers of this run have their data. */
-async function createDataFolder(): Promise<string> {
-  const folder = stack.use(await makeTemporaryFolder()).path;
+async function createDataDirectory(): Promise<string> {
+  const directory = stack.use(await makeTemporaryDirectory()).path;
   const writesPerSecond = values['writes-per-second'];
-  if (writesPerSecond === undefined) return folder;
-  return stack.use(await createSlowDisk(folder, readNumber('writes-per-second', writesPerSecond))).path;
+  if (writesPerSecond === undefined) return directory;
+  return stack.use(await createSlowDisk(directory, readNumber('writes-per-second', writesPerSecond))).path;
 }
 
 async function startKafka(): Promise<Contender> {
   const cluster = stack.use(
     await startApacheKafka({
-      folder: dataFolder,
+      directory: dataDirectory,
       // Kafka's own defaults.
       javaOptions: ['-Xms1g', '-Xmx1g', '-XX:+UseG1GC', '-XX:MaxGCPauseMillis=20'],
       // Its brokers are stopped while others are measured.
@@ -114,25 +114,25 @@ async function startKafka(): Promise<Contender> {
 }
 
 async function startOurs(): Promise<Contender> {
-  if (values.secured) return startSecured(dataFolder);
-  const cluster = stack.use(await startBrokerProcesses({ dataDir: dataFolder, readyTimeoutMs: 300_000 }));
+  if (values.secured) return startSecured(dataDirectory);
+  const cluster = stack.use(await startBrokerProcesses({ dataDir: dataDirectory, readyTimeoutMs: 300_000 }));
   return { name: 'streambus', bootstrap: cluster.bootstrap, pids: cluster.ids.map((id) => cluster.of(id).pid) };
 }
 
 /** Topics are created on a plaintext listener, and the load comes over TLS with a login. */
-async function startSecured(folder: string): Promise<Contender> {
-  const authority = createCertificateAuthority({ name: 'Benchmark' });
-  const { certificate, privateKey } = authority.issue({ names: ['127.0.0.1', 'node-1', 'node-2', 'node-3'] });
-  await writeFile(`${folder}/authority.pem`, authority.certificate);
-  await writeFile(`${folder}/broker.pem`, privateKey + certificate);
+async function startSecured(directory: string): Promise<Contender> {
+  const ca = createCertificateAuthority({ name: 'Benchmark' });
+  const { certificate, privateKey } = ca.issue({ names: ['127.0.0.1', 'node-1', 'node-2', 'node-3'] });
+  await writeFile(`${directory}/authority.pem`, ca.certificate);
+  await writeFile(`${directory}/broker.pem`, privateKey + certificate);
   const ports = new Map<number, readonly number[]>();
   for (const id of [1, 2, 3]) ports.set(id, [await freePort(), await freePort()]);
   const cluster = stack.use(
     await startBrokerProcesses({
-      dataDir: folder,
+      dataDir: directory,
       readyTimeoutMs: 300_000,
       settings: [
-        `ssl.keystore.location=${folder}/broker.pem`,
+        `ssl.keystore.location=${directory}/broker.pem`,
         'super.users=User:ANONYMOUS',
         'sasl.enabled.mechanisms=PLAIN,SCRAM-SHA-512',
       ],
@@ -147,7 +147,7 @@ async function startSecured(folder: string): Promise<Contender> {
   const clients = await createSecuredClient(
     `127.0.0.1:${ports.get(1)?.[0]}`,
     addressesOf(1),
-    `${folder}/authority.pem`,
+    `${directory}/authority.pem`,
   );
   const pids = cluster.ids.map((id) => cluster.of(id).pid);
   return { name: 'streambus', bootstrap: addressesOf(0), pids, clients };

@@ -1,6 +1,6 @@
 import { parseArgs } from 'node:util';
 import { type CompressionType, createCompression } from '@streambus/kafka';
-import { makeTemporaryFolder, startBrokerProcess } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, startBrokerProcess } from '@streambus-testing/harness';
 import { measureCompaction } from '../src/compaction/measure.ts';
 import { printMachine } from '../src/machine.ts';
 import { readNumber, readParts } from '../src/options.ts';
@@ -30,9 +30,9 @@ printMachine();
 const rows: (string | number)[][] = [];
 for (const [recordBytes, type] of cases) {
   if (!wanted.includes(type)) continue;
-  await using folder = await makeTemporaryFolder();
+  await using directory = await makeTemporaryDirectory();
   const settings = ['log.cleaner.backoff.ms=50', ...values.set];
-  await using broker = await startBrokerProcess({ dataDir: `${folder.path}/data`, settings });
+  await using broker = await startBrokerProcess({ dataDir: `${directory.path}/data`, settings });
   const codec = type === 'none' ? undefined : await compression.load(type);
   const figures = await measureCompaction(broker, { recordBytes, codec, logBytes, keys });
   rows.push([

@@ -2,10 +2,10 @@ import { setTimeout } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { apis, errorCode } from '@streambus/kafka';
 import { startApacheKafka } from '@streambus-testing/ecosystem';
-import { makeTemporaryFolder, startBrokerProcess } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, startBrokerProcess } from '@streambus-testing/harness';
 import { startTracedBroker } from '@streambus-testing/harness/turns';
 import { callBroker } from '../src/broker/kafka-call.ts';
-import { processorMs } from '../src/broker/process-usage.ts';
+import { cpuTimeMs } from '../src/broker/process-usage.ts';
 import { MeasuredGroup } from '../src/consumer-groups/group.ts';
 import { printMachine } from '../src/machine.ts';
 import { readNumber, readParts } from '../src/options.ts';
@@ -49,11 +49,11 @@ interface Contender {
 await using stack = new AsyncDisposableStack();
 for (const signal of ['SIGINT', 'SIGTERM'])
   process.once(signal, () => void stack.disposeAsync().finally(() => process.exit(1)));
-const folder = stack.use(await makeTemporaryFolder()).path;
+const directory = stack.use(await makeTemporaryDirectory()).path;
 const start: Readonly<Record<(typeof products)[number], () => Promise<Contender>>> = {
   async streambus() {
     const options = {
-      dataDir: `${folder}/streambus`,
+      dataDir: `${directory}/streambus`,
       settings: Object.entries(settings).map(([name, value]) => `${name}=${value}`),
     };
     if (!values.turns) {
@@ -76,7 +76,7 @@ const start: Readonly<Record<(typeof products)[number], () => Promise<Contender>
     if (values.beside !== undefined)
       return { address: values.beside, pid: Number(values['beside-pid']), report: async () => undefined };
     const javaOptions = ['-Xms1g', '-Xmx1g', '-XX:+UseG1GC', '-XX:MaxGCPauseMillis=20'];
-    const cluster = stack.use(await startApacheKafka({ folder, count: 1, javaOptions, settings }));
+    const cluster = stack.use(await startApacheKafka({ directory, count: 1, javaOptions, settings }));
     return { address: cluster.bootstrap, pid: cluster.pids[0] ?? 0, report: async () => undefined };
   },
 };
@@ -117,9 +117,9 @@ for (const name of products) {
     for (const [index, [step, isJoining, from, to]] of steps.entries()) {
       // A new assignment is due then.
       await setTimeout(1000);
-      const usedMs = processorMs(contender.pid);
+      const usedMs = cpuTimeMs(contender.pid);
       const elapsedMs = await group.change(isJoining, from, to);
-      const costMs = processorMs(contender.pid) - usedMs;
+      const costMs = cpuTimeMs(contender.pid) - usedMs;
       figures[index]?.elapsedMs.push(elapsedMs);
       figures[index]?.processorMs.push(costMs);
       console.log(`${name}, ${step}: ${Math.round(elapsedMs)} ms, ${Math.round(costMs)} ms of processor time`);

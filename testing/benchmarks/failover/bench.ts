@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util';
-import { makeTemporaryFolder, startBrokerProcesses } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, startBrokerProcesses } from '@streambus-testing/harness';
 import { compileWithLibrdkafka } from '../src/compile-librdkafka.ts';
 import { comparedClients, isInstalled, tryClients } from '../src/failover/clients/compare-clients.ts';
 import { type KillRound, killLeaders } from '../src/failover/kill-leader.ts';
@@ -109,8 +109,8 @@ async function compareClients(): Promise<void> {
 async function onNewCluster<Result>(
   measure: (cluster: Awaited<ReturnType<typeof startBrokerProcesses>>) => Promise<Result>,
 ): Promise<Result> {
-  await using folder = await makeTemporaryFolder();
-  await using cluster = await startBrokerProcesses({ dataDir: folder.path, readyTimeoutMs: 300_000 });
+  await using directory = await makeTemporaryDirectory();
+  await using cluster = await startBrokerProcesses({ dataDir: directory.path, readyTimeoutMs: 300_000 });
   return await measure(cluster);
 }
 

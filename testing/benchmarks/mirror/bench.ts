@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util';
-import { makeTemporaryFolder, startBrokerProcess } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, startBrokerProcess } from '@streambus-testing/harness';
 import { printMachine } from '../src/machine.ts';
 import { measureCatchUp } from '../src/mirror/measure.ts';
 import { readNumber, readNumbers } from '../src/options.ts';
@@ -22,10 +22,10 @@ const rates = values.rates.split(',').map((rate) => (rate === '0' ? 0 : (readNum
 printMachine();
 const rows: (string | number)[][] = [];
 for (const rate of rates) {
-  await using folder = await makeTemporaryFolder();
-  await using source = await startBrokerProcess({ dataDir: `${folder.path}/source` });
+  await using directory = await makeTemporaryDirectory();
+  await using source = await startBrokerProcess({ dataDir: `${directory.path}/source` });
   const settings = [`mirror.throttled.rate=${rate === 0 ? -1 : rate * 1024 * 1024}`];
-  await using target = await startBrokerProcess({ dataDir: `${folder.path}/target`, settings });
+  await using target = await startBrokerProcess({ dataDir: `${directory.path}/target`, settings });
   // Without a limit, a disk is what limits the copy.
   const backlogBytes = (rate === 0 ? 300 : rate * 1.5) * 1024 * 1024 * rounds * (windowMs / 1000 + 1);
   const found = await measureCatchUp({ source, target, rounds, windowMs, depth, backlogBytes });

@@ -10,14 +10,14 @@ import { createServer, type Socket } from 'node:net';
  *
  * `bare-server.ts FILE acked|interval|os ANSWER_BYTES` or `bare-server.ts FILE serve HEAD_BYTES DATA_BYTES`
  */
-const [file = '', mode = 'os', answerText = '0', dataText = '0'] = process.argv.slice(2);
-const answerBytes = Number(answerText);
+const [file = '', mode = 'os', responseText = '0', dataText = '0'] = process.argv.slice(2);
+const responseBytes = Number(responseText);
 const dataBytes = Number(dataText);
 const syncIntervalMs = 1000;
 /** More than this in one call and the system refuses (IOV_MAX). */
 const maxChunksPerWrite = 1024;
 const descriptor = openSync(file, mode === 'serve' ? 'r' : 'w');
-const answer = frameOf(answerBytes);
+const response = frameOf(responseBytes);
 
 interface Owed {
   readonly socket: Socket;
@@ -70,8 +70,8 @@ function take(socket: Socket, chunk: Buffer, requests: number): void {
 function writeAll(): void {
   const chunks = waiting.splice(0, maxChunksPerWrite);
   // A request is answered when its last byte is safe; with more chunks than fit, that is after the next write.
-  const answers = waiting.length === 0 ? owed : [];
-  if (answers.length > 0) owed = [];
+  const responses = waiting.length === 0 ? owed : [];
+  if (responses.length > 0) owed = [];
   writev(descriptor, chunks, position, (error, written) => {
     if (error !== null) throw error;
     const expected = chunks.reduce((sum, { length }) => sum + length, 0);
@@ -80,7 +80,7 @@ function writeAll(): void {
     if (mode === 'acked') {
       fdatasync(descriptor, (failed) => {
         if (failed !== null) throw failed;
-        finish(answers);
+        finish(responses);
       });
       return;
     }
@@ -88,14 +88,14 @@ function writeAll(): void {
       isSyncPlanned = true;
       setTimeout(syncLater, syncIntervalMs);
     }
-    finish(answers);
+    finish(responses);
   });
 }
 
-function finish(answers: readonly Owed[]): void {
-  for (const { socket, requests } of answers) {
+function finish(responses: readonly Owed[]): void {
+  for (const { socket, requests } of responses) {
     if (socket.writable)
-      socket.write(requests === 1 ? answer : Buffer.concat(new Array<Buffer>(requests).fill(answer)));
+      socket.write(requests === 1 ? response : Buffer.concat(new Array<Buffer>(requests).fill(response)));
   }
   if (waiting.length > 0) writeAll();
   else isWriting = false;
@@ -113,8 +113,8 @@ function serve(socket: Socket, from: number, onNext: (next: number) => void): vo
   read(descriptor, bytes, 0, dataBytes, from, (error, length) => {
     if (error !== null) throw error;
     onNext(length < dataBytes ? 0 : from + length);
-    const head = frameOf(answerBytes);
-    head.writeInt32BE(answerBytes - 4 + length, 0);
+    const head = frameOf(responseBytes);
+    head.writeInt32BE(responseBytes - 4 + length, 0);
     socket.cork();
     socket.write(head);
     socket.write(bytes.subarray(0, length));

@@ -1,4 +1,4 @@
-import { answerCalls } from '@streambus-testing/harness';
+import { serveCalls } from '@streambus-testing/harness';
 import { loadContender } from '../src/transport/contenders.ts';
 import { EndLoad } from '../src/transport/end-load.ts';
 import type { Endpoint } from '../src/transport/endpoint.ts';
@@ -8,7 +8,7 @@ import type { EndFunctions } from '../src/transport/pair.ts';
 const load = new EndLoad();
 let connected: Promise<Endpoint> | undefined;
 
-answerCalls<EndFunctions>({
+serveCalls<EndFunctions>({
   async listen({ contender, credentials }) {
     const listening = await (await loadContender(contender)).listen(load, credentials);
     connected = listening.connected;

@@ -1,11 +1,11 @@
-import { answerCalls } from '@streambus-testing/harness';
+import { serveCalls } from '@streambus-testing/harness';
 import type { NodeFunctions } from '../src/transport/heartbeats.ts';
 import { TrafficNode } from '../src/transport/traffic-node.ts';
 
 /** A node with a transport and all kinds of traffic, told what to do by the process that started it. */
 let node: TrafficNode | undefined;
 
-answerCalls<NodeFunctions>({
+serveCalls<NodeFunctions>({
   start({ nodeId, credentials }) {
     node = new TrafficNode(nodeId, credentials);
     return node.start();

@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util';
-import { hasPostgres, hasProgram, makeTemporaryFolder } from '@streambus-testing/harness';
+import { hasPostgres, hasProgram, makeTemporaryDirectory } from '@streambus-testing/harness';
 import { printMachine } from '../src/machine.ts';
 import { readNumber, readNumbers, readParts } from '../src/options.ts';
 import { startBullMq } from '../src/queues/bullmq.ts';
@@ -50,7 +50,7 @@ const plan: Plan = {
 };
 
 await using stack = new AsyncDisposableStack();
-const directory = stack.use(await makeTemporaryFolder()).path;
+const directory = stack.use(await makeTemporaryDirectory()).path;
 const contenders: Contender[] = [];
 const streamBus = products.includes('streambus') ? stack.use(await startStreamBus(directory)) : undefined;
 if (streamBus !== undefined) contenders.push(streamBus);

@@ -1,7 +1,7 @@
 import { parseArgs } from 'node:util';
 import { connect } from '@streambus/client';
 import { encodeFramed, parseSchema } from '@streambus/schemas';
-import { makeTemporaryFolder, startBrokerProcess } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, startBrokerProcess } from '@streambus-testing/harness';
 import { printMachine } from '../src/machine.ts';
 import { readNumber, readParts } from '../src/options.ts';
 import { orderWith, samples } from '../src/schemas/samples.ts';
@@ -52,7 +52,7 @@ async function measureLibrary(): Promise<void> {
 }
 
 async function measureBroker(): Promise<void> {
-  await using directory = await makeTemporaryFolder();
+  await using directory = await makeTemporaryDirectory();
   await using broker = await startBrokerProcess({ dataDir: directory.path });
   await using cluster = connect(broker.bootstrap);
   const recordsPerSecond = async (topic: string, value: Uint8Array): Promise<number> => {

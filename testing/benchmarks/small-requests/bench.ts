@@ -1,4 +1,4 @@
-import { makeTemporaryFolder } from '@streambus-testing/harness';
+import { makeTemporaryDirectory } from '@streambus-testing/harness';
 import { printMachine } from '../src/machine.ts';
 import { measureAwaitedSends } from '../src/small-requests/awaited-sends.ts';
 import { readPlan } from '../src/small-requests/plan.ts';
@@ -11,7 +11,7 @@ await using stack = new AsyncDisposableStack();
 // Brokers must not outlive an interrupted run.
 for (const signal of ['SIGINT', 'SIGTERM'])
   process.once(signal, () => void stack.disposeAsync().finally(() => process.exit(1)));
-const { path: directory } = stack.use(await makeTemporaryFolder());
+const { path: directory } = stack.use(await makeTemporaryDirectory());
 
 printMachine();
 const single = await measureSingleBroker(plan, directory, stack);

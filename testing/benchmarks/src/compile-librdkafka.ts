@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { makeTemporaryFolder, runProgram } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, runProgram } from '@streambus-testing/harness';
 
 /** A program that is there until its owner is done. */
 export interface CompiledProgram extends AsyncDisposable {
@@ -15,16 +15,16 @@ export interface CompiledProgram extends AsyncDisposable {
  */
 export async function compileWithLibrdkafka(name: string): Promise<CompiledProgram | string> {
   const source = fileURLToPath(new URL(`../peers/${name}.c`, import.meta.url));
-  const folder = await makeTemporaryFolder();
-  const path = join(folder.path, name);
+  const directory = await makeTemporaryDirectory();
+  const path = join(directory.path, name);
   let problem = 'there is no gcc';
   try {
     const built = await runProgram('gcc', ['-O2', '-Wall', '-o', path, source, '-lrdkafka']);
-    if (built.code === 0) return { path, [Symbol.asyncDispose]: () => folder[Symbol.asyncDispose]() };
+    if (built.code === 0) return { path, [Symbol.asyncDispose]: () => directory[Symbol.asyncDispose]() };
     problem = `gcc with librdkafka-dev could not build it: ${built.stderr.trim().split('\n')[0] ?? ''}`;
   } catch {
     // There is none.
   }
-  await folder[Symbol.asyncDispose]();
+  await directory[Symbol.asyncDispose]();
   return problem;
 }

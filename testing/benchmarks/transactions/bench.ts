@@ -3,7 +3,7 @@ import { loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { startApacheKafka } from '@streambus-testing/ecosystem';
-import { makeTemporaryFolder, startBrokerProcesses } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, startBrokerProcesses } from '@streambus-testing/harness';
 import type { Contender } from '../src/cluster/contender.ts';
 import { flushes } from '../src/cluster/plan.ts';
 import { printMachine } from '../src/machine.ts';
@@ -43,10 +43,10 @@ await using stack = new AsyncDisposableStack();
 // Brokers must not outlive an interrupted run.
 for (const signal of ['SIGINT', 'SIGTERM'])
   process.once(signal, () => void stack.disposeAsync().finally(() => process.exit(1)));
-const folder = stack.use(await makeTemporaryFolder()).path;
+const directory = stack.use(await makeTemporaryDirectory()).path;
 const clusters: Readonly<Record<(typeof products)[number], () => Promise<Contender>>> = {
   async streambus() {
-    const cluster = stack.use(await startBrokerProcesses({ dataDir: folder, readyTimeoutMs: 300_000 }));
+    const cluster = stack.use(await startBrokerProcesses({ dataDir: directory, readyTimeoutMs: 300_000 }));
     const pids = cluster.ids.map((id) => cluster.of(id).pid);
     return { name: 'streambus', bootstrap: cluster.bootstrap, pids };
   },
@@ -57,7 +57,7 @@ const clusters: Readonly<Record<(typeof products)[number], () => Promise<Contend
     }
     const cluster = stack.use(
       await startApacheKafka({
-        folder,
+        directory,
         // Kafka's own defaults.
         javaOptions: ['-Xms1g', '-Xmx1g', '-XX:+UseG1GC', '-XX:MaxGCPauseMillis=20'],
         // Its brokers are stopped while others are measured.

@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util';
-import { makeTemporaryFolder, startBrokerProcesses } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, startBrokerProcesses } from '@streambus-testing/harness';
 import {
   createTurnReports,
   startTracedBroker,
@@ -19,7 +19,7 @@ const { values } = parseArgs({
 // As the streambus command sets it, which this does not run.
 process.env['UV_THREADPOOL_SIZE'] ??= '34';
 printMachine();
-await using folder = await makeTemporaryFolder();
+await using directory = await makeTemporaryDirectory();
 
 function print(name: string, { count, longest }: TurnReport): void {
   console.log(`\n${name}: ${count === 0 ? 'no long turn' : `${count} long turns, up to ${longest[0]?.ms} ms`}`);
@@ -38,7 +38,7 @@ async function measure(name: string, pid: number, reports: TurnReports, load: ()
 }
 
 if (!values.cluster) {
-  const { broker, reports } = await startTracedBroker({ dataDir: folder.path });
+  const { broker, reports } = await startTracedBroker({ dataDir: directory.path });
   print('start', await reports.ask(broker.pid));
   for (const [name, load] of Object.entries({ ...loads, ...schemaLoads }))
     await measure(name, broker.pid, reports, () => load(broker));
@@ -47,7 +47,7 @@ if (!values.cluster) {
 } else {
   const reports = createTurnReports();
   await using cluster = await startBrokerProcesses({
-    dataDir: folder.path,
+    dataDir: directory.path,
     binary: tracedOptions.binary,
     nodeOptions: (id) => tracedOptions.nodeOptions.slice(0, id === 1 ? 2 : 1),
     onStderr(id, text) {

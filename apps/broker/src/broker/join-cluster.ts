@@ -1,6 +1,6 @@
 import {
   BrokerSession,
-  type DataFolder,
+  type DataDirectory,
   type PeerSecurity,
   type Quorum,
   SessionMonitor,
@@ -18,7 +18,7 @@ import type { Foundation } from './foundation.ts';
 
 /** A broker that is registered in its cluster. */
 export interface Member {
-  readonly folder: DataFolder;
+  readonly dataDirectory: DataDirectory;
   readonly quorum: Quorum;
   readonly session: BrokerSession;
 }
@@ -32,13 +32,13 @@ const clientReconnectGraceMs = 250;
 /** Starts this broker's replica of the metadata, and applies the settings and quotas in it. */
 export async function joinQuorum(
   { live, ports, loggers, metrics, quotas, peers, waitStatus, closers, stopping, onFatal }: Foundation,
-  folder: DataFolder,
+  dataDirectory: DataDirectory,
   security: PeerSecurity | undefined,
   clientEndpoints: readonly BrokerEndpoint[],
 ): Promise<Quorum> {
   const options = {
     config: live.config,
-    folder,
+    dataDirectory,
     peers,
     security,
     clientEndpoints,
@@ -62,7 +62,7 @@ export async function joinQuorum(
 
 export async function register(
   { config, ports, closers, onFatal }: Foundation,
-  folder: DataFolder,
+  dataDirectory: DataDirectory,
   quorum: Quorum,
 ): Promise<Member> {
   const session = new BrokerSession(
@@ -74,11 +74,11 @@ export async function register(
       holdsLevel: !config.upgradeAutoFinalize,
       onReplaced: onFatal,
     },
-    { ...ports, store: quorum.store, folder },
+    { ...ports, store: quorum.store, dataDirectory },
   );
   closers.add(() => session.stop());
   await session.register();
-  return { folder, quorum, session };
+  return { dataDirectory, quorum, session };
 }
 
 /** Starts the tasks that run while this broker is the controller. */

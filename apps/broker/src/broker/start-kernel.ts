@@ -44,7 +44,7 @@ export async function startKernel(
   remote: PartitionsDependencies['remote'],
 ): Promise<Kernel> {
   const { config, live, ports, loggers, metrics, peers, closers } = foundation;
-  const { folder, quorum, session } = member;
+  const { dataDirectory, quorum, session } = member;
   const { store } = quorum;
   const { clock, disk, compression = createCompression() } = ports;
   const replication = replicationOf(foundation, member);
@@ -81,7 +81,7 @@ export async function startKernel(
     version,
     ...coordinators,
     config: live.config,
-    clusterId: folder.identity.clusterId,
+    clusterId: dataDirectory.identity.clusterId,
     clock,
     random: ports.random,
     compression,
@@ -108,7 +108,7 @@ export async function startKernel(
     stopping: foundation.stopping,
     dataDir: {
       path: config.dataDir,
-      freeBytes: () => folder.freeBytes(),
+      freeBytes: () => dataDirectory.freeBytes(),
       totalBytes: async () => disk.totalBytes?.(config.dataDir),
     },
   };
@@ -133,7 +133,7 @@ function replicationOf(
 
 function startCoordination(
   { live: { config }, ports, loggers, metrics, peers, closers }: Foundation,
-  { folder, quorum, session }: Member,
+  { dataDirectory, quorum, session }: Member,
   partitions: PartitionManager,
 ): Promise<Coordinators> {
   const { clock } = ports;
@@ -141,7 +141,7 @@ function startCoordination(
   const contact = new ControllerContact(config.brokerSessionTimeoutMs, { ...quorum, clock });
   closers.add(() => contact.stop());
   const blockSource = producerIdBlocks(store, session, {
-    clusterId: folder.identity.clusterId,
+    clusterId: dataDirectory.identity.clusterId,
     brokerId: config.nodeId,
   });
   const producerIds = createProducerIdAllocator({ clock, logger: loggers.requests, blockSource });

@@ -1,5 +1,5 @@
 import type { PeerHandler, PeerRpc } from '@streambus/broker-api';
-import type { BrokerSession, DataFolder, Quorum } from '@streambus/cluster';
+import type { BrokerSession, DataDirectory, Quorum } from '@streambus/cluster';
 import { reportLostReplicas } from '@streambus/cluster';
 import { createCompression } from '@streambus/kafka';
 import { createLogResources, type Journal, type LogResources } from '@streambus/log';
@@ -15,7 +15,7 @@ import {
   PartitionManager,
   ReadAheadDisk,
   ReplicaRebuilds,
-  reconcileTopicFolders,
+  reconcileTopicDirectories,
   replicasWithKeptRecords,
   startScrubber,
 } from '@streambus/partitions';
@@ -42,7 +42,7 @@ type PartitionsConfig = Pick<
 >;
 
 export interface PartitionsDependencies {
-  readonly folder: DataFolder;
+  readonly dataDirectory: DataDirectory;
   readonly quorum: Pick<Quorum, 'node' | 'store' | 'transport' | 'waitStatus'>;
   readonly peers: Pick<PeerRpc, 'call'>;
   readonly topicConfigs: Pick<TopicConfigs, 'settingsOf'>;
@@ -65,14 +65,14 @@ export async function startPartitions(
   dependencies: PartitionsDependencies,
   closers: Closers,
 ): Promise<StartedPartitions> {
-  const { folder, quorum, peers, topicConfigs, replication, ports, syncDurationMs } = dependencies;
+  const { dataDirectory, quorum, peers, topicConfigs, replication, ports, syncDurationMs } = dependencies;
   const { disk, clock, logger, compression = createCompression() } = ports;
   const { nodeId } = config;
   const { store } = quorum;
   const readAhead = new ReadAheadDisk(disk);
   let withdrawals: Withdrawals | undefined;
   const { journal, resources } = await openResources(config, dependencies, closers);
-  const memory = await openHighWatermarks(folder, store, journal, ports);
+  const memory = await openHighWatermarks(dataDirectory, store, journal, ports);
   closers.add(() => memory.close());
   const onFailing = (replica: FailingReplica): void => withdrawals?.failing.add(replica);
   const losses = new LossReports({
@@ -91,7 +91,7 @@ export async function startPartitions(
     {
       nodeId,
       lagTimeMaxMs: config.replicaLagTimeMaxMs,
-      folder: folder.topicsFolder,
+      folder: dataDirectory.topicsDirectory,
       settingsOf: (state, topic) => topicConfigs.settingsOf(state, topic),
     },
     {
@@ -106,7 +106,7 @@ export async function startPartitions(
       onOffline: onFailing,
       onLoss: (replica) => losses.add(replica),
       memory,
-      beforeUnsynced: () => folder.unsynced.markWritten(),
+      beforeUnsynced: () => dataDirectory.unsynced.markWritten(),
       observer: {
         ...replication.observer,
         onWriteFailure: onFailing,
@@ -126,17 +126,17 @@ export async function startPartitions(
     disk,
     clock,
     logger,
-    folder: folder.topicsFolder,
+    folder: dataDirectory.topicsDirectory,
   });
   const { diskTimeoutMs, messageMaxBytes: roomBytes } = config;
   const common = { nodeId, quorum, peers, partitions, ports, diskTimeoutMs, roomBytes };
-  withdrawals = quorum.transport && createWithdrawals({ ...common, dataDir: folder.path });
-  closers.add(() => flushAndClose(partitions, folder.unsynced));
+  withdrawals = quorum.transport && createWithdrawals({ ...common, dataDir: dataDirectory.path });
+  closers.add(() => flushAndClose(partitions, dataDirectory.unsynced));
   closers.add(() => rebuilds.stop());
   closers.add(() => losses.stop());
   closers.add(() => withdrawals?.failing.stop());
   closers.add(() => replication.stop());
-  await reconcileFolders(folder, store, { nodeId, disk: readAhead, logger, memory });
+  await reconcileDirectories(dataDirectory, store, { nodeId, disk: readAhead, logger, memory });
   await openReplicas(partitions, { readAhead, store }, closers);
   // Report replicas that lost data first, or the controller could elect one of them as leader.
   await losses.settled();
@@ -149,25 +149,25 @@ export async function startPartitions(
 /** Opens the journal and the other resources that all partitions share. */
 async function openResources(
   { nodeId, storage, journalMaxBytes, tailCacheBytes: maxTailCacheBytes }: PartitionsConfig,
-  { folder: { journalFolder, topicsFolder }, quorum: { store }, ports }: PartitionsDependencies,
+  { dataDirectory: { journalDirectory, topicsDirectory }, quorum: { store }, ports }: PartitionsDependencies,
   closers: Closers,
 ): Promise<{ readonly journal: Journal; readonly resources: LogResources }> {
   // In-memory storage needs no journal, because there is nothing to sync.
   const maxBytes = storage === 'memory' ? 0 : journalMaxBytes;
   const journal = await openPartitionJournal(
-    { nodeId, journalFolder, topicsFolder, maxBytes },
+    { nodeId, journalDirectory, topicsDirectory, maxBytes },
     { ...ports, store },
     closers,
   );
   return { journal, resources: createLogResources({ disk: ports.disk, journal }, { maxOpenFiles, maxTailCacheBytes }) };
 }
 
-function reconcileFolders(
-  { path, topicsFolder, orphanFolder }: DataFolder,
+function reconcileDirectories(
+  { path, topicsDirectory, orphanDirectory }: DataDirectory,
   { state }: Pick<MetadataStore, 'state'>,
-  { nodeId, ...dependencies }: Parameters<typeof reconcileTopicFolders>[2] & { readonly nodeId: number },
+  { nodeId, ...dependencies }: Parameters<typeof reconcileTopicDirectories>[2] & { readonly nodeId: number },
 ): Promise<void> {
-  return reconcileTopicFolders({ nodeId, path, topicsFolder, orphanFolder }, state, dependencies);
+  return reconcileTopicDirectories({ nodeId, path, topicsDirectory, orphanDirectory }, state, dependencies);
 }
 
 /** Opens the replicas of this broker, and follows the metadata from then on. */
@@ -183,17 +183,23 @@ async function openReplicas(
 
 /** Reads the saved high watermarks, which distinguish replicas with lost files from new replicas. */
 async function openHighWatermarks(
-  folder: DataFolder,
+  dataDirectory: DataDirectory,
   { state }: Pick<MetadataStore, 'state'>,
   journal: Journal,
   ports: Pick<BrokerPorts, 'clock' | 'disk' | 'logger'>,
 ): Promise<HighWatermarks> {
-  const known = replicasWithKeptRecords(journal, folder.topicsFolder, state);
-  const memory = await HighWatermarks.open(folder.highWatermarksFile, folder.identity.knowsReplicas, ports, known);
-  await folder.markReplicasKnown();
+  const known = replicasWithKeptRecords(journal, dataDirectory.topicsDirectory, state);
+  const memory = await HighWatermarks.open(
+    dataDirectory.highWatermarksFile,
+    dataDirectory.identity.knowsReplicas,
+    ports,
+    known,
+  );
+  await dataDirectory.markReplicasKnown();
   memory.retain((topicId) => state.topicNamesById.has(topicId));
-  if (folder.unsynced.wereLost) await forgetUnsyncedReplicas(memory, folder.topicsFolder, state, ports);
+  if (dataDirectory.unsynced.wereLost)
+    await forgetUnsyncedReplicas(memory, dataDirectory.topicsDirectory, state, ports);
   // The registration has told the controller.
-  await folder.unsynced.markReported();
+  await dataDirectory.unsynced.markReported();
   return memory;
 }

@@ -1,7 +1,7 @@
 import { openPeerTls } from '@streambus/authentication';
 import { openRemoteStorage } from '@streambus/backup/service';
 import type { PeerHandler } from '@streambus/broker-api';
-import { clusterFinder, clusterIdOf, openDataFolder, waitForMetadataLevel } from '@streambus/cluster';
+import { clusterFinder, clusterIdOf, openDataDirectory, waitForMetadataLevel } from '@streambus/cluster';
 import type { MetadataStore } from '@streambus/metadata';
 import { observeBroker, observeReplicas, watchProgrammingErrors } from '@streambus/monitoring';
 import { registry } from '@streambus/registry/service';
@@ -24,16 +24,16 @@ export async function runStartSequence(foundation: Foundation, observer: BrokerO
   const { config, live, ports, loggers, metrics, server, peers, closers, stopping, keepsAllRecords } = foundation;
   const { clock } = ports;
   closers.add(watchProgrammingErrors(metrics.programmingErrors, ports));
-  const { folder, listeners, security } = await acquireResources(foundation);
+  const { dataDirectory, listeners, security } = await acquireResources(foundation);
 
-  const quorum = await joinQuorum(foundation, folder, security, listeners.clients.endpoints);
+  const quorum = await joinQuorum(foundation, dataDirectory, security, listeners.clients.endpoints);
   const { store } = quorum;
   observer.onQuorum?.(quorum);
   const watch = observeReplicas(quorum, metrics.replication, ports);
   closers.add(() => watch.stop());
-  const member = await register(foundation, folder, quorum);
+  const member = await register(foundation, dataDirectory, quorum);
 
-  const { path, identity } = folder;
+  const { path, identity } = dataDirectory;
   const remote = await openRemoteStorage(
     live.config,
     { ...ports, logger: loggers.replicas, store, path, clusterId: identity.clusterId },
@@ -81,9 +81,9 @@ async function acquireResources(foundation: Foundation) {
   // Cluster discovery may take long, so the listeners are bound first to let health checks report on it.
   const early = findCluster && (await bindListeners(foundation));
   const wanted = { nodeId, clusterId, newClusterId: peers && clusterIdOf(peers), findCluster };
-  const folder = await openDataFolder(dataDir, wanted, ports);
-  closers.add(() => folder.release());
-  return { folder, security, listeners: early ?? (await bindListeners(foundation)) };
+  const dataDirectory = await openDataDirectory(dataDir, wanted, ports);
+  closers.add(() => dataDirectory.release());
+  return { dataDirectory, security, listeners: early ?? (await bindListeners(foundation)) };
 }
 
 async function createAdministrator({ config, ports, stopping }: Foundation, store: MetadataStore): Promise<void> {

@@ -73,8 +73,8 @@ export function createWithdrawals(dependencies: WithdrawalDependencies): Withdra
 }
 
 /** Tests whether a directory accepts a write of this size. Checking free space would miss disk quotas. */
-async function takesWrites(disk: Disk, folder: string, bytes: number): Promise<boolean> {
-  const path = `${folder}/room`;
+async function takesWrites(disk: Disk, dataDirectory: string, bytes: number): Promise<boolean> {
+  const path = `${dataDirectory}/room`;
   try {
     const file = await disk.open(path, 'write');
     try {

@@ -1,11 +1,11 @@
 import { readdirSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { makeFolder } from '@streambus-testing/broker';
+import { makeDirectory } from '@streambus-testing/broker';
 import { expect, it } from 'vitest';
 import { CacheDirectory } from './cache-directory.ts';
 
 it('removes old entries, and no other file', () => {
-  using directory = makeFolder();
+  using directory = makeDirectory();
   const cache = new CacheDirectory(directory.path, 'broker');
   const [source, stored] = [Buffer.from('source'), { code: Buffer.from('code'), processes: 1 }];
   cache.write('old.cjs', source, stored);

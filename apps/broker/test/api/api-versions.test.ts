@@ -28,9 +28,9 @@ describe('ApiVersions', () => {
   const test = useBroker();
 
   it.each(servedVersions(apis.apiVersions))('v%i lists what is served', async (version) => {
-    const answer = await test.client.call(apis.apiVersions, version, software);
-    expect(answer.errorCode).toBe(0);
-    const rows = new Map(answer.apiKeys.map((row) => [row.apiKey, [row.minVersion, row.maxVersion]]));
+    const response = await test.client.call(apis.apiVersions, version, software);
+    expect(response.errorCode).toBe(0);
+    const rows = new Map(response.apiKeys.map((row) => [row.apiKey, [row.minVersion, row.maxVersion]]));
     expect(Object.fromEntries(rows)).toEqual({
       0: [0, 13],
       1: [4, 18],
@@ -186,9 +186,9 @@ describe('ApiVersions', () => {
       const frame = await client.nextFrame();
       const { correlationId, bodyStart } = decodeResponseHeader(apis.apiVersions, 0, frame);
       expect(correlationId).toBe(77_777);
-      const answer = decodeResponse(apis.apiVersions, 0, frame, bodyStart);
-      expect(errorName(answer.errorCode)).toBe('UNSUPPORTED_VERSION');
-      expect(answer.apiKeys).toEqual([expect.objectContaining({ apiKey: 18, minVersion: 0, maxVersion: 5 })]);
+      const response = decodeResponse(apis.apiVersions, 0, frame, bodyStart);
+      expect(errorName(response.errorCode)).toBe('UNSUPPORTED_VERSION');
+      expect(response.apiKeys).toEqual([expect.objectContaining({ apiKey: 18, minVersion: 0, maxVersion: 5 })]);
       // The same connection goes on with a version that is known.
       expect((await client.call(apis.apiVersions, 3, software)).errorCode).toBe(0);
     },
@@ -200,8 +200,8 @@ describe('ApiVersions', () => {
         { ...software, clientSoftwareName: name },
         { ...software, clientSoftwareVersion: name },
       ]) {
-        const answer = await test.client.call(apis.apiVersions, version, body);
-        expect(errorName(answer.errorCode)).toBe('INVALID_REQUEST');
+        const response = await test.client.call(apis.apiVersions, version, body);
+        expect(errorName(response.errorCode)).toBe('INVALID_REQUEST');
       }
     }
   });

@@ -75,13 +75,13 @@ describe('a client that creates more partitions than its quota allows', () => {
     const [one, other, third] = [await test.connect(), await test.connect(), await test.connect()];
     const create = async (client: ProtocolClient, replicationFactor: number): Promise<string> => {
       const topics = [{ name: fresh('created'), numPartitions: 1, replicationFactor, assignments: [], configs: [] }];
-      const answer = await client.call(apis.createTopics, 6, { topics, timeoutMs: 10_000 });
-      return errorName(given(answer.topics[0]).errorCode);
+      const response = await client.call(apis.createTopics, 6, { topics, timeoutMs: 10_000 });
+      return errorName(given(response.topics[0]).errorCode);
     };
     const use = async (client: ProtocolClient): Promise<string> => {
       const topics = [{ name: fresh('used') }];
-      const answer = await client.call(apis.metadata, 9, { topics, allowAutoTopicCreation: true });
-      return errorName(given(answer.topics[0]).errorCode);
+      const response = await client.call(apis.metadata, 9, { topics, allowAutoTopicCreation: true });
+      return errorName(given(response.topics[0]).errorCode);
     };
     expect(await create(one, 3)).toBe('INVALID_REPLICATION_FACTOR');
     expect(await use(one)).toBe('NONE');

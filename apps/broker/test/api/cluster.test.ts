@@ -16,18 +16,20 @@ const test = useBroker({ storage: 'temp' });
 describe('DescribeCluster', () => {
   it.each(servedVersions(apis.describeCluster))('v%i tells the cluster and its brokers', async (version) => {
     const { clusterId } = await test.client.call(apis.metadata, 9, { topics: [] });
-    const answer = await test.client.call(apis.describeCluster, version, { includeClusterAuthorizedOperations: false });
+    const response = await test.client.call(apis.describeCluster, version, {
+      includeClusterAuthorizedOperations: false,
+    });
     const { host, port } = test.broker.kafkaAddress;
-    expect(answer).toMatchObject({ errorCode: 0, clusterId, controllerId: 1, endpointType: 1 });
-    expect(answer.brokers).toMatchObject([{ brokerId: 1, host, port, rack: null }]);
+    expect(response).toMatchObject({ errorCode: 0, clusterId, controllerId: 1, endpointType: 1 });
+    expect(response.brokers).toMatchObject([{ brokerId: 1, host, port, rack: null }]);
   });
 
   it('v1 has no endpoints of controllers', async () => {
-    const answer = await test.client.call(apis.describeCluster, 1, {
+    const response = await test.client.call(apis.describeCluster, 1, {
       includeClusterAuthorizedOperations: false,
       endpointType: 2,
     });
-    expect(errorName(answer.errorCode)).toBe('MISMATCHED_ENDPOINT_TYPE');
+    expect(errorName(response.errorCode)).toBe('MISMATCHED_ENDPOINT_TYPE');
   });
 });
 
@@ -60,11 +62,11 @@ describe('InitProducerId', () => {
   const body = { transactionalId: null, transactionTimeoutMs: 1000 };
 
   it.each(servedVersions(apis.initProducerId))('v%i gives ids that nobody else has, of epoch 0', async (version) => {
-    const answers = await Promise.all(
+    const responses = await Promise.all(
       Array.from({ length: 20 }, () => test.client.call(apis.initProducerId, version, body)),
     );
-    for (const { errorCode, producerEpoch } of answers) expect([errorCode, producerEpoch]).toEqual([0, 0]);
-    expect(new Set(answers.map(({ producerId }) => producerId)).size).toBe(20);
+    for (const { errorCode, producerEpoch } of responses) expect([errorCode, producerEpoch]).toEqual([0, 0]);
+    expect(new Set(responses.map(({ producerId }) => producerId)).size).toBe(20);
   });
 
   it.each(servedVersions(apis.initProducerId, 3))(
@@ -74,9 +76,9 @@ describe('InitProducerId', () => {
       const given = new Set([first.producerId]);
       const named = [0, first.producerId, first.producerId, 7e12];
       for (const [producerEpoch, producerId] of named.entries()) {
-        const answer = await test.client.call(apis.initProducerId, version, { ...body, producerId, producerEpoch });
-        expect(answer).toMatchObject({ errorCode: 0, producerEpoch: 0 });
-        given.add(answer.producerId);
+        const response = await test.client.call(apis.initProducerId, version, { ...body, producerId, producerEpoch });
+        expect(response).toMatchObject({ errorCode: 0, producerEpoch: 0 });
+        given.add(response.producerId);
       }
       expect(given.size).toBe(1 + named.length);
       // The named id is not taken over, and does not move the counter.
@@ -91,8 +93,8 @@ describe('InitProducerId', () => {
         { producerId: 1, producerEpoch: -1 },
         { producerId: -1, producerEpoch: 0 },
       ]) {
-        const answer = await test.client.call(apis.initProducerId, version, { ...body, ...identity });
-        expect(errorName(answer.errorCode)).toBe('INVALID_REQUEST');
+        const response = await test.client.call(apis.initProducerId, version, { ...body, ...identity });
+        expect(errorName(response.errorCode)).toBe('INVALID_REQUEST');
       }
     },
   );
@@ -109,8 +111,8 @@ describe('OffsetForLeaderEpoch', () => {
       partition = 0,
     ): Promise<[string, number, number]> => {
       const topics = [{ topic, partitions: [{ partition, currentLeaderEpoch, leaderEpoch }] }];
-      const answer = await test.client.call(apis.offsetForLeaderEpoch, version, { replicaId: -1, topics });
-      const { errorCode, leaderEpoch: found, endOffset } = given(answer.topics[0]?.partitions[0]);
+      const response = await test.client.call(apis.offsetForLeaderEpoch, version, { replicaId: -1, topics });
+      const { errorCode, leaderEpoch: found, endOffset } = given(response.topics[0]?.partitions[0]);
       return [errorName(errorCode), version >= 1 ? found : leaderEpoch, endOffset];
     };
     expect(await ask(0)).toEqual(['NONE', 0, 0]);
@@ -140,8 +142,8 @@ describe('DescribeProducers', () => {
     ];
     await produce(test.client, { topic: name }, records, { producerId, producerEpoch: 0, baseSequence: 0 });
     const topics = [{ name, partitionIndexes: [0, 1, 2] }];
-    const answer = await test.client.call(apis.describeProducers, 0, { topics });
-    const partitions = given(answer.topics[0]).partitions;
+    const response = await test.client.call(apis.describeProducers, 0, { topics });
+    const partitions = given(response.topics[0]).partitions;
     expect(partitions.map(({ errorCode }) => errorName(errorCode))).toEqual([
       'NONE',
       'NONE',

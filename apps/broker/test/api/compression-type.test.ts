@@ -87,11 +87,14 @@ describe('batches that are compressed anew', () => {
     const topic = fresh('ordered');
     await createTopic(test.client, topic, 1, { 'compression.type': 'gzip' });
     const sizes = [400_000, 10, 300_000, 10, 10];
-    const answers = sizes.map(async (bytes, baseSequence) => {
+    const responses = sizes.map(async (bytes, baseSequence) => {
       const options = { producerId: 77, producerEpoch: 0, baseSequence, timestamp: 1000 };
       return produceBytes(test.client, { topic }, encodeRecordBatch([{ value: 'x'.repeat(bytes) }], options));
     });
-    const offsets = (await Promise.all(answers)).map(({ errorCode, baseOffset }) => [errorName(errorCode), baseOffset]);
+    const offsets = (await Promise.all(responses)).map(({ errorCode, baseOffset }) => [
+      errorName(errorCode),
+      baseOffset,
+    ]);
     expect(offsets).toEqual(sizes.map((_, index) => ['NONE', index]));
   });
 

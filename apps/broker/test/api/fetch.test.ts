@@ -66,9 +66,9 @@ describe('Fetch', () => {
     const topicId = await createTopic(test.client, topic);
     await produceValues(test.client, topic, ['a', 'b']);
     await produceValues(test.client, topic, ['c']);
-    const answer = await fetchAll(test.client, version, [{ topic, topicId, partitions: [{ partition: 0 }] }]);
-    expect(answer).toMatchObject({ errorCode: 0, sessionId: 0, throttleTimeMs: 0 });
-    const [found] = answer.responses;
+    const response = await fetchAll(test.client, version, [{ topic, topicId, partitions: [{ partition: 0 }] }]);
+    expect(response).toMatchObject({ errorCode: 0, sessionId: 0, throttleTimeMs: 0 });
+    const [found] = response.responses;
     expect(found).toMatchObject(version >= 13 ? { topicId } : { topic });
     const partition = given(found?.partitions[0]);
     expect(partition).toMatchObject({
@@ -240,9 +240,9 @@ describe('Fetch: sessions', () => {
       [sessionId, 2],
       [0, -1],
     ] as const) {
-      const answer = await ask(epoch === -1 ? topic : '', id, epoch);
-      expect({ errorCode: answer.errorCode, sessionId: answer.sessionId }).toEqual({ errorCode: 0, sessionId: id });
-      expect(recordsIn(given(answer.responses[0]?.partitions[0]).records)).toHaveLength(1);
+      const response = await ask(epoch === -1 ? topic : '', id, epoch);
+      expect({ errorCode: response.errorCode, sessionId: response.sessionId }).toEqual({ errorCode: 0, sessionId: id });
+      expect(recordsIn(given(response.responses[0]?.partitions[0]).records)).toHaveLength(1);
     }
   });
 

@@ -1,7 +1,7 @@
 import { apis } from '@streambus/kafka';
 import { createTopic, fresh, given, produce, useCluster } from '@streambus-testing/broker';
 import { expect, it, vi } from 'vitest';
-import { patience } from '../patience.ts';
+import { waitOptions } from '../patience.ts';
 
 const { ids, client, broker, leadersOf } = useCluster(3, { adminListen: { host: '127.0.0.1', port: 0 } });
 
@@ -33,7 +33,7 @@ async function commit(groupId: string, topic: string): Promise<number> {
     });
     expect(topics[0]?.partitions[0]?.errorCode).toBe(0);
     return found.nodeId;
-  }, patience);
+  }, waitOptions);
 }
 
 it('every broker forgets the offsets and the metrics of a deleted topic, whichever broker deletes it', async () => {
@@ -42,7 +42,7 @@ it('every broker forgets the offsets and the metrics of a deleted topic, whichev
   for (const [partition, leader] of (await leadersOf(topic, 1)).entries()) {
     await vi.waitFor(
       async () => expect((await produce(client(leader), { topic, partition }, [{ value: 'a' }])).errorCode).toBe(0),
-      patience,
+      waitOptions,
     );
   }
   const coordinators = new Map<number, string>();
@@ -58,7 +58,7 @@ it('every broker forgets the offsets and the metrics of a deleted topic, whichev
     );
   expect(await counts()).toEqual([1, 1, 1]);
   await client(1).call(apis.deleteTopics, 5, { topicNames: [topic], timeoutMs: 10_000 });
-  await vi.waitFor(async () => expect(await counts()).toEqual([0, 0, 0]), patience);
+  await vi.waitFor(async () => expect(await counts()).toEqual([0, 0, 0]), waitOptions);
   await createTopic(client(1), topic, 3);
   for (const [coordinator, groupId] of coordinators) {
     const { topics } = await client(coordinator).call(apis.offsetFetch, 7, {
@@ -79,13 +79,13 @@ it('the lag of a group is shown for partitions of all leaders, by the broker tha
     await vi.waitFor(async () => {
       const records = [{ value: 'a' }, { value: 'b' }, { value: 'c' }];
       expect((await produce(client(leader), { topic, partition }, records)).errorCode).toBe(0);
-    }, patience);
+    }, waitOptions);
   }
   const coordinator = await vi.waitFor(async () => {
     const found = await client(1).call(apis.findCoordinator, 2, { key: groupId });
     expect(found.errorCode).toBe(0);
     return found.nodeId;
-  }, patience);
+  }, waitOptions);
   const partitions = [0, 1, 2].map((partitionIndex) => ({
     partitionIndex,
     committedOffset: partitionIndex,
@@ -95,13 +95,13 @@ it('the lag of a group is shown for partitions of all leaders, by the broker tha
     const commit = { groupId, generationIdOrMemberEpoch: -1, memberId: '', topics: [{ name: topic, partitions }] };
     const { topics } = await client(coordinator).call(apis.offsetCommit, 7, commit);
     expect(given(topics[0]).partitions.map(({ errorCode }) => errorCode)).toEqual([0, 0, 0]);
-  }, patience);
+  }, waitOptions);
   const series = (partition: number): string =>
     `streambus_group_lag_records{group="${groupId}",topic="${topic}",partition="${partition}"}`;
   await vi.waitFor(async () => {
     const lags = await samplesOf('streambus_group_lag_records');
     expect(lags).toEqual({ [series(0)]: 3, [series(1)]: 2, [series(2)]: 1 });
-  }, patience);
+  }, waitOptions);
 
   // The lag of a partition without a leader is not 0: it is missing, and counted.
   const lost = leaders.findIndex((leader) => leader !== coordinator);
@@ -111,5 +111,5 @@ it('the lag of a group is shown for partitions of all leaders, by the broker tha
     expect(samples).toMatchObject({ streambus_group_lag_unknown_partitions: 1 });
     expect(Object.keys(samples)).not.toContain(series(lost));
     expect(Object.keys(samples)).toHaveLength(3);
-  }, patience);
+  }, waitOptions);
 });

@@ -61,8 +61,8 @@ function sync(
 describe('FindCoordinator', () => {
   it.each(servedVersions(apis.findCoordinator, 0, 3))('v%i finds the coordinator of one group', async (version) => {
     const { host, port } = test.broker.kafkaAddress;
-    const answer = await test.client.call(apis.findCoordinator, version, { key: fresh('group') });
-    expect(answer).toMatchObject({ errorCode: 0, nodeId: 0, host, port });
+    const response = await test.client.call(apis.findCoordinator, version, { key: fresh('group') });
+    expect(response).toMatchObject({ errorCode: 0, nodeId: 0, host, port });
   });
 
   it.each(servedVersions(apis.findCoordinator, 4))('v%i finds those of several', async (version) => {
@@ -79,8 +79,8 @@ describe('FindCoordinator', () => {
     'v%i refuses keys that are neither groups nor transactional ids',
     async (version) => {
       const request = { key: 'mine', coordinatorKeys: ['mine'], keyType: 9 };
-      const answer = await test.client.call(apis.findCoordinator, version, request);
-      const { errorCode, nodeId } = version >= 4 ? given(answer.coordinators[0]) : answer;
+      const response = await test.client.call(apis.findCoordinator, version, request);
+      const { errorCode, nodeId } = version >= 4 ? given(response.coordinators[0]) : response;
       expect([errorName(errorCode), nodeId]).toEqual(['INVALID_REQUEST', -1]);
     },
   );
@@ -169,12 +169,12 @@ describe('a group with one member', () => {
     async (version) => {
       const groupId = await newGroup();
       await enter(test.client, { groupId });
-      const answer = await test.client.call(apis.leaveGroup, version, {
+      const response = await test.client.call(apis.leaveGroup, version, {
         groupId,
         memberId: 'x',
         members: [{ memberId: 'x' }],
       });
-      const error = version < 3 ? answer.errorCode : given(answer.members[0]).errorCode;
+      const error = version < 3 ? response.errorCode : given(response.members[0]).errorCode;
       expect(errorName(error)).toBe('UNKNOWN_MEMBER_ID');
     },
   );

@@ -21,7 +21,7 @@ afterAll(() => rmSync(root, { recursive: true, force: true }));
 describe('closing', () => {
   it('answers what was begun', async () => {
     const broker = await startBroker({ storage: 'temp' });
-    const folder = broker.dataDir ?? '';
+    const directory = broker.dataDir ?? '';
     const [producer, reader] = [await connectClient(broker.bootstrap), await connectClient(broker.bootstrap)];
     await createTopic(producer, 'log');
     const poll = fetchFrom(reader, { topic: 'log', offset: 1000, maxWaitMs: 600_000, minBytes: 1 << 20 });
@@ -36,7 +36,7 @@ describe('closing', () => {
     expect((await waiting).errorCode).toBe(0);
     for (const { status } of await Promise.allSettled(produced)) expect(status).toBe('fulfilled');
     await Promise.all([producer.ended, reader.ended]);
-    expect(existsSync(folder)).toBe(false);
+    expect(existsSync(directory)).toBe(false);
     await broker.close();
     await expect(connectClient(broker.bootstrap)).rejects.toThrow('ECONNREFUSED');
   });

@@ -12,14 +12,14 @@ import { type RunningBroker, runBroker } from '../../src/broker/start.ts';
 const host = '127.0.0.1';
 const logger = createRecordingLogger();
 
-let folder = '';
+let directory = '';
 beforeAll(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'streambus-login-'));
+  directory = await mkdtemp(join(tmpdir(), 'streambus-login-'));
 });
-afterAll(() => rm(folder, { recursive: true }));
+afterAll(() => rm(directory, { recursive: true }));
 
 async function passwordFile(name: string, content: string, mode = 0o600): Promise<string> {
-  const path = join(folder, name);
+  const path = join(directory, name);
   await writeFile(path, content);
   await chmod(path, mode);
   return path;
@@ -90,7 +90,7 @@ describe('a broker whose cluster has no users', () => {
   it.each([
     [
       'a missing file',
-      () => Promise.resolve(join(folder, 'missing')),
+      () => Promise.resolve(join(directory, 'missing')),
       /^admin\.password\.file is .*missing, which cannot be read/,
     ],
     ['an empty file', () => passwordFile('empty', '\uFEFF\r\n'), /which is empty; allowed: a file with the password$/],

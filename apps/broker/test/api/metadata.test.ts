@@ -22,13 +22,13 @@ describe('Metadata', () => {
   it.each(servedVersions(apis.metadata))('v%i describes brokers, topic and partitions', async (version) => {
     const name = fresh('described');
     const topicId = await createTopic(test.client, name, 2);
-    const answer = await test.client.call(apis.metadata, version, { topics: [byName(name)] });
+    const response = await test.client.call(apis.metadata, version, { topics: [byName(name)] });
     const { host, port } = test.broker.kafkaAddress;
-    expect(answer.brokers).toEqual([{ nodeId: 1, host, port, rack: null }]);
-    expect(answer.controllerId).toBe(version >= 1 ? 1 : -1);
-    expect(typeof answer.clusterId).toBe(version >= 2 ? 'string' : 'object');
-    expect(answer.topics).toHaveLength(1);
-    const topic = given(answer.topics[0]);
+    expect(response.brokers).toEqual([{ nodeId: 1, host, port, rack: null }]);
+    expect(response.controllerId).toBe(version >= 1 ? 1 : -1);
+    expect(typeof response.clusterId).toBe(version >= 2 ? 'string' : 'object');
+    expect(response.topics).toHaveLength(1);
+    const topic = given(response.topics[0]);
     expect(topic).toMatchObject({ errorCode: 0, name, isInternal: false, topicId: version >= 10 ? topicId : zeroId });
     const leaderEpoch = version >= 7 ? 0 : -1;
     expect(topic.partitions).toEqual(
@@ -95,14 +95,14 @@ describe('Metadata', () => {
   it('many who ask for one new topic at once all find it usable', async () => {
     const name = fresh('auto');
     const clients = await Promise.all(Array.from({ length: 8 }, () => test.connect()));
-    const answers = await Promise.all(
+    const responses = await Promise.all(
       clients.map(async (client) => {
         const { topics } = await client.call(apis.metadata, 9, { topics: [byName(name)] });
         const { errorCode } = await produce(client, { topic: name }, [{ value: 'x' }]);
         return [topics[0]?.errorCode, errorCode];
       }),
     );
-    expect(answers).toEqual(clients.map(() => [0, 0]));
+    expect(responses).toEqual(clients.map(() => [0, 0]));
   });
 
   it.each(servedVersions(apis.metadata, 4))('v%i does not create what the client forbids', async (version) => {

@@ -65,8 +65,8 @@ async function fetchOffsets(version: number, groupId: string, topics: Asked) {
   const ids = await topicIds();
   const asked = topics === null ? null : topics.map((topic) => ({ ...topic, topicId: ids.get(topic.name) }));
   const body = version >= 8 ? { groups: [{ groupId, topics: asked }] } : { groupId, topics };
-  const answer = await test.client.call(apis.offsetFetch, version, { groups: [], topics: [], groupId: '', ...body });
-  const found = version >= 8 ? given(answer.groups[0]) : answer;
+  const response = await test.client.call(apis.offsetFetch, version, { groups: [], topics: [], groupId: '', ...body });
+  const found = version >= 8 ? given(response.groups[0]) : response;
   const nameOf = (id: string): string => [...ids].find(([, topicId]) => topicId === id)?.[0] ?? id;
   const named = found.topics.map((topic) => ({
     name: 'topicId' in topic && version >= byId ? nameOf(topic.topicId) : topic.name,

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createAuthority } from '@streambus/certificates';
+import { createCa } from '@streambus/certificates';
 import {
   apis,
   batchLastOffset,
@@ -20,29 +20,29 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 const partitions = 3;
 const batches = 40;
 const validity = { notBefore: new Date(Date.now() - 60_000), notAfter: new Date(Date.now() + 86_400_000) };
-const authority = createAuthority({ name: 'Orders', validity });
+const ca = createCa({ name: 'Orders', validity });
 const roles = ['client', 'server'] as const;
-const issue = () => authority.issue({ subject: 'test', names: ['localhost'], roles, validity });
+const issue = () => ca.issue({ subject: 'test', names: ['localhost'], roles, validity });
 const topic = 'old';
-let folder: string;
+let directory: string;
 let broker: RunningBroker;
 let securePort: number;
 /** The batches of each partition, as they were produced. */
 const produced: Buffer[] = [];
 
 beforeAll(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'streambus-'));
+  directory = await mkdtemp(join(tmpdir(), 'streambus-'));
   const { privateKey, certificate } = issue();
-  await writeFile(join(folder, 'broker.pem'), privateKey + certificate, { mode: 0o600 });
+  await writeFile(join(directory, 'broker.pem'), privateKey + certificate, { mode: 0o600 });
   securePort = await freePort();
   broker = await startBroker({
-    storage: { dir: join(folder, 'data') },
+    storage: { dir: join(directory, 'data') },
     config: {
       listeners: [
         { name: 'PLAINTEXT', host: '127.0.0.1', port: 0 },
         { name: 'SSL', host: '127.0.0.1', port: securePort },
       ],
-      sslKeystoreLocation: join(folder, 'broker.pem'),
+      sslKeystoreLocation: join(directory, 'broker.pem'),
       adminListen: { host: '127.0.0.1', port: 0 },
       numPartitions: partitions,
       // Everything is old at once.
@@ -64,7 +64,7 @@ beforeAll(async () => {
 
 afterAll(async () => {
   await broker.close();
-  await rm(folder, { recursive: true });
+  await rm(directory, { recursive: true });
 });
 
 async function connect(isSecure: boolean): Promise<CallingClient> {

@@ -52,11 +52,14 @@ describe('batches that take long to open', () => {
     const gzip = await compression.load('gzip');
     const client = await test.connect();
     const sizes = [2_000_000, 1, 100_000, 1, 30_000_000, 1, 5000, 1, 1, 300_000];
-    const answers = sizes.map((size, baseSequence) => {
+    const responses = sizes.map((size, baseSequence) => {
       const options = { producerId, producerEpoch: 0, baseSequence, timestamp: 1, ...(size > 1 && { codec: gzip }) };
       return produceBytes(client, { topic }, encodeRecordBatch([{ value: new Uint8Array(size) }], options));
     });
-    const offsets = (await Promise.all(answers)).map(({ errorCode, baseOffset }) => [errorName(errorCode), baseOffset]);
+    const offsets = (await Promise.all(responses)).map(({ errorCode, baseOffset }) => [
+      errorName(errorCode),
+      baseOffset,
+    ]);
     expect(offsets).toEqual(sizes.map((_, index) => ['NONE', index]));
   });
 

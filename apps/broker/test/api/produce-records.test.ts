@@ -56,8 +56,8 @@ describe.each(codecs)('a batch compressed by %s', (type) => {
   ])('that %s is not stored', async (_, error, change) => {
     const topic = fresh('broken');
     await createTopic(test.client, topic);
-    const answer = await produceBytes(test.client, { topic }, await changedBatch(type, change));
-    expect([errorName(answer.errorCode), answer.baseOffset]).toEqual([error, -1]);
+    const response = await produceBytes(test.client, { topic }, await changedBatch(type, change));
+    expect([errorName(response.errorCode), response.baseOffset]).toEqual([error, -1]);
     expect(await fetchFrom(test.client, { topic, offset: 0 })).toMatchObject({ errorCode: 0, highWatermark: 0 });
   });
 });
@@ -88,9 +88,9 @@ describe('the latest timestamp of a batch', () => {
     await createTopic(test.client, topic);
     const timestamps = [Date.now(), Date.now() + 7_200_000, Date.now()];
     const batch = encodeRecordBatch(timestamps.map((timestamp) => ({ value: 'v', timestamp })));
-    const answer = await produceBytes(test.client, { topic }, batch);
-    expect(errorName(answer.errorCode)).toBe('INVALID_TIMESTAMP');
-    expect(answer.recordErrors).toMatchObject([{ batchIndex: 1 }]);
+    const response = await produceBytes(test.client, { topic }, batch);
+    expect(errorName(response.errorCode)).toBe('INVALID_TIMESTAMP');
+    expect(response.recordErrors).toMatchObject([{ batchIndex: 1 }]);
   });
 });
 
@@ -120,8 +120,8 @@ describe('timestamps in nanoseconds', () => {
   it.each<CompressionType>(['none', ...codecs])('are refused where records keep their own (%s)', async (type) => {
     const topic = fresh('kept');
     await createTopic(test.client, topic, 1, { 'message.timestamp.after.max.ms': '9223372036854775807' });
-    const answer = await produceBytes(test.client, { topic }, await changedBatch(type, nanoseconds));
-    expect(errorName(answer.errorCode)).toBe('INVALID_TIMESTAMP');
-    expect(answer.recordErrors.map(({ batchIndex }) => batchIndex)).toEqual([0, 1]);
+    const response = await produceBytes(test.client, { topic }, await changedBatch(type, nanoseconds));
+    expect(errorName(response.errorCode)).toBe('INVALID_TIMESTAMP');
+    expect(response.recordErrors.map(({ batchIndex }) => batchIndex)).toEqual([0, 1]);
   });
 });

@@ -1,7 +1,7 @@
 import { apis } from '@streambus/kafka';
 import { errorName, fresh, given, produce, servedVersions, useCluster, valuesFrom } from '@streambus-testing/broker';
 import { describe, expect, it, vi } from 'vitest';
-import { patience } from '../patience.ts';
+import { waitOptions } from '../patience.ts';
 
 // Leaderships are given back by hand here.
 const { ids, client, broker, leadersOf } = useCluster(3, { autoLeaderRebalanceEnable: false });
@@ -28,7 +28,7 @@ async function createOn(name: string, replicas: readonly (readonly number[])[]):
 }
 
 /** It waits for a condition, so a busy machine only takes longer. */
-const patient = { timeout: 120_000 };
+const longTimeout = { timeout: 120_000 };
 
 /** Produces to whoever leads, through changes of leader. */
 async function send(topic: string, partition: number, value: string): Promise<void> {
@@ -36,7 +36,7 @@ async function send(topic: string, partition: number, value: string): Promise<vo
     const leader = given((await partitionsOf(topic))[partition]).leader;
     const { errorCode } = await produce(client(leader), { topic, partition }, [{ value }]);
     expect(errorName(errorCode)).toBe('NONE');
-  }, patient);
+  }, longTimeout);
 }
 
 /** Asks a broker to move partitions; `null` gives a move up. */
@@ -46,9 +46,9 @@ async function move(
   targets: readonly (readonly [number, number[] | null])[],
 ): Promise<string[]> {
   const partitions = targets.map(([partitionIndex, replicas]) => ({ partitionIndex, replicas }));
-  const answer = await client(told).call(apis.alterPartitionReassignments, 0, { topics: [{ name, partitions }] });
-  expect(errorName(answer.errorCode)).toBe('NONE');
-  return given(answer.responses[0]).partitions.map(({ errorCode }) => errorName(errorCode));
+  const response = await client(told).call(apis.alterPartitionReassignments, 0, { topics: [{ name, partitions }] });
+  expect(errorName(response.errorCode)).toBe('NONE');
+  return given(response.responses[0]).partitions.map(({ errorCode }) => errorName(errorCode));
 }
 
 describe('AlterPartitionReassignments', () => {
@@ -86,9 +86,9 @@ describe('AlterPartitionReassignments', () => {
             { replicas: [2], isr: [2], leader: 2 },
             { replicas: [3, 1], isr: [3, 1], leader: expect.toBeOneOf([1, 3]) },
           ]),
-        patience,
+        waitOptions,
       );
-      await vi.waitFor(async () => expect(await valuesFrom(client(2), topic)).toEqual(['a', 'b']), patience);
+      await vi.waitFor(async () => expect(await valuesFrom(client(2), topic)).toEqual(['a', 'b']), waitOptions);
       await send(topic, 0, 'c');
       expect(await valuesFrom(client(2), topic)).toEqual(['a', 'b', 'c']);
     }
@@ -114,13 +114,15 @@ describe('AlterPartitionReassignments', () => {
       ...['INVALID_REPLICA_ASSIGNMENT', 'INVALID_REPLICA_ASSIGNMENT', 'NONE'],
       ...['UNKNOWN_TOPIC_OR_PARTITION', 'NO_REASSIGNMENT_IN_PROGRESS'],
     ]);
-    await vi.waitFor(async () => expect(given((await partitionsOf(topic))[2]).replicas).toEqual([2]), patience);
+    await vi.waitFor(async () => expect(given((await partitionsOf(topic))[2]).replicas).toEqual([2]), waitOptions);
   });
 
   it('refuses more partitions than one request may move', async () => {
     const partitions = Array.from({ length: 10_001 }, (_, partitionIndex) => ({ partitionIndex, replicas: [1] }));
-    const answer = await client(1).call(apis.alterPartitionReassignments, 0, { topics: [{ name: 'any', partitions }] });
-    expect([errorName(answer.errorCode), answer.responses]).toEqual(['POLICY_VIOLATION', []]);
+    const response = await client(1).call(apis.alterPartitionReassignments, 0, {
+      topics: [{ name: 'any', partitions }],
+    });
+    expect([errorName(response.errorCode), response.responses]).toEqual(['POLICY_VIOLATION', []]);
   });
 });
 
@@ -138,11 +140,11 @@ describe('ElectLeaders', () => {
       expect(await leadersOf(topic, 1)).toEqual([1, 2]);
       const elect = async (partitions: number[], electionType = 0): Promise<string[]> => {
         const topicPartitions = [{ topic, partitions }];
-        const answer = await client(3).call(apis.electLeaders, version, { electionType, topicPartitions });
-        return given(answer.replicaElectionResults[0]).partitionResult.map(({ errorCode }) => errorName(errorCode));
+        const response = await client(3).call(apis.electLeaders, version, { electionType, topicPartitions });
+        return given(response.replicaElectionResults[0]).partitionResult.map(({ errorCode }) => errorName(errorCode));
       };
       expect(await elect([0, 1, 5])).toEqual(['NONE', 'ELECTION_NOT_NEEDED', 'UNKNOWN_TOPIC_OR_PARTITION']);
-      await vi.waitFor(async () => expect(await leadersOf(topic, 1)).toEqual([2, 2]), patience);
+      await vi.waitFor(async () => expect(await leadersOf(topic, 1)).toEqual([2, 2]), waitOptions);
       if (version === 0) return;
       expect(await elect([0], 1)).toEqual(['ELECTION_NOT_NEEDED']);
       expect(await elect([0], 7)).toEqual(['INVALID_REQUEST']);
@@ -156,7 +158,7 @@ describe('ElectLeaders', () => {
     const topic = fresh('leaderless');
     await createOn(topic, [[3]]);
     await broker(3).close();
-    await vi.waitFor(async () => expect(await leadersOf(topic, 1)).toEqual([-1]), patience);
+    await vi.waitFor(async () => expect(await leadersOf(topic, 1)).toEqual([-1]), waitOptions);
     expect(await electAll()).toBe('INVALID_REQUEST');
   });
 });

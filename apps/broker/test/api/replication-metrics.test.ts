@@ -1,6 +1,6 @@
 import { createTopic, fresh, given, produceValues, useCluster } from '@streambus-testing/broker';
 import { expect, it, vi } from 'vitest';
-import { patience } from '../patience.ts';
+import { waitOptions } from '../patience.ts';
 
 const { ids, client, broker, leadersOf } = useCluster(3, { adminListen: { host: '127.0.0.1', port: 0 } });
 
@@ -18,7 +18,7 @@ it('three brokers show what they are to each other, and what became of it when o
   await createTopic(client(1), alone, 3);
   const leaders = await leadersOf(copied, 1);
   const ofFirst = given(leaders[0]);
-  await vi.waitFor(() => produceValues(client(ofFirst), copied, ['a', 'b']), patience);
+  await vi.waitFor(() => produceValues(client(ofFirst), copied, ['a', 'b']), waitOptions);
   const [leader, ...others] = await Promise.all([ofFirst, ...ids.filter((id) => id !== ofFirst)].map(metricsOf));
   expect(leader).toMatchObject({
     'streambus_cluster_brokers{status="active"}': 3,
@@ -47,5 +47,5 @@ it('three brokers show what they are to each other, and what became of it when o
         streambus_cluster_under_replicated_partitions: 4,
       });
     }
-  }, patience);
+  }, waitOptions);
 });

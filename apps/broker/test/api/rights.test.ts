@@ -8,7 +8,7 @@ import {
   mirrorActions,
   scheduleActions,
 } from '@streambus/broker-api';
-import { apiPermissions, type BrokerServices, type Right } from '@streambus/handlers';
+import { apiPermissions, type BrokerServices, type Permission } from '@streambus/handlers';
 import {
   type Api,
   apiList,
@@ -30,12 +30,12 @@ import { connectClient, createTopic, given, type ProtocolClient, produceValues }
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Broker } from '../../src/broker/broker.ts';
 import { listServices } from '../../src/broker/services.ts';
-import { patience } from '../patience.ts';
+import { waitOptions } from '../patience.ts';
 
 type Body = Readonly<Record<string, unknown>>;
 
 /** Answered without the handler being asked: they belong to the login, or need one. */
-const needLogin: readonly Api[] = [
+const needAuthentication: readonly Api[] = [
   ...[apis.saslHandshake, apis.saslAuthenticate, apis.createDelegationToken, apis.renewDelegationToken],
   ...[apis.expireDelegationToken, apis.describeDelegationToken],
 ];
@@ -173,7 +173,7 @@ async function beginTransaction(client: ProtocolClient, transactionalId: string,
   await vi.waitFor(async () => {
     const { errorCode } = await client.call(apis.findCoordinator, 2, { key: transactionalId, keyType: 1 });
     expect(errorCode).toBe(0);
-  }, patience);
+  }, waitOptions);
   const request = { transactionalId, transactionTimeoutMs: 60_000 };
   const { producerId, producerEpoch } = await client.call(apis.initProducerId, 4, request);
   await client.call(apis.addPartitionsToTxn, 3, {
@@ -224,11 +224,11 @@ describe('the rights of APIs', () => {
         onServices(all) {
           services = all;
           vi.spyOn(all.authorizer, 'allows').mockImplementation((_client, operation, type) => {
-            asked.add(`${operation} ${type}` satisfies Right);
+            asked.add(`${operation} ${type}` satisfies Permission);
             return open.includes(type);
           });
           vi.spyOn(all.authorizer, 'allowsAny').mockImplementation((_client, operation, type) => {
-            asked.add(`${operation} ${type}` satisfies Right);
+            asked.add(`${operation} ${type}` satisfies Permission);
             return open.includes(type);
           });
         },
@@ -249,14 +249,14 @@ describe('the rights of APIs', () => {
       const body = { groupId: 'hidden', memberId: '', topics: [{ name: 'hidden', partitions }] };
       const { topics } = await given(client).call(apis.offsetCommit, 8, body);
       expect(topics[0]?.partitions[0]?.errorCode).toBe(0);
-    }, patience);
+    }, waitOptions);
     await beginTransaction(given(client), 'allowed', 'hidden');
     await joinConsumerGroup(given(client), 'allowed', 'hidden');
     const { errorCode } = await client.call(apis.streamsGroupHeartbeat, 1, streamsMember('allowed-described', []));
     expect(errorCode).toBe(0);
     hiddenId = services?.store.state.topics.get('hidden')?.topicId ?? '';
     await joinShareGroup(client, 'allowed-shared', 'hidden');
-    await vi.waitFor(() => expect(services?.shareStates.statistics().states).toBe(1), patience);
+    await vi.waitFor(() => expect(services?.shareStates.statistics().states).toBe(1), waitOptions);
     // An acknowledgement needs a session.
     const session = { groupId: 'allowed', memberId: 'allowed', shareSessionEpoch: 0, topics: shareTopics() };
     await client.call(apis.shareFetch, 2, { ...session, ...shareFetchLimits });
@@ -269,21 +269,21 @@ describe('the rights of APIs', () => {
 
   beforeEach(() => asked.clear());
 
-  async function answersOf(api: Api, name: string): Promise<readonly unknown[]> {
-    const answers: unknown[] = [];
+  async function responsesOf(api: Api, name: string): Promise<readonly unknown[]> {
+    const responses: unknown[] = [];
     for (const variant of variants.get(api)?.(name) ?? [{}]) {
       const body = { ...example(api.request, name), ...variant } as RequestInputOf<Api>;
       const version = versionsWithNames.get(api) ?? versionsOf(api).maxServedVersion;
       for (const each of [version, ...(furtherVersions.get(api) ?? [])])
-        answers.push(await given(client).call(api, each, body));
+        responses.push(await given(client).call(api, each, body));
     }
-    return answers;
+    return responses;
   }
 
   const serviceApis = listServices().flatMap((service) => service.apis ?? []);
   const checked = [...apiPermissions, ...serviceApis.map(({ api, permissions }) => [api, permissions] as const)]
-    .filter(([api]) => !needLogin.includes(api))
-    .map(([api, rights]) => ({ name: api.name, api, rights }));
+    .filter(([api]) => !needAuthentication.includes(api))
+    .map(([api, permissions]) => ({ name: api.name, api, permissions }));
 
   it('are written down for every API', () => {
     expect(apiList.filter((api) => !apiPermissions.has(api)).map(({ name }) => name)).toEqual([]);
@@ -291,23 +291,24 @@ describe('the rights of APIs', () => {
 
   it.each(checked)(
     'of $name are $rights: a client without them changes nothing and learns no names',
-    async ({ api, rights }) => {
+    async ({ api, permissions }) => {
       if (apiList.includes(api) && !served.has(api.key)) return;
       const { store } = given(services);
       const before = store.state;
       open = [];
-      const answers = await answersOf(api, 'hidden');
-      if (rights.length > 0) {
-        const others = await answersOf(api, 'absent');
-        expect(JSON.stringify(answers).replaceAll('hidden', 'absent')).toBe(JSON.stringify(others));
+      const responses = await responsesOf(api, 'hidden');
+      if (permissions.length > 0) {
+        const others = await responsesOf(api, 'absent');
+        expect(JSON.stringify(responses).replaceAll('hidden', 'absent')).toBe(JSON.stringify(others));
       }
       expect(store.state).toBe(before);
       open = allTypes.filter((type) => type !== 'cluster');
-      await answersOf(api, 'allowed');
+      await responsesOf(api, 'allowed');
       open = allTypes;
-      await answersOf(api, 'allowed');
+      await responsesOf(api, 'allowed');
       // It always lists what the client may do with a topic.
-      const expected = api === apis.describeTopicPartitions ? expect.arrayContaining([...rights]) : rights.toSorted();
+      const expected =
+        api === apis.describeTopicPartitions ? expect.arrayContaining([...permissions]) : permissions.toSorted();
       expect([...asked].toSorted()).toEqual(expected);
     },
   );

@@ -6,7 +6,11 @@ const broker = useBroker();
 const brokerResource = 4;
 
 /** Asks whether a setting could be changed, for one broker or with an empty name for all. */
-async function answerTo(name: string, value: string, resourceName: string): Promise<readonly [string, string | null]> {
+async function responseTo(
+  name: string,
+  value: string,
+  resourceName: string,
+): Promise<readonly [string, string | null]> {
   const configs = [{ name, configOperation: 0, value }];
   const resources = [{ resourceType: brokerResource, resourceName, configs }];
   const { responses } = await broker.client.call(apis.incrementalAlterConfigs, 1, { resources, validateOnly: true });
@@ -32,12 +36,12 @@ it.for([
 ] as const)(
   'a change of %s to %s is answered with %s, and for all brokers with %s',
   async ([name, value, one, all]) => {
-    expect((await answerTo(name, value, '1'))[0]).toBe(one);
-    expect((await answerTo(name, value, ''))[0]).toBe(all);
+    expect((await responseTo(name, value, '1'))[0]).toBe(one);
+    expect((await responseTo(name, value, ''))[0]).toBe(all);
   },
 );
 
 it('the refusal of a setting that StreamBus does not have does not ask to start with it', async () => {
-  expect((await answerTo('log.dirs', '/data', '1'))[1]).toContain('docs/from-kafka.md');
-  expect((await answerTo('sasl.jaas.config', 'x', '1'))[1]).toContain('secret');
+  expect((await responseTo('log.dirs', '/data', '1'))[1]).toContain('docs/from-kafka.md');
+  expect((await responseTo('sasl.jaas.config', 'x', '1'))[1]).toContain('secret');
 });

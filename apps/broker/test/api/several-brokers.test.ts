@@ -11,16 +11,16 @@ import {
   valuesFrom,
 } from '@streambus-testing/broker';
 import { describe, expect, it, vi } from 'vitest';
-import { patience } from '../patience.ts';
+import { waitOptions } from '../patience.ts';
 
 const { ids, client, broker, leadersOf } = useCluster(3);
 
 describe('three brokers', () => {
   it('tell the same cluster and the same brokers', async () => {
-    const answers = await Promise.all(ids.map((id) => client(id).call(apis.metadata, 9, { topics: [] })));
-    expect(new Set(answers.map(({ clusterId }) => clusterId)).size).toBe(1);
+    const responses = await Promise.all(ids.map((id) => client(id).call(apis.metadata, 9, { topics: [] })));
+    expect(new Set(responses.map(({ clusterId }) => clusterId)).size).toBe(1);
     const all = ids.map((id) => ({ nodeId: id, ...broker(id).kafkaAddress }));
-    for (const { brokers: told } of answers) expect(told).toMatchObject(all);
+    for (const { brokers: told } of responses) expect(told).toMatchObject(all);
   });
 
   it('spread a topic, and each tells who leads it', async () => {
@@ -29,7 +29,7 @@ describe('three brokers', () => {
     for (const id of ids) {
       await vi.waitFor(
         async () => expect((await leadersOf(topic, id)).toSorted()).toEqual([1, 1, 2, 2, 3, 3]),
-        patience,
+        waitOptions,
       );
     }
   });
@@ -41,7 +41,7 @@ describe('three brokers', () => {
     const [leader = 0] = await leadersOf(topic, 1);
     await vi.waitFor(
       async () => expect(await produceValues(client(leader), topic, ['a', 'b', 'c'])).toBeGreaterThanOrEqual(0),
-      patience,
+      waitOptions,
     );
     const deleteBefore = async (offset: number, timeoutMs: number) => {
       const topics = [{ name: topic, partitions: [{ partitionIndex: 0, offset }] }];
@@ -59,7 +59,7 @@ describe('three brokers', () => {
     const [leader = 0] = await leadersOf(topic, 1);
     await vi.waitFor(
       async () => expect(await produceValues(client(leader), topic, ['a', 'b'])).toBeGreaterThanOrEqual(0),
-      patience,
+      waitOptions,
     );
     expect(await valuesFrom(client(leader), topic)).toEqual(['a', 'b']);
     const other = ids.find((id) => id !== leader) ?? 0;
@@ -77,10 +77,10 @@ describe('three brokers', () => {
     const [leader = 0] = await leadersOf(topic, 1);
     await vi.waitFor(
       async () => expect(await produceValues(client(leader), topic, ['a'])).toBeGreaterThanOrEqual(0),
-      patience,
+      waitOptions,
     );
     for (const id of ids.filter((id) => id !== leader)) {
-      await vi.waitFor(async () => expect(await valuesFrom(client(id), topic)).toContain('a'), patience);
+      await vi.waitFor(async () => expect(await valuesFrom(client(id), topic)).toContain('a'), waitOptions);
       const { errorCode } = await fetchFrom(client(id), { topic, offset: 0, version: 10 });
       expect(errorName(errorCode)).toBe('NOT_LEADER_OR_FOLLOWER');
     }
@@ -93,13 +93,13 @@ describe('three brokers', () => {
     const producer = { producerId: 77, producerEpoch: 0, baseSequence: 0 };
     await vi.waitFor(async () => {
       expect(await produce(client(leader), { topic }, [{ value: 'a' }], producer)).toMatchObject({ errorCode: 0 });
-    }, patience);
+    }, waitOptions);
     const request = { topics: [{ name: topic, partitionIndexes: [0] }] };
     for (const id of ids) {
       await vi.waitFor(async () => {
         const { topics } = await client(id).call(apis.describeProducers, 0, request);
         expect(topics[0]?.partitions).toMatchObject([{ errorCode: 0, activeProducers: [{ producerId: 77 }] }]);
-      }, patience);
+      }, waitOptions);
     }
   });
 
@@ -139,8 +139,8 @@ describe('three brokers', () => {
       expect(errorName(found.errorCode)).toBe('NONE');
       return found.nodeId;
     };
-    const first = await vi.waitFor(() => find(1), patience);
-    for (const id of ids) await vi.waitFor(async () => expect(await find(id)).toBe(first), patience);
+    const first = await vi.waitFor(() => find(1), waitOptions);
+    for (const id of ids) await vi.waitFor(async () => expect(await find(id)).toBe(first), waitOptions);
   });
 
   it('keep the groups that they coordinate, and send away who asks the wrong one', async () => {
@@ -158,10 +158,10 @@ describe('three brokers', () => {
       const commit = async (id: number): Promise<string> => {
         const partitions = [{ partitionIndex: 0, committedOffset: 7, committedMetadata: '' }];
         const topics = [{ name: orders, partitions }];
-        const answer = await client(id).call(apis.offsetCommit, 5, { groupId, memberId: '', topics });
-        return errorName(given(answer.topics[0]?.partitions[0]).errorCode);
+        const response = await client(id).call(apis.offsetCommit, 5, { groupId, memberId: '', topics });
+        return errorName(given(response.topics[0]?.partitions[0]).errorCode);
       };
-      await vi.waitFor(async () => expect(await commit(coordinator)).toBe('NONE'), patience);
+      await vi.waitFor(async () => expect(await commit(coordinator)).toBe('NONE'), waitOptions);
       const other = ids.find((id) => id !== coordinator) ?? 0;
       expect(await commit(other)).toBe('NOT_COORDINATOR');
     }
@@ -173,7 +173,7 @@ describe('three brokers', () => {
     await createTopic(client(1), topic, 1, { 'min.insync.replicas': '3' }, 3);
     const [leader = 0] = await leadersOf(topic, 1);
     const values = Array.from({ length: 20 }, (_, index) => `value ${index}`);
-    await vi.waitFor(async () => expect(await produceValues(client(leader), topic, ['first'])).toBe(0), patience);
+    await vi.waitFor(async () => expect(await produceValues(client(leader), topic, ['first'])).toBe(0), waitOptions);
     for (const value of values) await produceValues(client(leader), topic, [value]);
     expect(await valuesFrom(client(leader), topic)).toEqual(['first', ...values]);
   });
@@ -181,29 +181,32 @@ describe('three brokers', () => {
   it('take one for dead whose process has ended', async () => {
     const topic = fresh('gone');
     await createTopic(client(1), topic, 3);
-    await vi.waitFor(async () => expect((await leadersOf(topic, 1)).toSorted()).toEqual([1, 2, 3]), patience);
+    await vi.waitFor(async () => expect((await leadersOf(topic, 1)).toSorted()).toEqual([1, 2, 3]), waitOptions);
     const lost = (await leadersOf(topic, 1)).indexOf(3);
     const copied = fresh('handed-on');
     await createTopic(client(1), copied, 3, {}, 3);
-    await vi.waitFor(async () => expect((await leadersOf(copied, 1)).toSorted()).toEqual([1, 2, 3]), patience);
+    await vi.waitFor(async () => expect((await leadersOf(copied, 1)).toSorted()).toEqual([1, 2, 3]), waitOptions);
     const moved = (await leadersOf(copied, 1)).indexOf(3);
     const strict = fresh('strict');
     await createTopic(client(1), strict, 1, { 'min.insync.replicas': '3' }, 3);
     await vi.waitFor(async () => {
       const { errorCode } = await produce(client(3), { topic: copied, partition: moved }, [{ value: 'kept' }]);
       expect(errorName(errorCode)).toBe('NONE');
-    }, patience);
+    }, waitOptions);
     await broker(3).close();
     // What only the lost one had is away; what others have goes on.
-    await vi.waitFor(async () => expect((await leadersOf(topic, 1))[lost]).toBe(-1), patience);
+    await vi.waitFor(async () => expect((await leadersOf(topic, 1))[lost]).toBe(-1), waitOptions);
     const heir = given((await leadersOf(copied, 1))[moved]);
     expect([1, 2]).toContain(heir);
-    await vi.waitFor(async () => expect(await valuesFrom(client(heir), copied, 0, moved)).toEqual(['kept']), patience);
+    await vi.waitFor(
+      async () => expect(await valuesFrom(client(heir), copied, 0, moved)).toEqual(['kept']),
+      waitOptions,
+    );
     // Fewer have it than must.
     await vi.waitFor(async () => {
       const leader = given((await leadersOf(strict, 1))[0]);
       const { errorCode } = await produce(client(leader), { topic: strict }, [{ value: 'refused' }]);
       expect(errorName(errorCode)).toBe('NOT_ENOUGH_REPLICAS');
-    }, patience);
+    }, waitOptions);
   });
 });

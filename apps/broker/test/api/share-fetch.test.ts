@@ -11,7 +11,7 @@ import {
   useBroker,
 } from '@streambus-testing/broker';
 import { describe, expect, it, vi } from 'vitest';
-import { patience } from '../patience.ts';
+import { waitOptions } from '../patience.ts';
 
 const test = useBroker(
   { config: { errorsDeadletterqueueAutoCreateTopicsEnable: true } },
@@ -42,22 +42,22 @@ class Member {
     await vi.waitFor(async () => {
       // The first question creates the topic of the coordinator.
       await this.client.call(apis.findCoordinator, 6, { keyType: 0, coordinatorKeys: [this.#groupId] });
-      const answer = await this.client.call(apis.shareGroupHeartbeat, 1, {
+      const response = await this.client.call(apis.shareGroupHeartbeat, 1, {
         groupId: this.#groupId,
         memberId: this.#memberId,
         memberEpoch,
         rackId: null,
         subscribedTopicNames: memberEpoch === 0 ? [topic] : null,
       });
-      expect(errorName(answer.errorCode)).toBe('NONE');
-      memberEpoch = answer.memberEpoch;
-      expect(answer.assignment?.topicPartitions.length).toBe(1);
-    }, patience);
+      expect(errorName(response.errorCode)).toBe('NONE');
+      memberEpoch = response.memberEpoch;
+      expect(response.assignment?.topicPartitions.length).toBe(1);
+    }, waitOptions);
   }
 
   async fetch(options: { readonly maxWaitMs?: number; readonly maxRecords?: number } = {}): Promise<Acquired> {
     const partitions = [{ partitionIndex: 0, partitionMaxBytes: 0, acknowledgementBatches: [] }];
-    const answer = await this.client.call(apis.shareFetch, 2, {
+    const response = await this.client.call(apis.shareFetch, 2, {
       groupId: this.#groupId,
       memberId: this.#memberId,
       shareSessionEpoch: this.#epoch++,
@@ -70,21 +70,21 @@ class Member {
       topics: [{ topicId: this.#topicId, partitions }],
       forgottenTopicsData: [],
     });
-    expect(errorName(answer.errorCode)).toBe('NONE');
-    const partition = answer.responses[0]?.partitions[0];
+    expect(errorName(response.errorCode)).toBe('NONE');
+    const partition = response.responses[0]?.partitions[0];
     expect(errorName(partition?.errorCode ?? 0)).toBe('NONE');
     return partition?.acquiredRecords ?? [];
   }
 
   async acknowledge(firstOffset: number, acknowledgeTypes: readonly number[]): Promise<string> {
     const batch = { firstOffset, lastOffset: firstOffset + acknowledgeTypes.length - 1, acknowledgeTypes };
-    const answer = await this.client.call(apis.shareAcknowledge, 1, {
+    const response = await this.client.call(apis.shareAcknowledge, 1, {
       groupId: this.#groupId,
       memberId: this.#memberId,
       shareSessionEpoch: this.#epoch++,
       topics: [{ topicId: this.#topicId, partitions: [{ partitionIndex: 0, acknowledgementBatches: [batch] }] }],
     });
-    return errorName(answer.responses[0]?.partitions[0]?.errorCode ?? answer.errorCode);
+    return errorName(response.responses[0]?.partitions[0]?.errorCode ?? response.errorCode);
   }
 }
 

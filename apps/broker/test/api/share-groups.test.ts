@@ -14,7 +14,7 @@ import {
 } from '@streambus-testing/broker';
 import { startBroker } from 'streambus';
 import { afterAll, describe, expect, it, vi } from 'vitest';
-import { patience } from '../patience.ts';
+import { waitOptions } from '../patience.ts';
 
 /** A member of a share group that reads one topic. */
 class Member {
@@ -43,7 +43,7 @@ class Member {
       expect(errorName(response.errorCode)).toBe('NONE');
       this.#memberEpoch = response.memberEpoch;
       return given(response.assignment?.topicPartitions[0]).partitions;
-    }, patience);
+    }, waitOptions);
     expect(length).toBe(1);
   }
 
@@ -66,7 +66,7 @@ class Member {
       this.#sessionEpoch++;
       const { acquiredRecords } = given(responses[0]?.partitions[0]);
       return [given(acquiredRecords[0]).firstOffset, given(acquiredRecords.at(-1)).lastOffset];
-    }, patience);
+    }, waitOptions);
   }
 
   async accept(firstOffset: number, lastOffset: number): Promise<void> {
@@ -92,7 +92,7 @@ async function coordinatorOf(client: ProtocolClient, keyType: number, key: strin
     const { coordinators } = await client.call(apis.findCoordinator, 6, { keyType, coordinatorKeys: [key] });
     expect(errorName(given(coordinators[0]).errorCode)).toBe('NONE');
     return given(coordinators[0]).nodeId;
-  }, patience);
+  }, waitOptions);
 }
 
 /** Where a group is in partition 0 of its topic, and how many records are left. */
@@ -110,7 +110,7 @@ async function setStartOffset(client: ProtocolClient, groupId: string, topicName
     const { errorCode, responses } = await client.call(apis.alterShareGroupOffsets, 0, { groupId, topics });
     expect(errorName(errorCode)).not.toMatch('COORDINATOR');
     return [errorCode, responses[0]?.partitions[0]?.errorCode ?? 0].map(errorName);
-  }, patience);
+  }, waitOptions);
 }
 
 describe('share groups in a cluster of three brokers', () => {
@@ -135,7 +135,7 @@ describe('share groups in a cluster of three brokers', () => {
       const [found = -1] = await leadersOf(topic, 1);
       expect(await produceValues(client(found), topic, ['a', 'b', 'c'])).toBe(0);
       return client(found);
-    }, patience);
+    }, waitOptions);
     return [topicId, leader];
   }
 
@@ -165,7 +165,7 @@ describe('share groups in a cluster of three brokers', () => {
       expect(await member.fetch()).toEqual([0, 2]);
       await member.accept(0, 1);
       expect(await progressOf(group, groupId)).toMatchObject([expect.any(Number), 1]);
-      await vi.waitFor(async () => expect(await lagOf(groupId)).toEqual(['1']), patience);
+      await vi.waitFor(async () => expect(await lagOf(groupId)).toEqual(['1']), waitOptions);
     }
   });
 
@@ -189,7 +189,7 @@ describe('share groups in a cluster of three brokers', () => {
     await member.join(topic);
     expect(await progressOf(group, groupId)).toEqual([-1, -1]);
     await client(1).call(apis.deleteTopics, 4, { topics: [], topicNames: [topic], timeoutMs: 5000 });
-    await vi.waitFor(async () => expect(await progressOf(group, groupId)).toBeUndefined(), patience);
+    await vi.waitFor(async () => expect(await progressOf(group, groupId)).toBeUndefined(), waitOptions);
   });
 });
 
@@ -203,11 +203,11 @@ describe('share groups whose brokers leave', () => {
         const [leader = -1] = await leadersOf('jobs', told);
         expect(leader).toBeGreaterThan(0);
         return leader;
-      }, patience);
+      }, waitOptions);
     const leader = await leaderOf(1);
     await vi.waitFor(
       async () => expect(await produceValues(client(leader), 'jobs', ['a', 'b', 'c'])).toBe(0),
-      patience,
+      waitOptions,
     );
     const groups = Array.from({ length: 6 }, (_, index) => `workers-${index}`);
     for (const groupId of groups) {
@@ -224,13 +224,13 @@ describe('share groups whose brokers leave', () => {
       const found = await leaderOf(left);
       expect(found).not.toBe(leader);
       return found;
-    }, patience);
+    }, waitOptions);
     for (const groupId of groups) {
       const coordinator = await vi.waitFor(async () => {
         const found = await coordinatorOf(client(left), 0, groupId);
         expect(found).not.toBe(leader);
         return client(found);
-      }, patience);
+      }, waitOptions);
       const member = new Member(coordinator, client(next), groupId, topicId);
       await member.join('jobs');
       expect(await member.fetch()).toEqual([2, 2]);

@@ -13,7 +13,7 @@ import {
 } from '@streambus-testing/broker';
 import { startBroker } from 'streambus';
 import { afterAll, describe, expect, it, vi } from 'vitest';
-import { patience } from '../patience.ts';
+import { waitOptions } from '../patience.ts';
 
 type Topology = NonNullable<StreamsGroupHeartbeatRequest['topology']>;
 type Setting = Topology['subtopologies'][number]['stateChangelogTopics'][number]['topicConfigs'][number];
@@ -60,7 +60,7 @@ async function findCoordinator(client: ProtocolClient, groupId: string): Promise
   await vi.waitFor(async () => {
     const { coordinators } = await client.call(apis.findCoordinator, 6, { keyType: 0, coordinatorKeys: [groupId] });
     expect(coordinators).toMatchObject([{ errorCode: 0 }]);
-  }, patience);
+  }, waitOptions);
 }
 
 describe('the internal topics of a streams group', () => {
@@ -74,7 +74,7 @@ describe('the internal topics of a streams group', () => {
     await vi.waitFor(async () => {
       const { activeTasks } = await member.heartbeat();
       expect(activeTasks).toEqual([{ subtopologyId: '0', partitions: [0, 1, 2] }]);
-    }, patience);
+    }, waitOptions);
     const name = `${topic}-counts`;
     const { topics } = await test.client.call(apis.metadata, 12, { topics: [{ name }] });
     expect(given(topics[0]).partitions).toHaveLength(3);
@@ -91,7 +91,7 @@ describe('the internal topics of a streams group', () => {
     await vi.waitFor(async () => {
       const { status } = await member.heartbeat();
       expect(status?.[0]?.statusDetail).toMatch(/-counts cannot be created: .*cleanup.policy/);
-    }, patience);
+    }, waitOptions);
   });
 });
 
@@ -118,7 +118,7 @@ describe('the settings of a streams group that Apache Kafka does not list', () =
     const member = new Member(test.client, groupId, counting(groupId));
     await vi.waitFor(async () => {
       expect(await member.heartbeat()).toMatchObject({ taskOffsetIntervalMs: 20_000, acceptableRecoveryLag: 5e9 });
-    }, patience);
+    }, waitOptions);
   });
 
   it.each([
@@ -146,7 +146,7 @@ describe('a streams group whose broker is started again', () => {
     await live(async (client) => {
       await createTopic(client, 'orders', 2);
       const member = new Member(client, 'counter', counting('orders'));
-      await vi.waitFor(async () => expect((await member.heartbeat()).activeTasks).toHaveLength(1), patience);
+      await vi.waitFor(async () => expect((await member.heartbeat()).activeTasks).toHaveLength(1), waitOptions);
       memberEpoch = member.memberEpoch;
     });
     await live(async (client) => {

@@ -11,18 +11,18 @@ import { exportJWK, generateKeyPair, SignJWT } from 'jose';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { type RunningBroker, runBroker } from '../../src/broker/start.ts';
 
-let folder = '';
+let directory = '';
 let broker: RunningBroker | undefined;
 const identityProvider = await generateKeyPair('RS256');
 
 beforeAll(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'streambus-tokens-'));
-  const adminPasswordFile = join(folder, 'password');
+  directory = await mkdtemp(join(tmpdir(), 'streambus-tokens-'));
+  const adminPasswordFile = join(directory, 'password');
   await writeFile(adminPasswordFile, 'secret', { mode: 0o600 });
-  const delegationTokenSecretKeyFile = join(folder, 'token-key');
+  const delegationTokenSecretKeyFile = join(directory, 'token-key');
   await writeFile(delegationTokenSecretKeyFile, 'only the brokers know it', { mode: 0o600 });
   const keys = [{ ...(await exportJWK(identityProvider.publicKey)), kid: 'key' }];
-  await writeFile(join(folder, 'keys.json'), JSON.stringify({ keys }));
+  await writeFile(join(directory, 'keys.json'), JSON.stringify({ keys }));
   const config = makeBrokerConfig({
     storage: 'memory',
     adminListen: undefined,
@@ -32,7 +32,7 @@ beforeAll(async () => {
     adminUser: 'admin',
     adminPasswordFile,
     delegationTokenSecretKeyFile,
-    saslOauthbearerJwksEndpointUrl: `file://${folder}/keys.json`,
+    saslOauthbearerJwksEndpointUrl: `file://${directory}/keys.json`,
     saslOauthbearerExpectedIssuer: 'https://login.example',
     saslOauthbearerExpectedAudience: 'streambus',
   });
@@ -40,7 +40,7 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   await broker?.close();
-  await rm(folder, { recursive: true });
+  await rm(directory, { recursive: true });
 });
 
 async function shakeHands(mechanism: string): Promise<ProtocolClient> {
@@ -50,7 +50,7 @@ async function shakeHands(mechanism: string): Promise<ProtocolClient> {
 }
 
 /** As Kafka's Java client logs in with a delegation token (KIP-48). */
-async function logInWithToken(client: ProtocolClient, tokenId: string, secret: Uint8Array) {
+async function authenticateWithToken(client: ProtocolClient, tokenId: string, secret: Uint8Array) {
   const hmac = (key: Uint8Array, text: string): Buffer => createHmac('sha256', key).update(text).digest();
   const first = `n=${tokenId},r=abc,tokenauth=true`;
   const challenge = await client.call(apis.saslAuthenticate, 2, { authBytes: Buffer.from(`n,,${first}`) });
@@ -73,17 +73,17 @@ it('lets clients log in with a delegation token until it expires, and not make o
   const { tokenId, hmac } = await admin.call(apis.createDelegationToken, 3, wanted);
 
   await using client = await shakeHands('SCRAM-SHA-256');
-  const session = await logInWithToken(client, tokenId, hmac);
+  const session = await authenticateWithToken(client, tokenId, hmac);
   expect(session.errorCode).toBe(0);
   expect(session.sessionLifetimeMs).toBeGreaterThan(0);
   expect(session.sessionLifetimeMs).toBeLessThanOrEqual(60_000);
   expect((await client.call(apis.createDelegationToken, 3, wanted)).errorCode).toBe(64);
 
   await using thief = await shakeHands('SCRAM-SHA-256');
-  expect((await logInWithToken(thief, tokenId, hmac.subarray(1))).errorCode).toBe(58);
+  expect((await authenticateWithToken(thief, tokenId, hmac.subarray(1))).errorCode).toBe(58);
   await admin.call(apis.expireDelegationToken, 2, { hmac, expiryTimePeriodMs: -1 });
   await using late = await shakeHands('SCRAM-SHA-256');
-  expect((await logInWithToken(late, tokenId, hmac)).errorCode).toBe(58);
+  expect((await authenticateWithToken(late, tokenId, hmac)).errorCode).toBe(58);
 });
 
 it('lets clients log in with the token of an identity provider', async () => {

@@ -83,8 +83,8 @@ describe('CreateTopics', () => {
     'v%i: validateOnly says what would become of it, and does nothing',
     async (version) => {
       const name = fresh('validated');
-      const [answer] = await create(version, [{ name, numPartitions: 4 }], true);
-      expect(answer).toMatchObject({ name, errorCode: 0, topicId: zeroId, numPartitions: version >= 5 ? 4 : -1 });
+      const [response] = await create(version, [{ name, numPartitions: 4 }], true);
+      expect(response).toMatchObject({ name, errorCode: 0, topicId: zeroId, numPartitions: version >= 5 ? 4 : -1 });
       expect(await refusals(version, [{ name, numPartitions: 0 }], true)).toEqual([[name, 'INVALID_PARTITIONS']]);
       expect(await exists(name)).toBe(false);
       await createTopic(test.client, name);
@@ -359,8 +359,8 @@ describe('DeleteRecords', () => {
     for (const value of ['a', 'b', 'c', 'd']) await produceValues(test.client, name, [value]);
     const ask = async (topic: string, partitionIndex: number, offset: number): Promise<[string, number]> => {
       const topics = [{ name: topic, partitions: [{ partitionIndex, offset }] }];
-      const answer = await test.client.call(apis.deleteRecords, version, { topics, timeoutMs: 5000 });
-      const { errorCode, lowWatermark } = given(answer.topics[0]?.partitions[0]);
+      const response = await test.client.call(apis.deleteRecords, version, { topics, timeoutMs: 5000 });
+      const { errorCode, lowWatermark } = given(response.topics[0]?.partitions[0]);
       return [errorName(errorCode), lowWatermark];
     };
     expect(await ask(name, 0, 2)).toEqual(['NONE', 2]);
@@ -380,7 +380,7 @@ describe('DeleteRecords', () => {
     const name = fresh('compacted');
     await createTopic(test.client, name, 1, { 'cleanup.policy': 'compact' });
     const topics = [{ name, partitions: [{ partitionIndex: 0, offset: 0 }] }];
-    const answer = await test.client.call(apis.deleteRecords, 2, { topics, timeoutMs: 5000 });
-    expect(errorName(given(answer.topics[0]?.partitions[0]).errorCode)).toBe('POLICY_VIOLATION');
+    const response = await test.client.call(apis.deleteRecords, 2, { topics, timeoutMs: 5000 });
+    expect(errorName(given(response.topics[0]?.partitions[0]).errorCode)).toBe('POLICY_VIOLATION');
   });
 });

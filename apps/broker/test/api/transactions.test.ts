@@ -10,7 +10,7 @@ import {
   useCluster,
 } from '@streambus-testing/broker';
 import { describe, expect, it, vi } from 'vitest';
-import { patience } from '../patience.ts';
+import { waitOptions } from '../patience.ts';
 
 const { ids, client, leadersOf } = useCluster(
   3,
@@ -34,14 +34,14 @@ async function register(transactionalId: string): Promise<Producer> {
     });
     expect(coordinators).toMatchObject([{ errorCode: 0 }]);
     return given(coordinators[0]).nodeId;
-  }, patience);
+  }, waitOptions);
   const coordinator = client(nodeId);
   return vi.waitFor(async () => {
     const request = { transactionalId, transactionTimeoutMs: 60_000, producerId: -1, producerEpoch: -1 };
     const { errorCode, producerId, producerEpoch } = await coordinator.call(apis.initProducerId, 5, request);
     expect(errorName(errorCode)).toBe('NONE');
     return { transactionalId, coordinator, producerId, producerEpoch };
-  }, patience);
+  }, waitOptions);
 }
 
 /**
@@ -108,7 +108,7 @@ describe('a transaction over three brokers', () => {
           lastStableOffset: fetched.highWatermark,
           abortedTransactions: [{ producerId: producer.producerId, firstOffset: records[1]?.offset }],
         });
-      }, patience);
+      }, waitOptions);
     }
   });
 });

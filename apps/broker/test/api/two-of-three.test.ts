@@ -1,7 +1,7 @@
 import { apis } from '@streambus/kafka';
 import { createTopic, errorName, given, useCluster } from '@streambus-testing/broker';
 import { expect, it, vi } from 'vitest';
-import { patience } from '../patience.ts';
+import { waitOptions } from '../patience.ts';
 
 const { client, startNext } = useCluster(3, {}, { presentCount: 2 });
 
@@ -21,7 +21,7 @@ it('groups work while one broker of three is not there yet, and have a copy on i
     const found = await client(1).call(apis.findCoordinator, 2, { key: 'billing' });
     expect(errorName(found.errorCode)).toBe('NONE');
     return found.nodeId;
-  }, patience);
+  }, waitOptions);
   const partitions = [{ partitionIndex: 0, committedOffset: 42, committedMetadata: null }];
   const commit = { groupId: 'billing', memberId: '', topics: [{ name: 'orders', partitions }] };
   const { topics } = await client(coordinator).call(apis.offsetCommit, 5, commit);
@@ -29,5 +29,5 @@ it('groups work while one broker of three is not there yet, and have a copy on i
   expect(await copies()).toEqual({ replicas: [2, 2, 2], inSync: [2, 2, 2] });
   await startNext();
   const complete = { replicas: [3, 3, 3], inSync: [3, 3, 3] };
-  await vi.waitFor(async () => expect(await copies()).toEqual(complete), patience);
+  await vi.waitFor(async () => expect(await copies()).toEqual(complete), waitOptions);
 });

@@ -107,13 +107,13 @@ describe('health', () => {
 async function responseTo(admin: Running, request: string): Promise<string> {
   const socket = await connectTo(admin);
   const closed = closeOf(socket);
-  let answer = '';
+  let response = '';
   socket.on('data', (chunk: Buffer) => {
-    answer += chunk.toString();
+    response += chunk.toString();
   });
   socket.write(request);
   await closed;
-  return answer;
+  return response;
 }
 
 describe('probes', () => {

@@ -1,5 +1,5 @@
 import { createPrivateKey, generateKeyPairSync, type KeyObject, X509Certificate } from 'node:crypto';
-import { authorityExtensions, type CertificateRole, nodeExtensions } from './extensions.ts';
+import { type CertificateRole, caExtensions, nodeExtensions } from './extensions.ts';
 import {
   holderOf,
   type Issuer,
@@ -46,34 +46,34 @@ export interface CertificateAuthority {
   /** Renews the certificate of this root CA with its current key, so that the certificates it has issued stay valid. */
   renewOwn(validity: Validity): CertificateAuthority;
   /** Creates an intermediate CA that is signed by this one. */
-  createIntermediate(options: AuthorityOptions): CertificateAuthority;
+  createIntermediate(options: CaOptions): CertificateAuthority;
 }
 
-interface AuthorityOptions {
+interface CaOptions {
   /** The common name. */
   readonly name: string;
   readonly validity: Validity;
 }
 
 /** Creates a self-signed root CA. */
-export function createAuthority({ name, validity }: AuthorityOptions): CertificateAuthority {
+export function createCa({ name, validity }: CaOptions): CertificateAuthority {
   const { publicKey, privateKey } = newKeys();
   const subject = nameOf(name);
   const issuer = selfIssuer(subject, publicKey, privateKey);
-  const certificate = signCertificate({ subject, publicKey, issuer, extensions: authorityExtensions(), validity });
-  return new KeyedAuthority({ certificate, privateKey, chain: [], root: certificate });
+  const certificate = signCertificate({ subject, publicKey, issuer, extensions: caExtensions(), validity });
+  return new KeyedCa({ certificate, privateKey, chain: [], root: certificate });
 }
 
 /** Opens a stored root CA. Throws if the certificate or the key cannot be parsed, or if they do not match. */
-export function openAuthority(stored: Pick<CertificateAuthority, 'certificate' | 'privateKey'>): CertificateAuthority {
+export function openCa(stored: Pick<CertificateAuthority, 'certificate' | 'privateKey'>): CertificateAuthority {
   const certificate = new X509Certificate(stored.certificate);
   const privateKey = createPrivateKey(stored.privateKey);
   if (!certificate.ca) throw new Error(`the certificate of ${certificate.subject} is not a CA certificate`);
   if (!certificate.checkPrivateKey(privateKey)) throw new Error('the private key does not match the certificate');
-  return new KeyedAuthority({ certificate: String(certificate), privateKey, chain: [], root: String(certificate) });
+  return new KeyedCa({ certificate: String(certificate), privateKey, chain: [], root: String(certificate) });
 }
 
-interface AuthorityState {
+interface CaState {
   readonly certificate: string;
   readonly privateKey: KeyObject;
   /** The certificates between an issued one and the root, without the root. */
@@ -81,10 +81,10 @@ interface AuthorityState {
   readonly root: string;
 }
 
-class KeyedAuthority implements CertificateAuthority {
-  readonly #state: AuthorityState;
+class KeyedCa implements CertificateAuthority {
+  readonly #state: CaState;
 
-  constructor(state: AuthorityState) {
+  constructor(state: CaState) {
     this.#state = state;
   }
 
@@ -109,15 +109,15 @@ class KeyedAuthority implements CertificateAuthority {
     const own = new X509Certificate(this.#state.certificate);
     const holder = { ...holderOf(own), publicKey: own.publicKey };
     const certificate = signCertificate({ ...holder, issuer: this.#issuer(), validity });
-    return new KeyedAuthority({ certificate, privateKey, chain: [], root: certificate });
+    return new KeyedCa({ certificate, privateKey, chain: [], root: certificate });
   }
 
-  createIntermediate({ name, validity }: AuthorityOptions): CertificateAuthority {
+  createIntermediate({ name, validity }: CaOptions): CertificateAuthority {
     const { publicKey, privateKey } = newKeys();
-    const holder = { subject: nameOf(name), extensions: authorityExtensions() };
+    const holder = { subject: nameOf(name), extensions: caExtensions() };
     const certificate = signCertificate({ ...holder, publicKey, issuer: this.#issuer(), validity });
     const { chain, root } = this.#state;
-    return new KeyedAuthority({ certificate, privateKey, chain: [certificate, ...chain], root });
+    return new KeyedCa({ certificate, privateKey, chain: [certificate, ...chain], root });
   }
 
   #issue(holder: ReturnType<typeof holderOf>, validity: Validity): IssuedCertificate {

@@ -28,7 +28,7 @@ export type CertificateRole = 'client' | 'server';
 const ipAddress = /^([0-9.]+|[0-9a-f]*:[0-9a-f:.]+)$/i;
 
 /** Allows a certificate to sign others. */
-export function authorityExtensions(): readonly Extension[] {
+export function caExtensions(): readonly Extension[] {
   return [
     extension(id_ce_basicConstraints, new BasicConstraints({ cA: true }), { critical: true }),
     extension(id_ce_keyUsage, new KeyUsage(KeyUsageFlags.keyCertSign | KeyUsageFlags.cRLSign), { critical: true }),

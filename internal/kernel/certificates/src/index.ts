@@ -10,9 +10,9 @@
 export {
   type CertificateAuthority,
   type CertificateOptions,
-  createAuthority,
+  createCa,
   type IssuedCertificate,
-  openAuthority,
+  openCa,
 } from './authority.ts';
 export {
   loadCredentials,

@@ -1,16 +1,16 @@
 import { X509Certificate } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { createAuthority, openAuthority } from '../src/index.ts';
+import { createCa, openCa } from '../src/index.ts';
 
 const validity = { notBefore: new Date('2026-01-01T00:00:00Z'), notAfter: new Date('2055-01-01T00:00:00Z') };
 const both = ['client', 'server'] as const;
 
 describe('a certificate authority', () => {
   it('issues certificates for host names, addresses and URIs, with the subject as common name', () => {
-    const authority = createAuthority({ name: 'Orders', validity });
+    const ca = createCa({ name: 'Orders', validity });
     const names = ['broker-1.example', '10.0.0.1', '2001:db8::1', 'spiffe://orders/1'];
     const certificate = new X509Certificate(
-      authority.issue({ subject: 'broker-1', names, roles: both, validity }).certificate,
+      ca.issue({ subject: 'broker-1', names, roles: both, validity }).certificate,
     );
     expect(certificate.subject).toBe('CN=broker-1');
     expect(certificate.subjectAltName).toBe(
@@ -22,8 +22,8 @@ describe('a certificate authority', () => {
   });
 
   it('continues from its stored certificate and key', () => {
-    const first = createAuthority({ name: 'Orders', validity });
-    const opened = openAuthority({ certificate: first.certificate, privateKey: first.privateKey });
+    const first = createCa({ name: 'Orders', validity });
+    const opened = openCa({ certificate: first.certificate, privateKey: first.privateKey });
     const issued = opened.issue({ subject: 'alice', names: [], roles: ['client'], validity });
     const root = new X509Certificate(first.certificate);
     const certificate = new X509Certificate(issued.certificate);
@@ -33,10 +33,10 @@ describe('a certificate authority', () => {
   });
 
   it('refuses the key of another authority, and a certificate that may not issue', () => {
-    const first = createAuthority({ name: 'Orders', validity });
-    const { privateKey } = createAuthority({ name: 'Orders', validity });
-    expect(() => openAuthority({ certificate: first.certificate, privateKey })).toThrow('does not match');
+    const first = createCa({ name: 'Orders', validity });
+    const { privateKey } = createCa({ name: 'Orders', validity });
+    expect(() => openCa({ certificate: first.certificate, privateKey })).toThrow('does not match');
     const leaf = first.issue({ subject: 'alice', names: [], roles: ['client'], validity });
-    expect(() => openAuthority(leaf)).toThrow('the certificate of CN=alice is not a CA certificate');
+    expect(() => openCa(leaf)).toThrow('the certificate of CN=alice is not a CA certificate');
   });
 });

@@ -4,13 +4,13 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { createAuthority, loadCredentials, readKeyStore, readTrustStore, type StoreSource } from '../src/index.ts';
+import { createCa, loadCredentials, readKeyStore, readTrustStore, type StoreSource } from '../src/index.ts';
 import { storedCertificate, trustStores } from './trust-stores.ts';
 
 const validity = { notBefore: new Date('2026-01-01T00:00:00Z'), notAfter: new Date('2055-01-01T00:00:00Z') };
-const root = createAuthority({ name: 'Orders', validity });
-const authority = root.createIntermediate({ name: 'Orders 2026', validity });
-const issued = authority.issue({ subject: 'broker-1', names: ['broker-1'], roles: ['server'], validity });
+const root = createCa({ name: 'Orders', validity });
+const ca = root.createIntermediate({ name: 'Orders 2026', validity });
+const issued = ca.issue({ subject: 'broker-1', names: ['broker-1'], roles: ['server'], validity });
 const key = createPrivateKey(issued.privateKey);
 const [leaf = '', intermediate = ''] = issued.certificate.split(/(?<=-----END CERTIFICATE-----\n)/);
 const whole = { certificate: issued.certificate, privateKey: issued.privateKey };
@@ -105,9 +105,9 @@ describe.skipIf(!hasOpenSsl)('a key store in PKCS#12 (needs openssl)', () => {
     [['-keypbe', 'PBE-SHA1-3DES', '-certpbe', 'PBE-SHA1-3DES']],
     [['-keypbe', 'NONE', '-certpbe', 'NONE']],
   ])('of OpenSSL is read %#', async (options) => {
-    const folder = mkdtempSync(join(tmpdir(), 'streambus-'));
+    const directory = mkdtempSync(join(tmpdir(), 'streambus-'));
     try {
-      const [pem, file] = [join(folder, 'a.pem'), join(folder, 'a.p12')];
+      const [pem, file] = [join(directory, 'a.pem'), join(directory, 'a.p12')];
       writeFileSync(pem, issued.privateKey + issued.certificate, { mode: 0o600 });
       const { status } = spawnSync('openssl', [
         'pkcs12',
@@ -126,7 +126,7 @@ describe.skipIf(!hasOpenSsl)('a key store in PKCS#12 (needs openssl)', () => {
       const wrong = readKeyStore(readFileSync(file), { password: 'x' });
       await expect(wrong).rejects.toMatchObject({ code: 'CREDENTIALS_WRONG_PASSWORD' });
     } finally {
-      rmSync(folder, { recursive: true });
+      rmSync(directory, { recursive: true });
     }
   });
 });

@@ -1,18 +1,18 @@
 import { expect, it } from 'vitest';
-import { createAuthority, type StoredCredentials, watchCredentials } from '../src/index.ts';
+import { createCa, type StoredCredentials, watchCredentials } from '../src/index.ts';
 
 const validity = { notBefore: new Date('2026-01-01T00:00:00Z'), notAfter: new Date('2055-01-01T00:00:00Z') };
-const authority = createAuthority({ name: 'Orders', validity });
+const ca = createCa({ name: 'Orders', validity });
 
 function issue(): string {
-  const issued = authority.issue({ subject: 'broker-1', names: [], roles: ['server'], validity });
+  const issued = ca.issue({ subject: 'broker-1', names: [], roles: ['server'], validity });
   return issued.privateKey + issued.certificate;
 }
 
 it('files that change are used once they are complete, and broken ones are reported once', async () => {
   const files = new Map([
     ['/own.pem', issue()],
-    ['/trust.pem', authority.certificate],
+    ['/trust.pem', ca.certificate],
   ]);
   const seen: (StoredCredentials | string)[] = [];
   const looks: (() => void)[] = [];
@@ -54,7 +54,7 @@ it('files that change are used once they are complete, and broken ones are repor
   files.delete('/trust.pem');
   await look();
   expect(seen.at(-1)).toBe('ssl.truststore.location=/trust.pem cannot be read: there is no such file');
-  files.set('/trust.pem', authority.certificate);
+  files.set('/trust.pem', ca.certificate);
   await look();
   expect(seen).toHaveLength(3);
   watch.close();

@@ -14,7 +14,7 @@ export { formatClient, parseClient } from './controller/passed-client.ts';
 export { type ControllerHandler, notController, RequestForwarder } from './controller/request-forwarder.ts';
 export { SessionMonitor } from './controller/session-monitor.ts';
 export { whileMetadataLeader } from './controller/while-metadata-leader.ts';
-export { type DataFolder, openDataFolder, unfinishedRestoreName } from './data-folder/data-folder.ts';
+export { type DataDirectory, openDataDirectory, unfinishedRestoreName } from './data-folder/data-folder.ts';
 export { readFreeSpace } from './data-folder/free-space.ts';
 export { WaitStatus } from './diagnostics/wait-status.ts';
 export { BrokerPresence } from './membership/broker-presence.ts';

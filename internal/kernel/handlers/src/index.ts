@@ -4,7 +4,7 @@
  * @packageDocumentation
  */
 
-export { apiPermissions, type Right, type RightsOfApi } from './access/api-permissions.ts';
+export { type ApiPermissions, apiPermissions, type Permission } from './access/api-permissions.ts';
 export { createBrokerAuthorizer } from './access/broker-authorizer.ts';
 export { type AuditedApi, auditedApis } from './audit/changes.ts';
 export { describeKnownBrokersHandler } from './cluster/describe-known-brokers.ts';

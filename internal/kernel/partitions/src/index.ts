@@ -9,7 +9,7 @@ export { startLogCleaner } from './cleaning/log-cleaner.ts';
 export { startMaintenance, startReplicaChecks } from './cleaning/maintenance.ts';
 export { watchDiskSpace } from './disk/disk-space.ts';
 export { HighWatermarks } from './disk/high-watermarks.ts';
-export { reconcileTopicFolders } from './disk/orphaned-files.ts';
+export { reconcileTopicDirectories } from './disk/orphaned-files.ts';
 export { openPartitionJournal, replicasWithKeptRecords } from './disk/partition-journal.ts';
 export { ReadAheadDisk } from './disk/read-ahead.ts';
 export { forgetUnsyncedReplicas } from './disk/unsynced-replicas.ts';

@@ -1,5 +1,5 @@
 import type { PeerHandler } from '@streambus/broker-api';
-import type { AuditedApi, FoundPartition, Replacement, RightsOfApi } from '@streambus/handlers';
+import type { ApiPermissions, AuditedApi, FoundPartition, Replacement } from '@streambus/handlers';
 import type { Api, RequestOf, ResponseInputOf } from '@streambus/kafka';
 import type { ConfigValues, MetadataDelta, MetadataState, Topic } from '@streambus/metadata';
 import type { CheckedBatch, Partition, RefusedBatch } from '@streambus/replication';
@@ -72,7 +72,7 @@ export interface ApiCall<Service> extends ServiceHandle<Service> {
 export interface ServiceApi<Service, A extends Api = Api> {
   readonly api: A;
   /** Every permission that `handle` may check. A test compares this list with the checks that it makes. */
-  readonly permissions: RightsOfApi;
+  readonly permissions: ApiPermissions;
   /** Required for an API that changes something. */
   readonly audit?: AuditedApi<A>;
   /** Whether a request may start before the previous one of its connection has its response. Default false. */

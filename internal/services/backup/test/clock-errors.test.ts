@@ -111,9 +111,9 @@ it('an idle partition is published again if the last object has an outdated time
   const state = new SavedState({ clusterId: 'c', brokerId: 1 }, world.mounted, world.clock);
   await state.refresh();
   state.published('last', new Map(state.positions), {});
-  const hasNewsAfter = (ms: number): boolean => {
+  const hasChangesAfter = (ms: number): boolean => {
     state.update(`${topicId}/0`, 0, ({ completeMs }) => ({ completeMs: completeMs + ms }));
-    return state.hasNews({ topicId, log: world.log }, minute);
+    return state.hasChanges({ topicId, log: world.log }, minute);
   };
-  expect([hasNewsAfter(1000), hasNewsAfter(hour)]).toEqual([false, true]);
+  expect([hasChangesAfter(1000), hasChangesAfter(hour)]).toEqual([false, true]);
 });

@@ -98,7 +98,7 @@ export class CompactedBackup {
     const contents = await readContents(store, {});
     const disk = createMemoryDisk({ directories: ['/topics'] });
     const ports = { store, disk, clock: nodeClock, logger: silentLogger, compression: createCompression() };
-    const partitions = await restoreRecords(contents, { folder: '/topics', transactionsSinceMs: 0 }, ports);
+    const partitions = await restoreRecords(contents, { directory: '/topics', transactionsSinceMs: 0 }, ports);
     return { contents, partitions };
   }
 

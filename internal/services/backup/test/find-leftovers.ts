@@ -15,21 +15,21 @@ export interface NeededObjects {
 /** The objects that nobody needs and nobody has removed. */
 export async function findLeftovers(store: ObjectStore, needed: NeededObjects): Promise<readonly string[]> {
   const { clusterId, beforeMs, startOffsets } = needed;
-  const [byFolder, segments] = [new Map<string, string[]>(), new Map<string, StoredSegment[]>()];
+  const [byDirectory, segments] = [new Map<string, string[]>(), new Map<string, StoredSegment[]>()];
   for await (const { objects } of store.list()) {
     for (const { key, sizeBytes } of objects) {
       const name = parseSegmentKey(key);
       const isOld = (name?.savedMs ?? timeOf(key) ?? beforeMs) < beforeMs;
       if (name !== undefined)
         listIn(segments, partitionKey(name.topicId, name.partition)).push({ key, name, sizeBytes });
-      else if (isOld) listIn(byFolder, key.slice(0, key.lastIndexOf('/') + 1)).push(key);
+      else if (isOld) listIn(byDirectory, key.slice(0, key.lastIndexOf('/') + 1)).push(key);
     }
   }
   const leftovers: string[] = [];
-  for (const [folder, keys] of byFolder) {
+  for (const [directory, keys] of byDirectory) {
     // The newest of them is the state at that time.
-    const isState = folder === metadataPrefix(clusterId) || folder.startsWith(recentPrefix(clusterId));
-    if (isState || folder === removedPrefix(clusterId)) leftovers.push(...keys.slice(isState ? 1 : 0));
+    const isState = directory === metadataPrefix(clusterId) || directory.startsWith(recentPrefix(clusterId));
+    if (isState || directory === removedPrefix(clusterId)) leftovers.push(...keys.slice(isState ? 1 : 0));
   }
   for (const [partition, own] of segments) {
     const needed = neededSegments(own, startOffsets.get(partition) ?? Number.POSITIVE_INFINITY);
@@ -40,10 +40,10 @@ export async function findLeftovers(store: ObjectStore, needed: NeededObjects): 
 }
 
 /** Files of a folder store that are no objects, from writes that a loss of power has ended. */
-export async function findUnfinished(disk: Disk, folder: string): Promise<readonly string[]> {
+export async function findUnfinished(disk: Disk, directory: string): Promise<readonly string[]> {
   const found: string[] = [];
-  for (const { name, kind } of await disk.list(folder)) {
-    const path = `${folder}/${name}`;
+  for (const { name, kind } of await disk.list(directory)) {
+    const path = `${directory}/${name}`;
     if (kind === 'directory') found.push(...(await findUnfinished(disk, path)));
     else if (name.endsWith('~')) found.push(path);
   }

@@ -33,7 +33,7 @@ it('restores the records of an earlier leader that did not fit into the segment 
   const contents = await readContents(world.mounted, {});
   expect([...contents.segments.values()].flat()).toMatchObject([{ name: { epoch: 1, toOffset: 32 } }]);
   const disk = createMemoryDisk({ directories: ['/topics'] });
-  const restored = await restoreRecords(contents, { folder: '/topics', transactionsSinceMs: 0 }, { ...ports, disk });
+  const restored = await restoreRecords(contents, { directory: '/topics', transactionsSinceMs: 0 }, { ...ports, disk });
   expect(await finishRecords(contents, restored)).toEqual([]);
   expect([...restored.values()].map(({ log }) => log.endOffset)).toEqual([37]);
 });

@@ -39,7 +39,7 @@ async function restore(store: ObjectStore) {
   const contents = await readContents(store, {});
   const disk = createMemoryDisk({ directories: ['/topics'] });
   const ports = { store, disk, clock: nodeClock, logger: silentLogger, compression: createCompression() };
-  const partitions = await restoreRecords(contents, { folder: '/topics', transactionsSinceMs: 0 }, ports);
+  const partitions = await restoreRecords(contents, { directory: '/topics', transactionsSinceMs: 0 }, ports);
   const missing = (await finishRecords(contents, partitions)).map(({ fromOffset }) => fromOffset);
   const jobs: number[] = [];
   for (const partition of partitions.values()) {

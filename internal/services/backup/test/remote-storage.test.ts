@@ -66,7 +66,7 @@ function batch(values: readonly string[], options: Parameters<typeof encodeRecor
 function open(bucket: Bucket, changes: Partial<RemoteStorageDependencies> = {}, maxCacheBytes = 1e6) {
   const clock = createManualClock();
   const storage = new RemoteStorage(
-    { clusterId: 'cluster', folder: '/data/remote-cache', maxCacheBytes, maxWaitMs: () => 500 },
+    { clusterId: 'cluster', directory: '/data/remote-cache', maxCacheBytes, maxWaitMs: () => 500 },
     {
       store: bucket.store,
       disk: createMemoryDisk({ directories: ['/data'] }),

@@ -24,7 +24,7 @@ export async function saveEverything(
   const shared = {
     ...process,
     options: { ...process.options, settings: {} },
-    pace: new RateLimiter(nodeClock, 1e12),
+    rateLimiter: new RateLimiter(nodeClock, 1e12),
     signal: new AbortController().signal,
     onSaved: () => {},
     heartbeat: { everyMs: 60_000, isDue: false },

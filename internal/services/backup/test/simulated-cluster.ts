@@ -224,7 +224,7 @@ export class SimulatedCluster {
       store: this.#bucket.store,
       compression: createCompression(),
     };
-    const restored = await restoreRecords(contents, { folder: '/topics', transactionsSinceMs: 0 }, ports);
+    const restored = await restoreRecords(contents, { directory: '/topics', transactionsSinceMs: 0 }, ports);
     const problems = (await finishRecords(contents, restored)).map((missing) => `missing: ${JSON.stringify(missing)}`);
     for (const [partition, log] of logs.entries()) {
       const key = `${topicId}/${partition}`;

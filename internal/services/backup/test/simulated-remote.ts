@@ -225,7 +225,7 @@ export class SimulatedRemote {
     const store = this.#bucket.open();
     const state = new SavedState({ clusterId, brokerId: id }, store, this.#clock);
     const storage = new RemoteStorage(
-      { clusterId, folder: '/data/remote-cache', maxCacheBytes: 5000, maxWaitMs: () => 60_000 },
+      { clusterId, directory: '/data/remote-cache', maxCacheBytes: 5000, maxWaitMs: () => 60_000 },
       {
         ...shared,
         store,
@@ -292,8 +292,8 @@ export class SimulatedRemote {
       if (fetch === undefined || leader === undefined) return;
       const { logStartOffset, ...rest } = fetch;
       const reader = { kind: 'follower', brokerId: id, brokerEpoch: 1, logStartOffset } as const;
-      const answer = await leader.fetch({ reader, ...rest, maxBytes: 500, minOneBatch: true });
-      const { kind } = await partition.takeAnswer(fetch, answerOf(answer));
+      const response = await leader.fetch({ reader, ...rest, maxBytes: 500, minOneBatch: true });
+      const { kind } = await partition.takeAnswer(fetch, responseOf(response));
       if (kind === 'unchanged' || kind === 'failed' || kind === 'stale') return;
     }
   }
@@ -377,14 +377,16 @@ function endOf(batch: Uint8Array): number {
   return batchLastOffset(batch, 0) + 1;
 }
 
-function answerOf(answer: PartitionFetchAnswer): Parameters<Partition['takeAnswer']>[1] {
-  const { highWatermark, logStartOffset } = answer;
-  const isDiverging = answer.kind === 'diverging';
+function responseOf(response: PartitionFetchAnswer): Parameters<Partition['takeAnswer']>[1] {
+  const { highWatermark, logStartOffset } = response;
+  const isDiverging = response.kind === 'diverging';
   return {
     highWatermark,
     logStartOffset,
-    errorCode: answer.kind === 'refused' ? errorCodes[answer.error] : 0,
-    divergingEpoch: isDiverging ? { epoch: answer.epoch, endOffset: answer.endOffset } : { epoch: -1, endOffset: -1 },
-    records: answer.kind === 'records' ? Uint8Array.from(Buffer.concat(answer.chunks)) : null,
+    errorCode: response.kind === 'refused' ? errorCodes[response.error] : 0,
+    divergingEpoch: isDiverging
+      ? { epoch: response.epoch, endOffset: response.endOffset }
+      : { epoch: -1, endOffset: -1 },
+    records: response.kind === 'records' ? Uint8Array.from(Buffer.concat(response.chunks)) : null,
   };
 }

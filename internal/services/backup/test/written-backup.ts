@@ -127,7 +127,7 @@ export class WrittenBackup {
     const ports = { disk, clock: nodeClock, logger: silentLogger, resources: createLogResources({ disk }) };
     const report = await restoreCluster(
       selection,
-      { clusterId: 'restored', brokerId: 1, incarnation: 'new', topicsFolder: '/topics', raftFolder: '/raft' },
+      { clusterId: 'restored', brokerId: 1, incarnation: 'new', topicsDirectory: '/topics', raftDirectory: '/raft' },
       {
         ...ports,
         store: this.store,

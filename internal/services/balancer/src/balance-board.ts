@@ -83,7 +83,7 @@ export class BalanceBoard {
   }
 
   /** Whether another move may begin. */
-  get hasRoom(): boolean {
+  get hasCapacity(): boolean {
     return this.#ownMoves + this.moves.length < this.view.maxMoves;
   }
 

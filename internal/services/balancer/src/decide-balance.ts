@@ -38,7 +38,7 @@ function relieveDisks(board: BalanceBoard): void {
     if (percent < fullPercent) continue;
     const reason = `the disk of broker ${from} is ${Math.floor(percent)} % full`;
     for (const [key] of [...sizes].sort(([, one], [, other]) => other - one)) {
-      if (!board.hasRoom) return;
+      if (!board.hasCapacity) return;
       if ((board.usedPercent(from) ?? 0) < board.roomPercent) break;
       const moved = board.findMovable(key);
       if (!moved?.replicas.includes(from) || board.isRecent(moved, from)) continue;

@@ -17,7 +17,7 @@ export function replaceAbsent(board: BalanceBoard): string {
     if (!topic.partitions.some(({ replicas }) => replicas.some(isAway))) continue;
     const counts = countReplicas(topic);
     for (const [partition, { leader, replicas }] of topic.partitions.entries()) {
-      if (!board.hasRoom) return waitsFor;
+      if (!board.hasCapacity) return waitsFor;
       const absent = replicas.find(isAway);
       // Without a leader there is nothing to copy from.
       if (absent === undefined || leader === undefined || !board.isFree(partitionKey(topic.topicId, partition)))

@@ -32,7 +32,7 @@ function fill(board: BalanceBoard, to: number, closedRacks: Set<string | undefin
     let counts: Map<number, number> | undefined;
     const countOf = (id: number): number => counts?.get(id) ?? 0;
     for (const [partition, registered] of topic.partitions.entries()) {
-      if (board.load(to) >= share || !board.hasRoom) return true;
+      if (board.load(to) >= share || !board.hasCapacity) return true;
       const { replicas } = registered;
       if (replicas.includes(to)) continue;
       const givers = replicas.filter((id) => board.load(id) > share && board.keepsRacks(replicas, id, to));

@@ -19,7 +19,7 @@ const worthwhile = { leader: 0.9, copy: 0.75 };
 export function spreadTraffic(board: BalanceBoard): void {
   const rates = ratesOf(board);
   const [busiest] = [...rates].sort(([, one], [, other]) => other - one);
-  if (busiest === undefined || rates.size < 2 || !board.hasRoom) return;
+  if (busiest === undefined || rates.size < 2 || !board.hasCapacity) return;
   const [from, rate] = busiest;
   const ofOthers = (sum(rates.values()) - rate) / (rates.size - 1);
   if (rate < busyBytesPerSecond || rate < ofOthers * busyFactor) return;

@@ -55,8 +55,8 @@ export class SimulatedCluster {
   }
 
   apply(command: SingleCommand): void {
-    const answer = this.machine.apply(command);
-    if (answer.status === 'refused') throw new Error(`${command.kind}: ${answer.refusal.message}`);
+    const response = this.machine.apply(command);
+    if (response.status === 'refused') throw new Error(`${command.kind}: ${response.refusal.message}`);
   }
 
   join({ brokerId, rack, machine }: SimulatedBroker): void {

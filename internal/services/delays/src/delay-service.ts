@@ -362,7 +362,7 @@ export class DelayService {
     const late = new AbortController();
     const timer = this.#dependencies.clock.setTimer(forwardTimeoutMs, () => late.abort());
     try {
-      const answer = await callPeer(
+      const response = await callPeer(
         peers,
         leader,
         request,
@@ -378,8 +378,8 @@ export class DelayService {
         },
         AbortSignal.any([signal, late.signal]),
       );
-      const { errorCode: code, offset, count, duplicates } = answer;
-      const position = offset < 0 ? undefined : { leaderEpoch: answer.leaderEpoch, offset, count };
+      const { errorCode: code, offset, count, duplicates } = response;
+      const position = offset < 0 ? undefined : { leaderEpoch: response.leaderEpoch, offset, count };
       return { error: errorName(code), position, duplicates };
     } catch (thrown) {
       rethrowProgrammingError(thrown);

@@ -35,7 +35,7 @@ export class DelayedRecordRequests {
   }
 
   /** Handles an authorized request. */
-  async answer(request: DelayedRecordRequest, signal: AbortSignal): Promise<DelayedRecordResponse> {
+  async respond(request: DelayedRecordRequest, signal: AbortSignal): Promise<DelayedRecordResponse> {
     const response = await this.#sendToLeaders(request, signal);
     const isList = delayedRecordActions[request.action] === 'list';
     if (!isList || response.errorCode !== 0 || response.records.length > 0) return response;

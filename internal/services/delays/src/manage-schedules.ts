@@ -42,7 +42,7 @@ async function execute(request: Request, { allows, client, context, load }: ApiC
   const mayWrite = (topic: string): boolean => allows('write', 'topic', topic);
   const owner = context.authorizer.isEnabled ? formatClient(client) : '';
   const send = async (action: ScheduleAction): Promise<Response> =>
-    (await load()).schedules.answer({ ...request, action: scheduleActions.indexOf(action) }, client.signal, owner);
+    (await load()).schedules.respond({ ...request, action: scheduleActions.indexOf(action) }, client.signal, owner);
 
   const action = scheduleActions[request.action];
   if (action === undefined) return refused('INVALID_REQUEST', `there is no action ${request.action}`);

@@ -68,7 +68,7 @@ export class ScheduleRequests {
    *
    * @param client - owns the schedules that it creates or resumes; empty on a broker without authorization
    */
-  async answer(request: ScheduleRequest, signal: AbortSignal, client = ''): Promise<ScheduleResponse> {
+  async respond(request: ScheduleRequest, signal: AbortSignal, client = ''): Promise<ScheduleResponse> {
     const { store, createTopic } = this.#dependencies;
     const action = scheduleActions[request.action];
     if (action === 'create' || action === 'replace' || action === 'preview') {

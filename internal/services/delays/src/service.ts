@@ -41,7 +41,7 @@ const manageDelayedRecordsApi: ServiceApi<DelayService> = defineApi({
     }
     if (!allows(operations[action], 'topic', request.topic))
       return { errorCode: errorCode('TOPIC_AUTHORIZATION_FAILED'), records: [] };
-    return (await load()).records.answer(request, client.signal);
+    return (await load()).records.respond(request, client.signal);
   },
 });
 

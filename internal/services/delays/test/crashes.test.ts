@@ -8,9 +8,9 @@ const batches = 25;
 describe.each([
   ['one broker', 1],
   ['two brokers that pass them on', 2],
-] as const)('delayed records: %s', (_brokers, keeper) => {
+] as const)('delayed records: %s', (_brokers, holder) => {
   it.each(seeds)('arrive once and not early, whatever fails between their steps (TEST_SEED=%i)', async (seed) => {
-    const world = await createWorld(seed, keeper);
+    const world = await createWorld(seed, holder);
     const { clock, random } = world;
     world.faults.isOn = true;
     const wanted = new Map<string, number>();

@@ -26,7 +26,7 @@ async function createBusyWorld() {
       value: Buffer.from('scheduled'),
       sendsMissed: true,
     };
-    return clock.until(delays.schedules.answer(request, signal, 'alice'));
+    return clock.until(delays.schedules.respond(request, signal, 'alice'));
   };
   await ask('create');
   const finish = async (): Promise<readonly string[]> => {

@@ -13,7 +13,7 @@ async function start() {
   await clock.advance(100);
   const request = (action: (typeof delayedRecordActions)[number], place: object = {}) => {
     const fields = { action: delayedRecordActions.indexOf(action), topic: 'jobs', limit: 9, queue: -1, offset: -1 };
-    return delays.records.answer({ ...fields, ...place }, signal);
+    return delays.records.respond({ ...fields, ...place }, signal);
   };
   return {
     clock,

@@ -28,7 +28,7 @@ function ask({ clock, delays }: World, action: (typeof scheduleActions)[number],
     value: encoder.encode('report'),
     sendsMissed: true,
   };
-  return clock.until(delays.schedules.answer({ ...request, ...changes }, signal, client));
+  return clock.until(delays.schedules.respond({ ...request, ...changes }, signal, client));
 }
 
 async function timesOf({ clock, read }: World): Promise<number[]> {

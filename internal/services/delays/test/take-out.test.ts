@@ -13,7 +13,7 @@ type World = Awaited<ReturnType<typeof createWorld>>;
 
 async function ask({ clock, delays }: World, action: (typeof delayedRecordActions)[number], place: object = {}) {
   const request = { action: delayedRecordActions.indexOf(action), topic: 'jobs', limit: 3, queue: -1, offset: -1 };
-  const { errorCode, records } = await clock.until(delays.records.answer({ ...request, ...place }, signal));
+  const { errorCode, records } = await clock.until(delays.records.respond({ ...request, ...place }, signal));
   const textOf = (batch: Uint8Array): string => String(Buffer.from([...decodeRecords(batch)][0]?.value ?? []));
   return { errorCode, records, values: records.map(({ batch }) => textOf(batch)) };
 }

@@ -63,9 +63,9 @@ export interface ReadRecord {
 /**
  * A topic of one partition, in virtual time.
  *
- * @param keeper - the broker that keeps the delayed records. Default: the one that leads the partition
+ * @param holder - the broker that keeps the delayed records. Default: the one that leads the partition
  */
-export async function createWorld(seed: number, keeper: 1 | 2 = 1, { hasSetting = true } = {}) {
+export async function createWorld(seed: number, holder: 1 | 2 = 1, { hasSetting = true } = {}) {
   const random: Random = createSeededRandom(seed);
   const clock = createManualClock();
   const disk = createMemoryDisk({ directories: ['/data'] });
@@ -79,7 +79,7 @@ export async function createWorld(seed: number, keeper: 1 | 2 = 1, { hasSetting 
   };
   const jobs = await open('jobs', { timestampType: 'LogAppendTime' });
   const queue = await open(delaysTopicName, { compacted: true, deleted: false, maxMessageBytes: 16 * 1024 * 1024 });
-  const queuePartition = { leader: keeper as number };
+  const queuePartition = { leader: holder as number };
   const state = {
     topics: new Map([
       ['jobs', hasSetting ? topic : { ...topic, configs: new Map<string, string>() }],
@@ -95,7 +95,7 @@ export async function createWorld(seed: number, keeper: 1 | 2 = 1, { hasSetting 
   /** Whether requests fail, before or after they have an effect. */
   const faults = { isOn: false };
   /** While a broker handles a forwarded request, its metadata has this leader of the internal topic. */
-  const peerView = { leader: keeper as number };
+  const peerView = { leader: holder as number };
   /** Clients without the Write permission. */
   const denied = new Set<string>();
   /** Brings lagging metadata up to date. */
@@ -112,10 +112,10 @@ export async function createWorld(seed: number, keeper: 1 | 2 = 1, { hasSetting 
     const handlers = [keeping.peerHandler, keeping.records.peerHandler, keeping.schedules.peerHandler];
     const serve = dispatchToPeerHandlers(handlers as never);
     queuePartition.leader = peerView.leader;
-    const answer = await serve(1, Buffer.concat(chunks), new AbortController().signal);
-    queuePartition.leader = keeper;
+    const response = await serve(1, Buffer.concat(chunks), new AbortController().signal);
+    queuePartition.leader = holder;
     await delay(clock, random.below(maxTransitMs));
-    return Buffer.concat(answer);
+    return Buffer.concat(response);
   };
   const create = (nodeId: number): DelayService =>
     new DelayService({
@@ -139,7 +139,7 @@ export async function createWorld(seed: number, keeper: 1 | 2 = 1, { hasSetting 
       },
     });
   let delays = create(1);
-  let keeping = keeper === 1 ? delays : create(keeper);
+  let keeping = holder === 1 ? delays : create(holder);
   void keeping.queues.load(0, 0);
 
   return {
@@ -174,16 +174,16 @@ export async function createWorld(seed: number, keeper: 1 | 2 = 1, { hasSetting 
     },
     /** A broker forgets everything that it has in memory, and leads in a new epoch. @param cut - truncates the topic */
     async crash(cut?: PartitionRegistration['cut']): Promise<void> {
-      const isOne = keeper === 1;
+      const isOne = holder === 1;
       const hit = isOne ? 2 : random.below(3);
-      const [hitsLeader, hitsKeeper] = [hit > 0, hit !== 1];
-      const stopped = [hitsLeader && delays.stop(), hitsKeeper && !isOne && keeping.stop()];
+      const [hitsLeader, hitsHolder] = [hit > 0, hit !== 1];
+      const stopped = [hitsLeader && delays.stop(), hitsHolder && !isOne && keeping.stop()];
       if (hitsLeader) jobs.becomeLeader({ ...soleReplica(1, ++epochs.jobs), ...(cut && { cut }) });
-      if (hitsKeeper) queue.becomeLeader(soleReplica(1, ++epochs.queue));
+      if (hitsHolder) queue.becomeLeader(soleReplica(1, ++epochs.queue));
       await Promise.all(stopped);
       if (hitsLeader) delays = create(1);
-      if (hitsKeeper) {
-        keeping = isOne ? delays : create(keeper);
+      if (hitsHolder) {
+        keeping = isOne ? delays : create(holder);
         void keeping.queues.load(0, epochs.queue);
       }
     },

@@ -53,7 +53,7 @@ export class MirrorService {
     return {
       api: manageMirrors,
       handle: async (_from, request) =>
-        mirrorActions[request.action] === 'locked' ? this.#locks.answer(request) : this.#reports.answer(request),
+        mirrorActions[request.action] === 'locked' ? this.#locks.respond(request) : this.#reports.respond(request),
     };
   }
 

@@ -39,7 +39,7 @@ const manageMirrorsApi: ServiceApi<MirrorService> = defineApi({
     }
     if (!allows(operations[action], 'cluster', clusterResource))
       return { errorCode: errorCode('CLUSTER_AUTHORIZATION_FAILED'), mirrors: [] };
-    return (await load()).requests.answer(request, client.apiVersion);
+    return (await load()).requests.respond(request, client.apiVersion);
   },
 });
 

@@ -75,7 +75,7 @@ async function startTarget({ isPartitioned = false, onPeerCall, overrides = () =
   const send = (broker: number, action: MirrorAction, settings: Readonly<Record<string, string>>, name = 'old') => {
     const request = { action: mirrorActions.indexOf(action), name, topics: [], acceptLoss: false };
     const sent = { ...request, settings: writeMirrorSettings(Object.entries(settings)) };
-    return given(services[broker]).requests.answer(sent, 2);
+    return given(services[broker]).requests.respond(sent, 2);
   };
   const create = (broker: number, more: Readonly<Record<string, string>> = {}) =>
     send(broker, 'create', { 'bootstrap.servers': source.broker.bootstrap, topics: '*', state: 'paused', ...more });

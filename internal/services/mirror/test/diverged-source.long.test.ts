@@ -4,7 +4,7 @@ import { type AddressInfo, createConnection, createServer, type Socket } from 'n
 import { join } from 'node:path';
 import { connect } from '@streambus/client';
 import { apis } from '@streambus/kafka';
-import { connectClient, makeFolder, useBroker, valuesFrom } from '@streambus-testing/broker';
+import { connectClient, makeDirectory, useBroker, valuesFrom } from '@streambus-testing/broker';
 import { expect, it } from 'vitest';
 import { mirrorCalls } from './mirror-calls.ts';
 import { config, copyBeyondSnapshot, lostRecords, start } from './reverted-source.ts';
@@ -12,15 +12,15 @@ import { config, copyBeyondSnapshot, lostRecords, start } from './reverted-sourc
 const target = useBroker({ config: { ...config, logCleanerBackoffMs: 50 } });
 
 it('does not move a group in a partition whose last batch did not fit into a response', async () => {
-  using folder = makeFolder();
-  const [data, snapshot] = [join(folder.path, 'data'), join(folder.path, 'snapshot')];
+  using directory = makeDirectory();
+  const [data, snapshot] = [join(directory.path, 'data'), join(directory.path, 'snapshot')];
   // More partitions than catch up at a time: the others are asked only for their end offsets.
   const partitions = [0, 1, 2, 3, 4, 5];
   const fill = async ({ client }: Awaited<ReturnType<typeof start>>, ...values: readonly string[]) => {
     for (const value of values)
       await Promise.all(partitions.map((partition) => client.send('wide', { partition, value })));
   };
-  await using standby = await start(join(folder.path, 'standby'));
+  await using standby = await start(join(directory.path, 'standby'));
   await using client = await connectClient(standby.bootstrap);
   const mirror = mirrorCalls(client, 'wide');
   {
@@ -53,9 +53,9 @@ it('does not move a group in a partition whose last batch did not fit into a res
 });
 
 it('notices a source that was replaced while a throttled copy sent no requests', async () => {
-  using folder = makeFolder();
-  const [data, snapshot] = [join(folder.path, 'data'), join(folder.path, 'snapshot')];
-  await using standby = await start(join(folder.path, 'standby'));
+  using directory = makeDirectory();
+  const [data, snapshot] = [join(directory.path, 'data'), join(directory.path, 'snapshot')];
+  await using standby = await start(join(directory.path, 'standby'));
   await using client = await connectClient(standby.bootstrap);
   const mirror = mirrorCalls(client, 'slow');
   const throttle = (value: string) => {
@@ -121,23 +121,23 @@ async function silentProxy() {
 }
 
 it('does not trust a comparison over a connection that is half-open', async () => {
-  using folder = makeFolder();
+  using directory = makeDirectory();
   using proxy = await silentProxy();
   const advertisedListeners = [{ name: 'PLAINTEXT', host: '127.0.0.1', port: proxy.port }];
   const startSource = async (name: string) => {
-    const source = await start(join(folder.path, name), 0, { advertisedListeners });
+    const source = await start(join(directory.path, name), 0, { advertisedListeners });
     proxy.brokerPort = source.port;
     return source;
   };
   // The first record uses up this limit for days.
-  await using standby = await start(join(folder.path, 'standby'), 0, { mirrorThrottledRate: 1 });
+  await using standby = await start(join(directory.path, 'standby'), 0, { mirrorThrottledRate: 1 });
   await using client = await connectClient(standby.bootstrap);
   const mirror = mirrorCalls(client, 'idle');
   {
     await using source = await startSource('data');
     await source.client.admin.createTopic('idle', { partitions: 1 });
   }
-  cpSync(join(folder.path, 'data'), join(folder.path, 'snapshot'), { recursive: true });
+  cpSync(join(directory.path, 'data'), join(directory.path, 'snapshot'), { recursive: true });
   {
     await using source = await startSource('data');
     await source.send('idle', 'x'.repeat(600_000), 'x'.repeat(600_000));
@@ -156,21 +156,21 @@ it.each([
   { what: 'the same', name: 'data', isStopped: true, offsets: [{ offset: 4 }] },
   { what: 'a reverted', name: 'snapshot', isStopped: false, offsets: [] },
 ])('compares $what source again after an interrupted stop and a restart', async ({ name, isStopped, offsets }) => {
-  using folder = makeFolder();
+  using directory = makeDirectory();
   let port: number;
   {
-    await using standby = await start(join(folder.path, 'standby'));
+    await using standby = await start(join(directory.path, 'standby'));
     await using client = await connectClient(standby.bootstrap);
-    const copied = await copyBeyondSnapshot(client, folder.path, 'halted');
+    const copied = await copyBeyondSnapshot(client, directory.path, 'halted');
     port = copied.port;
-    await using _ = await start(join(folder.path, 'data'), port);
+    await using _ = await start(join(directory.path, 'data'), port);
     await copied.mirror.whenMissing();
     await copied.mirror.interruptStop();
   }
-  await using source = await start(join(folder.path, name), port);
+  await using source = await start(join(directory.path, name), port);
   if (name === 'snapshot') await source.send('halted', 'new 1', 'new 2');
   await source.client.admin.setGroupOffsets('halted', [{ topic: 'halted', partition: 0, offset: 3 }]);
-  await using standby = await start(join(folder.path, 'standby'));
+  await using standby = await start(join(directory.path, 'standby'));
   await using client = await connectClient(standby.bootstrap);
   const mirror = mirrorCalls(client, 'halted');
   // The new leader has no running copy, and reports the partition as paused.
@@ -181,8 +181,8 @@ it.each([
 });
 
 it('does not resume when the source has deleted the records that differ', async () => {
-  using folder = makeFolder();
-  const { mirror, snapshot, port } = await copyBeyondSnapshot(target.client, folder.path, 'resumed');
+  using directory = makeDirectory();
+  const { mirror, snapshot, port } = await copyBeyondSnapshot(target.client, directory.path, 'resumed');
   await using source = await start(snapshot, port);
   await expect.poll(mirror.missing).toContainEqual(lostRecords);
   await source.send('resumed', 'new 1', 'new 2', 'new 3');
@@ -192,8 +192,8 @@ it('does not resume when the source has deleted the records that differ', async 
 });
 
 it('remembers a diverged source across a pause, until it has the copied batch again', async () => {
-  using folder = makeFolder();
-  const { mirror, snapshot, port } = await copyBeyondSnapshot(target.client, folder.path, 'paused');
+  using directory = makeDirectory();
+  const { mirror, snapshot, port } = await copyBeyondSnapshot(target.client, directory.path, 'paused');
   {
     await using source = await start(snapshot, port);
     await expect.poll(mirror.missing).toContainEqual(lostRecords);
@@ -204,7 +204,7 @@ it('remembers a diverged source across a pause, until it has the copied batch ag
     expect(await mirror.stop()).toMatchObject({ isStopped: false });
     expect(await valuesFrom(target.client, 'paused')).toEqual(['shared', 'lost 1', 'lost 2']);
   }
-  await using original = await start(join(folder.path, 'data'), port);
+  await using original = await start(join(directory.path, 'data'), port);
   await mirror.succeed('pause');
   await mirror.succeed('resume');
   await mirror.whenMissing();
@@ -219,9 +219,9 @@ it.each(['compact', 'delete'])(
   'refuses a failback to a reverted cluster whose last offset the source has compacted: %s',
   async (policy) => {
     const topic = `keys-${policy}`;
-    using folder = makeFolder();
+    using directory = makeDirectory();
     const compacted = { 'cleanup.policy': 'compact', 'segment.ms': '1', 'min.cleanable.dirty.ratio': '0' };
-    const { mirror, snapshot } = await copyBeyondSnapshot(target.client, folder.path, topic, compacted);
+    const { mirror, snapshot } = await copyBeyondSnapshot(target.client, directory.path, topic, compacted);
     await mirror.stop({ acceptLoss: true });
     await using standby = connect(target.broker.bootstrap);
     const replace = async () => {

@@ -1,5 +1,5 @@
 import { connect } from '@streambus/client';
-import { connectClient, makeFolder, produceValues, useBroker, valuesFrom } from '@streambus-testing/broker';
+import { connectClient, makeDirectory, produceValues, useBroker, valuesFrom } from '@streambus-testing/broker';
 import { expect, it } from 'vitest';
 import { mirrorCalls } from './mirror-calls.ts';
 import { config, copyBeyondSnapshot, lostRecords, start } from './reverted-source.ts';
@@ -7,8 +7,8 @@ import { config, copyBeyondSnapshot, lostRecords, start } from './reverted-sourc
 const target = useBroker({ config });
 
 it('notices a source that has other records at the copied offsets in the same leader epoch', async () => {
-  using folder = makeFolder();
-  const { mirror, snapshot, port } = await copyBeyondSnapshot(target.client, folder.path, 'epoch');
+  using directory = makeDirectory();
+  const { mirror, snapshot, port } = await copyBeyondSnapshot(target.client, directory.path, 'epoch');
   {
     await using unreachable = await start(snapshot);
     await unreachable.send('epoch', 'new 1', 'new 2', 'new 3');
@@ -19,8 +19,8 @@ it('notices a source that has other records at the copied offsets in the same le
 });
 
 it('does not move a group past copied records that the source has replaced', async () => {
-  using folder = makeFolder();
-  const { mirror, snapshot, port } = await copyBeyondSnapshot(target.client, folder.path, 'moved');
+  using directory = makeDirectory();
+  const { mirror, snapshot, port } = await copyBeyondSnapshot(target.client, directory.path, 'moved');
   await using source = await start(snapshot, port);
   await expect.poll(mirror.missing).toContainEqual(lostRecords);
   await source.send('moved', 'new 1', 'new 2');
@@ -31,8 +31,8 @@ it('does not move a group past copied records that the source has replaced', asy
 });
 
 it('does not take a source that ends at the last copied offset for a compared one', async () => {
-  using folder = makeFolder();
-  const { mirror, snapshot, port } = await copyBeyondSnapshot(target.client, folder.path, 'short');
+  using directory = makeDirectory();
+  const { mirror, snapshot, port } = await copyBeyondSnapshot(target.client, directory.path, 'short');
   {
     await using unreachable = await start(snapshot);
     await unreachable.send('short', 'new 1');
@@ -46,8 +46,8 @@ it('does not take a source that ends at the last copied offset for a compared on
 });
 
 it('refuses a failback to a reverted cluster that has a batch across the end of the copied records', async () => {
-  using folder = makeFolder();
-  const { mirror, snapshot } = await copyBeyondSnapshot(target.client, folder.path, 'across');
+  using directory = makeDirectory();
+  const { mirror, snapshot } = await copyBeyondSnapshot(target.client, directory.path, 'across');
   await mirror.stop({ acceptLoss: true });
   await using reverted = await start(snapshot);
   await using client = await connectClient(reverted.bootstrap);
@@ -68,8 +68,8 @@ it('refuses a failback to a reverted cluster that has a batch across the end of 
 });
 
 it('names a diverged source in the stop of a paused mirror, although the end offsets are equal', async () => {
-  using folder = makeFolder();
-  const { mirror, snapshot, port } = await copyBeyondSnapshot(target.client, folder.path, 'equal');
+  using directory = makeDirectory();
+  const { mirror, snapshot, port } = await copyBeyondSnapshot(target.client, directory.path, 'equal');
   await using source = await start(snapshot, port);
   await expect.poll(mirror.missing).toContainEqual(lostRecords);
   await mirror.succeed('pause');

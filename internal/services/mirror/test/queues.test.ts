@@ -1,7 +1,7 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { connect, NonRetryableError } from '@streambus/client';
-import { makeFolder, runCommand, useBroker } from '@streambus-testing/broker';
+import { makeDirectory, runCommand, useBroker } from '@streambus-testing/broker';
 import { startBroker } from 'streambus';
 import { expect, it } from 'vitest';
 import { mirrorCalls } from './mirror-calls.ts';
@@ -35,12 +35,12 @@ async function expectSameQueue(bootstrap: string): Promise<void> {
 }
 
 it('a mirror and a backup carry the state of a queue, and a copy of its records runs no job', async () => {
-  using folder = makeFolder();
-  const [backup, restored] = [join(folder.path, 'backup'), join(folder.path, 'restored')];
+  using directory = makeDirectory();
+  const [backup, restored] = [join(directory.path, 'backup'), join(directory.path, 'restored')];
   mkdirSync(backup);
   {
     const config = { backupLocation: `file:${backup}`, offsetsTopicNumPartitions: 1 };
-    await using source = await startBroker({ storage: { dir: join(folder.path, 'data') }, config });
+    await using source = await startBroker({ storage: { dir: join(directory.path, 'data') }, config });
     await fillQueue(source.bootstrap);
     const mirror = mirrorCalls(target.client, 'mails');
     await mirror.create(source.bootstrap, 'mails');

@@ -4,7 +4,7 @@ import { apis } from '@streambus/kafka';
 import {
   connectClient,
   createTopic,
-  makeFolder,
+  makeDirectory,
   produceValues,
   runCommand,
   useBroker,
@@ -36,8 +36,8 @@ async function start(dir: string, bucket?: string) {
 }
 
 it('does not count records as copied that the remote storage of the target cannot serve', async () => {
-  using folder = makeFolder();
-  const [data, bucket] = [join(folder.path, 'data'), join(folder.path, 'bucket')];
+  using directory = makeDirectory();
+  const [data, bucket] = [join(directory.path, 'data'), join(directory.path, 'bucket')];
   mkdirSync(bucket);
   await createTopic(source.client, 'old');
   await produceValues(source.client, 'old', ['only remote']);

@@ -2,7 +2,7 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'nod
 import { join } from 'node:path';
 import {
   createTopic,
-  makeFolder,
+  makeDirectory,
   produceValues,
   runCommand,
   startWithClient,
@@ -54,8 +54,8 @@ const failBack = ({ client }: Cluster, topics: string) =>
   mirrorCalls(client, 'back').call('create', { 'bootstrap.servers': other.broker.bootstrap, topics, truncate: 'true' });
 
 it('refuses a failback to a topic that lost records in a restore after they were copied', async () => {
-  using folder = makeFolder();
-  await using restored = await restoreAfter(folder.path, async (cluster) => {
+  using directory = makeDirectory();
+  await using restored = await restoreAfter(directory.path, async (cluster) => {
     await fill(cluster, 'earlier');
     await fill(cluster, 'later');
     await failOver(cluster, 'earlier');
@@ -68,9 +68,9 @@ it('refuses a failback to a topic that lost records in a restore after they were
 });
 
 it('names the records that a restore of the target cluster has lost', async () => {
-  using folder = makeFolder();
+  using directory = makeDirectory();
   await fill(other, 'copied');
-  await using restored = await restoreAfter(folder.path, async ({ client }) => {
+  await using restored = await restoreAfter(directory.path, async ({ client }) => {
     const mirror = mirrorCalls(client, 'standby');
     await mirror.create(other.broker.bootstrap, 'copied');
     await mirror.whenMissing();
@@ -81,9 +81,9 @@ it('names the records that a restore of the target cluster has lost', async () =
 });
 
 it('restores a partition that a failback has emptied without its records', async () => {
-  using folder = makeFolder();
+  using directory = makeDirectory();
   await using restored = await restoreAfter(
-    folder.path,
+    directory.path,
     async (cluster) => {
       await createTopic(cluster.client, 'emptied');
       await failOver(cluster, 'emptied');
@@ -101,9 +101,9 @@ it('restores a partition that a failback has emptied without its records', async
 });
 
 it('names the records that a restore has lost in a topic that was stopped earlier', async () => {
-  using folder = makeFolder();
+  using directory = makeDirectory();
   await fill(other, 'stopped');
-  await using restored = await restoreAfter(folder.path, async ({ client }) => {
+  await using restored = await restoreAfter(directory.path, async ({ client }) => {
     const mirror = mirrorCalls(client, 'migration');
     await mirror.create(other.broker.bootstrap, 'stopped');
     expect(await mirror.stop({ topics: ['stopped'] })).toMatchObject({ isStopped: true });
@@ -114,10 +114,10 @@ it('names the records that a restore has lost in a topic that was stopped earlie
 });
 
 it('names copied records that were not backed up although the stop of their topic was', async () => {
-  using folder = makeFolder();
-  const [backup, earlier] = [join(folder.path, 'backup'), join(folder.path, 'earlier')];
+  using directory = makeDirectory();
+  const [backup, earlier] = [join(directory.path, 'backup'), join(directory.path, 'earlier')];
   const run = async (step: (mirror: ReturnType<typeof mirrorCalls>) => Promise<unknown>) => {
-    await using cluster = await start(join(folder.path, 'data'), { backupLocation: `file:${backup}` });
+    await using cluster = await start(join(directory.path, 'data'), { backupLocation: `file:${backup}` });
     await step(mirrorCalls(cluster.client, 'migration'));
   };
   mkdirSync(backup);
@@ -131,7 +131,7 @@ it('names copied records that were not backed up although the stop of their topi
   await run(async (mirror) => expect(await mirror.stop({ topics: ['unsaved'] })).toMatchObject({ isStopped: true }));
   for (const clusterId of readdirSync(backup))
     cpSync(join(backup, clusterId, 'metadata'), join(earlier, clusterId, 'metadata'), { recursive: true });
-  const restoredDir = join(folder.path, 'restored');
+  const restoredDir = join(directory.path, 'restored');
   const args = ['restore', '--from', `file:${earlier}`, '--data-dir', restoredDir];
   expect(await runCommand(args)).toMatchObject({ code: 0 });
   await using restored = await start(restoredDir);

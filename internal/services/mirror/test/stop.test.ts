@@ -5,7 +5,7 @@ import {
   connectClient,
   createTopic,
   fresh,
-  makeFolder,
+  makeDirectory,
   produce,
   produceValues,
   useBroker,
@@ -59,7 +59,7 @@ describe('transactions', () => {
   });
 
   it('ends transactions as the lost source did, also after a restart of the target', async () => {
-    const directory = makeFolder();
+    const directory = makeDirectory();
     onTestFinished(() => directory[Symbol.dispose]());
     const options = { storage: { dir: directory.path }, config };
     await using lost = await startBroker({ config });

@@ -3,7 +3,7 @@ import { apis, delaysTopicName } from '@streambus/kafka';
 import {
   connectClient,
   createTopic,
-  makeFolder,
+  makeDirectory,
   produce,
   produceValues,
   useBroker,
@@ -104,7 +104,7 @@ describe('permissions', () => {
 
 describe('the way back', () => {
   it('lets a topic with remote storage follow unless records would have to be removed', async () => {
-    const bucket = makeFolder();
+    const bucket = makeDirectory();
     onTestFinished(() => bucket[Symbol.dispose]());
     const config = { backupLocation: `file:${bucket.path}`, remoteLogStorageSystemEnable: true };
     await using first = await startBroker({ storage: 'temp', config });

@@ -64,7 +64,7 @@ export async function checkJobs(
 type Limits = Pick<QueueSettings, 'maxJobs' | 'maxBytes'>;
 
 /** Whether this many more jobs and bytes fit. Batches that are being replicated are not counted yet. */
-export function hasRoom(table: JobTable, jobs: number, bytes: number, { maxJobs, maxBytes }: Limits): boolean {
+export function hasCapacity(table: JobTable, jobs: number, bytes: number, { maxJobs, maxBytes }: Limits): boolean {
   return (jobs === 0 || table.size + jobs <= maxJobs) && (bytes === 0 || table.bytes + bytes <= maxBytes);
 }
 
@@ -73,7 +73,7 @@ export function hasRoom(table: JobTable, jobs: number, bytes: number, { maxJobs,
  * can hold, because each further list costs a round trip. A duplicate needs no room, and a replacement only the
  * difference in size.
  */
-export async function checkRoom(
+export async function checkCapacity(
   name: string,
   section: Uint8Array,
   table: JobTable,
@@ -90,7 +90,7 @@ export async function checkRoom(
     const sizeBytes = cursor.end - cursor.start;
     if (sizeBytes > limits.maxBytes && limits.maxBytes > 0) return neverFits(name, index, sizeBytes, limits);
     const { jobs, bytes } = growthBy(readJobOptions(headersOf(section, cursor), 0), sizeBytes, table);
-    if (hasRoom(table, jobs && added.jobs + jobs, bytes && added.bytes + bytes, limits)) {
+    if (hasCapacity(table, jobs && added.jobs + jobs, bytes && added.bytes + bytes, limits)) {
       added.jobs += jobs;
       added.bytes += bytes;
     } else {

@@ -5,7 +5,7 @@ import type { CheckedBatch, Partition, RefusedBatch } from '@streambus/replicati
 import { defer, fallbackTo } from '@streambus/runtime';
 import type { ServiceContext } from '@streambus/service';
 import { every } from '@streambus/service/tasks';
-import { checkJobs, checkRoom, hasRoom, maxJobBytesOf } from './check-jobs.ts';
+import { checkCapacity, checkJobs, hasCapacity, maxJobBytesOf } from './check-jobs.ts';
 import { type QueueSettings, readQueueSettings } from './delivery/queue-settings.ts';
 import { executeRequest, type QueueResult } from './job-requests.ts';
 import type { JobChange } from './log/queue-log.ts';
@@ -73,8 +73,8 @@ export class QueueService {
       return { kind: 'refused', code: 'NOT_ENOUGH_REPLICAS', message: `the queue ${partition.topic} is being loaded` };
     const { log } = loaded;
     const { table } = log.state;
-    if (!hasRoom(table, batch.recordCount, section.length, queue.settings)) {
-      const refusal = await checkRoom(partition.topic, section, table, queue.settings, this.#context.clock);
+    if (!hasCapacity(table, batch.recordCount, section.length, queue.settings)) {
+      const refusal = await checkCapacity(partition.topic, section, table, queue.settings, this.#context.clock);
       // A producer that repeats a batch must learn that its jobs are stored.
       if (refusal !== undefined && !partition.isRepeated(batch)) return refusal;
     }

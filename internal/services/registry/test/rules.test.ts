@@ -128,8 +128,8 @@ describe('requests with mistakes', () => {
   ];
   it.each(cases)('%s %s %j is answered with %i', async (method, path, body, code) => {
     const { send }: TestRegistry = await startTestRegistry();
-    const answer = await send(method, path, body);
-    expect([answer.status, answer.body]).toEqual([
+    const response = await send(method, path, body);
+    expect([response.status, response.body]).toEqual([
       Number(String(code).slice(0, 3)),
       { error_code: code, message: expect.any(String) },
     ]);

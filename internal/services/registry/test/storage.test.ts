@@ -18,7 +18,7 @@ function compact(records: readonly StoredSchemaRecord[]): SchemaRecord[] {
 }
 
 /** Answers that show all of the state. */
-const questions = [
+const requests = [
   '/schemas?deleted=true',
   '/subjects?deleted=true',
   '/contexts',
@@ -81,9 +81,9 @@ describe('the records of _schemas', () => {
     await send('PUT', '/config', { compatibility: 'FULL', normalize: true });
     await send('PUT', '/mode/orders', { mode: 'READONLY' });
     const ask = async (ask_: typeof send): Promise<unknown[]> => {
-      const answers = [];
-      for (const path of questions) answers.push((await ask_('GET', path)).body);
-      return JSON.parse(JSON.stringify(answers, (key, value) => (key === 'ts' ? undefined : value)));
+      const responses = [];
+      for (const path of requests) responses.push((await ask_('GET', path)).body);
+      return JSON.parse(JSON.stringify(responses, (key, value) => (key === 'ts' ? undefined : value)));
     };
     const before = await ask(send);
     for (const records of [log.records, compact(log.records)]) {

@@ -11,7 +11,7 @@ import {
 } from '../src/index.ts';
 import { SchemaTools } from '../src/schemas/schema-tools.ts';
 
-export interface TestAnswer {
+export interface TestResponse {
   readonly status: number;
   readonly body: unknown;
 }
@@ -20,7 +20,7 @@ export interface TestAnswer {
 export interface TestRegistry {
   readonly log: MemorySchemaLog;
   readonly registry: Registry;
-  send(method: string, path: string, body?: unknown): Promise<TestAnswer>;
+  send(method: string, path: string, body?: unknown): Promise<TestResponse>;
   /** Registers an Avro schema and returns its id. */
   register(subject: string, schema: unknown): Promise<number>;
 }
@@ -62,9 +62,9 @@ export async function startTestRegistry({
   });
   await registry.start();
   onTestFinished(() => registry.stop());
-  const send = async (method: string, path: string, body?: unknown): Promise<TestAnswer> => {
-    const answer = await registry.handle(toRequest(method, path, body), caller);
-    return { status: answer.status, body: parse(answer.body) };
+  const send = async (method: string, path: string, body?: unknown): Promise<TestResponse> => {
+    const response = await registry.handle(toRequest(method, path, body), caller);
+    return { status: response.status, body: parse(response.body) };
   };
   return {
     log,

@@ -22,8 +22,8 @@ async function readSome(read: number): Promise<{ readonly group: string; readonl
         memberId: '',
         topics: [{ name: topic, partitions }],
       };
-      const answer = await test.client.call(apis.offsetCommit, 7, commit);
-      return answer.topics[0]?.partitions[0]?.errorCode;
+      const response = await test.client.call(apis.offsetCommit, 7, commit);
+      return response.topics[0]?.partitions[0]?.errorCode;
     })
     .toBe(0);
   return { group, topic };

@@ -24,7 +24,7 @@ const mixed = useBroker({
   },
 });
 
-interface Answer {
+interface Result {
   readonly status: number;
   readonly text: string;
   readonly cookie: string;
@@ -37,7 +37,7 @@ function send(
   path: string,
   headers: Readonly<Record<string, string>> = {},
   body?: object,
-): Promise<Answer> {
+): Promise<Result> {
   return new Promise((resolve, reject) => {
     const { host, port } = adminAddress ?? {};
     const type = body === undefined ? {} : { 'content-type': 'application/json' };

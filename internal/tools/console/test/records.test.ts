@@ -122,9 +122,9 @@ describe('records in the console', () => {
     const begin = { transactionalId, transactionTimeoutMs: 60_000, producerId: -1, producerEpoch: -1 };
     let producer = await vi.waitFor(async () => {
       await test.client.call(apis.findCoordinator, 4, { keyType: 1, coordinatorKeys: [transactionalId] });
-      const answer = await test.client.call(apis.initProducerId, 5, begin);
-      expect(errorName(answer.errorCode)).toBe('NONE');
-      return answer;
+      const response = await test.client.call(apis.initProducerId, 5, begin);
+      expect(errorName(response.errorCode)).toBe('NONE');
+      return response;
     }, waiting);
     const write = async (value: string): Promise<void> => {
       const { producerId, producerEpoch } = producer;

@@ -254,8 +254,8 @@ describe('what time does', () => {
     const beat = async (memberEpoch: number): Promise<readonly [string, number]> => {
       // Share groups have no such field.
       const owned = { topicPartitions: memberEpoch === 0 ? [] : null };
-      const answer = await client.call(api, 1, { ...member, ...owned, memberEpoch });
-      return [errorName(answer.errorCode), answer.memberEpoch];
+      const response = await client.call(api, 1, { ...member, ...owned, memberEpoch });
+      return [errorName(response.errorCode), response.memberEpoch];
     };
     const [, epoch] = await vi.waitFor(
       async () => {

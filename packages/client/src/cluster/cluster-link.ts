@@ -9,7 +9,7 @@ import type { ClientSettings } from '../options/connect-options.ts';
 import { Telemetry } from '../telemetry/telemetry.ts';
 import { connectToAny } from './any-broker.ts';
 import { ClusterView, type TopicView } from './cluster-view.ts';
-import { Connections, closedError, type Lane } from './connections.ts';
+import { type ConnectionId, Connections, closedError } from './connections.ts';
 import { Coordinators, type CoordinatorType } from './coordinators.ts';
 import { MetadataLoader } from './metadata-loader.ts';
 import { type BrokerQuery, queryBrokers } from './query-brokers.ts';
@@ -25,7 +25,7 @@ export type Target =
 
 export interface CallOptions extends CallLimits {
   /** Default `requests`. */
-  readonly lane?: Lane;
+  readonly connectionId?: ConnectionId;
 }
 
 export interface RetryOptions {
@@ -100,9 +100,9 @@ export class ClusterLink {
     target: Target,
     api: A,
     request: RequestFor<A>,
-    { lane = 'requests', ...limits }: CallOptions = {},
+    { connectionId = 'requests', ...limits }: CallOptions = {},
   ): Promise<ResponseOf<A>> {
-    const connection = await this.connect(target, lane);
+    const connection = await this.connect(target, connectionId);
     try {
       const response = await connection.call(api, request, limits);
       this.#hasContact = true;
@@ -114,21 +114,21 @@ export class ClusterLink {
   }
 
   /** Connects to a broker, for example to learn which API versions it supports. @throws ClientError */
-  async connect(target: Target, lane: Lane = 'requests'): Promise<BrokerConnection> {
+  async connect(target: Target, connectionId: ConnectionId = 'requests'): Promise<BrokerConnection> {
     if (this.#isClosed) throw closedError();
     if (target === 'any') return this.#connectToAny();
     if (target === 'controller') {
       if (this.view.controller === undefined) await this.refresh();
       const { controller } = this.view;
-      return controller === undefined ? this.#connectToAny() : this.connect({ broker: controller }, lane);
+      return controller === undefined ? this.#connectToAny() : this.connect({ broker: controller }, connectionId);
     }
-    if ('broker' in target) return this.#connections.get(await this.#addressOf(target.broker), lane);
+    if ('broker' in target) return this.#connections.get(await this.#addressOf(target.broker), connectionId);
     const { coordinator, key } = target;
     const address = await this.#coordinators.find(coordinator, key, (api, request) =>
       this.callAnyBroker(api, request as (version: number) => RequestInputOf<typeof api>),
     );
     try {
-      return await this.#connections.get(address, lane);
+      return await this.#connections.get(address, connectionId);
     } catch (thrown) {
       this.forgetCoordinator(coordinator, key);
       throw thrown;
@@ -136,17 +136,17 @@ export class ClusterLink {
   }
 
   /** Closes a connection to a broker, which fails its in-flight requests. Callers retry the retriable ones. */
-  disconnect(address: SocketAddress, lane: Lane): void {
-    this.#connections.opened(address, lane)?.close();
+  disconnect(address: SocketAddress, connectionId: ConnectionId): void {
+    this.#connections.opened(address, connectionId)?.close();
   }
 
-  /** Reserves dedicated connections for a user of long-polling requests. Close them with {@link closeLane}. */
-  openLane(kind: 'fetch' | 'group'): Lane {
-    return this.#connections.openLane(kind);
+  /** Reserves dedicated connections for a user of long-polling requests. Close them with {@link releaseConnection}. */
+  reserveConnection(kind: 'fetch' | 'group'): ConnectionId {
+    return this.#connections.reserveConnection(kind);
   }
 
-  closeLane(lane: Lane): void {
-    this.#connections.closeLane(lane);
+  releaseConnection(connectionId: ConnectionId): void {
+    this.#connections.releaseConnection(connectionId);
   }
 
   /** Makes the next request look up the coordinator again. Call it after `NOT_COORDINATOR`. */

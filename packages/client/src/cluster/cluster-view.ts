@@ -153,10 +153,10 @@ export class ClusterView {
   }
 }
 
-function newer(answer: PartitionResponse, known: PartitionView | undefined): PartitionView {
-  if (known !== undefined && known.leaderEpoch > answer.leaderEpoch) return known;
-  const leader = answer.leaderId < 0 ? undefined : answer.leaderId;
-  const { partitionIndex, leaderEpoch, replicaNodes, isrNodes, offlineReplicas } = answer;
+function newer(response: PartitionResponse, known: PartitionView | undefined): PartitionView {
+  if (known !== undefined && known.leaderEpoch > response.leaderEpoch) return known;
+  const leader = response.leaderId < 0 ? undefined : response.leaderId;
+  const { partitionIndex, leaderEpoch, replicaNodes, isrNodes, offlineReplicas } = response;
   return {
     index: partitionIndex,
     leader,

@@ -8,7 +8,7 @@ import type { ClientSettings } from '../options/connect-options.ts';
  * Selects one of the connections to a broker. A broker handles each connection's requests in order, so readers and
  * group members get dedicated connections for their long-running requests.
  */
-export type Lane = 'requests' | 'jobs' | `fetch ${number}` | `group ${number}`;
+export type ConnectionId = 'requests' | 'jobs' | `fetch ${number}` | `group ${number}`;
 
 /** One connection for each broker and lane, opened when it is first needed. */
 export class Connections {
@@ -18,8 +18,8 @@ export class Connections {
   readonly #open = new Map<string, BrokerConnection>();
   /** Aborts the connections that are being opened, by name. */
   readonly #attempts = new Map<string, AbortController>();
-  readonly #lanes = new Set<Lane>(['requests', 'jobs']);
-  #laneCount = 0;
+  readonly #connectionIds = new Set<ConnectionId>(['requests', 'jobs']);
+  #reservedCount = 0;
   #isClosed = false;
 
   constructor(settings: ClientSettings, ports: ClientPorts) {
@@ -28,35 +28,35 @@ export class Connections {
   }
 
   /** The connection if it is open already. */
-  opened(address: SocketAddress, lane: Lane): BrokerConnection | undefined {
-    const connection = this.#open.get(`${lane} ${formatAddress(address)}`);
+  opened(address: SocketAddress, connectionId: ConnectionId): BrokerConnection | undefined {
+    const connection = this.#open.get(`${connectionId} ${formatAddress(address)}`);
     return connection?.isClosed === false ? connection : undefined;
   }
 
   /** @throws ClientError that names the cause */
-  get(address: SocketAddress, lane: Lane): Promise<BrokerConnection> {
-    const opened = this.opened(address, lane);
+  get(address: SocketAddress, connectionId: ConnectionId): Promise<BrokerConnection> {
+    const opened = this.opened(address, connectionId);
     if (opened !== undefined) return Promise.resolve(opened);
-    if (this.#isOver(lane)) return Promise.reject(closedError());
-    const name = `${lane} ${formatAddress(address)}`;
+    if (this.#isOver(connectionId)) return Promise.reject(closedError());
+    const name = `${connectionId} ${formatAddress(address)}`;
     const begun = this.#opening.get(name);
     if (begun !== undefined) return begun;
-    const opening = this.#begin(name, address, lane).finally(() => this.#opening.delete(name));
+    const opening = this.#begin(name, address, connectionId).finally(() => this.#opening.delete(name));
     this.#opening.set(name, opening);
     return opening;
   }
 
-  openLane(kind: 'fetch' | 'group'): Lane {
-    const lane = `${kind} ${++this.#laneCount}` as const;
-    this.#lanes.add(lane);
-    return lane;
+  reserveConnection(kind: 'fetch' | 'group'): ConnectionId {
+    const connectionId = `${kind} ${++this.#reservedCount}` as const;
+    this.#connectionIds.add(connectionId);
+    return connectionId;
   }
 
   /** Closes the connections of a reader or a member that has ended. Its pending requests open no new ones. */
-  closeLane(lane: Lane): void {
-    this.#lanes.delete(lane);
-    for (const [name, attempt] of this.#attempts) if (name.startsWith(`${lane} `)) attempt.abort();
-    for (const [name, connection] of this.#open) if (name.startsWith(`${lane} `)) connection.close();
+  releaseConnection(connectionId: ConnectionId): void {
+    this.#connectionIds.delete(connectionId);
+    for (const [name, attempt] of this.#attempts) if (name.startsWith(`${connectionId} `)) attempt.abort();
+    for (const [name, connection] of this.#open) if (name.startsWith(`${connectionId} `)) connection.close();
   }
 
   close(): void {
@@ -66,17 +66,17 @@ export class Connections {
     this.#open.clear();
   }
 
-  #isOver(lane: Lane): boolean {
-    return this.#isClosed || !this.#lanes.has(lane);
+  #isOver(connectionId: ConnectionId): boolean {
+    return this.#isClosed || !this.#connectionIds.has(connectionId);
   }
 
-  async #begin(name: string, address: SocketAddress, lane: Lane): Promise<BrokerConnection> {
+  async #begin(name: string, address: SocketAddress, connectionId: ConnectionId): Promise<BrokerConnection> {
     const attempt = new AbortController();
     this.#attempts.set(name, attempt);
     const connection = await BrokerConnection.open(address, this.#settings, this.#ports, attempt.signal)
-      .catch((thrown) => Promise.reject(this.#isOver(lane) ? closedError() : thrown))
+      .catch((thrown) => Promise.reject(this.#isOver(connectionId) ? closedError() : thrown))
       .finally(() => this.#attempts.delete(name));
-    if (this.#isOver(lane)) {
+    if (this.#isOver(connectionId)) {
       connection.close();
       throw closedError();
     }

@@ -23,10 +23,10 @@ export class Coordinators {
     const known = this.#known.get(name);
     if (known !== undefined) return known;
     const keyType = keyTypes[type];
-    const answer = await ask(apis.findCoordinator satisfies Api, (version) =>
+    const response = await ask(apis.findCoordinator satisfies Api, (version) =>
       version >= listVersion ? { keyType, coordinatorKeys: [key] } : { keyType, key },
     );
-    const found = answer.coordinators[0] ?? answer;
+    const found = response.coordinators[0] ?? response;
     const what = `cannot find the coordinator of the ${type} ${key}`;
     // StreamBus returns this while too few brokers are up to create the coordinator's topic. They may be restarting.
     if (found.errorCode === errorCodes.INVALID_REPLICATION_FACTOR)

@@ -1,7 +1,7 @@
 import { fallbackTo, type Timer } from '@streambus/runtime';
 import type { TopicPartition } from '../records/topic-partition.ts';
 import type { ClusterLink } from './cluster-link.ts';
-import type { Lane } from './connections.ts';
+import type { ConnectionId } from './connections.ts';
 
 /** A healthy broker responds sooner, and a cluster replaces an unresponsive one within a few seconds. */
 const silentMs = 1000;
@@ -9,7 +9,7 @@ const silentMs = 1000;
 /** An in-flight request to a broker. */
 export interface WatchedRequest {
   readonly broker: number;
-  readonly lane: Lane;
+  readonly connectionId: ConnectionId;
   /** The partitions in the request that the broker is believed to lead. */
   readonly led: readonly TopicPartition[];
 }
@@ -20,7 +20,7 @@ export interface WatchedRequest {
  *
  * @returns a function that stops watching
  */
-export function watchBroker(link: ClusterLink, { broker, lane, led }: WatchedRequest): () => void {
+export function watchBroker(link: ClusterLink, { broker, connectionId, led }: WatchedRequest): () => void {
   const { clock } = link.ports;
   let isOver = false;
   let timer: Timer;
@@ -34,7 +34,7 @@ export function watchBroker(link: ClusterLink, { broker, lane, led }: WatchedReq
       const leader = link.view.leaderOf(topic, partition);
       return leader !== undefined && leader.id !== broker;
     });
-    if (isReplaced && address !== undefined) link.disconnect(address, lane);
+    if (isReplaced && address !== undefined) link.disconnect(address, connectionId);
     else wait();
   };
   const wait = (): void => {

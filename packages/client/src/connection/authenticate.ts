@@ -7,7 +7,7 @@ import type { Login } from '../options/connect-options.ts';
 /** After version 0 of the handshake, SASL messages are sent without SaslAuthenticate. */
 const handshakeVersion = 1;
 
-type BuiltInLogin = Exclude<Login, { readonly authenticate: unknown }>;
+type BuiltInCredentials = Exclude<Login, { readonly authenticate: unknown }>;
 
 export interface AuthenticateOptions {
   readonly address: string;
@@ -48,14 +48,14 @@ async function exchange(
   if (handshake.errorCode !== 0) throw refused(address, explainHandshake(handshake, mechanism));
   let lifetimeMs = 0;
   const send = async (authBytes: Uint8Array): Promise<Uint8Array> => {
-    const answer = await client.call(apis.saslAuthenticate, version, { authBytes });
-    if (answer.errorCode !== 0) throw refused(address, answer.errorMessage ?? `error ${answer.errorCode}`);
-    lifetimeMs = answer.sessionLifetimeMs;
-    return answer.authBytes;
+    const response = await client.call(apis.saslAuthenticate, version, { authBytes });
+    if (response.errorCode !== 0) throw refused(address, response.errorMessage ?? `error ${response.errorCode}`);
+    lifetimeMs = response.sessionLifetimeMs;
+    return response.authBytes;
   };
   try {
     if ('authenticate' in login && login.authenticate !== undefined) await login.authenticate({ address, send });
-    else await exchangeMessages(login as BuiltInLogin, address, random, send);
+    else await exchangeMessages(login as BuiltInCredentials, address, random, send);
   } catch (thrown) {
     // Any other error means that the broker failed to prove that it knows the password.
     throw thrown instanceof StreamBusError ? thrown : refused(address, toError(thrown).message, thrown);
@@ -64,7 +64,7 @@ async function exchange(
 }
 
 async function exchangeMessages(
-  login: BuiltInLogin,
+  login: BuiltInCredentials,
   address: string,
   random: Random,
   send: (authBytes: Uint8Array) => Promise<Uint8Array>,

@@ -293,10 +293,11 @@ function explainDial(address: string, thrown: unknown): ClientError {
 }
 
 /** Explains why an open connection produced no Kafka response. */
-function explainSilence(address: string, answer: ForeignProtocol, cause: unknown): ClientError {
-  if (answer === 'tls') return new ClientError('CLIENT_TLS', `${address} requires TLS: set the option tls`, { cause });
-  if (answer === 'http' || cause instanceof KafkaError) {
-    const message = `${address} does not speak the Kafka protocol${answer === 'http' ? ', but HTTP' : ''}`;
+function explainSilence(address: string, response: ForeignProtocol, cause: unknown): ClientError {
+  if (response === 'tls')
+    return new ClientError('CLIENT_TLS', `${address} requires TLS: set the option tls`, { cause });
+  if (response === 'http' || cause instanceof KafkaError) {
+    const message = `${address} does not speak the Kafka protocol${response === 'http' ? ', but HTTP' : ''}`;
     return new ClientError('CLIENT_UNREACHABLE', message, { cause });
   }
   const message = `${address} accepts connections and does not respond: ${toError(cause).message}; it may require TLS (option tls)`;

@@ -11,15 +11,15 @@ export function watchFirstBytes(connection: Connection): {
   readonly connection: Connection;
   answer(): ForeignProtocol;
 } {
-  let answer: ForeignProtocol;
+  let response: ForeignProtocol;
   let isFirst = true;
   const watched = observeConnection(connection, {
     onData(chunk) {
-      if (isFirst) answer = recognize(chunk);
+      if (isFirst) response = recognize(chunk);
       isFirst = false;
     },
   });
-  return { connection: watched, answer: () => answer };
+  return { connection: watched, answer: () => response };
 }
 
 function recognize(chunk: Uint8Array): ForeignProtocol {

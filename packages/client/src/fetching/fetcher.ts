@@ -1,6 +1,6 @@
 import { Backoff, type Deferred, defer, delay, reportIfProgrammingError, type Timer } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
-import { closedError, type Lane } from '../cluster/connections.ts';
+import { type ConnectionId, closedError } from '../cluster/connections.ts';
 import { retryBounds } from '../cluster/retry-deadline.ts';
 import { watchBroker } from '../cluster/watch-broker.ts';
 import { ClientError } from '../errors/client-error.ts';
@@ -21,7 +21,7 @@ export class Fetcher {
   readonly #link: ClusterLink;
   readonly #core: FetchCore;
   readonly #parts: FetchDependencies;
-  readonly #lane: Lane;
+  readonly #connectionId: ConnectionId;
   readonly #sessions = new Map<number, FetchSession>();
   #waiting: Deferred<void> | undefined;
   #timer: Timer | undefined;
@@ -34,9 +34,14 @@ export class Fetcher {
   constructor(link: ClusterLink, { rack, ...limits }: FetcherOptions) {
     this.#link = link;
     this.#core = new FetchCore(link.view, link.ports.random, limits);
-    this.#lane = link.openLane('fetch');
+    this.#connectionId = link.reserveConnection('fetch');
     this.#refreshBackoff = new Backoff(retryBounds, link.ports.random);
-    this.#parts = { link, lane: this.#lane, isolationLevel: limits.isCommittedOnly ? 1 : 0, rackId: rack };
+    this.#parts = {
+      link,
+      connectionId: this.#connectionId,
+      isolationLevel: limits.isCommittedOnly ? 1 : 0,
+      rackId: rack,
+    };
   }
 
   /** Starts reading a partition. The link must already know its topic. */
@@ -89,7 +94,7 @@ export class Fetcher {
   close(): void {
     this.#isClosed = true;
     this.#timer?.cancel();
-    this.#link.closeLane(this.#lane);
+    this.#link.releaseConnection(this.#connectionId);
     this.wake();
   }
 
@@ -128,12 +133,12 @@ export class Fetcher {
     this.#link.keepFresh();
     const { broker, partitions } = action;
     const led = partitions.filter(({ closest }) => closest === undefined);
-    const endWatch = watchBroker(this.#link, { broker, lane: this.#lane, led });
-    const answers = await sendFetch(this.#parts, action, session);
+    const endWatch = watchBroker(this.#link, { broker, connectionId: this.#connectionId, led });
+    const responses = await sendFetch(this.#parts, action, session);
     endWatch();
-    if (answers instanceof ClientError) this.#log(answers, 'records cannot be fetched; retrying');
+    if (responses instanceof ClientError) this.#log(responses, 'records cannot be fetched; retrying');
     if (this.#isClosed) return;
-    this.#core.answerFetch(action, answers, this.#link.ports.clock.monotonicMs());
+    this.#core.handleFetchResponse(action, responses, this.#link.ports.clock.monotonicMs());
     // The next request leaves before the application gets these records, so that the broker works meanwhile.
     this.#run();
     this.wake();
@@ -161,8 +166,8 @@ export class Fetcher {
     const ends = timed.length === 0 ? [] : await this.#find(broker, timed, () => edges.end);
     const found = await this.#find(broker, partitions, (partition) => partition.timestamp ?? edges.end);
     for (const [at, partition] of partitions.entries()) {
-      const answer = isAbsent(found[at]) ? (ends[timed.indexOf(partition)] ?? found[at]) : found[at];
-      this.#handlePositionResult(partition, answer, ({ offset, leaderEpoch }) =>
+      const response = isAbsent(found[at]) ? (ends[timed.indexOf(partition)] ?? found[at]) : found[at];
+      this.#handlePositionResult(partition, response, ({ offset, leaderEpoch }) =>
         this.#core.locate(partition, offset, leaderEpoch),
       );
     }
@@ -209,11 +214,11 @@ export class Fetcher {
 
   #handlePositionResult<T>(
     partition: PartitionFetch,
-    answer: T | ClientError | undefined,
-    accept: (answer: T) => void,
+    response: T | ClientError | undefined,
+    accept: (response: T) => void,
   ): void {
-    if (answer instanceof ClientError) this.#core.refuse(partition, answer, this.#link.ports.clock.monotonicMs());
-    else if (answer !== undefined) accept(answer);
+    if (response instanceof ClientError) this.#core.refuse(partition, response, this.#link.ports.clock.monotonicMs());
+    else if (response !== undefined) accept(response);
   }
 
   async #refresh(): Promise<void> {
@@ -240,6 +245,6 @@ export class Fetcher {
   }
 }
 
-function isAbsent(answer: { readonly offset: number } | ClientError | undefined): boolean {
-  return answer !== undefined && !(answer instanceof ClientError) && answer.offset < 0;
+function isAbsent(response: { readonly offset: number } | ClientError | undefined): boolean {
+  return response !== undefined && !(response instanceof ClientError) && response.offset < 0;
 }

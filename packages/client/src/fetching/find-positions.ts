@@ -46,7 +46,7 @@ export async function findOffsets(
   });
   const found = new Map(
     topics.flatMap(({ name, partitions }) =>
-      partitions.map((answer) => [nameOf({ topic: name, partition: answer.partitionIndex }), answer] as const),
+      partitions.map((response) => [nameOf({ topic: name, partition: response.partitionIndex }), response] as const),
     ),
   );
   return queries.map((query) => {
@@ -78,7 +78,7 @@ export async function findEpochEnds(
   });
   const found = new Map(
     topics.flatMap(({ topic, partitions }) =>
-      partitions.map((answer) => [nameOf({ topic, partition: answer.partition }), answer] as const),
+      partitions.map((response) => [nameOf({ topic, partition: response.partition }), response] as const),
     ),
   );
   return queries.map((query) => {

@@ -1,6 +1,6 @@
 import { apis, type FetchResponse } from '@streambus/kafka';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
-import type { Lane } from '../cluster/connections.ts';
+import type { ConnectionId } from '../cluster/connections.ts';
 import { ClientError } from '../errors/client-error.ts';
 import { protocolError } from '../errors/protocol-error.ts';
 import type { FetchAction, FetchResult } from './core/fetch-core.ts';
@@ -14,7 +14,7 @@ const maxResponseBytes = 50 * 1024 * 1024;
 
 export interface FetchDependencies {
   readonly link: ClusterLink;
-  readonly lane: Lane;
+  readonly connectionId: ConnectionId;
   readonly isolationLevel: number;
   readonly rackId: string;
 }
@@ -25,7 +25,7 @@ export interface FetchDependencies {
  * @returns the results of the partitions that have changed, or the error if there is no response
  */
 export async function sendFetch(
-  { link, lane, isolationLevel, rackId }: FetchDependencies,
+  { link, connectionId, isolationLevel, rackId }: FetchDependencies,
   { broker, partitions, partitionMaxBytes, maxWaitMs }: FetchAction,
   session: FetchSession,
 ): Promise<ReadonlyMap<PartitionFetch, FetchResult> | ClientError> {
@@ -55,7 +55,7 @@ export async function sendFetch(
       forgottenTopicsData: byTopic(forgotten, ({ partition }) => partition),
     };
     const limits = hasIds ? {} : { maxVersion: lastVersionWithNames };
-    const response = await link.call({ broker }, apis.fetch, request, { lane, ...limits });
+    const response = await link.call({ broker }, apis.fetch, request, { connectionId, ...limits });
     if (session.accept(response.errorCode, response.sessionId)) return match(link, partitions, response);
     return protocolError('cannot read records', response.errorCode);
   } catch (thrown) {
@@ -71,15 +71,15 @@ function match(
   { responses }: FetchResponse,
 ): ReadonlyMap<PartitionFetch, FetchResult> {
   const asked = new Map(partitions.map((partition) => [`${partition.partition} ${partition.topic}`, partition]));
-  const answers = new Map<PartitionFetch, FetchResult>();
+  const results = new Map<PartitionFetch, FetchResult>();
   for (const { topic, topicId, partitions: found } of responses) {
     const name = topic === '' ? link.view.nameOf(topicId) : topic;
-    for (const answer of found) {
-      const partition = asked.get(`${answer.partitionIndex} ${name}`);
-      if (partition !== undefined) answers.set(partition, answer);
+    for (const response of found) {
+      const partition = asked.get(`${response.partitionIndex} ${name}`);
+      if (partition !== undefined) results.set(partition, response);
     }
   }
-  return answers;
+  return results;
 }
 
 /** A forgotten partition needs the id with which it entered the session, although its topic may have a new one. */

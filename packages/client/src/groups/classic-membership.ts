@@ -1,7 +1,7 @@
 import { errorCodes, type JoinGroupResponse } from '@streambus/kafka';
 import { Backoff, reportIfProgrammingError } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
-import type { Lane } from '../cluster/connections.ts';
+import type { ConnectionId } from '../cluster/connections.ts';
 import { retryBounds } from '../cluster/retry-deadline.ts';
 import { ClientError } from '../errors/client-error.ts';
 import type { TopicPartition } from '../records/topic-partition.ts';
@@ -89,10 +89,15 @@ export class ClassicMembership implements Membership {
   #mustJoin = true;
   #isLeaving = false;
 
-  constructor(link: ClusterLink, lane: Lane, settings: MemberSettings, owner: PartitionOwner) {
+  constructor(link: ClusterLink, connectionId: ConnectionId, settings: MemberSettings, owner: PartitionOwner) {
     this.#link = link;
     const { groupId, instanceId, rebalanceTimeoutMs, assign } = settings;
-    this.#protocol = new ClassicProtocol(link, lane, { groupId, instanceId, sessionTimeoutMs, rebalanceTimeoutMs });
+    this.#protocol = new ClassicProtocol(link, connectionId, {
+      groupId,
+      instanceId,
+      sessionTimeoutMs,
+      rebalanceTimeoutMs,
+    });
     this.#settings = settings;
     this.#owner = owner;
     this.#mayHaveInherited = instanceId !== null;

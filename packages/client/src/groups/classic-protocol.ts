@@ -1,6 +1,6 @@
 import { apis, type DescribeGroupsResponse, errorCodes, type JoinGroupResponse } from '@streambus/kafka';
 import type { CallOptions, ClusterLink, Target } from '../cluster/cluster-link.ts';
-import type { Lane } from '../cluster/connections.ts';
+import type { ConnectionId } from '../cluster/connections.ts';
 import { protocolError } from '../errors/protocol-error.ts';
 import { sendLeave } from './send-leave.ts';
 
@@ -35,15 +35,15 @@ const protocolType = 'consumer';
  */
 export class ClassicProtocol {
   readonly #link: ClusterLink;
-  readonly #lane: Lane;
+  readonly #connectionId: ConnectionId;
   readonly #settings: ClassicSettings;
   readonly #coordinator: Target;
   #memberId = '';
   #generation = -1;
 
-  constructor(link: ClusterLink, lane: Lane, settings: ClassicSettings) {
+  constructor(link: ClusterLink, connectionId: ConnectionId, settings: ClassicSettings) {
     this.#link = link;
-    this.#lane = lane;
+    this.#connectionId = connectionId;
     this.#settings = settings;
     this.#coordinator = { coordinator: 'group', key: settings.groupId };
   }
@@ -70,7 +70,9 @@ export class ClassicProtocol {
   async heartbeat(): Promise<void> {
     const { groupId, instanceId: groupInstanceId } = this.#settings;
     const request = { groupId, memberId: this.#memberId, generationId: this.#generation, groupInstanceId };
-    const { errorCode } = await this.#link.call(this.#coordinator, apis.heartbeat, request, { lane: this.#lane });
+    const { errorCode } = await this.#link.call(this.#coordinator, apis.heartbeat, request, {
+      connectionId: this.#connectionId,
+    });
     this.#throwOnError(errorCode);
   }
 
@@ -105,7 +107,10 @@ export class ClassicProtocol {
 
   /** The coordinator responds only when all members have joined. */
   get #rebalanceOptions(): CallOptions {
-    return { lane: this.#lane, timeoutMs: this.#settings.rebalanceTimeoutMs + this.#link.settings.requestTimeoutMs };
+    return {
+      connectionId: this.#connectionId,
+      timeoutMs: this.#settings.rebalanceTimeoutMs + this.#link.settings.requestTimeoutMs,
+    };
   }
 
   async #join(input: RebalanceInput): Promise<JoinGroupResponse> {

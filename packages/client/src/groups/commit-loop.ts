@@ -61,7 +61,7 @@ export class CommitLoop {
 
   /** Resolves when all processed offsets of these partitions are committed, or the partitions are lost. */
   async flush(partitions: readonly HeldPartition[]): Promise<void> {
-    while (partitions.some(({ hasNews }) => hasNews) && !this.#isStopped) {
+    while (partitions.some(({ hasChanges }) => hasChanges) && !this.#isStopped) {
       this.#timer?.cancel();
       this.#timer = undefined;
       this.schedule();
@@ -77,27 +77,27 @@ export class CommitLoop {
   }
 
   #uncommitted(): readonly HeldPartition[] {
-    return [...this.#dependencies.held()].filter(({ hasNews }) => hasNews);
+    return [...this.#dependencies.held()].filter(({ hasChanges }) => hasChanges);
   }
 
   /** @returns when the next commit may follow, in milliseconds from now */
   async #commit(): Promise<number> {
     const { link, groupId, instanceId } = this.#dependencies;
     const membership = this.#dependencies.membership();
-    const news: HeldPosition[] = [];
+    const changed: HeldPosition[] = [];
     for (const held of this.#uncommitted()) {
       const { topic, partition, progress } = held;
       const next = progress.position;
       if (next === undefined) continue;
       // The offsets of a deleted topic would be wrong for a new topic with the same name.
       if (isOutdated(link.view, topic, next.topicId)) held.committed = next;
-      else news.push({ held, topic, partition, next });
+      else changed.push({ held, topic, partition, next });
     }
-    if (membership === undefined || news.length === 0) return 0;
+    if (membership === undefined || changed.length === 0) return 0;
     const { identity } = membership;
     try {
-      const refused = await commitPositions(link, groupId, instanceId, identity, news);
-      for (const position of news) if (!refused.has(position)) accept(position);
+      const refused = await commitPositions(link, groupId, instanceId, identity, changed);
+      for (const position of changed) if (!refused.has(position)) accept(position);
       const missing = [...refused].filter(([, { code }]) => code === 'CLIENT_TOPIC_MISSING').map(([each]) => each);
       if (missing.length > 0) await this.#handleMissingTopics(missing);
       for (const error of refused.values()) throw error;

@@ -378,7 +378,7 @@ export class GroupConsumer implements Subscriber, Closable {
   loseAll(): void {
     const lost = [...this.partitions];
     if (this.#state === 'closing' && !this.options.isTransactional)
-      this.#shutdown.noteUncommitted(lost.filter(({ hasNews }) => hasNews));
+      this.#shutdown.noteUncommitted(lost.filter(({ hasChanges }) => hasChanges));
     this.#rebalancing.lose(lost);
   }
 
@@ -473,7 +473,7 @@ export class GroupConsumer implements Subscriber, Closable {
   async #commit(partitions: readonly HeldPartition[]): Promise<void> {
     if (this.options.isTransactional) return;
     for (const { seekCheck, isLost } of partitions) if (seekCheck !== undefined && !isLost) await seekCheck;
-    if (!partitions.some(({ hasNews }) => hasNews)) return;
+    if (!partitions.some(({ hasChanges }) => hasChanges)) return;
     if (this.#shutdown.flushed !== undefined) await this.#shutdown.flushed;
     await this.#commits.flush(partitions);
   }

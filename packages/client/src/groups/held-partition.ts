@@ -89,7 +89,7 @@ export class HeldPartition implements TopicPartition {
     return this.sought === undefined && this.fallback === undefined && !startsAtTimestamp;
   }
 
-  get hasNews(): boolean {
+  get hasChanges(): boolean {
     const { position } = this.progress;
     return !this.isLost && position !== undefined && position !== this.committed;
   }

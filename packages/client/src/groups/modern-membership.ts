@@ -1,7 +1,7 @@
 import { apis, type ConsumerGroupHeartbeatResponse, errorCodes } from '@streambus/kafka';
 import { Backoff, fallbackTo, randomUuid } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
-import type { Lane } from '../cluster/connections.ts';
+import type { ConnectionId } from '../cluster/connections.ts';
 import { retryBounds } from '../cluster/retry-deadline.ts';
 import { ClientError } from '../errors/client-error.ts';
 import { protocolError } from '../errors/protocol-error.ts';
@@ -36,7 +36,7 @@ const unreleasedMs = 120_000;
 /** Membership in a group whose coordinator assigns the partitions (KIP-848). */
 export class ModernMembership implements Membership {
   readonly #link: ClusterLink;
-  readonly #lane: Lane;
+  readonly #connectionId: ConnectionId;
   readonly #settings: MemberSettings;
   readonly #owner: PartitionOwner;
   readonly #pause: Pause;
@@ -60,9 +60,9 @@ export class ModernMembership implements Membership {
   #isBeating = false;
   #isLeaving = false;
 
-  constructor(link: ClusterLink, lane: Lane, settings: MemberSettings, owner: PartitionOwner) {
+  constructor(link: ClusterLink, connectionId: ConnectionId, settings: MemberSettings, owner: PartitionOwner) {
     this.#link = link;
-    this.#lane = lane;
+    this.#connectionId = connectionId;
     this.#settings = settings;
     this.#owner = owner;
     this.#pause = new Pause(link.ports.clock);
@@ -107,14 +107,14 @@ export class ModernMembership implements Membership {
 
   /** @returns when to send the next heartbeat, in milliseconds from now */
   async #beat(): Promise<number> {
-    const news = this.#epoch === 0 ? 'all' : this.#pendingUpdate;
+    const pendingChanges = this.#epoch === 0 ? 'all' : this.#pendingUpdate;
     this.#pendingUpdate = undefined;
     const { rack, rebalanceTimeoutMs, topics } = this.#settings;
     const all = { rebalanceTimeoutMs, subscribedTopicNames: topics, rackId: rack === '' ? null : rack };
     const partitions = {
       topicPartitions: this.#epoch === 0 ? [] : byTopicId(this.#owned.values(), ({ partition }) => partition),
     };
-    const fields = { ...(news === 'all' && all), ...(news !== undefined && partitions) };
+    const fields = { ...(pendingChanges === 'all' && all), ...(pendingChanges !== undefined && partitions) };
     try {
       const heartbeat = this.#call({ memberEpoch: this.#epoch, ...fields });
       const response = await watchSession(this.#link.ports.clock, this.#expiresAtMs, heartbeat, () => {
@@ -140,21 +140,21 @@ export class ModernMembership implements Membership {
     const { groupId, instanceId } = this.#settings;
     const target = { coordinator: 'group', key: groupId } as const;
     const request = { groupId, memberId: this.#memberId, instanceId, ...fields };
-    return this.#link.call(target, apis.consumerGroupHeartbeat, request, { lane: this.#lane });
+    return this.#link.call(target, apis.consumerGroupHeartbeat, request, { connectionId: this.#connectionId });
   }
 
-  #handleResponse({ errorCode, errorMessage, ...answer }: ConsumerGroupHeartbeatResponse): number {
+  #handleResponse({ errorCode, errorMessage, ...response }: ConsumerGroupHeartbeatResponse): number {
     if (this.#isLeaving) return 0;
     if (errorCode !== 0) return this.#handleError(errorCode, errorMessage);
     this.#owner.onContact();
     this.#unreleasedSinceMs = undefined;
-    this.#memberId = answer.memberId ?? this.#memberId;
-    this.#epoch = answer.memberEpoch;
-    const intervalMs = answer.heartbeatIntervalMs || defaultIntervalMs;
+    this.#memberId = response.memberId ?? this.#memberId;
+    this.#epoch = response.memberEpoch;
+    const intervalMs = response.heartbeatIntervalMs || defaultIntervalMs;
     // The coordinator does not tell its session timeout. A long interval implies a long one.
     this.#expiresAtMs = this.#link.ports.clock.monotonicMs() + Math.max(sessionTimeoutMs, 3 * intervalMs);
-    if (answer.assignment !== null) {
-      const { target, unknown } = this.#read(answer.assignment.topicPartitions);
+    if (response.assignment !== null) {
+      const { target, unknown } = this.#read(response.assignment.topicPartitions);
       if (unknown.length > 0) return Math.min(this.#learnTopics(unknown, target), intervalMs);
       this.#target = target;
       void this.#reconcile();

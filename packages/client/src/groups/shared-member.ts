@@ -1,7 +1,7 @@
 import { apis } from '@streambus/kafka';
 import { fallbackTo } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
-import type { Lane } from '../cluster/connections.ts';
+import type { ConnectionId } from '../cluster/connections.ts';
 import { ClientError } from '../errors/client-error.ts';
 import type { TopicPartition } from '../records/topic-partition.ts';
 import { ClassicMembership } from './classic-membership.ts';
@@ -39,7 +39,7 @@ export class SharedMember implements PartitionOwner {
   /** Set while the coordinator is unreachable. */
   contactError: ClientError | undefined;
   readonly #link: ClusterLink;
-  readonly #lane: Lane;
+  readonly #connectionId: ConnectionId;
   readonly #options: GroupConsumerOptions;
   readonly #unregister: () => void;
   readonly #subscribers = new Set<Subscriber>();
@@ -53,7 +53,7 @@ export class SharedMember implements PartitionOwner {
 
   private constructor(link: ClusterLink, options: GroupConsumerOptions, unregister: () => void) {
     this.#link = link;
-    this.#lane = link.openLane('group');
+    this.#connectionId = link.reserveConnection('group');
     this.#options = options;
     this.#unregister = unregister;
   }
@@ -103,7 +103,7 @@ export class SharedMember implements PartitionOwner {
     if (this.#subscribers.size > 0) return this.update();
     this.#end();
     await Promise.race([this.#membership?.leave().catch(fallbackTo(undefined)), due]);
-    this.#link.closeLane(this.#lane);
+    this.#link.releaseConnection(this.#connectionId);
   }
 
   assign(partitions: readonly TopicPartition[]): void {
@@ -196,7 +196,7 @@ export class SharedMember implements PartitionOwner {
 
   async #takePart(Protocol: typeof ModernMembership | typeof ClassicMembership): Promise<void> {
     if (this.#isOver) return;
-    this.#membership = new Protocol(this.#link, this.#lane, this.#settings(), this);
+    this.#membership = new Protocol(this.#link, this.#connectionId, this.#settings(), this);
     await this.#membership.run();
   }
 

@@ -325,8 +325,12 @@ export class Producer {
       if (codec === undefined) return encodeWith(batch);
       return compressAhead(batch, codec, this.#link).then((ahead) => encodeWith(batch, ahead));
     };
-    const endWatch = watchBroker(this.#link, { broker: request.broker, lane: 'requests', led: request.batches });
-    const answers = await sendProduce(this.#link, request, {
+    const endWatch = watchBroker(this.#link, {
+      broker: request.broker,
+      connectionId: 'requests',
+      led: request.batches,
+    });
+    const responses = await sendProduce(this.#link, request, {
       encode,
       delays: this.delays,
       transaction: this.#transaction,
@@ -335,7 +339,7 @@ export class Producer {
     endWatch();
     this.#core.endRequest(request.broker);
     const nowMs = this.#link.ports.clock.monotonicMs();
-    for (const [batch, answer] of answers) this.#core.answer(batch, answer, nowMs);
+    for (const [batch, response] of responses) this.#core.handleResponse(batch, response, nowMs);
     this.#run();
     if (this.#core.noteDelivered(request)) this.#schedule();
   }

@@ -113,16 +113,16 @@ function match<Receipt>(
   const found = new Map<string, PartitionResponse>();
   for (const { name, topicId, partitionResponses } of responses) {
     const topic = name === '' ? link.view.nameOf(topicId) : name;
-    for (const answer of partitionResponses) found.set(`${topic} ${answer.index}`, answer);
+    for (const response of partitionResponses) found.set(`${topic} ${response.index}`, response);
   }
   return new Map(
     batches.map((batch): [Batch<Receipt>, BatchResult] => {
-      const answer = found.get(`${batch.topic} ${batch.partition}`);
-      if (answer === undefined) return [batch, { lost: unanswered(batch) }];
-      const { errorCode, baseOffset, logAppendTimeMs, errorMessage, recordErrors, currentLeader } = answer;
+      const response = found.get(`${batch.topic} ${batch.partition}`);
+      if (response === undefined) return [batch, { lost: unanswered(batch) }];
+      const { errorCode, baseOffset, logAppendTimeMs, errorMessage, recordErrors, currentLeader } = response;
       if (errorCode === 0) {
-        link.ports.onProduced?.(batch.topic, batch.partition, answer);
-        return [batch, { baseOffset, appendTimeMs: logAppendTimeMs, duplicates: answer.duplicateRecords }];
+        link.ports.onProduced?.(batch.topic, batch.partition, response);
+        return [batch, { baseOffset, appendTimeMs: logAppendTimeMs, duplicates: response.duplicateRecords }];
       }
       link.view.learnLeader(batch.topic, batch.partition, currentLeader, nodeEndpoints);
       const refused = new Map(recordErrors.map((error) => [error.batchIndex, error.batchIndexErrorMessage]));

@@ -25,7 +25,8 @@ export class JobTransport {
   ): Promise<Result> {
     const call: AdminTransport['call'] = (target, api, request, limits) => {
       const send = (): ReturnType<typeof fallback.call<typeof api>> => fallback.call(target, api, request, limits);
-      if (api.key === manageQueue.key) return this.#link.call(target, api, request, { ...limits, lane: 'jobs' });
+      if (api.key === manageQueue.key)
+        return this.#link.call(target, api, request, { ...limits, connectionId: 'jobs' });
       return api.key === apis.metadata.key ? this.#shareMetadata(send) : send();
     };
     try {

@@ -57,9 +57,9 @@ export async function findPlaces(
         return { topic, partition, leaderEpoch, timestamp };
       });
       const found = await findOffsets(link, broker, queries, isolationLevel);
-      for (const [at, answer] of found.entries()) {
-        if (answer instanceof ClientError) failure = answer;
-        else places.set(group[at] ?? 0, answer.offset);
+      for (const [at, response] of found.entries()) {
+        if (response instanceof ClientError) failure = response;
+        else places.set(group[at] ?? 0, response.offset);
       }
     }
     if (failure !== undefined) throw failure;

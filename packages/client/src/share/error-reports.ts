@@ -58,11 +58,11 @@ export class ErrorReports {
     const reason = typeof cause === 'string' ? cause : messageOf(cause);
     const isAccepted = settledAs === acknowledgeTypes.accept;
     const isRejected = settledAs === acknowledgeTypes.reject;
-    const isGivenUp = isRejected || (!isAccepted && this.#isLast(record));
+    const isArchived = isRejected || (!isAccepted && this.#isLast(record));
     const after = isAccepted ? ', after accepting it' : isRejected ? ', after rejecting it' : '';
     const message = `the handler failed for ${nameOf(record)} in ${this.#describeDelivery(record)}${after}: ${reason}`;
     this.#report(
-      new ShareError(isGivenUp ? 'SHARE_GIVEN_UP' : 'SHARE_HANDLER_FAILED', message, { cause, records: [record] }),
+      new ShareError(isArchived ? 'SHARE_GIVEN_UP' : 'SHARE_HANDLER_FAILED', message, { cause, records: [record] }),
     );
   }
 

@@ -85,7 +85,7 @@ export class Membership {
     const { link, groupId, memberId, topics } = this.#options;
     // A failed heartbeat may have changed the assignment, which Apache Kafka repeats only for a full request.
     const isFull = this.#epoch === 0 || this.contactError !== undefined;
-    const answer = await link.callCoordinator(apis.shareGroupHeartbeat, {
+    const response = await link.callCoordinator(apis.shareGroupHeartbeat, {
       groupId,
       memberId,
       memberEpoch: this.#epoch,
@@ -93,15 +93,15 @@ export class Membership {
       wantsAllPartitions: true,
     });
     if (this.#stop.signal.aborted) return 0;
-    const { errorCode } = answer;
+    const { errorCode } = response;
     if (lostMembership.has(errorCode) || (errorCode === errorCodes.GROUP_ID_NOT_FOUND && this.#epoch > 0)) {
       await this.#options.beforeRejoin?.();
       this.#epoch = 0;
       return 0;
     }
-    if (errorCode !== 0) this.#refuse(answer);
-    this.#epoch = answer.memberEpoch;
-    return this.#handleResponse(answer);
+    if (errorCode !== 0) this.#refuse(response);
+    this.#epoch = response.memberEpoch;
+    return this.#handleResponse(response);
   }
 
   #handleResponse({ assignment, heartbeatIntervalMs }: ShareGroupHeartbeatResponse): number {

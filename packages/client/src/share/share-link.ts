@@ -87,9 +87,9 @@ export class ShareLink {
 
   async #call<A extends Api>(target: Target, api: A, request: RequestInputOf<A>): Promise<ResponseOf<A>> {
     try {
-      const answer = await this.#cluster.call(target, api, request);
+      const response = await this.#cluster.call(target, api, request);
       this.#onContact();
-      return answer;
+      return response;
     } catch (thrown) {
       throw toShareError(thrown);
     }

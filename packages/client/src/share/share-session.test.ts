@@ -54,7 +54,7 @@ it('renews each lock once while the broker does not answer', async () => {
   const fetched = { partitionIndex: 0, errorCode: 0, acknowledgeErrorCode: 0, records, acquiredRecords };
   let fetches = 0;
   const sent: unknown[] = [];
-  const firstAnswer = defer<ShareAcknowledgeResponse>();
+  const firstResponse = defer<ShareAcknowledgeResponse>();
   const connection = {
     address: '127.0.0.1:9092',
     isClosed: false,
@@ -64,7 +64,7 @@ it('renews each lock once while the broker does not answer', async () => {
         return { ...healthy, acquisitionLockTimeoutMs: 1000, responses: [{ topicId, partitions: [fetched] }] };
       if (api === apis.shareAcknowledge) {
         sent.push(request.topics[0]?.partitions[0]?.acknowledgementBatches);
-        if (sent.length === 1) return firstAnswer.promise;
+        if (sent.length === 1) return firstResponse.promise;
       }
       return new Promise(() => {});
     },
@@ -80,7 +80,7 @@ it('renews each lock once while the broker does not answer', async () => {
     currentLeader: { leaderId: 1, leaderEpoch: 0 },
   };
   const responses = [{ topicId, partitions: [accepted] }];
-  firstAnswer.resolve({ ...healthy, acquisitionLockTimeoutMs: 1000, responses, nodeEndpoints: [] });
+  firstResponse.resolve({ ...healthy, acquisitionLockTimeoutMs: 1000, responses, nodeEndpoints: [] });
   await clock.advance(10);
   expect(sent).toMatchObject([
     [{ firstOffset: 0, lastOffset: 0, acknowledgeTypes: [1] }],

@@ -69,8 +69,8 @@ export class TransactionCoordinator {
     };
     return this.#retry('add partitions to the transaction of', async (what) => {
       const limits = { maxVersion: lastClientVersion };
-      const answer = await this.#link.call(this.#target, apis.addPartitionsToTxn, request, limits);
-      const codes = answer.resultsByTopicV3AndBelow.flatMap(({ resultsByPartition }) =>
+      const response = await this.#link.call(this.#target, apis.addPartitionsToTxn, request, limits);
+      const codes = response.resultsByTopicV3AndBelow.flatMap(({ resultsByPartition }) =>
         resultsByPartition.map(({ partitionErrorCode }) => partitionErrorCode),
       );
       // If one partition is refused, the others have this code, which does not say why.
@@ -98,10 +98,10 @@ export class TransactionCoordinator {
     let mayBeCommitted = false;
     const attempt = async (what: string): Promise<ProducerIdentity> => {
       const limits = this.#isImplicit ? {} : { maxVersion: lastExplicitEnd };
-      const answer = await this.#link.call(this.#target, apis.endTxn, request, limits);
-      requireSuccess(what, this.transactionalId, answer.errorCode);
-      if (answer.producerId < 0) return producer;
-      return { producerId: answer.producerId, producerEpoch: answer.producerEpoch };
+      const response = await this.#link.call(this.#target, apis.endTxn, request, limits);
+      requireSuccess(what, this.transactionalId, response.errorCode);
+      if (response.producerId < 0) return producer;
+      return { producerId: response.producerId, producerEpoch: response.producerEpoch };
     };
     try {
       return await this.#retry(committed ? 'commit the transaction of' : 'abort the transaction of', (what) =>

@@ -72,8 +72,8 @@ export class FakeCluster {
     await this.#listener?.close();
   }
 
-  override<A extends Api>(api: A, answer: (request: RequestOf<A>) => ResponseInputOf<A> | 'drop' | undefined): void {
-    this.overrides.set(api.name, answer as (request: unknown) => object | 'drop' | undefined);
+  override<A extends Api>(api: A, respond: (request: RequestOf<A>) => ResponseInputOf<A> | 'drop' | undefined): void {
+    this.overrides.set(api.name, respond as (request: unknown) => object | 'drop' | undefined);
   }
 
   #accept(connection: Connection): void {
@@ -93,13 +93,13 @@ export class FakeCluster {
     if (api === undefined) throw new Error(`there is no API ${apiKey}`);
     const request = decodeRequest(api, apiVersion, frame, bodyStart);
     this.requests.push({ api: api.name, version: apiVersion });
-    const answer = this.overrides.get(api.name)?.(request) ?? this.#answer(api, request);
-    if (answer === 'drop') connection.destroy();
+    const response = this.overrides.get(api.name)?.(request) ?? this.#respond(api, request);
+    if (response === 'drop') connection.destroy();
     else if (!this.#isHanging)
-      connection.write(encodeResponse(api, apiVersion, correlationId, answer as ResponseInputOf<Api>));
+      connection.write(encodeResponse(api, apiVersion, correlationId, response as ResponseInputOf<Api>));
   }
 
-  #answer(api: Api, request: unknown): object {
+  #respond(api: Api, request: unknown): object {
     if (api === apis.apiVersions) return { errorCode: 0, apiKeys: apiVersionsRows(served) };
     if (api === apis.metadata) return this.#metadata(request as RequestOf<typeof apis.metadata>);
     if (api === apis.initProducerId)

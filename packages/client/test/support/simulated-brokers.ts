@@ -115,16 +115,16 @@ export class SimulatedBrokers {
     const chance = this.#isHealed ? 100 : random.below(100);
     if (chance < 2) connection.destroy();
     if (!broker.connections.has(connection) || chance < 2) return;
-    const answer = await this.#answer(broker, api, decodeRequest(api, apiVersion, frame, bodyStart));
+    const response = await this.#respond(broker, api, decodeRequest(api, apiVersion, frame, bodyStart));
     await delay(clock, random.below(chance < 5 ? 2000 : 10));
     if (chance === 10) connection.destroy();
     else if (broker.connections.has(connection))
       connection.write(
-        encodeResponse(api, apiVersion, correlationId, { throttleTimeMs: 0, ...answer } as ResponseInputOf<Api>),
+        encodeResponse(api, apiVersion, correlationId, { throttleTimeMs: 0, ...response } as ResponseInputOf<Api>),
       );
   }
 
-  async #answer({ id }: Broker, api: Api, request: unknown): Promise<object> {
+  async #respond({ id }: Broker, api: Api, request: unknown): Promise<object> {
     if (api === apis.apiVersions) return { errorCode: 0, apiKeys: apiVersionsRows(served) };
     if (api === apis.metadata) return this.#metadata();
     if (api === apis.initProducerId) return { errorCode: 0, producerId: 1000 + this.#producers++, producerEpoch: 0 };
@@ -226,10 +226,10 @@ export class SimulatedBrokers {
         };
       }),
     }));
-    const hasNews = responses.some(({ partitions }) =>
+    const hasChanges = responses.some(({ partitions }) =>
       partitions.some(({ errorCode, records }) => errorCode !== 0 || (records?.length ?? 0) > 0),
     );
-    if (!hasNews) await delay(this.#parts.clock, 200);
+    if (!hasChanges) await delay(this.#parts.clock, 200);
     return { errorCode: 0, sessionId: 0, responses };
   }
 

@@ -165,7 +165,7 @@ function maxTogether(deliveryCount: number, deliveryCountLimit: number): number 
 /** Finishes offsets that have no records for members. */
 function skip(runs: RecordRuns, firstOffset: number, lastOffset: number): void {
   if (firstOffset > lastOffset) return;
-  const status = { ...untouched, state: recordStates.givenUp, isChanged: true };
+  const status = { ...untouched, state: recordStates.archived, isChanged: true };
   const { endOffset } = runs;
   for (const run of runs.between(firstOffset, lastOffset)) {
     if (run.state === recordStates.available) runs.set(run.firstOffset, run.lastOffset, status);

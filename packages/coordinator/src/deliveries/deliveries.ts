@@ -175,7 +175,7 @@ export class Deliveries {
       for (const run of this.#runs.between(Math.max(firstOffset, this.#startOffset), lastOffset)) {
         const isOwn = run.state === recordStates.acquired && run.memberId === memberId;
         // Members acknowledge offsets without a record as gaps, which this broker may already have finished.
-        const isKnownGap = type === acknowledgeTypes.gap && run.state === recordStates.givenUp;
+        const isKnownGap = type === acknowledgeTypes.gap && run.state === recordStates.archived;
         if (isOwn) parts.push({ run, type, source });
         else if (!isKnownGap) return 'INVALID_RECORD_STATE';
       }
@@ -380,7 +380,7 @@ export class Deliveries {
   }
 
   #giveUp(firstOffset: number, lastOffset: number): void {
-    this.#runs.set(firstOffset, lastOffset, { ...untouched, state: recordStates.givenUp, isChanged: true });
+    this.#runs.set(firstOffset, lastOffset, { ...untouched, state: recordStates.archived, isChanged: true });
   }
 
   #advance(): void {

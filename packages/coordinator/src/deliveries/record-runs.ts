@@ -2,11 +2,11 @@ import { lowerBound } from '@streambus/runtime';
 import type { ShareStateBatch } from '../api/share-state.ts';
 
 /**
- * The states of a record, numbered as in Kafka. A rejected record (`refused`) is archived (`givenUp`) once the
+ * The states of a record, numbered as in Kafka. A rejected record (`refused`) is archived (`archived`) once the
  * dead-letter queue has it. Until then it is stored like an acquired record: as available, with the delivery
  * counted. Kafka has no `delayed` state: such a record waits for the end of its backoff, and holds no lock.
  */
-export const recordStates = { available: 0, acquired: 1, accepted: 2, refused: 3, givenUp: 4, delayed: 5 } as const;
+export const recordStates = { available: 0, acquired: 1, accepted: 2, refused: 3, archived: 4, delayed: 5 } as const;
 
 /**
  * When the current delivery of an acquired record counts as an attempt:
@@ -53,7 +53,7 @@ export const untouched: RecordStatus = {
 };
 
 export function isFinished({ state }: Pick<RecordRun, 'state'>): boolean {
-  return state === recordStates.accepted || state === recordStates.givenUp;
+  return state === recordStates.accepted || state === recordStates.archived;
 }
 
 /**
@@ -266,7 +266,7 @@ function isSameStatus(a: RecordStatus, b: RecordStatus): boolean {
 
 function storedForm(run: RecordRun, wallClockOffsetMs: number | undefined): ShareStateBatch {
   const { firstOffset, lastOffset, state, crashes } = run;
-  const deliveryState = state === recordStates.accepted || state === recordStates.givenUp ? state : 0;
+  const deliveryState = state === recordStates.accepted || state === recordStates.archived ? state : 0;
   const deliveryCount = run.counting === 'always' ? run.deliveryCount : run.deliveryCount - 1;
   const batch = { firstOffset, lastOffset, deliveryState, deliveryCount } as const;
   if (crashes > 0) return wallClockOffsetMs === undefined ? batch : { ...batch, isSuspect: true };

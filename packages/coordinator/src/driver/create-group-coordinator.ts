@@ -294,9 +294,9 @@ class DrivenGroupCoordinator implements GroupCoordinator {
     input: Input,
   ): Promise<Response> {
     const token = this.#responses.nextToken();
-    const answered = open.begin(token, signal, () => driver.cancel(token));
+    const response = open.begin(token, signal, () => driver.cancel(token));
     driver.run((core, moment) => input(core, token, moment));
-    return answered;
+    return response;
   }
 
   #onDue(): void {

@@ -35,7 +35,7 @@ export class OpenCalls<Response> {
     return promise;
   }
 
-  answer(token: CallToken, response: Response): void {
+  respond(token: CallToken, response: Response): void {
     const call = this.#calls.get(token);
     assert(call !== undefined, () => `response to call ${token}, which is not waiting`);
     this.#calls.delete(token);

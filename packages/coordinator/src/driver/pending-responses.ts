@@ -9,7 +9,7 @@ import type {
   OffsetDeleteResponse,
   SyncGroupResponse,
 } from '../api/requests.ts';
-import type { AnswerEffect, CallToken } from '../state/effects.ts';
+import type { CallToken, ResponseEffect } from '../state/effects.ts';
 import { OpenCalls } from './open-calls.ts';
 
 /** Limits the work per event loop turn: each response is encoded and sent, and a rebalance completes all at once. */
@@ -47,37 +47,37 @@ export class PendingResponses {
     return ++this.#lastToken as CallToken;
   }
 
-  deliver(effect: AnswerEffect): void {
+  deliver(effect: ResponseEffect): void {
     switch (effect.api) {
       case 'JoinGroup':
-        this.joins.answer(effect.token, effect.response);
+        this.joins.respond(effect.token, effect.response);
         return;
       case 'SyncGroup':
-        this.syncs.answer(effect.token, effect.response);
+        this.syncs.respond(effect.token, effect.response);
         return;
       case 'Heartbeat':
-        this.heartbeats.answer(effect.token, effect.response);
+        this.heartbeats.respond(effect.token, effect.response);
         return;
       case 'LeaveGroup':
-        this.leaves.answer(effect.token, effect.response);
+        this.leaves.respond(effect.token, effect.response);
         return;
       case 'OffsetCommit':
-        this.commits.answer(effect.token, effect.response);
+        this.commits.respond(effect.token, effect.response);
         return;
       case 'OffsetDelete':
-        this.offsetDeletes.answer(effect.token, effect.response);
+        this.offsetDeletes.respond(effect.token, effect.response);
         return;
       case 'DeleteGroup':
-        this.groupDeletes.answer(effect.token, effect.response);
+        this.groupDeletes.respond(effect.token, effect.response);
         return;
       case 'EndTransaction':
-        this.transactionEnds.answer(effect.token, effect.response);
+        this.transactionEnds.respond(effect.token, effect.response);
         return;
       case 'ForgetTopics':
-        this.forgottenTopics.answer(effect.token, effect.response);
+        this.forgottenTopics.respond(effect.token, effect.response);
         return;
       case 'managed':
-        this.managed.answer(effect.token, effect.response);
+        this.managed.respond(effect.token, effect.response);
         return;
     }
   }

@@ -28,15 +28,15 @@ describe('SyncGroup', () => {
     expect(summary(effects)).toEqual(['append 1']);
     expect(fixture.state).toBe('CompletingRebalance');
     const response = { error: 'NONE', protocolType: 'consumer', protocolName: 'range' };
-    const answers = fixture.store(effects);
-    expect(answers).toHaveLength(2);
-    expect(answers).toContainEqual({
+    const responses = fixture.store(effects);
+    expect(responses).toHaveLength(2);
+    expect(responses).toContainEqual({
       type: 'answer',
       api: 'SyncGroup',
       token: followerToken,
       response: { ...response, assignment: bytes('2,3') },
     });
-    expect(answers).toContainEqual({
+    expect(responses).toContainEqual({
       type: 'answer',
       api: 'SyncGroup',
       token: fixture.lastToken,
@@ -82,9 +82,9 @@ describe('SyncGroup', () => {
       const [leader, follower] = twoMembers(fixture);
       fixture.sync({ memberId: follower });
       const effects = fixture.sync({ memberId: leader });
-      const answers = end === 'fail' ? fixture.fail(effects) : fixture.advance(5000);
+      const responses = end === 'fail' ? fixture.fail(effects) : fixture.advance(5000);
       const unavailable = 'SyncGroup COORDINATOR_NOT_AVAILABLE';
-      expect(summary(answers)).toEqual([unavailable, unavailable, 'rebalance: assignmentFailed']);
+      expect(summary(responses)).toEqual([unavailable, unavailable, 'rebalance: assignmentFailed']);
       expect(fixture.state).toBe('PreparingRebalance');
       if (end === 'timeout') expect(fixture.store(effects)).toEqual([]);
       expect(fixture.state).toBe('PreparingRebalance');

@@ -111,13 +111,13 @@ function checkCapacity(
   const addedBytes = protocolBytes(request.protocols) - (member === undefined ? 0 : protocolBytes(member.protocols));
   if (group.memberBytes + addedBytes > maxMetadataBytesPerGroup) return 'GROUP_MAX_SIZE_REACHED';
   if (!mayHold(state, addedBytes)) return 'COORDINATOR_NOT_AVAILABLE';
-  if (hasRoom(group, member, memberId, maxMembersPerGroup)) return 'NONE';
+  if (hasCapacity(group, member, memberId, maxMembersPerGroup)) return 'NONE';
   if (member !== undefined && member.memberId === memberId) extractMember(state, group, member);
   maybeCompleteRebalance(turn, group);
   return 'GROUP_MAX_SIZE_REACHED';
 }
 
-function hasRoom(group: Group, member: Member | undefined, memberId: string, maxMembers: number): boolean {
+function hasCapacity(group: Group, member: Member | undefined, memberId: string, maxMembers: number): boolean {
   if (memberId === '' && member === undefined && group.pendingMembers.size >= maxMembers) return false;
   switch (group.state) {
     case 'Empty':

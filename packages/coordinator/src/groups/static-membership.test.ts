@@ -9,10 +9,10 @@ describe('static membership (KIP-345)', () => {
     const oldId = fixture.stableGroup(instance);
     const effects = fixture.join({ apiVersion: 8, ...instance });
     expect(summary(effects)).toEqual(['append 1']);
-    const answers = fixture.store(effects);
-    const newId = joinResponses(answers)[0]?.memberId ?? '';
+    const responses = fixture.store(effects);
+    const newId = joinResponses(responses)[0]?.memberId ?? '';
     expect(newId).not.toBe(oldId);
-    expect(joinResponses(answers)).toEqual([
+    expect(joinResponses(responses)).toEqual([
       {
         error: 'NONE',
         generationId: 1,
@@ -56,8 +56,8 @@ describe('static membership (KIP-345)', () => {
   it('the old place stays when the new one cannot be stored', () => {
     const fixture = new CoreFixture();
     const oldId = fixture.stableGroup(instance);
-    const answers = fixture.fail(fixture.join(instance));
-    expect(summary(answers)).toEqual(['JoinGroup COORDINATOR_NOT_AVAILABLE']);
+    const responses = fixture.fail(fixture.join(instance));
+    expect(summary(responses)).toEqual(['JoinGroup COORDINATOR_NOT_AVAILABLE']);
     expect(summary(fixture.heartbeat(oldId, 1, 'instance'))).toEqual(['Heartbeat NONE']);
     expect(fixture.core.describe('group').members).toMatchObject([
       { memberId: oldId, assignment: bytes(`all of ${oldId}`) },
@@ -102,8 +102,8 @@ describe('static membership (KIP-345)', () => {
     const fixture = new CoreFixture();
     const staticId = fixture.stableGroup({ ...instance, rebalanceTimeoutMs: 3000, sessionTimeoutMs: 30_000 });
     fixture.join({ apiVersion: 3, rebalanceTimeoutMs: 3000 });
-    const answers = joinResponses(fixture.advance(3000));
-    expect(answers.flatMap(({ members }) => members.map(({ memberId }) => memberId))).toContain(staticId);
+    const responses = joinResponses(fixture.advance(3000));
+    expect(responses.flatMap(({ members }) => members.map(({ memberId }) => memberId))).toContain(staticId);
     expect(summary(fixture.heartbeat(staticId, 1, 'instance'))).toEqual(['Heartbeat ILLEGAL_GENERATION']);
   });
 

@@ -2,7 +2,7 @@ import type { GroupErrorName } from '../api/errors.ts';
 import type { OffsetsRecord } from '../api/offsets-log.ts';
 import { recordTypes } from '../records/schemas.ts';
 import { setDurableMetadata } from '../state/durable-metadata.ts';
-import type { AnswerEffect, CallToken } from '../state/effects.ts';
+import type { CallToken, ResponseEffect } from '../state/effects.ts';
 import type { Group } from '../state/group.ts';
 import { append, type PartitionState, type Turn } from '../state/partition-state.ts';
 import type { ManagedContinuation } from '../state/pending-append.ts';
@@ -14,8 +14,8 @@ const retryDelayMs = 250;
 export interface ChangeResponse {
   readonly token: CallToken;
   /** The response to send when this change and all earlier ones are durable. */
-  readonly stored: AnswerEffect;
-  failed(error: GroupErrorName): AnswerEffect;
+  readonly stored: ResponseEffect;
+  failed(error: GroupErrorName): ResponseEffect;
   /** Called when `stored` is given after an append. */
   onStored?(nowMs: number): void;
 }

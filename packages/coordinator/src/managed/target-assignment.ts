@@ -1,6 +1,6 @@
 import type { OffsetsRecord } from '../api/offsets-log.ts';
 import { Deadline } from '../state/deadlines.ts';
-import type { AnswerEffect, CallToken } from '../state/effects.ts';
+import type { CallToken, ResponseEffect } from '../state/effects.ts';
 import type { Group, RunningAssignment, WaitingHeartbeat } from '../state/group.ts';
 import type { ManagedGroup, ManagedType } from '../state/managed-group.ts';
 import { notice, type Turn } from '../state/partition-state.ts';
@@ -80,9 +80,9 @@ export interface HandledHeartbeat {
   readonly request: { readonly memberId: string; readonly memberEpoch: number };
   readonly memberEpoch: number;
   /** Whether the response has a new assignment or anything else that the client must receive. */
-  readonly hasNews: boolean;
+  readonly hasChanges: boolean;
   /** The response to send if the partition is unloaded. */
-  readonly refusal: AnswerEffect;
+  readonly refusal: ResponseEffect;
 }
 
 /**
@@ -90,11 +90,11 @@ export interface HandledHeartbeat {
  * the member would learn of the assignment only with its next heartbeat. Returns whether it waits.
  */
 export function waitForAssignment({ state }: Turn, { assigning }: Group, heartbeat: HandledHeartbeat): boolean {
-  const { token, request, memberEpoch, hasNews, refusal } = heartbeat;
+  const { token, request, memberEpoch, hasChanges, refusal } = heartbeat;
   if (assigning === undefined || assigning.waiting !== undefined || memberEpoch < 0) return false;
   // When its request is handled again, a joining member receives everything; other members receive only the changes
   // since then.
-  if (request.memberEpoch !== 0 && (hasNews || memberEpoch !== request.memberEpoch)) return false;
+  if (request.memberEpoch !== 0 && (hasChanges || memberEpoch !== request.memberEpoch)) return false;
   assigning.waiting = { type: assigning.managed.type, token, request };
   state.waiters.set(token, { kind: 'target', refusal });
   return true;

@@ -43,16 +43,16 @@ export function commitTo(
   transaction: OffsetsTransaction | undefined,
 ): void {
   if (typeof group === 'string') {
-    answer(turn, token, commitError(request, group));
+    respond(turn, token, commitError(request, group));
     return;
   }
   const { entries, response, addedBytes } = checkEntries(turn, offsetsOf(group, transaction), request);
   if (entries.length === 0) {
-    answer(turn, token, response);
+    respond(turn, token, response);
     return;
   }
   if (!mayHold(turn.state, addedBytes)) {
-    answer(turn, token, commitError(request, 'COORDINATOR_NOT_AVAILABLE'));
+    respond(turn, token, commitError(request, 'COORDINATOR_NOT_AVAILABLE'));
     return;
   }
   const { groupId } = request;
@@ -68,7 +68,7 @@ function offsetsOf(group: Group | undefined, transaction: OffsetsTransaction | u
   return transaction === undefined ? group?.offsets : group?.transactionOffsets.get(transaction.producerId);
 }
 
-function answer(turn: Turn, token: CallToken, response: OffsetCommitResponse): void {
+function respond(turn: Turn, token: CallToken, response: OffsetCommitResponse): void {
   turn.effects.push({ type: 'answer', api: 'OffsetCommit', token, response });
 }
 

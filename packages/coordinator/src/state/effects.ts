@@ -28,7 +28,7 @@ export interface Moment {
 }
 
 /** The response to a call. Every token gets exactly one. */
-export type AnswerEffect =
+export type ResponseEffect =
   | {
       readonly type: 'answer';
       readonly api: 'JoinGroup';
@@ -116,4 +116,4 @@ export type NoticeEffect =
     };
 
 /** An effect for the driver to execute. Effects are executed in order. */
-export type Effect = AnswerEffect | AppendEffect | NoticeEffect;
+export type Effect = ResponseEffect | AppendEffect | NoticeEffect;

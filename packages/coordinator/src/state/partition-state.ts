@@ -6,7 +6,7 @@ import type { ResolvedGroupCoordinatorOptions } from '../api/options.ts';
 import type { RebalanceCause } from '../api/statistics.ts';
 import { rebalanceCauses } from '../api/statistics.ts';
 import { Deadline, Deadlines } from './deadlines.ts';
-import type { AnswerEffect, AppendEffect, AppendId, CallToken, Effect, Moment, NoticeEffect } from './effects.ts';
+import type { AppendEffect, AppendId, CallToken, Effect, Moment, NoticeEffect, ResponseEffect } from './effects.ts';
 import type { DeadlineEvent, Group, Member } from './group.ts';
 import type { ManagedType } from './managed-group.ts';
 import type { Continuation, ForgetTopicsCall, PendingAppend } from './pending-append.ts';
@@ -18,7 +18,7 @@ export type Waiter =
   | { readonly kind: 'append'; readonly append: PendingAppend }
   | { readonly kind: 'forgetTopics'; readonly call: ForgetTopicsCall }
   /** The target assignment of a managed group. */
-  | { readonly kind: 'target'; readonly refusal: AnswerEffect };
+  | { readonly kind: 'target'; readonly refusal: ResponseEffect };
 
 /** Monotonic counters. */
 export interface PartitionCounters {

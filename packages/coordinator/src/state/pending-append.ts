@@ -2,7 +2,7 @@ import type { GroupErrorName } from '../api/errors.ts';
 import type { OffsetsMarker, OffsetsRecord } from '../api/offsets-log.ts';
 import type { OffsetDeleteResponse } from '../api/requests.ts';
 import type { Deadline } from './deadlines.ts';
-import type { AnswerEffect, AppendId, CallToken } from './effects.ts';
+import type { AppendId, CallToken, ResponseEffect } from './effects.ts';
 import type { DeadlineEvent, Group, Member, PendingCommit } from './group.ts';
 
 /** A call that waits until several groups' offsets are deleted. */
@@ -27,8 +27,8 @@ export interface ManagedContinuation {
   readonly classicMetadata: Uint8Array | null;
   readonly answer:
     | {
-        readonly stored: AnswerEffect;
-        failed(error: GroupErrorName): AnswerEffect;
+        readonly stored: ResponseEffect;
+        failed(error: GroupErrorName): ResponseEffect;
         onStored?(nowMs: number): void;
       }
     | undefined;

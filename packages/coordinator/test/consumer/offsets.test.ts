@@ -94,8 +94,8 @@ describe('offsets of a consumer group', () => {
     const errorOf = (topic: string): string | undefined => {
       const request = { groupId: 'group', topics: [{ name: topic, partitionIndexes: [0] }] };
       const effects = group.core.deleteOffsets(request, group.token(), group.moment);
-      const [answer] = [...effects, ...group.store(effects)].filter((effect) => effect.type === 'answer');
-      return answer?.api === 'OffsetDelete' ? answer.response.topics[0]?.partitions[0]?.error : undefined;
+      const [response] = [...effects, ...group.store(effects)].filter((effect) => effect.type === 'answer');
+      return response?.api === 'OffsetDelete' ? response.response.topics[0]?.partitions[0]?.error : undefined;
     };
     expect(errorOf('orders')).toBe('GROUP_SUBSCRIBED_TO_TOPIC');
     expect(errorOf('payments')).toBe('NONE');

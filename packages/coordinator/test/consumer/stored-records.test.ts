@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { ConsumerFixture } from './fixture.ts';
 
-const folder = join(import.meta.dirname, '..');
+const directory = join(import.meta.dirname, '..');
 
 it('the life of a consumer group writes the records of the first version, byte for byte', async () => {
   const group = new ConsumerFixture();
@@ -22,9 +22,9 @@ it('the life of a consumer group writes the records of the first version, byte f
   group.heartbeat('b', -1);
   const hex = (bytes: Uint8Array | null): string => (bytes === null ? 'null' : Buffer.from(bytes).toString('hex'));
   const written = group.log.map(({ key, value }) => `${hex(key)} ${hex(value)}\n`);
-  await expect(written.join('')).toMatchFileSnapshot(join(folder, 'golden', 'consumer-groups.txt'));
+  await expect(written.join('')).toMatchFileSnapshot(join(directory, 'golden', 'consumer-groups.txt'));
 
-  const page = readFileSync(join(folder, '../../../docs/formats/groups.md'), 'utf8');
+  const page = readFileSync(join(directory, '../../../docs/formats/groups.md'), 'utf8');
   const example = page.match(/```hex\n(key +0008.*?)```/s)?.[1] ?? '';
   const columns = (part: string): string =>
     [...example.matchAll(new RegExp(`^${part} +((?:[0-9a-f]+ )+)`, 'gm'))]
@@ -35,7 +35,7 @@ it('the life of a consumer group writes the records of the first version, byte f
 });
 
 it('reads the records of Apache Kafka 4.4, and would write the same', () => {
-  const lines = readFileSync(join(folder, 'golden', 'consumer-groups-kafka.txt'), 'utf8')
+  const lines = readFileSync(join(directory, 'golden', 'consumer-groups-kafka.txt'), 'utf8')
     .trim()
     .split('\n');
   const group = new ConsumerFixture();

@@ -1,6 +1,6 @@
 import type { JoinGroupResponse, SyncGroupResponse } from '../../src/api/requests.ts';
 import type { PartitionCore } from '../../src/partition/partition-core.ts';
-import type { AnswerEffect, CallToken, Effect, Moment } from '../../src/state/effects.ts';
+import type { CallToken, Effect, Moment, ResponseEffect } from '../../src/state/effects.ts';
 import type { Observer } from './observer.ts';
 import type { World } from './world.ts';
 
@@ -125,8 +125,8 @@ export class Client {
     };
     this.#send(
       (core, token, moment) => core.join(request, token, moment),
-      (answer) => {
-        if (answer.api === 'JoinGroup') this.#onJoined(answer.response);
+      (response) => {
+        if (response.api === 'JoinGroup') this.#onJoined(response.response);
       },
     );
   }
@@ -169,8 +169,8 @@ export class Client {
     };
     this.#send(
       (core, token, moment) => core.sync(request, token, moment),
-      (answer) => {
-        if (answer.api === 'SyncGroup') this.#onSynced(answer.response);
+      (response) => {
+        if (response.api === 'SyncGroup') this.#onSynced(response.response);
       },
     );
   }
@@ -198,9 +198,9 @@ export class Client {
     const request = { groupId, generationId, memberId, groupInstanceId: this.traits.instanceId };
     this.#send(
       (core, token, moment) => core.heartbeat(request, token, moment),
-      (answer) => {
-        if (answer.api !== 'Heartbeat') return;
-        const { error } = answer.response;
+      (response) => {
+        if (response.api !== 'Heartbeat') return;
+        const { error } = response.response;
         this.#observer.onError(this, 'Heartbeat', error);
         if (error === 'NONE') this.#later(1000, () => this.#beat());
         else this.#afterError(error);
@@ -220,9 +220,9 @@ export class Client {
     const request = { groupId, generationId, memberId, groupInstanceId: this.traits.instanceId, topics };
     this.#send(
       (core, token, moment) => core.commit(request, token, moment),
-      (answer) => {
-        if (answer.api !== 'OffsetCommit') return;
-        const error = answer.response.topics[0]?.partitions[0]?.error ?? 'NONE';
+      (response) => {
+        if (response.api !== 'OffsetCommit') return;
+        const error = response.response.topics[0]?.partitions[0]?.error ?? 'NONE';
         this.#observer.onError(this, 'OffsetCommit', error);
         if (error === 'NONE') this.#observer.onCommitted(generationId, partitions);
         if (error === 'NONE' || error === 'COORDINATOR_NOT_AVAILABLE') this.#later(300, () => this.#commit());
@@ -253,22 +253,22 @@ export class Client {
   }
 
   /** Requests of one connection arrive in order; an answer that comes after the client has moved on is dropped. */
-  #send(input: Input, onAnswer: (answer: AnswerEffect) => void): void {
+  #send(input: Input, onResponse: (response: ResponseEffect) => void): void {
     const world = this.#world;
     const phase = this.#phase;
     const delayMs = world.random.below(40) === 0 ? 1500 : world.random.below(120);
     this.#arrivalMs = Math.max(this.#arrivalMs, world.nowMs + delayMs);
     world.after(this.#arrivalMs - world.nowMs, () => {
-      let answered = false;
-      const token: CallToken = world.call(input, (answer) => {
-        answered = true;
-        this.#openTokens.delete(answer.token);
-        this.#observer.onAnswer(this, answer);
+      let hasResponded = false;
+      const token: CallToken = world.call(input, (response) => {
+        hasResponded = true;
+        this.#openTokens.delete(response.token);
+        this.#observer.onResponse(this, response);
         world.after(world.random.below(120), () => {
-          if (phase === this.#phase) onAnswer(answer);
+          if (phase === this.#phase) onResponse(response);
         });
       });
-      if (!answered) this.#openTokens.add(token);
+      if (!hasResponded) this.#openTokens.add(token);
     });
   }
 }

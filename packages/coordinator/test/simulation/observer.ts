@@ -1,6 +1,6 @@
 import { assert } from '@streambus/runtime';
 import type { GroupErrorName } from '../../src/api/errors.ts';
-import type { AnswerEffect } from '../../src/state/effects.ts';
+import type { ResponseEffect } from '../../src/state/effects.ts';
 import { type Assignment, type Client, groupId, partitionCount, topic } from './client.ts';
 import type { World } from './world.ts';
 
@@ -29,9 +29,9 @@ export class Observer {
   }
 
   /** As the coordinator answers: generations grow, and each has one leader. */
-  onAnswer(_client: Client, answer: AnswerEffect): void {
-    if (answer.api !== 'JoinGroup' || answer.response.error !== 'NONE') return;
-    const { generationId, leader } = answer.response;
+  onResponse(_client: Client, response: ResponseEffect): void {
+    if (response.api !== 'JoinGroup' || response.response.error !== 'NONE') return;
+    const { generationId, leader } = response.response;
     assert(generationId >= this.#lastGeneration, () => `generation ${generationId} after ${this.#lastGeneration}`);
     this.#lastGeneration = generationId;
     const identity = this.#identity(leader);

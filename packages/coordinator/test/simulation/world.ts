@@ -3,7 +3,7 @@ import { createSeededRandom, type SeededRandom } from '@streambus/runtime/testin
 import type { StoredOffsetsRecord } from '../../src/api/offsets-log.ts';
 import { resolveGroupCoordinatorOptions } from '../../src/api/options.ts';
 import { PartitionCore } from '../../src/partition/partition-core.ts';
-import type { AnswerEffect, AppendEffect, CallToken, Effect, Moment } from '../../src/state/effects.ts';
+import type { AppendEffect, CallToken, Effect, Moment, ResponseEffect } from '../../src/state/effects.ts';
 
 interface Planned {
   readonly atMs: number;
@@ -41,7 +41,7 @@ export class World {
   /** Looked at after every effect that became visible. */
   onProgress: () => void = () => undefined;
   readonly #planned: Planned[] = [];
-  readonly #responses = new Map<CallToken, (answer: AnswerEffect) => void>();
+  readonly #responses = new Map<CallToken, (response: ResponseEffect) => void>();
   #appends: AppendEffect[] = [];
   #isAppending = false;
   #sequence = 0;
@@ -66,10 +66,10 @@ export class World {
   /** Gives a request to the core; its answer comes back at once or later. */
   call(
     input: (core: PartitionCore, token: CallToken, moment: Moment) => Effect[],
-    onAnswer: (answer: AnswerEffect) => void,
+    onResponse: (response: ResponseEffect) => void,
   ): CallToken {
     const token = ++this.#lastToken as CallToken;
-    this.#responses.set(token, onAnswer);
+    this.#responses.set(token, onResponse);
     this.#carryOut(input(this.core, token, this.moment()));
     return token;
   }
@@ -96,17 +96,17 @@ export class World {
   #carryOut(effects: readonly Effect[]): void {
     for (const effect of effects) {
       if (effect.type === 'append') this.#appends.push(effect);
-      if (effect.type === 'answer') this.#answer(effect);
+      if (effect.type === 'answer') this.#respond(effect);
     }
     this.onProgress();
     if (this.#appends.length > 0 && !this.#isAppending) this.#appendLater();
   }
 
-  #answer(effect: AnswerEffect): void {
-    const onAnswer = this.#responses.get(effect.token);
-    assert(onAnswer !== undefined, () => `call ${effect.token} (${effect.api}) is answered twice, or after its end`);
+  #respond(effect: ResponseEffect): void {
+    const onResponse = this.#responses.get(effect.token);
+    assert(onResponse !== undefined, () => `call ${effect.token} (${effect.api}) is answered twice, or after its end`);
     this.#responses.delete(effect.token);
-    onAnswer(effect);
+    onResponse(effect);
   }
 
   #appendLater(): void {

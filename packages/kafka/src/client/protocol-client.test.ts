@@ -5,8 +5,8 @@ import { encodeResponse } from '../codec/messages.ts';
 import { createFrameCutter } from '../frames/frame-cutter.ts';
 import { createProtocolClient, type ProtocolClientOptions } from './protocol-client.ts';
 
-/** A client, and a broker that answers ApiVersions 0 with one API for each correlation id of `answerWith`. */
-async function connect(answerWith: (id: number) => readonly number[], options: Partial<ProtocolClientOptions> = {}) {
+/** A client, and a broker that answers ApiVersions 0 with one API for each correlation id of `respondWith`. */
+async function connect(respondWith: (id: number) => readonly number[], options: Partial<ProtocolClientOptions> = {}) {
   const clock = createManualClock();
   const network = createMemoryNetwork({ clock });
   const listener = await network.listen({ host: '127.0.0.1', port: 0 }, (connection) => {
@@ -14,7 +14,7 @@ async function connect(answerWith: (id: number) => readonly number[], options: P
     connection.start({
       onData(chunk) {
         for (const frame of cutter.push(chunk)) {
-          for (const id of answerWith(Buffer.from(frame).readInt32BE(4))) {
+          for (const id of respondWith(Buffer.from(frame).readInt32BE(4))) {
             const apiKeys = [{ apiKey: id, minVersion: 0, maxVersion: 0 }];
             connection.write(encodeResponse(apis.apiVersions, 0, id, { errorCode: 0, apiKeys }));
           }

@@ -40,7 +40,7 @@ interface Thread {
   /** Size of its tasks in bytes. */
   jobBytes: number;
   /** Whether the thread has ever responded. If not, threads do not work on this machine. */
-  hasAnswered: boolean;
+  hasResponded: boolean;
 }
 
 /**
@@ -126,7 +126,7 @@ export class RecordThreads {
       name: 'records',
       ...(extension === '.ts' && { execArgv: ['--conditions=@streambus/source'] }),
     });
-    const thread: Thread = { worker, jobs: new Map(), jobBytes: 0, hasAnswered: false };
+    const thread: Thread = { worker, jobs: new Map(), jobBytes: 0, hasResponded: false };
     worker.on('message', (reply: TaskReply) => this.#onReply(thread, reply));
     worker.on('error', (thrown: unknown) => this.#onError(thread, toError(thrown)));
     // Idle threads do not keep the process alive.
@@ -160,7 +160,7 @@ export class RecordThreads {
   }
 
   #onReply(thread: Thread, { id, result, error }: TaskReply): void {
-    thread.hasAnswered = true;
+    thread.hasResponded = true;
     const job = thread.jobs.get(id);
     thread.jobs.delete(id);
     if (thread.jobs.size === 0) thread.worker.unref();
@@ -181,7 +181,7 @@ export class RecordThreads {
   /** Handles the exit of a thread. Its running task fails, because it may have been the cause. */
   #onError(thread: Thread, error: Error): void {
     this.#threads.splice(this.#threads.indexOf(thread), 1);
-    if (!thread.hasAnswered) this.#failure = error;
+    if (!thread.hasResponded) this.#failure = error;
     const [current, ...others] = thread.jobs.values();
     const lost =
       this.#failure === undefined

@@ -32,7 +32,7 @@ export function loginOf(sasl: NonNullable<KafkaConfig['sasl']>, logger: Logger):
 
 function ownMechanism({ mechanism, authenticationProvider }: Mechanism, logger: Logger): Login {
   const name = mechanism.toUpperCase();
-  return retryingLogin(name, async ({ address, send }) => {
+  return retryingAuthentication(name, async ({ address, send }) => {
     const colon = address.lastIndexOf(':');
     const authenticator = authenticationProvider({
       host: address.slice(0, colon),
@@ -51,7 +51,10 @@ function ownMechanism({ mechanism, authenticationProvider }: Mechanism, logger: 
 }
 
 /** Makes a failure of the application's code retriable, because the service that issues its credentials may recover. */
-function retryingLogin(mechanism: string, exchangeMessages: (exchange: LoginExchange) => Promise<void>): Login {
+function retryingAuthentication(
+  mechanism: string,
+  exchangeMessages: (exchange: LoginExchange) => Promise<void>,
+): Login {
   const authenticate = async ({ address, send }: LoginExchange): Promise<void> => {
     let brokerError: unknown;
     const observedSend: LoginExchange['send'] = (bytes) =>
@@ -85,7 +88,7 @@ function oauth({ oauthBearerProvider }: BuiltIn<'oauthbearer'>): Login {
     const reply = await send(Buffer.from(`n,,\u0001auth=Bearer ${token.value}\u0001${extensions.join('')}\u0001`));
     if (reply.length > 0) await send(Buffer.from('\u0001'));
   };
-  return retryingLogin('OAUTHBEARER', authenticate);
+  return retryingAuthentication('OAUTHBEARER', authenticate);
 }
 
 function aws({ authorizationIdentity, accessKeyId, secretAccessKey, sessionToken = '' }: BuiltIn<'aws'>): Login {

@@ -53,16 +53,16 @@ export function callsForRejoin(thrown: unknown): boolean {
 /** A member of a classic group that uses the partition assigners of kafkajs. */
 export class GroupMembership {
   readonly #link: ClusterLink;
-  readonly #lane;
+  readonly #connectionId;
   readonly #settings: MembershipSettings;
   readonly #protocol: ClassicProtocol;
   #joinedAs: ClassicProtocol['identity'] | undefined;
 
   constructor(link: ClusterLink, settings: MembershipSettings) {
     this.#link = link;
-    this.#lane = link.openLane('group');
+    this.#connectionId = link.reserveConnection('group');
     this.#settings = settings;
-    this.#protocol = new ClassicProtocol(link, this.#lane, { ...settings, instanceId: null });
+    this.#protocol = new ClassicProtocol(link, this.#connectionId, { ...settings, instanceId: null });
   }
 
   /**
@@ -103,7 +103,7 @@ export class GroupMembership {
   async leave(): Promise<void> {
     await this.#protocol.leave();
     this.forget();
-    this.#link.closeLane(this.#lane);
+    this.#link.releaseConnection(this.#connectionId);
   }
 
   async #joinOnce(signal: AbortSignal): Promise<JoinedGroup> {

@@ -8,7 +8,7 @@ export class SendWindow {
 
   /** Reserves the bytes if they fit. @returns false if the caller has to {@link wait} */
   take(bytes: number): boolean {
-    if (this.#waiting.length > 0 || !this.#hasRoom(bytes)) return false;
+    if (this.#waiting.length > 0 || !this.#hasCapacity(bytes)) return false;
     this.#bytes += bytes;
     return true;
   }
@@ -18,7 +18,7 @@ export class SendWindow {
     const { promise, resolve } = Promise.withResolvers<void>();
     this.#waiting.push(resolve);
     if (this.#waiting.length > 1) await promise;
-    while (!this.#hasRoom(bytes)) {
+    while (!this.#hasCapacity(bytes)) {
       const room = Promise.withResolvers<void>();
       this.#waiting[0] = room.resolve;
       await room.promise;
@@ -34,7 +34,7 @@ export class SendWindow {
   }
 
   /** A message that is larger than the whole window is sent when the window is empty. */
-  #hasRoom(bytes: number): boolean {
+  #hasCapacity(bytes: number): boolean {
     return this.#bytes === 0 || this.#bytes + bytes <= maxWindowBytes;
   }
 }

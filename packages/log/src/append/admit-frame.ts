@@ -19,7 +19,7 @@ export function admitFrame(context: LogContext, state: LogState, frame: AppendFr
   const { firstOffset, nextOffset, chunks } = frame;
   let sizeBytes = 0;
   for (const chunk of chunks) sizeBytes += chunk.length;
-  requireRoom(context, state, sizeBytes);
+  requireCapacity(context, state, sizeBytes);
   requireStamped(context, frame, sizeBytes);
   const { endOffset } = state;
   const follows = context.offsets === 'dense' ? firstOffset === endOffset : firstOffset >= endOffset;
@@ -36,7 +36,7 @@ export function admitFrame(context: LogContext, state: LogState, frame: AppendFr
   return sizeBytes;
 }
 
-function requireRoom(context: LogContext, state: LogState, sizeBytes: number): void {
+function requireCapacity(context: LogContext, state: LogState, sizeBytes: number): void {
   const { tail, failure, closing, suspensions } = state;
   const { settings, folder, counters } = context;
   const busy = tail.waitingBytes > 0 && tail.waitingBytes + sizeBytes > settings.maxQueuedBytes;

@@ -23,11 +23,11 @@ export function parseJournalFileName(name: string): { readonly id: string } | un
 }
 
 /** Removes the files of a journal, and its directory if nothing else is in it. */
-export async function removeJournalFiles(disk: Disk, folder: string): Promise<void> {
-  const names = (await disk.list(folder)).map(({ name }) => name);
+export async function removeJournalFiles(disk: Disk, directory: string): Promise<void> {
+  const names = (await disk.list(directory)).map(({ name }) => name);
   const isOwn = (name: string): boolean => parseJournalFileName(name) !== undefined;
-  for (const name of names.filter(isOwn)) await disk.remove(`${folder}/${name}`);
+  for (const name of names.filter(isOwn)) await disk.remove(`${directory}/${name}`);
   const isEmpty = names.every(isOwn);
-  if (isEmpty) await disk.remove(folder);
-  await disk.syncDirectory(isEmpty ? parentDirectory(folder) : folder);
+  if (isEmpty) await disk.remove(directory);
+  await disk.syncDirectory(isEmpty ? parentDirectory(directory) : directory);
 }

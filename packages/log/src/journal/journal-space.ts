@@ -59,13 +59,13 @@ export class JournalSpace<Log> {
   }
 
   /** Whether there is space for a group of this size now. */
-  hasRoom(groupBytes: number): boolean {
+  hasCapacity(groupBytes: number): boolean {
     return this.#fits(groupBytes) || (groupBytes <= this.#limits.fileBytes && this.#other.logs.size === 0);
   }
 
   /** Reserves the position for a group. @returns undefined while there is no space */
   place(groupBytes: number): JournalPlace<Log> | undefined {
-    if (!this.hasRoom(groupBytes)) return undefined;
+    if (!this.hasCapacity(groupBytes)) return undefined;
     let toRelease: readonly Log[] = [];
     if (!this.#fits(groupBytes)) {
       toRelease = [...this.#current.logs];

@@ -12,7 +12,7 @@ export interface Journal {
    * The frames of the last entry that waits for the missing files of the log in this directory; undefined if none
    * does. A change of the log discards such entries.
    */
-  lastKeptFrames(folder: string): Uint8Array | undefined;
+  lastKeptFrames(directory: string): Uint8Array | undefined;
   /** Removes the files of the journal. Call it after all logs were closed. */
   close(): Promise<void>;
 }

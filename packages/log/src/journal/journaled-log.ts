@@ -41,11 +41,11 @@ export interface JournaledWrite extends JournalEntry {
 /** The entries of earlier journals whose segments were missing. */
 export interface KeptEntries {
   /** Whether the files of a log should exist. */
-  expects(logFolder: string): boolean;
+  expects(logDirectory: string): boolean;
   /** The frames of a log's last entry, if it has any. */
-  last(logFolder: string): Uint8Array | undefined;
+  last(logDirectory: string): Uint8Array | undefined;
   /** Call before a log is opened. Replays its entries if their segments have come back. */
-  restore(logFolder: string, disk: Disk): Promise<void>;
+  restore(logDirectory: string, disk: Disk): Promise<void>;
   /** Call before a log with entries writes or truncates its end. */
-  discard(logFolder: string): Promise<void>;
+  discard(logDirectory: string): Promise<void>;
 }

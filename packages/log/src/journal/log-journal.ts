@@ -137,8 +137,8 @@ export class LogJournal implements Journal {
     return this.#blockBytes;
   }
 
-  lastKeptFrames(folder: string): Uint8Array | undefined {
-    return this.kept.last(folder);
+  lastKeptFrames(directory: string): Uint8Array | undefined {
+    return this.kept.last(directory);
   }
 
   start(): void {
@@ -148,7 +148,8 @@ export class LogJournal implements Journal {
   /** Whether the journal is likely to accept a write of this size. */
   accepts(sizeBytes: number, nowMs: number = this.#dependencies.clock.monotonicMs()): boolean {
     const maxBytes = this.#options.maxWriteBytes * (this.#ownSyncs.isLong(nowMs) ? crowdedFactor : 1);
-    if (!this.#isStarted || sizeBytes > maxBytes || !this.#space.hasRoom(journalGroupBytes(sizeBytes))) return false;
+    if (!this.#isStarted || sizeBytes > maxBytes || !this.#space.hasCapacity(journalGroupBytes(sizeBytes)))
+      return false;
     return this.#pausedUntilMs < nowMs;
   }
 
@@ -200,8 +201,8 @@ export class LogJournal implements Journal {
   }
 
   /** The log that was in this directory before, if it may have entries here. */
-  findEarlier(folder: string): JournaledLog | undefined {
-    return this.#logs.get(folder)?.log;
+  findEarlier(directory: string): JournaledLog | undefined {
+    return this.#logs.get(directory)?.log;
   }
 
   /** Call when a log's checkpoint records that its entries are obsolete. */
@@ -336,7 +337,7 @@ export class LogJournal implements Journal {
 
   /** Recovery skips released groups only once the first group of a reused file says so. */
   #forgetUpTo(releasedUpTo: number): void {
-    for (const [folder, { sequence }] of this.#logs) if (sequence <= releasedUpTo) this.#logs.delete(folder);
+    for (const [directory, { sequence }] of this.#logs) if (sequence <= releasedUpTo) this.#logs.delete(directory);
   }
 
   #releaseInBackground(logs: readonly JournaledLog[]): void {

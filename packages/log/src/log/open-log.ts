@@ -36,7 +36,7 @@ export async function openLog(options: LogOptions, dependencies: LogDependencies
 async function openToWrite(options: ResolvedOptions, dependencies: LogDependencies): Promise<OpenedLog> {
   const { disk } = dependencies;
   const directory = new LogDirectory(disk, options.folder);
-  const lock = options.lock ? await lockFolder(directory, disk, options.folder) : undefined;
+  const lock = options.lock ? await lockDirectory(directory, disk, options.folder) : undefined;
   try {
     const context = createContext(options, dependencies, { disk, directory, lock });
     const { journal } = context.resources;
@@ -53,9 +53,9 @@ async function openToWrite(options: ResolvedOptions, dependencies: LogDependenci
   }
 }
 
-async function lockFolder(directory: LogDirectory, disk: Disk, folder: string): Promise<DiskLock> {
+async function lockDirectory(directory: LogDirectory, disk: Disk, path: string): Promise<DiskLock> {
   if (!(await directory.find())) await directory.make();
-  return disk.lock(`${folder}/lock`);
+  return disk.lock(`${path}/lock`);
 }
 
 async function openToRead(options: ResolvedOptions, dependencies: LogDependencies): Promise<OpenedLog> {

@@ -63,8 +63,8 @@ export async function loadCheckpoint(disk: Disk, path: string): Promise<SavedChe
  *
  * @throws LogError `LOG_DAMAGED`; DiskError
  */
-export async function wasWrittenUnsynced(disk: Disk, folder: string): Promise<boolean> {
-  const saved = await loadCheckpoint(disk, `${folder}/${checkpointFileName}`);
+export async function wasWrittenUnsynced(disk: Disk, directory: string): Promise<boolean> {
+  const saved = await loadCheckpoint(disk, `${directory}/${checkpointFileName}`);
   return saved !== undefined && !saved.checkpoint.syncedInOrder;
 }
 

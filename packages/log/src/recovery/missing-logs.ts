@@ -84,49 +84,49 @@ export class MissingLogs implements KeptEntries {
     return true;
   }
 
-  expects(logFolder: string): boolean {
-    return this.#options.expectsLog(this.#nameOf(logFolder));
+  expects(logDirectory: string): boolean {
+    return this.#options.expectsLog(this.#nameOf(logDirectory));
   }
 
-  last(logFolder: string): Uint8Array | undefined {
-    return this.#entries.get(logFolder)?.at(-1)?.chunks[0];
+  last(logDirectory: string): Uint8Array | undefined {
+    return this.#entries.get(logDirectory)?.at(-1)?.chunks[0];
   }
 
-  async restore(logFolder: string, disk: Disk): Promise<void> {
-    const entries = this.#entries.get(logFolder);
+  async restore(logDirectory: string, disk: Disk): Promise<void> {
+    const entries = this.#entries.get(logDirectory);
     if (entries === undefined) return;
-    const { unfound } = await restoreLog(disk, logFolder, entries, 'replaced');
-    if (unfound.length < entries.length) await this.#replace(logFolder, unfound);
+    const { unfound } = await restoreLog(disk, logDirectory, entries, 'replaced');
+    if (unfound.length < entries.length) await this.#replace(logDirectory, unfound);
   }
 
-  async discard(logFolder: string): Promise<void> {
-    await this.#replace(logFolder, []);
-    this.#warnDiscarded(logFolder);
+  async discard(logDirectory: string): Promise<void> {
+    await this.#replace(logDirectory, []);
+    this.#warnDiscarded(logDirectory);
   }
 
   #add(name: string, entries: readonly FoundEntry[]): void {
-    const logFolder = `${this.#options.root}/${name}`;
+    const logDirectory = `${this.#options.root}/${name}`;
     // A crash may have left one file of a journal with its new name, and the other one with its old name.
-    const all = [...(this.#entries.get(logFolder) ?? []), ...entries].sort(
+    const all = [...(this.#entries.get(logDirectory) ?? []), ...entries].sort(
       (one, other) => one.sequence - other.sequence,
     );
-    if (all.length > 0) this.#entries.set(logFolder, all);
+    if (all.length > 0) this.#entries.set(logDirectory, all);
   }
 
-  async #replace(logFolder: string, entries: readonly FoundEntry[]): Promise<void> {
-    const before = this.#entries.get(logFolder) ?? [];
-    if (entries.length > 0) this.#entries.set(logFolder, entries);
-    else this.#entries.delete(logFolder);
+  async #replace(logDirectory: string, entries: readonly FoundEntry[]): Promise<void> {
+    const before = this.#entries.get(logDirectory) ?? [];
+    if (entries.length > 0) this.#entries.set(logDirectory, entries);
+    else this.#entries.delete(logDirectory);
     try {
       await this.#save();
     } catch (thrown) {
-      this.#entries.set(logFolder, before);
+      this.#entries.set(logDirectory, before);
       throw thrown;
     }
   }
 
-  #nameOf(logFolder: string): string {
-    return logFolder.slice(this.#options.root.length + 1);
+  #nameOf(logDirectory: string): string {
+    return logDirectory.slice(this.#options.root.length + 1);
   }
 
   #warnDiscarded(log: string): void {
@@ -169,8 +169,8 @@ export class MissingLogs implements KeptEntries {
 
   #list(): MissingSegment[] {
     const segments = new Map<string, MissingSegment>();
-    for (const [logFolder, entries] of this.#entries) {
-      const log = this.#nameOf(logFolder);
+    for (const [logDirectory, entries] of this.#entries) {
+      const log = this.#nameOf(logDirectory);
       for (const { id, baseOffset } of entries)
         segments.set(`${id} ${baseOffset} ${log}`, { journal: id, log, baseOffset });
     }

@@ -23,14 +23,14 @@ export interface RestoredLog {
 /** @param suffix - follows each name on disk */
 export async function readEntries(
   disk: Disk,
-  folder: string,
+  directory: string,
   names: readonly string[],
   suffix = '',
 ): Promise<FoundEntry[]> {
   const journals: FoundEntry[][] = [];
   for (const [id, ofJournal] of Map.groupBy(names, (name) => parseJournalFileName(name)?.id)) {
     if (id === undefined) continue;
-    const files = await Promise.all(ofJournal.map((name) => readWholeFile(disk, `${folder}/${name}${suffix}`)));
+    const files = await Promise.all(ofJournal.map((name) => readWholeFile(disk, `${directory}/${name}${suffix}`)));
     const groups = neededGroups(id, files);
     journals.push(groups.flatMap(({ sequence, entries }) => entries.map((entry) => ({ ...entry, id, sequence }))));
   }
@@ -50,12 +50,12 @@ export function byLog(entries: readonly FoundEntry[]): Map<string, FoundEntry[]>
  */
 export async function restoreLog(
   disk: Disk,
-  folder: string,
+  directory: string,
   entries: readonly FoundEntry[],
   doubt?: 'truncated' | 'replaced',
 ): Promise<RestoredLog> {
   const mayBeOtherCopy = doubt === 'replaced';
-  const checkpoint = await readCheckpoint(disk, folder);
+  const checkpoint = await readCheckpoint(disk, directory);
   if (checkpoint?.resetting === true) return { bytes: 0, unfound: [] };
   const live = withoutObsolete(entries).filter((entry) => !isMarked(checkpoint, entry));
   // The checkpoint of another copy, or one that a repair has shortened, does not prove that a segment was removed.
@@ -63,19 +63,19 @@ export async function restoreLog(
   let bytes = 0;
   let unfound: FoundEntry[] = [];
   for (const baseOffset of new Set(needed.map((entry) => entry.baseOffset))) {
-    const path = `${folder}/${segmentFileName(baseOffset)}`;
+    const path = `${directory}/${segmentFileName(baseOffset)}`;
     const ofSegment = needed.filter((entry) => entry.baseOffset === baseOffset);
     const sizeBytes = (await disk.stat(path))?.sizeBytes;
     const isUsable = sizeBytes !== undefined && (doubt === undefined || !leavesHole(sizeBytes, ofSegment));
     if (!isUsable || (mayBeOtherCopy && !(await changesOnlyZeros(disk, path, ofSegment)))) {
-      if (checkpoint === undefined || !(await wasRetired(disk, folder, baseOffset)))
+      if (checkpoint === undefined || !(await wasRetired(disk, directory, baseOffset)))
         unfound = unfound.concat(ofSegment);
       continue;
     }
     bytes += await restoreSegment(disk, path, ofSegment);
   }
   // A file that was copied back may not have a durable name yet.
-  if (mayBeOtherCopy && bytes > 0) await disk.syncDirectory(folder);
+  if (mayBeOtherCopy && bytes > 0) await disk.syncDirectory(directory);
   return { bytes, unfound };
 }
 
@@ -85,9 +85,9 @@ export function withoutObsolete(entries: readonly FoundEntry[]): FoundEntry[] {
   return entries.filter(({ sequence }) => sequence > obsoleteUpTo);
 }
 
-async function readCheckpoint(disk: Disk, folder: string): Promise<Checkpoint | undefined> {
+async function readCheckpoint(disk: Disk, directory: string): Promise<Checkpoint | undefined> {
   try {
-    return (await loadCheckpoint(disk, `${folder}/${checkpointFileName}`))?.checkpoint;
+    return (await loadCheckpoint(disk, `${directory}/${checkpointFileName}`))?.checkpoint;
   } catch (thrown) {
     // Opening the log reports it.
     if (thrown instanceof LogError) return undefined;
@@ -106,8 +106,8 @@ function isListed(checkpoint: Checkpoint | undefined, { baseOffset }: FoundEntry
 }
 
 /** On a full disk, retention records a removal in the file name of the last removed segment. */
-async function wasRetired(disk: Disk, folder: string, baseOffset: number): Promise<boolean> {
-  const files = await disk.list(folder);
+async function wasRetired(disk: Disk, directory: string, baseOffset: number): Promise<boolean> {
+  const files = await disk.list(directory);
   return files.some(({ name }) => name.endsWith(deletedSuffix) && Number.parseInt(name, 10) >= baseOffset);
 }
 

@@ -94,23 +94,23 @@ export async function restoreJournal(
 export async function restoreClosedLog(
   { paths: { folder, root }, kept }: Pick<LogJournal, 'paths' | 'kept'>,
   disk: Disk,
-  logFolder: string,
+  logDirectory: string,
 ): Promise<void> {
   const entries = await readEntries(disk, folder, await listFiles(disk, folder));
-  const ofLog = byLog(entries).get(logFolder.slice(root.length + 1)) ?? [];
-  const isExpected = kept.expects(logFolder);
-  const { unfound } = await restoreLog(disk, logFolder, ofLog, isExpected ? 'truncated' : undefined);
+  const ofLog = byLog(entries).get(logDirectory.slice(root.length + 1)) ?? [];
+  const isExpected = kept.expects(logDirectory);
+  const { unfound } = await restoreLog(disk, logDirectory, ofLog, isExpected ? 'truncated' : undefined);
   if (unfound.length === 0 || !isExpected) return;
-  const message = `files in ${logFolder} are missing or too short, and only the journal has its latest frames. Restore them, or restart`;
+  const message = `files in ${logDirectory} are missing or too short, and only the journal has its latest frames. Restore them, or restart`;
   throw new LogError('LOG_DISK', message);
 }
 
-async function listFiles(disk: Disk, folder: string): Promise<string[]> {
-  return (await disk.list(folder)).map(({ name }) => name).filter((name) => parseJournalFileName(name));
+async function listFiles(disk: Disk, directory: string): Promise<string[]> {
+  return (await disk.list(directory)).map(({ name }) => name).filter((name) => parseJournalFileName(name));
 }
 
 /** Keeps the files for an operator, under names that the next journal does not use. */
-async function keepJournal(disk: Disk, folder: string, names: readonly string[]): Promise<void> {
-  for (const name of names) await disk.rename(`${folder}/${name}`, `${folder}/${name}${keptSuffix}`);
-  await disk.syncDirectory(folder);
+async function keepJournal(disk: Disk, directory: string, names: readonly string[]): Promise<void> {
+  for (const name of names) await disk.rename(`${directory}/${name}`, `${directory}/${name}${keptSuffix}`);
+  await disk.syncDirectory(directory);
 }

@@ -1,14 +1,14 @@
 import { type Disk, readWholeFile } from '@streambus/runtime';
-import { folder } from './test-log.ts';
+import { directory } from './test-log.ts';
 
 /** The names in the log's folder. */
 export async function namesIn(disk: Disk): Promise<string[]> {
-  return (await disk.list(folder)).map(({ name }) => name);
+  return (await disk.list(directory)).map(({ name }) => name);
 }
 
 /** The path of the segment with this base offset. */
 export function segmentPath(baseOffset: number): string {
-  return `${folder}/${String(baseOffset).padStart(20, '0')}.log`;
+  return `${directory}/${String(baseOffset).padStart(20, '0')}.log`;
 }
 
 /** Replaces a file's content, behind the log's back. */

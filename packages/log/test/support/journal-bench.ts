@@ -20,7 +20,7 @@ import {
 } from '@streambus/runtime/testing';
 import { appendFrames, diskOfOneLife, readAll } from './test-log.ts';
 
-export const journalFolder = '/data/journal';
+export const journalDirectory = '/data/journal';
 
 /** One process with several logs and a journal. */
 export class Bench {
@@ -65,7 +65,7 @@ export class Bench {
     const { clock, logger } = this;
     const disk = withOrderedWrites(diskOfOneLife(this.disk), this.writesInOrder);
     const options = {
-      folder: journalFolder,
+      folder: journalDirectory,
       root: '/data/logs',
       fileBytes: this.fileBytes,
       maxWriteBytes: this.#maxWriteBytes,
@@ -111,8 +111,8 @@ export class Bench {
   }
 
   async journalFiles(): Promise<string[]> {
-    if ((await this.disk.stat(journalFolder)) === undefined) return [];
-    return (await this.disk.list(journalFolder)).map(({ name }) => name);
+    if ((await this.disk.stat(journalDirectory)) === undefined) return [];
+    return (await this.disk.list(journalDirectory)).map(({ name }) => name);
   }
 }
 

@@ -27,7 +27,7 @@ export interface TestBench {
   open(options?: Partial<LogOptions>, more?: { observer?: LogObserver; resources?: LogResources }): Promise<OpenedLog>;
 }
 
-export const folder = '/data/log';
+export const directory = '/data/log';
 
 export function createBench(seed = 1, options: MemoryDiskOptions = {}): TestBench {
   const disk = createMemoryDisk({
@@ -43,7 +43,7 @@ export function createBench(seed = 1, options: MemoryDiskOptions = {}): TestBenc
     open: (changed = {}, more = {}) =>
       clock.until(
         openLog(
-          { folder, format: checksummedFrames, lock: false, ...changed },
+          { folder: directory, format: checksummedFrames, lock: false, ...changed },
           { disk: diskOfOneLife(disk), clock, ...more },
         ),
       ),

@@ -17,7 +17,7 @@ import type { Draft } from '../state/draft.ts';
 import type { Partition } from '../state/state.ts';
 import { electionRules } from './election-rules.ts';
 import { firstActive, ledBy, settled, uncleanCandidate, uncleanlyLedBy, type WantedPartition } from './elections.ts';
-import { isActive, nobody, only } from './partition-transitions.ts';
+import { isActive, noBrokers, only } from './partition-transitions.ts';
 import {
   canFinishReassignment,
   isBeingReassigned,
@@ -60,7 +60,7 @@ export function beginReassignment(draft: Draft, command: BeginReassignmentComman
   return replacePartition(draft, command.kind, command, {
     replicas,
     ...reassignment,
-    originalReplicas: isBeingReassigned(reassignment) ? original : nobody,
+    originalReplicas: isBeingReassigned(reassignment) ? original : noBrokers,
   });
 }
 
@@ -242,9 +242,9 @@ function endReassignment(
   requireComplete(command, partition, replicas);
   return replacePartition(draft, command.kind, command, {
     replicas,
-    addingReplicas: nobody,
-    removingReplicas: nobody,
-    originalReplicas: nobody,
+    addingReplicas: noBrokers,
+    removingReplicas: noBrokers,
+    originalReplicas: noBrokers,
   });
 }
 

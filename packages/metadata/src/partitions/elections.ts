@@ -10,7 +10,7 @@ import {
   type Topic,
 } from '../state/state.ts';
 import { type ElectionRules, electionRules, requiredInsync } from './election-rules.ts';
-import { type Brokers, isActive, isFenced, nobody, only, withFields } from './partition-transitions.ts';
+import { type Brokers, isActive, isFenced, noBrokers, only, withFields } from './partition-transitions.ts';
 
 /** The records that the data directory of a restarted broker may lack: none, the latest ones, or all. */
 export type Lack = 'nothing' | LostRecords;
@@ -51,7 +51,7 @@ export function settled(brokers: Brokers, rules: ElectionRules, before: Partitio
   } = wanted;
   const leader = wantedLeader !== undefined && isr.includes(wantedLeader) ? wantedLeader : firstLive(brokers, isr);
   const required = requiredInsync(rules, { replicas, addingReplicas });
-  const released = rules.level < 1 ? 'all' : (wanted.released ?? nobody);
+  const released = rules.level < 1 ? 'all' : (wanted.released ?? noBrokers);
   const complete = withoutDeficient(completeOf(before, replicas, isr), isr, wanted);
   const eligibleReplicas = isr.length >= required ? withoutReleased(complete, released) : complete;
   const lostReplicas = lostAmong(before, replicas, isr, wanted.lost);
@@ -92,7 +92,7 @@ export function allowCuts(draft: Draft, topic: Topic): void {
  */
 export function endCuts(draft: Draft, topic: Topic): void {
   draft.changePartitions(topic, (partition) =>
-    partition.leader === undefined ? partition : withFields(partition, { ...partition, eligibleReplicas: nobody }),
+    partition.leader === undefined ? partition : withFields(partition, { ...partition, eligibleReplicas: noBrokers }),
   );
 }
 
@@ -149,7 +149,7 @@ function withoutDeficient(
 }
 
 function withoutReleased(complete: readonly number[], released: readonly number[] | 'all'): readonly number[] {
-  if (released === 'all') return nobody;
+  if (released === 'all') return noBrokers;
   return released.length === 0 ? complete : only(complete, (brokerId) => !released.includes(brokerId));
 }
 
@@ -185,7 +185,7 @@ function ledFromOutsideIsr(
   const leader = firstLive(brokers, eligibleReplicas);
   if (leader !== undefined) {
     const keepsOthers = rules.level >= 1 || requiredInsync(rules, fields) > 1;
-    const others = keepsOthers ? eligibleReplicas.filter((brokerId) => brokerId !== leader) : nobody;
+    const others = keepsOthers ? eligibleReplicas.filter((brokerId) => brokerId !== leader) : noBrokers;
     return { ...fields, isr: [leader], eligibleReplicas: others, leader };
   }
   const unclean = rules.isUncleanElectionEnabled ? uncleanCandidate(brokers, fields) : undefined;
@@ -201,7 +201,7 @@ function aloneIn(
   const others = lostReplicas?.filter(({ brokerId }) => brokerId !== leader);
   return {
     isr: [leader],
-    eligibleReplicas: nobody,
+    eligibleReplicas: noBrokers,
     lostReplicas: others?.length === 0 ? undefined : others,
     uncleanEpoch: level < 1 ? undefined : leaderEpoch(before.leaderEpoch + 1),
     leader,

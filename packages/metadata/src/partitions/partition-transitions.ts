@@ -9,7 +9,7 @@ const firstLeaderEpoch = leaderEpoch(0);
 const firstPartitionEpoch = partitionEpoch(0);
 
 /** The empty broker list, shared by all partitions. */
-export const nobody: readonly number[] = [];
+export const noBrokers: readonly number[] = [];
 
 /**
  * Like `filter`, but allocates an array of the exact size. There are millions of these arrays, and V8 gives the result
@@ -18,7 +18,7 @@ export const nobody: readonly number[] = [];
 export function only(brokerIds: readonly number[], isKept: (brokerId: number) => boolean): readonly number[] {
   const kept = brokerIds.filter(isKept);
   if (kept.length === brokerIds.length) return brokerIds;
-  return kept.length === 0 ? nobody : kept.slice();
+  return kept.length === 0 ? noBrokers : kept.slice();
 }
 
 /** A new partition: every active replica is in sync, and the first of them is the leader. */
@@ -29,16 +29,16 @@ export function newPartition(brokers: Brokers, replicas: readonly number[]): Par
   return {
     replicas,
     isr,
-    eligibleReplicas: nobody,
+    eligibleReplicas: noBrokers,
     lostReplicas: undefined,
     uncleanEpoch: undefined,
     startOffset: undefined,
     leader,
     leaderEpoch: firstLeaderEpoch,
     partitionEpoch: firstPartitionEpoch,
-    addingReplicas: nobody,
-    removingReplicas: nobody,
-    originalReplicas: nobody,
+    addingReplicas: noBrokers,
+    removingReplicas: noBrokers,
+    originalReplicas: noBrokers,
   };
 }
 

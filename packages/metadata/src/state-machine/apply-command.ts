@@ -66,9 +66,9 @@ class Step implements Transition {
   readonly #makeDelta: () => MetadataDelta;
   #delta: MetadataDelta | undefined;
 
-  constructor(state: MetadataState, answer: CommandAnswer, makeDelta: () => MetadataDelta) {
+  constructor(state: MetadataState, result: CommandAnswer, makeDelta: () => MetadataDelta) {
     this.state = state;
-    this.answer = answer;
+    this.answer = result;
     this.#makeDelta = makeDelta;
   }
 

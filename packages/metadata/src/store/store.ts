@@ -186,7 +186,7 @@ class Store implements MetadataStore {
     command: CommandOf<Kind>,
     options: CallOptions = {},
   ): Promise<CommandAnswer<Kind>> {
-    return answerTo(command, await this.#propose(command, options));
+    return resultOf(command, await this.#propose(command, options));
   }
 
   async read(options: CallOptions & { readonly barrier?: boolean } = {}): Promise<MetadataState> {
@@ -239,9 +239,9 @@ class Store implements MetadataStore {
   #method<Kind extends CommandKind>(kind: Kind): CommandMethod<Kind> {
     return async (fields, options) => {
       const command = { ...fields, kind } as unknown as CommandOf<Kind>;
-      const answer = answerTo<Kind>(command, await this.#propose(command, options ?? {}));
-      if (answer.status === 'applied') return answer.result;
-      const { code, message, commandIndex } = answer.refusal;
+      const result = resultOf<Kind>(command, await this.#propose(command, options ?? {}));
+      if (result.status === 'applied') return result.result;
+      const { code, message, commandIndex } = result.refusal;
       throw new MetadataError(code, commandIndex === undefined ? message : `command ${commandIndex}: ${message}`);
     };
   }
@@ -336,10 +336,10 @@ function explained(error: unknown, call: PersistentCall, waitReason: string): un
 }
 
 /** Asserts that the result is for this kind of command. */
-function answerTo<Kind extends CommandKind>(command: CommandOf<Kind>, answer: CommandAnswer): CommandAnswer<Kind> {
-  const kind = answer.status === 'applied' ? answer.result.kind : command.kind;
+function resultOf<Kind extends CommandKind>(command: CommandOf<Kind>, result: CommandAnswer): CommandAnswer<Kind> {
+  const kind = result.status === 'applied' ? result.result.kind : command.kind;
   assert(kind === command.kind, () => `a ${command.kind} is answered as a ${kind}`);
-  return answer as CommandAnswer<Kind>;
+  return result as CommandAnswer<Kind>;
 }
 
 /**

@@ -24,8 +24,8 @@ export async function submitEach(
   commands: readonly SingleCommand[],
   call: CallOptions = {},
 ): Promise<readonly (Refusal | undefined)[]> {
-  const answers = await answersToEach(dependencies, commands, call);
-  return answers.map((answer) => (answer.status === 'refused' ? answer.refusal : undefined));
+  const results = await answersToEach(dependencies, commands, call);
+  return results.map((result) => (result.status === 'refused' ? result.refusal : undefined));
 }
 
 /** The refusals that these commands would get now, in their order; undefined for those that would be applied. */
@@ -49,38 +49,38 @@ export async function answersToEach(
   commands: readonly SingleCommand[],
   call: CallOptions = {},
 ): Promise<readonly AnswerToOne[]> {
-  const answers = new Map<SingleCommand, AnswerToOne>();
+  const results = new Map<SingleCommand, AnswerToOne>();
   const refuse = (command: SingleCommand, refusal: Refusal): void => {
-    answers.set(command, { status: 'refused', refusal });
+    results.set(command, { status: 'refused', refusal });
   };
   for (let at = 0; at < commands.length; at += maxCommandsPerEntry) {
     let left = commands.slice(at, at + maxCommandsPerEntry);
     while (left.length > 0) {
-      const answer = await store.submit({ kind: 'batch', commands: left }, call);
-      if (answer.status === 'applied') {
-        for (const [index, result] of answer.result.results.entries()) {
+      const outcome = await store.submit({ kind: 'batch', commands: left }, call);
+      if (outcome.status === 'applied') {
+        for (const [index, result] of outcome.result.results.entries()) {
           const command = left[index];
-          if (command !== undefined) answers.set(command, { status: 'applied', result });
+          if (command !== undefined) results.set(command, { status: 'applied', result });
         }
         break;
       }
-      const { commandIndex, ...refusal } = answer.refusal;
+      const { commandIndex, ...refusal } = outcome.refusal;
       const refused = left[commandIndex ?? 0];
       if (refused !== undefined) refuse(refused, refusal);
       // Find all other commands that would be refused now, so that the rest needs one more log entry and not one for
       // each of them.
       const state = await store.read({ ...call, barrier: true });
       await mapInTurns(clock, left, (command) => {
-        const found = answers.has(command) ? undefined : refusalOf(state, command);
+        const found = results.has(command) ? undefined : refusalOf(state, command);
         if (found !== undefined) refuse(command, found);
       });
-      left = left.filter((command) => !answers.has(command));
+      left = left.filter((command) => !results.has(command));
     }
   }
   return commands.map((command) => {
-    const answer = answers.get(command);
-    assert(answer !== undefined, () => `the ${command.kind} that was submitted has an answer`);
-    return answer;
+    const result = results.get(command);
+    assert(result !== undefined, () => `the ${command.kind} that was submitted has an answer`);
+    return result;
   });
 }
 

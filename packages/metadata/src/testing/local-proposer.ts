@@ -7,11 +7,11 @@ export function createLocalProposer(stateMachine: MetadataStateMachine): Propose
   const leader: LeaderStatus = { leaderId: 0, term: 1 };
   return {
     async prepare(command): Promise<PreparedCommand> {
-      let answer: CommandAnswer | undefined;
+      let result: CommandAnswer | undefined;
       return {
         async submit() {
-          answer ??= stateMachine.apply(command);
-          return answer;
+          result ??= stateMachine.apply(command);
+          return result;
         },
         abandon() {},
       };

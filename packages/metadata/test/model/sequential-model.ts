@@ -11,17 +11,17 @@ import { plainSecurity } from './model-security.ts';
 import { emptyModel, type Model, type ModelPartition, partitionOf, Refused, topicOf } from './model-state.ts';
 
 /** An answer as the model gives it: refusals without their words. */
-export type ModelAnswer = Record<string, unknown>;
+export type ModelResult = Record<string, unknown>;
 
 /** The metadata state machine once more, as dumb as can be: it copies everything, goes over everything, and remembers nothing. */
 export class SequentialModel {
   #model: Model = emptyModel();
 
-  apply(command: MetadataCommand): ModelAnswer {
+  apply(command: MetadataCommand): ModelResult {
     const draft = structuredClone(this.#model);
     const commands = command.kind === 'batch' ? command.commands : [command];
     const context = { takenIds: this.#model.topics.map(({ topicId }) => topicId), createdPartitionCount: 0 };
-    const results: ModelAnswer[] = [];
+    const results: ModelResult[] = [];
     for (const [index, single] of commands.entries()) {
       try {
         results.push(applySingle(draft, single, context));
@@ -78,14 +78,14 @@ export function plainState(state: MetadataState): unknown {
 }
 
 /** An answer as the model gives it. */
-export function plainAnswer(answer: CommandAnswer): ModelAnswer {
-  if (answer.status === 'applied') return { ...answer };
-  const { code, commandIndex } = answer.refusal;
+export function plainResult(result: CommandAnswer): ModelResult {
+  if (result.status === 'applied') return { ...result };
+  const { code, commandIndex } = result.refusal;
   const where = commandIndex === undefined ? {} : { commandIndex };
-  return { status: 'refused', version: answer.version, code, ...where };
+  return { status: 'refused', version: result.version, code, ...where };
 }
 
-function applySingle(model: Model, command: SingleCommand, context: BatchContext): ModelAnswer {
+function applySingle(model: Model, command: SingleCommand, context: BatchContext): ModelResult {
   const before = structuredClone(model);
   const verdicts: Verdicts = { unclean: new Set(), released: new Map(), lost: new Map() };
   const told = perform(model, command, verdicts, context);
@@ -93,7 +93,7 @@ function applySingle(model: Model, command: SingleCommand, context: BatchContext
   return { kind: command.kind, ...resultOf(model, before, command, told) };
 }
 
-function resultOf(model: Model, before: Model, command: SingleCommand, told: Told): ModelAnswer {
+function resultOf(model: Model, before: Model, command: SingleCommand, told: Told): ModelResult {
   switch (command.kind) {
     case 'registerBroker': {
       const broker = model.brokers.find(({ brokerId }) => brokerId === command.brokerId);
@@ -127,7 +127,7 @@ function resultOf(model: Model, before: Model, command: SingleCommand, told: Tol
   }
 }
 
-function leaderMoves(model: Model, before: Model): ModelAnswer {
+function leaderMoves(model: Model, before: Model): ModelResult {
   const leaders = ({ topics }: Model): ModelPartition['leader'][] =>
     topics.flatMap(({ partitions }) => partitions.map(({ leader }) => leader));
   const old = leaders(before);

@@ -59,13 +59,13 @@ export interface FolderStoreDependencies {
  * A writer may be killed between the rename and the sync of the directory. Callers delete other copies of an object
  * that they have found, so a listing, a `stat`, a whole `get` and a failed condition sync the directory first.
  */
-export function openFolderStore(folder: string, dependencies: FolderStoreDependencies): ObjectStore {
-  return new FolderStore(folder.replace(/(?<=.)\/+$/, ''), dependencies);
+export function openFolderStore(directory: string, dependencies: FolderStoreDependencies): ObjectStore {
+  return new DirectoryStore(directory.replace(/(?<=.)\/+$/, ''), dependencies);
 }
 
-class FolderStore implements ObjectStore {
+class DirectoryStore implements ObjectStore {
   readonly location: string;
-  readonly #folder: string;
+  readonly #directory: string;
   readonly #dependencies: FolderStoreDependencies;
   readonly #limited = createLimiter(maxConcurrent);
   /**
@@ -76,9 +76,9 @@ class FolderStore implements ObjectStore {
   /** The subdirectories whose names this process has synced. */
   readonly #durableDirectories = new Set<string>();
 
-  constructor(folder: string, dependencies: FolderStoreDependencies) {
-    this.#folder = folder;
-    this.location = `file:${folder}`;
+  constructor(directory: string, dependencies: FolderStoreDependencies) {
+    this.#directory = directory;
+    this.location = `file:${directory}`;
     this.#dependencies = dependencies;
   }
 
@@ -111,7 +111,7 @@ class FolderStore implements ObjectStore {
     return this.#try('write', key, async () => {
       const { disk, clock, random } = this.#dependencies;
       const path = this.#pathOf(key);
-      await this.#requireFolder();
+      await this.#requireDirectory();
       const parent = parentDirectory(path);
       await this.#makeDirectory(parent);
       const temporary = unfinishedPath(path, clock.wallTimeMs(), random.bytes(8));
@@ -142,10 +142,10 @@ class FolderStore implements ObjectStore {
     const { prefix = '' } = options;
     const found: ListedObject[] = [];
     await this.#try('list', prefix, async () => {
-      await this.#requireFolder();
+      await this.#requireDirectory();
       await this.#collect(prefix.slice(0, prefix.lastIndexOf('/') + 1), options, found);
       // The walk skips whatever disappears, so check that the store itself still exists.
-      await this.#requireFolder();
+      await this.#requireDirectory();
     });
     yield* pagesOf(found, options);
   }
@@ -156,7 +156,7 @@ class FolderStore implements ObjectStore {
         const { disk } = this.#dependencies;
         const path = this.#pathOf(key);
         if ((await disk.stat(path))?.kind === 'file') await disk.remove(path);
-        else await this.#requireFolder();
+        else await this.#requireDirectory();
       });
     }
   }
@@ -170,12 +170,12 @@ class FolderStore implements ObjectStore {
 
   #pathOf(key: string): string {
     checkKey(key);
-    return pathOf(this.#folder, key);
+    return pathOf(this.#directory, key);
   }
 
   /** A directory that exists may be left by a process that was killed before it synced the name. */
   async #makeDirectory(path: string): Promise<void> {
-    if (path.length <= this.#folder.length) return;
+    if (path.length <= this.#directory.length) return;
     const { disk } = this.#dependencies;
     const parent = parentDirectory(path);
     const isDurable = this.#durableDirectories.has(path);
@@ -197,7 +197,7 @@ class FolderStore implements ObjectStore {
     const path = this.#pathOf(key);
     const { disk } = this.#dependencies;
     if ((await disk.stat(path))?.kind === 'file') return this.#factsOf(await readWholeFile(disk, path));
-    await this.#requireFolder();
+    await this.#requireDirectory();
     return undefined;
   }
 
@@ -213,7 +213,7 @@ class FolderStore implements ObjectStore {
         throw thrown;
       }
     }
-    return withLock(`${this.#folder}/${lockName}`, this.#dependencies, async () => {
+    return withLock(`${this.#directory}/${lockName}`, this.#dependencies, async () => {
       const found = 'ifAbsent' in condition ? await disk.stat(path) : undefined;
       const isAllowed = 'ifAbsent' in condition ? found === undefined : isMet(condition, await this.#stat(key));
       if (isAllowed) await disk.rename(temporary, path);
@@ -221,10 +221,10 @@ class FolderStore implements ObjectStore {
     });
   }
 
-  async #collect(folder: string, options: ListOptions, found: ListedObject[]): Promise<void> {
+  async #collect(directory: string, options: ListOptions, found: ListedObject[]): Promise<void> {
     const { disk } = this.#dependencies;
     const { prefix = '', after = '', inFolders = false } = options;
-    const path = folder === '' ? this.#folder : pathOf(this.#folder, folder.slice(0, -1));
+    const path = directory === '' ? this.#directory : pathOf(this.#directory, directory.slice(0, -1));
     if ((await disk.stat(path))?.kind !== 'directory') return;
     let hasFound = false;
     for (const { name, kind } of await disk.list(path)) {
@@ -234,7 +234,7 @@ class FolderStore implements ObjectStore {
         if (kind === 'file' && this.#isLeftover(name)) await disk.remove(`${path}/${name}`).catch(() => {});
         continue;
       }
-      const whole = `${folder}${key}`;
+      const whole = `${directory}${key}`;
       if (kind === 'directory') {
         const inner = `${whole}/`;
         const mayMatch = inner.startsWith(prefix) || prefix.startsWith(inner);
@@ -280,23 +280,26 @@ class FolderStore implements ObjectStore {
   }
 
   #noteDirectoryOf(key: string): void {
-    if (key.includes('/')) this.#seenDirectory ??= pathOf(this.#folder, key.slice(0, key.indexOf('/')));
+    if (key.includes('/')) this.#seenDirectory ??= pathOf(this.#directory, key.slice(0, key.indexOf('/')));
   }
 
   /** A missing file means a missing object only if the store's directory still exists. */
-  async #requireFolder(): Promise<void> {
+  async #requireDirectory(): Promise<void> {
     const { disk } = this.#dependencies;
     const seen = this.#seenDirectory;
     if (seen !== undefined && (await disk.stat(seen)) !== undefined) return;
-    if ((await disk.stat(this.#folder))?.kind !== 'directory')
-      throw new ObjectStoreError('STORE_MISSING', `the directory ${this.#folder} does not exist; create or mount it`);
-    const entries = await disk.list(this.#folder);
+    if ((await disk.stat(this.#directory))?.kind !== 'directory')
+      throw new ObjectStoreError(
+        'STORE_MISSING',
+        `the directory ${this.#directory} does not exist; create or mount it`,
+      );
+    const entries = await disk.list(this.#directory);
     if (seen !== undefined && entries.length === 0) {
-      const message = `the directory ${this.#folder} had objects and is empty now; mount it again, or restart if it was emptied on purpose`;
+      const message = `the directory ${this.#directory} had objects and is empty now; mount it again, or restart if it was emptied on purpose`;
       throw new ObjectStoreError('STORE_MISSING', message);
     }
     const name = entries.find(({ kind }) => kind === 'directory')?.name;
-    if (name !== undefined) this.#seenDirectory = `${this.#folder}/${name}`;
+    if (name !== undefined) this.#seenDirectory = `${this.#directory}/${name}`;
   }
 
   /** Runs one operation. `work` must not start another one, which could wait for its slot forever. */
@@ -304,7 +307,7 @@ class FolderStore implements ObjectStore {
     try {
       return await this.#limited(() =>
         work().catch(async (thrown: unknown) => {
-          if (thrown instanceof DiskError && thrown.code === 'DISK_NOT_FOUND') await this.#requireFolder();
+          if (thrown instanceof DiskError && thrown.code === 'DISK_NOT_FOUND') await this.#requireDirectory();
           throw thrown;
         }),
       );
@@ -325,9 +328,9 @@ const codes: Partial<Record<DiskErrorCode, ObjectStoreErrorCode>> = {
 };
 
 /** The path for a key. Characters that some file systems forbid are percent-encoded. */
-function pathOf(folder: string, key: string): string {
+function pathOf(directory: string, key: string): string {
   const names = key.split('/').map((name) => name.replace(plain, (character) => encode(character)));
-  return [folder, ...names].join('/');
+  return [directory, ...names].join('/');
 }
 
 /** The temporary name of a file while it is written. @param unique - 8 random bytes */

@@ -108,8 +108,8 @@ function send(
       });
       response.on('error', (error) => end(() => reject(error)));
       response.on('end', () => {
-        const answer = { status: response.statusCode ?? 0, headers: flat(response), body: Buffer.concat(chunks) };
-        end(() => resolve(answer));
+        const result = { status: response.statusCode ?? 0, headers: flat(response), body: Buffer.concat(chunks) };
+        end(() => resolve(result));
       });
     });
     void write(request, body, progress);

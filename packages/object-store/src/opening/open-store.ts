@@ -23,9 +23,9 @@ export function openObjectStore(location: string, dependencies: S3Dependencies):
 
 /** Parses a location without opening it. @returns a directory or a bucket @throws ObjectStoreError `STORE_INVALID` */
 export function parseLocation(location: string): string | S3Options {
-  const folder = /^file:(?:\/\/(?=\/))?(.+)$/.exec(location)?.[1];
+  const directory = /^file:(?:\/\/(?=\/))?(.+)$/.exec(location)?.[1];
   // The URL of `C:\backup` is `file:///C:/backup`.
-  if (folder !== undefined) return isWindows ? folder.replace(/^\/(?=[a-z]:)/i, '') : folder;
+  if (directory !== undefined) return isWindows ? directory.replace(/^\/(?=[a-z]:)/i, '') : directory;
   const [, bucket, path = '', query = ''] = /^s3:\/\/([^/?]+)(?:\/([^?]*))?(?:\?(.*))?$/.exec(location) ?? [];
   if (bucket === undefined) throw invalid(location, `use ${forms}`);
   // With a slash in the secret key, the "@" after it is in the path, and only the colon is in the bucket.

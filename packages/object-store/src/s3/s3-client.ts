@@ -21,11 +21,11 @@ export interface S3Call {
   /** Statuses that the caller handles. */
   readonly expected?: readonly number[];
   /** Returns why a successful response is not valid for this operation. The request is then retried. */
-  problemOf?(answer: HttpResponse): string | undefined;
+  problemOf?(response: HttpResponse): string | undefined;
 }
 
 /** A response, and whether an earlier attempt without a response may have taken effect. */
-export interface S3Answer extends HttpResponse {
+export interface S3Response extends HttpResponse {
   readonly mayRepeat: boolean;
 }
 
@@ -67,7 +67,7 @@ export class S3Client {
     this.#dependencies = dependencies;
   }
 
-  async call(call: S3Call): Promise<S3Answer> {
+  async call(call: S3Call): Promise<S3Response> {
     const { clock, random, maxAttempts, signal } = this.#dependencies;
     const bodyHash = call.body === undefined ? noBodyHash : await hashInTurns(call.body, clock);
     const sent = { ...call, headers: { ...call.headers, ...(await checksumOf(call, clock)) } };
@@ -113,9 +113,9 @@ export class S3Client {
     return { error: this.#error(isInternal ? 'STORE_BUSY' : 'STORE_FAILED', call, reason, true) };
   }
 
-  #failed(call: S3Call, answer: HttpResponse, identity: Credentials | undefined, sentRegion: string): Attempt {
-    const { status, headers } = answer;
-    const text = textOf(answer);
+  #failed(call: S3Call, response: HttpResponse, identity: Credentials | undefined, sentRegion: string): Attempt {
+    const { status, headers } = response;
+    const text = textOf(response);
     const code = elementOf(text, 'Code') ?? '';
     const reason = `${[status, code].join(' ').trim()}${describe(elementOf(text, 'Message'))}`;
     const region = headers['x-amz-bucket-region'] ?? elementOf(text, 'Region');
@@ -194,10 +194,10 @@ async function checksumOf({ method, body }: S3Call, clock: Clock): Promise<Reado
  * Why a response is not the store's, and so says nothing about an object. Proxies and captive portals return HTML pages
  * with any status, but a stored page has an ETag. Some reverse proxies return a plain-text 404 while the store is down.
  */
-function foreignProblem(answer: HttpResponse): string | undefined {
-  const { status, headers, body } = answer;
+function foreignProblem(response: HttpResponse): string | undefined {
+  const { status, headers, body } = response;
   if (headers['etag'] === undefined && /^text\/html\b/i.test(headers['content-type'] ?? '')) return 'it is a web page';
-  const lacksCode = status === 404 && body.length > 0 && elementOf(textOf(answer), 'Code') === undefined;
+  const lacksCode = status === 404 && body.length > 0 && elementOf(textOf(response), 'Code') === undefined;
   return lacksCode ? 'it has no S3 error code' : undefined;
 }
 

@@ -21,7 +21,7 @@ import { conditionFailed } from '../store/writes.ts';
 import { bucketUrl, customEndpoint, parseEndpoint } from './endpoint.ts';
 import { type Listing, parseListing } from './listing.ts';
 import type { S3Options } from './options.ts';
-import { type S3Answer, S3Client } from './s3-client.ts';
+import { S3Client, type S3Response } from './s3-client.ts';
 
 export interface S3Dependencies {
   readonly clock: Clock;
@@ -77,22 +77,22 @@ class S3Store implements ObjectStore {
 
   async get(key: string, range?: ByteRange): Promise<ObjectContent> {
     if (range !== undefined && range.to <= range.from) return this.#emptyRange(key);
-    const answer = await this.#client.call({
+    const response = await this.#client.call({
       what: `read ${JSON.stringify(key)}`,
       method: 'GET',
       key: this.#wholeKey(key),
       ...(range && { headers: { range: `bytes=${range.from}-${range.to - 1}` } }),
       expected: [404, 416],
     });
-    if (answer.status === 404) {
-      this.#requireBucket(answer);
+    if (response.status === 404) {
+      this.#requireBucket(response);
       throw this.#notFound(key);
     }
     // The range begins after the end. Not every store sends Content-Range with this status.
-    if (answer.status === 416) return this.#emptyRange(key);
-    const total = Number(/\/(\d+)$/.exec(answer.headers['content-range'] ?? '')?.[1] ?? answer.body.length);
+    if (response.status === 416) return this.#emptyRange(key);
+    const total = Number(/\/(\d+)$/.exec(response.headers['content-range'] ?? '')?.[1] ?? response.body.length);
     // A store that ignores ranges sends everything.
-    const bytes = answer.status === 200 && range ? answer.body.subarray(range.from, range.to) : answer.body;
+    const bytes = response.status === 200 && range ? response.body.subarray(range.from, range.to) : response.body;
     return { bytes, sizeBytes: total };
   }
 
@@ -102,7 +102,7 @@ class S3Store implements ObjectStore {
 
   async put(key: string, body: Uint8Array, condition?: WriteCondition): Promise<ObjectFacts> {
     const writer = Buffer.from(this.#random.bytes(12)).toString('hex');
-    const answer = await this.#client.call({
+    const response = await this.#client.call({
       what: `write ${JSON.stringify(key)}`,
       method: 'PUT',
       key: this.#wholeKey(key),
@@ -112,7 +112,7 @@ class S3Store implements ObjectStore {
       // A missing object fails only `If-Match`. Callers take a failed `ifAbsent` as proof that the object exists.
       expected: condition === undefined ? [] : 'ifAbsent' in condition ? [412] : [404, 412],
     });
-    return this.#written(key, body.length, answer, writer);
+    return this.#written(key, body.length, response, writer);
   }
 
   async *list(options: ListOptions = {}): AsyncGenerator<ListPage, void, void> {
@@ -137,8 +137,8 @@ class S3Store implements ObjectStore {
     const limited = createLimiter(removedAtOnce);
     const removeOne = async (key: string): Promise<void> => {
       const what = `remove ${JSON.stringify(key)}`;
-      const answer = await this.#client.call({ what, method: 'DELETE', key: this.#wholeKey(key), expected: [404] });
-      if (answer.status === 404) this.#requireBucket(answer);
+      const response = await this.#client.call({ what, method: 'DELETE', key: this.#wholeKey(key), expected: [404] });
+      if (response.status === 404) this.#requireBucket(response);
     };
     // Some compatible stores cannot delete several objects in one request, and S3 does not bill DELETE requests.
     await Promise.all(keys.map((key) => limited(() => removeOne(key))));
@@ -152,7 +152,7 @@ class S3Store implements ObjectStore {
       method: 'POST',
       query: { uploads: '' },
       headers: { [writerHeader]: writer },
-      problemOf: (answer) => (elementOf(textOf(answer), 'UploadId') ? undefined : 'it has no UploadId'),
+      problemOf: (response) => (elementOf(textOf(response), 'UploadId') ? undefined : 'it has no UploadId'),
     });
     const uploadId = elementOf(textOf(started), 'UploadId') ?? '';
     const etags: string[] = [];
@@ -167,7 +167,7 @@ class S3Store implements ObjectStore {
       },
       complete: async (condition) => {
         const parts = etags.map((etag, at) => `<Part><PartNumber>${at + 1}</PartNumber><ETag>${etag}</ETag></Part>`);
-        const answer = await this.#client.call({
+        const response = await this.#client.call({
           ...target,
           method: 'POST',
           query: { uploadId },
@@ -177,10 +177,10 @@ class S3Store implements ObjectStore {
           problemOf: completionProblem,
         });
         const isUploadMissing =
-          answer.status === 404 && !(codeOf(answer) === 'NoSuchKey' && 'ifEtag' in (condition ?? {}));
+          response.status === 404 && !(codeOf(response) === 'NoSuchKey' && 'ifEtag' in (condition ?? {}));
         const facts = isUploadMissing
-          ? await this.#completedEarlier(key, answer, writer)
-          : await this.#written(key, sizeBytes, answer, writer);
+          ? await this.#completedEarlier(key, response, writer)
+          : await this.#written(key, sizeBytes, response, writer);
         isOver = true;
         return facts;
       },
@@ -220,8 +220,8 @@ class S3Store implements ObjectStore {
         ...(after && { 'start-after': `${this.#prefix}${after}` }),
         ...(token !== undefined && { 'continuation-token': token }),
       },
-      problemOf(answer) {
-        const parsed = parseListing(textOf(answer), sent);
+      problemOf(response) {
+        const parsed = parseListing(textOf(response), sent);
         if (typeof parsed === 'string') return parsed;
         listing = parsed;
         return undefined;
@@ -244,10 +244,10 @@ class S3Store implements ObjectStore {
     return { facts, writer: headers[writerHeader] };
   }
 
-  async #written(key: string, sizeBytes: number, answer: S3Answer, writer: string): Promise<ObjectFacts> {
-    const { status, headers, mayRepeat } = answer;
-    if (status < 300) return { sizeBytes, etag: headers['etag'] ?? elementOf(textOf(answer), 'ETag') ?? '' };
-    this.#requireBucket(answer);
+  async #written(key: string, sizeBytes: number, response: S3Response, writer: string): Promise<ObjectFacts> {
+    const { status, headers, mayRepeat } = response;
+    if (status < 300) return { sizeBytes, etag: headers['etag'] ?? elementOf(textOf(response), 'ETag') ?? '' };
+    this.#requireBucket(response);
     // An earlier attempt whose response was lost may be the one that wrote the object.
     const found = mayRepeat ? await this.#head(key) : undefined;
     if (found?.writer === writer) return found.facts;
@@ -255,19 +255,19 @@ class S3Store implements ObjectStore {
   }
 
   /** S3 forgets an upload when it is completed, is aborted or expires, so only the object tells which has happened. */
-  async #completedEarlier(key: string, answer: S3Answer, writer: string): Promise<ObjectFacts> {
-    this.#requireBucket(answer);
+  async #completedEarlier(key: string, response: S3Response, writer: string): Promise<ObjectFacts> {
+    this.#requireBucket(response);
     const found = await this.#head(key);
     if (found?.writer === writer) return found.facts;
-    const reason = `${`404 ${codeOf(answer) ?? ''}`.trim()}: the multipart upload does not exist; start it again`;
+    const reason = `${`404 ${codeOf(response) ?? ''}`.trim()}: the multipart upload does not exist; start it again`;
     throw new ObjectStoreError('STORE_FAILED', `cannot write ${JSON.stringify(key)} in ${this.location}: ${reason}`, {
       // An earlier attempt may have written an object that was replaced since.
-      outcome: answer.mayRepeat ? 'unknown' : 'rejected',
+      outcome: response.mayRepeat ? 'unknown' : 'rejected',
     });
   }
 
-  #requireBucket(answer: HttpResponse): void {
-    if (codeOf(answer) === 'NoSuchBucket')
+  #requireBucket(response: HttpResponse): void {
+    if (codeOf(response) === 'NoSuchBucket')
       throw new ObjectStoreError('STORE_MISSING', `the bucket of ${this.location} does not exist`);
   }
 
@@ -281,21 +281,21 @@ class S3Store implements ObjectStore {
   }
 }
 
-function codeOf(answer: HttpResponse): string | undefined {
-  return elementOf(textOf(answer), 'Code');
+function codeOf(response: HttpResponse): string | undefined {
+  return elementOf(textOf(response), 'Code');
 }
 
 /** S3 may send status 200 before it knows the outcome, and an error in the body. */
-function completionProblem(answer: HttpResponse): string | undefined {
-  const text = textOf(answer);
+function completionProblem(response: HttpResponse): string | undefined {
+  const text = textOf(response);
   if (text.includes('<Error>')) return `it has the error ${elementOf(text, 'Code')}`;
-  const hasEtag = answer.headers['etag'] !== undefined || elementOf(text, 'ETag') !== undefined;
+  const hasEtag = response.headers['etag'] !== undefined || elementOf(text, 'ETag') !== undefined;
   return hasEtag ? undefined : 'it has no ETag';
 }
 
 /** The response to a PUT has no body. */
-function writeProblem(answer: HttpResponse): string | undefined {
-  return answer.body.length === 0 ? undefined : completionProblem(answer);
+function writeProblem(response: HttpResponse): string | undefined {
+  return response.body.length === 0 ? undefined : completionProblem(response);
 }
 
 function conditionHeaders(condition: WriteCondition | undefined): Readonly<Record<string, string>> {

@@ -11,15 +11,15 @@ export function* pagesOf(all: readonly ListedObject[], options: ListOptions): Ge
   let last: string | undefined;
   for (const object of own) {
     const end = inFolders ? object.key.indexOf('/', prefix.length) : -1;
-    const folder = end < 0 ? undefined : object.key.slice(0, end + 1);
-    if (folder !== undefined && folder === last) continue;
+    const directory = end < 0 ? undefined : object.key.slice(0, end + 1);
+    if (directory !== undefined && directory === last) continue;
     if (objects.length + folders.length === pageSize) {
       yield { objects, folders };
       [objects, folders] = [[], []];
     }
-    if (folder === undefined) objects.push(object);
-    else folders.push(folder);
-    last = folder;
+    if (directory === undefined) objects.push(object);
+    else folders.push(directory);
+    last = directory;
   }
   yield { objects, folders };
 }

@@ -54,7 +54,7 @@ interface Call {
   readonly condition: WriteCondition | undefined;
 }
 
-type Answer = Omit<FakeS3Answer, 'body'> & { readonly body?: string | Uint8Array };
+type Result = Omit<FakeS3Answer, 'body'> & { readonly body?: string | Uint8Array };
 
 class FakeS3Server implements FakeS3 {
   readonly requests: IncomingMessage[] = [];
@@ -93,12 +93,12 @@ class FakeS3Server implements FakeS3 {
       response.write('half', () => response.destroy());
       return;
     }
-    const answer = typeof fault === 'object' || fault === 'away' ? fault : await this.#respond(request, body);
-    if (typeof answer === 'string' || fault === 'lost') response.destroy();
-    else response.writeHead(answer.status, answer.headers).end(answer.body);
+    const result = typeof fault === 'object' || fault === 'away' ? fault : await this.#respond(request, body);
+    if (typeof result === 'string' || fault === 'lost') response.destroy();
+    else response.writeHead(result.status, result.headers).end(result.body);
   }
 
-  async #respond(request: IncomingMessage, body: Uint8Array): Promise<Answer> {
+  async #respond(request: IncomingMessage, body: Uint8Array): Promise<Result> {
     const { pathname, searchParams: query } = new URL(request.url ?? '', 'http://s3');
     const [, bucket, key = ''] = /^\/([^/]*)\/?(.*)$/.exec(decodeURIComponent(pathname)) ?? [];
     if (bucket !== 'bucket') return s3Failure(404, 'NoSuchBucket');
@@ -124,7 +124,7 @@ class FakeS3Server implements FakeS3 {
     return etag === undefined ? undefined : { ifEtag: etag.replaceAll('"', '') };
   }
 
-  async #put(call: Call): Promise<Answer> {
+  async #put(call: Call): Promise<Result> {
     const md5 = call.request.headers['content-md5'];
     if (md5 !== undefined && md5 !== createHash('md5').update(call.body).digest('base64'))
       return s3Failure(400, 'BadDigest');
@@ -134,7 +134,7 @@ class FakeS3Server implements FakeS3 {
     return { status: 200, headers: { etag: '"part"' } };
   }
 
-  async #post(call: Call): Promise<Answer> {
+  async #post(call: Call): Promise<Result> {
     const upload = this.#uploads.get(call.query.get('uploadId') ?? '');
     if (upload === undefined) {
       const id = `u${this.#uploads.size + 1}`;
@@ -145,13 +145,13 @@ class FakeS3Server implements FakeS3 {
     return this.#write(call, Buffer.concat(parts), upload.writer);
   }
 
-  async #write({ key, condition }: Call, content: Uint8Array, writer: string): Promise<Answer> {
+  async #write({ key, condition }: Call, content: Uint8Array, writer: string): Promise<Result> {
     const { etag } = await this.#store.put(key, content, condition);
     this.#writers.set(key, writer);
     return { status: 200, headers: { etag: `"${etag}"` } };
   }
 
-  async #get({ request, key }: Call): Promise<Answer> {
+  async #get({ request, key }: Call): Promise<Result> {
     const facts = await this.#store.stat(key);
     const isHead = request.method === 'HEAD';
     if (facts === undefined) return isHead ? { status: 404 } : s3Failure(404, 'NoSuchKey');
@@ -174,11 +174,12 @@ class FakeS3Server implements FakeS3 {
     });
     const { objects, folders } = (await pages.next()).value ?? { objects: [], folders: [] };
     const hasMore = (await pages.next()).done !== true;
-    const last = [...objects.map(({ key }) => key), ...folders.map((folder) => `${folder}\uffff`)].sort().at(-1) ?? '';
+    const last =
+      [...objects.map(({ key }) => key), ...folders.map((directory) => `${directory}\uffff`)].sort().at(-1) ?? '';
     return [
       `<ListBucketResult><EncodingType>url</EncodingType><IsTruncated>${hasMore}</IsTruncated>`,
       ...objects.map(({ key, sizeBytes }) => `<Contents><Key>${encode(key)}</Key><Size>${sizeBytes}</Size></Contents>`),
-      ...folders.map((folder) => `<CommonPrefixes><Prefix>${encode(folder)}</Prefix></CommonPrefixes>`),
+      ...folders.map((directory) => `<CommonPrefixes><Prefix>${encode(directory)}</Prefix></CommonPrefixes>`),
       hasMore ? `<NextContinuationToken>${last}</NextContinuationToken>` : '',
       '</ListBucketResult>',
     ].join('');

@@ -49,7 +49,7 @@ export interface CoreLoopDependencies extends AppliedStateDependencies {
   /** How long proposals wait while there is no known, reachable leader. */
   readonly maxLeaderWaitMs: number;
   /** Time to wait for a leader's response before a request is retried or fails. */
-  readonly answerTicks: number;
+  readonly responseTimeoutTicks: number;
   /** An append that takes longer to become durable counts as a disk stall, and a stalled leader steps down. */
   readonly stallAfterTicks: number;
   /** Time after a disk stall during which this node starts no election. */
@@ -94,7 +94,7 @@ export class CoreLoop {
     this.#softState = { role: raft.role, leader: raft.leader };
     this.reads = new ReadBarriers({
       maxWaitingReads: parts.maxWaitingReads,
-      retryTicks: parts.answerTicks,
+      retryTicks: parts.responseTimeoutTicks,
       incarnation: parts.incarnation,
       ask: (context) => raft.readIndex(context),
     });
@@ -135,7 +135,7 @@ export class CoreLoop {
       applied: () => this.applied,
       members: () => this.members,
       isLeader: () => raft.role === 'leader',
-      timeoutTicks: parts.answerTicks,
+      timeoutTicks: parts.responseTimeoutTicks,
       onRemoved: parts.onRemoved,
     });
     this.#founding = guardFounding(parts);

@@ -101,8 +101,8 @@ export class Replica implements RaftNode {
   async propose(data: Uint8Array, { signal, session }: ProposeOptions = {}): Promise<Uint8Array> {
     if (session !== undefined) checkStamp(session);
     const bytes = session === undefined ? encodePlain(data) : encodeStamped(session, data);
-    const answer = await this.#submit(bytes, data.length, signal);
-    return answer.data;
+    const result = await this.#submit(bytes, data.length, signal);
+    return result.data;
   }
 
   proposeOnce(data: Uint8Array, { signal }: { readonly signal?: AbortSignal } = {}): Promise<Uint8Array> {
@@ -255,9 +255,9 @@ export class Replica implements RaftNode {
     const { loop, storage } = this.#assertMember();
     const refusal = this.#refusal(storage);
     if (refusal !== undefined) throw refusal;
-    const answer = this.#proposals.add(bytes, ownBytes, signal);
+    const result = this.#proposals.add(bytes, ownBytes, signal);
     loop.scheduleTurn();
-    return answer;
+    return result;
   }
 
   #assertRunning(): Running {
@@ -395,7 +395,7 @@ export class Replica implements RaftNode {
       isNew,
       isAloneByDefault: settings.isAloneByDefault && this.#network !== undefined,
       random,
-      answerTicks: settings.electionTimeoutTicks,
+      responseTimeoutTicks: settings.electionTimeoutTicks,
       stallAfterTicks: stallElectionTimeouts * settings.electionTimeoutTicks,
       trustAfterTicks: trustElectionTimeouts * settings.electionTimeoutTicks,
       refusal: () => this.#refusal(storage),

@@ -62,8 +62,8 @@ export class EagerElection {
     // The last election may still be in progress. Each wait is longer than the one before, so that an election can
     // succeed on a slow network too.
     const turns = this.#turn() + Math.min(this.#attempts, 1);
-    const patience = 2 ** Math.min(this.#attempts, maxDoublings);
-    const delayMs = (leadMs + turns * turnMs + random.below(jitterMs + 1)) * patience;
+    const backoff = 2 ** Math.min(this.#attempts, maxDoublings);
+    const delayMs = (leadMs + turns * turnMs + random.below(jitterMs + 1)) * backoff;
     this.#timer = clock.setTimer(delayMs, () => {
       this.#timer = undefined;
       if (this.#makesSense() && !this.#parts.isWriting()) this.#campaign();

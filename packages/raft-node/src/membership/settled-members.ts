@@ -73,7 +73,7 @@ export class SettledMembers {
   }
 
   /** Responds if the change is permanent. Otherwise appends an entry to make it so, and responds to a later retry. */
-  #settle(asker: NodeId, index: LogIndex): void {
+  #settle(requester: NodeId, index: LogIndex): void {
     const { self, leaderTerm, position, appendEmpty, send } = this.#parts;
     const term = leaderTerm();
     const applied = position().index;
@@ -82,8 +82,8 @@ export class SettledMembers {
       const appended = appendEmpty();
       this.#seal = appended instanceof RaftNodeError ? undefined : { ...appended, settles: applied };
     } else if (this.#seal.firstIndex <= applied) {
-      if (asker === self) this.#onSettled(index);
-      else send(asker, { type: 'settled', index });
+      if (requester === self) this.#onSettled(index);
+      else send(requester, { type: 'settled', index });
     }
   }
 

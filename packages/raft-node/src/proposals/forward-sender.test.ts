@@ -41,7 +41,7 @@ describe('what is forwarded', () => {
   it('and refused by the leader is rejected with what that said', async () => {
     const { forward, forwarder, end } = rig();
     forward();
-    forwarder.onAnswer(leader, { type: 'refused', batch: 1, code: 'RAFT_NODE_QUEUE_FULL', message: 'full' });
+    forwarder.onResponse(leader, { type: 'refused', batch: 1, code: 'RAFT_NODE_QUEUE_FULL', message: 'full' });
     expect(await end).toMatchObject({ code: 'RAFT_NODE_QUEUE_FULL', message: 'full', outcome: 'rejected' });
   });
 

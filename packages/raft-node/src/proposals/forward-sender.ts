@@ -38,7 +38,7 @@ export class ForwardSender {
     this.#batches.set(number, { leader, proposals, ticks: 0 });
   }
 
-  onAnswer(from: NodeId, message: ForwardResponse): void {
+  onResponse(from: NodeId, message: ForwardResponse): void {
     const batch = this.#batches.get(message.batch);
     if (batch === undefined || batch.leader !== from) return;
     this.#batches.delete(message.batch);

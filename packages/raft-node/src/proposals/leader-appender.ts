@@ -78,10 +78,10 @@ export class LeaderAppender {
    * A voter that lags counts for the quorum but cannot acknowledge new entries yet (Raft dissertation, section 4.2.1).
    */
   #refusePromotion(id: NodeId, { match }: ProgressStatus, commit: LogIndex): RaftNodeError | undefined {
-    const hasAnswered = match > 0 && this.#isConnected(id);
+    const hasResponded = match > 0 && this.#isConnected(id);
     const lagEntries = commit - match;
-    if (hasAnswered && lagEntries <= maxPromotionLagEntries) return undefined;
-    const state = match === 0 ? 'has not responded yet' : hasAnswered ? 'has not caught up' : 'is not connected';
+    if (hasResponded && lagEntries <= maxPromotionLagEntries) return undefined;
+    const state = match === 0 ? 'has not responded yet' : hasResponded ? 'has not caught up' : 'is not connected';
     const message = `learner ${id} ${state}: it has ${match} of ${commit} committed entries, and a voter may lack at most ${maxPromotionLagEntries}`;
     return new RaftNodeError('RAFT_NODE_NOT_CAUGHT_UP', message, { retriable: true });
   }

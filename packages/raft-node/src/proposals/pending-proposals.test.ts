@@ -28,12 +28,12 @@ describe('proposals', () => {
   it('resolve when their own entry is applied', async () => {
     const { proposals, propose } = rig();
     const [first, second] = [Uint8Array.of(1), Uint8Array.of(1)];
-    const answers = [proposals.add(first, 1, undefined), proposals.add(second, 1, undefined)];
+    const results = [proposals.add(first, 1, undefined), proposals.add(second, 1, undefined)];
     propose();
     proposals.onAppended([entry(5, first), entry(6, second)]);
     proposals.onApplied(entry(5, first), Uint8Array.of(50));
     proposals.onApplied(entry(6, second), Uint8Array.of(60));
-    expect((await Promise.all(answers)).map(({ data, index }) => [index, ...data])).toEqual([
+    expect((await Promise.all(results)).map(({ data, index }) => [index, ...data])).toEqual([
       [5, 50],
       [6, 60],
     ]);
@@ -70,38 +70,38 @@ describe('proposals', () => {
 
   it('that the core drops are rejected', async () => {
     const { proposals } = rig();
-    const answer = proposals.add(Uint8Array.of(1), 1, undefined);
-    const nobodyLeads = new RaftNodeError('RAFT_NODE_NOT_LEADER', 'nobody leads', { retriable: true });
-    proposals.refuse(proposals.take(), () => nobodyLeads);
-    await expect(answer).rejects.toMatchObject({ code: 'RAFT_NODE_NOT_LEADER', outcome: 'rejected', retriable: true });
+    const result = proposals.add(Uint8Array.of(1), 1, undefined);
+    const noLeader = new RaftNodeError('RAFT_NODE_NOT_LEADER', 'nobody leads', { retriable: true });
+    proposals.refuse(proposals.take(), () => noLeader);
+    await expect(result).rejects.toMatchObject({ code: 'RAFT_NODE_NOT_LEADER', outcome: 'rejected', retriable: true });
     expect(proposals.bytes).toBe(0);
   });
 
   it('whose place another term’s entry took are lost, for certain once that is applied', async () => {
     const { proposals, propose } = rig();
     const data = Uint8Array.of(1);
-    const answer = proposals.add(data, 1, undefined);
+    const result = proposals.add(data, 1, undefined);
     propose();
     proposals.onAppended([entry(5, data)]);
     proposals.onApplied(entry(5, Uint8Array.of(2), 2), Uint8Array.of(0));
-    await expect(answer).rejects.toMatchObject({ code: 'RAFT_NODE_LOST', outcome: 'rejected' });
+    await expect(result).rejects.toMatchObject({ code: 'RAFT_NODE_LOST', outcome: 'rejected' });
   });
 
   it('whose place is taken before anything is committed may yet be applied', async () => {
     const { proposals, propose } = rig();
     const [older, newer] = [Uint8Array.of(1), Uint8Array.of(2)];
-    const answer = proposals.add(older, 1, undefined);
+    const result = proposals.add(older, 1, undefined);
     propose();
     proposals.onAppended([entry(5, older)]);
     expect(proposals.count).toBe(1);
     proposals.onAppended([entry(5, newer, 3)]);
-    await expect(answer).rejects.toMatchObject({ code: 'RAFT_NODE_LOST', outcome: 'unknown' });
+    await expect(result).rejects.toMatchObject({ code: 'RAFT_NODE_LOST', outcome: 'unknown' });
   });
 
   it('that lie beyond a later term’s last entry are not waited for, whether that or their place is heard of first', async () => {
     const { proposals } = rig();
-    const answers = [1, 2, 3, 4].map((byte) => proposals.add(Uint8Array.of(byte), 1, undefined));
-    const ends = answers.map((answer) => answer.catch((error: unknown) => error));
+    const results = [1, 2, 3, 4].map((byte) => proposals.add(Uint8Array.of(byte), 1, undefined));
+    const ends = results.map((result) => result.catch((error: unknown) => error));
     const [kept, one, two, late] = proposals.take() as [
       PendingProposal,
       PendingProposal,
@@ -121,32 +121,32 @@ describe('proposals', () => {
 
   it('that a new leader’s log may still get are waited for', async () => {
     const { proposals } = rig();
-    const answer = proposals.add(Uint8Array.of(1), 1, undefined);
+    const result = proposals.add(Uint8Array.of(1), 1, undefined);
     for (const proposal of proposals.take()) proposals.place(proposal, logIndex(7), term(2));
     proposals.onAppended([entry(5, new Uint8Array(0), 1)]);
     proposals.onAppended([entry(6, new Uint8Array(0), 2)]);
     proposals.onApplied(entry(7, Uint8Array.of(1), 2), Uint8Array.of(70));
-    expect((await answer).data).toEqual(Uint8Array.of(70));
+    expect((await result).data).toEqual(Uint8Array.of(70));
   });
 
   it('that a snapshot covered before the leader reported their index may have been applied', async () => {
     const { proposals } = rig();
-    const answer = proposals.add(Uint8Array.of(1), 1, undefined);
+    const result = proposals.add(Uint8Array.of(1), 1, undefined);
     const [proposal] = proposals.take() as [PendingProposal];
     proposals.onRestored(logIndex(9));
     proposals.place(proposal, logIndex(7), term(2));
-    await expect(answer).rejects.toMatchObject({ code: 'RAFT_NODE_LOST', outcome: 'unknown' });
+    await expect(result).rejects.toMatchObject({ code: 'RAFT_NODE_LOST', outcome: 'unknown' });
     expect([proposals.bytes, proposals.count]).toEqual([0, 0]);
   });
 
   it('that were forwarded resolve when their entry is applied here, even before the leader reports its index', async () => {
     const { proposals } = rig();
-    const answers = [1, 2].map((byte) => proposals.add(Uint8Array.of(byte), 1, undefined));
+    const results = [1, 2].map((byte) => proposals.add(Uint8Array.of(byte), 1, undefined));
     const [first, second] = proposals.take() as [PendingProposal, PendingProposal];
     proposals.place(first, logIndex(7), term(2));
     for (const index of [7, 8]) proposals.onApplied(entry(index, Uint8Array.of(index), 2), Uint8Array.of(index));
     proposals.place(second, logIndex(8), term(2));
-    expect((await Promise.all(answers)).map(({ index, data }) => [index, ...data])).toEqual([
+    expect((await Promise.all(results)).map(({ index, data }) => [index, ...data])).toEqual([
       [7, 7],
       [8, 8],
     ]);
@@ -155,22 +155,22 @@ describe('proposals', () => {
 
   it('whose entry a snapshot has swallowed may have been applied', async () => {
     const { proposals } = rig();
-    const answer = proposals.add(Uint8Array.of(1), 1, undefined);
+    const result = proposals.add(Uint8Array.of(1), 1, undefined);
     for (const proposal of proposals.take()) proposals.place(proposal, logIndex(7), term(2));
     proposals.onRestored(logIndex(6));
     expect(proposals.count).toBe(1);
     proposals.onRestored(logIndex(9));
-    await expect(answer).rejects.toMatchObject({ code: 'RAFT_NODE_LOST', outcome: 'unknown' });
+    await expect(result).rejects.toMatchObject({ code: 'RAFT_NODE_LOST', outcome: 'unknown' });
     expect(proposals.bytes).toBe(0);
   });
 
   it('aborted before their turn are rejected and never reach the core', async () => {
     const { proposals, propose, toCore } = rig();
     const controller = new AbortController();
-    const answer = proposals.add(Uint8Array.of(1), 1, controller.signal);
+    const result = proposals.add(Uint8Array.of(1), 1, controller.signal);
     controller.abort(new Error('enough'));
     propose();
-    await expect(answer).rejects.toMatchObject({ code: 'RAFT_NODE_ABORTED', outcome: 'rejected' });
+    await expect(result).rejects.toMatchObject({ code: 'RAFT_NODE_ABORTED', outcome: 'rejected' });
     expect([toCore.length, proposals.bytes]).toEqual([0, 0]);
   });
 
@@ -178,10 +178,10 @@ describe('proposals', () => {
     const { proposals, propose } = rig();
     const controller = new AbortController();
     const data = Uint8Array.of(1);
-    const answer = proposals.add(data, 1, controller.signal);
+    const result = proposals.add(data, 1, controller.signal);
     propose();
     controller.abort(new Error('enough'));
-    await expect(answer).rejects.toMatchObject({ code: 'RAFT_NODE_ABORTED', outcome: 'unknown' });
+    await expect(result).rejects.toMatchObject({ code: 'RAFT_NODE_ABORTED', outcome: 'unknown' });
     expect(proposals.bytes).toBe(1);
     proposals.onAppended([entry(5, data)]);
     proposals.onApplied(entry(5, data), Uint8Array.of(0));

@@ -35,7 +35,7 @@ export interface PendingProposal {
   term: Term | undefined;
   /** Whether the promise is settled. The proposal still counts for the limits until its entry is applied. */
   settled: boolean;
-  readonly resolve: (answer: ProposalResponse) => void;
+  readonly resolve: (result: ProposalResponse) => void;
   readonly reject: (error: RaftNodeError) => void;
   forgetSignal: (() => void) | undefined;
 }
@@ -189,12 +189,12 @@ export class PendingProposals {
   }
 
   /** The entry at this index was applied. */
-  onApplied(entry: Entry, answer: ApplyOutcome): void {
+  onApplied(entry: Entry, result: ApplyOutcome): void {
     const { index, term } = entry;
     this.#passedIndex = Math.max(this.#passedIndex, index);
     const proposal = this.#placed.get(index);
     if (proposal === undefined) {
-      if (this.#unplaced.size > 0) this.#keepUnclaimed(entry, answer);
+      if (this.#unplaced.size > 0) this.#keepUnclaimed(entry, result);
       return;
     }
     this.#placed.delete(index);
@@ -202,8 +202,8 @@ export class PendingProposals {
     // The leader's core replaces a refused membership change by an empty entry.
     else if (proposal.change !== undefined && entry.type === EntryType.normal)
       this.#reject(proposal, refused('pending'));
-    else if (typeof answer === 'string') this.#reject(proposal, refused(answer));
-    else this.#resolve(proposal, { data: answer, index });
+    else if (typeof result === 'string') this.#reject(proposal, refused(result));
+    else this.#resolve(proposal, { data: result, index });
   }
 
   /** A snapshot has replaced the entries up to this index, so their results are not known here. */
@@ -298,9 +298,9 @@ export class PendingProposals {
     proposal.forgetSignal = () => signal.removeEventListener('abort', onAbort);
   }
 
-  #resolve(proposal: PendingProposal, answer: ProposalResponse): void {
+  #resolve(proposal: PendingProposal, result: ProposalResponse): void {
     this.#forget(proposal);
-    if (!proposal.settled) proposal.resolve(answer);
+    if (!proposal.settled) proposal.resolve(result);
     proposal.settled = true;
   }
 

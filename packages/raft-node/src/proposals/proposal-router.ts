@@ -11,7 +11,7 @@ export interface ProposalRouterDependencies {
   readonly proposals: PendingProposals;
   readonly network: PeerNetwork | undefined;
   /** The timeout after which forwarded proposals or their response count as lost. */
-  readonly answerTicks: number;
+  readonly responseTimeoutTicks: number;
   /** How long proposals wait while there is no known, reachable leader. */
   readonly maxLeaderWaitMs: number;
   /** The error for new proposals; undefined while this node accepts them. */
@@ -26,13 +26,13 @@ export class ProposalRouter {
   readonly #receiver: ForwardReceiver;
 
   constructor(parts: ProposalRouterDependencies) {
-    const { raft, proposals, network, answerTicks, refusal } = parts;
+    const { raft, proposals, network, responseTimeoutTicks, refusal } = parts;
     this.#parts = parts;
     this.#appends = new LeaderAppender(raft, (id) => network?.isConnected(id) === true);
     this.#sender = new ForwardSender({
       proposals,
       send: (to, message) => network?.forward(to, message) === true,
-      timeoutTicks: answerTicks,
+      timeoutTicks: responseTimeoutTicks,
     });
     this.#receiver = new ForwardReceiver({
       self: raft.id,
@@ -59,7 +59,7 @@ export class ProposalRouter {
   }
 
   onForward(from: NodeId, message: ForwardResponse | ForwardRequest): void {
-    if (message.type === 'appended' || message.type === 'refused') this.#sender.onAnswer(from, message);
+    if (message.type === 'appended' || message.type === 'refused') this.#sender.onResponse(from, message);
     else this.#receiver.take(from, message);
   }
 

@@ -6,7 +6,7 @@ import { SessionTable } from './session-table.ts';
 const first = 1 as SessionId;
 const second = 2 as SessionId;
 
-function answer(text: string): () => Uint8Array {
+function makeResponse(text: string): () => Uint8Array {
   return () => new TextEncoder().encode(text);
 }
 
@@ -24,29 +24,29 @@ describe('the session table', () => {
   it('returns the first result for a retry, and does not apply it again', () => {
     const table = tableWith(1);
     const stamp = { id: first, sequence: 1, firstOutstanding: 1 };
-    expect(told(table.applyOnce(2, stamp, answer('one')))).toBe('one');
-    expect(told(table.applyOnce(3, stamp, answer('two')))).toBe('one');
+    expect(told(table.applyOnce(2, stamp, makeResponse('one')))).toBe('one');
+    expect(told(table.applyOnce(3, stamp, makeResponse('two')))).toBe('one');
   });
 
   it('keeps the results of all outstanding proposals, in any order of arrival', () => {
     const table = tableWith(1);
     for (const sequence of [3, 1, 2]) {
-      table.applyOnce(10 + sequence, { id: first, sequence, firstOutstanding: 1 }, answer(`n${sequence}`));
+      table.applyOnce(10 + sequence, { id: first, sequence, firstOutstanding: 1 }, makeResponse(`n${sequence}`));
     }
     const repeats = [1, 2, 3].map((sequence) =>
-      told(table.applyOnce(20 + sequence, { id: first, sequence, firstOutstanding: 1 }, answer('again'))),
+      told(table.applyOnce(20 + sequence, { id: first, sequence, firstOutstanding: 1 }, makeResponse('again'))),
     );
     expect(repeats).toEqual(['n1', 'n2', 'n3']);
   });
 
   it('refuses a proposal that the session has abandoned, whether it was applied or not', () => {
     const table = tableWith(1);
-    table.applyOnce(2, { id: first, sequence: 1, firstOutstanding: 1 }, answer('one'));
-    table.applyOnce(3, { id: first, sequence: 3, firstOutstanding: 3 }, answer('three'));
-    expect(told(table.applyOnce(4, { id: first, sequence: 1, firstOutstanding: 1 }, answer('x')))).toBe(
+    table.applyOnce(2, { id: first, sequence: 1, firstOutstanding: 1 }, makeResponse('one'));
+    table.applyOnce(3, { id: first, sequence: 3, firstOutstanding: 3 }, makeResponse('three'));
+    expect(told(table.applyOnce(4, { id: first, sequence: 1, firstOutstanding: 1 }, makeResponse('x')))).toBe(
       'refused: forgotten',
     );
-    expect(told(table.applyOnce(5, { id: first, sequence: 2, firstOutstanding: 1 }, answer('x')))).toBe(
+    expect(told(table.applyOnce(5, { id: first, sequence: 2, firstOutstanding: 1 }, makeResponse('x')))).toBe(
       'refused: forgotten',
     );
   });
@@ -55,7 +55,9 @@ describe('the session table', () => {
     const table = tableWith(1);
     table.close(first);
     for (const id of [first, second]) {
-      expect(told(table.applyOnce(5, { id, sequence: 1, firstOutstanding: 1 }, answer('x')))).toBe('refused: expired');
+      expect(told(table.applyOnce(5, { id, sequence: 1, firstOutstanding: 1 }, makeResponse('x')))).toBe(
+        'refused: expired',
+      );
     }
   });
 
@@ -63,26 +65,26 @@ describe('the session table', () => {
     const table = new SessionTable();
     table.open(1, 2);
     table.open(2, 2);
-    table.applyOnce(3, { id: first, sequence: 1, firstOutstanding: 1 }, answer('x'));
+    table.applyOnce(3, { id: first, sequence: 1, firstOutstanding: 1 }, makeResponse('x'));
     table.open(4, 2);
     expect(table.size).toBe(2);
-    expect(told(table.applyOnce(5, { id: second, sequence: 1, firstOutstanding: 1 }, answer('x')))).toBe(
+    expect(told(table.applyOnce(5, { id: second, sequence: 1, firstOutstanding: 1 }, makeResponse('x')))).toBe(
       'refused: expired',
     );
-    expect(told(table.applyOnce(6, { id: first, sequence: 2, firstOutstanding: 2 }, answer('y')))).toBe('y');
+    expect(told(table.applyOnce(6, { id: first, sequence: 2, firstOutstanding: 2 }, makeResponse('y')))).toBe('y');
   });
 
   it('forgets everything at once when the smallest number that may be asked for leaps', () => {
     const table = new SessionTable();
     table.open(1, 1);
     for (let sequence = 1; sequence <= 3; sequence++) {
-      table.applyOnce(1 + sequence, { id: first, sequence, firstOutstanding: 1 }, answer('x'));
+      table.applyOnce(1 + sequence, { id: first, sequence, firstOutstanding: 1 }, makeResponse('x'));
     }
     const far = 2 ** 50;
-    expect(told(table.applyOnce(5, { id: first, sequence: far, firstOutstanding: far }, answer('y')))).toBe('y');
+    expect(told(table.applyOnce(5, { id: first, sequence: far, firstOutstanding: far }, makeResponse('y')))).toBe('y');
     const other = new SessionTable();
     other.open(1, 1);
-    other.applyOnce(5, { id: first, sequence: far, firstOutstanding: far }, answer('y'));
+    other.applyOnce(5, { id: first, sequence: far, firstOutstanding: far }, makeResponse('y'));
     expect(table.encode()).toEqual(other.encode());
   });
 
@@ -117,7 +119,7 @@ function run(table: SessionTable, steps: readonly Step[], from: number): string[
     else {
       const { id, sequence, behind } = next;
       const stamp = { id: id as SessionId, sequence, firstOutstanding: Math.max(1, sequence - behind) };
-      return told(table.applyOnce(index, stamp, answer(`${index}`)));
+      return told(table.applyOnce(index, stamp, makeResponse(`${index}`)));
     }
     return '';
   });

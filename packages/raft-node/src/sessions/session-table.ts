@@ -58,9 +58,9 @@ export class SessionTable {
     if (stamp.sequence < session.firstOutstanding) return 'forgotten';
     const known = session.answers.get(stamp.sequence);
     if (known !== undefined) return known;
-    const answer = apply();
-    session.answers.set(stamp.sequence, answer);
-    return answer;
+    const result = apply();
+    session.answers.set(stamp.sequence, result);
+    return result;
   }
 
   /** Encodes the table. Equal tables have equal bytes. */
@@ -68,8 +68,8 @@ export class SessionTable {
     const numbers: (number | Uint8Array)[] = [this.#sessions.size];
     for (const [id, session] of [...this.#sessions].sort(([a], [b]) => a - b)) {
       numbers.push(id, session.lastUsedIndex, session.firstOutstanding, session.answers.size);
-      for (const [sequence, answer] of [...session.answers].sort(([a], [b]) => a - b)) {
-        numbers.push(sequence, answer.length, answer);
+      for (const [sequence, result] of [...session.answers].sort(([a], [b]) => a - b)) {
+        numbers.push(sequence, result.length, result);
       }
     }
     return concatenated(numbers);

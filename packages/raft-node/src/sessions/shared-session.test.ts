@@ -37,16 +37,16 @@ class Sessions {
   }
 
   #proposal(session: Session): SessionProposal {
-    let answer: Uint8Array | undefined;
+    let result: Uint8Array | undefined;
     return {
       sequence: 1,
       submit: async () => {
         if (!this.#live.has(session)) {
-          const outcome = answer === undefined ? 'rejected' : 'unknown';
+          const outcome = result === undefined ? 'rejected' : 'unknown';
           throw new RaftNodeError('RAFT_NODE_SESSION_EXPIRED', 'expired', { outcome });
         }
-        answer ??= Uint8Array.of(++this.applied);
-        if (this.submissions.shift() !== 'lose') return answer;
+        result ??= Uint8Array.of(++this.applied);
+        if (this.submissions.shift() !== 'lose') return result;
         throw new RaftNodeError('RAFT_NODE_LOST', 'lost', { outcome: 'unknown', retriable: true });
       },
       abandon: () => {},
@@ -60,8 +60,8 @@ describe('proposals of a shared session', () => {
     const proposals = await Promise.all([1, 2].map(() => sessions.shared.prepare(data, {})));
     expect(sessions.opened).toBe(1);
     sessions.expire();
-    const answers = await Promise.all(proposals.map((proposal) => proposal.submit()));
-    expect(answers.map(([answer]) => answer)).toEqual([1, 2]);
+    const results = await Promise.all(proposals.map((proposal) => proposal.submit()));
+    expect(results.map(([result]) => result)).toEqual([1, 2]);
     expect(sessions.opened).toBe(2);
   });
 

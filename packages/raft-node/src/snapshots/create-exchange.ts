@@ -8,11 +8,11 @@ export interface ExchangeNode extends Pick<ExchangeDependencies, 'clock' | 'rand
   readonly raft: Raft;
   readonly storage: ReplicaStorage;
   readonly network: PeerNetwork | undefined;
-  readonly answerTicks: number;
+  readonly responseTimeoutTicks: number;
 }
 
 export function createExchange(
-  { raft, storage, network, answerTicks, ...node }: ExchangeNode,
+  { raft, storage, network, responseTimeoutTicks, ...node }: ExchangeNode,
   entrance: Pick<ExchangeDependencies, 'enter' | 'step' | 'onUnusable'>,
 ): SnapshotExchange {
   return new SnapshotExchange({
@@ -20,7 +20,7 @@ export function createExchange(
     ...entrance,
     self: raft.id,
     snapshots: storage.snapshots,
-    electionTimeoutTicks: answerTicks,
+    electionTimeoutTicks: responseTimeoutTicks,
     send: (to, bytes) => network?.sendSnapshot(to, bytes) ?? 'unknown-peer',
     term: () => raft.term,
     commit: () => raft.commit,

@@ -131,8 +131,8 @@ export class OutgoingTransfer {
 
   #next(): readonly OutgoingEffect[] {
     const { sizeBytes, windowBytes, pieceBytes } = this.#options;
-    const hasRoom = this.#sentBytes - this.#receivedBytes < windowBytes;
-    if (this.#ended || this.#piece !== 'none' || this.#sentBytes === sizeBytes || !hasRoom) return none;
+    const hasCapacity = this.#sentBytes - this.#receivedBytes < windowBytes;
+    if (this.#ended || this.#piece !== 'none' || this.#sentBytes === sizeBytes || !hasCapacity) return none;
     this.#piece = 'reading';
     this.#pieceBytes = Math.min(pieceBytes, sizeBytes - this.#sentBytes);
     return [{ type: 'read', position: this.#sentBytes, lengthBytes: this.#pieceBytes }];

@@ -44,7 +44,7 @@ export class SnapshotExchange {
         this.#receiver.onMessage(from, message);
         return;
       default:
-        this.#sender.onAnswer(from, message);
+        this.#sender.onResponse(from, message);
     }
   }
 

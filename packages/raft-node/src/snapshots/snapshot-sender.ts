@@ -89,13 +89,13 @@ export class SnapshotSender {
     this.#do(this.#open(outgoing));
   }
 
-  onAnswer(from: NodeId, answer: ReceiverMessage): void {
+  onResponse(from: NodeId, result: ReceiverMessage): void {
     const outgoing = this.#outgoing.get(from);
     const transfer = outgoing?.opened?.transfer;
-    if (outgoing?.number !== answer.transfer || transfer === undefined) return;
-    this.#run(outgoing, effectsOf(transfer, answer));
+    if (outgoing?.number !== result.transfer || transfer === undefined) return;
+    this.#run(outgoing, effectsOf(transfer, result));
     const described = this.#describe(outgoing);
-    if (answer.type !== 'accept' || transfer.ended || described === undefined) return;
+    if (result.type !== 'accept' || transfer.ended || described === undefined) return;
     this.#parts.emit({ type: 'snapshotTransfer', phase: 'started', transfer: described });
   }
 
@@ -316,18 +316,18 @@ export class SnapshotSender {
   }
 }
 
-function effectsOf(transfer: OutgoingTransfer, answer: ReceiverMessage): readonly OutgoingEffect[] {
-  switch (answer.type) {
+function effectsOf(transfer: OutgoingTransfer, result: ReceiverMessage): readonly OutgoingEffect[] {
+  switch (result.type) {
     case 'checking':
       return transfer.onChecking();
     case 'accept':
-      return transfer.onAccepted(answer.position);
+      return transfer.onAccepted(result.position);
     case 'received':
-      return transfer.onReceived(answer.bytes);
+      return transfer.onReceived(result.bytes);
     case 'done':
       return transfer.onDone();
     case 'refuse':
-      return transfer.onFailed(answer.reason);
+      return transfer.onFailed(result.reason);
   }
 }
 

@@ -14,9 +14,9 @@ import { FileSnapshotStore } from './file-snapshot-store.ts';
 import { snapshotPayloads } from './snapshot-reading.ts';
 import type { SnapshotIdentity, SnapshotStore } from './snapshot-store.ts';
 
-const folder = '/raft';
+const directory = '/raft';
 const clock = createManualClock();
-const path = `${folder}/snapshot`;
+const path = `${directory}/snapshot`;
 const metadata = {
   index: logIndex(500),
   term: term(3),
@@ -31,7 +31,7 @@ function pieces(...texts: readonly string[]): Uint8Array[] {
 }
 
 function newDisk(beforeOperation: () => void = () => {}): MemoryDisk {
-  return createMemoryDisk({ beforeOperation, random: createSeededRandom(7), directories: [folder] });
+  return createMemoryDisk({ beforeOperation, random: createSeededRandom(7), directories: [directory] });
 }
 
 /** What is in the newest snapshot. */
@@ -48,30 +48,30 @@ async function contentOf(store: Pick<SnapshotStore, 'open'>): Promise<{ sessions
 /** The bytes of a snapshot of these pieces, and what identifies it. */
 async function made(state: readonly Uint8Array[]): Promise<{ bytes: Uint8Array; identity: SnapshotIdentity }> {
   const disk = newDisk();
-  const store = await FileSnapshotStore.open(disk, folder, clock);
+  const store = await FileSnapshotStore.open(disk, directory, clock);
   const identity = await store.save(newer, { sessions, state });
   if (identity === undefined) throw new Error('it was not saved');
   return { bytes: await readWholeFile(disk, path), identity };
 }
 
 async function names(disk: MemoryDisk): Promise<string[]> {
-  return (await disk.list(folder)).map(({ name }) => name);
+  return (await disk.list(directory)).map(({ name }) => name);
 }
 
 describe('the newest snapshot', () => {
   it('is read as it was written, each piece as it was given, but for empty ones', async () => {
     const disk = newDisk();
-    const store = await FileSnapshotStore.open(disk, folder, clock);
+    const store = await FileSnapshotStore.open(disk, directory, clock);
     expect([store.current, await store.open()]).toEqual([undefined, undefined]);
     const saved = await store.save(metadata, { sessions, state: pieces('wh', '', 'ole') });
     expect(await contentOf(store)).toEqual({ sessions: [1, 2, 3], pieces: ['wh', 'ole'] });
-    const again = await FileSnapshotStore.open(disk, folder, clock);
+    const again = await FileSnapshotStore.open(disk, directory, clock);
     expect(again.current).toEqual(saved);
     expect(again.current?.metadata).toEqual(metadata);
   });
 
   it('may hold many megabytes, in pieces of one, or none', async () => {
-    const store = await FileSnapshotStore.open(newDisk(), folder, clock);
+    const store = await FileSnapshotStore.open(newDisk(), directory, clock);
     for (const [index, length] of [0, 3_000_001].entries()) {
       const bytes = new Uint8Array(length).fill(65);
       await store.save({ ...metadata, index: logIndex(500 + index) }, { sessions, state: bytes });
@@ -82,7 +82,7 @@ describe('the newest snapshot', () => {
   });
 
   it('stays open as it was when another takes its place', async () => {
-    const store = await FileSnapshotStore.open(newDisk(), folder, clock);
+    const store = await FileSnapshotStore.open(newDisk(), directory, clock);
     await store.save(metadata, { sessions, state: pieces('old') });
     const reader = await store.open();
     await store.save(newer, { sessions, state: pieces('new') });
@@ -95,7 +95,7 @@ describe('the newest snapshot', () => {
 
   it('is never replaced by an older one', async () => {
     const disk = newDisk();
-    const store = await FileSnapshotStore.open(disk, folder, clock);
+    const store = await FileSnapshotStore.open(disk, directory, clock);
     await store.save(newer, { sessions, state: pieces('new') });
     expect(await store.save(metadata, { sessions, state: pieces('old') })).toBeUndefined();
     expect(store.current?.metadata.index).toBe(600);
@@ -110,12 +110,12 @@ describe('the newest snapshot', () => {
         const disk = newDisk(() => {
           if (left-- === 0) disk.crash(loss);
         });
-        const store = await FileSnapshotStore.open(disk, folder, clock);
+        const store = await FileSnapshotStore.open(disk, directory, clock);
         await store.save(metadata, { sessions, state: pieces('old') });
         left = crashAt;
         const saved = await store.save(newer, { sessions, state: pieces('new') }).catch(() => undefined);
         left = Number.POSITIVE_INFINITY;
-        const again = await FileSnapshotStore.open(disk, folder, clock);
+        const again = await FileSnapshotStore.open(disk, directory, clock);
         const { pieces: found } = await contentOf(again);
         expect(found).toEqual(again.current?.metadata.index === 500 ? ['old'] : ['new']);
         expect(await names(disk)).toEqual(['snapshot']);
@@ -128,7 +128,7 @@ describe('the newest snapshot', () => {
 
   it('with any bit flipped, or cut anywhere, is refused with file and byte', async () => {
     const disk = newDisk();
-    await (await FileSnapshotStore.open(disk, folder, clock)).save(metadata, {
+    await (await FileSnapshotStore.open(disk, directory, clock)).save(metadata, {
       sessions,
       state: pieces('some', 'state'),
     });
@@ -138,7 +138,7 @@ describe('the newest snapshot', () => {
       flipped[at] = (flipped[at] ?? 0) ^ 0x10;
       for (const bytes of [flipped, content.subarray(0, at)]) {
         await replaceFile(disk, path, bytes);
-        await expect(FileSnapshotStore.open(disk, folder, clock)).rejects.toMatchObject({
+        await expect(FileSnapshotStore.open(disk, directory, clock)).rejects.toMatchObject({
           code: 'RAFT_NODE_STORAGE_DAMAGED',
           file: path,
           position: expect.toSatisfy((position: number) => position <= at),
@@ -149,9 +149,9 @@ describe('the newest snapshot', () => {
 
   it('followed by anything is refused', async () => {
     const disk = newDisk();
-    await (await FileSnapshotStore.open(disk, folder, clock)).save(metadata, { sessions, state: pieces('some') });
+    await (await FileSnapshotStore.open(disk, directory, clock)).save(metadata, { sessions, state: pieces('some') });
     await replaceFile(disk, path, joined([await readWholeFile(disk, path), Uint8Array.of(0)]));
-    await expect(FileSnapshotStore.open(disk, folder, clock)).rejects.toMatchObject({
+    await expect(FileSnapshotStore.open(disk, directory, clock)).rejects.toMatchObject({
       code: 'RAFT_NODE_STORAGE_DAMAGED',
     });
   });
@@ -174,9 +174,9 @@ function forgetful(disk: MemoryDisk): Disk {
 describe('a snapshot that the disk does not keep as it was written takes the place of nothing', () => {
   it.each(['of this node', 'of the leader'])('%s', async (whose) => {
     const disk = newDisk();
-    const old = await FileSnapshotStore.open(disk, folder, clock);
+    const old = await FileSnapshotStore.open(disk, directory, clock);
     await old.save(metadata, { sessions, state: pieces('old') });
-    const store = await FileSnapshotStore.open(forgetful(disk), folder, clock);
+    const store = await FileSnapshotStore.open(forgetful(disk), directory, clock);
     const { bytes, identity } = await made(pieces('new'));
     const taken = async (): Promise<unknown> => {
       if (whose === 'of this node') return store.save(newer, { sessions, state: pieces('new') });
@@ -185,7 +185,7 @@ describe('a snapshot that the disk does not keep as it was written takes the pla
       return incoming?.complete(() => {});
     };
     await expect(taken()).rejects.toMatchObject({ code: 'RAFT_NODE_STORAGE_DAMAGED' });
-    expect(await contentOf(await FileSnapshotStore.open(disk, folder, clock))).toMatchObject({ pieces: ['old'] });
+    expect(await contentOf(await FileSnapshotStore.open(disk, directory, clock))).toMatchObject({ pieces: ['old'] });
   });
 });
 
@@ -194,7 +194,7 @@ describe('a snapshot that comes', () => {
     const { bytes, identity } = await made(pieces('one', 'two'));
     for (const size of [1, 7, 31, 32, 33, 1000]) {
       const disk = newDisk();
-      const store = await FileSnapshotStore.open(disk, folder, clock);
+      const store = await FileSnapshotStore.open(disk, directory, clock);
       await store.save(metadata, { sessions, state: pieces('old') });
       const incoming = await store.receive(identity, wanted);
       for (let from = 0; from < bytes.length; from += size) await incoming?.write([bytes.subarray(from, from + size)]);
@@ -212,10 +212,10 @@ describe('a snapshot that comes', () => {
     const cut = bytes.length - 50;
     for (const loss of ['none', 'unsynced', 'torn'] as const) {
       const disk = newDisk();
-      const store = await FileSnapshotStore.open(disk, folder, clock);
+      const store = await FileSnapshotStore.open(disk, directory, clock);
       await (await store.receive(identity, wanted))?.write([bytes.subarray(0, cut)]);
       disk.crash(loss);
-      const again = await FileSnapshotStore.open(disk, folder, clock);
+      const again = await FileSnapshotStore.open(disk, directory, clock);
       expect(again.incomingIndex).toBe(600);
       let checkedBytes = 0;
       const incoming = await again.receive(identity, { ...wanted, onChecked: (count) => (checkedBytes = count) });
@@ -234,15 +234,15 @@ describe('a snapshot that comes', () => {
     const { bytes, identity } = await made(pieces('one', 'two'));
     for (let at = 0; at < bytes.length; at++) {
       const disk = newDisk();
-      const store = await FileSnapshotStore.open(disk, folder, clock);
+      const store = await FileSnapshotStore.open(disk, directory, clock);
       const incoming = await store.receive(identity, wanted);
       await incoming?.write([bytes]);
       disk.crash('none');
       const name = (await names(disk))[0] ?? '';
       const flipped = bytes.slice();
       flipped[at] = (flipped[at] ?? 0) ^ 0x04;
-      await replaceFile(disk, `${folder}/${name}`, flipped);
-      const again = await FileSnapshotStore.open(disk, folder, clock);
+      await replaceFile(disk, `${directory}/${name}`, flipped);
+      const again = await FileSnapshotStore.open(disk, directory, clock);
       const resumed = await again.receive(identity, wanted);
       expect(resumed?.receivedBytes).toBeLessThanOrEqual(at);
       await resumed?.write([bytes.subarray(resumed.receivedBytes)]);
@@ -256,13 +256,13 @@ describe('a snapshot that comes', () => {
     const flipped = bytes.slice();
     flipped[60] = (flipped[60] ?? 0) ^ 1;
     const disk = newDisk();
-    const store = await FileSnapshotStore.open(disk, folder, clock);
+    const store = await FileSnapshotStore.open(disk, directory, clock);
     await expect((await store.receive(identity, wanted))?.write([flipped])).rejects.toMatchObject(damaged);
 
     await store.forgetIncoming();
     const onDisk = await store.receive(identity, wanted);
     await onDisk?.write([bytes]);
-    const file = await disk.open(`${folder}/${(await names(disk))[0]}`, 'write');
+    const file = await disk.open(`${directory}/${(await names(disk))[0]}`, 'write');
     await file.write([flipped.subarray(60, 61)], 60);
     await file.close();
     await expect(onDisk?.complete(() => {})).rejects.toMatchObject(damaged);
@@ -277,7 +277,7 @@ describe('a snapshot that comes', () => {
   it('is replaced by another incoming one, and removed when it is discarded', async () => {
     const { bytes, identity } = await made(pieces('one', 'two'));
     const disk = newDisk();
-    const store = await FileSnapshotStore.open(disk, folder, clock);
+    const store = await FileSnapshotStore.open(disk, directory, clock);
     await (await store.receive(identity, wanted))?.write([bytes]);
     const other = { ...identity, metadata: { ...newer, index: logIndex(700) } };
     await store.receive(other, wanted);
@@ -288,12 +288,12 @@ describe('a snapshot that comes', () => {
 
   it('of a former life stays while it is newer than what is there, the newest of them', async () => {
     const disk = newDisk();
-    const store = await FileSnapshotStore.open(disk, folder, clock);
+    const store = await FileSnapshotStore.open(disk, directory, clock);
     await store.save(metadata, { sessions, state: [] });
     for (const name of ['incoming-400-3-00000000', 'incoming-550-3-0000000a', 'incoming-560-3-0000000b', 'tmp']) {
-      await replaceFile(disk, `${folder}/snapshot.${name}`, Uint8Array.of(1));
+      await replaceFile(disk, `${directory}/snapshot.${name}`, Uint8Array.of(1));
     }
-    const again = await FileSnapshotStore.open(disk, folder, clock);
+    const again = await FileSnapshotStore.open(disk, directory, clock);
     expect(await names(disk)).toEqual(['snapshot', 'snapshot.incoming-560-3-0000000b']);
     expect(again.incomingIndex).toBe(560);
     await again.forgetIncoming();
@@ -303,7 +303,7 @@ describe('a snapshot that comes', () => {
   it('that would not leave the log its reserve is refused before a byte is written', async () => {
     const { identity } = await made(pieces('one', 'two'));
     const disk = newDisk();
-    const store = await FileSnapshotStore.open(disk, folder, clock);
+    const store = await FileSnapshotStore.open(disk, directory, clock);
     disk.setCapacity(16 * 1024 * 1024);
     await expect(store.receive(identity, wanted)).rejects.toMatchObject({ code: 'RAFT_NODE_STORAGE_FULL' });
     disk.setCapacity(17 * 1024 * 1024);
@@ -313,10 +313,10 @@ describe('a snapshot that comes', () => {
   it('is kept, and not checked further, when its caller stops waiting', async () => {
     const { bytes, identity } = await made(pieces('one', 'two'));
     const disk = newDisk();
-    const store = await FileSnapshotStore.open(disk, folder, clock);
+    const store = await FileSnapshotStore.open(disk, directory, clock);
     await (await store.receive(identity, wanted))?.write([bytes]);
     disk.crash('none');
-    const again = await FileSnapshotStore.open(disk, folder, clock);
+    const again = await FileSnapshotStore.open(disk, directory, clock);
     expect(await again.receive(identity, { ...wanted, isWanted: () => false })).toBeUndefined();
     expect((await again.receive(identity, wanted))?.receivedBytes).toBe(bytes.length);
   });
@@ -324,9 +324,9 @@ describe('a snapshot that comes', () => {
 
 describe('a snapshot that is replaced on NTFS while it is read', () => {
   async function openWithReader(beforeOperation: () => void = () => {}) {
-    const disk = createMemoryDisk({ fileSystem: 'ntfs', beforeOperation, directories: [folder] });
+    const disk = createMemoryDisk({ fileSystem: 'ntfs', beforeOperation, directories: [directory] });
     const mortal = createMortalDisk(disk);
-    const store = await FileSnapshotStore.open(mortal, folder, clock);
+    const store = await FileSnapshotStore.open(mortal, directory, clock);
     await store.save(metadata, { sessions, state: pieces('old') });
     return { disk, mortal, store, reader: await store.open() };
   }
@@ -336,7 +336,7 @@ describe('a snapshot that is replaced on NTFS while it is read', () => {
     await store.save(newer, { sessions, state: pieces('new') });
     expect((await contentOf(store)).pieces).toEqual(['new']);
     expect((await contentOf({ open: async () => reader })).pieces).toEqual(['old']);
-    expect(await disk.list(folder)).toEqual([{ name: 'snapshot', kind: 'file' }]);
+    expect(await disk.list(directory)).toEqual([{ name: 'snapshot', kind: 'file' }]);
   });
 
   it('stays the newest one if its successor cannot be moved', async () => {
@@ -362,9 +362,9 @@ describe('a snapshot that is replaced on NTFS while it is read', () => {
       );
       left = Number.POSITIVE_INFINITY;
       disk.crash(loss);
-      const { pieces: found } = await contentOf(await FileSnapshotStore.open(disk, folder, clock));
+      const { pieces: found } = await contentOf(await FileSnapshotStore.open(disk, directory, clock));
       expect(isSaved ? [['new']] : [['old'], ['new']]).toContainEqual(found);
-      expect(await disk.list(folder)).toEqual([{ name: 'snapshot', kind: 'file' }]);
+      expect(await disk.list(directory)).toEqual([{ name: 'snapshot', kind: 'file' }]);
     }
   });
 });

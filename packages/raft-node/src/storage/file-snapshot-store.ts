@@ -39,7 +39,7 @@ const reserveBytes = 16 * 1024 * 1024;
  */
 export class FileSnapshotStore implements SnapshotStore {
   readonly #disk: Disk;
-  readonly #folder: string;
+  readonly #directory: string;
   readonly #clock: Clock;
   #current: SnapshotIdentity | undefined;
   #incoming: IncomingFile | undefined;
@@ -52,9 +52,9 @@ export class FileSnapshotStore implements SnapshotStore {
   /** Serializes replacements of the newest snapshot. */
   readonly #replacements = new SerialQueue();
 
-  private constructor(disk: Disk, folder: string, clock: Clock) {
+  private constructor(disk: Disk, directory: string, clock: Clock) {
     this.#disk = disk;
-    this.#folder = folder;
+    this.#directory = directory;
     this.#clock = clock;
   }
 
@@ -64,8 +64,8 @@ export class FileSnapshotStore implements SnapshotStore {
    * @throws RaftNodeError `RAFT_NODE_STORAGE_DAMAGED` with the position at which the newest snapshot is invalid
    * @throws DiskError
    */
-  static async open(disk: Disk, folder: string, clock: Clock): Promise<FileSnapshotStore> {
-    const store = new FileSnapshotStore(disk, folder, clock);
+  static async open(disk: Disk, directory: string, clock: Clock): Promise<FileSnapshotStore> {
+    const store = new FileSnapshotStore(disk, directory, clock);
     await store.#restoreReplaced();
     store.#current = await identifySnapshotFile(disk, store.#path);
     store.#newestIndex = store.#current?.metadata.index ?? 0;
@@ -113,11 +113,11 @@ export class FileSnapshotStore implements SnapshotStore {
       await this.#forgetIncoming(name);
       this.#leftBehind = { name, index: identity.metadata.index };
       await this.#assertFits(name, identity);
-      const path = `${this.#folder}/${name}`;
+      const path = `${this.#directory}/${name}`;
       this.#incoming = await IncomingFile.open(this.#disk, path, identity, options);
       if (this.#incoming === undefined) return undefined;
       this.#leftBehind = undefined;
-      await this.#disk.syncDirectory(this.#folder);
+      await this.#disk.syncDirectory(this.#directory);
       return this.#incoming;
     } catch (thrown) {
       throw toStorageError(thrown, `receive a snapshot at ${identity.metadata.index}`);
@@ -128,7 +128,7 @@ export class FileSnapshotStore implements SnapshotStore {
     try {
       await this.#forgetIncoming(undefined);
     } catch (thrown) {
-      throw toStorageError(thrown, `remove a snapshot from ${this.#folder}`);
+      throw toStorageError(thrown, `remove a snapshot from ${this.#directory}`);
     }
   }
 
@@ -159,7 +159,7 @@ export class FileSnapshotStore implements SnapshotStore {
   }
 
   get #path(): string {
-    return `${this.#folder}/snapshot`;
+    return `${this.#directory}/snapshot`;
   }
 
   /** @returns false if a newer snapshot exists */
@@ -171,7 +171,7 @@ export class FileSnapshotStore implements SnapshotStore {
         this.#current = identity;
         this.#newestIndex = Math.max(this.#newestIndex, identity.metadata.index);
       }
-      await this.#disk.syncDirectory(this.#folder);
+      await this.#disk.syncDirectory(this.#directory);
       if (this.#replacedPath !== undefined) await this.#disk.remove(this.#replacedPath);
       this.#replacedPath = undefined;
       return true;
@@ -184,7 +184,7 @@ export class FileSnapshotStore implements SnapshotStore {
       await this.#disk.rename(from, this.#path);
     } catch (thrown) {
       if (!(thrown instanceof DiskError && thrown.code === 'DISK_DENIED') || this.#current === undefined) throw thrown;
-      const aside = `${this.#folder}/${replacedPrefix}${this.#current.metadata.index}`;
+      const aside = `${this.#directory}/${replacedPrefix}${this.#current.metadata.index}`;
       await this.#disk.rename(this.#path, aside);
       try {
         await this.#disk.rename(from, this.#path);
@@ -198,14 +198,14 @@ export class FileSnapshotStore implements SnapshotStore {
 
   /** Takes back the snapshot that was moved aside, if a crash has kept its successor from taking its place. */
   async #restoreReplaced(): Promise<void> {
-    const names = (await this.#disk.list(this.#folder)).map(({ name }) => name);
+    const names = (await this.#disk.list(this.#directory)).map(({ name }) => name);
     const indexes = names.flatMap((name) =>
       replacedName.test(name) ? [Number(name.slice(replacedPrefix.length))] : [],
     );
     if (indexes.length === 0) return;
     if (!names.includes('snapshot'))
-      await this.#disk.rename(`${this.#folder}/${replacedPrefix}${Math.max(...indexes)}`, this.#path);
-    await this.#disk.syncDirectory(this.#folder);
+      await this.#disk.rename(`${this.#directory}/${replacedPrefix}${Math.max(...indexes)}`, this.#path);
+    await this.#disk.syncDirectory(this.#directory);
   }
 
   async #alone<T>(what: string, act: () => Promise<T>): Promise<T> {
@@ -223,13 +223,13 @@ export class FileSnapshotStore implements SnapshotStore {
     this.#leftBehind = undefined;
     await incoming?.close();
     if (incoming !== undefined) await this.#disk.remove(incoming.path);
-    if (left !== undefined && left.name !== except) await this.#disk.remove(`${this.#folder}/${left.name}`);
+    if (left !== undefined && left.name !== except) await this.#disk.remove(`${this.#directory}/${left.name}`);
   }
 
   async #assertFits(name: string, { sizeBytes, metadata }: SnapshotIdentity): Promise<void> {
-    const there = await this.#disk.stat(`${this.#folder}/${name}`);
+    const there = await this.#disk.stat(`${this.#directory}/${name}`);
     const needed = sizeBytes - (there?.sizeBytes ?? 0) + reserveBytes;
-    const free = await this.#disk.freeBytes(this.#folder);
+    const free = await this.#disk.freeBytes(this.#directory);
     if (free >= needed) return;
     const message = `a snapshot at ${metadata.index} needs ${needed} bytes, the log's reserve among them; ${free} are free`;
     throw new RaftNodeError('RAFT_NODE_STORAGE_FULL', message, { retriable: true });
@@ -237,14 +237,14 @@ export class FileSnapshotStore implements SnapshotStore {
 
   /** Keeps the newest incomplete snapshot, so that its transfer can be resumed, and removes the others. */
   async #tidy(): Promise<void> {
-    for (const { name } of await this.#disk.list(this.#folder)) {
+    for (const { name } of await this.#disk.list(this.#directory)) {
       const index = Number(incomingName.exec(name)?.[1] ?? 0);
       const wanted = index > Math.max(this.#newestIndex, this.#leftBehind?.index ?? 0);
       if (wanted) {
-        if (this.#leftBehind !== undefined) await this.#disk.remove(`${this.#folder}/${this.#leftBehind.name}`);
+        if (this.#leftBehind !== undefined) await this.#disk.remove(`${this.#directory}/${this.#leftBehind.name}`);
         this.#leftBehind = { name, index };
       } else if (name.startsWith(incomingPrefix) || replacedName.test(name) || name === 'snapshot.tmp') {
-        await this.#disk.remove(`${this.#folder}/${name}`);
+        await this.#disk.remove(`${this.#directory}/${name}`);
       }
     }
   }

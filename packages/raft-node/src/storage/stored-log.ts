@@ -31,11 +31,11 @@ const maxFrameBytes = 64 * 1024 * 1024;
 const readBytes = 4 * 1024 * 1024;
 
 /** Opens the log of a directory and verifies all records. */
-export async function openRecords(folder: string, dependencies: LogDependencies): Promise<Log> {
+export async function openRecords(directory: string, dependencies: LogDependencies): Promise<Log> {
   const { log } = await openLog(
     // Records are not read again while the node is running.
     {
-      folder: `${folder}/log`,
+      folder: `${directory}/log`,
       format: checksummedFrames,
       segmentBytes,
       maxFrameBytes,
@@ -97,9 +97,11 @@ function beginning(identity: Identity, metadata: SnapshotMetadata | undefined): 
 }
 
 /** The error for a missing file without which the node cannot know how it voted. */
-export function wiped(folder: string, what: string): RaftNodeError {
+export function wiped(directory: string, what: string): RaftNodeError {
   const why = 'a node that has forgotten its votes must not vote again';
-  return new RaftNodeError('RAFT_NODE_IDENTITY_MISSING', `${folder} ${what}: ${why}`, { file: `${folder}/identity` });
+  return new RaftNodeError('RAFT_NODE_IDENTITY_MISSING', `${directory} ${what}: ${why}`, {
+    file: `${directory}/identity`,
+  });
 }
 
 async function replay(log: Log, base: SnapshotMetadata): Promise<ReplayedLog> {

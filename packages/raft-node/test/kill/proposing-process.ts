@@ -18,8 +18,8 @@ await Promise.all(
   Array.from({ length: 16 }, async () => {
     for (;;) {
       const number = next++;
-      const answer = await node.propose(encode(`${number}`));
-      writeSync(1, `${number} ${new TextDecoder().decode(answer)}\n`);
+      const result = await node.propose(encode(`${number}`));
+      writeSync(1, `${number} ${new TextDecoder().decode(result)}\n`);
     }
   }),
 );

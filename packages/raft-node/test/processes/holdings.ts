@@ -16,9 +16,9 @@ export interface Holdings {
 }
 
 /** Measures after a full collection, for which the process takes `--expose-gc`. */
-export async function measureHoldings(entries: number, folder: string): Promise<Holdings> {
+export async function measureHoldings(entries: number, directory: string): Promise<Holdings> {
   if (globalThis.gc === undefined) throw new Error('this process was started without --expose-gc');
-  const diskBytes = await bytesIn(folder);
+  const diskBytes = await bytesIn(directory);
   const descriptors = (await readdir('/proc/self/fd')).length;
   // What the first one finds unreachable may have kept buffers that the second one frees.
   globalThis.gc();
@@ -27,11 +27,11 @@ export async function measureHoldings(entries: number, folder: string): Promise<
   return { entries, heapBytes: heapUsed, arrayBufferBytes: arrayBuffers, rssBytes: rss, descriptors, diskBytes };
 }
 
-async function bytesIn(folder: string): Promise<number> {
-  const names = await readdir(folder, { recursive: true });
+async function bytesIn(directory: string): Promise<number> {
+  const names = await readdir(directory, { recursive: true });
   const sizes = await Promise.all(
     names.map((name) =>
-      stat(join(folder, name)).then(
+      stat(join(directory, name)).then(
         (found) => (found.isFile() ? found.size : 0),
         // It was removed meanwhile.
         () => 0,

@@ -35,8 +35,8 @@ export function ledgerEntry(client: string, number: number): Uint8Array {
 }
 
 /** Reads the answer to an entry. */
-export function readPlace(answer: Uint8Array): Place {
-  const [index, term] = decode(answer).split(' ').map(Number);
+export function readPlace(result: Uint8Array): Place {
+  const [index, term] = decode(result).split(' ').map(Number);
   return { index: index ?? 0, term: term ?? 0 };
 }
 

@@ -65,7 +65,7 @@ export class Load {
     for (const waiting of this.#waiting) waiting();
   }
 
-  async #untilAnswered<Answer>(submit: () => Promise<Answer>): Promise<Answer> {
+  async #untilAnswered<Result>(submit: () => Promise<Result>): Promise<Result> {
     for (;;) {
       try {
         return await submit();

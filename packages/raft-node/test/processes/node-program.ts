@@ -8,7 +8,7 @@ import {
 import type { LogFields, Logger } from '@streambus/runtime';
 import { createNodeDisk, createNodeNetwork, nodeClock, nodeRandom } from '@streambus/runtime/node';
 import { createTransport, type Peer, type TransportOptions } from '@streambus/transport';
-import { answerCalls, sendEvent } from '@streambus-testing/processes';
+import { sendEvent, serveCalls } from '@streambus-testing/processes';
 import { type Holdings, measureHoldings } from './holdings.ts';
 import { createLedger, type Ledger, type LedgerContent } from './ledger.ts';
 import { Load } from './load.ts';
@@ -169,7 +169,7 @@ const commands = {
   },
 };
 
-answerCalls(commands);
+serveCalls(commands);
 
 function onNodeEvent(event: RaftNodeEvent): void {
   if (event.type === 'role' || event.type === 'leader') tell(event);

@@ -27,14 +27,14 @@ export interface ProcessClusterOptions extends Pick<ProcessNodeOptions, 'raft' |
 export class ProcessCluster implements AsyncDisposable {
   readonly peers: readonly Peer[];
   readonly #options: ProcessClusterOptions;
-  readonly #folder: string;
+  readonly #directory: string;
   /** By id, the present life of each. */
   readonly #nodes = new Map<number, NodeProcess>();
   readonly #past: NodeProcess[] = [];
   #loads = 0;
 
-  private constructor(folder: string, options: ProcessClusterOptions) {
-    this.#folder = folder;
+  private constructor(directory: string, options: ProcessClusterOptions) {
+    this.#directory = directory;
     this.#options = options;
     this.peers = options.peers ?? [1, 2, 3].map((id) => ({ id, address: { host: uniqueLoopbackHost(), port: 7100 } }));
   }
@@ -66,8 +66,8 @@ export class ProcessCluster implements AsyncDisposable {
   }
 
   /** Where a node keeps what it keeps. */
-  folderOf(id: number): string {
-    return join(this.#folder, `${id}`);
+  directoryOf(id: number): string {
+    return join(this.#directory, `${id}`);
   }
 
   /** The others that live. */
@@ -130,7 +130,7 @@ export class ProcessCluster implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     await Promise.all([...this.#past, ...this.#nodes.values()].map((node) => node.kill()));
-    await rm(this.#folder, { recursive: true });
+    await rm(this.#directory, { recursive: true });
   }
 
   /** Resolves when the process has loaded its program. */
@@ -147,6 +147,12 @@ export class ProcessCluster implements AsyncDisposable {
 
   #startNode(node: NodeProcess): Promise<void> {
     const { raft = {}, transport = {} } = this.#options;
-    return node.call('start', { nodeId: node.id, folder: this.folderOf(node.id), peers: this.peers, raft, transport });
+    return node.call('start', {
+      nodeId: node.id,
+      folder: this.directoryOf(node.id),
+      peers: this.peers,
+      raft,
+      transport,
+    });
   }
 }

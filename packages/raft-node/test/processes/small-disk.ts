@@ -5,22 +5,22 @@ import { join } from 'node:path';
 
 /** A file system of its own, in memory (tmpfs), which is full when it has so many bytes. */
 export class SmallDisk implements Disposable {
-  readonly #folder: string;
+  readonly #directory: string;
 
-  /** @param folder - where it is mounted; made */
-  constructor(folder: string, sizeBytes: number) {
-    this.#folder = folder;
-    mkdirSync(folder, { recursive: true });
-    run('mount', '-t', 'tmpfs', '-o', `size=${sizeBytes}`, 'tmpfs', folder);
+  /** @param directory - where it is mounted; made */
+  constructor(directory: string, sizeBytes: number) {
+    this.#directory = directory;
+    mkdirSync(directory, { recursive: true });
+    run('mount', '-t', 'tmpfs', '-o', `size=${sizeBytes}`, 'tmpfs', directory);
   }
 
   resize(sizeBytes: number): void {
-    run('mount', '-o', `remount,size=${sizeBytes}`, this.#folder);
+    run('mount', '-o', `remount,size=${sizeBytes}`, this.#directory);
   }
 
   /** Whoever has a file of it open keeps that. */
   [Symbol.dispose](): void {
-    run('umount', '-l', this.#folder);
+    run('umount', '-l', this.#directory);
   }
 }
 
@@ -35,13 +35,13 @@ function run(...command: readonly [string, ...string[]]): void {
 
 function whyNot(): string | undefined {
   if (process.getuid?.() !== 0) return 'it takes root to mount a file system';
-  const folder = mkdtempSync(join(tmpdir(), 'raft-node-mount-'));
+  const directory = mkdtempSync(join(tmpdir(), 'raft-node-mount-'));
   try {
-    new SmallDisk(folder, 64 * 1024)[Symbol.dispose]();
+    new SmallDisk(directory, 64 * 1024)[Symbol.dispose]();
     return undefined;
   } catch (error) {
     return `this machine mounts no file systems (${error})`;
   } finally {
-    rmdirSync(folder);
+    rmdirSync(directory);
   }
 }

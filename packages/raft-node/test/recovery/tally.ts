@@ -8,14 +8,14 @@ export interface Tally extends StateMachine {
 
 export function createTally(): Tally {
   let entries = 0;
-  const answer = new Uint8Array(8);
+  const result = new Uint8Array(8);
   return {
     get entries() {
       return entries;
     },
     apply() {
       entries++;
-      return answer;
+      return result;
     },
     snapshot: () => encode(`${entries}`),
     restore(snapshot) {

@@ -17,13 +17,13 @@ interface SnapshotProcess extends Remote<SnapshotCommands> {
 
 /** Processes with nodes that reach each other, and folders for them. */
 export class SnapshotProcesses implements AsyncDisposable {
-  readonly #folder: string;
+  readonly #directory: string;
   readonly #peers: readonly Peer[];
   readonly #voters: readonly number[];
   readonly #processes = new Map<number, SnapshotProcess>();
 
-  private constructor(folder: string, size: number, voters: readonly number[]) {
-    this.#folder = folder;
+  private constructor(directory: string, size: number, voters: readonly number[]) {
+    this.#directory = directory;
     this.#voters = voters;
     const host = uniqueLoopbackHost();
     this.#peers = Array.from({ length: size }, (_, at) => ({ id: at + 1, address: { host, port: 7200 + at } }));
@@ -31,9 +31,9 @@ export class SnapshotProcesses implements AsyncDisposable {
 
   /** @param voters - the first ones; the others join later */
   static async create(size: number, voters: number): Promise<SnapshotProcesses> {
-    const folder = await mkdtemp(join(tmpdir(), 'raft-node-snapshots-'));
+    const directory = await mkdtemp(join(tmpdir(), 'raft-node-snapshots-'));
     return new SnapshotProcesses(
-      folder,
+      directory,
       size,
       Array.from({ length: voters }, (_, at) => at + 1),
     );
@@ -50,7 +50,7 @@ export class SnapshotProcesses implements AsyncDisposable {
     const remote = startRemote<SnapshotCommands>(program, `node ${id}`);
     const node: SnapshotProcess = { ...remote, until: (accepts) => eventually(() => remote.call('status'), accepts) };
     this.#processes.set(id, node);
-    const folder = join(this.#folder, `${id}`);
+    const folder = join(this.#directory, `${id}`);
     await node.call('start', { nodeId: id, folder, peers: this.#peers, voters: this.#voters, ...options });
     return node;
   }
@@ -63,6 +63,6 @@ export class SnapshotProcesses implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     for (const node of this.#processes.values()) await node[Symbol.asyncDispose]();
-    await rm(this.#folder, { recursive: true });
+    await rm(this.#directory, { recursive: true });
   }
 }

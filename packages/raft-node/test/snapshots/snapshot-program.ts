@@ -9,7 +9,7 @@ import {
 import { silentLogger } from '@streambus/runtime';
 import { createNodeDisk, createNodeNetwork, nodeClock, nodeRandom } from '@streambus/runtime/node';
 import { createTransport, type Peer } from '@streambus/transport';
-import { answerCalls } from '@streambus-testing/processes';
+import { serveCalls } from '@streambus-testing/processes';
 import { type ChunkStore, count, createChunkStore, fill } from './chunk-store.ts';
 
 /*
@@ -141,7 +141,7 @@ const commands = {
   },
 };
 
-answerCalls(commands);
+serveCalls(commands);
 
 async function propose(data: Uint8Array): Promise<void> {
   for (;;) {

@@ -131,11 +131,11 @@ export function ignoreCandidate(core: Core, message: Message): void {
   const objection = objectionTo(core, message);
   if (objection === undefined) return;
   // Respond in the candidate's term, because it would ignore any other term.
-  const answer =
+  const result =
     type === MessageType.vote
       ? { type: MessageType.voteResponse, term }
       : { type: MessageType.preVoteResponse, term: termBefore(term) };
-  core.outbox.send({ ...answer, to: from, reject: true, ...objection });
+  core.outbox.send({ ...result, to: from, reject: true, ...objection });
 }
 
 /**

@@ -18,14 +18,14 @@ describe('a follower that is probed', () => {
   it('gets it again after a heartbeat response, immediately or after the configured time', () => {
     const progress = createProgress(0, 5);
     progress.entriesSent(2, 10);
-    progress.heartbeatAnswered(2);
+    progress.onHeartbeatResponse(2);
     expect(progress.paused).toBe(true);
     progress.tick();
     progress.tick();
-    progress.heartbeatAnswered(2);
+    progress.onHeartbeatResponse(2);
     expect(progress.paused).toBe(false);
     progress.entriesSent(2, 10);
-    progress.heartbeatAnswered(0);
+    progress.onHeartbeatResponse(0);
     expect(progress.paused).toBe(false);
   });
 
@@ -34,7 +34,7 @@ describe('a follower that is probed', () => {
     progress.entriesSent(2, 10);
     progress.becomeUnreachable();
     expect(progress.paused).toBe(true);
-    progress.heartbeatAnswered(100);
+    progress.onHeartbeatResponse(100);
     expect(progress.paused).toBe(false);
   });
 
@@ -44,7 +44,7 @@ describe('a follower that is probed', () => {
     progress.becomeSnapshot(logIndex(20));
     progress.becomeProbe();
     progress.flowPaused = true;
-    progress.heartbeatAnswered(100);
+    progress.onHeartbeatResponse(100);
     expect(progress.paused).toBe(false);
   });
 

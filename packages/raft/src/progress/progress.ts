@@ -115,7 +115,7 @@ export class Progress {
    * Handles a heartbeat response. Sending may continue; a probe is resent only if it has been in flight for long
    * enough.
    */
-  heartbeatAnswered(probeTimeoutTicks: number): void {
+  onHeartbeatResponse(probeTimeoutTicks: number): void {
     if (this.#probeTicks === undefined || this.#probeTicks >= probeTimeoutTicks) this.flowPaused = false;
   }
 

@@ -129,7 +129,7 @@ function resumeReplication(core: Core, index: LogIndex, progress: Progress): voi
 
 function handleHeartbeatResponse(core: Core, message: Message, progress: Progress): void {
   progress.recentActive = true;
-  progress.heartbeatAnswered(core.settings.probeTimeoutTicks);
+  progress.onHeartbeatResponse(core.settings.probeTimeoutTicks);
   // The follower responds but lacks entries, or is being probed. An append finds out whether earlier ones were lost.
   if (progress.match < core.log.lastIndex || progress.state === 'probe') {
     maybeSendAppend(core, message.from, progress, true);

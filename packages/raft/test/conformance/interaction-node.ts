@@ -15,7 +15,7 @@ import { emptySnapshot, type Snapshot } from '../../src/types/snapshot.ts';
 import { type Argument, argumentOf, argumentsOf, flagOf } from './data-file.ts';
 
 /** The longest wait, so that no node campaigns within one election timeout unless its file asks for it. */
-const patient: Random = {
+const longestTimeout: Random = {
   uint32: () => 0xffff_ffff,
   below: (bound) => bound - 1,
   bytes: (length) => new Uint8Array(length),
@@ -47,7 +47,7 @@ export class InteractionNode {
     const options = parseOptions(id, args, start.metadata.index);
     this.id = options.id;
     this.asyncStorageWrites = options.asyncStorageWrites ?? false;
-    this.core = createStartedCore(options, { storage: this.storage, random: patient });
+    this.core = createStartedCore(options, { storage: this.storage, random: longestTimeout });
     this.raft = createRaftOn(this.core);
   }
 

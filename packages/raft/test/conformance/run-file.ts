@@ -20,13 +20,13 @@ export interface FileResult {
 }
 
 /** Every data file below a folder, sorted. */
-export function dataFilesBelow(folder: string): readonly string[] {
-  if (statSync(folder).isFile()) return [folder];
-  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' });
+export function dataFilesBelow(directory: string): readonly string[] {
+  if (statSync(directory).isFile()) return [directory];
+  const names = readdirSync(directory, { recursive: true, encoding: 'utf8' });
   return names
     .filter((name) => name.endsWith('.txt'))
     .sort()
-    .map((name) => join(folder, name));
+    .map((name) => join(directory, name));
 }
 
 /** Executes a file's blocks in order, up to the first that differs. */

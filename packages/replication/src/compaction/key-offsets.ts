@@ -69,7 +69,7 @@ export class KeyOffsets {
     const slot = this.#find(bytes, start, length, hash);
     if (slot < 0) return false;
     if (this.#offsets[slot] === 0) {
-      if (this.#size > 0 && !this.#hasRoom(length)) return false;
+      if (this.#size > 0 && !this.#hasCapacity(length)) return false;
       this.#places[slot] = this.#keep(bytes, start, length);
       this.#lengths[slot] = length;
       this.#hashes[slot] = hash;
@@ -107,7 +107,7 @@ export class KeyOffsets {
     return true;
   }
 
-  #hasRoom(length: number): boolean {
+  #hasCapacity(length: number): boolean {
     if (this.#size >= (this.#mask + 1) * 0.75) return false;
     if (this.#fitsPage(length)) return true;
     return this.#heldBytes + this.#nextPageBytes(length) <= this.#memoryBytes && this.#pages.length < maxPages;

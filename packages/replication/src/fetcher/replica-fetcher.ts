@@ -168,7 +168,7 @@ class Fetcher implements ReplicaFetcher {
     | {
         readonly controller: AbortController;
         readonly sinceMs: number;
-        readonly isAnsweredSoon: boolean;
+        readonly expectsResponseSoon: boolean;
         readonly isCut: boolean;
       }
     | undefined;
@@ -276,15 +276,15 @@ class Fetcher implements ReplicaFetcher {
   async #sendFetch(plan: FetchPlan): Promise<void> {
     const controller = new AbortController();
     // The leader has records for partitions that catch up.
-    const isAnsweredSoon = plan.fetches.some(({ slot }) => slot.isCatchingUp);
-    this.#poll = { controller, sinceMs: this.#clock.monotonicMs(), isAnsweredSoon, isCut: plan.isCut };
+    const expectsResponseSoon = plan.fetches.some(({ slot }) => slot.isCatchingUp);
+    this.#poll = { controller, sinceMs: this.#clock.monotonicMs(), expectsResponseSoon, isCut: plan.isCut };
     this.#counters.requests++;
     const request = this.#session.next(plan);
     let response: FetchResponse | undefined;
     let problem = 'the request was interrupted';
     try {
-      const answer = this.#link.fetch(fetchRequest(request, plan, this.#options), controller.signal);
-      response = await Promise.race([answer, whenAborted(controller.signal)]);
+      const result = this.#link.fetch(fetchRequest(request, plan, this.#options), controller.signal);
+      response = await Promise.race([result, whenAborted(controller.signal)]);
     } catch (thrown) {
       reportIfProgrammingError(thrown);
       problem = toError(thrown).message;
@@ -334,15 +334,15 @@ class Fetcher implements ReplicaFetcher {
     const appends: Promise<void>[] = [];
     let turnBeganMs = this.#clock.monotonicMs();
     for (const { topic, topicId, partitions } of response.responses) {
-      for (const answer of partitions) {
-        const slot = this.#schedule.find(topicId, topic, answer.partitionIndex);
+      for (const response of partitions) {
+        const slot = this.#schedule.find(topicId, topic, response.partitionIndex);
         if (slot === undefined) continue;
-        const isPlain = answer.errorCode === 0 && answer.divergingEpoch.endOffset < 0;
-        if (!isPlain || (answer.records?.length ?? 0) > 0 || slot.asked === undefined) this.#session.consumed(slot);
+        const isPlain = response.errorCode === 0 && response.divergingEpoch.endOffset < 0;
+        if (!isPlain || (response.records?.length ?? 0) > 0 || slot.asked === undefined) this.#session.consumed(slot);
         if (slot.asked === undefined) continue;
-        slot.isCatchingUp = isPlain && isCatchUp(slot.asked, answer);
-        const taken = this.#take(slot, slot.asked, answer);
-        if (slot.isCatchingUp) this.#inBackground(taken.then(() => this.#caughtUpOn(slot, answer.highWatermark)));
+        slot.isCatchingUp = isPlain && isCatchUp(slot.asked, response);
+        const taken = this.#take(slot, slot.asked, response);
+        if (slot.isCatchingUp) this.#inBackground(taken.then(() => this.#caughtUpOn(slot, response.highWatermark)));
         else if (isPlain) appends.push(taken);
         else this.#inBackground(taken.then(() => this.#disturb()));
         if (this.#clock.monotonicMs() - turnBeganMs < turnMs) continue;
@@ -357,19 +357,19 @@ class Fetcher implements ReplicaFetcher {
   #caughtUpOn(slot: FollowedSlot, highWatermark: number): void {
     slot.isCatchingUp &&= (slot.partition.nextFetch()?.fetchOffset ?? highWatermark) < highWatermark;
     this.#startStream(slot);
-    if (this.#poll?.isAnsweredSoon !== true) this.#disturb();
+    if (this.#poll?.expectsResponseSoon !== true) this.#disturb();
   }
 
-  async #take(slot: FollowedSlot, fetch: FollowerFetch, answer: PartitionResponse): Promise<void> {
-    const bytes = answer.records?.length ?? 0;
+  async #take(slot: FollowedSlot, fetch: FollowerFetch, response: PartitionResponse): Promise<void> {
+    const bytes = response.records?.length ?? 0;
     this.#counters.bytes += bytes;
     slot.isBusy = true;
     slot.standing = 'changed';
-    const outcome = await slot.partition.takeAnswer(fetch, leaderAnswer(answer));
+    const outcome = await slot.partition.takeAnswer(fetch, leaderResponse(response));
     slot.isBusy = false;
     if (outcome.kind === 'stale' || outcome.kind === 'failed') this.#session.consumed(slot);
     if (outcome.kind === 'failed') return this.#failed(slot, outcome.message);
-    this.#schedule.succeeded(slot, bytes, this.#chargedBytes(slot, fetch, answer));
+    this.#schedule.succeeded(slot, bytes, this.#chargedBytes(slot, fetch, response));
     if (outcome.kind === 'appended' || outcome.kind === 'unchanged') this.#startStream(slot);
   }
 
@@ -489,8 +489,8 @@ function whenAborted(signal: AbortSignal): Promise<undefined> {
   return new Promise((resolve) => signal.addEventListener('abort', () => resolve(undefined), { once: true }));
 }
 
-function leaderAnswer(answer: PartitionResponse): LeaderAnswer {
-  const { errorCode, highWatermark, logStartOffset, divergingEpoch, records } = answer;
+function leaderResponse(response: PartitionResponse): LeaderAnswer {
+  const { errorCode, highWatermark, logStartOffset, divergingEpoch, records } = response;
   return { errorCode, highWatermark, logStartOffset, divergingEpoch, records };
 }
 

@@ -24,7 +24,7 @@ it('tells a high watermark that rises while records are read from the disk', asy
       return () => {};
     },
     fetch: async () => {
-      const answer = {
+      const response = {
         kind: 'records',
         chunks: [new Uint8Array(1)],
         sizeBytes: 1,
@@ -32,7 +32,7 @@ it('tells a high watermark that rises while records are read from the disk', asy
         logStartOffset: 0,
       };
       await disk.promise;
-      return answer;
+      return response;
     },
   };
   const session = new FetchSession(1, { brokerId: 2, brokerEpoch: 1 }, () => leader as never as ServedPartition, false);

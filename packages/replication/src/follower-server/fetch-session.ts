@@ -78,7 +78,7 @@ export interface ServedFollower {
  * listens for changes, so that neither side has to process thousands of idle partitions.
  *
  * Invariants:
- * 1. Every partition with something for the follower is in `#news` or in the current response. After a response, a
+ * 1. Every partition with something for the follower is in `#changed` or in the current response. After a response, a
  *    partition is checked again when the follower fetches it again.
  * 2. A lost response is repeated: the next request has the same epoch, and all partitions of the response are checked
  *    again.
@@ -93,7 +93,7 @@ export class FetchSession {
   readonly #find: FindServed;
   readonly #entries = new Map<string, Entry>();
   /** In the order of the changes. */
-  readonly #news = new Set<Entry>();
+  readonly #changed = new Set<Entry>();
   /**
    * Partitions whose high watermark or start has changed since it was last sent to the follower. The next response
    * contains them.
@@ -135,8 +135,8 @@ export class FetchSession {
    * Adapts the catch-up limit when a response is sent: it is halved if the follower was slow to fetch again, and
    * doubled otherwise. A busy broker or connection may need hundreds of milliseconds where an idle one needs two.
    */
-  answered(answers: ResponseBuilder, nowMs: number): void {
-    this.#caughtUpAtMs = answers.catchUpBytes > 0 ? nowMs : undefined;
+  answered(responses: ResponseBuilder, nowMs: number): void {
+    this.#caughtUpAtMs = responses.catchUpBytes > 0 ? nowMs : undefined;
   }
 
   #adaptCatchUp(nowMs: number): void {
@@ -183,8 +183,8 @@ export class FetchSession {
   }
 
   /** Resolves when there may be something to send, when {@link wake} is called, or after the timeout. */
-  async whenNews(clock: Clock, timeoutMs: number): Promise<void> {
-    if (this.#news.size > 0 || this.#hasUrgentEnds || this.#catchUp?.isRead === true) return;
+  async whenChanged(clock: Clock, timeoutMs: number): Promise<void> {
+    if (this.#changed.size > 0 || this.#hasUrgentEnds || this.#catchUp?.isRead === true) return;
     const late = defer<void>();
     const timer = clock.setTimer(timeoutMs, () => late.resolve());
     await this.#whenWoken(late.promise);
@@ -206,31 +206,35 @@ export class FetchSession {
    * @returns the partitions to send now
    */
   async collect(maxBytes: number): Promise<ResponseBuilder> {
-    const answers = new ResponseBuilder();
-    for (const entry of this.#news) if (this.#isBehind(entry)) this.#behind.add(entry);
-    for (const entry of this.#behind) this.#news.delete(entry);
+    const responses = new ResponseBuilder();
+    for (const entry of this.#changed) if (this.#isBehind(entry)) this.#behind.add(entry);
+    for (const entry of this.#behind) this.#changed.delete(entry);
     const catchUpBytes = Math.min(this.#catchUpBytes, Math.floor(maxBytes / 4));
     if (this.#behind.size > 0) this.#catchUp ??= this.#readCatchUp(catchUpBytes);
-    await this.#collectFrom([...this.#news], this.#catchUp === undefined ? maxBytes : maxBytes - catchUpBytes, answers);
-    if (answers.isEmpty && this.#catchUp?.isRead === false) await this.#whenWoken(this.#catchUp.done);
-    if (this.#catchUp?.isRead === true) this.#addCatchUp(this.#catchUp, answers);
-    return answers;
+    await this.#collectFrom(
+      [...this.#changed],
+      this.#catchUp === undefined ? maxBytes : maxBytes - catchUpBytes,
+      responses,
+    );
+    if (responses.isEmpty && this.#catchUp?.isRead === false) await this.#whenWoken(this.#catchUp.done);
+    if (this.#catchUp?.isRead === true) this.#addCatchUp(this.#catchUp, responses);
+    return responses;
   }
 
   #isBehind({ found }: Entry): boolean {
     return typeof found !== 'string' && !found.isInSync(this.follower.brokerId);
   }
 
-  async #collectFrom(entries: readonly Entry[], maxBytes: number, answers: ResponseBuilder): Promise<void> {
+  async #collectFrom(entries: readonly Entry[], maxBytes: number, responses: ResponseBuilder): Promise<void> {
     for (const entry of entries) {
-      const { sizeBytes } = answers;
+      const { sizeBytes } = responses;
       if (sizeBytes > 0 && sizeBytes >= maxBytes) return;
       // A change that happens during the check adds the partition again.
-      this.#news.delete(entry);
-      const answer = await this.#responseOf(entry, maxBytes - sizeBytes, sizeBytes === 0);
-      if (answer === undefined) continue;
+      this.#changed.delete(entry);
+      const response = await this.#responseOf(entry, maxBytes - sizeBytes, sizeBytes === 0);
+      if (response === undefined) continue;
       this.#inLastResponse.add(entry);
-      answers.add(entry, answer);
+      responses.add(entry, response);
     }
   }
 
@@ -257,11 +261,11 @@ export class FetchSession {
     return catchUp;
   }
 
-  #addCatchUp({ items, failure }: CatchUp, answers: ResponseBuilder): void {
+  #addCatchUp({ items, failure }: CatchUp, responses: ResponseBuilder): void {
     this.#catchUp = undefined;
     if (failure !== undefined) {
       // The request fails, and the follower fetches again.
-      for (const { entry } of items) this.#news.add(entry);
+      for (const { entry } of items) this.#changed.add(entry);
       throw failure;
     }
     for (const { entry, asked, answer } of items) {
@@ -271,18 +275,18 @@ export class FetchSession {
       if (!isAsked || typeof found === 'string') continue;
       this.#inLastResponse.add(entry);
       // The offsets may have changed since the read.
-      answers.add(entry, this.#agrees(entry) ? { ...answer, ...endsOf(found) } : answer);
-      answers.catchUpBytes += sizeOf(answer);
+      responses.add(entry, this.#agrees(entry) ? { ...answer, ...endsOf(found) } : answer);
+      responses.catchUpBytes += sizeOf(answer);
     }
   }
 
   /** Adds high watermarks and start offsets that the follower does not know yet. */
-  addEnds(answers: ResponseBuilder): void {
+  addEnds(responses: ResponseBuilder): void {
     let isLeft = false;
     for (const entry of this.#otherEnds) {
       const { found } = entry;
       // The offsets have changed since the records were read, so the next response carries the new ones.
-      if (answers.has(entry)) {
+      if (responses.has(entry)) {
         isLeft = true;
         continue;
       }
@@ -292,20 +296,20 @@ export class FetchSession {
       if (typeof found === 'string') continue;
       this.#rememberSentEnds(entry, found);
       this.#inLastResponse.add(entry);
-      answers.add(entry, { ...emptyResponse, ...endsOf(found), partitionIndex: entry.asked.partition });
+      responses.add(entry, { ...emptyResponse, ...endsOf(found), partitionIndex: entry.asked.partition });
     }
     this.#hasUrgentEnds = this.#tellsHighWatermarkAtOnce && isLeft;
   }
 
   /** Whether the logs agree up to the fetch offset. After a new leader epoch this is checked again. */
   #agrees(entry: Entry): boolean {
-    return entry.isAgreed && !this.#news.has(entry);
+    return entry.isAgreed && !this.#changed.has(entry);
   }
 
   /** The last response was lost. */
   #repeat(): void {
     for (const entry of this.#inLastResponse) {
-      this.#news.add(entry);
+      this.#changed.add(entry);
       this.#otherEnds.add(entry);
     }
     this.#inLastResponse.clear();
@@ -324,15 +328,15 @@ export class FetchSession {
       maxBytes: Math.max(0, Math.min(partitionMaxBytes, maxBytes)),
       minOneBatch: isFirst,
     });
-    const answer = read instanceof Promise ? await read : read;
-    if (entry.asked === asked) entry.isAgreed = answer.kind === 'records';
-    const hasNews = answer.kind !== 'records' || answer.sizeBytes > 0;
-    const isCut = !hasNews && !isFirst && fetchOffset < found.logEndOffset;
+    const response = read instanceof Promise ? await read : read;
+    if (entry.asked === asked) entry.isAgreed = response.kind === 'records';
+    const hasChanges = response.kind !== 'records' || response.sizeBytes > 0;
+    const isCut = !hasChanges && !isFirst && fetchOffset < found.logEndOffset;
     // There are more records than fit, so this partition is first in the next response.
-    if (isCut) this.#news.add(entry);
-    if (!hasNews && answer.logStartOffset === entry.toldLogStartOffset) return undefined;
-    this.#rememberSentEnds(entry, answer);
-    return { ...toProtocolResponse(answer), partitionIndex };
+    if (isCut) this.#changed.add(entry);
+    if (!hasChanges && response.logStartOffset === entry.toldLogStartOffset) return undefined;
+    this.#rememberSentEnds(entry, response);
+    return { ...toProtocolResponse(response), partitionIndex };
   }
 
   #rememberSentEnds(entry: Entry, { logStartOffset, highWatermark }: PartitionEnds): void {
@@ -358,7 +362,7 @@ export class FetchSession {
     entry.asked = asked;
     entry.isAgreed = false;
     this.#behind.delete(entry);
-    this.#news.add(entry);
+    this.#changed.add(entry);
     // A repeated fetch may mean that the last response was not processed, so the offsets are sent again.
     this.#otherEnds.add(entry);
   }
@@ -368,7 +372,7 @@ export class FetchSession {
     if (typeof found === 'string') return;
     entry.stops = [
       found.onLogEnd(() => {
-        this.#news.add(entry);
+        this.#changed.add(entry);
         this.wake();
       }),
       found.onHighWatermark(() => this.#onHighWatermark(entry)),
@@ -386,7 +390,7 @@ export class FetchSession {
     const entry = this.#entries.get(key);
     if (entry === undefined) return;
     this.#entries.delete(key);
-    for (const set of [this.#news, this.#behind, this.#otherEnds, this.#inLastResponse]) set.delete(entry);
+    for (const set of [this.#changed, this.#behind, this.#otherEnds, this.#inLastResponse]) set.delete(entry);
     for (const stop of entry.stops) stop();
   }
 }
@@ -411,7 +415,7 @@ export class ResponseBuilder {
     return this.#entries.has(entry);
   }
 
-  add(entry: { readonly topicId: string; readonly topic: string }, answer: ResponsePartition): void {
+  add(entry: { readonly topicId: string; readonly topic: string }, response: ResponsePartition): void {
     this.#entries.add(entry);
     const { topicId, topic } = entry;
     const key = topicKey(topicId, topic);
@@ -420,15 +424,15 @@ export class ResponseBuilder {
       group = { topic, topicId, partitions: [] };
       this.#topics.set(key, group);
     }
-    group.partitions.push(answer);
-    this.sizeBytes += sizeOf(answer);
+    group.partitions.push(response);
+    this.sizeBytes += sizeOf(response);
   }
 }
 
 const emptyResponse = { errorCode: 0, highWatermark: -1, abortedTransactions: null, records: [] };
 
-function sizeOf(answer: ResponsePartition): number {
-  return chunksOf(answer).reduce((total, { length }) => total + length, 0);
+function sizeOf(response: ResponsePartition): number {
+  return chunksOf(response).reduce((total, { length }) => total + length, 0);
 }
 
 function chunksOf({ records }: ResponsePartition): readonly SendablePiece[] {
@@ -444,15 +448,15 @@ function endsOf({ highWatermark, logStartOffset }: Pick<ServedPartition, 'highWa
   return { highWatermark, lastStableOffset: highWatermark, logStartOffset };
 }
 
-function toProtocolResponse(answer: PartitionFetchAnswer): Omit<ResponsePartition, 'partitionIndex'> {
-  const ends = { ...emptyResponse, ...endsOf(answer) };
-  switch (answer.kind) {
+function toProtocolResponse(response: PartitionFetchAnswer): Omit<ResponsePartition, 'partitionIndex'> {
+  const ends = { ...emptyResponse, ...endsOf(response) };
+  switch (response.kind) {
     case 'records':
-      return { ...ends, records: answer.chunks };
+      return { ...ends, records: response.chunks };
     case 'diverging':
-      return { ...ends, divergingEpoch: { epoch: answer.epoch, endOffset: answer.endOffset } };
+      return { ...ends, divergingEpoch: { epoch: response.epoch, endOffset: response.endOffset } };
     case 'refused':
-      return { ...ends, errorCode: errorCodes[answer.error] };
+      return { ...ends, errorCode: errorCodes[response.error] };
   }
 }
 

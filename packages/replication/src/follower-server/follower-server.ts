@@ -218,7 +218,7 @@ class Server implements FollowerServer {
           if (sessionEpoch === -1) session.end();
           return { sessionId: sessionEpoch === -1 ? 0 : session.id, responses: responses.responses };
         }
-        await session.whenNews(this.#clock, remainingMs);
+        await session.whenChanged(this.#clock, remainingMs);
       }
     } finally {
       signal.removeEventListener('abort', onAbort);

@@ -62,13 +62,13 @@ const endsAfterMs = 100;
  * 1. A partition starts with an ordinary fetch, which checks the leader epoch and that the logs agree. It ends when
  *    that fetch, or a later one in the same leader epoch, returns anything but records.
  * 2. Records that were sent do not count as replicated until the follower reports them as safe.
- * 3. A partition with something for the follower is in `#news`, or its read is running.
+ * 3. A partition with something for the follower is in `#changed`, or its read is running.
  */
 export class RecordStream {
   readonly #parts: RecordStreamDependencies;
   readonly #entries = new Map<number, Entry>();
   /** In the order of the changes. */
-  readonly #news = new Set<Entry>();
+  readonly #changed = new Set<Entry>();
   /** Partitions whose high watermark has changed since it was last sent to the follower. */
   readonly #otherEnds = new Set<Entry>();
   #ended: number[] = [];
@@ -106,7 +106,7 @@ export class RecordStream {
     for (const one of started) this.#start(one);
     for (const one of progress) this.#advance(one);
     for (const handle of stopped) this.#remove(handle);
-    if (this.#news.size > 0) this.#wantFlush();
+    if (this.#changed.size > 0) this.#wantFlush();
   }
 
   /**
@@ -145,12 +145,12 @@ export class RecordStream {
       toldLogStartOffset: -1,
       read: undefined,
       stops: [
-        partition.onLogEnd(() => this.#noteNews(entry)),
+        partition.onLogEnd(() => this.#noteChange(entry)),
         partition.onHighWatermark(() => this.#noteHighWatermark(entry)),
       ],
     };
     this.#entries.set(handle, entry);
-    this.#news.add(entry);
+    this.#changed.add(entry);
   }
 
   #advance({ handle, safeEndOffset, logStartOffset }: StreamProgress): void {
@@ -166,8 +166,8 @@ export class RecordStream {
     entry.partition.followerAdvanced(position, entry.leaderEpoch);
   }
 
-  #noteNews(entry: Entry): void {
-    this.#news.add(entry);
+  #noteChange(entry: Entry): void {
+    this.#changed.add(entry);
     this.#wantFlush(this.inflightBytes === 0);
   }
 
@@ -204,7 +204,7 @@ export class RecordStream {
     this.#ended = [];
     this.#sentBytes += sizeBytes;
     if (this.#parts.send(message, sizeBytes)) {
-      if (this.#news.size > 0 && this.#hasRoom(0)) this.#wantFlush();
+      if (this.#changed.size > 0 && this.#hasCapacity(0)) this.#wantFlush();
       return;
     }
     this.#sentBytes -= sizeBytes;
@@ -212,7 +212,7 @@ export class RecordStream {
     this.end();
   }
 
-  #hasRoom(sizeBytes: number): boolean {
+  #hasCapacity(sizeBytes: number): boolean {
     return this.inflightBytes + this.#readingBytes + sizeBytes < this.#parts.maxStreamedBytes;
   }
 
@@ -221,24 +221,24 @@ export class RecordStream {
     let sizeBytes = 0;
     const later: Entry[] = [];
     const turns = createTurns(this.#parts.clock, turnMs);
-    for (const entry of this.#news) {
-      if (sizeBytes >= maxMessageBytes || !this.#hasRoom(sizeBytes)) break;
+    for (const entry of this.#changed) {
+      if (sizeBytes >= maxMessageBytes || !this.#hasCapacity(sizeBytes)) break;
       if (turns.isOver()) {
         this.#wantFlush();
         break;
       }
-      this.#news.delete(entry);
-      const answer = this.#next(entry, maxMessageBytes - sizeBytes, sizeBytes === 0);
-      if (answer === undefined) continue;
-      const { highWatermark, logStartOffset, sizeBytes: size, chunks } = answer;
+      this.#changed.delete(entry);
+      const response = this.#next(entry, maxMessageBytes - sizeBytes, sizeBytes === 0);
+      if (response === undefined) continue;
+      const { highWatermark, logStartOffset, sizeBytes: size, chunks } = response;
       if (size > 0) entry.nextOffset = endOffsetOfBatches(chunks.at(-1) as Uint8Array);
       if (entry.nextOffset < entry.partition.logEndOffset) later.push(entry);
       if (size === 0 && logStartOffset === entry.toldLogStartOffset) continue;
-      this.#rememberSentEnds(entry, answer);
+      this.#rememberSentEnds(entry, response);
       records.push({ handle: entry.handle, highWatermark, logStartOffset, sizeBytes: size, chunks });
       sizeBytes += size;
     }
-    for (const entry of later) this.#news.add(entry);
+    for (const entry of later) this.#changed.add(entry);
     return sizeBytes;
   }
 
@@ -247,7 +247,7 @@ export class RecordStream {
     const { partition, leaderEpoch, nextOffset, lastFetchedEpoch, logStartOffset, isAgreed } = entry;
     if (entry.read === 'running') return undefined;
     const { brokerId } = this.#parts;
-    const answer =
+    const response =
       entry.read ??
       partition.fetch({
         reader: {
@@ -264,21 +264,21 @@ export class RecordStream {
         minOneBatch: isFirst,
       });
     entry.read = undefined;
-    if (answer instanceof Promise) {
-      this.#readLater(entry, maxBytes, answer);
+    if (response instanceof Promise) {
+      this.#readLater(entry, maxBytes, response);
       return undefined;
     }
-    if (answer.kind !== 'records') {
+    if (response.kind !== 'records') {
       this.#endPartition(entry);
       return undefined;
     }
     entry.isAgreed = true;
     entry.lastFetchedEpoch = -1;
-    return answer;
+    return response;
   }
 
   /** An out-of-sync follower that needs a disk read must fetch instead, because fetches limit the disk load. */
-  #readLater(entry: Entry, maxBytes: number, answer: Promise<PartitionFetchAnswer>): void {
+  #readLater(entry: Entry, maxBytes: number, response: Promise<PartitionFetchAnswer>): void {
     entry.read = 'running';
     this.#readingBytes += maxBytes;
     const isInSync = entry.partition.isInSync(this.#parts.brokerId);
@@ -288,9 +288,9 @@ export class RecordStream {
       entry.read = found;
       if (this.#entries.get(entry.handle) !== entry) return;
       if (found === undefined) this.#endPartition(entry);
-      else this.#noteNews(entry);
+      else this.#noteChange(entry);
     };
-    answer.then(done, () => done(undefined));
+    response.then(done, () => done(undefined));
   }
 
   #addEnds(records: StreamedRecords[]): void {
@@ -326,7 +326,7 @@ export class RecordStream {
     const entry = this.#entries.get(handle);
     if (entry === undefined) return;
     this.#entries.delete(handle);
-    this.#news.delete(entry);
+    this.#changed.delete(entry);
     this.#otherEnds.delete(entry);
     for (const stop of entry.stops) stop();
   }

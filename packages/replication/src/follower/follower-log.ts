@@ -69,11 +69,11 @@ export class FollowerLog {
   }
 
   /** @param isCurrent - whether this replica still follows in the epoch of the fetch */
-  async take(fetch: FollowerFetch, answer: LeaderAnswer, isCurrent: () => boolean): Promise<FollowerOutcome> {
-    const step = followerStep(this.#ends, answer);
+  async take(fetch: FollowerFetch, response: LeaderAnswer, isCurrent: () => boolean): Promise<FollowerOutcome> {
+    const step = followerStep(this.#ends, response);
     switch (step.kind) {
       case 'append':
-        return this.#takeRecords(fetch, answer, isCurrent);
+        return this.#takeRecords(fetch, response, isCurrent);
       case 'truncate':
         return this.#truncate(fetch, step.endOffset);
       case 'restart':
@@ -91,16 +91,16 @@ export class FollowerLog {
   }
 
   /** Appends records that continue the log. */
-  takeStreamed(leaderEpoch: number, answer: StreamedAnswer): StreamedOutcome {
+  takeStreamed(leaderEpoch: number, response: StreamedAnswer): StreamedOutcome {
     const { log } = this.#parts;
-    const received = this.#receive(answer.records, leaderEpoch);
+    const received = this.#receive(response.records, leaderEpoch);
     if (received.kind === 'refused') return { kind: 'failed', message: received.message };
     const [first] = received.batches;
     if (first !== undefined && first.firstOffset < log.endOffset) return { kind: 'stale' };
     const sizeBytes = this.#append(received.batches);
-    if (sizeBytes !== answer.records.length) return { kind: 'failed', message: rejected };
-    this.#parts.onLeaderEnds(answer);
-    if (answer.logStartOffset > log.startOffset) this.#trimLater(answer.logStartOffset);
+    if (sizeBytes !== response.records.length) return { kind: 'failed', message: rejected };
+    this.#parts.onLeaderEnds(response);
+    if (response.logStartOffset > log.startOffset) this.#trimLater(response.logStartOffset);
     return sizeBytes > 0 ? { kind: 'appended', endOffset: log.endOffset } : { kind: 'unchanged' };
   }
 
@@ -145,12 +145,12 @@ export class FollowerLog {
     });
   }
 
-  async #takeRecords(fetch: FollowerFetch, answer: LeaderAnswer, isCurrent: () => boolean): Promise<FollowerOutcome> {
+  async #takeRecords(fetch: FollowerFetch, response: LeaderAnswer, isCurrent: () => boolean): Promise<FollowerOutcome> {
     const { log } = this.#parts;
-    const received = this.#receive(answer.records ?? new Uint8Array(0), fetch.currentLeaderEpoch);
+    const received = this.#receive(response.records ?? new Uint8Array(0), fetch.currentLeaderEpoch);
     if (received.kind === 'refused') return { kind: 'failed', message: received.message };
     const [first] = received.batches;
-    if (first === undefined && (answer.records?.length ?? 0) > 0) {
+    if (first === undefined && (response.records?.length ?? 0) > 0) {
       return { kind: 'failed', message: 'the leader sent no complete batch' };
     }
     if (first !== undefined && first.firstOffset < log.endOffset) {
@@ -160,9 +160,9 @@ export class FollowerLog {
     }
     const sizeBytes = this.#append(received.batches);
     if (sizeBytes === undefined) return { kind: 'failed', message: rejected };
-    this.#parts.onLeaderEnds(answer);
+    this.#parts.onLeaderEnds(response);
     if (sizeBytes > 0) await this.#parts.whenSafe(log.endOffset);
-    if (isCurrent()) await this.#trim(answer.logStartOffset);
+    if (isCurrent()) await this.#trim(response.logStartOffset);
     return sizeBytes > 0 ? { kind: 'appended', sizeBytes } : { kind: 'unchanged' };
   }
 

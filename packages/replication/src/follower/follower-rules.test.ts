@@ -15,7 +15,7 @@ function endsOf(epochs: readonly number[], logStartOffset = 0): FollowerEnds {
   };
 }
 
-function answer(changes: Partial<LeaderAnswer>): LeaderAnswer {
+function makeResponse(changes: Partial<LeaderAnswer>): LeaderAnswer {
   const ends = { highWatermark: 0, logStartOffset: 0, errorCode: 0, records: null };
   return { ...ends, divergingEpoch: { epoch: -1, endOffset: -1 }, ...changes };
 }
@@ -23,18 +23,18 @@ function answer(changes: Partial<LeaderAnswer>): LeaderAnswer {
 describe('a follower whose log parts from its leader', () => {
   it('cuts off at the smaller end of the epoch that both have', () => {
     const ends = endsOf([1, 1, 1, 3, 3]);
-    expect(followerStep(ends, answer({ divergingEpoch: { epoch: 1, endOffset: 2 } }))).toEqual({
+    expect(followerStep(ends, makeResponse({ divergingEpoch: { epoch: 1, endOffset: 2 } }))).toEqual({
       kind: 'truncate',
       endOffset: 2,
     });
-    expect(followerStep(ends, answer({ divergingEpoch: { epoch: 1, endOffset: 4 } }))).toEqual({
+    expect(followerStep(ends, makeResponse({ divergingEpoch: { epoch: 1, endOffset: 4 } }))).toEqual({
       kind: 'truncate',
       endOffset: 3,
     });
   });
 
   it('cuts to its own earlier epoch where it lacks the leader’s, and asks again', () => {
-    const step = followerStep(endsOf([1, 1, 3, 3]), answer({ divergingEpoch: { epoch: 2, endOffset: 4 } }));
+    const step = followerStep(endsOf([1, 1, 3, 3]), makeResponse({ divergingEpoch: { epoch: 2, endOffset: 4 } }));
     expect(step).toEqual({ kind: 'truncate', endOffset: 2 });
   });
 
@@ -66,7 +66,7 @@ describe('a follower whose log parts from its leader', () => {
             lastEpoch === undefined ? undefined : leaderEnds.epochEndOffset(Math.min(lastEpoch, leader.at(-1) ?? -1));
           if (lastEpoch === undefined || end === undefined) break;
           if (end.epoch >= lastEpoch && end.endOffset >= follower.length) break;
-          const step = followerStep(endsOf(follower), answer({ divergingEpoch: end }));
+          const step = followerStep(endsOf(follower), makeResponse({ divergingEpoch: end }));
           if (step.kind !== 'truncate') throw new Error(step.kind);
           expect(step.endOffset).toBeLessThan(follower.length);
           follower = follower.slice(0, step.endOffset);
@@ -82,7 +82,7 @@ describe('a follower whose log parts from its leader', () => {
 
 describe('a follower that is out of range', () => {
   const outOfRange = (logStartOffset: number): LeaderAnswer =>
-    answer({ errorCode: errorCodes.OFFSET_OUT_OF_RANGE, logStartOffset });
+    makeResponse({ errorCode: errorCodes.OFFSET_OUT_OF_RANGE, logStartOffset });
 
   it('begins anew where the leader does, when that is past its own end', () => {
     expect(followerStep(endsOf([1, 1]), outOfRange(7))).toEqual({ kind: 'restart', startOffset: 7 });
@@ -95,7 +95,7 @@ describe('a follower that is out of range', () => {
   });
 
   it('waits on any other error', () => {
-    const step = followerStep(endsOf([1]), answer({ errorCode: errorCodes.FENCED_LEADER_EPOCH }));
+    const step = followerStep(endsOf([1]), makeResponse({ errorCode: errorCodes.FENCED_LEADER_EPOCH }));
     expect(step).toEqual({ kind: 'wait', message: 'the leader answered FENCED_LEADER_EPOCH' });
   });
 });

@@ -21,9 +21,9 @@ export type FollowerStep =
   | { readonly kind: 'wait'; readonly message: string };
 
 /** Decides what a follower must do with the response of its leader. */
-export function followerStep(ends: FollowerEnds, answer: LeaderAnswer): FollowerStep {
-  if (answer.errorCode !== 0) return stepAfterError(ends, answer);
-  const { epoch, endOffset } = answer.divergingEpoch;
+export function followerStep(ends: FollowerEnds, response: LeaderAnswer): FollowerStep {
+  if (response.errorCode !== 0) return stepAfterError(ends, response);
+  const { epoch, endOffset } = response.divergingEpoch;
   if (endOffset >= 0) return { kind: 'truncate', endOffset: commonEndOffset(ends, epoch, endOffset) };
   return { kind: 'append' };
 }

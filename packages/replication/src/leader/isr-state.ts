@@ -65,15 +65,15 @@ export class IsrState {
   }
 
   /** Applies the response to a proposal, which may arrive late. @returns whether anything changed */
-  answered(proposal: IsrProposal, answer: IsrAnswer): boolean {
+  answered(proposal: IsrProposal, response: IsrAnswer): boolean {
     if (proposal.leaderEpoch !== this.#registration.leaderEpoch) return false;
-    if (answer.kind === 'accepted') {
-      const { partitionEpoch, isr } = answer;
+    if (response.kind === 'accepted') {
+      const { partitionEpoch, isr } = response;
       if (partitionEpoch <= this.#registration.partitionEpoch) return this.#end(proposal);
       return this.update({ ...this.#registration, partitionEpoch, isr });
     }
     const isCurrent = proposal.partitionEpoch === this.#registration.partitionEpoch;
-    if (answer.kind === 'unknown' && isCurrent) {
+    if (response.kind === 'unknown' && isCurrent) {
       for (const brokerId of proposal.entering) this.#uncertain.add(brokerId);
     }
     return this.#end(proposal);

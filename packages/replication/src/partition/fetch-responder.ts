@@ -144,9 +144,9 @@ export class FetchResponder implements FetchedReplica {
         return this.#coverFinalGap(request, local, found.nextOffset);
       }
       const { chunks, sizeBytes, aborted } = found ?? { chunks: [], sizeBytes: 0, aborted: [] };
-      const answer = { kind: 'records' as const, chunks, sizeBytes, isLate: found === undefined };
+      const response = { kind: 'records' as const, chunks, sizeBytes, isLate: found === undefined };
       const abortedTransactions = orderAbortedTransactions(aborted, this.#parts.log.format, chunks);
-      return { ...answer, ...this.#endsFor(reader), ...(readsCommitted(request) && { abortedTransactions }) };
+      return { ...response, ...this.#endsFor(reader), ...(readsCommitted(request) && { abortedTransactions }) };
     } catch (thrown) {
       reportIfProgrammingError(thrown);
       return this.#refusal(request, thrown);
@@ -157,8 +157,8 @@ export class FetchResponder implements FetchedReplica {
     const { chunks, stored, sizeBytes, nextOffset } = read;
     const { highWatermark, lastStableOffset, logStartOffset } = this.#endsFor(request.reader);
     const inMemory = { kind: 'records' as const, chunks, sizeBytes, highWatermark, lastStableOffset, logStartOffset };
-    const answer = stored === undefined ? inMemory : { ...inMemory, stored };
-    if (!readsCommitted(request)) return this.#coverFinalGap(request, answer, nextOffset);
+    const response = stored === undefined ? inMemory : { ...inMemory, stored };
+    if (!readsCommitted(request)) return this.#coverFinalGap(request, response, nextOffset);
     const aborted = this.#aborted.between(request.fetchOffset, nextOffset);
     if (stored !== undefined && aborted.length > 1) {
       // The batches must be read, because they determine the order of the aborted transactions.
@@ -166,7 +166,7 @@ export class FetchResponder implements FetchedReplica {
       return this.answer({ ...request, toSend: false });
     }
     const abortedTransactions = orderAbortedTransactions(aborted, this.#parts.log.format, chunks);
-    return this.#coverFinalGap(request, { ...answer, abortedTransactions }, nextOffset);
+    return this.#coverFinalGap(request, { ...response, abortedTransactions }, nextOffset);
   }
 
   /**
@@ -177,11 +177,11 @@ export class FetchResponder implements FetchedReplica {
    */
   #coverFinalGap(
     request: PartitionFetchRequest,
-    answer: PartitionFetchAnswer,
+    response: PartitionFetchAnswer,
     nextOffset: number,
   ): PartitionFetchAnswer {
-    if (answer.kind !== 'records' || answer.sizeBytes > 0 || nextOffset <= request.fetchOffset) return answer;
-    if (nextOffset < (readsCommitted(request) ? answer.lastStableOffset : answer.highWatermark)) return answer;
+    if (response.kind !== 'records' || response.sizeBytes > 0 || nextOffset <= request.fetchOffset) return response;
+    if (nextOffset < (readsCommitted(request) ? response.lastStableOffset : response.highWatermark)) return response;
     const lastOffset = nextOffset - 1;
     const batch = encodeEmptyBatch({
       firstOffset: Math.max(request.fetchOffset, nextOffset - maxSpan),
@@ -189,7 +189,7 @@ export class FetchResponder implements FetchedReplica {
       // The consumer validates its new position with this epoch (KIP-320).
       partitionLeaderEpoch: this.#parts.partitionState.epochs.epochOf(lastOffset),
     });
-    return { ...answer, chunks: [batch], sizeBytes: batch.length, isGap: true };
+    return { ...response, chunks: [batch], sizeBytes: batch.length, isGap: true };
   }
 
   #refusal({ reader }: PartitionFetchRequest, thrown: unknown): PartitionFetchAnswer {

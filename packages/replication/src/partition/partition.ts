@@ -363,7 +363,7 @@ export interface Partition extends AsyncDisposable {
    */
   checkReplicas(): void;
   /** Reports the outcome of a proposal, which may be late. */
-  isrAnswered(proposal: IsrProposal, answer: IsrAnswer): void;
+  isrAnswered(proposal: IsrProposal, response: IsrAnswer): void;
 
   /** The next fetch for the leader. Undefined if this replica is not a follower, or waits for its disk. */
   nextFetch(): FollowerFetch | undefined;
@@ -374,12 +374,12 @@ export interface Partition extends AsyncDisposable {
    * One call at a time. Resolves when the records are as durable as the sync policy requires, so that the next fetch
    * can report them.
    */
-  takeAnswer(fetch: FollowerFetch, answer: LeaderAnswer): Promise<FollowerOutcome>;
+  takeAnswer(fetch: FollowerFetch, response: LeaderAnswer): Promise<FollowerOutcome>;
   /**
    * Appends records that the leader has sent without a fetch, after a fetch in the same leader epoch has shown that the
    * logs agree. Returns immediately; {@link whenStored} signals when the records are safe.
    */
-  takeStreamed(leaderEpoch: number, answer: StreamedAnswer): StreamedOutcome;
+  takeStreamed(leaderEpoch: number, response: StreamedAnswer): StreamedOutcome;
   /** The position to report to the leader; undefined if this replica does not follow in this leader epoch. */
   safePosition(leaderEpoch: number): SafePosition | undefined;
   /**

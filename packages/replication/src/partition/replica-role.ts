@@ -66,14 +66,14 @@ type Role =
   | { readonly kind: 'awaiting'; registration: PartitionRegistration; readonly over: Promise<void> }
   | { readonly kind: 'follower'; readonly following: Following; leaderHighWatermark: number };
 
-const nobody: Role = { kind: 'none' };
+const noRole: Role = { kind: 'none' };
 
 /** Drives {@link LeaderState} or {@link FollowerLog}, depending on the role, and holds the high watermark. */
 export class ReplicaRoleDriver {
   readonly #parts: ReplicaRoleDependencies;
   readonly #follower: FollowerLog;
   readonly #acknowledgements: Acknowledgements;
-  #role: Role = nobody;
+  #role: Role = noRole;
   /** The latest leader epoch from the metadata. */
   #leaderEpoch = -1;
   /** The state of the latest epoch as a leader. Its proposals may still get responses. */
@@ -199,7 +199,7 @@ export class ReplicaRoleDriver {
   }
 
   resign(): void {
-    this.#role = nobody;
+    this.#role = noRole;
     this.#loseLeadership();
     this.#parts.events.onLogEnd();
   }
@@ -238,10 +238,10 @@ export class ReplicaRoleDriver {
     if (state !== undefined) this.#apply(state.tick(this.#nowMs));
   }
 
-  isrAnswered(proposal: IsrProposal, answer: IsrAnswer): void {
+  isrAnswered(proposal: IsrProposal, response: IsrAnswer): void {
     const state = this.#lastState;
     if (state?.leaderEpoch !== proposal.leaderEpoch) return;
-    const effects = state.answered(proposal, answer, this.#nowMs);
+    const effects = state.answered(proposal, response, this.#nowMs);
     if (this.leaderState === state) this.#apply(effects);
   }
 
@@ -289,11 +289,11 @@ export class ReplicaRoleDriver {
     if (this.#safeEndOffset < endOffset) await this.whenStored(endOffset);
   }
 
-  async takeAnswer(fetch: FollowerFetch, answer: LeaderAnswer): Promise<FollowerOutcome> {
+  async takeAnswer(fetch: FollowerFetch, response: LeaderAnswer): Promise<FollowerOutcome> {
     if (!this.#isCurrent(fetch)) return { kind: 'stale' };
     this.#isTaking = true;
     try {
-      return await this.#follower.take(fetch, answer, () => this.#follows(fetch.currentLeaderEpoch));
+      return await this.#follower.take(fetch, response, () => this.#follows(fetch.currentLeaderEpoch));
     } catch (thrown) {
       const error = partitionErrorOf(this.#parts.name, thrown);
       if (!(error instanceof StreamBusError)) throw error;
@@ -303,9 +303,9 @@ export class ReplicaRoleDriver {
     }
   }
 
-  takeStreamed(leaderEpoch: number, answer: StreamedAnswer): StreamedOutcome {
+  takeStreamed(leaderEpoch: number, response: StreamedAnswer): StreamedOutcome {
     if (!this.#follows(leaderEpoch) || !this.#parts.gate.isOpen || this.#isTaking) return { kind: 'stale' };
-    return this.#follower.takeStreamed(leaderEpoch, answer);
+    return this.#follower.takeStreamed(leaderEpoch, response);
   }
 
   safePosition(leaderEpoch: number): SafePosition | undefined {

@@ -398,8 +398,8 @@ export class Replica implements Partition {
     return this.#role.leaderState?.isInSync(brokerId) ?? false;
   }
 
-  isrAnswered(proposal: IsrProposal, answer: IsrAnswer): void {
-    this.#role.isrAnswered(proposal, answer);
+  isrAnswered(proposal: IsrProposal, response: IsrAnswer): void {
+    this.#role.isrAnswered(proposal, response);
   }
 
   nextFetch(): FollowerFetch | undefined {
@@ -410,15 +410,15 @@ export class Replica implements Partition {
     return this.#role.whenFetchable();
   }
 
-  async takeAnswer(fetch: FollowerFetch, answer: LeaderAnswer): Promise<FollowerOutcome> {
-    const outcome = await this.#role.takeAnswer(fetch, answer);
+  async takeAnswer(fetch: FollowerFetch, response: LeaderAnswer): Promise<FollowerOutcome> {
+    const outcome = await this.#role.takeAnswer(fetch, response);
     // A truncation replays the log, which may find damage.
     if (this.#gate.failure !== undefined && this.damage !== undefined) this.#dependencies.observer?.onDamage?.(this);
     return outcome;
   }
 
-  takeStreamed(leaderEpoch: number, answer: StreamedAnswer): StreamedOutcome {
-    return this.#role.takeStreamed(leaderEpoch, answer);
+  takeStreamed(leaderEpoch: number, response: StreamedAnswer): StreamedOutcome {
+    return this.#role.takeStreamed(leaderEpoch, response);
   }
 
   safePosition(leaderEpoch: number): SafePosition | undefined {

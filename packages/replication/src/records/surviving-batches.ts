@@ -45,19 +45,19 @@ export async function survivingBatches(
 }
 
 /** The files that may contain an offset: in each directory, the last one that starts at or before it. */
-async function segmentsWith(disk: Disk, folders: readonly string[], offset: number): Promise<readonly string[]> {
+async function segmentsWith(disk: Disk, directories: readonly string[], offset: number): Promise<readonly string[]> {
   const found: string[] = [];
-  for (const folder of folders) {
-    const names = (await namesIn(disk, folder)).filter((name) => baseOffsetOf(name) <= offset);
+  for (const directory of directories) {
+    const names = (await namesIn(disk, directory)).filter((name) => baseOffsetOf(name) <= offset);
     const last = Math.max(...names.map(baseOffsetOf));
-    found.push(...names.filter((name) => baseOffsetOf(name) === last).map((name) => `${folder}/${name}`));
+    found.push(...names.filter((name) => baseOffsetOf(name) === last).map((name) => `${directory}/${name}`));
   }
   return found;
 }
 
-async function namesIn(disk: Disk, folder: string): Promise<readonly string[]> {
+async function namesIn(disk: Disk, directory: string): Promise<readonly string[]> {
   try {
-    return (await disk.list(folder)).map(({ name }) => name);
+    return (await disk.list(directory)).map(({ name }) => name);
   } catch (thrown) {
     if (thrown instanceof DiskError && thrown.code === 'DISK_NOT_FOUND') return [];
     throw thrown;

@@ -20,9 +20,9 @@ export class AbortedTransactionsFile {
   /** The end of the valid part. */
   #endPosition = 0;
 
-  constructor(disk: Disk, folder: string) {
+  constructor(disk: Disk, directory: string) {
     this.#disk = disk;
-    this.#path = `${folder}/aborted-transactions`;
+    this.#path = `${directory}/aborted-transactions`;
   }
 
   /** Whether the file has a block. All blocks come from {@link load} or from one history of the log after it. */

@@ -57,9 +57,9 @@ export class PartitionState {
   #bytesSinceSaved = 0;
   #saving: Promise<void> | undefined;
 
-  constructor(folder: string, log: Log, dependencies: PartitionStateDependencies) {
+  constructor(directory: string, log: Log, dependencies: PartitionStateDependencies) {
     const { disk, clock, logger, highWatermark, rememberedEpoch } = dependencies;
-    this.#files = new StateFiles(disk, folder);
+    this.#files = new StateFiles(disk, directory);
     this.#log = log;
     this.#clock = clock;
     this.#logger = logger;
@@ -282,8 +282,8 @@ export class PartitionState {
 }
 
 /** The error for records with an impossible leader epoch. */
-export function epochDamage(folder: string, epochs: LeaderEpochs, epochAfter: number): PartitionError {
+export function epochDamage(directory: string, epochs: LeaderEpochs, epochAfter: number): PartitionError {
   const last = epochs.starts.at(-1);
-  const message = `the log in ${folder} is damaged: records at offset ${last?.startOffset} have leader epoch ${last?.epoch}, but the current epoch is ${epochAfter}`;
+  const message = `the log in ${directory} is damaged: records at offset ${last?.startOffset} have leader epoch ${last?.epoch}, but the current epoch is ${epochAfter}`;
   return new PartitionError('PARTITION_DAMAGED', message);
 }

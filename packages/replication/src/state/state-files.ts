@@ -32,13 +32,13 @@ export interface LoadedState {
 /** The files with the derived state of a partition. */
 export class StateFiles {
   readonly #disk: Disk;
-  readonly #folder: string;
+  readonly #directory: string;
   readonly #aborted: AbortedTransactionsFile;
 
-  constructor(disk: Disk, folder: string) {
+  constructor(disk: Disk, directory: string) {
     this.#disk = disk;
-    this.#folder = folder;
-    this.#aborted = new AbortedTransactionsFile(disk, folder);
+    this.#directory = directory;
+    this.#aborted = new AbortedTransactionsFile(disk, directory);
   }
 
   /**
@@ -77,10 +77,10 @@ export class StateFiles {
    * @param keepsEarlier - whether the existing one is kept as the previous snapshot
    */
   async save(state: PlainSnapshot, aborted: readonly AbortedBlock[], keepsEarlier: boolean): Promise<void> {
-    const path = `${this.#folder}/${fileName}`;
+    const path = `${this.#directory}/${fileName}`;
     await this.#aborted.save(aborted);
     if (keepsEarlier && (await this.#disk.stat(path)) !== undefined) {
-      await this.#disk.rename(path, `${this.#folder}/${earlierFileName}`);
+      await this.#disk.rename(path, `${this.#directory}/${earlierFileName}`);
     }
     const snapshot: StateSnapshot = { ...state, ...lastOf(aborted) };
     await replaceFile(this.#disk, path, new TextEncoder().encode(JSON.stringify(snapshot)));
@@ -104,7 +104,7 @@ export class StateFiles {
   /** Removes all files durably. */
   async remove(): Promise<void> {
     // A log without records has no directory.
-    if ((await this.#disk.stat(this.#folder)) === undefined) return;
+    if ((await this.#disk.stat(this.#directory)) === undefined) return;
     for (const name of [fileName, earlierFileName]) await this.#remove(name);
     await this.#aborted.remove();
   }
@@ -118,13 +118,13 @@ export class StateFiles {
 
   /** @returns undefined if the file is missing or invalid */
   async #read(name: string): Promise<StateSnapshot | undefined> {
-    const bytes = await readFileIfPresent(this.#disk, `${this.#folder}/${name}`);
+    const bytes = await readFileIfPresent(this.#disk, `${this.#directory}/${name}`);
     return bytes && parseSnapshot(new TextDecoder().decode(bytes));
   }
 
   async #remove(name: string): Promise<void> {
-    await this.#disk.remove(`${this.#folder}/${name}`);
-    await this.#disk.syncDirectory(this.#folder);
+    await this.#disk.remove(`${this.#directory}/${name}`);
+    await this.#disk.syncDirectory(this.#directory);
   }
 }
 

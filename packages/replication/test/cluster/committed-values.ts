@@ -10,18 +10,18 @@ export async function committedValues(partition: Partition): Promise<string[]> {
   const request = { reader, currentLeaderEpoch: -1, lastFetchedEpoch: -1, maxBytes: 10_000, minOneBatch: true };
   const values: string[] = [];
   for (let fetchOffset = partition.logStartOffset; ; ) {
-    const answer = await partition.fetch({ ...request, fetchOffset });
-    if (answer.kind !== 'records' || answer.sizeBytes === 0) return values;
-    fetchOffset = filter(answer, values);
+    const response = await partition.fetch({ ...request, fetchOffset });
+    if (response.kind !== 'records' || response.sizeBytes === 0) return values;
+    fetchOffset = filter(response, values);
   }
 }
 
 /** @returns the offset after the last batch */
-function filter(answer: Extract<PartitionFetchAnswer, { kind: 'records' }>, values: string[]): number {
+function filter(response: Extract<PartitionFetchAnswer, { kind: 'records' }>, values: string[]): number {
   let nextOffset = 0;
-  const toCome = (answer.abortedTransactions ?? []).toSorted((one, other) => one.firstOffset - other.firstOffset);
+  const toCome = (response.abortedTransactions ?? []).toSorted((one, other) => one.firstOffset - other.firstOffset);
   const aborted = new Set<number>();
-  const records = Buffer.concat(answer.chunks);
+  const records = Buffer.concat(response.chunks);
   for (let at = 0; at < records.length; at = nextBatch(records, at)) {
     const producerId = batchProducerId(records, at);
     nextOffset = batchLastOffset(records, at) + 1;

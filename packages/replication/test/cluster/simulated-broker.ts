@@ -339,10 +339,10 @@ export class SimulatedBroker {
   /** Its outcome may be lost on the way there, on the way back, or come late; the owner always answers. */
   #propose(life: Life, proposal: IsrProposal): void {
     const { clock, network, metadata } = this.#world;
-    const answer = (given: Parameters<Partition['isrAnswered']>[1]): void => {
+    const respond = (given: Parameters<Partition['isrAnswered']>[1]): void => {
       if (!life.isOver) life.partition?.isrAnswered(proposal, given);
     };
-    const timer = clock.setTimer(requestTimeoutMs, () => answer({ kind: 'unknown' }));
+    const timer = clock.setTimer(requestTimeoutMs, () => respond({ kind: 'unknown' }));
     let given: IsrAnswer | undefined;
     network.send(this.brokerId, 0, () => {
       // A proposal that arrives twice is applied once, as the sessions of the metadata do it.
@@ -350,7 +350,7 @@ export class SimulatedBroker {
       const applied = given;
       network.send(0, this.brokerId, () => {
         timer.cancel();
-        answer(applied);
+        respond(applied);
       });
     });
   }

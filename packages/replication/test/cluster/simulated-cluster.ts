@@ -226,7 +226,7 @@ export class SimulatedCluster {
     const found: StoredRecord[] = [];
     if (partition.role === 'none') return found;
     for (let fetchOffset = partition.logStartOffset; fetchOffset < partition.highWatermark; ) {
-      const answer: PartitionFetchAnswer = await this.#clock.until(
+      const response: PartitionFetchAnswer = await this.#clock.until(
         Promise.resolve(
           partition.fetch({
             reader: { kind: 'consumer', readsFromFollowers: true },
@@ -238,8 +238,8 @@ export class SimulatedCluster {
           }),
         ),
       );
-      if (answer.kind !== 'records' || answer.sizeBytes === 0) return found;
-      for (const chunk of answer.chunks) {
+      if (response.kind !== 'records' || response.sizeBytes === 0) return found;
+      for (const chunk of response.chunks) {
         for (let at = 0; at < chunk.length; at = nextBatch(chunk, at)) {
           for (const { offset, value } of decodeRecords(chunk, at)) {
             found.push({ offset, value: Buffer.from(value ?? []).toString() });

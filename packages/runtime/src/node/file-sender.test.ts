@@ -14,11 +14,11 @@ import { createNodeDisk } from './node-disk.ts';
 import { createNodeNetwork } from './node-network.ts';
 import { loadedSystemCalls, whenSystemCallsAreLoaded } from './system-calls.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'file-sender-'));
+const directory = mkdtempSync(join(tmpdir(), 'file-sender-'));
 const content = randomBytes(12 * 1024 * 1024);
-const path = join(folder, 'file');
+const path = join(directory, 'file');
 writeFileSync(path, content);
-afterAll(() => rmSync(folder, { recursive: true }));
+afterAll(() => rmSync(directory, { recursive: true }));
 
 await whenSystemCallsAreLoaded();
 const canSendFiles = loadedSystemCalls() !== undefined;

@@ -24,8 +24,8 @@ it('threads and processes that run side by side get different ones, though none 
       parentPort.on('message', () => {});
     });`;
   const workers = Array.from({ length: 3 }, () => new Worker(program, { eval: true }));
-  const answers = await Promise.all(workers.map((worker) => once(worker, 'message')));
+  const responses = await Promise.all(workers.map((worker) => once(worker, 'message')));
   const own = await Promise.all(Array.from({ length: 50 }, freePort));
   await Promise.all(workers.map((worker) => worker.terminate()));
-  expect(new Set([...answers.flat(2), ...own]).size).toBe(200);
+  expect(new Set([...responses.flat(2), ...own]).size).toBe(200);
 });

@@ -20,7 +20,7 @@ async function startProcess(): Promise<ChildProcess> {
 }
 
 /** What a client reads until its connection ends. */
-function answerAt(port: number): Promise<string> {
+function responseAt(port: number): Promise<string> {
   const socket = connect(port, '127.0.0.1');
   let text = '';
   socket.on('data', (data) => {
@@ -40,9 +40,9 @@ it.skipIf(process.platform === 'win32')(
       listener.share(hanging);
       const send = vi.spyOn(hanging, 'send');
       const clients = [
-        answerAt(listener.address.port),
-        answerAt(listener.address.port),
-        answerAt(listener.address.port),
+        responseAt(listener.address.port),
+        responseAt(listener.address.port),
+        responseAt(listener.address.port),
       ];
       await vi.waitFor(() => expect(send).toHaveBeenCalledTimes(3), 60_000);
       listener.share(healthy);

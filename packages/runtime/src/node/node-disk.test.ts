@@ -24,8 +24,8 @@ describe('a file opened as durable', () => {
   it.skipIf(process.platform !== 'linux')(
     'has the system sync each write (needs Linux; elsewhere a sync follows it)',
     async () => {
-      const folder = mkdtempSync(join(tmpdir(), 'node-disk-'));
-      const path = join(folder, 'file');
+      const directory = mkdtempSync(join(tmpdir(), 'node-disk-'));
+      const path = join(directory, 'file');
       const disk = createNodeDisk();
       try {
         for (const mode of ['write', 'durable'] as const) {
@@ -35,7 +35,7 @@ describe('a file opened as durable', () => {
           await file.close();
         }
       } finally {
-        rmSync(folder, { recursive: true });
+        rmSync(directory, { recursive: true });
       }
     },
   );
@@ -44,8 +44,8 @@ describe('a file opened as durable', () => {
 it.skipIf(process.platform !== 'linux')(
   'opens files so that reading a cached part writes no access time (needs Linux)',
   async () => {
-    const folder = mkdtempSync(join(tmpdir(), 'node-disk-'));
-    const path = join(folder, 'file');
+    const directory = mkdtempSync(join(tmpdir(), 'node-disk-'));
+    const path = join(directory, 'file');
     try {
       for (const mode of ['write', 'read'] as const) {
         const file = await createNodeDisk().open(path, mode);
@@ -53,13 +53,13 @@ it.skipIf(process.platform !== 'linux')(
         await file.close();
       }
     } finally {
-      rmSync(folder, { recursive: true });
+      rmSync(directory, { recursive: true });
     }
   },
 );
 
 it('writes in the event loop only where the caller may be blocked, as a disk can hang', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'node-disk-'));
+  const directory = mkdtempSync(join(tmpdir(), 'node-disk-'));
   const { writevSync } = fs;
   const blocking: number[] = [];
   fs.writevSync = (descriptor, chunks, position) => {
@@ -68,17 +68,17 @@ it('writes in the event loop only where the caller may be blocked, as a disk can
   };
   syncBuiltinESMExports();
   try {
-    const file = await createNodeDisk().open(join(folder, 'file'), 'write');
+    const file = await createNodeDisk().open(join(directory, 'file'), 'write');
     await file.write([Uint8Array.of(1)], 0);
     await file.write([Uint8Array.of(2)], 1, true);
     await file.write([Uint8Array.of(3)], 2, false);
     await file.close();
-    expect([...readFileSync(join(folder, 'file'))]).toEqual([1, 2, 3]);
+    expect([...readFileSync(join(directory, 'file'))]).toEqual([1, 2, 3]);
     expect(blocking).toEqual([1]);
   } finally {
     fs.writevSync = writevSync;
     syncBuiltinESMExports();
-    rmSync(folder, { recursive: true });
+    rmSync(directory, { recursive: true });
   }
 });
 
@@ -86,8 +86,8 @@ describe('a file opened past the cache of the system', () => {
   it.each([0, 1, 4096, 1024 * 1024, 3 * 1024 * 1024 + 5])(
     'reads %d bytes as they are, from any place',
     async (size) => {
-      const folder = mkdtempSync(join(tmpdir(), 'node-disk-'));
-      const path = join(folder, 'file');
+      const directory = mkdtempSync(join(tmpdir(), 'node-disk-'));
+      const path = join(directory, 'file');
       try {
         const content = Uint8Array.from({ length: size }, (_, at) => at % 251);
         await replaceFile(createNodeDisk(), path, content);
@@ -107,7 +107,7 @@ describe('a file opened past the cache of the system', () => {
         }
         await file.close();
       } finally {
-        rmSync(folder, { recursive: true });
+        rmSync(directory, { recursive: true });
       }
     },
   );

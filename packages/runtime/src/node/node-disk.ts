@@ -89,7 +89,7 @@ export function createNodeDisk(): Disk {
       return (stats.mode & fs.constants.S_IROTH) !== 0;
     },
     async makeDirectory(path) {
-      await tracked(writes, 'create the directory', path, (done) => makeFolders(path, done));
+      await tracked(writes, 'create the directory', path, (done) => makeDirectories(path, done));
     },
     async rename(from, to) {
       await tracked(writes, `rename to ${to}`, from, (done) => fs.rename(from, to, done));
@@ -160,18 +160,18 @@ async function writeAlone(disk: Disk, path: string, content: Uint8Array): Promis
 }
 
 /** Node's recursive mkdir does not terminate on file systems that refuse new names, such as /proc or an automounter. */
-function makeFolders(path: string, done: (error: NodeJS.ErrnoException | null) => void): void {
+function makeDirectories(path: string, done: (error: NodeJS.ErrnoException | null) => void): void {
   const parent = dirname(path);
-  makeFolder(path, (error) => {
+  makeDirectory(path, (error) => {
     if (error?.code !== 'ENOENT' || parent === path) {
       done(error);
       return;
     }
-    makeFolders(parent, (parentError) => (parentError ? done(parentError) : makeFolder(path, done)));
+    makeDirectories(parent, (parentError) => (parentError ? done(parentError) : makeDirectory(path, done)));
   });
 }
 
-function makeFolder(path: string, done: (error: NodeJS.ErrnoException | null) => void): void {
+function makeDirectory(path: string, done: (error: NodeJS.ErrnoException | null) => void): void {
   fs.mkdir(path, (error) => {
     // Windows reports EPERM for the root of a drive.
     if (error?.code === 'EEXIST' || error?.code === 'EPERM')

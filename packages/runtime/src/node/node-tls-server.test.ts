@@ -9,8 +9,8 @@ import type { SecuredClient, TlsServer, TlsServerOptions } from '../ports/tls-se
 import { createNodeNetwork } from './node-network.ts';
 import { createNodeTlsServer } from './node-tls-server.ts';
 
-const authority = createCertificateAuthority({ name: 'Test authority' });
-const own = authority.issue({ names: ['localhost'] });
+const ca = createCertificateAuthority({ name: 'Test authority' });
+const own = ca.issue({ names: ['localhost'] });
 const options: TlsServerOptions = {
   credentials: own,
   clientCertificates: 'none',
@@ -65,7 +65,7 @@ function connect({ port }: Service, changes: tls.ConnectionOptions = {}): tls.TL
   const socket = tls.connect({
     host: '127.0.0.1',
     port,
-    ca: authority.certificate,
+    ca: ca.certificate,
     servername: 'localhost',
     ...changes,
   });
@@ -83,8 +83,8 @@ function connectPlain({ port }: Service): net.Socket {
 
 async function echoed(socket: tls.TLSSocket, text: string): Promise<string> {
   socket.write(text);
-  const [answer] = (await once(socket, 'data')) as [Buffer];
-  return answer.toString();
+  const [response] = (await once(socket, 'data')) as [Buffer];
+  return response.toString();
 }
 
 describe('a TLS server for clients', () => {
@@ -102,8 +102,8 @@ describe('a TLS server for clients', () => {
   });
 
   it.each([
-    ['required', authority.issue({ names: [] }), undefined],
-    ['requested', authority.issue({ names: [] }), undefined],
+    ['required', ca.issue({ names: [] }), undefined],
+    ['requested', ca.issue({ names: [] }), undefined],
     ['requested', undefined, undefined],
     ['required', undefined, 'no certificate was presented'],
     ['required', createCertificateAuthority({ name: 'Other' }).issue({ names: [] }), 'not issued by a trusted'],
@@ -124,7 +124,7 @@ describe('a TLS server for clients', () => {
     const service = await serve();
     const before = connect(service);
     expect(await echoed(before, 'one')).toBe('one');
-    const renewed = authority.issue({ names: ['localhost', 'renewed'] });
+    const renewed = ca.issue({ names: ['localhost', 'renewed'] });
     service.server.renew(renewed);
     expect(() => service.server.renew({ certificate: 'none', privateKey: 'none' })).toThrow('TLS credentials');
     const after = connect(service);

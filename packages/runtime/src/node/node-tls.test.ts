@@ -19,8 +19,8 @@ import { createNodeTls } from './node-tls.ts';
 const host = '127.0.0.1';
 const network = createNodeNetwork();
 const port = createNodeTls();
-const authority = createCertificateAuthority({ name: 'Test authority' });
-const credentials = authority.issue({ names: ['node-1'] });
+const ca = createCertificateAuthority({ name: 'Test authority' });
+const credentials = ca.issue({ names: ['node-1'] });
 
 const cleanUps: (() => unknown)[] = [];
 
@@ -51,7 +51,7 @@ async function stranger({ port: toPort }: SocketAddress, options: tls.Connection
   const socket = tls.connect({
     host,
     port: toPort,
-    ca: authority.certificate,
+    ca: ca.certificate,
     checkServerIdentity: () => undefined,
     ...options,
   });

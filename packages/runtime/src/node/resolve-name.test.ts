@@ -16,7 +16,7 @@ class DnsServer {
       const name = nameIn(query);
       this.asked.push(name);
       const record = this.records.get(name);
-      if (record !== 'silent') this.#socket.send(answerTo(query, record), port, address);
+      if (record !== 'silent') this.#socket.send(responseTo(query, record), port, address);
     });
     await new Promise<void>((resolve) => this.#socket.bind(0, '127.0.0.1', resolve));
     return `127.0.0.1:${this.#socket.address().port}`;
@@ -36,7 +36,7 @@ function nameIn(query: Buffer): string {
 }
 
 /** RFC 1035, section 4: the question comes back, and the answers point to its name. */
-function answerTo(query: Buffer, addresses: readonly string[] | undefined): Buffer {
+function responseTo(query: Buffer, addresses: readonly string[] | undefined): Buffer {
   const questionEnd = query.indexOf(0, 12) + 5;
   const isIpv4 = query.readUInt16BE(questionEnd - 4) === 1;
   const found = isIpv4 ? (addresses ?? []) : [];
@@ -54,12 +54,12 @@ function answerTo(query: Buffer, addresses: readonly string[] | undefined): Buff
 describe('a name', () => {
   const dns = new DnsServer();
   const system: string[] = [];
-  let folder: string;
+  let directory: string;
   let resolve: ResolveName;
 
   beforeEach(async () => {
-    folder = mkdtempSync(join(tmpdir(), 'streambus-names-'));
-    const [hostsFile, resolverFile] = [join(folder, 'hosts'), join(folder, 'resolv.conf')];
+    directory = mkdtempSync(join(tmpdir(), 'streambus-names-'));
+    const [hostsFile, resolverFile] = [join(directory, 'hosts'), join(directory, 'resolv.conf')];
     writeFileSync(hostsFile, '127.0.0.7 listed\n');
     writeFileSync(resolverFile, 'search pods.test\n');
     resolve = createNameResolver({
@@ -74,7 +74,7 @@ describe('a name', () => {
   });
   afterEach(() => {
     dns.stop();
-    rmSync(folder, { recursive: true });
+    rmSync(directory, { recursive: true });
   });
 
   it('is found in the hosts file, by DNS with its search list, or else by the system; one without an answer delays no other', async () => {

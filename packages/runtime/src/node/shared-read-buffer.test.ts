@@ -34,15 +34,15 @@ it('accepted and outgoing connections read into one buffer', async () => {
     accepted.resolve(receive(connection, sent.length)),
   );
   const client = await network.connect(listener.address, { timeoutMs: 10_000 });
-  const answer = receive(client, 0);
+  const response = receive(client, 0);
   client.write([sent]);
   const server = await accepted.promise;
-  await expect.poll(() => answer.copies).toEqual([Uint8Array.of(1)]);
+  await expect.poll(() => response.copies).toEqual([Uint8Array.of(1)]);
   client.end();
-  await Promise.all([server.ended, answer.ended]);
+  await Promise.all([server.ended, response.ended]);
   await listener.close();
   expect(Buffer.compare(Buffer.concat(server.copies), sent)).toBe(0);
-  expect(new Set([...server.lent, ...answer.lent].map(({ buffer }) => buffer)).size).toBe(1);
+  expect(new Set([...server.lent, ...response.lent].map(({ buffer }) => buffer)).size).toBe(1);
 });
 
 it('reads into the memory that the receiver names, and into the shared buffer afterwards', async () => {

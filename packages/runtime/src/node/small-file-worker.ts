@@ -3,7 +3,7 @@ import { parentPort } from 'node:worker_threads';
 import type { DiskEntry } from '../ports/disk.ts';
 
 /** Directories to read in a thread. */
-export interface FoldersRequest {
+export interface DirectoriesRequest {
   readonly paths: readonly string[];
   /** Files with such names are read. */
   readonly names: RegExp;
@@ -14,7 +14,7 @@ export interface FilesRequest {
   readonly files: readonly { readonly path: string; readonly content: Uint8Array }[];
 }
 
-/** A directory entry, and the location of its contents in {@link FoldersReply.bytes}. Length -1 means no contents. */
+/** A directory entry, and the location of its contents in {@link DirectoriesReply.bytes}. Length -1 means no contents. */
 export type FoundEntry = readonly [
   name: string,
   kind: DiskEntry['kind'],
@@ -24,7 +24,7 @@ export type FoundEntry = readonly [
 ];
 
 /** The directories in the order of the request; undefined where one cannot be read. */
-export interface FoldersReply {
+export interface DirectoriesReply {
   readonly folders: readonly (readonly FoundEntry[] | undefined)[];
   /** The concatenated contents of all files. */
   readonly bytes: Uint8Array<ArrayBuffer>;
@@ -35,15 +35,15 @@ export interface FilesReply {
   readonly written: readonly boolean[];
 }
 
-parentPort?.on('message', (request: FoldersRequest | FilesRequest) => {
+parentPort?.on('message', (request: DirectoriesRequest | FilesRequest) => {
   if ('files' in request) {
     parentPort?.postMessage({ written: request.files.map(write) } satisfies FilesReply);
     return;
   }
   const contents = new Contents();
-  const folders = request.paths.map((path) => readFolder(path, request.names, contents));
+  const folders = request.paths.map((path) => readDirectory(path, request.names, contents));
   const bytes = contents.take();
-  parentPort?.postMessage({ folders, bytes } satisfies FoldersReply, [bytes.buffer]);
+  parentPort?.postMessage({ folders, bytes } satisfies DirectoriesReply, [bytes.buffer]);
 });
 
 class Contents {
@@ -70,7 +70,7 @@ class Contents {
 }
 
 /** @returns undefined if anything cannot be read: the caller then reads the directory itself, and gets the error */
-function readFolder(path: string, names: RegExp, contents: Contents): FoundEntry[] | undefined {
+function readDirectory(path: string, names: RegExp, contents: Contents): FoundEntry[] | undefined {
   try {
     const entries = fs.readdirSync(path, { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1));
     return entries.map((entry): FoundEntry => {

@@ -25,23 +25,24 @@ it.each([1, 700])('writes %d files as single calls do', async (count) => {
 it('reads many folders as single calls do', async () => {
   const root = mkdtempSync(join(tmpdir(), 'small-files-'));
   try {
-    const folders = Array.from({ length: 5 }, (_, index) => join(root, `${index}`));
-    for (const [index, folder] of folders.entries()) {
-      mkdirSync(join(folder, 'below'), { recursive: true });
-      for (const name of ['b.json', 'a.log', 'A.json', 'ü.json']) writeFileSync(join(folder, name), name.repeat(index));
+    const directories = Array.from({ length: 5 }, (_, index) => join(root, `${index}`));
+    for (const [index, directory] of directories.entries()) {
+      mkdirSync(join(directory, 'below'), { recursive: true });
+      for (const name of ['b.json', 'a.log', 'A.json', 'ü.json'])
+        writeFileSync(join(directory, name), name.repeat(index));
     }
     const disk = createNodeDisk();
     const missing = join(root, 'missing');
-    const found = (await disk.readFolders?.([missing, ...folders], /\.json$/)) ?? [];
+    const found = (await disk.readFolders?.([missing, ...directories], /\.json$/)) ?? [];
     expect(found).toHaveLength(6);
     expect(found[0]).toBeUndefined();
-    for (const [index, folder] of folders.entries()) {
+    for (const [index, directory] of directories.entries()) {
       const { entries = [], files } = found[index + 1] ?? {};
-      expect(entries.map(({ name, kind }) => ({ name, kind }))).toEqual(await disk.list(folder));
+      expect(entries.map(({ name, kind }) => ({ name, kind }))).toEqual(await disk.list(directory));
       for (const { name, kind, sizeBytes } of entries) {
         if (kind !== 'file') continue;
-        expect(sizeBytes).toBe((await disk.stat(join(folder, name)))?.sizeBytes);
-        const content = name.endsWith('.json') ? await readWholeFile(disk, join(folder, name)) : undefined;
+        expect(sizeBytes).toBe((await disk.stat(join(directory, name)))?.sizeBytes);
+        const content = name.endsWith('.json') ? await readWholeFile(disk, join(directory, name)) : undefined;
         expect(files?.get(name)).toEqual(content);
       }
     }

@@ -1,12 +1,18 @@
 import { extname } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import type { FolderContents } from '../ports/disk.ts';
-import type { FilesReply, FilesRequest, FoldersReply, FoldersRequest, FoundEntry } from './small-file-worker.ts';
+import type {
+  DirectoriesReply,
+  DirectoriesRequest,
+  FilesReply,
+  FilesRequest,
+  FoundEntry,
+} from './small-file-worker.ts';
 
 interface Job {
-  readonly request: FoldersRequest | FilesRequest;
+  readonly request: DirectoriesRequest | FilesRequest;
   /** Gets undefined if the thread has failed. */
-  readonly answer: (reply: FoldersReply | FilesReply | undefined) => void;
+  readonly answer: (reply: DirectoriesReply | FilesReply | undefined) => void;
 }
 
 interface WaitingFile {
@@ -37,7 +43,7 @@ export class SmallFiles {
 
   /** @returns undefined for directories that cannot be read */
   async readFolders(paths: readonly string[], names: RegExp): Promise<readonly (FolderContents | undefined)[]> {
-    const reply = (await this.#run({ paths, names })) as FoldersReply | undefined;
+    const reply = (await this.#run({ paths, names })) as DirectoriesReply | undefined;
     if (reply === undefined) return paths.map(() => undefined);
     return reply.folders.map((entries) => entries && contentsOf(entries, reply.bytes));
   }
@@ -67,7 +73,7 @@ export class SmallFiles {
     }
   }
 
-  #run(request: Job['request']): Promise<FoldersReply | FilesReply | undefined> {
+  #run(request: Job['request']): Promise<DirectoriesReply | FilesReply | undefined> {
     return new Promise((answer) => {
       this.#jobs.push({ request, answer });
       const [[idle, ending] = []] = this.#idle;
@@ -100,7 +106,7 @@ export class SmallFiles {
     }
     worker.ref();
     worker.removeAllListeners();
-    worker.once('message', (reply: FoldersReply | FilesReply) => {
+    worker.once('message', (reply: DirectoriesReply | FilesReply) => {
       job.answer(reply);
       this.#next(worker);
     });

@@ -3,11 +3,11 @@ import { createCertificateAuthority } from '@streambus-testing/certificates';
 import { describe, expect, it } from 'vitest';
 import { describeCertificate, readCertificates } from './tls-certificates.ts';
 
-const authority = createCertificateAuthority({ name: 'Test authority' });
+const ca = createCertificateAuthority({ name: 'Test authority' });
 
 describe('the names of a certificate', () => {
   const namesOf = (names: readonly string[]): readonly string[] =>
-    describeCertificate(new X509Certificate(authority.issue({ names }).certificate)).names;
+    describeCertificate(new X509Certificate(ca.issue({ names }).certificate)).names;
 
   it.each([
     ['in their order', ['b.test', 'a.test', 'uri://c', '*.test']],
@@ -22,7 +22,7 @@ describe('the names of a certificate', () => {
 describe('the certificates of a PEM text', () => {
   it('are all read, with other line ends and words between them', () => {
     const other = createCertificateAuthority({ name: 'Another authority' });
-    const pem = `# ours\n${authority.certificate}# theirs\n${other.certificate}`.replaceAll('\n', '\r\n');
+    const pem = `# ours\n${ca.certificate}# theirs\n${other.certificate}`.replaceAll('\n', '\r\n');
     expect(readCertificates(pem, 'authorities').map(({ subject }) => subject)).toEqual([
       'CN=Test authority',
       'CN=Another authority',

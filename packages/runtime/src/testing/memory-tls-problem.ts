@@ -31,8 +31,8 @@ function issuersOf(
   let last = certificate;
   while (issuers.length < pathLengthMax) {
     const issued = last;
-    const authority = authorities.find((one) => hasIssued(one, issued));
-    if (authority !== undefined) return [...issuers, authority];
+    const ca = authorities.find((one) => hasIssued(one, issued));
+    if (ca !== undefined) return [...issuers, ca];
     const issuer = intermediates.find((one) => one.ca && hasIssued(one, issued));
     if (issuer === undefined) return undefined;
     issuers.push(issuer);

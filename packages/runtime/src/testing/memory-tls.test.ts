@@ -7,8 +7,8 @@ import { createMemoryNetwork, type MemoryNetwork } from './memory-network.ts';
 import { createMemoryTls } from './memory-tls.ts';
 
 const dayMs = 24 * 60 * 60 * 1000;
-const authority = createCertificateAuthority({ name: 'Test authority' });
-const good = authority.issue({ names: ['node-1'] });
+const ca = createCertificateAuthority({ name: 'Test authority' });
+const good = ca.issue({ names: ['node-1'] });
 
 interface World {
   readonly clock: ManualClock;
@@ -36,7 +36,7 @@ describe('createMemoryTls', () => {
   it('judges certificates by its clock: what is good today has expired tomorrow', async () => {
     const { clock, pair } = createWorld();
     const tls = createMemoryTls({ clock });
-    const credentials = authority.issue({ notAfter: new Date(clock.wallTimeMs() + dayMs) });
+    const credentials = ca.issue({ notAfter: new Date(clock.wallTimeMs() + dayMs) });
     const handshake = async (): Promise<SecuredConnection> => {
       const { client, server } = await pair();
       const both = Promise.all([

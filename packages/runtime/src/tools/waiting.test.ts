@@ -4,10 +4,10 @@ import { defer, delay } from './waiting.ts';
 
 describe('defer', () => {
   it('settles from outside, once', async () => {
-    const answer = defer<number>();
-    answer.resolve(1);
-    answer.reject(new Error('too late'));
-    expect(await answer.promise).toBe(1);
+    const response = defer<number>();
+    response.resolve(1);
+    response.reject(new Error('too late'));
+    expect(await response.promise).toBe(1);
   });
 });
 

@@ -25,7 +25,7 @@ function canDecode(reader: AvroSchema, writer: AvroSchema, record: Uint8Array): 
 
 describe('random Avro schemas and changes', () => {
   it('reads all records of compatible schemas, and fails for a record of incompatible ones', () => {
-    const answers = { compatible: 0, incompatible: 0 };
+    const responses = { compatible: 0, incompatible: 0 };
     fc.assert(
       fc.property(schemaPairs, ([written, changed]) => {
         const [writer, reader] = [parse(written), parse(changed)];
@@ -34,11 +34,11 @@ describe('random Avro schemas and changes', () => {
         const results = samplesOf(written).map((sample) => canDecode(reader, writer, avro.toBuffer(sample)));
         if (problems.length === 0) expect(results).not.toContain(false);
         else expect(results, JSON.stringify(problems)).toContain(false);
-        answers[problems.length === 0 ? 'compatible' : 'incompatible']++;
+        responses[problems.length === 0 ? 'compatible' : 'incompatible']++;
       }),
       { numRuns: runs },
     );
-    expect(Math.min(answers.compatible, answers.incompatible)).toBeGreaterThan(runs / 20);
+    expect(Math.min(responses.compatible, responses.incompatible)).toBeGreaterThan(runs / 20);
   });
 
   it('writes and reads the same bytes as another library', () => {

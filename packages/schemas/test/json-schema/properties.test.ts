@@ -30,8 +30,8 @@ describe('random JSON Schemas and changes', () => {
     fc.assert(
       fc.property(schemaPairs, documents, ([written], list) => {
         const schema = parse(written);
-        const judge = ajv.compile(written as object);
-        for (const value of list) expect(accepts(schema, value), JSON.stringify(value)).toBe(judge(value));
+        const validate = ajv.compile(written as object);
+        for (const value of list) expect(accepts(schema, value), JSON.stringify(value)).toBe(validate(value));
         ajv.removeSchema();
       }),
       { numRuns: runs },
@@ -39,17 +39,17 @@ describe('random JSON Schemas and changes', () => {
   });
 
   it('accept each document of a compatible schema', () => {
-    const answers = { compatible: 0, incompatible: 0 };
+    const responses = { compatible: 0, incompatible: 0 };
     fc.assert(
       fc.property(schemaPairs, documents, ([written, changed], list) => {
         const [writer, reader] = [parse(written), parse(changed)];
         const isCompatible = reader.findReadProblems(writer).length === 0;
-        answers[isCompatible ? 'compatible' : 'incompatible']++;
+        responses[isCompatible ? 'compatible' : 'incompatible']++;
         const refused = list.filter((value) => accepts(writer, value) && !accepts(reader, value));
         if (isCompatible) expect(refused.map((value) => JSON.stringify(value))).toEqual([]);
       }),
       { numRuns: runs },
     );
-    expect(Math.min(answers.compatible, answers.incompatible)).toBeGreaterThan(runs / 20);
+    expect(Math.min(responses.compatible, responses.incompatible)).toBeGreaterThan(runs / 20);
   });
 });

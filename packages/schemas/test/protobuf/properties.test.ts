@@ -37,7 +37,7 @@ function read(type: protobuf.Type, record: Uint8Array): ReadonlyMap<number, unkn
 
 describe('random Protobuf schemas and changes', () => {
   it('keep the values of compatible fields, and lose those of incompatible ones', () => {
-    const answers = { compatible: 0, incompatible: 0 };
+    const responses = { compatible: 0, incompatible: 0 };
     fc.assert(
       fc.property(filePairs, ([written, changed]) => {
         // Names of fields are not in a record.
@@ -51,11 +51,11 @@ describe('random Protobuf schemas and changes', () => {
         const lost = common.filter(([number, value]) => !isSame(after?.get(number), value));
         if (problems.length === 0) expect(lost).toEqual([]);
         else if (problems.some(({ code }) => visible.has(code))) expect(lost, JSON.stringify(problems)).not.toEqual([]);
-        answers[problems.length === 0 ? 'compatible' : 'incompatible']++;
+        responses[problems.length === 0 ? 'compatible' : 'incompatible']++;
       }),
       { numRuns: runs },
     );
-    expect(Math.min(answers.compatible, answers.incompatible)).toBeGreaterThan(runs / 20);
+    expect(Math.min(responses.compatible, responses.incompatible)).toBeGreaterThan(runs / 20);
   });
 
   it('stay the same schema as a descriptor', () => {

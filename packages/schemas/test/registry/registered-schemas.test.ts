@@ -5,7 +5,7 @@ const record = (name: string, type: string): string =>
   JSON.stringify({ type: 'record', name, fields: [{ name: 'other', type }] });
 
 it('a schema is read with those that it refers to, also with deleted ones, and a circle has an end', async () => {
-  const answers: Readonly<Record<string, object>> = {
+  const responses: Readonly<Record<string, object>> = {
     '/schemas/ids/7': { schema: record('Trip', 'Place'), references: [{ name: 'Place', subject: 'a/b', version: 1 }] },
     '/subjects/a%2Fb/versions/1?deleted=true': { schema: record('Place', 'string') },
     '/schemas/ids/8': { schema: record('Hen', 'Egg'), references: [{ name: 'Egg', subject: 'eggs', version: 1 }] },
@@ -18,7 +18,7 @@ it('a schema is read with those that it refers to, also with deleted ones, and a
       references: [{ name: 'Egg', subject: 'eggs', version: 1 }],
     },
   };
-  const ask = (path: string): Promise<unknown> => Promise.resolve(answers[path]);
+  const ask = (path: string): Promise<unknown> => Promise.resolve(responses[path]);
   const { schema } = await readRegistered(ask, '/schemas/ids/7');
   expect(schema.decode(schema.encode({ other: { other: 'Ulm' } }))).toEqual({ other: { other: 'Ulm' } });
   await expect(readRegistered(ask, '/schemas/ids/8')).rejects.toMatchObject({ code: 'INVALID_SCHEMA' });

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { compileJavaPattern } from './java-pattern.ts';
 
 /** A pattern, a text, and the groups that java.util.regex of Java 17 finds in it; undefined: it does not match. */
-const answers: readonly (readonly [string, string, readonly (string | undefined)[] | undefined])[] = [
+const responses: readonly (readonly [string, string, readonly (string | undefined)[] | undefined])[] = [
   [String.raw`a\=b`, 'a=b', []],
   [String.raw`[\w-.]+`, 'a-b.c', []],
   ['(?i)abc', 'aBC', []],
@@ -40,7 +40,7 @@ const answers: readonly (readonly [string, string, readonly (string | undefined)
   ['.', '\u2028', undefined],
 ];
 
-it.for(answers)('%s finds in %j what Java finds', ([pattern, text, groups]) => {
+it.for(responses)('%s finds in %j what Java finds', ([pattern, text, groups]) => {
   expect(compileJavaPattern(pattern)(text)?.slice(1)).toEqual(groups);
 });
 

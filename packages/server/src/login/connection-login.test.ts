@@ -75,9 +75,9 @@ async function startServer(maxSessionMs = 0): Promise<Bench> {
       const client = createProtocolClient(await clock.until(network.connect(address, { timeoutMs: 1000 })), { clock });
       return {
         async call(api, version, request) {
-          const answer = client.call(api, version, request).catch(() => 'closed');
+          const response = client.call(api, version, request).catch(() => 'closed');
           await clock.advance(login.failureDelayMs);
-          return answer;
+          return response;
         },
       };
     },
@@ -105,8 +105,8 @@ it('answers a wrong password after the delay, and ends the connection', async ()
   await using bench = await startServer();
   const client = await bench.connect();
   await client.call(apis.saslHandshake, 1, { mechanism: 'PLAIN' });
-  const answer = client.call(apis.saslAuthenticate, 2, plain('\0alice\0guess'));
-  expect(await answer).toMatchObject({ errorCode: 58, authBytes: Buffer.of() });
+  const response = client.call(apis.saslAuthenticate, 2, plain('\0alice\0guess'));
+  expect(await response).toMatchObject({ errorCode: 58, authBytes: Buffer.of() });
   expect(await client.call(apis.saslAuthenticate, 2, plain('\0alice\0secret'))).toBe('closed');
 });
 
@@ -136,8 +136,8 @@ it('lets a client ask for the versions again if the server does not have the ver
   const later = Buffer.concat(encodeRequest(apis.apiVersions, 4, { correlationId: 1 }, software));
   later.writeInt16BE(99, 6);
   const now = encodeRequest(apis.apiVersions, 4, { correlationId: 2 }, software);
-  const answers = await bench.exchange([later, ...now]);
-  expect(answers.map((frame) => frame.readInt32BE(0))).toEqual([1, 2]);
+  const responses = await bench.exchange([later, ...now]);
+  expect(responses.map((frame) => frame.readInt32BE(0))).toEqual([1, 2]);
 });
 
 const shakeHands = encodeRequest(apis.saslHandshake, 0, { correlationId: 1 }, { mechanism: 'PLAIN' });
@@ -146,8 +146,8 @@ const framed = (text: string): Uint8Array[] => [Uint8Array.of(0, 0, 0, text.leng
 it('exchanges messages without headers after a handshake of version 0, and reads the requests behind them', async () => {
   await using bench = await startServer();
   const request = encodeRequest(apis.metadata, 9, { correlationId: 7 }, metadata);
-  const answers = await bench.exchange([...shakeHands, ...framed('\0alice\0secret'), ...request]);
-  expect(answers.map((frame) => frame.length > 0 && frame.readInt32BE(0))).toEqual([1, false, 7]);
+  const responses = await bench.exchange([...shakeHands, ...framed('\0alice\0secret'), ...request]);
+  expect(responses.map((frame) => frame.length > 0 && frame.readInt32BE(0))).toEqual([1, false, 7]);
 });
 
 it('ends the connection without an answer if a message without a header is refused', async () => {

@@ -1,12 +1,18 @@
 import { apis, decodeRequestHeader, type RequestHeader } from '@streambus/kafka';
 import { type Clock, delay, reportIfProgrammingError } from '@streambus/runtime';
-import type { LoginResponse } from './login-response.ts';
+import type { AuthenticationResponse } from './login-response.ts';
 import type { LoginClient, LoginService } from './login-service.ts';
-import { type LoginRefusal, type LoginStep, LoginSteps, reasonToRefuse, type Session } from './login-steps.ts';
+import {
+  type AuthenticationRefusal,
+  type AuthenticationStep,
+  AuthenticationSteps,
+  reasonToRefuse,
+  type Session,
+} from './login-steps.ts';
 import { ReceivedBytes } from './received-bytes.ts';
 
 /** A request that a client sent before it authenticated, for the metrics. */
-export interface LoginRequest {
+export interface AuthenticationRequest {
   /** Undefined for a message without a header. */
   readonly apiKey: number | undefined;
   readonly bytes: number;
@@ -14,24 +20,24 @@ export interface LoginRequest {
 }
 
 /** The connection on which a client authenticates. */
-export interface LoginConnection extends LoginClient {
+export interface AuthenticatingConnection extends LoginClient {
   /** Calls the handler of ApiVersions. */
-  tellVersions(frame: Uint8Array, header: RequestHeader): LoginResponse | Promise<LoginResponse>;
-  send(request: LoginRequest, answer: LoginResponse): void;
+  tellVersions(frame: Uint8Array, header: RequestHeader): AuthenticationResponse | Promise<AuthenticationResponse>;
+  send(request: AuthenticationRequest, response: AuthenticationResponse): void;
   /** Stops reading until {@link resume}. */
   pause(): void;
   resume(): void;
   /** The client has authenticated. @param rest - bytes that it sent after the SASL exchange */
   accept(session: Session, rest: Uint8Array): void;
   /** Authentication has failed. Closes the connection once the response is sent. */
-  refuse(refusal: LoginRefusal): void;
+  refuse(refusal: AuthenticationRefusal): void;
   /** The client sent a request that it may not send yet: closes the connection. */
   refuseRequest(reason: string): void;
   /** Closes the connection after malformed data. `firstBytes` is set if the client has not sent any request yet. */
   fail(thrown: unknown, firstBytes: Uint8Array | undefined): void;
 }
 
-export interface LoginDependencies {
+export interface AuthenticatorDependencies {
   readonly service: LoginService;
   readonly clock: Clock;
   readonly maxFrameBytes: number;
@@ -44,20 +50,20 @@ export interface LoginDependencies {
  *
  * Requests are read one at a time, so that a client cannot queue work for the server.
  */
-export class ConnectionLogin {
-  readonly #connection: LoginConnection;
-  readonly #dependencies: LoginDependencies;
-  readonly #steps: LoginSteps;
+export class ConnectionAuthenticator {
+  readonly #connection: AuthenticatingConnection;
+  readonly #dependencies: AuthenticatorDependencies;
+  readonly #steps: AuthenticationSteps;
   readonly #received: ReceivedBytes;
   #isRunning = false;
   #isDone = false;
   #knowsVersions = false;
-  #request: LoginRequest | undefined;
+  #request: AuthenticationRequest | undefined;
 
-  constructor(connection: LoginConnection, dependencies: LoginDependencies) {
+  constructor(connection: AuthenticatingConnection, dependencies: AuthenticatorDependencies) {
     this.#connection = connection;
     this.#dependencies = dependencies;
-    this.#steps = new LoginSteps(connection, dependencies.service, dependencies.clock);
+    this.#steps = new AuthenticationSteps(connection, dependencies.service, dependencies.clock);
     this.#received = new ReceivedBytes(dependencies.maxFrameBytes);
   }
 
@@ -67,7 +73,7 @@ export class ConnectionLogin {
   }
 
   /** Whether the server is preparing a response. False while it delays the response to a failed authentication. */
-  get isAnswering(): boolean {
+  get isResponding(): boolean {
     return this.#isRunning && !this.#isDone;
   }
 
@@ -99,7 +105,7 @@ export class ConnectionLogin {
     }
   }
 
-  #handle(frame: Uint8Array): LoginStep | Promise<LoginStep> {
+  #handle(frame: Uint8Array): AuthenticationStep | Promise<AuthenticationStep> {
     const startedMs = this.#dependencies.clock.monotonicMs();
     if (this.#steps.expectsMessage) {
       this.#request = { apiKey: undefined, bytes: frame.length, startedMs };
@@ -115,13 +121,13 @@ export class ConnectionLogin {
   }
 
   /** A client whose ApiVersions request has an unsupported version may retry. */
-  async #respondToApiVersions(frame: Uint8Array, header: RequestHeader): Promise<LoginStep> {
+  async #respondToApiVersions(frame: Uint8Array, header: RequestHeader): Promise<AuthenticationStep> {
     const answer = await this.#connection.tellVersions(frame, header);
     this.#knowsVersions = answer.errorCode === 0;
     return { kind: 'continue', answer };
   }
 
-  async #take(step: LoginStep): Promise<void> {
+  async #take(step: AuthenticationStep): Promise<void> {
     this.#isDone = step.kind !== 'continue';
     if (step.kind === 'closed') {
       this.#connection.refuseRequest(step.reason);

@@ -2,7 +2,7 @@ import { apiByKey, apis, decodeRequest, errorCode, isServed, type RequestHeader 
 import type { Clock } from '@streambus/runtime';
 import type { Principal, SaslExchange, SaslStep } from '@streambus/security';
 import { errorResponse } from './error-response.ts';
-import { type LoginResponse, respondWith, silence } from './login-response.ts';
+import { type AuthenticationResponse, respondWith, silence } from './login-response.ts';
 import type { LoginClient, LoginService } from './login-service.ts';
 
 /** An authenticated client. */
@@ -14,17 +14,17 @@ export interface Session {
 }
 
 /** The result of one request during authentication. */
-export type LoginStep =
+export type AuthenticationStep =
   /** The client has to send the next request. */
-  | { readonly kind: 'continue'; readonly answer: LoginResponse }
-  | { readonly kind: 'accepted'; readonly answer: LoginResponse; readonly session: Session }
+  | { readonly kind: 'continue'; readonly answer: AuthenticationResponse }
+  | { readonly kind: 'accepted'; readonly answer: AuthenticationResponse; readonly session: Session }
   /** The connection is closed after the response is sent. */
-  | { readonly kind: 'refused'; readonly answer: LoginResponse; readonly refusal: LoginRefusal }
+  | { readonly kind: 'refused'; readonly answer: AuthenticationResponse; readonly refusal: AuthenticationRefusal }
   /** The connection is closed without a response. */
   | { readonly kind: 'closed'; readonly reason: string };
 
 /** A failed authentication, for the log and the metrics. */
-export interface LoginRefusal {
+export interface AuthenticationRefusal {
   readonly reason: string;
   readonly user: string | undefined;
   /** Undefined if the client has not chosen one that exists. */
@@ -35,7 +35,7 @@ export interface LoginRefusal {
 const refusedMessage = 'Authentication failed: check the SASL mechanism, and the user and password or token';
 
 /** Handles the requests of one authentication: SaslHandshake, then the messages of the mechanism. */
-export class LoginSteps {
+export class AuthenticationSteps {
   readonly #client: LoginClient;
   readonly #service: LoginService;
   readonly #clock: Clock;
@@ -62,7 +62,7 @@ export class LoginSteps {
     return this.#exchange !== undefined;
   }
 
-  shakeHands(frame: Uint8Array, header: RequestHeader): LoginStep {
+  shakeHands(frame: Uint8Array, header: RequestHeader): AuthenticationStep {
     const { mechanism } = decodeRequest(apis.saslHandshake, header.apiVersion, frame, header.bodyStart);
     const { mechanisms } = this.#service;
     const isKnown = mechanisms.includes(mechanism);
@@ -76,13 +76,16 @@ export class LoginSteps {
   }
 
   /** Handles a message of the mechanism that came without a header. */
-  async takeMessage(message: Uint8Array): Promise<LoginStep> {
-    const answerOf = (reply: Uint8Array): LoginResponse => ({ chunks: [lengthOf(reply), reply], errorCode: 0 });
-    return this.#finish(await this.#exchange?.step(message), answerOf, silence);
+  async takeMessage(message: Uint8Array): Promise<AuthenticationStep> {
+    const responseOf = (reply: Uint8Array): AuthenticationResponse => ({
+      chunks: [lengthOf(reply), reply],
+      errorCode: 0,
+    });
+    return this.#finish(await this.#exchange?.step(message), responseOf, silence);
   }
 
   /** Handles the request after SaslHandshake, which must be SaslAuthenticate. */
-  async authenticate(frame: Uint8Array, header: RequestHeader): Promise<LoginStep> {
+  async authenticate(frame: Uint8Array, header: RequestHeader): Promise<AuthenticationStep> {
     const { apiKey, apiVersion, bodyStart } = header;
     const api = apiByKey(apiKey);
     if (api === undefined || !isServed(api, apiVersion)) return { kind: 'closed', reason: reasonToRefuse(apiKey) };
@@ -112,12 +115,12 @@ export class LoginSteps {
 
   #finish(
     step: SaslStep | undefined,
-    answerOf: (reply: Uint8Array, sessionLifetimeMs: number) => LoginResponse,
-    refusal: LoginResponse,
-  ): LoginStep {
+    responseOf: (reply: Uint8Array, sessionLifetimeMs: number) => AuthenticationResponse,
+    refusal: AuthenticationResponse,
+  ): AuthenticationStep {
     if (step === undefined) return this.#refused(refusal, 'there was no handshake');
     if (step.outcome === 'refused') return this.#refused(refusal, step.reason, step.user);
-    if (step.outcome === 'continue') return { kind: 'continue', answer: answerOf(step.reply, 0) };
+    if (step.outcome === 'continue') return { kind: 'continue', answer: responseOf(step.reply, 0) };
     const { principal, expiresMs } = step;
     const { principal: earlier = principal, mechanism = this.#mechanism } = this.#earlier ?? {};
     if (earlier.type !== principal.type || earlier.name !== principal.name || mechanism !== this.#mechanism) {
@@ -127,7 +130,7 @@ export class LoginSteps {
     const endsMs = lifetimeMs === undefined ? undefined : this.#clock.monotonicMs() + lifetimeMs;
     return {
       kind: 'accepted',
-      answer: answerOf(step.reply, lifetimeMs ?? 0),
+      answer: responseOf(step.reply, lifetimeMs ?? 0),
       session: { principal, mechanism: mechanism ?? '', endsMs },
     };
   }
@@ -142,7 +145,7 @@ export class LoginSteps {
     return limits.length === 0 ? undefined : Math.max(1, Math.floor(Math.min(...limits)));
   }
 
-  #refused(answer: LoginResponse, reason: string, user?: string): LoginStep {
+  #refused(answer: AuthenticationResponse, reason: string, user?: string): AuthenticationStep {
     return { kind: 'refused', answer, refusal: { reason, user, mechanism: this.#mechanism } };
   }
 }

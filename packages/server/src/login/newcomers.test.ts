@@ -11,7 +11,7 @@ function bench(maxLogins: number) {
   const add = (name: string, host: string): Newcomer | undefined => {
     const newcomer = {
       host,
-      isAnswering: () => answering.has(name),
+      isResponding: () => answering.has(name),
       refuse: (reason: string) => void refused.push(`${name}: ${reason}`),
     };
     return newcomers.add(newcomer) ? newcomer : undefined;

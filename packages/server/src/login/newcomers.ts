@@ -8,7 +8,7 @@ export interface Newcomer {
   /** The address of the client. */
   readonly host: string;
   /** Whether the client is waiting for a response from the server. */
-  isAnswering(): boolean;
+  isResponding(): boolean;
   refuse(reason: NewcomerRefusal): void;
 }
 
@@ -71,10 +71,10 @@ export class Newcomers {
     let victim: Newcomer | undefined;
     for (const newcomer of most ?? []) {
       victim = newcomer;
-      if (!newcomer.isAnswering()) break;
+      if (!newcomer.isResponding()) break;
     }
     // If the victim has another address, its newest connection is closed, because that client has waited least.
-    if (victim?.isAnswering() === true && victim.host === host) return false;
+    if (victim?.isResponding() === true && victim.host === host) return false;
     if (victim === undefined) return false;
     this.delete(victim);
     victim.refuse('max_logins');
@@ -85,7 +85,7 @@ export class Newcomers {
     const latestMs = this.#clock.monotonicMs() - this.#limits.maxLoginMs;
     for (const [newcomer, startedMs] of this.#startedMs) {
       if (startedMs > latestMs) break;
-      if (newcomer.isAnswering()) continue;
+      if (newcomer.isResponding()) continue;
       this.delete(newcomer);
       this.#closing.add(() => newcomer.refuse('login_timeout'));
     }

@@ -1,8 +1,13 @@
 import { apis, type RequestHeader } from '@streambus/kafka';
 import { type Clock, delay } from '@streambus/runtime';
-import { type LoginResponse, silence } from './login-response.ts';
+import { type AuthenticationResponse, silence } from './login-response.ts';
 import type { LoginClient, LoginService } from './login-service.ts';
-import { type LoginRefusal, type LoginStep, LoginSteps, type Session } from './login-steps.ts';
+import {
+  type AuthenticationRefusal,
+  type AuthenticationStep,
+  AuthenticationSteps,
+  type Session,
+} from './login-steps.ts';
 
 /** Routes the requests of a connection to their handlers. */
 export interface Routes<Context, Route, Usage> {
@@ -13,7 +18,7 @@ export interface Routes<Context, Route, Usage> {
     context: Context,
     onReading: (isReading: boolean) => void,
     usage?: Usage,
-  ): LoginResponse | Promise<LoginResponse>;
+  ): AuthenticationResponse | Promise<AuthenticationResponse>;
 }
 
 /** A connection whose SASL session has an expiry time. */
@@ -21,7 +26,7 @@ export interface SessionConnection extends LoginClient {
   /** The client has reauthenticated. */
   prolong(session: Session): void;
   /** Closes the connection after a failed reauthentication. */
-  refuse(refusal: LoginRefusal): void;
+  refuse(refusal: AuthenticationRefusal): void;
   /** The client sent a request that it may not send now: closes the connection. */
   refuseRequest(reason: string): void;
   /** The client did not reauthenticate in time. Closes the connection. */
@@ -44,7 +49,7 @@ export class SessionRoutes<Context extends { onSent(listener: () => void): void 
   readonly #clock: Clock;
   #session: Session;
   /** The authentication in progress. */
-  #steps: LoginSteps | undefined;
+  #steps: AuthenticationSteps | undefined;
   #begunMs = Number.NEGATIVE_INFINITY;
 
   constructor(
@@ -70,13 +75,13 @@ export class SessionRoutes<Context extends { onSent(listener: () => void): void 
     context: Context,
     onReading: (isReading: boolean) => void,
     usage?: Usage,
-  ): LoginResponse | Promise<LoginResponse> {
+  ): AuthenticationResponse | Promise<AuthenticationResponse> {
     if (this.#steps !== undefined)
       return this.#steps.authenticate(frame, header).then((step) => this.#take(step, context));
     const nowMs = this.#clock.monotonicMs();
     if (header.apiKey === apis.saslHandshake.key && header.apiVersion > 0 && nowMs - this.#begunMs >= minIntervalMs) {
       this.#begunMs = nowMs;
-      this.#steps = new LoginSteps(this.#connection, this.#service, this.#clock, this.#session);
+      this.#steps = new AuthenticationSteps(this.#connection, this.#service, this.#clock, this.#session);
       return this.#take(this.#steps.shakeHands(frame, header), context);
     }
     if (nowMs <= (this.#session.endsMs ?? nowMs))
@@ -85,7 +90,7 @@ export class SessionRoutes<Context extends { onSent(listener: () => void): void 
     return silence;
   }
 
-  #take(step: LoginStep, context: Context): LoginResponse | Promise<LoginResponse> {
+  #take(step: AuthenticationStep, context: Context): AuthenticationResponse | Promise<AuthenticationResponse> {
     switch (step.kind) {
       case 'continue':
         return step.answer;

@@ -188,17 +188,17 @@ export class Acceptor {
 
   /** Handles a one-off request. The connection ends afterwards. */
   async #respond(pending: Pending, { link, peer }: SecureLink, { type, content }: Content): Promise<void> {
-    const answer =
+    const response =
       type === 'question'
         ? // Whoever answers may take for ever; a connection does not.
           await Promise.race([this.#dependencies.answer(content, link.remoteAddress, peer), link.untilClosed()])
         : ({ reason: 'malformed', detail: 'a response without a request' } as const);
-    if (answer === undefined) return;
-    if (!(answer instanceof Uint8Array)) {
-      await this.#refuse(pending, link, answer, undefined);
+    if (response === undefined) return;
+    if (!(response instanceof Uint8Array)) {
+      await this.#refuse(pending, link, response, undefined);
       return;
     }
-    link.write([encodeContent('answer', answer)]);
+    link.write([encodeContent('answer', response)]);
     this.#dependencies.links.end(link);
     await link.untilClosed();
   }

@@ -71,11 +71,11 @@ export async function ask(options: AskOptions, dependencies: AskDependencies): P
   });
 }
 
-async function converse({ link, peer }: SecureLink, question: Uint8Array): Promise<Uint8Array | FailedAttempt> {
+async function converse({ link, peer }: SecureLink, request: Uint8Array): Promise<Uint8Array | FailedAttempt> {
   try {
     const distrusted = peer && checkPeerCertificate(peer);
     if (distrusted !== undefined) return failed(distrusted);
-    link.write([encodeContent('question', question)]);
+    link.write([encodeContent('question', request)]);
     return parseResponse(await readHandshake(link));
   } finally {
     link.destroy();

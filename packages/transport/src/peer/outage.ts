@@ -62,8 +62,8 @@ export class Outage {
 
   /** Whether this is the first failure of this kind in the outage. */
   isNews(failure: ConnectFailure): boolean {
-    const news = !this.#failures.has(failure);
+    const isNew = !this.#failures.has(failure);
     this.#failures.add(failure);
-    return news;
+    return isNew;
   }
 }

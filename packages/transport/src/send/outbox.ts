@@ -117,10 +117,10 @@ export class Outbox {
     return this.#next(room > 0) !== undefined;
   }
 
-  #next(hasRoom: boolean): ChannelSender | undefined {
+  #next(hasCapacity: boolean): ChannelSender | undefined {
     const { urgent, normal, bulk } = this.#rings;
     const first = urgent.current();
-    if (first !== undefined || !hasRoom) return first;
+    if (first !== undefined || !hasCapacity) return first;
     if (this.#normalCreditBytes > 0) return normal.current() ?? bulk.current();
     return bulk.current() ?? normal.current();
   }

@@ -74,8 +74,8 @@ export class MemoryChannel {
   /** Whether to report that the queue is half empty again. True once for each time that it overflowed. */
   takeRoom(): boolean {
     const { maxQueuedMessages, maxQueuedBytes } = this.channel;
-    const hasRoom = this.#queue.length * 2 <= maxQueuedMessages && this.#queuedBytes * 2 <= maxQueuedBytes;
-    if (!this.#wantsRoom || !hasRoom) return false;
+    const hasCapacity = this.#queue.length * 2 <= maxQueuedMessages && this.#queuedBytes * 2 <= maxQueuedBytes;
+    if (!this.#wantsRoom || !hasCapacity) return false;
     this.#wantsRoom = false;
     return true;
   }

@@ -19,9 +19,9 @@ export class MemoryOutbox {
   }
 
   /** The channel whose message is sent next. Without room, only `urgent` channels may send. */
-  next(hasRoom: boolean): MemoryChannel | undefined {
+  next(hasCapacity: boolean): MemoryChannel | undefined {
     const urgent = this.#waiting('urgent');
-    if (urgent !== undefined || !hasRoom) return urgent;
+    if (urgent !== undefined || !hasCapacity) return urgent;
     const normal = this.#waiting('normal');
     const bulk = this.#waiting('bulk');
     if (normal === undefined || bulk === undefined) return normal ?? bulk;

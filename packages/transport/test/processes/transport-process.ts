@@ -9,7 +9,7 @@ import {
   type Transport,
   type TransportOptions,
 } from '@streambus/transport';
-import { answerCalls, sendEvent } from '@streambus-testing/processes';
+import { sendEvent, serveCalls } from '@streambus-testing/processes';
 import { watchActiveResources } from '../support/active-resources.ts';
 
 // A process with one transport, controlled by its parent.
@@ -99,7 +99,7 @@ const commands = {
     process.channel?.unref();
   },
 };
-answerCalls(commands);
+serveCalls(commands);
 
 /** Every byte of a message follows from its sequence number. */
 function createMessage(number: number, messageBytes: number): Buffer {

@@ -6,11 +6,11 @@ import {
   type TransportComplianceContext,
 } from '@streambus/transport/testing';
 import { FaultyNetwork } from '../compliance-faults.ts';
-import { authority } from '../tls/tls-node.ts';
+import { ca } from '../tls/tls-node.ts';
 
 type Faults = Required<Pick<TransportComplianceContext, 'disconnect' | 'kill' | 'cut' | 'heal'>>;
 
-const credentialsById = new Map<number, ReturnType<typeof authority.issue>>();
+const credentialsById = new Map<number, ReturnType<typeof ca.issue>>();
 
 export function hubContext(options: MemoryTransportHubOptions): TransportComplianceContext {
   const hub = createMemoryTransportHub(options);
@@ -24,7 +24,7 @@ export function networkContext(clock: Clock, random: Random, network: Network, t
     const { nodeId } = options;
     const dependencies = { clock, random, network: faulty.viewOf(nodeId) };
     if (tls === undefined) return createTransport(options, dependencies);
-    const credentials = credentialsById.get(nodeId) ?? authority.issue({ names: [`node-${nodeId}`] });
+    const credentials = credentialsById.get(nodeId) ?? ca.issue({ names: [`node-${nodeId}`] });
     credentialsById.set(nodeId, credentials);
     return createTransport({ ...options, tls: { credentials } }, { ...dependencies, tls: faulty.secureBy(tls) });
   });

@@ -9,7 +9,7 @@ import {
   type Transport,
   type TransportMetrics,
 } from '@streambus/transport';
-import { answerCalls } from '@streambus-testing/processes';
+import { serveCalls } from '@streambus-testing/processes';
 import { floodedChannels } from './flooded-channels.ts';
 import { longTimeouts } from './long-timeouts.ts';
 
@@ -161,4 +161,4 @@ function raise(message: string): never {
   throw new Error(message);
 }
 
-answerCalls(commands);
+serveCalls(commands);

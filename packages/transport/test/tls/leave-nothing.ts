@@ -1,7 +1,7 @@
 import { writeSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
 import { watchActiveResources } from '../support/active-resources.ts';
-import { authority, carelessTls, connected, host, logged, notes, nowhere, startTlsNode, until } from './tls-node.ts';
+import { ca, carelessTls, connected, host, logged, notes, nowhere, startTlsNode, until } from './tls-node.ts';
 import { dialTls, optionsOf } from './tls-stranger.ts';
 
 /*
@@ -23,14 +23,14 @@ await connected(...nodes);
 // Messages, some of them still queued at the end; a reload; idle for a while.
 one.transport.send(2, notes, { text: 'hello' });
 await until('it has arrived', () => two.received.length === 1);
-one.transport.reloadCredentials(authority.issue({ names: ['node-1'] }));
+one.transport.reloadCredentials(ca.issue({ names: ['node-1'] }));
 const { count } = one.metricsOf(2).roundTripMs;
 await until('there were pings', () => one.metricsOf(2).roundTripMs.count > count + 5);
 
 // A peer that is refused, over and over again.
 const liar = await startTlsNode({
   nodeId: 4,
-  tls: { credentials: authority.issue({ names: ['node-3'] }) },
+  tls: { credentials: ca.issue({ names: ['node-3'] }) },
   tlsPort: carelessTls(['node-4']),
 });
 one.transport.setPeers([two.asPeer, three.asPeer, { id: 4, address: nowhere }]);
@@ -40,7 +40,7 @@ await logged(liar, 'cannot connect to a peer', { failure: 'certificate-name' });
 // Handshakes that are under way when it stops: before TLS, in it, and after it.
 const silent: Socket[] = [connect({ host, port: one.port }), connect({ host, port: one.port })];
 silent[1]?.write(Buffer.of(0x16, 3, 1, 1, 0xf4, 1));
-const mute = await dialTls(one.port, optionsOf(authority.issue({ names: ['node-2'] })));
+const mute = await dialTls(one.port, optionsOf(ca.issue({ names: ['node-2'] })));
 await until('they are under way', () => one.transport.metrics().handshakesInProgress >= 3);
 
 for (let note = 0; note < 100; note++) one.transport.send(2, notes, { text: 'x'.repeat(100_000) });

@@ -8,11 +8,11 @@ import { createCertificateAuthority, type IssuedCertificate } from '@streambus-t
  * @param name - its only name
  */
 export function selfSigned(name: string): IssuedCertificate {
-  const authority = createCertificateAuthority({ name });
-  const { certificate, privateKey, ...rest } = authority.issue({ names: [name] });
+  const ca = createCertificateAuthority({ name });
+  const { certificate, privateKey, ...rest } = ca.issue({ names: [name] });
   const key = createPrivateKey(privateKey);
   const content = contentOf(new X509Certificate(certificate).raw);
-  const issuersKey = keyIdentifier(new X509Certificate(authority.certificate).publicKey);
+  const issuersKey = keyIdentifier(new X509Certificate(ca.certificate).publicKey);
   keyIdentifier(createPublicKey(key)).copy(content, content.indexOf(issuersKey));
   const signature = element(0x03, Buffer.concat([Buffer.of(0), sign('sha256', content, key)]));
   const der = element(0x30, Buffer.concat([content, ecdsaWithSha256, signature]));

@@ -22,7 +22,7 @@ export const host = '127.0.0.1';
 export const nowhere = { host, port: 1 } as const;
 
 /** Whom every node trusts, unless a test says otherwise. */
-export const authority: CertificateAuthority = createCertificateAuthority({ name: 'Test authority' });
+export const ca: CertificateAuthority = createCertificateAuthority({ name: 'Test authority' });
 
 export const notes: Channel<{ text: string }> = defineChannel({ name: 'notes', codec: jsonCodec<{ text: string }>() });
 export const beats: Channel<{ beat: number }> = defineChannel({
@@ -79,7 +79,7 @@ export async function startTlsNode({
       clusterId: 'test',
       listen: { host, port: 0 },
       channels: [notes, beats, blobs],
-      ...(tls === 'none' ? {} : { tls: tls ?? { credentials: authority.issue({ names: [`node-${nodeId}`] }) } }),
+      ...(tls === 'none' ? {} : { tls: tls ?? { credentials: ca.issue({ names: [`node-${nodeId}`] }) } }),
       minBackoffMs: 10,
       maxBackoffMs: 50,
       ...longTimeouts,

@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import { setTimeout as wait } from 'node:timers/promises';
 import { type Cluster, connect } from '@streambus/client';
-import { makeTemporaryFolder, startBrokerProcesses } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, startBrokerProcesses } from '@streambus-testing/harness';
 import { startFakeS3 } from 'streambus/internal';
 import { printTable } from '../table.ts';
 
@@ -16,11 +16,11 @@ const prices = { write: 0.005 / 1000, read: 0.0004 / 1000 };
 
 /** Three brokers with 1,000 partitions, and the requests that they send to a bucket. */
 export async function printCost(minutes: number): Promise<void> {
-  await using folder = await makeTemporaryFolder();
+  await using directory = await makeTemporaryDirectory();
   const bucket = await startFakeS3();
   const environment = { AWS_ACCESS_KEY_ID: 'id', AWS_SECRET_ACCESS_KEY: 'secret' };
   const settings = [`backup.location=s3://bucket/main?endpoint=${bucket.endpoint}`];
-  await using brokers = await startBrokerProcesses({ dataDir: folder.path, settings, environment });
+  await using brokers = await startBrokerProcesses({ dataDir: directory.path, settings, environment });
   const cluster = connect(brokers.bootstrap);
   await cluster.admin.createTopic('meters', { partitions, replicas: 3 });
   // The first objects contain all partitions.

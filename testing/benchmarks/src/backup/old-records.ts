@@ -1,6 +1,6 @@
 import { mkdir } from 'node:fs/promises';
 import { apis } from '@streambus/kafka';
-import { type BrokerProcess, makeTemporaryFolder, startBrokerProcess } from '@streambus-testing/harness';
+import { type BrokerProcess, makeTemporaryDirectory, startBrokerProcess } from '@streambus-testing/harness';
 import { createClusterTopic } from '../broker/cluster-calls.ts';
 import { type FetchedTopic, runFetchLoad } from '../broker/fetch-load.ts';
 import { batchOf, callBroker, createTopic, produceFrame } from '../broker/kafka-call.ts';
@@ -17,15 +17,15 @@ const earliestLocal = -4;
 
 /** What a producer notices of a consumer that reads old records, from the disk or from a bucket. */
 export async function printOldRecords(gigabytes: number): Promise<void> {
-  await using folder = await makeTemporaryFolder();
-  await mkdir(`${folder.path}/backup`);
+  await using directory = await makeTemporaryDirectory();
+  await mkdir(`${directory.path}/backup`);
   const settings = [
-    ...[`backup.location=file:${folder.path}/backup`, 'backup.max.bytes.per.second=1000000000'],
+    ...[`backup.location=file:${directory.path}/backup`, 'backup.max.bytes.per.second=1000000000'],
     ...['remote.log.storage.system.enable=true', 'remote.fetch.max.wait.ms=60000'],
     // Everything is fetched from the bucket each time.
     ...['remote.log.index.file.cache.total.size.bytes=100000000', 'log.retention.check.interval.ms=1000'],
   ];
-  await using broker = await startBrokerProcess({ dataDir: `${folder.path}/data`, settings });
+  await using broker = await startBrokerProcess({ dataDir: `${directory.path}/data`, settings });
   const keep = { 'retention.ms': '-1', 'segment.bytes': '33554432' };
   const remote = { ...keep, 'remote.storage.enable': 'true', 'local.retention.bytes': '67108864' };
   const [onDisk, inBucket] = [
@@ -75,8 +75,8 @@ async function fill(
 async function untilInBucket(port: number, { topic, endOffset }: FetchedTopic): Promise<number> {
   const topics = [{ name: topic, partitions: [{ partitionIndex: 0, timestamp: earliestLocal }] }];
   for (;;) {
-    const answer = await callBroker(port, apis.listOffsets, 8, { replicaId: -1, topics });
-    const offset = answer.topics[0]?.partitions[0]?.offset ?? 0;
+    const response = await callBroker(port, apis.listOffsets, 8, { replicaId: -1, topics });
+    const offset = response.topics[0]?.partitions[0]?.offset ?? 0;
     if ((endOffset - offset) * shape.recordBytes < 150_000_000) return offset;
     await new Promise((resolve) => setTimeout(resolve, 500));
   }

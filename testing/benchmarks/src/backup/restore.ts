@@ -3,7 +3,7 @@ import { mkdir } from 'node:fs/promises';
 import { setTimeout as wait } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { connect } from '@streambus/client';
-import { type BrokerProcess, makeTemporaryFolder, runProgram, startBrokerProcess } from '@streambus-testing/harness';
+import { type BrokerProcess, makeTemporaryDirectory, runProgram, startBrokerProcess } from '@streambus-testing/harness';
 import { printTable } from '../table.ts';
 
 const binary = fileURLToPath(new URL('../../../../apps/broker/bin/streambus.js', import.meta.url));
@@ -13,15 +13,15 @@ const recordsAtOnce = 3200;
 
 /** Fills a broker, and restores it from the folder to which it was saved. */
 export async function printRestore(gigabytes: number): Promise<void> {
-  await using folder = await makeTemporaryFolder();
-  await mkdir(`${folder.path}/backup`);
-  const location = `file:${folder.path}/backup`;
+  await using directory = await makeTemporaryDirectory();
+  await mkdir(`${directory.path}/backup`);
+  const location = `file:${directory.path}/backup`;
   const settings = [`backup.location=${location}`];
-  const broker = await startBrokerProcess({ dataDir: `${folder.path}/data`, settings });
+  const broker = await startBrokerProcess({ dataDir: `${directory.path}/data`, settings });
   const filledMs = await timed(() => fill(broker, gigabytes * 1e9));
   const savedMs = await timed(() => untilSaved(broker));
   await broker.kill();
-  const dataDir = `${folder.path}/restored`;
+  const dataDir = `${directory.path}/restored`;
   const restoredMs = await timed(async () => {
     const { code, stderr } = await runProgram(
       process.execPath,

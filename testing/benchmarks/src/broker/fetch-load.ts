@@ -15,7 +15,7 @@ export interface FetchedTopic {
 }
 
 /** Told how many bytes the last answer has without its length, gives the next request; undefined: it is the first. */
-type Reader = (answerBytes: number | undefined) => Buffer;
+type Reader = (responseBytes: number | undefined) => Buffer;
 
 /** Reads from a broker with some connections, each going through all of it, for a while. @returns bytes per second */
 export function runFetchLoad(
@@ -30,11 +30,11 @@ export function runFetchLoad(
     const batches = Math.floor(((endOffset - startOffset) * index) / connections / recordsPerBatch);
     // Each begins elsewhere, so that no two ask for the same bytes.
     let offset = startOffset + batches * recordsPerBatch;
-    return (answerBytes) => {
-      if (answerBytes !== undefined) {
-        const count = (answerBytes - headBytes) / batchBytes;
+    return (responseBytes) => {
+      if (responseBytes !== undefined) {
+        const count = (responseBytes - headBytes) / batchBytes;
         if (!Number.isInteger(count) || count < 1)
-          throw new Error(`a Fetch at ${offset} was answered by ${answerBytes} bytes`);
+          throw new Error(`a Fetch at ${offset} was answered by ${responseBytes} bytes`);
         offset += count * recordsPerBatch;
         if (offset >= endOffset) offset = startOffset;
       }

@@ -97,7 +97,7 @@ export function produceFrame(topic: string, shape: Shape): Buffer {
 export function producedAt(frame: Uint8Array): number {
   const { bodyStart } = decodeResponseHeader(apis.produce, produceVersion, frame);
   const { responses } = decodeResponse(apis.produce, produceVersion, frame, bodyStart);
-  const answer = responses[0]?.partitionResponses[0];
-  if (answer?.errorCode !== 0) throw new Error(`a Produce request was refused: error ${answer?.errorCode}`);
-  return answer.baseOffset;
+  const response = responses[0]?.partitionResponses[0];
+  if (response?.errorCode !== 0) throw new Error(`a Produce request was refused: error ${response?.errorCode}`);
+  return response.baseOffset;
 }

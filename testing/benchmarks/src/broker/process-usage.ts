@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 const tickMs = 10;
 
 /** The processor time that a process has used so far, its own and the system's for it; NaN where the system has no `/proc`. */
-export function processorMs(pid: number): number {
+export function cpuTimeMs(pid: number): number {
   try {
     // The name, in parentheses, may hold anything; the fields that count come after it.
     const fields = readFileSync(`/proc/${pid}/stat`, 'utf8')

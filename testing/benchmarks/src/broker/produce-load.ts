@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import { Latencies } from '../statistics.ts';
 import { connectTo } from './kafka-call.ts';
-import { processorMs } from './process-usage.ts';
+import { cpuTimeMs } from './process-usage.ts';
 
 /** What is sent, and to whom. */
 export interface ProduceLoadOptions {
@@ -28,7 +28,7 @@ export interface ProduceLoadResult {
   /** Every request that was sent, the window's and the others. */
   readonly requests: number;
   /** The last answer of each connection, without its length. */
-  readonly lastAnswers: readonly Buffer[];
+  readonly lastResponses: readonly Buffer[];
 }
 
 interface Window {
@@ -70,14 +70,14 @@ class LoadConnection {
   readonly #sentMs: Float64Array;
   #oldest = 0;
   #underWay = 0;
-  #answerBytes = 0;
+  #responseBytes = 0;
   #partial: Buffer = Buffer.alloc(0);
   #isStopping = false;
   readonly #done = Promise.withResolvers<void>();
   answered = 0;
   /** The first error code that a response had, or 0. */
   errorCode = 0;
-  lastAnswer: Buffer = Buffer.alloc(0);
+  lastResponse: Buffer = Buffer.alloc(0);
 
   constructor(socket: Socket, options: ProduceLoadOptions, frames: FrameRing, window: Window) {
     this.#socket = socket;
@@ -113,14 +113,14 @@ class LoadConnection {
 
   #onData(chunk: Buffer): void {
     const bytes = this.#partial.length === 0 ? chunk : Buffer.concat([this.#partial, chunk]);
-    if (this.#answerBytes === 0 && bytes.length >= 4) this.#answerBytes = 4 + bytes.readInt32BE(0);
-    const count = this.#answerBytes === 0 ? 0 : Math.floor(bytes.length / this.#answerBytes);
-    const taken = count * this.#answerBytes;
+    if (this.#responseBytes === 0 && bytes.length >= 4) this.#responseBytes = 4 + bytes.readInt32BE(0);
+    const count = this.#responseBytes === 0 ? 0 : Math.floor(bytes.length / this.#responseBytes);
+    const taken = count * this.#responseBytes;
     this.#partial = bytes.subarray(taken);
     if (count === 0) return;
-    for (let at = this.#errorCodeAt ?? taken; at < taken; at += this.#answerBytes)
+    for (let at = this.#errorCodeAt ?? taken; at < taken; at += this.#responseBytes)
       this.errorCode ||= bytes.readInt16BE(at);
-    this.lastAnswer = bytes.subarray(taken - this.#answerBytes + 4, taken);
+    this.lastResponse = bytes.subarray(taken - this.#responseBytes + 4, taken);
     this.#answeredBy(count);
     if (!this.#isStopping) this.#send(count);
     else if (this.#underWay === 0) this.#done.resolve();
@@ -148,12 +148,12 @@ export async function runProduceLoad(options: ProduceLoadOptions): Promise<Produ
   for (const connection of connections) connection.start();
   await sleep(options.warmUpMs);
   const openedMs = performance.now();
-  const usedMs = processorMs(options.pid);
+  const usedMs = cpuTimeMs(options.pid);
   window.isOpen = true;
   await sleep(options.windowMs);
   window.isOpen = false;
   const seconds = (performance.now() - openedMs) / 1000;
-  const processorUs = ((processorMs(options.pid) - usedMs) * 1000) / window.requests;
+  const processorUs = ((cpuTimeMs(options.pid) - usedMs) * 1000) / window.requests;
   await Promise.all(connections.map((connection) => connection.stop()));
   const failed = connections.find(({ errorCode }) => errorCode !== 0);
   if (failed !== undefined) throw new Error(`a Produce request failed with error code ${failed.errorCode}`);
@@ -162,7 +162,7 @@ export async function runProduceLoad(options: ProduceLoadOptions): Promise<Produ
     ...window.latencies.summary(),
     processorUs,
     requests: connections.reduce((sum, { answered }) => sum + answered, 0),
-    lastAnswers: connections.map(({ lastAnswer }) => lastAnswer),
+    lastResponses: connections.map(({ lastResponse }) => lastResponse),
   };
 }
 

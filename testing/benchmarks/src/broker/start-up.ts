@@ -1,10 +1,10 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
-import { makeTemporaryFolder, runProgram, startBrokerProcess } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, runProgram, startBrokerProcess } from '@streambus-testing/harness';
 import { median } from '../statistics.ts';
 import { createTopic } from './kafka-call.ts';
-import { processorMs, residentBytes } from './process-usage.ts';
+import { cpuTimeMs, residentBytes } from './process-usage.ts';
 
 /** How long some starts took. */
 export interface StartTimes {
@@ -27,17 +27,17 @@ export async function measureStarts(starts: number): Promise<StartTimes[]> {
   await startOnce();
   const empty = [];
   for (let start = 0; start < starts; start++) empty.push(await startOnce());
-  await using folder = await makeTemporaryFolder();
-  await startOnce(folder.path, 'topic');
+  await using directory = await makeTemporaryDirectory();
+  await startOnce(directory.path, 'topic');
   const used = [];
-  for (let start = 0; start < starts; start++) used.push(await startOnce(folder.path));
+  for (let start = 0; start < starts; start++) used.push(await startOnce(directory.path));
   return [summary('empty', empty), summary('used', used)];
 }
 
 /** The resident memory of a broker that nobody asks anything, in bytes. */
 export async function measureIdleMemory(idleMs: number): Promise<number> {
-  await using folder = await makeTemporaryFolder();
-  await using broker = await startBrokerProcess({ dataDir: folder.path });
+  await using directory = await makeTemporaryDirectory();
+  await using broker = await startBrokerProcess({ dataDir: directory.path });
   await new Promise((resolve) => setTimeout(resolve, idleMs));
   return residentBytes(broker.pid);
 }
@@ -100,12 +100,12 @@ interface OneStart {
 async function startOnce(dataDir?: string, newTopic?: string): Promise<OneStart> {
   const spawnedMs = performance.now();
   const bareMs = await withBareServer(() => performance.now() - spawnedMs);
-  await using folder = dataDir === undefined ? await makeTemporaryFolder() : undefined;
-  await using broker = await startBrokerProcess({ dataDir: dataDir ?? folder?.path ?? '' });
+  await using directory = dataDir === undefined ? await makeTemporaryDirectory() : undefined;
+  await using broker = await startBrokerProcess({ dataDir: dataDir ?? directory?.path ?? '' });
   const start = {
     readyMs: broker.readyMs,
     reportedReadyMs: broker.reportedReadyMs,
-    processorMs: processorMs(broker.pid),
+    processorMs: cpuTimeMs(broker.pid),
     bareMs,
   };
   if (newTopic !== undefined) await createTopic(broker.port, newTopic);

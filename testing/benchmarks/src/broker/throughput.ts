@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type BrokerProcess, makeTemporaryFolder, startBrokerProcess } from '@streambus-testing/harness';
+import { type BrokerProcess, makeTemporaryDirectory, startBrokerProcess } from '@streambus-testing/harness';
 import { median } from '../statistics.ts';
 import { startBareServer } from './bare-server.ts';
 import { measureDisk } from './disk-alone.ts';
@@ -33,29 +33,29 @@ export interface ProduceFigures {
 
 /** Measures every shape with one policy. */
 export async function compareProduce(policy: FlushPolicy, plan: Plan): Promise<ProduceComparison[]> {
-  await using folder = await makeTemporaryFolder();
+  await using directory = await makeTemporaryDirectory();
   await using broker = await startBrokerProcess({
-    dataDir: join(folder.path, 'data'),
+    dataDir: join(directory.path, 'data'),
     settings: [`flush.policy=${policy}`],
   });
   const comparisons: ProduceComparison[] = [];
   const eachMs = plan.compileMs / plan.shapes.length;
   for (const shape of plan.shapes)
     await loadBroker(broker, 'warm-up', shape, { ...plan, warmUpMs: 0, windowMs: eachMs });
-  for (const shape of plan.shapes) comparisons.push(await compareShape(broker, folder.path, policy, shape, plan));
+  for (const shape of plan.shapes) comparisons.push(await compareShape(broker, directory.path, policy, shape, plan));
   return comparisons;
 }
 
 async function compareShape(
   broker: BrokerProcess,
-  folder: string,
+  directory: string,
   policy: FlushPolicy,
   shape: Shape,
   plan: Plan,
 ): Promise<ProduceComparison> {
   const frame = produceFrame('load-0', shape);
-  const answerBytes = await answerBytesOf(broker, shape);
-  await using bare = await startBareServer([join(folder, 'bare'), policy, answerBytes]);
+  const responseBytes = await responseBytesOf(broker, shape);
+  await using bare = await startBareServer([join(directory, 'bare'), policy, responseBytes]);
   const brokerRounds: ProduceLoadResult[] = [];
   const bareRounds: ProduceLoadResult[] = [];
   for (let round = 0; round < plan.rounds; round++) {
@@ -72,24 +72,24 @@ async function compareShape(
     batchBytes: batchOf(shape).length,
     broker: figures(brokerRounds, frame, shape),
     bare: figures(bareRounds, frame, shape),
-    diskBytesPerSecond: measureDisk(join(folder, 'disk'), group, policy, plan.windowMs),
+    diskBytesPerSecond: measureDisk(join(directory, 'disk'), group, policy, plan.windowMs),
     ratio: median(ratios),
   };
 }
 
 /** What one answer takes with its length, and that the broker answers at all. */
-async function answerBytesOf({ port, pid }: BrokerProcess, shape: Shape): Promise<number> {
+async function responseBytesOf({ port, pid }: BrokerProcess, shape: Shape): Promise<number> {
   await createTopic(port, 'load-0');
   const load = { port, pid, connections: 1, depth: 1, frame: produceFrame('load-0', shape), warmUpMs: 0, windowMs: 1 };
-  const { lastAnswers } = await runProduceLoad(load);
+  const { lastResponses } = await runProduceLoad(load);
   await deleteTopic(port, 'load-0');
-  return 4 + (lastAnswers[0]?.length ?? 0);
+  return 4 + (lastResponses[0]?.length ?? 0);
 }
 
 async function loadBroker(broker: BrokerProcess, topic: string, shape: Shape, plan: Plan): Promise<ProduceLoadResult> {
   await createTopic(broker.port, topic);
   const result = await loadOnce(broker, produceFrame(topic, shape), shape, plan);
-  const last = Math.max(...result.lastAnswers.map(producedAt));
+  const last = Math.max(...result.lastResponses.map(producedAt));
   const stored = last + shape.recordsPerBatch;
   const sent = result.requests * shape.recordsPerBatch;
   if (stored !== sent) throw new Error(`${sent} records were acknowledged; the log holds ${stored}`);
@@ -134,21 +134,21 @@ const diskBytes = 256 * 1024 * 1024;
 
 /** Measures reading every shape: at the tail, and from the files with a broker that has just been started on them. */
 export async function compareFetch(plan: Plan): Promise<FetchComparison[]> {
-  await using folder = await makeTemporaryFolder();
+  await using directory = await makeTemporaryDirectory();
   const comparisons: FetchComparison[] = [];
   for (const shape of plan.shapes) {
-    await using data = await makeTemporaryFolder();
+    await using data = await makeTemporaryDirectory();
     let fetched: FetchedTopic;
     {
       await using filled = await startBrokerProcess({ dataDir: data.path, settings: ['flush.policy=os'] });
       fetched = await fill(filled, shape);
       const tailBatches = Math.floor(memoryBytes / fetched.batchBytes);
       const startOffset = Math.max(0, fetched.endOffset - tailBatches * fetched.recordsPerBatch);
-      comparisons.push(await compareReads(filled, { ...fetched, startOffset }, folder.path, shape, 'memory', plan));
+      comparisons.push(await compareReads(filled, { ...fetched, startOffset }, directory.path, shape, 'memory', plan));
       await filled.stop();
     }
     await using restarted = await startBrokerProcess({ dataDir: data.path, settings: ['tail.cache.bytes=0'] });
-    comparisons.push(await compareReads(restarted, fetched, folder.path, shape, 'disk', plan));
+    comparisons.push(await compareReads(restarted, fetched, directory.path, shape, 'disk', plan));
   }
   return comparisons;
 }
@@ -161,7 +161,7 @@ async function fill({ port, pid }: BrokerProcess, shape: Shape): Promise<Fetched
   // Small requests are many: what a second or two of them fills is enough.
   const deadlineMs = performance.now() + 2000;
   while ((endOffset / shape.recordsPerBatch) * batchBytes < diskBytes && performance.now() < deadlineMs) {
-    const { lastAnswers } = await runProduceLoad({
+    const { lastResponses } = await runProduceLoad({
       port,
       pid,
       connections: connectionCount,
@@ -170,7 +170,7 @@ async function fill({ port, pid }: BrokerProcess, shape: Shape): Promise<Fetched
       warmUpMs: 0,
       windowMs: 200,
     });
-    endOffset = Math.max(...lastAnswers.map(producedAt)) + shape.recordsPerBatch;
+    endOffset = Math.max(...lastResponses.map(producedAt)) + shape.recordsPerBatch;
   }
   return { topic, startOffset: 0, endOffset, recordsPerBatch: shape.recordsPerBatch, batchBytes };
 }
@@ -178,12 +178,12 @@ async function fill({ port, pid }: BrokerProcess, shape: Shape): Promise<Fetched
 async function compareReads(
   broker: BrokerProcess,
   fetched: FetchedTopic,
-  folder: string,
+  directory: string,
   shape: Shape,
   from: FetchComparison['from'],
   plan: Plan,
 ): Promise<FetchComparison> {
-  const file = join(folder, 'served');
+  const file = join(directory, 'served');
   const batches = (fetched.endOffset - fetched.startOffset) / fetched.recordsPerBatch;
   await writeFile(file, Buffer.alloc(Math.min(batches * fetched.batchBytes, diskBytes), 'x'));
   const dataBytes = Math.floor(fetchBytes / fetched.batchBytes) * fetched.batchBytes;

@@ -1,7 +1,7 @@
 import { ClientError, connect } from '@streambus/client';
 import { runProgram } from '@streambus-testing/harness';
 import { whenInSync } from '../broker/cluster-calls.ts';
-import { processorMs, residentBytes } from '../broker/process-usage.ts';
+import { cpuTimeMs, residentBytes } from '../broker/process-usage.ts';
 import type { Flush } from './plan.ts';
 
 /** A listener for measured clients. */
@@ -76,12 +76,12 @@ export async function withUsage<Result>(
   { pids }: Contender,
   run: () => Promise<Result>,
 ): Promise<{ readonly result: Result; readonly usage: readonly BrokerUsage[] }> {
-  const before = pids.map(processorMs);
+  const before = pids.map(cpuTimeMs);
   const startedMs = performance.now();
   const result = await run();
   const elapsedMs = performance.now() - startedMs;
   const usage = pids.map((pid, index) => ({
-    processorShare: (processorMs(pid) - (before[index] ?? Number.NaN)) / elapsedMs,
+    processorShare: (cpuTimeMs(pid) - (before[index] ?? Number.NaN)) / elapsedMs,
     residentBytes: residentBytes(pid),
   }));
   return { result, usage };

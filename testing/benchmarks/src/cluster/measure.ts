@@ -1,5 +1,5 @@
 import { toError } from '@streambus/runtime';
-import { processorMs } from '../broker/process-usage.ts';
+import { cpuTimeMs } from '../broker/process-usage.ts';
 import {
   type BrokerUsage,
   type Contender,
@@ -67,7 +67,7 @@ export async function measureClusters(
           const full = await inTurns((contender) => measureFullSpeed(taskOf(contender), load, plan, shape, flush));
           const recordsPerSecond = Math.min(...full.map((figures) => figures.recordsPerSecond)) / 10;
           const paced = await inTurns((contender) =>
-            measurePaced(taskOf(contender), load, plan, shape, recordsPerSecond),
+            measureAtRate(taskOf(contender), load, plan, shape, recordsPerSecond),
           );
           for (const [index, figures] of full.entries()) onFigures({ ...figures, paced: paced[index] });
         } catch (thrown) {
@@ -88,7 +88,7 @@ async function warmUp(contender: Contender, load: Load, { firstWarmUpMs }: Plan)
   await deleteMeasuredTopic(contender, task.topic);
 }
 
-/** Leaves the topic for {@link measurePaced}. */
+/** Leaves the topic for {@link measureAtRate}. */
 async function measureFullSpeed(task: Task, load: Load, plan: Plan, shape: Shape, flush: Flush): Promise<FullSpeed> {
   const { warmUpMs, windowMs } = plan;
   const { recordBytes, partitions } = shape;
@@ -135,7 +135,7 @@ async function readOld(
   const task = { contender, topic: 'bench-old', partitions, durationMs: readWithinMs };
   await createMeasuredTopic(contender, task.topic, partitions, 'os');
   const records = await load.fill(task, recordBytes, oldBytes);
-  const brokersMs = (): number => contender.pids.reduce((sum, pid) => sum + processorMs(pid), 0);
+  const brokersMs = (): number => contender.pids.reduce((sum, pid) => sum + cpuTimeMs(pid), 0);
   const beforeMs = brokersMs();
   const read = await load.consume('consume', task, records);
   const gigabytes = read.bytes / 1e9;
@@ -144,7 +144,7 @@ async function readOld(
   return { ...read, cost };
 }
 
-async function measurePaced(
+async function measureAtRate(
   task: Task,
   load: Load,
   { measures }: Plan,

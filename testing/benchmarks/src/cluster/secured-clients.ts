@@ -20,12 +20,12 @@ const allow = 3;
  *
  * @param administration - host:port of a listener without logins, whose clients may do everything
  * @param bootstrap - addresses of listeners with TLS and PLAIN. Apache Kafka needs the user in its configuration
- * @param authorityPath - the certificate that signed those of the brokers
+ * @param caPath - the certificate that signed those of the brokers
  */
 export async function createSecuredClient(
   administration: string,
   bootstrap: string,
-  authorityPath: string,
+  caPath: string,
 ): Promise<ClientAccess> {
   const salt = randomBytes(16);
   const saltedPassword = pbkdf2Sync(password, salt, iterations, 64, 'sha512');
@@ -53,7 +53,7 @@ export async function createSecuredClient(
   requireSuccess((await callBroker(administration, apis.createAcls, 2, { creations })).results);
   const properties = {
     'security.protocol': 'sasl_ssl',
-    'ssl.ca.location': authorityPath,
+    'ssl.ca.location': caPath,
     // Apache Kafka 4 refuses the SCRAM messages of librdkafka 2.0.
     'sasl.mechanisms': 'PLAIN',
     'sasl.username': user,

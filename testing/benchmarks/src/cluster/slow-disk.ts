@@ -16,14 +16,14 @@ const limitFile = '/sys/fs/cgroup/blkio/blkio.throttle.write_iops_device';
  * Makes a disk in a file: a loop device with ext4, whose writes the system limits. Each sync takes about two of them. Needs Linux, root and the `blkio`
  * controller of cgroups version 1.
  */
-export async function createSlowDisk(folder: string, writesPerSecond: number): Promise<SlowDisk> {
+export async function createSlowDisk(directory: string, writesPerSecond: number): Promise<SlowDisk> {
   await readFile(limitFile).catch((cause: unknown) => {
     const message = `there is no ${limitFile}: set TMPDIR to a folder on a disk that is slow by itself`;
     throw new Error(message, { cause });
   });
-  const image = join(folder, 'disk.img');
-  const path = join(folder, 'disk');
-  const { bavail, bsize } = await statfs(folder);
+  const image = join(directory, 'disk.img');
+  const path = join(directory, 'disk');
+  const { bavail, bsize } = await statfs(directory);
   await using steps = new AsyncDisposableStack();
   // Its blocks exist from the beginning, so that the file system around it has nothing to do.
   await run('fallocate', '--length', `${Math.min(imageBytes, Math.floor((bavail * bsize) / 2))}`, image);

@@ -18,7 +18,7 @@ export interface KafkajsApplication {
 
 /** Between two records. */
 const intervalMs = 10;
-const readPatienceMs = 30_000;
+const readTimeoutMs = 30_000;
 
 /** Starts the application; resolves when both its halves are at work. */
 export async function startKafkajsApplication(bootstrap: string, topic: string): Promise<KafkajsApplication> {
@@ -66,7 +66,7 @@ export async function startKafkajsApplication(bootstrap: string, topic: string):
     async end() {
       clearInterval(timer);
       await Promise.all(sends);
-      const deadlineMs = performance.now() + readPatienceMs;
+      const deadlineMs = performance.now() + readTimeoutMs;
       while (unread.size > 0 && performance.now() < deadlineMs) await new Promise((resolve) => setTimeout(resolve, 20));
       await Promise.all([producer.disconnect(), consumer.disconnect()]);
       return { records, crashes, unread: unread.size };

@@ -38,7 +38,7 @@ export function monotonicMs(): number {
   return Number(process.hrtime.bigint()) / 1e6;
 }
 
-const patienceMs = 60_000;
+const timeoutMs = 60_000;
 
 /** Starts the application. */
 export function startStream(options: StreamOptions): Stream {
@@ -70,7 +70,7 @@ export function startStream(options: StreamOptions): Stream {
       const found = records.find(test);
       if (found !== undefined) return Promise.resolve(found);
       return new Promise((resolve, reject) => {
-        const timer = setTimeout(() => reject(new Error(`not within ${patienceMs} ms: ${what}`)), patienceMs);
+        const timer = setTimeout(() => reject(new Error(`not within ${timeoutMs} ms: ${what}`)), timeoutMs);
         const listener = (record: StreamedRecord): void => {
           if (!test(record)) return;
           clearTimeout(timer);
@@ -90,6 +90,6 @@ export function startStream(options: StreamOptions): Stream {
 }
 
 function parseRecord(line: string): StreamedRecord {
-  const [partition, sentUs, answeredUs, error] = line.split(' ');
-  return { partition: Number(partition), sentMs: Number(sentUs) / 1000, answeredMs: Number(answeredUs) / 1000, error };
+  const [partition, sentUs, respondedUs, error] = line.split(' ');
+  return { partition: Number(partition), sentMs: Number(sentUs) / 1000, answeredMs: Number(respondedUs) / 1000, error };
 }

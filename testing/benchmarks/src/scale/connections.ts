@@ -1,6 +1,6 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { makeTemporaryFolder, startBrokerProcesses } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, startBrokerProcesses } from '@streambus-testing/harness';
 import { printTable } from '../table.ts';
 import { createTopics, writeFirstRecord } from './many-topics.ts';
 import { type IdleFigures, measureIdle, whenIdle } from './process-figures.ts';
@@ -43,11 +43,11 @@ export async function printConnections(sizes: readonly number[], brokers: number
 
 /** Opens connections, each with the first two requests of a client. */
 async function measureConnections(connections: number, brokers: number): Promise<ConnectionsFigures> {
-  await using folder = await makeTemporaryFolder();
+  await using directory = await makeTemporaryDirectory();
   const share = Math.ceil(connections / brokers);
   const limit = share + 100;
   const settings = [`max.connections=${limit}`, `max.connections.per.ip=${limit}`];
-  await using cluster = await startBrokerProcesses({ dataDir: folder.path, count: brokers, settings });
+  await using cluster = await startBrokerProcesses({ dataDir: directory.path, count: brokers, settings });
   const { port } = cluster.of(1);
   const [topic = ''] = await createTopics(port, 1, 1);
   const timeFirstRecord = async (): Promise<number> => {

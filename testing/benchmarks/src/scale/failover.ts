@@ -1,6 +1,6 @@
-import { type BrokerProcesses, makeTemporaryFolder, startBrokerProcesses } from '@streambus-testing/harness';
+import { type BrokerProcesses, makeTemporaryDirectory, startBrokerProcesses } from '@streambus-testing/harness';
 import { createClusterTopic, describeTopic, whenInSync } from '../broker/cluster-calls.ts';
-import { processorMs, residentBytes } from '../broker/process-usage.ts';
+import { cpuTimeMs, residentBytes } from '../broker/process-usage.ts';
 import { compileWithLibrdkafka } from '../compile-librdkafka.ts';
 import { monotonicMs, startStream } from '../failover/stream.ts';
 import { printTable } from '../table.ts';
@@ -37,8 +37,8 @@ export async function printFailover(sizes: readonly number[]): Promise<void> {
   await using _program = program;
   const rows: number[][] = [];
   for (const partitions of sizes) {
-    await using folder = await makeTemporaryFolder();
-    await using cluster = await startBrokerProcesses({ dataDir: folder.path, readyTimeoutMs: 300_000 });
+    await using directory = await makeTemporaryDirectory();
+    await using cluster = await startBrokerProcesses({ dataDir: directory.path, readyTimeoutMs: 300_000 });
     const figures = await measureFailover(cluster, program.path, partitions);
     const { createdMs, residentBytesPerPartition, idleProcessorShare, ledByKilled, movedMs } = figures;
     const idle = [residentBytesPerPartition / 1024, idleProcessorShare * 100];
@@ -60,9 +60,9 @@ async function measureFailover(cluster: BrokerProcesses, program: string, partit
   const createdMs = performance.now() - startedMs;
   await whenInSync(port, topic);
   await rest(settleMs);
-  const usedBefore = pids.map(processorMs);
+  const usedBefore = pids.map(cpuTimeMs);
   await rest();
-  const idleShares = pids.map((pid, index) => (processorMs(pid) - (usedBefore[index] ?? Number.NaN)) / restMs);
+  const idleShares = pids.map((pid, index) => (cpuTimeMs(pid) - (usedBefore[index] ?? Number.NaN)) / restMs);
   const grown = pids.map((pid, index) => residentBytes(pid) - (residentBefore[index] ?? Number.NaN));
   const { ledByKilled, ...failover } = await killOne(cluster, program, killed, others, partitions);
   return {

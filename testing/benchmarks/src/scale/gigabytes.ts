@@ -1,5 +1,5 @@
 import { apis } from '@streambus/kafka';
-import { connectKafka, makeTemporaryFolder, startBrokerProcesses } from '@streambus-testing/harness';
+import { connectKafka, makeTemporaryDirectory, startBrokerProcesses } from '@streambus-testing/harness';
 import { fetchVersion } from '../broker/kafka-call.ts';
 import { printTable } from '../table.ts';
 import { writeLargeLog } from './large-log.ts';
@@ -44,15 +44,15 @@ export async function printGigabytes(sizes: readonly number[]): Promise<void> {
 
 /** Fills a partition with sparse files, and starts the broker on it. */
 async function measureBytes(sizeBytes: number): Promise<BytesFigures> {
-  await using folder = await makeTemporaryFolder();
-  await using cluster = await startBrokerProcesses({ dataDir: folder.path, count: 1, readyTimeoutMs });
+  await using directory = await makeTemporaryDirectory();
+  await using cluster = await startBrokerProcesses({ dataDir: directory.path, count: 1, readyTimeoutMs });
   const { port } = cluster.of(1);
   const [topic = ''] = await createTopics(port, 1, 1);
   using client = await connectKafka(port, { timeoutMs });
   const { topics } = await client.call(apis.metadata, 10, { topics: [{ name: topic }] });
   const topicId = topics[0]?.topicId ?? '';
   await cluster.of(1).stop();
-  const records = await writeLargeLog(`${folder.path}/broker-1/topics/${topic}/${topicId}/0`, sizeBytes);
+  const records = await writeLargeLog(`${directory.path}/broker-1/topics/${topic}/${topicId}/0`, sizeBytes);
   await cluster.start(1);
   const first = (): Promise<void> => writeFirstRecord([cluster.of(1).port], topic);
   const afterStop = await restart(cluster, 'stop', first);

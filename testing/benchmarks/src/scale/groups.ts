@@ -1,8 +1,13 @@
 import { apis, errorByCode } from '@streambus/kafka';
-import { connectKafka, type KafkaClient, makeTemporaryFolder, startBrokerProcesses } from '@streambus-testing/harness';
+import {
+  connectKafka,
+  type KafkaClient,
+  makeTemporaryDirectory,
+  startBrokerProcesses,
+} from '@streambus-testing/harness';
 import { printTable } from '../table.ts';
 import { createTopics } from './many-topics.ts';
-import { type IdleFigures, measureIdle, processorMsOfAll, whenIdle } from './process-figures.ts';
+import { cpuTimeMsOfAll, type IdleFigures, measureIdle, whenIdle } from './process-figures.ts';
 import { restart, type StartFigures } from './restart.ts';
 
 /** Costs of groups that have committed an offset. */
@@ -36,16 +41,16 @@ export async function printGroups(sizes: readonly number[]): Promise<void> {
 }
 
 async function measureGroups(groups: number): Promise<GroupsFigures> {
-  await using folder = await makeTemporaryFolder();
-  await using cluster = await startBrokerProcesses({ dataDir: folder.path, count: 1, readyTimeoutMs: timeoutMs });
+  await using directory = await makeTemporaryDirectory();
+  await using cluster = await startBrokerProcesses({ dataDir: directory.path, count: 1, readyTimeoutMs: timeoutMs });
   const [topic = ''] = await createTopics(cluster.of(1).port, 1, 1);
   await commitAll(cluster.of(1).port, topic, 100);
   const before = await measureIdle(cluster);
-  const usedMs = processorMsOfAll(cluster);
+  const usedMs = cpuTimeMsOfAll(cluster);
   const startedMs = performance.now();
   await commitAll(cluster.of(1).port, topic, groups);
   const committedMs = performance.now() - startedMs;
-  const commitProcessorUs = ((processorMsOfAll(cluster) - usedMs) * 1000) / groups;
+  const commitProcessorUs = ((cpuTimeMsOfAll(cluster) - usedMs) * 1000) / groups;
   await whenIdle(cluster, settleWithinMs);
   const idle = await measureIdle(cluster);
   const afterKill = await restart(cluster, 'kill', () => whenKnown(cluster.of(1).port, topic, nameOf(groups - 1)));

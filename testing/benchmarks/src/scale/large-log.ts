@@ -12,17 +12,17 @@ const segmentBytes = 1024 * 1024 * 1024;
  *
  * @returns the number of records
  */
-export async function writeLargeLog(folder: string, sizeBytes: number): Promise<number> {
+export async function writeLargeLog(directory: string, sizeBytes: number): Promise<number> {
   const timestamp = Date.now();
   const batch = Buffer.from(encodeRecordBatch([{ value: Buffer.alloc(batchBytes) }], { timestamp }));
   const head = Buffer.from(batch.subarray(0, blockBytes));
   const tail = batch.subarray(-blockBytes);
-  await mkdir(folder, { recursive: true });
+  await mkdir(directory, { recursive: true });
   const segments: object[] = [];
   let offset = 0;
   while (offset * batch.length < sizeBytes) {
     const baseOffset = offset;
-    await using file = await open(`${folder}/${String(baseOffset).padStart(20, '0')}.log`, 'w');
+    await using file = await open(`${directory}/${String(baseOffset).padStart(20, '0')}.log`, 'w');
     let position = 0;
     for (; position + batch.length <= segmentBytes; position += batch.length) {
       head.writeBigInt64BE(BigInt(offset), 0);
@@ -36,9 +36,9 @@ export async function writeLargeLog(folder: string, sizeBytes: number): Promise<
   const log = { version: 1, format: 'kafka-record-batch-v2', startOffset: 0, syncedInOrder: true, resetting: false };
   const json = JSON.stringify({ ...log, segments });
   const sum = crc32c(Buffer.from(json)).toString(16).padStart(8, '0');
-  await writeFile(`${folder}/log-checkpoint`, `${sum}\n${json}\n`);
+  await writeFile(`${directory}/log-checkpoint`, `${sum}\n${json}\n`);
   const state = { endOffset: offset, highWatermark: offset, compactedOffset: 0, producers: [] };
   const epochs = [{ epoch: 0, startOffset: 0 }];
-  await writeFile(`${folder}/partition-state.json`, JSON.stringify({ ...state, epochs }));
+  await writeFile(`${directory}/partition-state.json`, JSON.stringify({ ...state, epochs }));
   return offset;
 }

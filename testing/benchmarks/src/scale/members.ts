@@ -1,9 +1,14 @@
 import { apis, errorByCode } from '@streambus/kafka';
-import { connectKafka, type KafkaClient, makeTemporaryFolder, startBrokerProcesses } from '@streambus-testing/harness';
+import {
+  connectKafka,
+  type KafkaClient,
+  makeTemporaryDirectory,
+  startBrokerProcesses,
+} from '@streambus-testing/harness';
 import { median } from '../statistics.ts';
 import { printTable } from '../table.ts';
 import { createTopics } from './many-topics.ts';
-import { type IdleFigures, measureIdle, processorMsOfAll, whenIdle } from './process-figures.ts';
+import { cpuTimeMsOfAll, type IdleFigures, measureIdle, whenIdle } from './process-figures.ts';
 
 /** Costs of a consumer group by its size. */
 interface MembersFigures {
@@ -42,9 +47,9 @@ export async function printMembers(sizes: readonly number[]): Promise<void> {
 
 /** Lets members join one group, each on a connection of its own. */
 async function measureMembers(count: number): Promise<MembersFigures> {
-  await using folder = await makeTemporaryFolder();
+  await using directory = await makeTemporaryDirectory();
   const settings = [`group.max.size=${count + 1}`];
-  await using cluster = await startBrokerProcesses({ dataDir: folder.path, count: 1, settings });
+  await using cluster = await startBrokerProcesses({ dataDir: directory.path, count: 1, settings });
   const { port } = cluster.of(1);
   await createTopics(port, 1, 1);
   const members: Member[] = [];
@@ -66,11 +71,11 @@ async function measureMembers(count: number): Promise<MembersFigures> {
     });
     const heartbeatMs = median(await Promise.all(heartbeatsMs));
     await add();
-    const usedMs = processorMsOfAll(cluster);
+    const usedMs = cpuTimeMsOfAll(cluster);
     const againMs = performance.now();
     await rebalance(members.slice(-1), members.slice(0, -1));
     const rebalancedMs = performance.now() - againMs;
-    const rebalanceProcessorMs = processorMsOfAll(cluster) - usedMs;
+    const rebalanceProcessorMs = cpuTimeMsOfAll(cluster) - usedMs;
     return { joinedMs, rebalancedMs, rebalanceProcessorMs, before, idle, heartbeatMs };
   } finally {
     for (const member of members) member.close();
@@ -101,8 +106,8 @@ class Member {
 
   async findCoordinator(): Promise<void> {
     for (;;) {
-      const answer = await this.#client.call(apis.findCoordinator, 3, { key: groupId });
-      if (answer.errorCode === 0) return;
+      const response = await this.#client.call(apis.findCoordinator, 3, { key: groupId });
+      if (response.errorCode === 0) return;
       await new Promise((resolve) => setTimeout(resolve, 50));
     }
   }
@@ -112,13 +117,13 @@ class Member {
     const common = { groupId, sessionTimeoutMs: timeoutMs, rebalanceTimeoutMs: timeoutMs, protocolType: 'consumer' };
     for (;;) {
       const request = { ...common, memberId: this.#id, protocols };
-      const answer = await this.#client.call(apis.joinGroup, 5, request);
-      this.#id = answer.memberId;
-      const name = errorByCode(answer.errorCode)?.name;
+      const response = await this.#client.call(apis.joinGroup, 5, request);
+      this.#id = response.memberId;
+      const name = errorByCode(response.errorCode)?.name;
       if (name === 'MEMBER_ID_REQUIRED') continue;
-      if (answer.errorCode !== 0) throw new Error(`a member was refused: ${name}`);
-      this.#generationId = answer.generationId;
-      this.#ids = answer.members.map(({ memberId }) => memberId);
+      if (response.errorCode !== 0) throw new Error(`a member was refused: ${name}`);
+      this.#generationId = response.generationId;
+      this.#ids = response.members.map(({ memberId }) => memberId);
       return;
     }
   }

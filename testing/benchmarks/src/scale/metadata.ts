@@ -122,8 +122,8 @@ async function timeRequests({ state }: MetadataStateMachine, topics: number): Pr
       includeClusterAuthorizedOperations: false,
       includeTopicAuthorizedOperations: false,
     };
-    const answer = await handler.handle(request, context as never);
-    if (answer?.topics[0]?.partitions.length !== partitionsOfTopic) throw new Error('the topic is missing');
+    const response = await handler.handle(request, context as never);
+    if (response?.topics[0]?.partitions.length !== partitionsOfTopic) throw new Error('the topic is missing');
   };
   const askAll = async (): Promise<void> => {
     for (let index = 0; index < requests; index++) await ask(index);
@@ -211,6 +211,6 @@ function newTopic(index: number): SingleCommand {
 }
 
 function apply(machine: MetadataStateMachine, command: SingleCommand): void {
-  const answer = machine.apply(command);
-  if (answer.status === 'refused') throw new Error(`${command.kind}: ${answer.refusal.message}`);
+  const response = machine.apply(command);
+  if (response.status === 'refused') throw new Error(`${command.kind}: ${response.refusal.message}`);
 }

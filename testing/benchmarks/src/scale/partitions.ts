@@ -1,4 +1,4 @@
-import { makeTemporaryFolder, startBrokerProcesses } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, startBrokerProcesses } from '@streambus-testing/harness';
 import { printTable } from '../table.ts';
 import { createTopics, partitionsPerTopic, writeFirstRecord, writeToEach } from './many-topics.ts';
 import { type IdleFigures, measureIdle, whenIdle } from './process-figures.ts';
@@ -58,9 +58,9 @@ async function measurePartitions(
   partitions: number,
   { brokers, replicas, written }: PartitionsOptions,
 ): Promise<PartitionsFigures> {
-  await using folder = await makeTemporaryFolder();
+  await using directory = await makeTemporaryDirectory();
   await using cluster = await startBrokerProcesses({
-    dataDir: folder.path,
+    dataDir: directory.path,
     count: brokers,
     readyTimeoutMs,
   });

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import type { BrokerProcesses } from '@streambus-testing/harness';
-import { processorMs, residentBytes } from '../broker/process-usage.ts';
+import { cpuTimeMs, residentBytes } from '../broker/process-usage.ts';
 
 /** What a broker needs while no client asks anything of it. */
 export interface IdleFigures {
@@ -15,9 +15,9 @@ const observedMs = 5000;
 /** Observes idle brokers for five seconds. Each figure is the highest of all brokers. */
 export async function measureIdle({ ids, of }: BrokerProcesses): Promise<IdleFigures> {
   const pids = ids.map((id) => of(id).pid);
-  const usedBefore = pids.map(processorMs);
+  const usedBefore = pids.map(cpuTimeMs);
   await new Promise((resolve) => setTimeout(resolve, observedMs));
-  const used = pids.map((pid, index) => processorMs(pid) - (usedBefore[index] ?? Number.NaN));
+  const used = pids.map((pid, index) => cpuTimeMs(pid) - (usedBefore[index] ?? Number.NaN));
   return {
     residentBytes: Math.max(...pids.map(residentBytes)),
     processorShare: Math.max(...used) / observedMs,
@@ -32,8 +32,8 @@ export async function whenIdle(cluster: BrokerProcesses, withinMs: number): Prom
 }
 
 /** The processor time that all brokers have used since they were started. */
-export function processorMsOfAll({ ids, of }: BrokerProcesses): number {
-  return ids.reduce((sum, id) => sum + processorMs(of(id).pid), 0);
+export function cpuTimeMsOfAll({ ids, of }: BrokerProcesses): number {
+  return ids.reduce((sum, id) => sum + cpuTimeMs(of(id).pid), 0);
 }
 
 function openDescriptors(pid: number): number {

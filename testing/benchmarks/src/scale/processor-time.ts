@@ -6,29 +6,29 @@ const repetitions = 9;
 /** The median processor time of some work, in milliseconds, without what other programs do. */
 export function medianTime(work: () => void): number {
   const times = Array.from({ length: repetitions }, () => {
-    const startedMs = processorMs();
+    const startedMs = cpuTimeMs();
     work();
-    return processorMs() - startedMs;
+    return cpuTimeMs() - startedMs;
   });
   return times.sort((one, other) => one - other)[Math.floor(repetitions / 2)] ?? Number.NaN;
 }
 
 /** The processor time of work that is too short to be measured once, in microseconds. */
 export function timeOfEach(repeated: number, work: () => void): number {
-  const startedMs = processorMs();
+  const startedMs = cpuTimeMs();
   for (let index = 0; index < repeated; index++) work();
-  return ((processorMs() - startedMs) * 1000) / repeated;
+  return ((cpuTimeMs() - startedMs) * 1000) / repeated;
 }
 
 /** The processor time of some work, in milliseconds. */
 export async function timeOf(work: () => void | Promise<void>): Promise<number> {
-  const startedMs = processorMs();
+  const startedMs = cpuTimeMs();
   await work();
-  return processorMs() - startedMs;
+  return cpuTimeMs() - startedMs;
 }
 
 /** Of this thread, which other programs do not delay. */
-function processorMs(): number {
+function cpuTimeMs(): number {
   const { user, system } = process.threadCpuUsage();
   return (user + system) / 1000;
 }

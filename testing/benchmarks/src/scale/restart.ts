@@ -1,5 +1,5 @@
 import type { BrokerProcesses } from '@streambus-testing/harness';
-import { processorMsOfAll } from './process-figures.ts';
+import { cpuTimeMsOfAll } from './process-figures.ts';
 
 /** Costs of starting all brokers of a cluster at the same time. */
 export interface StartFigures {
@@ -29,6 +29,6 @@ export async function restart(
     stoppedMs: startedMs - endedMs,
     readyMs,
     firstRecordMs: performance.now() - startedMs,
-    processorMs: processorMsOfAll(cluster),
+    processorMs: cpuTimeMsOfAll(cluster),
   };
 }

@@ -84,6 +84,6 @@ function ruleOf(index: number): AccessRule {
 }
 
 function apply(machine: MetadataStateMachine, command: SingleCommand): void {
-  const answer = machine.apply(command);
-  if (answer.status === 'refused') throw new Error(`${command.kind}: ${answer.refusal.message}`);
+  const response = machine.apply(command);
+  if (response.status === 'refused') throw new Error(`${command.kind}: ${response.refusal.message}`);
 }

@@ -1,4 +1,4 @@
-import { processorMs } from '../broker/process-usage.ts';
+import { cpuTimeMs } from '../broker/process-usage.ts';
 import { Latencies } from '../statistics.ts';
 import type { Topic } from './replicated-system.ts';
 import type { Sample } from './sample.ts';
@@ -51,7 +51,7 @@ export async function runCallers(
   pids: readonly number[],
   durationMs: number,
 ): Promise<Omit<Sample, 'system' | 'partitions'>> {
-  const cpuMs = (): number => pids.reduce((sum, pid) => sum + processorMs(pid), 0);
+  const cpuMs = (): number => pids.reduce((sum, pid) => sum + cpuTimeMs(pid), 0);
   const latencies = new Latencies();
   let count = 0;
   const cpuBeforeMs = cpuMs();

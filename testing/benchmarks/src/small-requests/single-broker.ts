@@ -79,7 +79,7 @@ async function startServers({ systems }: Plan, directory: string, stack: AsyncDi
     // These are Kafka's own defaults. The session timeout lets the broker be suspended while others are measured.
     const javaOptions = ['-Xms1g', '-Xmx1g', '-XX:+UseG1GC', '-XX:MaxGCPauseMillis=20'];
     const settings = { 'broker.session.timeout.ms': 600_000 };
-    const kafka = stack.use(await startApacheKafka({ folder: directory, count: 1, javaOptions, settings }));
+    const kafka = stack.use(await startApacheKafka({ directory: directory, count: 1, javaOptions, settings }));
     servers.push({ name: 'kafka', bootstrap: kafka.bootstrap, pids: [kafka.pids[0] ?? Number.NaN] });
   } catch (thrown) {
     if (!(thrown instanceof MissingError)) throw thrown;

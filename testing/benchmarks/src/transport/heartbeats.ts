@@ -54,7 +54,7 @@ export interface StalledPeerComparison {
 }
 
 /** A snapshot that does not get through is given up after this. */
-const patienceMs = 30_000;
+const timeoutMs = 30_000;
 
 const script = new URL('../../peers/transport-node.ts', import.meta.url);
 
@@ -137,7 +137,7 @@ async function watch(
     after = await received();
   } while (
     elapsedMs < minimumMs ||
-    (after.snapshots - before.snapshots < minimumSnapshotBytes && elapsedMs < patienceMs)
+    (after.snapshots - before.snapshots < minimumSnapshotBytes && elapsedMs < timeoutMs)
   );
   const [firstSample, secondSample] = await Promise.all([first.call('sample'), second.call('sample')]);
   const there = heartbeatsFrom(1, secondSample, false);

@@ -57,8 +57,8 @@ const script = new URL('../../peers/transport-end.ts', import.meta.url);
 
 /** The names that the transport expects of nodes 1 to `count`, in certificates of one authority. */
 export function issueCredentials(count: number): readonly TlsCredentials[] {
-  const authority = createCertificateAuthority({ name: 'bench' });
-  return Array.from({ length: count }, (_, index) => authority.issue({ names: [`node-${index + 1}`] }));
+  const ca = createCertificateAuthority({ name: 'bench' });
+  return Array.from({ length: count }, (_, index) => ca.issue({ names: [`node-${index + 1}`] }));
 }
 
 /**

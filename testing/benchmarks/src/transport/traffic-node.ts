@@ -8,11 +8,11 @@ import { createBenchTransport } from './streambus-contender.ts';
 
 const urgent = { codec: bytesCodec, priority: 'urgent' } as const;
 const heartbeats = defineChannel<Uint8Array>({ name: 'heartbeats', ...urgent });
-const clockQuestions = defineChannel<Uint8Array>({ name: 'clock questions', ...urgent });
-const clockAnswers = defineChannel<Uint8Array>({ name: 'clock answers', ...urgent });
+const clockRequests = defineChannel<Uint8Array>({ name: 'clock questions', ...urgent });
+const clockResponses = defineChannel<Uint8Array>({ name: 'clock answers', ...urgent });
 const entries = defineChannel<Uint8Array>({ name: 'entries', codec: bytesCodec, priority: 'normal' });
 const snapshots = defineChannel<Uint8Array>({ name: 'snapshots', codec: bytesCodec, priority: 'bulk' });
-const channels = [heartbeats, clockQuestions, clockAnswers, entries, snapshots];
+const channels = [heartbeats, clockRequests, clockResponses, entries, snapshots];
 
 /** What flows beside the heartbeats. */
 export const trafficBytes = { entries: 16 * 1024, snapshots: 1024 * 1024 } as const;
@@ -68,17 +68,17 @@ export class TrafficNode {
   readonly #watches: Watch[] = [];
   #apart: Endpoint | undefined;
   readonly #received = { entries: 0, snapshots: 0 };
-  #onClockAnswer: (answer: Float64Array) => void = () => {};
+  #onClockResponse: (response: Float64Array) => void = () => {};
   #dueAtMs = 0;
 
   constructor(nodeId: number, credentials: TlsCredentials | undefined) {
     const transport = createBenchTransport({ nodeId, listen: { host, port: 0 }, channels }, credentials);
     this.#transport = transport;
     transport.receive(heartbeats, (from, message) => this.#watch(from, false, message));
-    transport.receive(clockQuestions, (from, message) => {
-      transport.send(from, clockAnswers, writeTimes(readTimes(message)[0] ?? 0, machineMs()));
+    transport.receive(clockRequests, (from, message) => {
+      transport.send(from, clockResponses, writeTimes(readTimes(message)[0] ?? 0, machineMs()));
     });
-    transport.receive(clockAnswers, (_from, message) => this.#onClockAnswer(readTimes(message)));
+    transport.receive(clockResponses, (_from, message) => this.#onClockResponse(readTimes(message)));
     transport.receive(entries, (_from, { length }) => (this.#received.entries += length));
     transport.receive(snapshots, (_from, { length }) => (this.#received.snapshots += length));
     transport.subscribe({ onRoom: () => this.#resume() });
@@ -153,10 +153,10 @@ export class TrafficNode {
   /** Asks for a peer's time, and takes the answer that came fastest: it can be wrong by half of its round trip at most. */
   async checkClock(peer: number): Promise<ClockCheck> {
     let best: ClockCheck = { offsetMs: Number.NaN, halfRoundTripMs: Number.POSITIVE_INFINITY };
-    for (let question = 0; question < clockQuestionCount; question++) {
+    for (let request = 0; request < clockRequestCount; request++) {
       const answered = Promise.withResolvers<Float64Array>();
-      this.#onClockAnswer = answered.resolve;
-      this.#transport.send(peer, clockQuestions, writeTimes(machineMs(), 0));
+      this.#onClockResponse = answered.resolve;
+      this.#transport.send(peer, clockRequests, writeTimes(machineMs(), 0));
       const [askedMs = Number.NaN, peerMs = Number.NaN] = await answered.promise;
       const halfRoundTripMs = (machineMs() - askedMs) / 2;
       if (halfRoundTripMs < best.halfRoundTripMs)
@@ -197,7 +197,7 @@ export class TrafficNode {
   }
 }
 
-const clockQuestionCount = 500;
+const clockRequestCount = 500;
 
 /** The machine's monotonic clock, which all of its processes share. */
 function machineMs(): number {

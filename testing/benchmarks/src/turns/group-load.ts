@@ -30,7 +30,7 @@ export async function formGroup(port: number, members: number): Promise<void> {
 async function join(client: KafkaClient) {
   let memberId = '';
   for (;;) {
-    const answer = await client.call(apis.joinGroup, 5, {
+    const response = await client.call(apis.joinGroup, 5, {
       groupId,
       sessionTimeoutMs: 30_000,
       rebalanceTimeoutMs: 60_000,
@@ -38,14 +38,14 @@ async function join(client: KafkaClient) {
       protocolType: 'consumer',
       protocols: [{ name: 'range', metadata: Buffer.alloc(100) }],
     });
-    memberId = answer.memberId;
-    if (answer.errorCode === 0) {
+    memberId = response.memberId;
+    if (response.errorCode === 0) {
       const { errorCode } = await client.call(apis.heartbeat, 3, {
         groupId,
-        generationId: answer.generationId,
+        generationId: response.generationId,
         memberId,
       });
-      if (errorCode !== 27) return answer;
-    } else if (answer.errorCode !== 79) throw new Error(`a member cannot join: error ${answer.errorCode}`);
+      if (errorCode !== 27) return response;
+    } else if (response.errorCode !== 79) throw new Error(`a member cannot join: error ${response.errorCode}`);
   }
 }

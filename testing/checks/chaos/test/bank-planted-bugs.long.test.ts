@@ -16,8 +16,8 @@ it.each<{ readonly bug: string; readonly options: Partial<BankSubjectOptions> }>
 ])('a run of the bank finds $bug', { timeout: 900_000 }, ({ options }) =>
   expectFinding(/^wrong-balance/m, 1, (seed) => {
     const durationMs = 12_000;
-    const createSubject = (folder: string) =>
-      new BankSubject({ folder, seed, durationMs, cuttable: false, paceMs: 4000, ...options });
+    const createSubject = (directory: string) =>
+      new BankSubject({ directory, seed, durationMs, cuttable: false, paceMs: 4000, ...options });
     return { kind: 'kill', durationMs, createSubject };
   }),
 );

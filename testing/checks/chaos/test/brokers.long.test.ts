@@ -6,7 +6,7 @@ import { cuttable, durationMsOf, expectNoFindings, faults, kind, seed } from './
 it(`three brokers with ids from 0, tiny segments and no tail cache show no anomalies under ${faults}`, {
   timeout: 600_000,
 }, async () => {
-  const createSubject = (folder: string) => new KafkaSubject({ folder, seed, cuttable, isVaried: true });
+  const createSubject = (directory: string) => new KafkaSubject({ directory, seed, cuttable, isVaried: true });
   const report = await expectNoFindings({ kind, durationMs: durationMsOf(12), createSubject });
   expect(Object.values(report.faults).reduce((sum, count) => sum + count)).toBeGreaterThan(1);
 });

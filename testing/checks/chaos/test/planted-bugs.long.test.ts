@@ -21,8 +21,8 @@ it.each([
   },
 ])('a run finds $bug', { timeout: 900_000 }, ({ preload, finding }) =>
   expectFinding(finding, 2, (seed) => {
-    const createSubject = (folder: string) =>
-      new KafkaSubject({ folder, seed, cuttable: false, paceMs: 1000, preload });
+    const createSubject = (directory: string) =>
+      new KafkaSubject({ directory, seed, cuttable: false, paceMs: 1000, preload });
     return { kind: 'kill', durationMs: 12_000, createSubject };
   }),
 );

@@ -42,17 +42,17 @@ function makeBatch(): Batch {
 /** Sends until the connection is lost, or all is done. */
 async function sendOn(connection: WireConnection): Promise<void> {
   if (producerId < 0) producerId = await initProducerId(connection);
-  const answers: Promise<number>[] = [];
+  const responses: Promise<number>[] = [];
   for (;;) {
     while (!isStopping && unacknowledged.length < maxInflight) unacknowledged.push(makeBatch());
-    for (const batch of unacknowledged.slice(answers.length)) {
-      const answer = produce(connection, topic, batch.partition, batch.records);
-      answer.catch(() => {});
-      answers.push(answer);
+    for (const batch of unacknowledged.slice(responses.length)) {
+      const response = produce(connection, topic, batch.partition, batch.records);
+      response.catch(() => {});
+      responses.push(response);
     }
     const [first] = unacknowledged;
     if (first === undefined) return;
-    const offset = await answers.shift();
+    const offset = await responses.shift();
     unacknowledged.shift();
     process.stdout.write(`acknowledged ${first.partition} ${first.first} ${first.count} ${offset}\n`);
   }

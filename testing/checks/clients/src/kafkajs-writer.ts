@@ -33,8 +33,8 @@ while (!isStopping) {
   const count = random.between(1, 20);
   nextNumbers[partition] = first + count;
   const messages = Array.from({ length: count }, (_, index) => ({ partition, value: `${name}:${first + index}:` }));
-  const [answer] = await producer.send({ topic, acks: -1, messages });
-  process.stdout.write(`acknowledged ${partition} ${first} ${count} ${answer?.baseOffset}\n`);
+  const [response] = await producer.send({ topic, acks: -1, messages });
+  process.stdout.write(`acknowledged ${partition} ${first} ${count} ${response?.baseOffset}\n`);
 }
 // The reader may be behind: an exit before that would cut its last lines off.
 process.stdout.write('finished\n', () => process.exit(0));

@@ -13,26 +13,26 @@ export interface SegmentFile {
 }
 
 /** Where a broker keeps a partition. */
-export async function partitionFolder(dataDir: string, topic: string, partition: number): Promise<string> {
+export async function partitionDirectory(dataDir: string, topic: string, partition: number): Promise<string> {
   const [topicId = ''] = await readdir(join(dataDir, 'topics', topic));
   return join(dataDir, 'topics', topic, topicId, String(partition));
 }
 
 /** Reads the newest segment of a partition of a broker that is not running. */
 export async function newestSegment(dataDir: string, topic: string, partition: number): Promise<SegmentFile> {
-  const folder = await partitionFolder(dataDir, topic, partition);
-  const name = (await readdir(folder))
+  const directory = await partitionDirectory(dataDir, topic, partition);
+  const name = (await readdir(directory))
     .filter((file) => file.endsWith('.log'))
     .toSorted()
     .at(-1);
-  if (name === undefined) throw new Error(`${folder} has no segment`);
-  const path = join(folder, name);
+  if (name === undefined) throw new Error(`${directory} has no segment`);
+  const path = join(directory, name);
   const bytes = await readFile(path);
   return {
     path,
     bytes,
     batchEnds: batchEndsOf(bytes),
-    durableBytes: await durableBytesOf(folder, Number.parseInt(name, 10)),
+    durableBytes: await durableBytesOf(directory, Number.parseInt(name, 10)),
   };
 }
 
@@ -51,10 +51,10 @@ interface Checkpoint {
 }
 
 /** The checkpoint, or the mark of an orderly end that goes beyond it. Both are a line with a checksum, then JSON. */
-async function durableBytesOf(folder: string, baseOffset: number): Promise<number> {
-  const [checksum, saved] = await linesOf(join(folder, 'log-checkpoint'));
+async function durableBytesOf(directory: string, baseOffset: number): Promise<number> {
+  const [checksum, saved] = await linesOf(join(directory, 'log-checkpoint'));
   if (saved === undefined) return 0;
-  const [, closed = '{}'] = await linesOf(join(folder, 'log-closed'));
+  const [, closed = '{}'] = await linesOf(join(directory, 'log-closed'));
   const { after, checkpoint } = JSON.parse(closed) as { after?: string; checkpoint?: Checkpoint };
   const holds = after === checksum && checkpoint !== undefined;
   const { segments } = holds ? checkpoint : (JSON.parse(saved) as Checkpoint);

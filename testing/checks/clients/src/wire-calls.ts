@@ -87,9 +87,9 @@ export interface MetadataGroup {
 /** Who keeps the metadata, as its leader tells it. */
 export async function metadataGroup(port: number): Promise<MetadataGroup> {
   const topics = [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }];
-  const answer = await withWireConnection(port, (connection) => connection.call(apis.describeQuorum, 2, { topics }));
-  requireNone('the quorum cannot be described', answer.errorCode);
-  const group = answer.topics[0]?.partitions[0];
+  const response = await withWireConnection(port, (connection) => connection.call(apis.describeQuorum, 2, { topics }));
+  requireNone('the quorum cannot be described', response.errorCode);
+  const group = response.topics[0]?.partitions[0];
   return {
     leader: group?.leaderId ?? -1,
     voters: group?.currentVoters.map(({ replicaId }) => replicaId) ?? [],
@@ -108,8 +108,8 @@ export async function unregisterBroker(port: number, brokerId: number): Promise<
 /** Accepts that a partition continues without acknowledged records that its replicas lack. @throws ProtocolError */
 export async function electUncleanLeader(port: number, topic: string, partition: number): Promise<void> {
   const request = { electionType: 1, topicPartitions: [{ topic, partitions: [partition] }], timeoutMs: 10_000 };
-  const answer = await withWireConnection(port, (connection) => connection.call(apis.electLeaders, 2, request));
-  requireNone(`${topic}-${partition} has no leader`, answer.replicaElectionResults[0]?.partitionResult[0]?.errorCode);
+  const response = await withWireConnection(port, (connection) => connection.call(apis.electLeaders, 2, request));
+  requireNone(`${topic}-${partition} has no leader`, response.replicaElectionResults[0]?.partitionResult[0]?.errorCode);
 }
 
 /** Who leads a partition, as one broker tells it; -1 for nobody. */
@@ -146,9 +146,9 @@ export async function produce(
     timeoutMs: 30_000,
     topicData: [{ name: topic, partitionData: [{ index: partition, records }] }],
   });
-  const answer = responses[0]?.partitionResponses[0];
-  requireNone(`${topic}-${partition} refused a batch`, answer?.errorCode);
-  return answer?.baseOffset ?? -1;
+  const response = responses[0]?.partitionResponses[0];
+  requireNone(`${topic}-${partition} refused a batch`, response?.errorCode);
+  return response?.baseOffset ?? -1;
 }
 
 /** Reads a partition from an offset to its high watermark. @throws ProtocolError */
@@ -178,12 +178,12 @@ export async function fetchOnce(
     topics: [{ topic, partitions: [{ partition, fetchOffset, partitionMaxBytes: 8 * 1024 * 1024 }] }],
     forgottenTopicsData: [],
   });
-  const answer = responses[0]?.partitions[0];
-  requireNone(`${topic}-${partition} cannot be read at ${fetchOffset}`, answer?.errorCode);
-  const { logStartOffset = 0, highWatermark = 0 } = answer ?? {};
+  const response = responses[0]?.partitions[0];
+  requireNone(`${topic}-${partition} cannot be read at ${fetchOffset}`, response?.errorCode);
+  const { logStartOffset = 0, highWatermark = 0 } = response ?? {};
   const found: ReadRecord[] = [];
   let nextOffset = fetchOffset;
-  const bytes = answer?.records ?? new Uint8Array(0);
+  const bytes = response?.records ?? new Uint8Array(0);
   for (let at = 0; at < bytes.length; at = nextBatch(bytes, at)) {
     const codec = await compression.load(batchCompression(bytes, at) ?? 'none');
     for (const { offset, key, value, timestamp, headers } of decodeRecords(bytes, at, { codec })) {

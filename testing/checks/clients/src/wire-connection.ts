@@ -10,12 +10,12 @@ export async function openWireConnection(port: number): Promise<WireConnection> 
 
 /** Connects again and again, as clients do while a broker is away. */
 export async function reopenWireConnection(port: number, deadlineMs = 60_000): Promise<WireConnection> {
-  const giveUpAt = performance.now() + deadlineMs;
+  const deadline = performance.now() + deadlineMs;
   for (;;) {
     try {
       return await openWireConnection(port);
     } catch (thrown) {
-      if (performance.now() > giveUpAt) throw thrown;
+      if (performance.now() > deadline) throw thrown;
       await new Promise((resolve) => setTimeout(resolve, 10));
     }
   }

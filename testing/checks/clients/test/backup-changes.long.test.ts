@@ -2,7 +2,7 @@ import { mkdir, rm } from 'node:fs/promises';
 import { type Cluster, connect } from '@streambus/client';
 import {
   type BrokerProcesses,
-  makeTemporaryFolder,
+  makeTemporaryDirectory,
   runStreambus,
   startBrokerProcess,
   startBrokerProcesses,
@@ -37,10 +37,10 @@ async function restored(dataDir: string, ...options: readonly string[]): Promise
 }
 
 it('a lost disk, a pause of the backup and another bucket lose nothing', async () => {
-  await using folder = await makeTemporaryFolder();
-  const [first, second] = ['first', 'second'].map((name) => `${folder.path}/${name}`) as [string, string];
+  await using directory = await makeTemporaryDirectory();
+  const [first, second] = ['first', 'second'].map((name) => `${directory.path}/${name}`) as [string, string];
   for (const path of [first, second]) await mkdir(path);
-  const dataDir = `${folder.path}/cluster`;
+  const dataDir = `${directory.path}/cluster`;
   const extra = new Map<number, readonly string[]>();
   let location: string | undefined = first;
   await using brokers = await startBrokerProcesses({
@@ -102,7 +102,7 @@ it('a lost disk, a pause of the backup and another bucket lose nothing', async (
 
   const [earlier, later] = [['0 of the first'], ['1 of the second']];
   const from = (path: string, ms?: number) => ['--from', `file:${path}`, ...(ms ? ['--until', String(ms)] : [])];
-  expect(await restored(`${folder.path}/1`, ...from(first, untilMs))).toEqual({ orders: before, reborn: earlier });
-  expect(await restored(`${folder.path}/2`, ...from(first, pausedMs))).toEqual({ orders: between, reborn: later });
-  expect(await restored(`${folder.path}/3`, ...from(second))).toEqual({ orders: orders.toSorted(), reborn: later });
+  expect(await restored(`${directory.path}/1`, ...from(first, untilMs))).toEqual({ orders: before, reborn: earlier });
+  expect(await restored(`${directory.path}/2`, ...from(first, pausedMs))).toEqual({ orders: between, reborn: later });
+  expect(await restored(`${directory.path}/3`, ...from(second))).toEqual({ orders: orders.toSorted(), reborn: later });
 });

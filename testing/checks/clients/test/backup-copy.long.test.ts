@@ -1,14 +1,14 @@
 import { mkdir } from 'node:fs/promises';
 import { connect } from '@streambus/client';
-import { makeTemporaryFolder, runStreambus, startBrokerProcesses } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, runStreambus, startBrokerProcesses } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
 
 it('a topic is copied into a running cluster with its replicas, settings, and groups that have no members', async () => {
-  await using folder = await makeTemporaryFolder();
-  await mkdir(`${folder.path}/backup`);
-  const location = `file:${folder.path}/backup`;
+  await using directory = await makeTemporaryDirectory();
+  await mkdir(`${directory.path}/backup`);
+  const location = `file:${directory.path}/backup`;
   const settings = [`backup.location=${location}`, 'backup.max.delay.ms=1000'];
-  await using brokers = await startBrokerProcesses({ dataDir: `${folder.path}/cluster`, settings });
+  await using brokers = await startBrokerProcesses({ dataDir: `${directory.path}/cluster`, settings });
   const cluster = connect(brokers.bootstrap);
   const config = { 'min.insync.replicas': 2 };
   await cluster.admin.createTopic('orders', { partitions: 2, replicas: 3, config });

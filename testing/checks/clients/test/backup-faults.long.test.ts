@@ -2,12 +2,12 @@ import { writeFile } from 'node:fs/promises';
 import { type Cluster, connect } from '@streambus/client';
 import {
   type BrokerProcess,
-  makeTemporaryFolder,
+  makeTemporaryDirectory,
   ownBinary,
   runProgram,
   runStreambus,
   startBrokerProcess,
-  type TemporaryFolder,
+  type TemporaryDirectory,
 } from '@streambus-testing/harness';
 import { type FakeS3, s3Failure as failure, startFakeS3 } from 'streambus/internal';
 import { afterAll, beforeAll, expect, it } from 'vitest';
@@ -17,7 +17,7 @@ type Fault = FakeS3['fault'];
 const skewMs = 20 * 60_000;
 
 let bucket: FakeS3;
-let folder: TemporaryFolder;
+let directory: TemporaryDirectory;
 let environment: Readonly<Record<string, string>>;
 let broker: BrokerProcess;
 let cluster: Cluster;
@@ -26,7 +26,7 @@ let validKey = 0;
 const sent: string[] = [];
 
 /** A bucket whose credentials come from a token service and expire, with a fault for writes. */
-function answerWith(fault: Fault): void {
+function respondWith(fault: Fault): void {
   bucket.fault = (request) => {
     if (request.method === 'POST' && request.url === '/') {
       const expires = new Date(Date.now() + 3_600_000).toISOString();
@@ -61,23 +61,23 @@ async function metric(name: string): Promise<number> {
 
 async function start(): Promise<void> {
   const settings = ['backup.location=s3://bucket/main', 'backup.max.delay.ms=1000'];
-  broker = await startBrokerProcess({ dataDir: `${folder.path}/data`, settings, environment });
+  broker = await startBrokerProcess({ dataDir: `${directory.path}/data`, settings, environment });
   cluster = connect(broker.bootstrap);
 }
 
 beforeAll(async () => {
   bucket = await startFakeS3();
-  folder = await makeTemporaryFolder();
-  await writeFile(`${folder.path}/token`, 'jwt');
+  directory = await makeTemporaryDirectory();
+  await writeFile(`${directory.path}/token`, 'jwt');
   environment = {
-    AWS_WEB_IDENTITY_TOKEN_FILE: `${folder.path}/token`,
+    AWS_WEB_IDENTITY_TOKEN_FILE: `${directory.path}/token`,
     AWS_ROLE_ARN: 'arn:aws:iam::1:role/backup',
     AWS_ENDPOINT_URL_STS: bucket.endpoint,
     AWS_ENDPOINT_URL_S3: bucket.endpoint,
     AWS_ACCESS_KEY_ID: '',
     AWS_SECRET_ACCESS_KEY: '',
   };
-  answerWith(() => undefined);
+  respondWith(() => undefined);
   // Looked at when a broker starts.
   bucket.ignoresConditions = true;
   await start();
@@ -88,7 +88,7 @@ afterAll(async () => {
   await cluster.close();
   await broker.kill();
   await bucket.close();
-  await folder[Symbol.asyncDispose]();
+  await directory[Symbol.asyncDispose]();
 });
 
 /** Everything is saved, and nothing fails. */
@@ -108,7 +108,7 @@ it.each([
   ['is away', () => 'away', /does not respond/],
 ] satisfies [string, Fault, RegExp][])('a bucket that %s hinders no client', async (name, fault, problem) => {
   bucket.ignoresConditions = name === 'ignores conditions';
-  answerWith(fault);
+  respondWith(fault);
   await send(`while it ${name}`);
   await expect.poll(backupDetail).toMatch(problem);
   expect(await backupDetail()).toMatch(/^cannot save the newest records since 2\d{3}-/);
@@ -122,13 +122,13 @@ it.each([
   await send(`after it ${name}`);
 
   bucket.ignoresConditions = false;
-  answerWith(() => undefined);
+  respondWith(() => undefined);
   await expectSaved();
   expect(await backupDetail()).toBe('saves to s3://bucket/main');
 });
 
 it('credentials that expire, and a clock that is off, need nobody', async () => {
-  answerWith(({ headers }) => {
+  respondWith(({ headers }) => {
     const [, ...parts] = /(....)(..)(..)T(..)(..)(..)/.exec(String(headers['x-amz-date'])) ?? [];
     const [year, month, day, hour, minute, second] = parts;
     const signedMs = Date.parse(`${year}-${month}-${day}T${hour}:${minute}:${second}Z`);
@@ -141,17 +141,17 @@ it('credentials that expire, and a clock that is off, need nobody', async () => 
     await send(`with key ${validKey}`);
     await expectSaved();
   }
-  answerWith(() => undefined);
+  respondWith(() => undefined);
 });
 
 it('a broker stops while the bucket does not answer, and the next one saves what is left', async () => {
-  answerWith(() => 'hang');
+  respondWith(() => 'hang');
   const before = bucket.requests.length;
   await send('nobody answers');
   await expect.poll(() => bucket.requests.length).toBeGreaterThan(before);
   await cluster.close();
   expect(await broker.stop()).toBe(0);
-  answerWith(() => undefined);
+  respondWith(() => undefined);
   await start();
   await expectSaved();
 });
@@ -159,7 +159,7 @@ it('a broker stops while the bucket does not answer, and the next one saves what
 it('nothing is missing after all this', async () => {
   await cluster.close();
   await broker.kill();
-  const dataDir = `${folder.path}/restored`;
+  const dataDir = `${directory.path}/restored`;
   await streambus('restore', '--from', 's3://bucket/main', '--data-dir', dataDir);
   await streambus('backup', 'verify', '--from', 's3://bucket/main');
   broker = await startBrokerProcess({ dataDir });

@@ -1,6 +1,6 @@
 import { mkdir, readFile, symlink } from 'node:fs/promises';
 import { delimiter } from 'node:path';
-import { makeTemporaryFolder, runProgram } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, runProgram } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
 
 const root = new URL('../../../../', import.meta.url).pathname;
@@ -24,8 +24,8 @@ async function killAll(file: string): Promise<void> {
 }
 
 it('a user who follows the manual loses a whole cluster and has it back', async () => {
-  await using folder = await makeTemporaryFolder();
-  const [programs, exercise] = [`${folder.path}/bin`, `${folder.path}/exercise`];
+  await using directory = await makeTemporaryDirectory();
+  const [programs, exercise] = [`${directory.path}/bin`, `${directory.path}/exercise`];
   await mkdir(programs);
   await mkdir(exercise);
   await symlink(`${root}apps/broker/bin/streambus.js`, `${programs}/streambus`);

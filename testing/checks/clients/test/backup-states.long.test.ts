@@ -1,6 +1,6 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { connect } from '@streambus/client';
-import { makeTemporaryFolder, runStreambus, startBrokerProcess } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, runStreambus, startBrokerProcess } from '@streambus-testing/harness';
 import { ShareConsumer } from 'streambus';
 import { expect, it } from 'vitest';
 
@@ -19,11 +19,11 @@ async function work(bootstrap: string, count: number): Promise<readonly string[]
 }
 
 it('share groups, delayed records and schemas continue in a restored broker', async () => {
-  await using folder = await makeTemporaryFolder();
-  await mkdir(`${folder.path}/backup`);
-  const location = `file:${folder.path}/backup`;
+  await using directory = await makeTemporaryDirectory();
+  await mkdir(`${directory.path}/backup`);
+  const location = `file:${directory.path}/backup`;
   const settings = [`backup.location=${location}`, 'schema.registry=true'];
-  const broker = await startBrokerProcess({ dataDir: `${folder.path}/lost`, settings });
+  const broker = await startBrokerProcess({ dataDir: `${directory.path}/lost`, settings });
   const at = ['--bootstrap', broker.bootstrap];
   const cluster = connect(broker.bootstrap);
   await cluster.admin.createTopic('jobs');
@@ -34,13 +34,13 @@ it('share groups, delayed records and schemas continue in a restored broker', as
   for (const value of ['one', 'two']) {
     await cluster.send('mails', { value, headers: { 'streambus.delay-ms': '3600000' } });
   }
-  await writeFile(`${folder.path}/order.avsc`, '{"type":"record","name":"Order","fields":[]}');
-  await streambus('schemas', 'register', 'orders-value', `${folder.path}/order.avsc`, ...at);
+  await writeFile(`${directory.path}/order.avsc`, '{"type":"record","name":"Order","fields":[]}');
+  await streambus('schemas', 'register', 'orders-value', `${directory.path}/order.avsc`, ...at);
   await cluster.close();
   // A broker that stops saves what is left.
   await broker.stop();
 
-  const dataDir = `${folder.path}/restored`;
+  const dataDir = `${directory.path}/restored`;
   await streambus('restore', '--from', location, '--data-dir', dataDir);
   await using restored = await startBrokerProcess({ dataDir, settings: ['schema.registry=true'] });
   const there = ['--bootstrap', restored.bootstrap];

@@ -2,7 +2,7 @@ import { mkdir, rm } from 'node:fs/promises';
 import { CloseError, type Cluster, connect } from '@streambus/client';
 import {
   type BrokerProcesses,
-  makeTemporaryFolder,
+  makeTemporaryDirectory,
   ownBinary,
   runProgram,
   startBrokerProcess,
@@ -87,11 +87,11 @@ async function valuesOf(cluster: Cluster, topic: string) {
 }
 
 it('a cluster whose brokers were killed in turn and then all lost is restored from its backup', async () => {
-  await using folder = await makeTemporaryFolder();
-  await mkdir(`${folder.path}/backup`);
-  const location = `file:${folder.path}/backup`;
+  await using directory = await makeTemporaryDirectory();
+  await mkdir(`${directory.path}/backup`);
+  const location = `file:${directory.path}/backup`;
   const settings = [`backup.location=${location}`, 'backup.max.delay.ms=2000', 'offsets.topic.num.partitions=3'];
-  const brokers = await startBrokerProcesses({ dataDir: `${folder.path}/lost`, settings });
+  const brokers = await startBrokerProcesses({ dataDir: `${directory.path}/lost`, settings });
   const cluster = connect(brokers.bootstrap);
   for (const name of ['orders', 'left', 'right', 'reborn']) {
     await cluster.admin.createTopic(name, { partitions: 3, replicas: 3 });
@@ -117,9 +117,9 @@ it('a cluster whose brokers were killed in turn and then all lost is restored fr
   await expect.poll(async () => (savedMs = await savedUntil(brokers))).toBeGreaterThan(rebornMs + 5_000);
   await Promise.all(brokers.ids.map((id) => brokers.of(id).kill()));
   await Promise.all([load.stop(), expect(cluster.close({ timeoutMs: 0 })).rejects.toBeInstanceOf(CloseError)]);
-  await rm(`${folder.path}/lost`, { recursive: true });
+  await rm(`${directory.path}/lost`, { recursive: true });
 
-  const dataDir = `${folder.path}/restored`;
+  const dataDir = `${directory.path}/restored`;
   const restored = await runProgram(process.execPath, [
     ...[ownBinary, 'restore', '--from', location, '--data-dir', dataDir, '--json', '--accept-loss'],
   ]);

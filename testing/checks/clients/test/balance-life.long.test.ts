@@ -1,9 +1,14 @@
 import { join } from 'node:path';
 import { connect } from '@streambus/client';
 import { apis } from '@streambus/kafka';
-import { connectKafka, makeTemporaryFolder, startBrokerProcesses, streambusOutput } from '@streambus-testing/harness';
+import {
+  connectKafka,
+  makeTemporaryDirectory,
+  startBrokerProcesses,
+  streambusOutput,
+} from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
-import { patience } from './support/mirrored-clusters.ts';
+import { waitOptions } from './support/mirrored-clusters.ts';
 import { mayMount, mountSmallDisk } from './support/small-disk.ts';
 
 const diskBytes = 64 * 1024 * 1024;
@@ -33,9 +38,9 @@ function readMoves(logs: ReadonlyMap<number, string>): readonly Move[] {
 it.skipIf(!mayMount)(
   `a cluster balances itself while a broker joins, a disk fills up, balancing is stopped and a broker is away${mayMount ? '' : ' (skipped: file systems cannot be mounted here)'}, and nothing goes back`,
   async () => {
-    await using folder = await makeTemporaryFolder();
+    await using directory = await makeTemporaryDirectory();
     await using disks = new AsyncDisposableStack();
-    for (const id of ids) disks.use(await mountSmallDisk(join(folder.path, `broker-${id}`), diskBytes));
+    for (const id of ids) disks.use(await mountSmallDisk(join(directory.path, `broker-${id}`), diskBytes));
     const logs = new Map<number, string>();
     const settings = [
       ...['balance.enable=true', 'balance.check.interval.seconds=1', 'balance.absence.seconds=10'],
@@ -43,7 +48,7 @@ it.skipIf(!mayMount)(
       ...['balance.max.bytes.per.second=3000000', 'journal.max.bytes=0', 'log.segment.bytes=1048576'],
     ];
     await using cluster = await startBrokerProcesses({
-      dataDir: folder.path,
+      dataDir: directory.path,
       count: ids.length,
       settings,
       onStderr: (id, text) => logs.set(id, `${logs.get(id) ?? ''}${text}`),
@@ -62,7 +67,7 @@ it.skipIf(!mayMount)(
     });
     const topics = [{ name: 'orders', numPartitions: -1, replicationFactor: -1, assignments, configs: [] }];
     await client.call(apis.createTopics, 7, { topics, timeoutMs: 30_000 });
-    await expect.poll(replicas, patience).toEqual([6, 6, 6, 6]);
+    await expect.poll(replicas, waitOptions).toEqual([6, 6, 6, 6]);
 
     const { topics: found } = await client.call(apis.metadata, 9, { topics: [{ name: 'orders' }] });
     const onFirst = (found[0]?.partitions ?? []).filter(({ replicaNodes }) => replicaNodes.includes(1));
@@ -71,25 +76,25 @@ it.skipIf(!mayMount)(
     for (let left = 0.83 * diskBytes; left > 0; left -= onFirst.length * value.length)
       await Promise.all(onFirst.map(({ partitionIndex: partition }) => producer.send('orders', { partition, value })));
     await producer.close();
-    await expect.poll(underWay, patience).toBeGreaterThan(0);
+    await expect.poll(underWay, waitOptions).toBeGreaterThan(0);
     expect(await run('cluster', 'balance', '--off')).toContain('balancing is off');
-    await expect.poll(underWay, patience).toBe(0);
+    await expect.poll(underWay, waitOptions).toBe(0);
     const stoppedAt = readMoves(logs).length;
     await expect
-      .poll(async () => (await run('cluster', 'reassign')).trim(), patience)
+      .poll(async () => (await run('cluster', 'reassign')).trim(), waitOptions)
       .toBe('no reassignment is in progress');
     expect(readMoves(logs)).toHaveLength(stoppedAt);
     await run('cluster', 'balance', '--on');
     await expect
-      .poll(async () => Math.max(...(await balance()).brokers.map((each) => each.usedPercent)), patience)
+      .poll(async () => Math.max(...(await balance()).brokers.map((each) => each.usedPercent)), waitOptions)
       .toBeLessThan(80);
 
     await cluster.of(4).kill();
-    await expect.poll(async () => (await replicas())[3], patience).toBe(0);
-    await expect.poll(underWay, patience).toBe(0);
+    await expect.poll(async () => (await replicas())[3], waitOptions).toBe(0);
+    await expect.poll(underWay, waitOptions).toBe(0);
     await cluster.start(4);
-    await expect.poll(async () => (await replicas())[3], patience).toBeGreaterThanOrEqual(5);
-    await expect.poll(async () => (await balance()).moves, patience).toEqual([]);
+    await expect.poll(async () => (await replicas())[3], waitOptions).toBeGreaterThanOrEqual(5);
+    await expect.poll(async () => (await balance()).moves, waitOptions).toEqual([]);
 
     const left = new Set<string>();
     for (const { partition, from, to, msg } of readMoves(logs)) {

@@ -5,7 +5,7 @@ import { startLoadedCluster, topic } from './support/loaded-cluster.ts';
 import { expectAllStored } from './support/writers.ts';
 
 const partitionCount = 12;
-const patience = { timeout: 120_000, interval: 200 };
+const waitOptions = { timeout: 120_000, interval: 200 };
 
 /** The numbers of in-sync replicas and of leaderships of each broker; undefined while partitions are on their way. */
 function sharesOf(port: number): Promise<readonly (readonly [replicas: number, leads: number])[] | undefined> {
@@ -35,17 +35,17 @@ it('a fourth broker gets its share, gives it to others when it is away, and gets
     for (const [, leads] of shares ?? []) expect(leads).toBeGreaterThanOrEqual(2);
   };
   const fourth = await cluster.add();
-  await vi.waitFor(hasShare, patience);
+  await vi.waitFor(hasShare, waitOptions);
   await writer.more(20);
 
   await cluster.kill(fourth);
   await vi.waitFor(
     async () => expect((await sharesOf(port))?.map(([replicas]) => replicas)).toEqual([12, 12, 12, 0]),
-    patience,
+    waitOptions,
   );
   await writer.more(20);
   await cluster.restart(fourth);
-  await vi.waitFor(hasShare, patience);
+  await vi.waitFor(hasShare, waitOptions);
   await writer.more(20);
   await expectAllStored(place, new Map([['kafkajs', await writer.finish()]]));
 });

@@ -3,7 +3,7 @@ import { connect } from '@streambus/client';
 import { apis } from '@streambus/kafka';
 import { connectKafka } from '@streambus-testing/harness';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { type MirroredClusters, patience, startMirroredClusters } from './support/mirrored-clusters.ts';
+import { type MirroredClusters, startMirroredClusters, waitOptions } from './support/mirrored-clusters.ts';
 
 const limit = 500_000;
 const recordBytes = 50_000;
@@ -49,7 +49,7 @@ it('a mirror catches up with a cluster that gets three times its limit', async (
     return [...found].reduce((lag, [, bytes]) => lag - Number(bytes), sentBytes);
   };
   expect(await here('mirror', 'create', 'old', '--from', source.bootstrap, '--topics', 'busy')).toContain('created');
-  await expect.poll(lagBytes, patience).toBeLessThan(4 * recordBytes);
+  await expect.poll(lagBytes, waitOptions).toBeLessThan(4 * recordBytes);
 });
 
 it('a partition arrives that gets three times the limit of moves', async () => {
@@ -67,5 +67,5 @@ it('a partition arrives that gets three times the limit of moves', async () => {
   expect(errorCode).toBe(0);
   const inSync = async () =>
     (await admin.call(apis.metadata, 9, { topics: [{ name: 'moved' }] })).topics[0]?.partitions[0]?.isrNodes;
-  await expect.poll(inSync, patience).toContain(2);
+  await expect.poll(inSync, waitOptions).toContain(2);
 });

@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import { createCertificateAuthority } from '@streambus-testing/certificates';
-import { type BrokerProcesses, makeTemporaryFolder, startBrokerProcesses } from '@streambus-testing/harness';
+import { type BrokerProcesses, makeTemporaryDirectory, startBrokerProcesses } from '@streambus-testing/harness';
 import { Kafka, logLevel, Partitioners } from 'kafkajs';
 import { expect, it } from 'vitest';
 
@@ -8,12 +8,12 @@ const topic = 'orders';
 const partitions = 6;
 const recordsPerState = 50;
 
-const authority = createCertificateAuthority({ name: 'Brokers' });
+const ca = createCertificateAuthority({ name: 'Brokers' });
 
 /** Writes a new certificate for a broker. */
-async function writeCertificate(folder: string, id: number): Promise<void> {
-  const { certificate, privateKey } = authority.issue({ names: [`node-${id}`] });
-  await writeFile(`${folder}/broker-${id}.pem`, privateKey + certificate);
+async function writeCertificate(directory: string, id: number): Promise<void> {
+  const { certificate, privateKey } = ca.issue({ names: [`node-${id}`] });
+  await writeFile(`${directory}/broker-${id}.pem`, privateKey + certificate);
 }
 
 /** The samples of a metric in which every broker counts something for each of its peers. */
@@ -27,20 +27,20 @@ async function peerSamples(cluster: BrokerProcesses, name: string): Promise<read
 }
 
 it('a running cluster changes to TLS between its brokers, one at a time, and gets new certificates, without an error at a client', async () => {
-  await using folder = await makeTemporaryFolder();
-  await writeFile(`${folder.path}/authority.pem`, authority.certificate);
+  await using directory = await makeTemporaryDirectory();
+  await writeFile(`${directory.path}/authority.pem`, ca.certificate);
   const uses = new Map<number, string>();
   const logs = new Map<number, string>();
   await using cluster = await startBrokerProcesses({
-    dataDir: folder.path,
-    settings: [`ssl.truststore.location=${folder.path}/authority.pem`],
+    dataDir: directory.path,
+    settings: [`ssl.truststore.location=${directory.path}/authority.pem`],
     ownSettings: (id) => [
       `peer.tls=${uses.get(id) ?? 'none'}`,
-      `ssl.keystore.location=${folder.path}/broker-${id}.pem`,
+      `ssl.keystore.location=${directory.path}/broker-${id}.pem`,
     ],
     onStderr: (id, text) => logs.set(id, `${logs.get(id) ?? ''}${text}`),
   });
-  for (const id of cluster.ids) await writeCertificate(folder.path, id);
+  for (const id of cluster.ids) await writeCertificate(directory.path, id);
   const kafka = new Kafka({ brokers: cluster.bootstrap.split(','), logLevel: logLevel.NOTHING });
   const producer = kafka.producer({ createPartitioner: Partitioners.DefaultPartitioner, idempotent: true });
   const admin = kafka.admin();
@@ -84,7 +84,7 @@ it('a running cluster changes to TLS between its brokers, one at a time, and get
     expect(await peerSamples(cluster, 'streambus_peer_encrypted')).toEqual(Array.from({ length: 6 }, () => '1'));
   }
   const disconnects = await peerSamples(cluster, 'streambus_peer_disconnects_total');
-  const renewed = Promise.all(cluster.ids.map((id) => writeCertificate(folder.path, id)));
+  const renewed = Promise.all(cluster.ids.map((id) => writeCertificate(directory.path, id)));
   await produceDuring(
     renewed.then(() =>
       expect

@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { connect } from '@streambus/client';
-import { makeTemporaryFolder, startBrokerProcess, startLineProcess } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, startBrokerProcess, startLineProcess } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
 
 const program = fileURLToPath(new URL('./support/slow-reader.ts', import.meta.url));
@@ -9,8 +9,8 @@ const records = 1_000_000;
 const aheadBytes = 64 * 1024 * 1024;
 
 it('memory stays flat while slow readers are a million records behind', async () => {
-  await using folder = await makeTemporaryFolder();
-  await using broker = await startBrokerProcess({ dataDir: folder.path });
+  await using directory = await makeTemporaryDirectory();
+  await using broker = await startBrokerProcess({ dataDir: directory.path });
   await using cluster = connect(broker.bootstrap);
   await cluster.admin.createTopic('orders', { partitions: 12 });
   const value = Buffer.alloc(1000, 'x');

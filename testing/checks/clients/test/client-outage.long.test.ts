@@ -31,12 +31,12 @@ it('everything goes on after all brokers were away, and memory stays within its 
   const work = (async () => {
     for (; !isOver; await wait(5)) {
       const value = `${next++}`.padEnd(100, '.');
-      const answer = sender.send('orders', { value }).then(
+      const response = sender.send('orders', { value }).then(
         () => sent.add(value),
         ({ code }: ClientError) => refusals.add(code),
       );
-      sending.add(answer);
-      void answer.then(() => sending.delete(answer));
+      sending.add(response);
+      void response.then(() => sending.delete(response));
     }
   })();
   await expect.poll(() => Math.min(alone.size, group.size, handled.size)).toBeGreaterThan(100);

@@ -2,28 +2,28 @@ import { chmod, writeFile } from 'node:fs/promises';
 import { createServer, Socket } from 'node:net';
 import { type AccessRule, type ConnectOptions, connect } from '@streambus/client';
 import { createCertificateAuthority } from '@streambus-testing/certificates';
-import { freePort, makeTemporaryFolder } from '@streambus-testing/harness';
+import { freePort, makeTemporaryDirectory } from '@streambus-testing/harness';
 import { startBroker, type TestBroker } from 'streambus/testing';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 
 const host = '127.0.0.1';
-const authority = createCertificateAuthority({ name: 'Cluster' });
-const ca = authority.certificate;
+const certificateAuthority = createCertificateAuthority({ name: 'Cluster' });
+const ca = certificateAuthority.certificate;
 const login = { mechanism: 'SCRAM-SHA-256', username: 'admin', password: 'secret' } as const;
 
 const ports = { plain: 0, tls: 0, login: 0, nobody: 0, http: 0 };
 let broker: TestBroker;
-let folder: Awaited<ReturnType<typeof makeTemporaryFolder>>;
+let directory: Awaited<ReturnType<typeof makeTemporaryDirectory>>;
 const http = createServer((socket) => {
   socket.on('error', () => {});
   socket.end('HTTP/1.1 400 Bad Request\r\n\r\n');
 });
 
 beforeAll(async () => {
-  folder = await makeTemporaryFolder();
-  const { certificate, privateKey } = authority.issue({ names: [host] });
-  const sslKeystoreLocation = `${folder.path}/broker.pem`;
-  const adminPasswordFile = `${folder.path}/password`;
+  directory = await makeTemporaryDirectory();
+  const { certificate, privateKey } = certificateAuthority.issue({ names: [host] });
+  const sslKeystoreLocation = `${directory.path}/broker.pem`;
+  const adminPasswordFile = `${directory.path}/password`;
   await writeFile(sslKeystoreLocation, privateKey + certificate);
   await writeFile(adminPasswordFile, login.password);
   await chmod(adminPasswordFile, 0o600);
@@ -47,7 +47,7 @@ beforeAll(async () => {
 
 afterAll(async () => {
   await broker.close();
-  await folder[Symbol.asyncDispose]();
+  await directory[Symbol.asyncDispose]();
   http.close();
 });
 

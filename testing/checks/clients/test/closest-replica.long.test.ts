@@ -1,4 +1,4 @@
-import { makeTemporaryFolder, startBrokerProcesses } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, startBrokerProcesses } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
 import { hasKcat } from '../src/index.ts';
 import { kcat } from '../src/kcat-client.ts';
@@ -10,9 +10,9 @@ const count = 1000;
 it.skipIf(!hasKcat)(
   `librdkafka reads from the copy in its own rack (KIP-392)${hasKcat ? '' : ' (skipped: kcat is not on this machine)'}`,
   async () => {
-    await using folder = await makeTemporaryFolder();
+    await using directory = await makeTemporaryDirectory();
     await using brokers = await startBrokerProcesses({
-      dataDir: folder.path,
+      dataDir: directory.path,
       settings: ['replica.selector.class=RackAwareReplicaSelector'],
       ownSettings: (id) => [`broker.rack=rack-${id}`],
     });

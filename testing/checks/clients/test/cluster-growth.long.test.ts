@@ -4,7 +4,7 @@ import { createTopic, leaderOf, metadataGroup, unregisterBroker } from '../src/w
 import { portOf, startLoadedCluster } from './support/loaded-cluster.ts';
 import { expectAllStored } from './support/writers.ts';
 
-const patience = { timeout: 120_000, interval: 100 };
+const waitOptions = { timeout: 120_000, interval: 100 };
 
 /** Adds a broker whose process is killed as soon as the cluster has let it in, and starts that again. */
 async function addOverKill(cluster: RunningCluster, lines: readonly string[]): Promise<number> {
@@ -34,7 +34,7 @@ it('a cluster grows from three brokers to five and gives one back, under a produ
 
   // The fifth joins by whoever runs, and knows its cluster without being told from then on.
   const fifth = await cluster.add();
-  await vi.waitFor(async () => expect((await metadataGroup(port)).voters).toEqual([1, 2, 3, 4, 5]), patience);
+  await vi.waitFor(async () => expect((await metadataGroup(port)).voters).toEqual([1, 2, 3, 4, 5]), waitOptions);
   await cluster.kill(fifth);
   await writer.more(20);
   await cluster.restart(fifth);

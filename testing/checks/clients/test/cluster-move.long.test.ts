@@ -1,6 +1,6 @@
 import { readdir } from 'node:fs/promises';
 import { apis, encodeRecordBatch } from '@streambus/kafka';
-import { makeTemporaryFolder } from '@streambus-testing/harness';
+import { makeTemporaryDirectory } from '@streambus-testing/harness';
 import { expect, it, vi } from 'vitest';
 import { hasKcat } from '../src/index.ts';
 import { produce } from '../src/wire-calls.ts';
@@ -42,8 +42,8 @@ async function movingCount(port: number): Promise<number> {
 }
 
 it('50 partitions are moved while the controller and a target are killed: no acknowledged record is lost, and no old file is left', async () => {
-  await using folder = await makeTemporaryFolder();
-  const options = { brokers: 4, storage: { dir: folder.path }, config: { offsetsTopicNumPartitions: 3 } };
+  await using directory = await makeTemporaryDirectory();
+  const options = { brokers: 4, storage: { dir: directory.path }, config: { offsetsTopicNumPartitions: 3 } };
   await using loaded = await startLoadedCluster(partitionCount, options);
   const { cluster, port, place, writer, random, lines } = loaded;
   const filled: Acknowledged[] = [];
@@ -71,10 +71,10 @@ it('50 partitions are moved while the controller and a target are killed: no ack
     ...replicas.slice(1),
   ]);
   const partitions = moved.map((replicas, partitionIndex) => ({ partitionIndex, replicas }));
-  const answer = await withWireConnection(port, (connection) =>
+  const response = await withWireConnection(port, (connection) =>
     connection.call(apis.alterPartitionReassignments, 0, { topics: [{ name: topic, partitions }] }),
   );
-  expect(answer.responses[0]?.partitions.filter(({ errorCode }) => errorCode !== 0)).toEqual([]);
+  expect(response.responses[0]?.partitions.filter(({ errorCode }) => errorCode !== 0)).toEqual([]);
   const slowCount = moved.filter(([added]) => added === slow).length;
   for (const victim of [controller, slow]) {
     fed?.kcat.feed(random.between(20, 100));
@@ -96,8 +96,8 @@ it('50 partitions are moved while the controller and a target are killed: no ack
   await vi.waitFor(
     async () => {
       for (const id of cluster.ids) {
-        const [topicId = ''] = await readdir(`${folder.path}/broker-${id}/topics/${topic}`);
-        const held = (await readdir(`${folder.path}/broker-${id}/topics/${topic}/${topicId}`)).map(Number);
+        const [topicId = ''] = await readdir(`${directory.path}/broker-${id}/topics/${topic}`);
+        const held = (await readdir(`${directory.path}/broker-${id}/topics/${topic}/${topicId}`)).map(Number);
         const expected = moved.flatMap((replicas, partition) => (replicas.includes(id) ? [partition] : []));
         expect(held.toSorted((a, b) => a - b)).toEqual(expected);
       }

@@ -1,8 +1,8 @@
 import { readdir } from 'node:fs/promises';
 import { encodeRecordBatch } from '@streambus/kafka';
-import { type BrokerProcess, freePort, makeTemporaryFolder, startBrokerProcess } from '@streambus-testing/harness';
+import { type BrokerProcess, freePort, makeTemporaryDirectory, startBrokerProcess } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
-import { partitionFolder } from '../src/partition-files.ts';
+import { partitionDirectory } from '../src/partition-files.ts';
 import { createSeededRandom, seedOfThisRun } from '../src/seeded-random.ts';
 import { createTopic, produce, readPartition } from '../src/wire-calls.ts';
 import { withWireConnection } from '../src/wire-connection.ts';
@@ -18,8 +18,8 @@ interface Sent {
 }
 
 /** Whether rewritten segments exist beside those that they are to replace. */
-async function isCompacting(folder: string): Promise<boolean> {
-  const bases = (await readdir(folder)).filter((name) => name.endsWith('.log')).map((name) => name.split('.')[0]);
+async function isCompacting(directory: string): Promise<boolean> {
+  const bases = (await readdir(directory)).filter((name) => name.endsWith('.log')).map((name) => name.split('.')[0]);
   return new Set(bases).size < bases.length;
 }
 
@@ -37,8 +37,8 @@ async function suspendWhileCompacting({ pid }: BrokerProcess, directory: string)
 it(`${rounds} brokers are killed while they compact: every key has its latest value, and no deleted one comes back`, async () => {
   const seed = seedOfThisRun();
   const random = createSeededRandom(seed);
-  await using folder = await makeTemporaryFolder();
-  const dataDir = `${folder.path}/data`;
+  await using directory = await makeTemporaryDirectory();
+  const dataDir = `${directory.path}/data`;
   const port = await freePort();
   const settings = ['log.cleaner.backoff.ms=1'];
   const start = (): Promise<BrokerProcess> => startBrokerProcess({ dataDir, kafkaPort: port, settings });
@@ -91,7 +91,7 @@ it(`${rounds} brokers are killed while they compact: every key has its latest va
       let isKilled = false;
       const writing = write().catch((thrown: unknown) => (isKilled ? undefined : Promise.reject(thrown)));
       await Promise.race([writing, new Promise((resolve) => setTimeout(resolve, random.between(200, 700)))]);
-      const directory = await partitionFolder(dataDir, topic, 0);
+      const directory = await partitionDirectory(dataDir, topic, 0);
       // Few random moments fall into a compaction.
       if (round % 2 === 0) await Promise.race([writing, suspendWhileCompacting(broker, directory)]);
       isKilled = true;

@@ -26,13 +26,13 @@ function countRecords(port: number, topic: string): Promise<number> {
       const partitions = [{ partition: 0, fetchOffset, partitionMaxBytes: 1_000_000 }];
       const request = { maxWaitMs: 0, minBytes: 0, topics: [{ topic, partitions }], forgottenTopicsData: [] };
       const { responses } = await connection.call(apis.fetch, 11, request);
-      const answer = responses[0]?.partitions[0];
-      const bytes = answer?.records ?? new Uint8Array(0);
+      const response = responses[0]?.partitions[0];
+      const bytes = response?.records ?? new Uint8Array(0);
       for (let at = 0; at < bytes.length; at = nextBatch(bytes, at)) {
         count += batchRecordCount(bytes, at);
         fetchOffset = batchLastOffset(bytes, at) + 1;
       }
-      if (fetchOffset >= (answer?.highWatermark ?? 0)) return count;
+      if (fetchOffset >= (response?.highWatermark ?? 0)) return count;
       if (bytes.length === 0) throw new Error(`${topic} gives nothing at ${fetchOffset}`);
     }
   });

@@ -3,10 +3,10 @@ import { fileURLToPath } from 'node:url';
 import {
   type BrokerProcess,
   freePort,
-  makeTemporaryFolder,
+  makeTemporaryDirectory,
   runStreambus,
   startBrokerProcess,
-  type TemporaryFolder,
+  type TemporaryDirectory,
 } from '@streambus-testing/harness';
 import { afterAll, beforeAll, describe, it } from 'vitest';
 import { runScript } from '../src/index.ts';
@@ -14,18 +14,18 @@ import { runScript } from '../src/index.ts';
 const here = fileURLToPath(new URL('.', import.meta.url));
 const password = 'a "secret" of $alice';
 
-let folder: TemporaryFolder;
+let directory: TemporaryDirectory;
 let broker: BrokerProcess;
 
 const streambus = (args: readonly string[], input = ''): Promise<string> => runStreambus(args, { input });
 
 /** A broker with a listener for each way in which clients are known. */
 beforeAll(async () => {
-  folder = await makeTemporaryFolder();
-  const certificates = `${folder.path}/certs`;
+  directory = await makeTemporaryDirectory();
+  const certificates = `${directory.path}/certs`;
   await streambus(['certs', 'create', '--dir', certificates, '--broker', '1=localhost,127.0.0.1']);
   broker = await startBrokerProcess({
-    dataDir: `${folder.path}/data`,
+    dataDir: `${directory.path}/data`,
     settings: [
       `listeners=PLAIN://127.0.0.1:0,CERTIFICATE://127.0.0.1:${await freePort()},LOGIN://127.0.0.1:${await freePort()}`,
       'listener.security.protocol.map=PLAIN:PLAINTEXT,CERTIFICATE:SSL,LOGIN:SASL_SSL',
@@ -40,7 +40,7 @@ beforeAll(async () => {
 
 afterAll(async () => {
   await broker?.kill();
-  await folder?.[Symbol.asyncDispose]();
+  await directory?.[Symbol.asyncDispose]();
 });
 
 describe('the programs that the console shows for Node', () => {
@@ -61,7 +61,7 @@ describe('the programs that the console shows for Node', () => {
     const place = await mkdtemp(`${here}snippet-`);
     try {
       const file = `${place}/${snippet?.file}`;
-      const certificates = `${folder.path}/certs`;
+      const certificates = `${directory.path}/certs`;
       const code = (snippet?.code ?? '')
         .replaceAll('authority.pem', `${certificates}/authority.pem`)
         .replaceAll('client.pem', `${certificates}/admin/client.pem`);

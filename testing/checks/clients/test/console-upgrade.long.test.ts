@@ -1,13 +1,13 @@
-import { buildRelease, makeTemporaryFolder, skipMissing, startBrokerProcesses } from '@streambus-testing/harness';
+import { buildRelease, makeTemporaryDirectory, skipMissing, startBrokerProcesses } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
 
 it('during an upgrade the console says which brokers do not answer it, and their logs stay short', async (context) => {
   // The last release without a console.
   const previous = await buildRelease('4ebdeab2').catch((thrown: unknown) => skipMissing(context, thrown));
-  await using folder = await makeTemporaryFolder();
+  await using directory = await makeTemporaryDirectory();
   const complaints = new Map<number, number>();
   await using cluster = await startBrokerProcesses({
-    dataDir: folder.path,
+    dataDir: directory.path,
     readyTimeoutMs: 120_000,
     binary: (id) => (id === 1 ? undefined : previous),
     onStderr: (id, text) =>

@@ -1,6 +1,6 @@
 import { cp, readdir, readFile, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { makeTemporaryFolder, startBrokerProcess } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, startBrokerProcess } from '@streambus-testing/harness';
 import { startBroker, type TestBroker } from 'streambus/testing';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type DamageKind, damages } from '../src/damage.ts';
@@ -13,7 +13,7 @@ const random = createSeededRandom(seed);
 const casesPerKind = 4;
 const topics = ['first', 'second', 'third'];
 
-let folder: Awaited<ReturnType<typeof makeTemporaryFolder>>;
+let directory: Awaited<ReturnType<typeof makeTemporaryDirectory>>;
 /** The data of a broker that was killed. */
 let template = '';
 /** Where the log of the metadata ended before the last topic was created. */
@@ -34,8 +34,8 @@ async function metadataLog(dataDir: string): Promise<string> {
 }
 
 beforeAll(async () => {
-  folder = await makeTemporaryFolder();
-  template = join(folder.path, 'template');
+  directory = await makeTemporaryDirectory();
+  template = join(directory.path, 'template');
   await using broker = await startBrokerProcess({ dataDir: template, settings: ['offsets.topic.num.partitions=1'] });
   for (const topic of topics) {
     await createTopic(broker.port, topic, 1);
@@ -48,14 +48,14 @@ beforeAll(async () => {
   await broker.kill();
 });
 
-afterAll(() => folder[Symbol.asyncDispose]());
+afterAll(() => directory[Symbol.asyncDispose]());
 
 /** A copy of the data whose metadata log is damaged, within its last record or within what comes before that. */
 async function damagedCopy(
   kind: DamageKind,
   place: 'last record' | 'before',
 ): Promise<{ dataDir: string; log: string }> {
-  const dataDir = join(folder.path, `copy-${copies++}`);
+  const dataDir = join(directory.path, `copy-${copies++}`);
   await cp(template, dataDir, { recursive: true, filter: (path) => !path.endsWith('lock') });
   const log = await metadataLog(dataDir);
   const bytes = await readFile(log);

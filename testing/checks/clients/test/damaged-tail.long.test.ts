@@ -1,6 +1,6 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { batchPlaces } from '@streambus/kafka';
-import { type BrokerProcess, freePort, makeTemporaryFolder, startBrokerProcess } from '@streambus-testing/harness';
+import { type BrokerProcess, freePort, makeTemporaryDirectory, startBrokerProcess } from '@streambus-testing/harness';
 import { expect, it, vi } from 'vitest';
 import { type DamageKind, damageKinds, damages, firstDifference } from '../src/damage.ts';
 import { newestSegment, type SegmentFile } from '../src/partition-files.ts';
@@ -24,7 +24,7 @@ const partitionsPerKind = 24;
 const settings = ['offsets.topic.num.partitions=1', 'log.format=json', 'journal.max.bytes=0'];
 
 /** A partition whose newest segment is damaged. */
-interface Patient {
+interface DamagedPartition {
   readonly topic: DamageKind;
   readonly partition: number;
   readonly segment: SegmentFile;
@@ -42,7 +42,7 @@ type Prognosis =
   | { readonly kind: 'refused'; readonly atByte: number }
   | { readonly kind: 'later'; readonly atByte: number };
 
-function prognosis({ topic, segment, position }: Patient): Prognosis {
+function prognosis({ topic, segment, position }: DamagedPartition): Prognosis {
   const { batchEnds, durableBytes, bytes } = segment;
   const batches = batchEnds.filter((end) => end <= position).length;
   const batchStart = batchEnds[batches - 1] ?? 0;
@@ -96,7 +96,7 @@ async function writeEverywhere(
 ): Promise<void> {
   await withWireConnection(port, async (connection) => {
     const producerId = await initProducerId(connection);
-    const answers = [...written].flatMap(([name, all]) => {
+    const responses = [...written].flatMap(([name, all]) => {
       const [topic = '', partition] = name.split('/');
       let sequence = 0;
       return Array.from({ length: batches }, () => {
@@ -111,7 +111,7 @@ async function writeEverywhere(
         return produce(connection, topic, Number(partition), records);
       });
     });
-    await Promise.all(answers);
+    await Promise.all(responses);
   });
 }
 
@@ -130,7 +130,7 @@ async function refusal(run: Promise<unknown>): Promise<string> {
 /** From wherever one reads: what was stored, or a refusal; never anything else. */
 async function expectNothingWrong(
   port: number,
-  { topic, partition }: Patient,
+  { topic, partition }: DamagedPartition,
   stored: readonly string[],
   where: string,
 ): Promise<void> {
@@ -156,8 +156,8 @@ const produceOne = (port: number, topic: string, partition: number, value: strin
 it('a damaged newest segment: what was acknowledged before the damage is kept, and damage before the durable end is refused with file and byte', async () => {
   const seed = seedOfThisRun();
   const random = createSeededRandom(seed);
-  await using folder = await makeTemporaryFolder();
-  const dataDir = `${folder.path}/data`;
+  await using directory = await makeTemporaryDirectory();
+  const dataDir = `${directory.path}/data`;
   const port = await freePort();
   const start = async (): Promise<BrokerProcess> => {
     const started = await startBrokerProcess({ dataDir, kafkaPort: port, settings });
@@ -182,23 +182,23 @@ it('a damaged newest segment: what was acknowledged before the damage is kept, a
   await writeEverywhere(port, 8, random, written);
   await broker.kill();
 
-  const patients: Patient[] = [];
+  const damagedPartitions: DamagedPartition[] = [];
   for (const topic of damageKinds) {
     for (let partition = 0; partition < partitionsPerKind; partition++) {
       const segment = await newestSegment(dataDir, topic, partition);
       const chosen = topic === 'flipped' ? chosenDamages[partition] : undefined;
       const damaged = chosen?.(segment) ?? damages[topic](segment.bytes, random);
       await writeFile(segment.path, damaged);
-      patients.push({ topic, partition, segment, damaged, position: firstDifference(segment.bytes, damaged) });
+      damagedPartitions.push({ topic, partition, segment, damaged, position: firstDifference(segment.bytes, damaged) });
     }
   }
 
   broker = await start();
   const outcomes = { kept: 0, elected: 0, refused: 0, later: 0 };
-  const untouched = new Set<Patient>();
-  for (const patient of patients) {
-    const { topic, partition, segment, damaged, position } = patient;
-    const expected = prognosis(patient);
+  const untouched = new Set<DamagedPartition>();
+  for (const damagedPartition of damagedPartitions) {
+    const { topic, partition, segment, damaged, position } = damagedPartition;
+    const expected = prognosis(damagedPartition);
     outcomes[expected.kind]++;
     const where = `TEST_SEED=${seed} ${topic}-${partition} at byte ${position}, ${segment.durableBytes} of ${segment.bytes.length} durable, batches end at ${segment.batchEnds}; the broker's last lines: ${broker.stderr().slice(-2000)}`;
     const batches = written.get(`${topic}/${partition}`) ?? [];
@@ -225,7 +225,7 @@ it('a damaged newest segment: what was acknowledged before the damage is kept, a
       expect(valuesOf((await readPartition(port, topic, partition)).records)).toEqual(batches.flat());
       continue;
     }
-    untouched.add(patient);
+    untouched.add(damagedPartition);
     expect(await refusal(readPartition(port, topic, partition)), where).toBe('KAFKA_STORAGE_ERROR');
     // Log lines leave a little after answers do.
     const naming = `${segment.path} is damaged at byte ${expected.atByte}:`;
@@ -234,7 +234,7 @@ it('a damaged newest segment: what was acknowledged before the damage is kept, a
       expect(await refusal(produceOne(port, topic, partition, 'after')), where).toBe('KAFKA_STORAGE_ERROR');
       expect((await readFile(segment.path)).equals(damaged), where).toBe(true);
     } else {
-      await expectNothingWrong(port, patient, batches.flat(), where);
+      await expectNothingWrong(port, damagedPartition, batches.flat(), where);
     }
   }
   expect(valuesOf((await readPartition(port, 'healthy', 0)).records)).toEqual(written.get('healthy/0')?.flat());
@@ -254,5 +254,5 @@ it('a damaged newest segment: what was acknowledged before the damage is kept, a
     const { records } = await readPartition(port, topic, Number(partition));
     expect(valuesOf(records), `TEST_SEED=${seed} ${name}`).toEqual(batches.flat());
   }
-  console.info(`${patients.length} damaged partitions: ${JSON.stringify(outcomes)}`);
+  console.info(`${damagedPartitions.length} damaged partitions: ${JSON.stringify(outcomes)}`);
 });

@@ -1,17 +1,17 @@
 import { connect } from '@streambus/client';
-import { makeTemporaryFolder } from '@streambus-testing/harness';
+import { makeTemporaryDirectory } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
 import { expectQueue, expectVersion7, openSample, restoreSample, valuesOf } from './support/backup-samples.ts';
 
 it('version-7 opens whole: three killed brokers with journals, remote storage, schemas and delayed records', async () => {
-  await using folder = await makeTemporaryFolder();
-  await using brokers = await openSample('version-7', folder.path);
+  await using directory = await makeTemporaryDirectory();
+  await using brokers = await openSample('version-7', directory.path);
   await expectVersion7(brokers);
 });
 
 it('version-8 opens whole, with its queue and the records that only its journals have', async () => {
-  await using folder = await makeTemporaryFolder();
-  await using brokers = await openSample('version-8', folder.path);
+  await using directory = await makeTemporaryDirectory();
+  await using brokers = await openSample('version-8', directory.path);
   await using cluster = connect(brokers.bootstrap);
   await expectVersion7(brokers);
   await expectQueue(cluster);
@@ -20,8 +20,8 @@ it('version-8 opens whole, with its queue and the records that only its journals
 
 // The brokers were killed before they had backed up `journal-only`.
 it('the backup of version-8 restores whole', async () => {
-  await using folder = await makeTemporaryFolder();
-  await using broker = await restoreSample('version-8', folder.path);
+  await using directory = await makeTemporaryDirectory();
+  await using broker = await restoreSample('version-8', directory.path);
   await using cluster = connect(broker.bootstrap);
   await expectVersion7(broker);
   await expectQueue(cluster);

@@ -1,5 +1,5 @@
 import { connect } from '@streambus/client';
-import { makeTemporaryFolder, runStreambus, startBrokerProcesses } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, runStreambus, startBrokerProcesses } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
 import { createTopic } from '../src/wire-calls.ts';
 
@@ -27,9 +27,9 @@ interface Arrival {
 it.each([-2, -1, 1])(
   'schedules and delayed records keep their times with a broker whose clock is %i hours off',
   async (hours) => {
-    await using folder = await makeTemporaryFolder();
+    await using directory = await makeTemporaryDirectory();
     await using brokers = await startBrokerProcesses({
-      dataDir: folder.path,
+      dataDir: directory.path,
       nodeOptions: (id) => (id === 2 ? clockOff(hours * 60 * minuteMs) : []),
     });
     await createTopic(brokers.of(1).port, topic, partitions, {

@@ -1,7 +1,7 @@
 import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { connect } from '@streambus/client';
-import { makeTemporaryFolder, startBrokerProcesses } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, startBrokerProcesses } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
 import { createTopic } from '../src/wire-calls.ts';
 import { mayMount, mountSmallDisk, takeAllSpace } from './support/small-disk.ts';
@@ -17,11 +17,11 @@ it.skipIf(!mayMount).each([
 ])(
   `records that are due while the disk of %i broker, %s, is full arrive once${mayMount ? '' : ' (skipped: file systems cannot be mounted here)'}`,
   async (count) => {
-    await using folder = await makeTemporaryFolder();
-    await using disk = await mountSmallDisk(join(folder.path, 'broker-1'), diskBytes);
+    await using directory = await makeTemporaryDirectory();
+    await using disk = await mountSmallDisk(join(directory.path, 'broker-1'), diskBytes);
     const ballast = join(disk.path, 'ballast');
     await writeFile(ballast, Buffer.alloc(diskBytes / 2));
-    await using brokers = await startBrokerProcesses({ dataDir: folder.path, count });
+    await using brokers = await startBrokerProcesses({ dataDir: directory.path, count });
     const configs = { 'streambus.delay.enable': 'true' };
     await createTopic(brokers.of(count).port, topic, partitions, { replicationFactor: count, configs });
     await using cluster = connect(brokers.bootstrap);

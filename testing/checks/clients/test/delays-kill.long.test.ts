@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect, type OutgoingRecord } from '@streambus/client';
 import { apis, batchIsControl, batchLastOffset, decodeRecords, nextBatch } from '@streambus/kafka';
-import { type BrokerProcesses, makeTemporaryFolder, startBrokerProcesses } from '@streambus-testing/harness';
+import { type BrokerProcesses, makeTemporaryDirectory, startBrokerProcesses } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
 import { createTopic } from '../src/wire-calls.ts';
 import { withWireConnection } from '../src/wire-connection.ts';
@@ -85,8 +85,8 @@ async function countWaiting(brokers: BrokerProcesses): Promise<number> {
 }
 
 it('delayed records arrive once and not early while three brokers are killed again and again', async () => {
-  await using folder = await makeTemporaryFolder();
-  await using brokers = await startBrokerProcesses({ dataDir: folder.path });
+  await using directory = await makeTemporaryDirectory();
+  await using brokers = await startBrokerProcesses({ dataDir: directory.path });
   await createTopic(brokers.of(1).port, topic, partitions, {
     replicationFactor: 3,
     configs: {

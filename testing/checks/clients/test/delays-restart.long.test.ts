@@ -3,7 +3,7 @@ import { apis } from '@streambus/kafka';
 import {
   type BrokerProcesses,
   fileHeavySettings,
-  makeTemporaryFolder,
+  makeTemporaryDirectory,
   startBrokerProcesses,
 } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
@@ -38,9 +38,9 @@ async function valuesOf(brokers: BrokerProcesses, topic: string): Promise<string
 it.each([1, 3])(
   '%i brokers deliver what was sent before one was killed, and nothing of a deleted topic',
   async (count) => {
-    await using folder = await makeTemporaryFolder();
+    await using directory = await makeTemporaryDirectory();
     const variation = count > 1 ? { firstId: 0, linkDelayMs: 10, settings: fileHeavySettings } : {};
-    await using brokers = await startBrokerProcesses({ dataDir: folder.path, count, ...variation });
+    await using brokers = await startBrokerProcesses({ dataDir: directory.path, count, ...variation });
     await using cluster = connect(brokers.bootstrap);
     await create(brokers, 1, 'committed');
     await create(brokers, 1, 'deleted');

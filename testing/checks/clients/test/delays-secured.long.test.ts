@@ -3,29 +3,29 @@ import { join } from 'node:path';
 import { connect } from '@streambus/client';
 import {
   type BrokerProcesses,
-  makeTemporaryFolder,
+  makeTemporaryDirectory,
   ownBinary,
   runProgram,
   startBrokerProcesses,
-  type TemporaryFolder,
+  type TemporaryDirectory,
 } from '@streambus-testing/harness';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 
 const partitions = 6;
 
-let folder: TemporaryFolder;
+let directory: TemporaryDirectory;
 let brokers: BrokerProcesses;
 
-const passwordFile = (user: string): string => join(folder.path, `${user}.password`);
+const passwordFile = (user: string): string => join(directory.path, `${user}.password`);
 
 beforeAll(async () => {
-  folder = await makeTemporaryFolder();
+  directory = await makeTemporaryDirectory();
   for (const user of ['admin', 'alice', 'bob']) {
     await writeFile(passwordFile(user), `${user}-secret`);
     await chmod(passwordFile(user), 0o600);
   }
   brokers = await startBrokerProcesses({
-    dataDir: folder.path,
+    dataDir: directory.path,
     settings: ['admin.user=admin', `admin.password.file=${passwordFile('admin')}`, 'quota.window.num=2'],
     ownSettings: (_id, port) => [`listeners=SASL_PLAINTEXT://127.0.0.1:${port}`],
   });
@@ -38,7 +38,7 @@ beforeAll(async () => {
 
 afterAll(async () => {
   await brokers?.[Symbol.asyncDispose]();
-  await folder?.[Symbol.asyncDispose]();
+  await directory?.[Symbol.asyncDispose]();
 });
 
 /** Runs `streambus` as a user. */

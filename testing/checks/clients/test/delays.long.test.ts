@@ -85,8 +85,8 @@ describe('records that are due later', () => {
       ];
       const topicData = [{ name: topic, partitionData: [{ index: 0, records }] }];
       return withWireConnection(broker.kafkaAddress.port, async (connection) => {
-        const answer = await connection.call(apis.produce, 9, { acks: -1, timeoutMs: 30_000, topicData });
-        return answer.responses[0]?.partitionResponses[0];
+        const response = await connection.call(apis.produce, 9, { acks: -1, timeoutMs: 30_000, topicData });
+        return response.responses[0]?.partitionResponses[0];
       });
     };
     const refused = (message: string) => ({
@@ -115,8 +115,8 @@ describe('records that are due later', () => {
         const codec = await createCompression().load('gzip');
         const batch = encodeRecordBatch(records, { timestamp: Date.now(), codec });
         const topicData = [{ name: topic, partitionData: [{ index: 0, records: [batch] }] }];
-        const answer = await connection.call(apis.produce, 9, { acks: -1, timeoutMs: 120_000, topicData });
-        return answer.responses[0]?.partitionResponses[0];
+        const response = await connection.call(apis.produce, 9, { acks: -1, timeoutMs: 120_000, topicData });
+        return response.responses[0]?.partitionResponses[0];
       });
     const headers = [{ key: 'streambus.delay-ms', value: '10' }];
     const small = Array.from({ length: 40_000 }, (_, index) => ({ value: String(index), headers }));

@@ -2,31 +2,31 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import {
   type BrokerProcess,
-  makeTemporaryFolder,
+  makeTemporaryDirectory,
   startBrokerProcess,
-  type TemporaryFolder,
+  type TemporaryDirectory,
 } from '@streambus-testing/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { hasKcat, kcat, runScript } from '../src/index.ts';
 
-const packageFolder = fileURLToPath(new URL('..', import.meta.url));
+const packageDirectory = fileURLToPath(new URL('..', import.meta.url));
 
-let folder: TemporaryFolder;
+let directory: TemporaryDirectory;
 let broker: BrokerProcess;
 
 beforeAll(async () => {
-  folder = await makeTemporaryFolder();
-  broker = await startBrokerProcess({ command: 'dev', dataDir: `${folder.path}/data` });
+  directory = await makeTemporaryDirectory();
+  broker = await startBrokerProcess({ command: 'dev', dataDir: `${directory.path}/data` });
 });
 
 afterAll(async () => {
   await broker?.kill();
-  await folder?.[Symbol.asyncDispose]();
+  await directory?.[Symbol.asyncDispose]();
 });
 
 /** A block of code from the README of a client, with its example's address replaced by the broker's and nothing else. */
 async function readmeExample(client: string, heading: string, address: RegExp): Promise<string> {
-  const readme = await readFile(`${packageFolder}/node_modules/${client}/README.md`, 'utf8');
+  const readme = await readFile(`${packageDirectory}/node_modules/${client}/README.md`, 'utf8');
   const code = /```\w+\n([\s\S]*?)```/.exec(readme.slice(readme.indexOf(heading)))?.[1];
   if (code === undefined) throw new Error(`the README of ${client} has no example under ${heading}`);
   expect(code).toMatch(address);
@@ -38,7 +38,7 @@ async function scriptOf(
   code: string,
   extension: string,
 ): Promise<{ readonly url: URL; [Symbol.asyncDispose](): Promise<void> }> {
-  const place = await mkdtemp(`${packageFolder}/test/example-`);
+  const place = await mkdtemp(`${packageDirectory}/test/example-`);
   await writeFile(`${place}/example.${extension}`, code);
   return {
     url: new URL(`file://${place}/example.${extension}`),

@@ -1,4 +1,4 @@
-import { makeTemporaryFolder, startBrokerProcess } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, startBrokerProcess } from '@streambus-testing/harness';
 import { Kafka, logLevel } from 'kafkajs';
 import { expect, it, vi } from 'vitest';
 
@@ -15,10 +15,10 @@ const messages = Array.from({ length: 64 }, () => ({ value: 'x'.repeat(15_000) }
 const sends = 100;
 
 it('a broker that takes 100 MB does not stop for a full collection every few of them', async () => {
-  await using folder = await makeTemporaryFolder();
+  await using directory = await makeTemporaryDirectory();
   await using broker = await startBrokerProcess({
     command: 'dev',
-    dataDir: folder.path,
+    dataDir: directory.path,
     nodeOptions: [`--import=data:text/javascript,${encodeURIComponent(counting)}`],
   });
   const producer = new Kafka({ brokers: [broker.bootstrap], logLevel: logLevel.NOTHING }).producer();

@@ -1,23 +1,23 @@
 import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { makeTemporaryFolder, startBrokerProcesses } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, startBrokerProcesses } from '@streambus-testing/harness';
 import { Kafka, logLevel } from 'kafkajs';
 import { expect, it, vi } from 'vitest';
 import { createTopic, leaderOf, readPartition } from '../src/wire-calls.ts';
 import { mayMount, mountSmallDisk, takeAllSpace } from './support/small-disk.ts';
 
 const topic = 'orders';
-const patience = { timeout: 120_000, interval: 50 };
+const waitOptions = { timeout: 120_000, interval: 50 };
 const diskBytes = 16 * 1024 * 1024;
 
 it.skipIf(!mayMount)(
   `one of three disks is full${mayMount ? '' : ' (skipped: file systems cannot be mounted here)'}: others lead at once, a kafkajs application notices nothing, and the broker is in sync again when there is room`,
   async () => {
-    await using folder = await makeTemporaryFolder();
-    await using disk = await mountSmallDisk(join(folder.path, 'broker-1'), diskBytes);
+    await using directory = await makeTemporaryDirectory();
+    await using disk = await mountSmallDisk(join(directory.path, 'broker-1'), diskBytes);
     const ballast = join(disk.path, 'ballast');
     await writeFile(ballast, Buffer.alloc(diskBytes / 2));
-    await using brokers = await startBrokerProcesses({ dataDir: folder.path });
+    await using brokers = await startBrokerProcesses({ dataDir: directory.path });
     const { port } = brokers.of(2);
     // So many that the broker with the small disk leads some.
     const partitionCount = 3;
@@ -52,7 +52,7 @@ it.skipIf(!mayMount)(
     };
     expect(await underReplicated()).toBeGreaterThanOrEqual(partitionCount);
     await rm(ballast);
-    await vi.waitFor(async () => expect(await underReplicated()).toBe(0), patience);
+    await vi.waitFor(async () => expect(await underReplicated()).toBe(0), waitOptions);
     await send(5);
     for (const [partition, count] of sent.entries()) {
       const expected = Array.from({ length: count }, (_, number) => number);
@@ -64,7 +64,7 @@ it.skipIf(!mayMount)(
           partition,
         );
         expect(records.map(({ value }) => Number(value))).toEqual(expected);
-      }, patience);
+      }, waitOptions);
     }
   },
 );

@@ -1,7 +1,7 @@
 import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { errorCodes, errorTable } from '@streambus/kafka';
-import { makeTemporaryFolder, startBrokerProcess } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, startBrokerProcess } from '@streambus-testing/harness';
 import { expect, it, vi } from 'vitest';
 import {
   createTopic,
@@ -20,8 +20,8 @@ const batchValues = Array.from({ length: 64 }, () => 'z'.repeat(1000));
 it.skipIf(!mayMount)(
   `a full disk${mayMount ? '' : ' (skipped: file systems cannot be mounted here)'}: writes are refused with a retriable error, reads go on, health says so, and with space again nothing that was acknowledged is missing`,
   async () => {
-    await using folder = await makeTemporaryFolder();
-    await using mounted = await mountSmallDisk(join(folder.path, 'disk'), diskBytes);
+    await using directory = await makeTemporaryDirectory();
+    await using mounted = await mountSmallDisk(join(directory.path, 'disk'), diskBytes);
     const disk = mounted.path;
     await using stack = new AsyncDisposableStack();
     const ballast = join(disk, 'ballast');

@@ -1,4 +1,4 @@
-import { type BrokerProcess, freePort, makeTemporaryFolder, startBrokerProcess } from '@streambus-testing/harness';
+import { type BrokerProcess, freePort, makeTemporaryDirectory, startBrokerProcess } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
 import { hasKcat, runScript, type ScriptProcess } from '../src/index.ts';
 import { killWhileStarting } from '../src/killed-start.ts';
@@ -36,8 +36,8 @@ it('a broker that is killed at random moments keeps every acknowledged record, i
 }, async () => {
   const seed = seedOfThisRun();
   const random = createSeededRandom(seed);
-  await using folder = await makeTemporaryFolder();
-  const dataDir = `${folder.path}/data`;
+  await using directory = await makeTemporaryDirectory();
+  const dataDir = `${directory.path}/data`;
   const port = await freePort();
   const place = { port, topic, partitionCount };
   const start = (): Promise<BrokerProcess> => startBrokerProcess({ dataDir, kafkaPort: port, settings });

@@ -1,4 +1,4 @@
-import { type BrokerProcess, freePort, makeTemporaryFolder, startBrokerProcess } from '@streambus-testing/harness';
+import { type BrokerProcess, freePort, makeTemporaryDirectory, startBrokerProcess } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
 import { createTopic } from '../src/wire-calls.ts';
 import { type Acknowledged, expectAllStored, startWriter } from './support/writers.ts';
@@ -7,8 +7,8 @@ const settings = ['offsets.topic.num.partitions=1', 'log.format=json'];
 const recoveryLine = 'recovered a log from its last checkpoint';
 
 it('SIGTERM under load: exit 0, nothing acknowledged is lost, and the next start has nothing to recover; after a kill it has', async () => {
-  await using folder = await makeTemporaryFolder();
-  const dataDir = `${folder.path}/data`;
+  await using directory = await makeTemporaryDirectory();
+  const dataDir = `${directory.path}/data`;
   const port = await freePort();
   const place = { port, topic: 'orders', partitionCount: 3 };
   // A broker that waited for these clients to disconnect would outlast the test.

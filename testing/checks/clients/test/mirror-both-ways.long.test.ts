@@ -3,8 +3,8 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import {
   expectSameBatches,
   type MirroredClusters,
-  patience,
   startMirroredClusters,
+  waitOptions,
 } from './support/mirrored-clusters.ts';
 
 let clusters: MirroredClusters;
@@ -44,7 +44,7 @@ it('two clusters that mirror each other copy each topic once, and none comes bac
   await there('topics', 'delete', 'eastern', '--yes');
   // The other cluster compares the topics every 5 seconds.
   await expect
-    .poll(() => here('mirror', 'status', 'east'), patience)
+    .poll(() => here('mirror', 'status', 'east'), waitOptions)
     .toContain('eastern no longer exists in the source');
   await there('topics', 'create', 'later', '--partitions', '1');
   await send(source.bootstrap, 'later', 'third');
@@ -73,8 +73,8 @@ it('a topic that two mirrors name is copied by one of them, and the other one sa
   await expectSameBatches(source.bootstrap, target.bootstrap, 'shared', [0]);
   const statuses = async (): Promise<string> =>
     `${await here('mirror', 'status', 'one')}${await here('mirror', 'status', 'two')}`;
-  await expect.poll(statuses, patience).toMatch(/shared is copied by the mirror (one|two)/);
-  await expect.poll(statuses, patience).toMatch(/first +1 +complete/);
+  await expect.poll(statuses, waitOptions).toMatch(/shared is copied by the mirror (one|two)/);
+  await expect.poll(statuses, waitOptions).toMatch(/first +1 +complete/);
   expect(await mirror('create', 'three', '--topics', 'first')).toContain('first is copied by the mirror one');
   expect(await mirror('alter', 'two', '--topics', '*shared,first')).toContain('first is copied by the mirror one');
   expect(await here('consume', 'shared', '--from-beginning', '--exit-on-end')).toBe('once\n');

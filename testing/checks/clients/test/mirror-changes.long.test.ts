@@ -3,8 +3,8 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import {
   expectSameBatches,
   type MirroredClusters,
-  patience,
   startMirroredClusters,
+  waitOptions,
 } from './support/mirrored-clusters.ts';
 
 let clusters: MirroredClusters;
@@ -35,7 +35,7 @@ it('a paused mirror copies nothing, also after the loss of a broker, and continu
   expect(await here('mirror', 'pause', 'resting')).toContain('paused mirror resting');
   await withoutBroker(1, async () => {
     await sendAll('paused', 3, 'second');
-    await expect.poll(() => status('resting'), patience).toMatch(/^resting: paused.*\n.*\npaused +3 +paused/);
+    await expect.poll(() => status('resting'), waitOptions).toMatch(/^resting: paused.*\n.*\npaused +3 +paused/);
   });
   const consumed = await here('consume', 'paused', '--from-beginning', '--exit-on-end');
   expect(consumed.trim().split('\n').sort()).toEqual(['first', 'first', 'first']);
@@ -77,7 +77,7 @@ it('a topic that is created again is not mixed with the one before', async () =>
     await there('topics', 'create', 'again', '--partitions', '1');
     await sendAll('again', 1, 'new');
     await sendAll('again', 1, 'newer');
-    await expect.poll(() => status('repeating'), patience).toContain('again was deleted and created again');
+    await expect.poll(() => status('repeating'), waitOptions).toContain('again was deleted and created again');
   });
   expect(await here('consume', 'again', '--from-beginning', '--exit-on-end')).toBe('old\n');
   // Deleted here, it comes back with the records of the new one.

@@ -1,19 +1,19 @@
 import { connect } from '@streambus/client';
 import {
-  makeTemporaryFolder,
+  makeTemporaryDirectory,
   startBrokerProcess,
   startBrokerProcesses,
   streambusOutput,
 } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
-import { patience } from './support/mirrored-clusters.ts';
+import { waitOptions } from './support/mirrored-clusters.ts';
 
 const partitionCount = 6;
 
 it('a mirror survives the loss of its brokers, and stops after the loss of the other cluster', async () => {
-  await using folder = await makeTemporaryFolder();
-  await using source = await startBrokerProcess({ dataDir: `${folder.path}/source` });
-  await using target = await startBrokerProcesses({ dataDir: folder.path });
+  await using directory = await makeTemporaryDirectory();
+  await using source = await startBrokerProcess({ dataDir: `${directory.path}/source` });
+  await using target = await startBrokerProcesses({ dataDir: directory.path });
   await streambusOutput(source.bootstrap, 'topics', 'create', 'orders', '--partitions', String(partitionCount));
   await streambusOutput(source.bootstrap, 'topics', 'create', 'others', '--partitions', '994');
   const client = connect(source.bootstrap, { timeoutMs: 2000 });
@@ -36,14 +36,14 @@ it('a mirror survives the loss of its brokers, and stops after the loss of the o
   const created = await mirror('create', 'old', '--from', source.bootstrap, '--topics', '*');
   expect(created).toContain('created mirror old');
   const status = () => mirror('status');
-  await expect.poll(status, patience).toMatch(/others +994 +complete/);
+  await expect.poll(status, waitOptions).toMatch(/others +994 +complete/);
   for (const id of target.ids) {
     await target.of(id).kill();
     const before = sent;
-    await expect.poll(() => sent, patience).toBeGreaterThan(before + 20);
+    await expect.poll(() => sent, waitOptions).toBeGreaterThan(before + 20);
     await target.start(id);
   }
-  await expect.poll(status, patience).toMatch(/others +994 +complete/);
+  await expect.poll(status, waitOptions).toMatch(/others +994 +complete/);
   await source.kill();
   await producing;
   const startedMs = Date.now();

@@ -1,12 +1,12 @@
 import { connect } from '@streambus/client';
 import {
-  makeTemporaryFolder,
+  makeTemporaryDirectory,
   startBrokerProcess,
   startBrokerProcesses,
   streambusOutput,
 } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
-import { expectSameBatches, patience } from './support/mirrored-clusters.ts';
+import { expectSameBatches, waitOptions } from './support/mirrored-clusters.ts';
 
 const partitions = [0, 1, 2];
 
@@ -25,9 +25,9 @@ async function read(bootstrap: string, count: number): Promise<readonly string[]
 }
 
 it('the old cluster follows the new one, without what was never copied, and takes over again', async () => {
-  await using folder = await makeTemporaryFolder();
-  await using old = await startBrokerProcesses({ dataDir: folder.path });
-  await using next = await startBrokerProcess({ dataDir: `${folder.path}/next` });
+  await using directory = await makeTemporaryDirectory();
+  await using old = await startBrokerProcesses({ dataDir: directory.path });
+  await using next = await startBrokerProcess({ dataDir: `${directory.path}/next` });
   const onOld = (...args: readonly string[]): Promise<string> => streambusOutput(old.bootstrap, ...args);
   const onNew = (...args: readonly string[]): Promise<string> => streambusOutput(next.bootstrap, ...args);
   await onOld('topics', 'create', 'orders', '--partitions', '3', '--replicas', '3');
@@ -36,7 +36,7 @@ it('the old cluster follows the new one, without what was never copied, and take
   await sendAll(old.bootstrap, 'copied too');
   await onNew('mirror', 'create', 'old', '--from', old.bootstrap, '--topics', '*', '--groups', '*');
   await expectSameBatches(old.bootstrap, next.bootstrap, 'orders', partitions);
-  await expect.poll(() => onNew('groups', 'describe', 'kitchen'), patience).toMatch(/orders-2 .*1/);
+  await expect.poll(() => onNew('groups', 'describe', 'kitchen'), waitOptions).toMatch(/orders-2 .*1/);
 
   // The link is cut, and then the old cluster is lost.
   await onNew('mirror', 'pause', 'old');
@@ -51,12 +51,14 @@ it('the old cluster follows the new one, without what was never copied, and take
 
   await Promise.all(old.ids.map((id) => old.start(id)));
   const back = ['mirror', 'create', 'back', '--from', next.bootstrap, '--topics', 'orders', '--groups', '*'];
-  await expect.poll(() => onOld(...back), patience).toContain('remove 3 offsets that were never copied: orders-0 from');
+  await expect
+    .poll(() => onOld(...back), waitOptions)
+    .toContain('remove 3 offsets that were never copied: orders-0 from');
   expect(await onOld(...back, '--truncate')).toContain('created mirror back');
   await old.of(2).kill();
   await expectSameBatches(next.bootstrap, old.bootstrap, 'orders', partitions);
   await old.start(2);
-  await expect.poll(() => onOld('mirror', 'status'), patience).toMatch(/orders +3 +complete +0/);
+  await expect.poll(() => onOld('mirror', 'status'), waitOptions).toMatch(/orders +3 +complete +0/);
 
   // Whichever broker leads has the records of the new cluster.
   await old.of(1).kill();

@@ -1,13 +1,13 @@
 import { connect } from '@streambus/client';
 import {
   freePort,
-  makeTemporaryFolder,
+  makeTemporaryDirectory,
   startBrokerProcess,
   startBrokerProcesses,
   streambusOutput,
 } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
-import { patience } from './support/mirrored-clusters.ts';
+import { waitOptions } from './support/mirrored-clusters.ts';
 import { startTcpProxy } from './support/tcp-proxy.ts';
 
 const delayMs = 150;
@@ -20,17 +20,17 @@ async function committedValues(bootstrap: string, topic: string): Promise<readon
 }
 
 it('a mirror stops with round trips of 300 ms, and a new leader commits what the lost source committed', async () => {
-  await using folder = await makeTemporaryFolder();
+  await using directory = await makeTemporaryDirectory();
   const kafkaPort = await freePort();
   using link = await startTcpProxy(kafkaPort, { delayMs });
   const from = `127.0.0.1:${link.port}`;
   await using source = await startBrokerProcess({
-    dataDir: `${folder.path}/source`,
+    dataDir: `${directory.path}/source`,
     kafkaPort,
     settings: [`kafka.advertise=${from}`],
   });
   await using target = await startBrokerProcesses({
-    dataDir: folder.path,
+    dataDir: directory.path,
     linkDelayMs: delayMs,
     settings: ['default.replication.factor=3', 'offsets.topic.num.partitions=3'],
   });
@@ -58,14 +58,14 @@ it('a mirror stops with round trips of 300 ms, and a new leader commits what the
   });
 
   expect(await mirror('create', 'far', '--from', from, '--topics', '*', '--groups', '*')).toContain('created');
-  await expect.poll(() => mirror('status'), patience).toMatch(/payments-0: offsets 1 to \d+ are not copied/);
+  await expect.poll(() => mirror('status'), waitOptions).toMatch(/payments-0: offsets 1 to \d+ are not copied/);
   expect(await mirror('stop', 'far', '--topics', 'orders')).toContain('all records were copied');
   expect(await here.admin.groupOffsets('kitchen')).toMatchObject([{ offset: 2 }]);
 
   const payments = (await here.admin.topics()).find(({ name }) => name === 'payments');
   await source.kill();
   await target.of(payments?.partitions[0]?.leader ?? -1).kill();
-  await expect.poll(() => mirror('stop', 'far', '--accept-loss'), patience).toContain('stopped 1 of 1 partitions');
+  await expect.poll(() => mirror('stop', 'far', '--accept-loss'), waitOptions).toContain('stopped 1 of 1 partitions');
   expect(await committedValues(target.bootstrap, 'payments')).toEqual(['committed']);
   void there.close({ timeoutMs: 1 }).catch(() => {});
 }, 600_000);

@@ -1,27 +1,27 @@
 import { connect } from '@streambus/client';
 import {
   buildRelease,
-  makeTemporaryFolder,
+  makeTemporaryDirectory,
   skipMissing,
   startBrokerProcess,
   startBrokerProcesses,
   streambusOutput,
 } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
-import { expectSameBatches, patience } from './support/mirrored-clusters.ts';
+import { expectSameBatches, waitOptions } from './support/mirrored-clusters.ts';
 
 it('a mirror is refused until the last broker is upgraded', async (context) => {
   // The last release without mirrors.
   const previous = await buildRelease('8f72f70e').catch((thrown: unknown) => skipMissing(context, thrown));
-  await using folder = await makeTemporaryFolder();
-  await using source = await startBrokerProcess({ dataDir: `${folder.path}/source` });
+  await using directory = await makeTemporaryDirectory();
+  await using source = await startBrokerProcess({ dataDir: `${directory.path}/source` });
   await streambusOutput(source.bootstrap, 'topics', 'create', 'orders', '--partitions', '1');
   const client = connect(source.bootstrap);
   await client.send('orders', { value: 'coffee' });
   await client.close();
   const upgraded = new Set<number>();
   await using cluster = await startBrokerProcesses({
-    dataDir: folder.path,
+    dataDir: directory.path,
     binary: (id) => (upgraded.has(id) ? undefined : previous),
   });
   const create = (bootstrap: string): Promise<string> =>
@@ -33,6 +33,6 @@ it('a mirror is refused until the last broker is upgraded', async (context) => {
     upgraded.add(id);
     await cluster.start(id);
   }
-  await expect.poll(() => create(cluster.bootstrap), patience).toContain('created mirror old');
+  await expect.poll(() => create(cluster.bootstrap), waitOptions).toContain('created mirror old');
   await expectSameBatches(source.bootstrap, cluster.bootstrap, 'orders', [0]);
 }, 600_000);

@@ -14,14 +14,14 @@ async function programsOf(page: string): Promise<string[]> {
 
 /** Runs a program on a broker until it prints a line. */
 async function expectLine(program: string, { bootstrap }: RunningBroker, line: string): Promise<void> {
-  const folder = await mkdtemp(join(here, 'guide-'));
+  const directory = await mkdtemp(join(here, 'guide-'));
   try {
-    const file = join(folder, 'program.mjs');
+    const file = join(directory, 'program.mjs');
     await writeFile(file, program.replaceAll('localhost:9092', bootstrap));
     await using running = startLineProcess(process.execPath, ['--conditions=@streambus/source', file]);
     await running.until(line, (lines) => lines.includes(line), 120_000);
   } finally {
-    await rm(folder, { recursive: true, force: true });
+    await rm(directory, { recursive: true, force: true });
   }
 }
 

@@ -3,7 +3,7 @@ import {
   type BrokerProcesses,
   buildRelease,
   ignoreKafkajsTimerWarning,
-  makeTemporaryFolder,
+  makeTemporaryDirectory,
   ownBinary,
   releases,
   runProgram,
@@ -15,7 +15,7 @@ import { leaderOf, readPartition } from '../src/wire-calls.ts';
 import { expectRollingUpgrade } from './support/rolling-upgrade.ts';
 import { UpgradeLoad } from './support/upgrade-load.ts';
 
-const patience = { timeout: 120_000, interval: 500 };
+const waitOptions = { timeout: 120_000, interval: 500 };
 
 beforeAll(ignoreKafkajsTimerWarning);
 
@@ -30,13 +30,13 @@ it('an upgrade that holds the metadata level is rolled back under load and after
 }, async (context) => {
   // It has remote storage, and a lower metadata level than this version.
   const previous = await buildRelease('caf1b635').catch((thrown: unknown) => skipMissing(context, thrown));
-  await using folder = await makeTemporaryFolder();
-  const location = `file:${folder.path}/bucket`;
+  await using directory = await makeTemporaryDirectory();
+  const location = `file:${directory.path}/bucket`;
   const remote = 'remote.log.storage.system.enable=true';
-  await mkdir(`${folder.path}/bucket`);
+  await mkdir(`${directory.path}/bucket`);
   const upgraded = new Set<number>();
   await using cluster = await startBrokerProcesses({
-    dataDir: folder.path,
+    dataDir: directory.path,
     settings: [
       remote,
       `backup.location=${location}`,
@@ -56,7 +56,7 @@ it('an upgrade that holds the metadata level is rolled back under load and after
     upgraded[to === 'new' ? 'add' : 'delete'](id);
     await cluster.start(id);
     await expect
-      .poll(async () => (await fetch(`${cluster.of(id).adminUrl}/health/cluster`)).status, patience)
+      .poll(async () => (await fetch(`${cluster.of(id).adminUrl}/health/cluster`)).status, waitOptions)
       .toBe(200);
     await load.progress();
   };
@@ -69,7 +69,7 @@ it('an upgrade that holds the metadata level is rolled back under load and after
   expect(await upgrade('finalize')).toMatchObject({ code: 1, stderr: expect.stringContaining('broker 2 supports') });
   for (const id of [2, 3]) await change(id, 'new');
   expect(await status()).toMatchObject({ state: 'ready', isHeld: true });
-  await expect.poll(() => localBytes(cluster), patience).toBeLessThan(100_000);
+  await expect.poll(() => localBytes(cluster), waitOptions).toBeLessThan(100_000);
 
   // The previous version recovers what the crash of this one has left.
   await change(2, 'previous', 'kill');
@@ -109,6 +109,6 @@ async function expectBackup(binary: string, cluster: BrokerProcesses, location: 
       const { code, stdout, stderr } = await run(binary, 'backup', ...args);
       return code === 0 ? 'succeeded' : `${stdout}${stderr}`;
     };
-    await expect.poll(outcome, patience).toBe('succeeded');
+    await expect.poll(outcome, waitOptions).toBe('succeeded');
   }
 }

@@ -86,10 +86,10 @@ it('the proxy of the README passes on APIs and versions that this package does n
   const client = connect(port, '127.0.0.1');
   // API 999 in version 99, correlation id 7, client id "me", and a body that nobody knows.
   client.write(Buffer.from('00000010 03e70063 00000007 0002 6d65 00abcdef'.replaceAll(' ', ''), 'hex'));
-  let answer = Buffer.alloc(0);
+  let response = Buffer.alloc(0);
   // The header and the body may arrive in two pieces.
-  while (answer.length < 12) answer = Buffer.concat([answer, ...((await once(client, 'data')) as Buffer[])]);
-  expect(answer.toString('hex')).toBe(`${'00000008'}${'00000007'}${Buffer.from('done').toString('hex')}`);
+  while (response.length < 12) response = Buffer.concat([response, ...((await once(client, 'data')) as Buffer[])]);
+  expect(response.toString('hex')).toBe(`${'00000008'}${'00000007'}${Buffer.from('done').toString('hex')}`);
   expect(readCommonRequestHeader(received[0] ?? expect.unreachable())).toMatchObject({
     apiKey: 999,
     apiVersion: 99,

@@ -1,5 +1,5 @@
 import { apis, encodeRecordBatch } from '@streambus/kafka';
-import { type BrokerProcess, makeTemporaryFolder, startBrokerProcess } from '@streambus-testing/harness';
+import { type BrokerProcess, makeTemporaryDirectory, startBrokerProcess } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
 import {
   type Client,
@@ -38,8 +38,8 @@ async function throttledSeconds(broker: BrokerProcess, quota: string): Promise<n
 const clients: readonly Client[] = [kafkajsClient, platformaticClient, ...(hasKcat ? [kcatClient] : [])];
 
 it.each(clients)('$name writes and reads everything, more slowly', async (client) => {
-  await using folder = await makeTemporaryFolder();
-  await using broker = await startBrokerProcess({ dataDir: folder.path, settings: shortBurst });
+  await using directory = await makeTemporaryDirectory();
+  await using broker = await startBrokerProcess({ dataDir: directory.path, settings: shortBurst });
   // All records fit one request and one answer, which have more than this: however slow the machine is, both are throttled.
   await limit(broker, { producer_byte_rate: 200_000, consumer_byte_rate: 200_000, request_percentage: 5 });
   const records = makeRecords(5000, 1);
@@ -52,8 +52,8 @@ it.each(clients)('$name writes and reads everything, more slowly', async (client
 });
 
 it('a member of a group keeps its session while it waits for longer than that lasts', async () => {
-  await using folder = await makeTemporaryFolder();
-  await using broker = await startBrokerProcess({ dataDir: folder.path, settings: shortBurst });
+  await using directory = await makeTemporaryDirectory();
+  await using broker = await startBrokerProcess({ dataDir: directory.path, settings: shortBurst });
   await createTopic(broker.port, 'orders', 1);
   const values = ['first', 'second', 'third'];
   await withWireConnection(broker.port, async (client) => {

@@ -1,10 +1,10 @@
 import { mkdir } from 'node:fs/promises';
 import { connect } from '@streambus/client';
-import { type BrokerProcesses, makeTemporaryFolder, startBrokerProcesses } from '@streambus-testing/harness';
+import { type BrokerProcesses, makeTemporaryDirectory, startBrokerProcesses } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
 import { hasKcat, kafkajsClient, kcatClient, platformaticClient, type TestRecord } from '../src/index.ts';
 
-const patience = { timeout: 120_000, interval: 200 };
+const waitOptions = { timeout: 120_000, interval: 200 };
 const readers = [kafkajsClient, platformaticClient, ...(hasKcat ? [kcatClient] : [])];
 const count = 10_000;
 
@@ -31,16 +31,16 @@ async function sizeOnDisks(brokers: BrokerProcesses): Promise<number> {
 it.each(places)(
   'a topic that is larger than the disks is read from %s by every client, and while brokers are killed',
   async (place) => {
-    await using folder = await makeTemporaryFolder();
-    await mkdir(`${folder.path}/bucket`);
+    await using directory = await makeTemporaryDirectory();
+    await mkdir(`${directory.path}/bucket`);
     const location =
-      place === 'a folder' ? `file:${folder.path}/bucket` : `s3://bucket/${Date.now()}?endpoint=${endpoint}`;
+      place === 'a folder' ? `file:${directory.path}/bucket` : `s3://bucket/${Date.now()}?endpoint=${endpoint}`;
     const settings = [
       ...[`backup.location=${location}`, 'backup.max.delay.ms=1000'],
       ...['remote.log.storage.system.enable=true', 'log.retention.check.interval.ms=200'],
     ];
     const environment = { AWS_ACCESS_KEY_ID: 'id', AWS_SECRET_ACCESS_KEY: 'secret' };
-    await using brokers = await startBrokerProcesses({ dataDir: folder.path, settings, environment });
+    await using brokers = await startBrokerProcesses({ dataDir: directory.path, settings, environment });
     const cluster = connect(brokers.bootstrap);
     const config = {
       'remote.storage.enable': 'true',
@@ -54,7 +54,7 @@ it.each(places)(
       const written = recordsOf(name);
       await kafkajsClient.write(brokers.of(1).bootstrap, 'events', 'none', written);
       // 2 MB for each replica were written.
-      await expect.poll(() => sizeOnDisks(brokers), patience).toBeLessThan(600_000);
+      await expect.poll(() => sizeOnDisks(brokers), waitOptions).toBeLessThan(600_000);
       for (const reader of readers) {
         expect(await reader.read(brokers.of(1).bootstrap, 'events', count), reader.name).toEqual(written);
       }

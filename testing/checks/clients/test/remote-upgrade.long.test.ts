@@ -3,13 +3,13 @@ import { connect } from '@streambus/client';
 import {
   type BrokerProcess,
   buildRelease,
-  makeTemporaryFolder,
+  makeTemporaryDirectory,
   skipMissing,
   startBrokerProcesses,
 } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
 
-const patience = { timeout: 120_000, interval: 200 };
+const waitOptions = { timeout: 120_000, interval: 200 };
 const config = {
   'remote.storage.enable': 'true',
   'segment.bytes': '50000',
@@ -28,15 +28,15 @@ async function create(broker: BrokerProcess, topic: string): Promise<string> {
 it('topics keep old records in the bucket once the last broker is upgraded, and are refused until then', async (context) => {
   // The last release without remote storage.
   const previous = await buildRelease('8f72f70e').catch((thrown: unknown) => skipMissing(context, thrown));
-  await using folder = await makeTemporaryFolder();
-  await mkdir(`${folder.path}/bucket`);
+  await using directory = await makeTemporaryDirectory();
+  await mkdir(`${directory.path}/bucket`);
   const upgraded = new Set<number>();
   const settings = [
-    ...[`backup.location=file:${folder.path}/bucket`, 'backup.max.delay.ms=1000'],
+    ...[`backup.location=file:${directory.path}/bucket`, 'backup.max.delay.ms=1000'],
     ...['remote.log.storage.system.enable=true', 'log.retention.check.interval.ms=200'],
   ];
   await using brokers = await startBrokerProcesses({
-    dataDir: folder.path,
+    dataDir: directory.path,
     settings: ['shutdown.timeout.ms=120000'],
     binary: (id) => (upgraded.has(id) ? undefined : previous),
     ownSettings: (id) => (upgraded.has(id) ? settings : []),
@@ -61,14 +61,14 @@ it('topics keep old records in the bucket once the last broker is upgraded, and 
     await brokers.start(id);
     await send('orders', 100);
   }
-  await expect.poll(() => create(brokers.of(1), 'events'), patience).toBe('created');
+  await expect.poll(() => create(brokers.of(1), 'events'), waitOptions).toBe('created');
   // A batch is never divided, and the newest segment stays.
   for (let part = 0; part < 40; part++) await send('events', 50);
   const onDisks = async (): Promise<number> => {
     const metrics = await (await fetch(`${brokers.of(1).adminUrl}/metrics`)).text();
     return Number(/^streambus_partition_size_bytes\{topic="events",partition="0"\} (\S+)$/m.exec(metrics)?.[1]);
   };
-  await expect.poll(onDisks, patience).toBeLessThan(300_000);
+  await expect.poll(onDisks, waitOptions).toBeLessThan(300_000);
   for (const [topic, values] of Object.entries(sent)) {
     const found: string[] = [];
     for await (const { value } of cluster.read(topic, { until: 'end' })) found.push(`${value}`);

@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { connect } from 'node:tls';
 import { createCertificateAuthority } from '@streambus-testing/certificates';
-import { freePort, makeTemporaryFolder, startBrokerProcesses } from '@streambus-testing/harness';
+import { freePort, makeTemporaryDirectory, startBrokerProcesses } from '@streambus-testing/harness';
 import { Kafka, logLevel, Partitioners } from 'kafkajs';
 import { expect, it } from 'vitest';
 
@@ -23,13 +23,13 @@ function serialAt(
 }
 
 it('three brokers with TLS everywhere get new certificates under load, and no client loses its connection', async () => {
-  await using folder = await makeTemporaryFolder();
-  const authority = createCertificateAuthority({ name: 'Cluster' });
-  const trustFile = `${folder.path}/authority.pem`;
-  await writeFile(trustFile, authority.certificate);
+  await using directory = await makeTemporaryDirectory();
+  const ca = createCertificateAuthority({ name: 'Cluster' });
+  const trustFile = `${directory.path}/authority.pem`;
+  await writeFile(trustFile, ca.certificate);
   const writeCertificate = async (id: number): Promise<void> => {
-    const { certificate, privateKey } = authority.issue({ names: ['127.0.0.1', `node-${id}`] });
-    await writeFile(`${folder.path}/broker-${id}.pem`, privateKey + certificate);
+    const { certificate, privateKey } = ca.issue({ names: ['127.0.0.1', `node-${id}`] });
+    await writeFile(`${directory.path}/broker-${id}.pem`, privateKey + certificate);
   };
   const ports = new Map<number, number>();
   for (const id of [1, 2, 3]) {
@@ -37,18 +37,18 @@ it('three brokers with TLS everywhere get new certificates under load, and no cl
     await writeCertificate(id);
   }
   await using cluster = await startBrokerProcesses({
-    dataDir: folder.path,
+    dataDir: directory.path,
     settings: [
       ...['peer.tls=required', 'ssl.client.auth=required', 'super.users=User:CN=app'],
       `ssl.truststore.location=${trustFile}`,
     ],
     ownSettings: (id) => [
       `listeners=SSL://127.0.0.1:${ports.get(id)}`,
-      `ssl.keystore.location=${folder.path}/broker-${id}.pem`,
+      `ssl.keystore.location=${directory.path}/broker-${id}.pem`,
     ],
   });
-  const { certificate: cert, privateKey: key } = authority.issue({ names: ['app'], roles: ['client'] });
-  const ssl = { ca: authority.certificate, cert, key };
+  const { certificate: cert, privateKey: key } = ca.issue({ names: ['app'], roles: ['client'] });
+  const ssl = { ca: ca.certificate, cert, key };
   const brokers = [...ports.values()].map((port) => `127.0.0.1:${port}`);
   const kafka = new Kafka({ brokers, ssl, logLevel: logLevel.NOTHING });
   const [producer, admin] = [kafka.producer({ createPartitioner: Partitioners.DefaultPartitioner }), kafka.admin()];

@@ -1,6 +1,6 @@
 import { connect } from '@streambus/client';
 import { apis } from '@streambus/kafka';
-import { makeTemporaryFolder, runProgram } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, runProgram } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
 import { withWireConnection } from '../src/wire-connection.ts';
 import {
@@ -36,14 +36,14 @@ async function start(dataDir: string, ...settings: readonly string[]) {
 }
 
 it('a backup of metadata level 12, without an identity, restores whole', async () => {
-  await using folder = await makeTemporaryFolder();
-  await using restored = await restoreSample('version-7', folder.path);
+  await using directory = await makeTemporaryDirectory();
+  await using restored = await restoreSample('version-7', directory.path);
   await expectVersion7(restored);
 });
 
 it('restored clusters keep their remote topics in one bucket, beside the cluster that they came from', async () => {
-  await using folder = await makeTemporaryFolder();
-  const location = await unpackWithBackup('version-7', folder.path);
+  await using directory = await makeTemporaryDirectory();
+  const location = await unpackWithBackup('version-7', directory.path);
   const settings = [
     `backup.location=${location}`,
     'backup.max.delay.ms=1000',
@@ -53,13 +53,21 @@ it('restored clusters keep their remote topics in one bucket, beside the cluster
   ];
   const verify = (clusterId: string) =>
     runProgram(process.execPath, [binary, 'backup', 'verify', '--from', location, '--cluster', clusterId]);
-  await streambus('restore', '--from', location, '--data-dir', `${folder.path}/first`);
-  await using first = await start(`${folder.path}/first`, ...settings);
+  await streambus('restore', '--from', location, '--data-dir', `${directory.path}/first`);
+  await using first = await start(`${directory.path}/first`, ...settings);
   await expect.poll(first.localStart, { timeout: 60_000 }).toBeGreaterThan(0);
   await expect.poll(() => verify(first.clusterId), { timeout: 60_000 }).toMatchObject({ code: 0 });
 
-  await streambus('restore', '--from', location, '--cluster', first.clusterId, '--data-dir', `${folder.path}/second`);
-  await using second = await start(`${folder.path}/second`, ...settings);
+  await streambus(
+    'restore',
+    '--from',
+    location,
+    '--cluster',
+    first.clusterId,
+    '--data-dir',
+    `${directory.path}/second`,
+  );
+  await using second = await start(`${directory.path}/second`, ...settings);
   for (const { cluster, clusterId, localStart } of [first, second]) {
     const own = tiered.slice(0, 3000).map((value) => `${clusterId} ${value}`);
     await cluster.sendAll(

@@ -6,7 +6,7 @@ import { apis } from '@streambus/kafka';
 import {
   connectKafka,
   type KafkaClient,
-  makeTemporaryFolder,
+  makeTemporaryDirectory,
   ownBinary,
   runProgram,
   type SpawnedBroker,
@@ -42,13 +42,13 @@ class Secrets {
 async function logIn(port: number, message: string): Promise<{ readonly wire: KafkaClient; readonly answer: string }> {
   const wire = await connectKafka(port);
   await wire.call(apis.saslHandshake, 1, { mechanism: 'PLAIN' });
-  const answer = await wire.call(apis.saslAuthenticate, 2, { authBytes: Buffer.from(message) });
-  return { wire, answer: JSON.stringify(answer) };
+  const response = await wire.call(apis.saslAuthenticate, 2, { authBytes: Buffer.from(message) });
+  return { wire, answer: JSON.stringify(response) };
 }
 
 /** Uses what has to do with secrets once; returns the answers of the broker. */
 async function useEverything(port: number, adminPassword: string, secrets: Secrets): Promise<readonly unknown[]> {
-  const answers: unknown[] = [];
+  const responses: unknown[] = [];
   for (const message of [
     `\0admin\0${secrets.text('mistyped')}`,
     `\0nobody\0${secrets.text('unknown-user')}`,
@@ -56,7 +56,7 @@ async function useEverything(port: number, adminPassword: string, secrets: Secre
     `${secrets.text('without-user')}\0`,
   ]) {
     const { wire, answer } = await logIn(port, message);
-    answers.push(answer);
+    responses.push(answer);
     wire[Symbol.dispose]();
   }
   const { wire, answer } = await logIn(port, `\0admin\0${adminPassword}`);
@@ -80,7 +80,7 @@ async function useEverything(port: number, adminPassword: string, secrets: Secre
   secrets.bytes('token', Buffer.from(token.hmac));
   const configs = [{ resourceType: 4, resourceName: '1', configurationKeys: null }];
   return [
-    ...answers,
+    ...responses,
     answer,
     await wire.call(apis.alterUserScramCredentials, 0, { deletions: [], upsertions: [credential] }),
     // Refused: the iterations are too few.
@@ -95,8 +95,8 @@ async function useEverything(port: number, adminPassword: string, secrets: Secre
 
 it('secrets appear in no log, answer, metric, process list and configuration', async () => {
   const secrets = new Secrets();
-  await using folder = await makeTemporaryFolder();
-  const at = (name: string): string => join(folder.path, name);
+  await using directory = await makeTemporaryDirectory();
+  const at = (name: string): string => join(directory.path, name);
   const cli = async (...args: readonly string[]): Promise<string> => {
     const { stdout, stderr } = await runProgram(process.execPath, [ownBinary, ...args], {});
     return stdout.toString() + stderr;
@@ -135,7 +135,7 @@ it('secrets appear in no log, answer, metric, process list and configuration', a
   });
   try {
     const { bootstrap, admin } = await broker.ready;
-    const answers = await useEverything(Number(bootstrap.split(':')[1]), adminPassword, secrets);
+    const responses = await useEverything(Number(bootstrap.split(':')[1]), adminPassword, secrets);
     const authorization = `Basic ${Buffer.from(`admin:${adminPassword}`).toString('base64')}`;
     const pages = await Promise.all(
       ['/', '/metrics', '/health/ready', '/health/cluster'].map(async (path) =>
@@ -144,7 +144,7 @@ it('secrets appear in no log, answer, metric, process list and configuration', a
     );
     const login = ['--bootstrap', bootstrap, '--user', 'admin', '--password-file', at('admin.txt')];
     const shown = {
-      answers: JSON.stringify(answers),
+      answers: JSON.stringify(responses),
       pages: pages.join('\n'),
       configuration: await cli('config', '--config', at('broker.json'), '--json', ...login),
       processes: readFileSync(`/proc/${broker.pid}/cmdline`, 'utf8'),

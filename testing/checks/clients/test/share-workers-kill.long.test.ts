@@ -61,14 +61,14 @@ class NumberSource {
 }
 
 /** Reads the numbers that the group has given up. */
-async function followQueue(kafka: kafkajs.Kafka, bootstrap: string, givenUp: Set<number>): Promise<AsyncDisposable> {
+async function followQueue(kafka: kafkajs.Kafka, bootstrap: string, abandoned: Set<number>): Promise<AsyncDisposable> {
   const settings = [`errors.deadletterqueue.topic.name=${queue}`, 'errors.deadletterqueue.copy.record.enable=true'];
   const options = ['--bootstrap', bootstrap, ...settings.flatMap((setting) => ['--config', setting])];
   await runStreambus(['groups', 'alter', group, ...options]);
   const consumer = kafka.consumer({ groupId: 'given-up' });
   await consumer.connect();
   await consumer.subscribe({ topic: queue, fromBeginning: true });
-  await consumer.run({ eachMessage: async ({ message }) => void givenUp.add(Number(message.value)) });
+  await consumer.run({ eachMessage: async ({ message }) => void abandoned.add(Number(message.value)) });
   return { [Symbol.asyncDispose]: () => consumer.disconnect() };
 }
 
@@ -115,8 +115,8 @@ it('workers and brokers are killed: every record is processed or dead-lettered, 
     waitForLeaders: true,
   });
   await admin.disconnect();
-  const givenUp = new Set<number>();
-  stack.use(await followQueue(kafka, cluster.bootstrap, givenUp));
+  const abandoned = new Set<number>();
+  stack.use(await followQueue(kafka, cluster.bootstrap, abandoned));
   const startWorker = (): ScriptProcess =>
     stack.use(runScript(new URL('../src/share-worker.ts', import.meta.url), [cluster.bootstrap, topic, group]));
   const source = new NumberSource(kafka);
@@ -126,7 +126,7 @@ it('workers and brokers are killed: every record is processed or dead-lettered, 
   const missing = (): readonly number[] => {
     const processed = countLines(all, 'processed');
     return Array.from({ length: source.sent }, (_, value) => value).filter(
-      (value) => !processed.has(value) && !givenUp.has(value),
+      (value) => !processed.has(value) && !abandoned.has(value),
     );
   };
   try {
@@ -161,6 +161,6 @@ it('workers and brokers are killed: every record is processed or dead-lettered, 
   }
   const repeated = [...countLines(all, 'processed').values()].filter((count) => count > 1).length;
   console.info(
-    `${kills} kills, ${source.sent} records, ${repeated} of them processed more than once, ${givenUp.size} given up`,
+    `${kills} kills, ${source.sent} records, ${repeated} of them processed more than once, ${abandoned.size} given up`,
   );
 }, 900_000);

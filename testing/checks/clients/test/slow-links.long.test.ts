@@ -1,5 +1,5 @@
 import { type Cluster, connect, ShareConsumer } from '@streambus/client';
-import { freePort, makeTemporaryFolder, runStreambus, startBrokerProcess } from '@streambus-testing/harness';
+import { freePort, makeTemporaryDirectory, runStreambus, startBrokerProcess } from '@streambus-testing/harness';
 import kafkajs from 'kafkajs';
 import { startFakeS3 } from 'streambus/internal';
 import { afterAll, beforeAll, describe, type ExpectStatic, it } from 'vitest';
@@ -48,7 +48,7 @@ async function startSlowBrokers(): Promise<string> {
 }
 
 beforeAll(async () => {
-  directory = resources.use(await makeTemporaryFolder()).path;
+  directory = resources.use(await makeTemporaryDirectory()).path;
   location = await startSlowStore();
   bootstrap = await startSlowBrokers();
   cluster = resources.adopt(connect(bootstrap), (connected) => connected.close());

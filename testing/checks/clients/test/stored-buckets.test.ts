@@ -1,4 +1,4 @@
-import { makeTemporaryFolder, runProgram } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, runProgram } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
 import { type Contents, readContents } from '../src/data-folders/contents.ts';
 import { settingsFor } from '../src/data-folders/samples.ts';
@@ -13,10 +13,10 @@ async function contentsOf(dataDir: string, settings: readonly string[]): Promise
 }
 
 it.each(listStoredBuckets())('the bucket of $name has all that its cluster had', async (bucket) => {
-  await using folder = await makeTemporaryFolder();
-  await unpackBucket(bucket, folder.path);
-  const dataDir = `${folder.path}/restored`;
-  const from = ['restore', '--from', `file:${folder.path}/bucket`, '--data-dir', dataDir];
+  await using directory = await makeTemporaryDirectory();
+  await unpackBucket(bucket, directory.path);
+  const dataDir = `${directory.path}/restored`;
+  const from = ['restore', '--from', `file:${directory.path}/bucket`, '--data-dir', dataDir];
   const { code, stdout } = await runProgram(process.execPath, [binary, ...from]);
   expect(code).toBe(0);
   // The bucket of the first version has a lower metadata level than this one supports.
@@ -25,10 +25,10 @@ it.each(listStoredBuckets())('the bucket of $name has all that its cluster had',
 });
 
 it.each(listStoredBuckets())('the broker of $name reads its old records from its bucket', async (bucket) => {
-  await using folder = await makeTemporaryFolder();
-  await unpackBucket(bucket, folder.path);
+  await using directory = await makeTemporaryDirectory();
+  await unpackBucket(bucket, directory.path);
   for (const _start of ['first', 'second']) {
-    const contents = await contentsOf(`${folder.path}/broker-1`, bucketSettings(folder.path));
+    const contents = await contentsOf(`${directory.path}/broker-1`, bucketSettings(directory.path));
     expect(contents).toEqual(bucket.contents);
   }
 });

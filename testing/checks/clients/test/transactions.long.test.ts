@@ -1,6 +1,6 @@
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
-import { makeTemporaryFolder, startBrokerProcess } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, startBrokerProcess } from '@streambus-testing/harness';
 import kafkajs from 'kafkajs';
 import { expect, it } from 'vitest';
 import { runScript } from '../src/index.ts';
@@ -15,10 +15,10 @@ async function billingProgram(bootstrap: string): Promise<string> {
 }
 
 it('the program of docs/transactions.md bills each order once, although it is killed again and again', async () => {
-  await using folder = await makeTemporaryFolder();
+  await using directory = await makeTemporaryDirectory();
   await using broker = await startBrokerProcess({
     command: 'dev',
-    dataDir: `${folder.path}/data`,
+    dataDir: `${directory.path}/data`,
     settings: ['group.min.session.timeout.ms=1000'],
   });
   const kafka = new kafkajs.Kafka({ brokers: [broker.bootstrap], logLevel: kafkajs.logLevel.NOTHING });

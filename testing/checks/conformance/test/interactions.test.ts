@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { differences, Names, shownAnswer } from '../src/interactions/agreement.ts';
+import { differences, Names, shownResponse } from '../src/interactions/agreement.ts';
 import { parseCommand } from '../src/interactions/command.ts';
-import { judge, parseBlockList } from '../src/interactions/expectations.ts';
+import { evaluate, parseBlockList } from '../src/interactions/expectations.ts';
 import { parseRelaxedJson } from '../src/interactions/json.ts';
 import { parseRecording } from '../src/interactions/recording.ts';
 import { batchesFromJson, batchesToJson } from '../src/interactions/records-json.ts';
@@ -75,15 +75,21 @@ describe('agreement', () => {
       ],
       { topicId: 'abcdef', epoch: 4 },
     );
-    const answer = { other: 'abcdef', epoch: 4, count: 4, port: 9092, host: 'here' };
-    expect(shownAnswer(answer, show, names)).toEqual({ other: '$id', epoch: '$epoch', count: 4, port: '*', host: '*' });
+    const response = { other: 'abcdef', epoch: 4, count: 4, port: 9092, host: 'here' };
+    expect(shownResponse(response, show, names)).toEqual({
+      other: '$id',
+      epoch: '$epoch',
+      count: 4,
+      port: '*',
+      host: '*',
+    });
     expect(names.resolve('$id')).toBe('abcdef');
     expect(() => names.resolve('$nothing')).toThrow('$nothing');
   });
 
   it('sorts lists whose order does not matter', () => {
-    const answer = { topics: [{ name: 'b' }, { name: 'a' }] };
-    expect(shownAnswer(answer, { ...show, sorted: ['topics'] }, new Names())).toEqual({
+    const response = { topics: [{ name: 'b' }, { name: 'a' }] };
+    expect(shownResponse(response, { ...show, sorted: ['topics'] }, new Names())).toEqual({
       topics: [{ name: 'a' }, { name: 'b' }],
     });
   });
@@ -102,15 +108,15 @@ describe('lists of blocks', () => {
     notServed: parseBlockList('data/quotas.txt quotas\n'),
     differences: parseBlockList('# Why.\n\ndata/fetch.txt:4 a reason\n'),
   };
-  const judged = (file: string, line: number, differences: readonly string[]) =>
-    judge(expectations, file, { block: { command: '', body: '', answer: '', line }, differences });
+  const checked = (file: string, line: number, differences: readonly string[]) =>
+    evaluate(expectations, file, { block: { command: '', body: '', answer: '', line }, differences });
 
   it('tell what is expected, wherever the recording lies', () => {
-    expect(judged('/x/data/fetch.txt', 4, ['differs'])).toEqual({ kind: 'differs as listed', reason: 'a reason' });
-    expect(judged('/x/data/fetch.txt', 4, [])).toEqual({ kind: 'agrees though listed', reason: 'a reason' });
-    expect(judged('/x/data/fetch.txt', 5, ['differs'])).toEqual({ kind: 'differs' });
-    expect(judged('/x/data/fetch.txt', 5, [])).toEqual({ kind: 'agrees' });
-    expect(judged('/x/data/quotas.txt', 5, ['differs'])).toEqual({ kind: 'not counted', subject: 'quotas' });
+    expect(checked('/x/data/fetch.txt', 4, ['differs'])).toEqual({ kind: 'differs as listed', reason: 'a reason' });
+    expect(checked('/x/data/fetch.txt', 4, [])).toEqual({ kind: 'agrees though listed', reason: 'a reason' });
+    expect(checked('/x/data/fetch.txt', 5, ['differs'])).toEqual({ kind: 'differs' });
+    expect(checked('/x/data/fetch.txt', 5, [])).toEqual({ kind: 'agrees' });
+    expect(checked('/x/data/quotas.txt', 5, ['differs'])).toEqual({ kind: 'not counted', subject: 'quotas' });
   });
 
   it('need a text for each block, once', () => {

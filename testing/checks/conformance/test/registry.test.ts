@@ -7,7 +7,7 @@ import { describe, expect, it } from 'vitest';
 import { playStory } from '../src/registry/play-story.ts';
 import { parseStory } from '../src/registry/story.ts';
 
-const folder = join(import.meta.dirname, '../recordings/registry');
+const directory = join(import.meta.dirname, '../recordings/registry');
 
 /** Where StreamBus differs from the recording on purpose, by file. */
 const deviations: Readonly<Record<string, readonly object[]>> = {
@@ -17,11 +17,13 @@ const deviations: Readonly<Record<string, readonly object[]>> = {
 
 /** The long tests replay all recordings of a group. */
 const filesOf = (group: string): string[] =>
-  readdirSync(join(folder, group)).filter((_, index) => process.env['TEST_RECORDINGS'] === 'all' || index % 20 === 0);
+  readdirSync(join(directory, group)).filter(
+    (_, index) => process.env['TEST_RECORDINGS'] === 'all' || index % 20 === 0,
+  );
 
 describe.each(['api', 'avro', 'json', 'protobuf'])('the registry answers as recorded: %s', (group) => {
   it.each(filesOf(group))('%s', async (file) => {
-    const story = parseStory(readFileSync(join(folder, group, file), 'utf8'));
+    const story = parseStory(readFileSync(join(directory, group, file), 'utf8'));
     const registry = new Registry({
       log: createMemorySchemaLog(nodeClock),
       clock: nodeClock,

@@ -1,7 +1,7 @@
 import { mkdir } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { connect } from '@streambus/client';
-import { makeTemporaryFolder, startBrokerProcesses } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, startBrokerProcesses } from '@streambus-testing/harness';
 import { findChromium, openPage, startBrowser } from '../src/browser.ts';
 
 /**
@@ -14,7 +14,7 @@ const sampleCount = 361;
 
 const chromium = findChromium();
 if (chromium === undefined) throw new Error('Chromium is not installed');
-await using directory = await makeTemporaryFolder();
+await using directory = await makeTemporaryDirectory();
 await mkdir(`${directory.path}/backup`);
 await using brokers = await startBrokerProcesses({
   dataDir: directory.path,

@@ -7,7 +7,7 @@ import { startBroker } from 'streambus/testing';
 import { findChromium, type Look, openPage, startBrowser } from '../src/browser.ts';
 
 /** Takes the pictures of the documentation, with the topics of a café. Run `node --conditions=@streambus/source` with this file. */
-const folder = fileURLToPath(new URL('../../../../docs/images/', import.meta.url));
+const directory = fileURLToPath(new URL('../../../../docs/images/', import.meta.url));
 const width = 1200;
 const drinks = ['flat white', 'espresso', 'green tea', 'cappuccino'];
 const cakes = ['croissant', 'cheesecake', 'brownie'];
@@ -61,7 +61,7 @@ async function take(name: string, address: string, look: Look, prepare: (page: P
   await prepare(opened.page);
   await opened.page.evaluate(() => document.fonts.ready);
   const picture = await toWebp(browser, await opened.page.screenshot());
-  await writeFile(`${folder}${name}.webp`, picture);
+  await writeFile(`${directory}${name}.webp`, picture);
   console.log(`${name}.webp: ${picture.length} bytes`);
 }
 

@@ -69,8 +69,8 @@ export function testInBrowser(name: string, look: Look, run: (test: BrowserTest)
       client,
       createTopic: async (topic, numPartitions = 1) => {
         const topics = [{ name: topic, numPartitions, replicationFactor: 1, assignments: [], configs: [] }];
-        const answer = await client.call(apis.createTopics, 7, { topics, timeoutMs: 10_000 });
-        expect(answer.topics[0]?.errorCode).toBe(0);
+        const response = await client.call(apis.createTopics, 7, { topics, timeoutMs: 10_000 });
+        expect(response.topics[0]?.errorCode).toBe(0);
       },
       produce: async (topic, ...records) => {
         for (const record of records) {

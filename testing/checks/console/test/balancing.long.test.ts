@@ -1,14 +1,14 @@
 import { apis } from '@streambus/kafka';
-import { connectKafka, makeTemporaryFolder, startBrokerProcesses } from '@streambus-testing/harness';
+import { connectKafka, makeTemporaryDirectory, startBrokerProcesses } from '@streambus-testing/harness';
 import { expect, test } from 'vitest';
 import { findChromium, openPage, startBrowser } from '../src/browser.ts';
 
 test('the page of the cluster shows which partitions would move and why, and starts and stops that', async (context) => {
   const chromium = findChromium();
   if (chromium === undefined) return context.skip('Chromium is not installed');
-  await using folder = await makeTemporaryFolder();
+  await using directory = await makeTemporaryDirectory();
   const settings = ['balance.check.interval.seconds=1', 'balance.disk.percent=100'];
-  await using brokers = await startBrokerProcesses({ dataDir: folder.path, settings });
+  await using brokers = await startBrokerProcesses({ dataDir: directory.path, settings });
   const { port, adminUrl } = brokers.of(1);
   using client = await connectKafka(port);
   const assignments = [1, 2, 1, 2, 1, 2].map((id, partitionIndex) => ({ partitionIndex, brokerIds: [id] }));

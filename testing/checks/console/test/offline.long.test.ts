@@ -1,13 +1,13 @@
 import { apis } from '@streambus/kafka';
-import { connectKafka, makeTemporaryFolder, startBrokerProcesses } from '@streambus-testing/harness';
+import { connectKafka, makeTemporaryDirectory, startBrokerProcesses } from '@streambus-testing/harness';
 import { expect, test } from 'vitest';
 import { findChromium, openPage, startBrowser } from '../src/browser.ts';
 
 test('records of all brokers are shown, and the partitions without a leader are named', async (context) => {
   const chromium = findChromium();
   if (chromium === undefined) return context.skip('Chromium is not installed');
-  await using folder = await makeTemporaryFolder();
-  await using cluster = await startBrokerProcesses({ dataDir: folder.path });
+  await using directory = await makeTemporaryDirectory();
+  await using cluster = await startBrokerProcesses({ dataDir: directory.path });
   const broker = cluster.of(1);
   using client = await connectKafka(broker.bootstrap);
   const assignments = [1, 2, 3].map((id, partitionIndex) => ({ partitionIndex, brokerIds: [id] }));

@@ -36,9 +36,9 @@ test('a page of another origin neither reads nor changes anything', async (conte
     const url = `http://127.0.0.1:${port}`;
     await using opened = await openPage(browser, url, { width: 800, height: 600 });
     const base = `http://127.0.0.1:${broker.adminAddress?.port}`;
-    const answers = await opened.page.evaluate(`(${attempts})(${JSON.stringify(base)})`);
+    const responses = await opened.page.evaluate(`(${attempts})(${JSON.stringify(base)})`);
 
-    expect(answers).toEqual(['refused', 'refused', '']);
+    expect(responses).toEqual(['refused', 'refused', '']);
     const { topics } = await client.call(apis.metadata, 9, { topics: null });
     expect(topics.map(({ name }) => name)).toEqual(['orders']);
 

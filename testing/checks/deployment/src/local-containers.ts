@@ -34,26 +34,26 @@ export interface Started extends AsyncDisposable {
  * those that a script puts together.
  */
 export class LocalContainers {
-  readonly #folder: string;
+  readonly #directory: string;
   readonly #ports: ReadonlyMap<string, number>;
 
-  private constructor(folder: string, ports: ReadonlyMap<string, number>) {
-    this.#folder = folder;
+  private constructor(directory: string, ports: ReadonlyMap<string, number>) {
+    this.#directory = directory;
     this.#ports = ports;
   }
 
   /** @param names - the addresses `HOST:PORT` on which containers listen */
-  static async create(folder: string, names: readonly string[]): Promise<LocalContainers> {
+  static async create(directory: string, names: readonly string[]): Promise<LocalContainers> {
     const ports = new Map<string, number>();
     for (const name of names) ports.set(name, await freePort());
-    await mkdir(join(folder, 'bin'));
-    const script = join(folder, 'bin', 'streambus');
+    await mkdir(join(directory, 'bin'));
+    const script = join(directory, 'bin', 'streambus');
     await writeFile(
       script,
       `#!/bin/sh\nexec '${process.execPath}' --disable-warning=ExperimentalWarning '${program}' "$@"\n`,
     );
     await chmod(script, 0o755);
-    return new LocalContainers(folder, ports);
+    return new LocalContainers(directory, ports);
   }
 
   /** Where an address of the containers' network is on this machine. */
@@ -64,9 +64,9 @@ export class LocalContainers {
   }
 
   /** Translates the text files of a folder, and leaves all else in them as it is. */
-  async translateFiles(folder: string, host: string): Promise<void> {
-    for (const name of await readdir(folder)) {
-      const path = join(folder, name);
+  async translateFiles(directory: string, host: string): Promise<void> {
+    for (const name of await readdir(directory)) {
+      const path = join(directory, name);
       const text = await readFile(path, 'latin1');
       await writeFile(path, translate(text, this.#translations({ host, mounts: {} })), 'latin1');
     }
@@ -82,7 +82,7 @@ export class LocalContainers {
       command,
       parameters.map((each) => translate(each, translations)),
       {
-        cwd: this.#folder,
+        cwd: this.#directory,
         env: {
           ...Object.fromEntries(inherited),
           // The program translates the settings, which also tests that it is given them.
@@ -90,7 +90,7 @@ export class LocalContainers {
             own.map(([name, value]) => [name, name.startsWith('STREAMBUS_') ? value : translate(value, translations)]),
           ),
           HOSTNAME: container.host,
-          PATH: `${join(this.#folder, 'bin')}:${dirname(process.execPath)}:${process.env['PATH'] ?? ''}`,
+          PATH: `${join(this.#directory, 'bin')}:${dirname(process.execPath)}:${process.env['PATH'] ?? ''}`,
           TEST_TRANSLATIONS: JSON.stringify(translations),
         },
         stdio: ['ignore', 'pipe', 'pipe'],

@@ -17,20 +17,24 @@ export interface Prometheus extends AsyncDisposable {
 }
 
 /** Starts Prometheus on a folder. Alerts fire without the delay that `rules` give them. */
-export async function startPrometheus(folder: string, targets: readonly string[], rules: string): Promise<Prometheus> {
-  await writeFile(join(folder, 'rules.yml'), rules.replaceAll(/^( *for:) .*$/gm, '$1 0s'));
+export async function startPrometheus(
+  directory: string,
+  targets: readonly string[],
+  rules: string,
+): Promise<Prometheus> {
+  await writeFile(join(directory, 'rules.yml'), rules.replaceAll(/^( *for:) .*$/gm, '$1 0s'));
   const config = {
     global: { scrape_interval: '1s', scrape_timeout: '1s', evaluation_interval: '1s' },
     rule_files: ['rules.yml'],
     scrape_configs: [{ job_name: 'streambus', static_configs: [{ targets }] }],
   };
-  await writeFile(join(folder, 'prometheus.yml'), JSON.stringify(config));
+  await writeFile(join(directory, 'prometheus.yml'), JSON.stringify(config));
   const port = await freePort();
   const child = spawn(
     'prometheus',
     [
-      `--config.file=${join(folder, 'prometheus.yml')}`,
-      `--storage.tsdb.path=${join(folder, 'data')}`,
+      `--config.file=${join(directory, 'prometheus.yml')}`,
+      `--storage.tsdb.path=${join(directory, 'data')}`,
       `--web.listen-address=127.0.0.1:${port}`,
     ],
     { stdio: 'ignore' },

@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { makeTemporaryFolder } from '@streambus-testing/harness';
+import { makeTemporaryDirectory } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
 import { documentsOf, LocalContainers } from '../src/index.ts';
 
@@ -21,20 +21,20 @@ const { services } = documentsOf('deploy/compose/compose.yaml')[0] as ComposeFil
 const hosts = ['broker-1', 'broker-2', 'broker-3'] as const;
 
 it('the services of deploy/compose become a cluster for clients inside and outside', async () => {
-  await using temporary = await makeTemporaryFolder();
-  const folder = temporary.path;
+  await using temporary = await makeTemporaryDirectory();
+  const directory = temporary.path;
   const containers = await LocalContainers.create(
-    folder,
+    directory,
     hosts.flatMap((host) => [9092, 9093, 9094, 9644].map((port) => `${host}:${port}`)),
   );
   // Files get the user of the container, which this machine need not have.
-  await writeFile(join(folder, 'bin', 'chown'), '#!/bin/sh\n', { mode: 0o755 });
+  await writeFile(join(directory, 'bin', 'chown'), '#!/bin/sh\n', { mode: 0o755 });
   const { certificates } = services;
   const script = certificates.command.map((text) => text.replaceAll('$$', '$'));
   const created = containers.start({
     host: 'certificates',
     command: [...certificates.entrypoint, ...script],
-    mounts: { '/brokers': join(folder, 'brokers') },
+    mounts: { '/brokers': join(directory, 'brokers') },
   });
   expect(await created.ended).toMatchObject({ code: 0 });
 
@@ -43,7 +43,7 @@ it('the services of deploy/compose become a cluster for clients inside and outsi
     const published = ports
       .map((text) => text.split(':'))
       .map(([, outer, inner]) => [`localhost:${outer}`, `${host}:${inner}`]);
-    const data = join(folder, 'brokers', host.slice(-1));
+    const data = join(directory, 'brokers', host.slice(-1));
     return {
       host,
       command,
@@ -53,7 +53,7 @@ it('the services of deploy/compose become a cluster for clients inside and outsi
     };
   };
   const start = async (host: (typeof hosts)[number]) => {
-    await containers.translateFiles(join(folder, 'brokers', host.slice(-1), 'config'), host);
+    await containers.translateFiles(join(directory, 'brokers', host.slice(-1), 'config'), host);
     return containers.start(containerOf(host, ['streambus', ...services[host].command.split(' ')]));
   };
   await using first = await start('broker-1');

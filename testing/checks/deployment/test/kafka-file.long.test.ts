@@ -1,20 +1,20 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { makeTemporaryFolder } from '@streambus-testing/harness';
+import { makeTemporaryDirectory } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
 import { LocalContainers } from '../src/index.ts';
 
 it('three brokers start with the server.properties that they had in Apache Kafka', async () => {
-  await using temporary = await makeTemporaryFolder();
-  const folder = temporary.path;
+  await using temporary = await makeTemporaryDirectory();
+  const directory = temporary.path;
   const hosts = ['kafka-1', 'kafka-2', 'kafka-3'];
   const containers = await LocalContainers.create(
-    folder,
+    directory,
     hosts.flatMap((host) => [9092, 9093].map((port) => `${host}:${port}`)),
   );
   const start = async (host: string) => {
     const id = host.slice(-1);
-    const home = join(folder, host);
+    const home = join(directory, host);
     await mkdir(home);
     const lines = [
       '# Größe der Segmente',
@@ -55,7 +55,7 @@ it('three brokers start with the server.properties that they had in Apache Kafka
 });
 
 it('a data folder of Apache Kafka stays as it is', async () => {
-  await using temporary = await makeTemporaryFolder();
+  await using temporary = await makeTemporaryDirectory();
   const containers = await LocalContainers.create(temporary.path, []);
   await writeFile(join(temporary.path, 'meta.properties'), 'version=0\nbroker.id=0\n');
   await writeFile(join(temporary.path, 'server.properties'), `broker.id=0\nlog.dirs=${temporary.path}\n`);

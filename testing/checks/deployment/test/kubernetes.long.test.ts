@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { mkdir, readFile } from 'node:fs/promises';
 import { createServer } from 'node:https';
 import { join } from 'node:path';
-import { makeTemporaryFolder } from '@streambus-testing/harness';
+import { makeTemporaryDirectory } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
 import { documentsOf, LocalContainers, readRepositoryFile } from '../src/index.ts';
 
@@ -36,21 +36,21 @@ const [admin] = adminPod.spec.containers;
 const environmentOf = ({ env }: Container) => Object.fromEntries(env.map(({ name, value }) => [name, value]));
 
 it('the pods of deploy/kubernetes become a cluster, which another one can join', async () => {
-  await using temporary = await makeTemporaryFolder();
-  const folder = temporary.path;
+  await using temporary = await makeTemporaryDirectory();
+  const directory = temporary.path;
   // One more than at first, for when `replicas` is raised.
   const hosts = Array.from({ length: spec.replicas + 1 }, (_, id) => `streambus-${id}`);
   const containers = await LocalContainers.create(
-    folder,
+    directory,
     hosts.flatMap((host) => [9092, 9093, 9644].map((port) => `${host}:${port}`)),
   );
   const create = /^streambus certs create(?:.*\\\n)*.*$/m.exec(readRepositoryFile('docs/kubernetes.md'))?.[0] ?? '';
   const created = await containers.start({ host: 'laptop', command: ['sh', '-c', create], mounts: {} }).ended;
   expect(created).toMatchObject({ code: 0 });
 
-  const certificates = join(folder, 'streambus-certs');
+  const certificates = join(directory, 'streambus-certs');
   const podOf = async (host: string) => {
-    const data = join(folder, host);
+    const data = join(directory, host);
     await mkdir(data, { recursive: true });
     return {
       host,
@@ -75,7 +75,7 @@ it('the pods of deploy/kubernetes become a cluster, which another one can join',
       environment: environmentOf(admin),
       mounts: {
         '/etc/streambus': join(certificates, 'admin'),
-        '/tmp/client.properties': join(folder, 'client.properties'),
+        '/tmp/client.properties': join(directory, 'client.properties'),
       },
     }).ended;
     expect(code, output).toBe(0);
@@ -92,23 +92,23 @@ it('the pods of deploy/kubernetes become a cluster, which another one can join',
 });
 
 it('a pod waits until the cluster is healthy before it stops', async () => {
-  await using temporary = await makeTemporaryFolder();
+  await using temporary = await makeTemporaryDirectory();
   const containers = await LocalContainers.create(temporary.path, ['streambus-0:9644']);
   const command = ['streambus', 'certs', 'create', '--broker', '0=streambus-0.streambus'];
   expect(await containers.start({ host: 'laptop', command, mounts: {} }).ended).toMatchObject({ code: 0 });
-  const folder = join(temporary.path, 'streambus-certs', 'broker-0');
-  const pem = await readFile(join(folder, 'broker.pem'));
-  const answers = [503, 503, 200];
+  const directory = join(temporary.path, 'streambus-certs', 'broker-0');
+  const pem = await readFile(join(directory, 'broker.pem'));
+  const responses = [503, 503, 200];
   const server = createServer({ key: pem, cert: pem }, ({ url }, response) => {
-    response.writeHead(url === '/health/cluster' ? (answers.shift() ?? 500) : 404).end();
+    response.writeHead(url === '/health/cluster' ? (responses.shift() ?? 500) : 404).end();
   });
   const [, port] = containers.addressOf('streambus-0:9644').split(':');
   server.listen(Number(port), '127.0.0.1');
   await once(server, 'listening');
   const { exec } = broker.lifecycle.preStop;
-  const pod = { host: 'streambus-0', environment: environmentOf(broker), mounts: { '/etc/streambus': folder } };
+  const pod = { host: 'streambus-0', environment: environmentOf(broker), mounts: { '/etc/streambus': directory } };
   expect(await containers.start({ ...pod, command: exec.command }).ended).toEqual({ code: 0, output: '' });
-  expect(answers).toEqual([]);
+  expect(responses).toEqual([]);
   server.closeAllConnections();
   server.close();
 });

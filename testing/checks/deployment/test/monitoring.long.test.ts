@@ -1,6 +1,6 @@
 import {
   hasProgram,
-  makeTemporaryFolder,
+  makeTemporaryDirectory,
   ownBinary,
   runProgram,
   startBrokerProcesses,
@@ -13,10 +13,10 @@ const emptyWhenWell = ['Errors, by API'];
 
 describe.skipIf(!hasProgram('prometheus'))('with Prometheus, which is not on every machine', () => {
   it('the dashboard has data, and alerts fire when brokers are lost', async () => {
-    await using temporary = await makeTemporaryFolder();
-    const folder = temporary.path;
+    await using temporary = await makeTemporaryDirectory();
+    const directory = temporary.path;
     await using brokers = await startBrokerProcesses({
-      dataDir: folder,
+      dataDir: directory,
       settings: ['default.replication.factor=3', 'group.initial.rebalance.delay.ms=0'],
     });
     const streambus = async (line: string, input = ''): Promise<void> => {
@@ -29,7 +29,7 @@ describe.skipIf(!hasProgram('prometheus'))('with Prometheus, which is not on eve
     await streambus('topics create alone --partitions 3 --replication-factor 1');
     const targets = brokers.ids.map((id) => brokers.of(id).adminUrl.replace('http://', ''));
     await using prometheus = await startPrometheus(
-      folder,
+      directory,
       targets,
       readRepositoryFile('deploy/prometheus/streambus.rules.yml'),
     );

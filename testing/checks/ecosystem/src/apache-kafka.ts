@@ -7,7 +7,7 @@ import { javaLibraries } from './java.ts';
 /** How brokers of Apache Kafka are started. */
 export interface ApacheKafkaOptions {
   /** Each broker has a folder in it; they stay when the processes end. */
-  readonly folder: string;
+  readonly directory: string;
   /** Default 3. */
   readonly count?: number;
   /** Further properties of each broker. */
@@ -31,7 +31,7 @@ const smallMachine = ['-Xmx512m', '-XX:+UseSerialGC'];
 
 /** Starts Apache Kafka from Maven's packages; resolves when all brokers have started. @throws MissingError */
 export async function startApacheKafka(options: ApacheKafkaOptions): Promise<ApacheKafka> {
-  const { folder, count = 3, settings = {}, javaOptions = smallMachine } = options;
+  const { directory, count = 3, settings = {}, javaOptions = smallMachine } = options;
   const classPath = `${await javaLibraries('kafka.xml')}/*`;
   const brokers: { readonly id: number; readonly port: number; readonly controllerPort: number }[] = [];
   for (let id = 1; id <= count; id++) brokers.push({ id, port: await freePort(), controllerPort: await freePort() });
@@ -40,7 +40,7 @@ export async function startApacheKafka(options: ApacheKafkaOptions): Promise<Apa
   const listeners = options.listener === undefined ? [] : [options.listener];
   await using processes = new AsyncDisposableStack();
   const start = async ({ id, port, controllerPort }: (typeof brokers)[number]): Promise<LineProcess> => {
-    const data = `${folder}/kafka-${id}`;
+    const data = `${directory}/kafka-${id}`;
     const file = `${data}.properties`;
     const properties = {
       'process.roles': 'broker,controller',

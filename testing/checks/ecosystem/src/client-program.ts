@@ -18,7 +18,7 @@ export class ClientProgram implements AsyncDisposable {
 
   /** Whether it has answered all commands. */
   get isIdle(): boolean {
-    return this.#process.lines.filter(isAnswer).length === this.#asked;
+    return this.#process.lines.filter(isResponse).length === this.#asked;
   }
 
   /** Gives it a command; resolves with the words of its answer. @throws Error with the client's own */
@@ -26,10 +26,10 @@ export class ClientProgram implements AsyncDisposable {
     const place = this.#asked++;
     const text = command.join(' ');
     this.#process.write(text);
-    await this.#process.until(`the answer to ${text}`, (lines) => lines.filter(isAnswer).length > place, 120_000);
-    const answer = this.#process.lines.filter(isAnswer)[place] ?? '';
-    if (answer.startsWith('!')) throw new Error(`${text}: ${answer.slice(2)}; stderr: ${this.#process.stderr}`);
-    return answer.split(' ').slice(1);
+    await this.#process.until(`the answer to ${text}`, (lines) => lines.filter(isResponse).length > place, 120_000);
+    const response = this.#process.lines.filter(isResponse)[place] ?? '';
+    if (response.startsWith('!')) throw new Error(`${text}: ${response.slice(2)}; stderr: ${this.#process.stderr}`);
+    return response.split(' ').slice(1);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -37,6 +37,6 @@ export class ClientProgram implements AsyncDisposable {
   }
 }
 
-function isAnswer(line: string): boolean {
+function isResponse(line: string): boolean {
   return /^[=!]( |$)/.test(line);
 }

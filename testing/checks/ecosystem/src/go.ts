@@ -36,9 +36,9 @@ async function build(): Promise<string> {
     .filter((name) => /\.(go|mod|sum)$/.test(name))
     .toSorted();
   const contents = await Promise.all(files.map((name) => readFile(join(programs, name))));
-  return cached('go', contents, async (folder) => {
+  return cached('go', contents, async (directory) => {
     await fetchBy('go', '-C', programs, 'mod', 'download');
     const packages = ['franz-go', 'franz-go-registry', 'franz-go-transactions', 'sarama', 'sarama-transactions'];
-    await runOrThrow('go', '-C', programs, 'build', '-o', `${folder}/`, ...packages.map((name) => `./${name}`));
+    await runOrThrow('go', '-C', programs, 'build', '-o', `${directory}/`, ...packages.map((name) => `./${name}`));
   });
 }

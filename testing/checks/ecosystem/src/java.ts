@@ -26,8 +26,8 @@ export async function javaCommand(program: string, pom: string, ...options: read
 export async function javaClassPath(program: string, pom: string, ...options: readonly string[]): Promise<string> {
   const libraries = await javaLibraries(pom, ...options);
   const source = resolve(programs, `${program}.java`);
-  const classes = await cached('java-classes', [libraries, await readFile(source)], async (folder) => {
-    await runOrThrow('javac', '-nowarn', '-cp', `${libraries}/*`, '-d', folder, source);
+  const classes = await cached('java-classes', [libraries, await readFile(source)], async (directory) => {
+    await runOrThrow('javac', '-nowarn', '-cp', `${libraries}/*`, '-d', directory, source);
   });
   return `${classes}:${libraries}/*`;
 }
@@ -41,8 +41,8 @@ export function javaLibraries(pom: string, ...options: readonly string[]): Promi
 
 async function fetchLibraries(pom: string, options: readonly string[]): Promise<string> {
   const file = join(programs, pom);
-  return cached('java-libraries', [options.join(' '), await readFile(file)], async (folder) => {
-    const where = [`-DoutputDirectory=${folder}`, ...options];
+  return cached('java-libraries', [options.join(' '), await readFile(file)], async (directory) => {
+    const where = [`-DoutputDirectory=${directory}`, ...options];
     await fetchBy('mvn', '--batch-mode', '--quiet', '--file', file, 'dependency:copy-dependencies', ...where);
   });
 }

@@ -16,17 +16,17 @@ export async function pythonCommand(program: string, requirements: string): Prom
 
 /** The newest librdkafka as a shared library, which programs can load in place of the system's. @throws MissingError */
 export async function newestLibrdkafka(): Promise<string> {
-  const folder = `${await packagesOf('newest.txt')}/confluent_kafka.libs`;
-  const names = await readdir(folder).catch((): string[] => []);
+  const directory = `${await packagesOf('newest.txt')}/confluent_kafka.libs`;
+  const names = await readdir(directory).catch((): string[] => []);
   const name = names.find((each) => each.startsWith('librdkafka'));
   if (name === undefined) throw new MissingError('the package confluent-kafka has no librdkafka for this system');
-  return `${folder}/${name}`;
+  return `${directory}/${name}`;
 }
 
 function packagesOf(requirements: string): Promise<string> {
-  const folder = packages.get(requirements) ?? fetchPackages(`${programs}/${requirements}`);
-  packages.set(requirements, folder);
-  return folder;
+  const directory = packages.get(requirements) ?? fetchPackages(`${programs}/${requirements}`);
+  packages.set(requirements, directory);
+  return directory;
 }
 
 async function fetchPackages(requirements: string): Promise<string> {
@@ -36,8 +36,8 @@ async function fetchPackages(requirements: string): Promise<string> {
     '-c',
     'import platform; print(platform.python_version(), platform.platform())',
   );
-  return cached('python', [version, await readFile(requirements)], async (folder) => {
-    const options = ['--quiet', '--disable-pip-version-check', '--no-deps', '--target', folder];
+  return cached('python', [version, await readFile(requirements)], async (directory) => {
+    const options = ['--quiet', '--disable-pip-version-check', '--no-deps', '--target', directory];
     await fetchBy('python3', '-m', 'pip', 'install', ...options, '--requirement', requirements);
   });
 }

@@ -34,9 +34,9 @@ let packages: Promise<string> | undefined;
 /** They have hundreds of packages, which nothing else here needs. */
 async function fetchPackages(): Promise<string> {
   const wanted = `${programs}/registry-packages.json`;
-  return cached('node-registry', [process.version, await readFile(wanted)], async (folder) => {
-    await copyFile(wanted, `${folder}/package.json`);
-    await fetchBy('npm', 'install', '--prefix', folder, '--ignore-scripts', '--no-audit', '--no-fund', '--silent');
+  return cached('node-registry', [process.version, await readFile(wanted)], async (directory) => {
+    await copyFile(wanted, `${directory}/package.json`);
+    await fetchBy('npm', 'install', '--prefix', directory, '--ignore-scripts', '--no-audit', '--no-fund', '--silent');
   });
 }
 

@@ -12,7 +12,7 @@ const clients = [
 ] as const;
 
 const partitionCount = 6;
-const patience = { timeout: 120_000, interval: 100 };
+const waitOptions = { timeout: 120_000, interval: 100 };
 // Another cluster may be given, to compare with. Its brokers are not killed.
 const given = process.env['TEST_BOOTSTRAP'];
 const brokerLines: string[] = [];
@@ -112,7 +112,7 @@ it.for(clients)(
     await members.untilShared(partitions, [second, third, fourth]);
     await restart();
     const sent = await producer.stop();
-    await expect.poll(() => sent.filter((value) => !members.values.has(value)), patience).toEqual([]);
+    await expect.poll(() => sent.filter((value) => !members.values.has(value)), waitOptions).toEqual([]);
     for (const member of [second, third, fourth]) await members.stop(member);
     members.checkOwners();
   },
@@ -165,7 +165,7 @@ it('kafka-consumer-groups and streambus show the members of a group, and move it
   await using members = new GroupMembers(command, bootstrap, topic);
   const member = members.start(topic);
   await members.untilShared(partitions, [member]);
-  await expect.poll(() => members.values.size, patience).toBe(2);
+  await expect.poll(() => members.values.size, waitOptions).toBe(2);
   expect(await run('--list', '--type', 'consumer')).toEqual([[topic, 'Consumer']]);
   const [state = []] = await run('--describe', '--group', topic, '--state');
   expect(state.slice(-3)).toEqual(['uniform', 'Stable', '1']);
@@ -173,7 +173,7 @@ it('kafka-consumer-groups and streambus show the members of a group, and move it
   expect(described.at(-1)).toBe(String(partitions.length));
   const isOffset = (row: readonly string[]): boolean => row[2] === '0';
   await expect
-    .poll(async () => (await run('--describe', '--group', topic)).find(isOffset)?.slice(0, 6), patience)
+    .poll(async () => (await run('--describe', '--group', topic)).find(isOffset)?.slice(0, 6), waitOptions)
     .toEqual([topic, topic, '0', '2', '2', '0']);
   const shown = await runProgram(process.execPath, [ownBinary, 'groups', 'describe', topic, '--bootstrap', bootstrap]);
   expect(shown.stdout.toString()).toMatch(

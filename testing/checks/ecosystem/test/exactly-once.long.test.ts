@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import {
   freePort,
   type LineProcess,
-  makeTemporaryFolder,
+  makeTemporaryDirectory,
   skipMissing,
   startBrokerProcess,
   startLineProcess,
@@ -18,8 +18,8 @@ const stack = new AsyncDisposableStack();
 
 beforeAll(async () => {
   if (bootstrap !== '') return;
-  const folder = stack.use(await makeTemporaryFolder());
-  bootstrap = stack.use(await startBrokerProcess({ command: 'dev', dataDir: folder.path })).bootstrap;
+  const directory = stack.use(await makeTemporaryDirectory());
+  bootstrap = stack.use(await startBrokerProcess({ command: 'dev', dataDir: directory.path })).bootstrap;
 });
 afterAll(() => stack.disposeAsync());
 
@@ -34,7 +34,7 @@ const upTo = (count: number, first = 0): readonly string[] =>
 
 it('Kafka Streams counts each word once, whenever it is killed', { timeout: 900_000 }, async (context) => {
   const command = await prepare(context, 'WordCount', 'streams.xml');
-  await using folder = await makeTemporaryFolder();
+  await using directory = await makeTemporaryDirectory();
   const topic = `lines-${Date.now()}`;
   await using committed = await CommittedRecords.create(bootstrap, topic);
   const words = ['one', 'two', 'three', 'four', 'five', 'six', 'seven'];
@@ -42,11 +42,11 @@ it('Kafka Streams counts each word once, whenever it is killed', { timeout: 900_
   const linesPerRound = 300;
   for (const ending of ['SIGKILL', 'SIGKILL', 'none', 'SIGKILL'] as const) {
     await committed.send(Array.from({ length: linesPerRound }, (_, index) => line(index)));
-    await using counter = start(command, bootstrap, topic, folder.path);
+    await using counter = start(command, bootstrap, topic, directory.path);
     await committed.until(committed.records.length + linesPerRound / 2);
     if (ending === 'none') await counter.end();
   }
-  await using last = start(command, bootstrap, topic, folder.path);
+  await using last = start(command, bootstrap, topic, directory.path);
   await committed.until(4 * 2 * linesPerRound);
   await last.end();
   const expected = new Map(words.map((word) => [word, 0]));
@@ -61,7 +61,7 @@ it('A source of Kafka Connect writes each record once, whenever its worker is ki
   timeout: 900_000,
 }, async (context) => {
   const command = await prepare(context, 'Connect', 'connect.xml');
-  await using folder = await makeTemporaryFolder();
+  await using directory = await makeTemporaryDirectory();
   const topic = `numbers-${Date.now()}`;
   await using committed = await CommittedRecords.create(bootstrap, topic);
   const address = `http://127.0.0.1:${await freePort()}`;
@@ -83,7 +83,7 @@ it('A source of Kafka Connect writes each record once, whenever its worker is ki
       ]),
     ),
   };
-  const file = join(folder.path, 'worker.properties');
+  const file = join(directory.path, 'worker.properties');
   await writeFile(
     file,
     Object.entries(settings)
@@ -116,19 +116,19 @@ it('Flink copies each record once, when its job fails and when it is killed', { 
     `java.base/${name}=ALL-UNNAMED`,
   ]);
   const flink = { ...command, parameters: [...opened, ...command.parameters] };
-  await using folder = await makeTemporaryFolder();
+  await using directory = await makeTemporaryDirectory();
   const topic = `copied-${Date.now()}`;
   await using committed = await CommittedRecords.create(bootstrap, topic);
   await committed.send(upTo(200));
   {
-    await using _job = start(flink, bootstrap, topic, folder.path);
+    await using _job = start(flink, bootstrap, topic, directory.path);
     await committed.until(200);
     await committed.send([...upTo(100, 200), 'fail', ...upTo(100, 300)]);
     await committed.until(401);
     await committed.send(upTo(200, 400));
     await committed.until(450);
   }
-  await using _job = start(flink, bootstrap, topic, folder.path, await lastCheckpoint(folder.path));
+  await using _job = start(flink, bootstrap, topic, directory.path, await lastCheckpoint(directory.path));
   await committed.until(601);
   await committed.send(upTo(100, 600));
   await committed.until(701);
@@ -139,9 +139,9 @@ it('Flink copies each record once, when its job fails and when it is killed', { 
 });
 
 /** Flink writes `JOB/chk-NUMBER/_metadata` when a checkpoint is complete. */
-async function lastCheckpoint(folder: string): Promise<string> {
-  const files = (await readdir(folder, { recursive: true })).filter((name) => name.endsWith('/_metadata'));
+async function lastCheckpoint(directory: string): Promise<string> {
+  const files = (await readdir(directory, { recursive: true })).filter((name) => name.endsWith('/_metadata'));
   const numberOf = (name: string): number => Number(/chk-(\d+)/.exec(name)?.[1]);
   const [last = ''] = files.toSorted((one, other) => numberOf(other) - numberOf(one));
-  return join(folder, last, '..');
+  return join(directory, last, '..');
 }

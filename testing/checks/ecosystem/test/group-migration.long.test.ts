@@ -1,4 +1,4 @@
-import { makeTemporaryFolder, skipMissing, startBrokerProcess } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, skipMissing, startBrokerProcess } from '@streambus-testing/harness';
 import kafkajs from 'kafkajs';
 import { expect, it } from 'vitest';
 import { javaCommand, pythonCommand } from '../src/index.ts';
@@ -17,8 +17,8 @@ it('a group changes to group.protocol=consumer and back, one member at a time', 
     skipMissing(context, thrown),
   );
   const classic = { ...consumer, parameters: ['-Dgroup.protocol=classic', ...consumer.parameters] };
-  await using folder = await makeTemporaryFolder();
-  await using broker = await startBrokerProcess({ command: 'dev', dataDir: folder.path, settings });
+  await using directory = await makeTemporaryDirectory();
+  await using broker = await startBrokerProcess({ command: 'dev', dataDir: directory.path, settings });
   const kafka = new kafkajs.Kafka({ brokers: [broker.bootstrap], logLevel: kafkajs.logLevel.NOTHING });
   const admin = kafka.admin();
   await admin.connect();

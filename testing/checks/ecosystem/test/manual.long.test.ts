@@ -53,15 +53,15 @@ describe('the programs of docs/clients.md', () => {
     ['Sarama', 'main.go', goFileCommand],
   ])('%s sends an order and prints it', { timeout: 600_000 }, async ([heading, name, commandOf], context) => {
     await using broker = await startBroker();
-    const folder = await mkdtemp(join(commandOf === node ? here : tmpdir(), 'manual-'));
+    const directory = await mkdtemp(join(commandOf === node ? here : tmpdir(), 'manual-'));
     try {
-      const file = join(folder, name);
+      const file = join(directory, name);
       await writeFile(file, programOf(heading).replaceAll('localhost:9092', broker.bootstrap));
       const found = await commandOf(file).catch((thrown) => skipMissing(context, thrown));
       await using program = startLineProcess(found.command, found.parameters, found.environment);
       await program.until('the order', (lines) => lines.includes('two coffees'), 120_000);
     } finally {
-      await rm(folder, { recursive: true, force: true });
+      await rm(directory, { recursive: true, force: true });
     }
   });
 });
@@ -102,15 +102,15 @@ describe('the programs of docs/clients.md that log in over TLS', () => {
     ['Sarama', 'main.go', goFileCommand],
   ])('%s sends an order', { timeout: 600_000 }, async ([heading, name, commandOf], context) => {
     const before = await countOrders();
-    const folder = await mkdtemp(join(commandOf === node ? here : tmpdir(), 'manual-'));
+    const directory = await mkdtemp(join(commandOf === node ? here : tmpdir(), 'manual-'));
     try {
-      const file = join(folder, name);
+      const file = join(directory, name);
       await writeFile(file, secured(heading));
       const found = await commandOf(file).catch((thrown) => skipMissing(context, thrown));
       await using program = startLineProcess(found.command, found.parameters, found.environment);
       expect(await program.ended, program.stderr).toBe(0);
     } finally {
-      await rm(folder, { recursive: true, force: true });
+      await rm(directory, { recursive: true, force: true });
     }
     expect(await countOrders()).toBe(before + 1);
   });
@@ -118,7 +118,7 @@ describe('the programs of docs/clients.md that log in over TLS', () => {
   it("Java's properties work for Kafka's tools", { timeout: 600_000 }, async (context) => {
     const start = await KafkaTools.prepare().catch((thrown) => skipMissing(context, thrown));
     await using tools = start(broker.bootstrap);
-    const file = join(broker.folder, 'client.properties');
+    const file = join(broker.directory, 'client.properties');
     await writeFile(file, secured('Java'));
     const before = await countOrders();
     const options = ['--topic', 'orders', '--command-config', file];

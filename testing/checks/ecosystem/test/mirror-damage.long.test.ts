@@ -1,11 +1,11 @@
 import { open } from 'node:fs/promises';
 import { connect } from '@streambus/client';
-import { makeTemporaryFolder, skipMissing, startBrokerProcesses, streambusOutput } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, skipMissing, startBrokerProcesses, streambusOutput } from '@streambus-testing/harness';
 import kafkajs from 'kafkajs';
 import { expect, it } from 'vitest';
 import { startApacheKafka } from '../src/index.ts';
 
-const patience = { timeout: 90_000, interval: 300 };
+const waitOptions = { timeout: 90_000, interval: 300 };
 const codecs = ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const;
 
 /** What a failing disk changes in the second batch of a partition, and what the status says of it. */
@@ -32,12 +32,12 @@ async function damage(path: string, change: (batch: Buffer) => void): Promise<()
 }
 
 it('a damaged batch of Apache Kafka stops one partition of a mirror, which is named and goes on after the repair', async (context) => {
-  await using folder = await makeTemporaryFolder();
-  await using kafka = await startApacheKafka({ folder: folder.path, count: 1 }).catch((thrown) =>
+  await using directory = await makeTemporaryDirectory();
+  await using kafka = await startApacheKafka({ directory: directory.path, count: 1 }).catch((thrown) =>
     skipMissing(context, thrown),
   );
   await using target = await startBrokerProcesses({
-    dataDir: folder.path,
+    dataDir: directory.path,
     settings: ['default.replication.factor=3'],
   });
   const admin = new kafkajs.Kafka({ brokers: [kafka.bootstrap], logLevel: kafkajs.logLevel.NOTHING }).admin();
@@ -51,7 +51,7 @@ it('a damaged batch of Apache Kafka stops one partition of a mirror, which is na
   }
   const repairs = await Promise.all(
     damages.map(({ change }, index) =>
-      damage(`${folder.path}/kafka-1/orders-${codecs.length + index}/00000000000000000000.log`, change),
+      damage(`${directory.path}/kafka-1/orders-${codecs.length + index}/00000000000000000000.log`, change),
     ),
   );
 
@@ -61,9 +61,9 @@ it('a damaged batch of Apache Kafka stops one partition of a mirror, which is na
   const expected = damages.map(({ says }, index) =>
     expect.stringMatching(new RegExp(`^  orders-${codecs.length + index}: .*${says.source}`)),
   );
-  await expect.poll(problems, patience).toEqual(expected);
+  await expect.poll(problems, waitOptions).toEqual(expected);
   await target.of(1).kill();
-  await expect.poll(problems, patience).toEqual(expected);
+  await expect.poll(problems, waitOptions).toEqual(expected);
   const consumed = (bootstrap: string, partition: number): Promise<string> =>
     streambusOutput(
       bootstrap,
@@ -81,7 +81,7 @@ it('a damaged batch of Apache Kafka stops one partition of a mirror, which is na
 
   for (const repair of repairs) await repair();
   await expect
-    .poll(() => streambusOutput(target.bootstrap, 'mirror', 'status'), patience)
+    .poll(() => streambusOutput(target.bootstrap, 'mirror', 'status'), waitOptions)
     .toMatch(/orders +9 +complete +0/);
   for (const index of damages.keys()) {
     const partition = codecs.length + index;

@@ -2,7 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import {
   freePort,
-  makeTemporaryFolder,
+  makeTemporaryDirectory,
   ownBinary,
   runProgram,
   skipMissing,
@@ -12,19 +12,19 @@ import { expect, it } from 'vitest';
 import { startApacheKafka } from '../src/index.ts';
 import { startSecuredBroker } from './support/secured-broker.ts';
 
-const patience = { timeout: 90_000, interval: 300 };
+const waitOptions = { timeout: 90_000, interval: 300 };
 /** Characters that mean something to shells, properties files and login modules. */
 const difficult = `Käse "$1" \\ 'x';#=:!%`;
 
 /** Runs `streambus` in a folder; resolves with all that it prints. */
-async function streambusIn(folder: string, args: readonly string[], input = ''): Promise<string> {
-  const inFolder = ['-c', 'cd "$0" && exec "$@"', folder, process.execPath, ownBinary, ...args];
-  const { stdout, stderr } = await runProgram('bash', inFolder, { input });
+async function streambusIn(directory: string, args: readonly string[], input = ''): Promise<string> {
+  const inDirectory = ['-c', 'cd "$0" && exec "$@"', directory, process.execPath, ownBinary, ...args];
+  const { stdout, stderr } = await runProgram('bash', inDirectory, { input });
   return `${stdout}${stderr}`;
 }
 
 /** Writes a file of Kafka's clients as an editor on Windows does. Its path is relative, as Kafka's tools accept it. */
-async function writeLogin(folder: string, password: string): Promise<string> {
+async function writeCredentials(directory: string, password: string): Promise<string> {
   const quoted = password.replace(/["\\]/g, '\\$&');
   const lines = [
     '# the login of the mirror',
@@ -35,21 +35,21 @@ async function writeLogin(folder: string, password: string): Promise<string> {
     'ssl.truststore.type=PEM',
     'ssl.truststore.location=certs/authority.pem',
   ];
-  await writeFile(join(folder, 'old.properties'), `\ufeff${lines.join('\r\n')}\r\n`);
+  await writeFile(join(directory, 'old.properties'), `\ufeff${lines.join('\r\n')}\r\n`);
   return 'old.properties';
 }
 
 it('a mirror logs in over TLS, gets another password, and copies rights, schemas and settings', async () => {
   await using source = await startSecuredBroker();
-  await using folder = await makeTemporaryFolder();
+  await using directory = await makeTemporaryDirectory();
   const settings = [
     'authorizer.class.name=StandardAuthorizer',
     'super.users=User:ANONYMOUS',
     'default.replication.factor=3',
   ];
-  await using target = await startBrokerProcesses({ dataDir: folder.path, settings });
+  await using target = await startBrokerProcesses({ dataDir: directory.path, settings });
   const here = (...args: readonly string[]): Promise<string> =>
-    streambusIn(source.folder, [...args, '--bootstrap', target.bootstrap]);
+    streambusIn(source.directory, [...args, '--bootstrap', target.bootstrap]);
   const there = (text: string, input?: string): Promise<string> => source.administrate(text.split(' '), input);
   await there('users add copier', difficult);
   await there('acls add copier --allow read,describe,describeConfigs --topic *');
@@ -62,41 +62,41 @@ it('a mirror logs in over TLS, gets another password, and copies rights, schemas
   const create = async (password: string): Promise<string> =>
     here(
       ...['mirror', 'create', 'old', '--from', source.bootstrap],
-      ...['--from-config', await writeLogin(source.folder, password)],
+      ...['--from-config', await writeCredentials(source.directory, password)],
       ...['--topics', '*', '--groups', '*', '--also', 'acls,settings,schemas'],
     );
   expect(await create('wrong')).toMatch(/cannot be read: .*(login|password|authenticat)/i);
   expect(await create(difficult)).toContain('created mirror old');
   const status = (): Promise<string> => here('mirror', 'status');
-  await expect.poll(status, patience).toMatch(/orders +3 +complete/);
-  await expect.poll(() => here('acls', 'list', 'cook'), patience).toContain('orders');
+  await expect.poll(status, waitOptions).toMatch(/orders +3 +complete/);
+  await expect.poll(() => here('acls', 'list', 'cook'), waitOptions).toContain('orders');
 
   await there('users add copier', 'second');
   // A broker that starts now has to log in again.
   await target.of(1).kill();
   await there('produce orders', 'd\ne\nf\n');
   await target.start(1);
-  await expect.poll(status, patience).toMatch(/login|password|authenticat/i);
+  await expect.poll(status, waitOptions).toMatch(/login|password|authenticat/i);
   const alter = async (password: string): Promise<string> =>
-    here('mirror', 'alter', 'old', '--from-config', await writeLogin(source.folder, password));
+    here('mirror', 'alter', 'old', '--from-config', await writeCredentials(source.directory, password));
   expect(await alter('wrong')).toMatch(/cannot be read/);
   expect(await alter('second')).toContain('changed mirror');
-  await expect.poll(status, patience).toMatch(/^old: active.*\n.*\norders +3 +complete/);
+  await expect.poll(status, waitOptions).toMatch(/^old: active.*\n.*\norders +3 +complete/);
 
   await there('topics alter orders --config retention.ms=7200000');
   await there('acls remove cook');
-  await expect.poll(() => here('topics', 'describe', 'orders'), patience).toContain('retention.ms=7200000');
-  await expect.poll(() => here('acls', 'list', 'cook'), patience).toContain('no such ACLs');
+  await expect.poll(() => here('topics', 'describe', 'orders'), waitOptions).toContain('retention.ms=7200000');
+  await expect.poll(() => here('acls', 'list', 'cook'), waitOptions).toContain('no such ACLs');
   expect(await here('mirror', 'stop', 'old')).toContain('all records were copied');
   const consumed = await here('consume', 'orders', '--from-beginning', '--exit-on-end');
   expect(consumed.trim().split('\n').sort()).toEqual([...'abcdef']);
 }, 600_000);
 
 it('a mirror of Apache Kafka logs in over TLS, with the rights that the manual names', async (context) => {
-  await using folder = await makeTemporaryFolder();
-  const at = (...names: readonly string[]): string => join(folder.path, ...names);
+  await using directory = await makeTemporaryDirectory();
+  const at = (...names: readonly string[]): string => join(directory.path, ...names);
   const port = await freePort();
-  await streambusIn(folder.path, ['certs', 'create', '--dir', 'certs', '--broker', '1=localhost,127.0.0.1']);
+  await streambusIn(directory.path, ['certs', 'create', '--dir', 'certs', '--broker', '1=localhost,127.0.0.1']);
   const jaas = 'org.apache.kafka.common.security.scram.ScramLoginModule required;';
   const settings = {
     'ssl.keystore.type': 'PEM',
@@ -107,26 +107,26 @@ it('a mirror of Apache Kafka logs in over TLS, with the rights that the manual n
     'super.users': 'User:ANONYMOUS',
   };
   const listener = `SASL_SSL://127.0.0.1:${port}`;
-  await using kafka = await startApacheKafka({ folder: folder.path, count: 1, settings, listener }).catch((thrown) =>
-    skipMissing(context, thrown),
+  await using kafka = await startApacheKafka({ directory: directory.path, count: 1, settings, listener }).catch(
+    (thrown) => skipMissing(context, thrown),
   );
-  await using target = await startBrokerProcesses({ dataDir: folder.path });
+  await using target = await startBrokerProcesses({ dataDir: directory.path });
   const there = (text: string, input?: string): Promise<string> =>
-    streambusIn(folder.path, [...text.split(' '), '--bootstrap', kafka.bootstrap], input);
+    streambusIn(directory.path, [...text.split(' '), '--bootstrap', kafka.bootstrap], input);
   const here = (...args: readonly string[]): Promise<string> =>
-    streambusIn(folder.path, [...args, '--bootstrap', target.bootstrap]);
+    streambusIn(directory.path, [...args, '--bootstrap', target.bootstrap]);
   await there('users add copier --mechanism SCRAM-SHA-512', difficult);
   await there('topics create orders --partitions 1');
   await there('produce orders', 'a\nb\n');
   const create = async (): Promise<string> =>
     here(
       ...['mirror', 'create', 'old', '--from', `127.0.0.1:${port}`],
-      ...['--from-config', await writeLogin(folder.path, difficult), '--topics', 'orders', '--groups', '*'],
+      ...['--from-config', await writeCredentials(directory.path, difficult), '--topics', 'orders', '--groups', '*'],
     );
   await there('acls add copier --allow read,describe,describeConfigs --topic *');
   await there('acls add copier --allow read,describe --group *');
   expect(await create()).toContain('created mirror old');
-  await expect.poll(() => here('mirror', 'status'), patience).toMatch(/orders +1 +complete +0/);
+  await expect.poll(() => here('mirror', 'status'), waitOptions).toMatch(/orders +1 +complete +0/);
   expect(await here('mirror', 'stop', 'old')).toContain('all records were copied');
   expect(await here('consume', 'orders', '--from-beginning', '--exit-on-end')).toBe('a\nb\n');
 }, 600_000);

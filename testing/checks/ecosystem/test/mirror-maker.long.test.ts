@@ -1,5 +1,5 @@
 import { readFile, writeFile } from 'node:fs/promises';
-import { freePort, makeTemporaryFolder, skipMissing, startBrokerProcess } from '@streambus-testing/harness';
+import { freePort, makeTemporaryDirectory, skipMissing, startBrokerProcess } from '@streambus-testing/harness';
 import kafkajs from 'kafkajs';
 import { expect, it } from 'vitest';
 import { ClientProgram, javaCommand } from '../src/index.ts';
@@ -7,7 +7,7 @@ import { ClientProgram, javaCommand } from '../src/index.ts';
 const topic = 'orders';
 const group = 'kitchen';
 const partitions = [0, 1];
-const patience = { timeout: 90_000, interval: 200 };
+const waitOptions = { timeout: 90_000, interval: 200 };
 
 const asProperties = (settings: Readonly<Record<string, string | number>>): string =>
   Object.entries(settings)
@@ -15,7 +15,7 @@ const asProperties = (settings: Readonly<Record<string, string | number>>): stri
     .join('');
 
 /** One broker with its own controller. */
-const serverSettings = (folder: string, port: number, controllerPort: number): string =>
+const serverSettings = (directory: string, port: number, controllerPort: number): string =>
   asProperties({
     'process.roles': 'broker,controller',
     'node.id': 1,
@@ -23,7 +23,7 @@ const serverSettings = (folder: string, port: number, controllerPort: number): s
     'controller.listener.names': 'CONTROLLER',
     listeners: `PLAINTEXT://127.0.0.1:${port},CONTROLLER://127.0.0.1:${controllerPort}`,
     'listener.security.protocol.map': 'PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT',
-    'log.dirs': `${folder}/kafka`,
+    'log.dirs': `${directory}/kafka`,
     'offsets.topic.num.partitions': 1,
     'offsets.topic.replication.factor': 1,
     'group.initial.rebalance.delay.ms': 0,
@@ -82,7 +82,7 @@ function connect(bootstrap: string) {
         eachMessage: async ({ partition, message: { offset, key, value, headers } }) =>
           void found.push(`${partition}:${offset}:${key}:${value}:${headers?.['from']}`),
       });
-      await expect.poll(() => found.length, patience).toBeGreaterThanOrEqual(count);
+      await expect.poll(() => found.length, waitOptions).toBeGreaterThanOrEqual(count);
       await consumer.disconnect();
       return found.toSorted();
     },
@@ -105,17 +105,17 @@ const recordOf = (partition: number, offset: number, value: string): string =>
 
 it('MirrorMaker 2 moves a topic, its settings and the offsets of a group from Apache Kafka', async (context) => {
   const command = await javaCommand('Mirror', 'mirror.xml').catch((thrown) => skipMissing(context, thrown));
-  await using folder = await makeTemporaryFolder();
+  await using directory = await makeTemporaryDirectory();
   const port = await freePort();
-  await using streambus = await startBrokerProcess({ command: 'dev', dataDir: `${folder.path}/streambus` });
-  const files = [`${folder.path}/server.properties`, `${folder.path}/mirror.properties`] as const;
-  await writeFile(files[0], serverSettings(folder.path, port, await freePort()));
+  await using streambus = await startBrokerProcess({ command: 'dev', dataDir: `${directory.path}/streambus` });
+  const files = [`${directory.path}/server.properties`, `${directory.path}/mirror.properties`] as const;
+  await writeFile(files[0], serverSettings(directory.path, port, await freePort()));
   await writeFile(files[1], await mirrorSettings(`127.0.0.1:${port}`, streambus.bootstrap));
   await using java = new ClientProgram(command, ...files);
   await java.ask('kafka');
 
   const source = connect(`127.0.0.1:${port}`);
-  await expect.poll(() => source.admin.connect().then(() => true), patience).toBe(true);
+  await expect.poll(() => source.admin.connect().then(() => true), waitOptions).toBe(true);
   const configEntries = [{ name: 'retention.ms', value: '7200000' }];
   await source.admin.createTopics({
     topics: [{ topic, numPartitions: partitions.length, replicationFactor: 1, configEntries }],
@@ -127,7 +127,7 @@ it('MirrorMaker 2 moves a topic, its settings and the offsets of a group from Ap
   await java.ask('mirror');
   const target = connect(streambus.bootstrap);
   await target.admin.connect();
-  await expect.poll(() => target.committed(), patience).toEqual(partitions.map(() => String(old.length)));
+  await expect.poll(() => target.committed(), waitOptions).toEqual(partitions.map(() => String(old.length)));
   expect(await target.retention()).toBe('7200000');
 
   await source.send(['new']);

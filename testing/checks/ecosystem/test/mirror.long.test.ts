@@ -1,10 +1,10 @@
 import { setTimeout } from 'node:timers/promises';
-import { makeTemporaryFolder, skipMissing, startBrokerProcess, streambusOutput } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, skipMissing, startBrokerProcess, streambusOutput } from '@streambus-testing/harness';
 import kafkajs, { CompressionTypes } from 'kafkajs';
 import { expect, it } from 'vitest';
 import { startApacheKafka } from '../src/index.ts';
 
-const patience = { timeout: 90_000, interval: 300 };
+const waitOptions = { timeout: 90_000, interval: 300 };
 
 function connect(bootstrap: string): kafkajs.Kafka {
   return new kafkajs.Kafka({ brokers: bootstrap.split(','), logLevel: kafkajs.logLevel.NOTHING });
@@ -21,7 +21,7 @@ async function read(bootstrap: string, topic: string, groupId: string, count: nu
       found.push(`${offset} ${timestamp} ${key} ${value} ${headers?.['kind']}`);
     },
   });
-  await expect.poll(() => found.length, patience).toBeGreaterThanOrEqual(count);
+  await expect.poll(() => found.length, waitOptions).toBeGreaterThanOrEqual(count);
   // What should not be there would come now.
   await setTimeout(500);
   await consumer.disconnect();
@@ -29,13 +29,13 @@ async function read(bootstrap: string, topic: string, groupId: string, count: nu
 }
 
 it('a mirror copies compacted topics and transactions of Apache Kafka with their offsets, and groups continue', async (context) => {
-  await using folder = await makeTemporaryFolder();
+  await using directory = await makeTemporaryDirectory();
   const settings = { 'log.cleaner.backoff.ms': 100, 'offsets.topic.num.partitions': 1 };
-  const kafka = await startApacheKafka({ folder: folder.path, count: 1, settings }).catch((thrown) =>
+  const kafka = await startApacheKafka({ directory: directory.path, count: 1, settings }).catch((thrown) =>
     skipMissing(context, thrown),
   );
   await using source = kafka;
-  await using target = await startBrokerProcess({ command: 'dev', dataDir: `${folder.path}/streambus` });
+  await using target = await startBrokerProcess({ command: 'dev', dataDir: `${directory.path}/streambus` });
   const client = connect(source.bootstrap);
   const admin = client.admin();
   await admin.connect();
@@ -68,7 +68,7 @@ it('a mirror copies compacted topics and transactions of Apache Kafka with their
   const created = await run('mirror', 'create', 'old', '--from', source.bootstrap, '--topics', '*', '--groups', '*');
   expect(created).toContain('created mirror old');
   await expect
-    .poll(() => run('mirror', 'status'), patience)
+    .poll(() => run('mirror', 'status'), waitOptions)
     .toMatch(/orders +1 +complete +0.*\n.*prices +1 +complete +0/);
   await send('orders', 'third');
   expect(await run('mirror', 'stop', 'old')).toContain('all records were copied');

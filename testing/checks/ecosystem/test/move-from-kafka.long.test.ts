@@ -1,12 +1,12 @@
 import { mkdir, readFile, symlink } from 'node:fs/promises';
 import { delimiter } from 'node:path';
-import { makeTemporaryFolder, runProgram, skipMissing, startBrokerProcesses } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, runProgram, skipMissing, startBrokerProcesses } from '@streambus-testing/harness';
 import kafkajs from 'kafkajs';
 import { expect, it } from 'vitest';
 import { startApacheKafka } from '../src/index.ts';
 
 const root = new URL('../../../../', import.meta.url).pathname;
-const patience = { timeout: 90_000, interval: 300 };
+const waitOptions = { timeout: 90_000, interval: 300 };
 
 /** The commands of docs/move-from-kafka.md, by the heading of their section; those of the way back apart. */
 async function readCommands(): Promise<ReadonlyMap<string, readonly string[]>> {
@@ -43,15 +43,15 @@ async function startApplication(bootstrap: string) {
 }
 
 it('an application moves from Apache Kafka and back at each step of docs/move-from-kafka.md', async (context) => {
-  await using folder = await makeTemporaryFolder();
-  await using kafka = await startApacheKafka({ folder: folder.path, count: 1 }).catch((thrown) =>
+  await using directory = await makeTemporaryDirectory();
+  await using kafka = await startApacheKafka({ directory: directory.path, count: 1 }).catch((thrown) =>
     skipMissing(context, thrown),
   );
   await using target = await startBrokerProcesses({
-    dataDir: folder.path,
+    dataDir: directory.path,
     settings: ['default.replication.factor=3'],
   });
-  const programs = `${folder.path}/bin`;
+  const programs = `${directory.path}/bin`;
   await mkdir(programs);
   await symlink(`${root}apps/broker/bin/streambus.js`, `${programs}/streambus`);
   await symlink(process.execPath, `${programs}/node`);
@@ -82,14 +82,14 @@ it('an application moves from Apache Kafka and back at each step of docs/move-fr
 
   const first = await startApplication(kafka.bootstrap);
   await first.order('a', 'b');
-  await expect.poll(() => first.cooked.toSorted(), patience).toEqual(['a', 'b']);
+  await expect.poll(() => first.cooked.toSorted(), waitOptions).toEqual(['a', 'b']);
   expect(await run(copy)).toContain('created mirror old');
-  await expect.poll(status, patience).toMatch(/orders +3 +complete +0/);
+  await expect.poll(status, waitOptions).toMatch(/orders +3 +complete +0/);
   await run(`${copy}, way back`);
   expect(await status()).toBe('there are no mirrors\n');
   await run(copy);
   await first.order('c');
-  await expect.poll(() => first.cooked.toSorted(), patience).toEqual(['a', 'b', 'c']);
+  await expect.poll(() => first.cooked.toSorted(), waitOptions).toEqual(['a', 'b', 'c']);
   await first.stopConsumer();
   await first.order('d');
   await first.stop();
@@ -97,7 +97,7 @@ it('an application moves from Apache Kafka and back at each step of docs/move-fr
   expect(await run(move)).toContain('all records were copied');
   const moved = await startApplication(target.bootstrap);
   await moved.order('e');
-  await expect.poll(() => moved.cooked.toSorted(), patience).toEqual(['d', 'e']);
+  await expect.poll(() => moved.cooked.toSorted(), waitOptions).toEqual(['d', 'e']);
   await moved.stopConsumer();
   await moved.order('f', 'g');
   await moved.stop();
@@ -105,16 +105,16 @@ it('an application moves from Apache Kafka and back at each step of docs/move-fr
   await run(`${move}, way back`);
   const returned = await startApplication(kafka.bootstrap);
   await returned.order('h');
-  await expect.poll(() => returned.cooked.toSorted(), patience).toEqual(['f', 'g', 'h']);
+  await expect.poll(() => returned.cooked.toSorted(), waitOptions).toEqual(['f', 'g', 'h']);
   await returned.stop();
   await run(`${move}, way back`, 1);
-  await expect.poll(status, patience).toMatch(/orders +3 +complete +0/);
+  await expect.poll(status, waitOptions).toMatch(/orders +3 +complete +0/);
 
   expect(await run(move)).toContain('all records were copied');
   expect(await run(finish)).toContain('mirror old');
   await kafka[Symbol.asyncDispose]();
   const last = await startApplication(target.bootstrap);
   await last.order('i');
-  await expect.poll(() => last.cooked, patience).toEqual(['i']);
+  await expect.poll(() => last.cooked, waitOptions).toEqual(['i']);
   await last.stop();
 }, 900_000);

@@ -60,7 +60,7 @@ describe('the command-line tools of Apache Kafka', () => {
   it('manage users, access rules and quotas', { timeout: 600_000 }, async (context) => {
     const start = await KafkaTools.prepare().catch((thrown) => skipMissing(context, thrown));
     await using tools = start(broker.bootstrap);
-    const config = join(broker.folder, 'admin.properties');
+    const config = join(broker.directory, 'admin.properties');
     await writeFile(
       config,
       `security.protocol=SASL_SSL\r

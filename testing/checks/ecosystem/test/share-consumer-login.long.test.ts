@@ -10,8 +10,8 @@ beforeAll(async () => {
   broker = await startSecuredBroker();
   ca = await readFile(broker.authority, 'utf8');
   await broker.administrate(['users', 'add', 'alice'], 'alice-secret');
-  const rights = '--allow read,describeConfigs,alterConfigs --topic jobs --group jobs- --prefixed';
-  await broker.administrate(['acls', 'add', 'alice', ...rights.split(' ')]);
+  const permissions = '--allow read,describeConfigs,alterConfigs --topic jobs --group jobs- --prefixed';
+  await broker.administrate(['acls', 'add', 'alice', ...permissions.split(' ')]);
   await broker.administrate(['topics', 'create', 'jobs', 'secret']);
   await broker.administrate(['produce', 'jobs'], 'one\ntwo\n');
 });
@@ -44,6 +44,6 @@ it.each<ShareLogin>([
 it('a worker is refused with a wrong password, and without a right to the topic', async () => {
   const wrong = workerOf({ mechanism: 'SCRAM-SHA-256', ...user, password: 'wrong' });
   await expect(wrong.run(async () => {})).rejects.toMatchObject({ code: 'SHARE_ACCESS_DENIED' });
-  const withoutRight = workerOf({ mechanism: 'SCRAM-SHA-256', ...user }, 'secret');
-  await expect(withoutRight.run(async () => {})).rejects.toMatchObject({ code: 'SHARE_ACCESS_DENIED' });
+  const withoutPermission = workerOf({ mechanism: 'SCRAM-SHA-256', ...user }, 'secret');
+  await expect(withoutPermission.run(async () => {})).rejects.toMatchObject({ code: 'SHARE_ACCESS_DENIED' });
 });

@@ -1,6 +1,6 @@
 import {
   type LineProcess,
-  makeTemporaryFolder,
+  makeTemporaryDirectory,
   skipMissing,
   startBrokerProcess,
   startLineProcess,
@@ -25,8 +25,8 @@ const stack = new AsyncDisposableStack();
 
 beforeAll(async () => {
   if (bootstrap !== '') return;
-  const folder = stack.use(await makeTemporaryFolder());
-  bootstrap = stack.use(await startBrokerProcess({ command: 'dev', dataDir: folder.path, settings })).bootstrap;
+  const directory = stack.use(await makeTemporaryDirectory());
+  bootstrap = stack.use(await startBrokerProcess({ command: 'dev', dataDir: directory.path, settings })).bootstrap;
 });
 afterAll(() => stack.disposeAsync());
 
@@ -43,12 +43,12 @@ const prepare = (context: TestContext): Promise<ClientCommand> =>
 
 it('counts every word once while instances are added and killed', { timeout: 600_000 }, async (context) => {
   const command = await prepare(context);
-  await using folders = new AsyncDisposableStack();
+  await using directories = new AsyncDisposableStack();
   const topic = `streamed-${Date.now()}`;
   await using committed = await CommittedRecords.create(bootstrap, topic);
   const start = async (protocol = 'streams'): Promise<LineProcess> => {
-    const folder = folders.use(await makeTemporaryFolder());
-    const options = [bootstrap, topic, folder.path, `group.protocol=${protocol}`, 'commit.interval.ms=100'];
+    const directory = directories.use(await makeTemporaryDirectory());
+    const options = [bootstrap, topic, directory.path, `group.protocol=${protocol}`, 'commit.interval.ms=100'];
     return startLineProcess(command.command, [...command.parameters, ...options]);
   };
   let rounds = 0;

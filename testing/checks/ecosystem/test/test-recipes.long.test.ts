@@ -1,7 +1,7 @@
 import { readFile, symlink, writeFile } from 'node:fs/promises';
 import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { makeTemporaryFolder, runProgram, skipMissing } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, runProgram, skipMissing } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
 import { type ClientCommand, goTestCommand, javaClassPath, pythonCommand } from '../src/index.ts';
 
@@ -26,13 +26,13 @@ it.for([
   ['java', 'OrdersTest.java', junit, '1 tests successful'],
 ] as const)('the recipe for tests in %s passes', async ([language, name, commandOf, success], context) => {
   const page = await readFile(join(root, 'docs/testing-other-languages.md'), 'utf8');
-  await using folder = await makeTemporaryFolder();
-  const file = join(folder.path, name);
+  await using directory = await makeTemporaryDirectory();
+  const file = join(directory.path, name);
   await writeFile(file, page.split(`\`\`\`${language}\n`)[1]?.split('```')[0] ?? '');
-  await symlink(join(root, 'apps/broker/bin/streambus.js'), join(folder.path, 'streambus'));
-  await symlink(process.execPath, join(folder.path, 'node'));
+  await symlink(join(root, 'apps/broker/bin/streambus.js'), join(directory.path, 'streambus'));
+  await symlink(process.execPath, join(directory.path, 'node'));
   const { command, parameters, environment } = await commandOf(file).catch((thrown) => skipMissing(context, thrown));
-  const PATH = [folder.path, process.env['PATH']].join(delimiter);
+  const PATH = [directory.path, process.env['PATH']].join(delimiter);
   const { code, stdout, stderr } = await runProgram(command, parameters, { environment: { ...environment, PATH } });
   expect(code, `${stdout}${stderr}`).toBe(0);
   expect(`${stdout}`).toContain(success);

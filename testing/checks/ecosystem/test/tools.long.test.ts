@@ -1,12 +1,12 @@
 import { writeFile } from 'node:fs/promises';
-import { makeTemporaryFolder, skipMissing, type TemporaryFolder } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, skipMissing, type TemporaryDirectory } from '@streambus-testing/harness';
 import { type RunningCluster, startCluster } from 'streambus';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { KafkaTools } from '../src/index.ts';
 
-const patience = { timeout: 60_000, interval: 200 };
+const waitOptions = { timeout: 60_000, interval: 200 };
 
-let folder: TemporaryFolder;
+let directory: TemporaryDirectory;
 let cluster: RunningCluster;
 let tools: KafkaTools;
 let problem: unknown;
@@ -14,7 +14,7 @@ let problem: unknown;
 beforeAll(async () => {
   try {
     const start = await KafkaTools.prepare();
-    folder = await makeTemporaryFolder();
+    directory = await makeTemporaryDirectory();
     cluster = await startCluster({ config: { offsetsTopicNumPartitions: 1 } });
     tools = start(cluster.bootstrap);
   } catch (thrown) {
@@ -29,7 +29,7 @@ beforeEach((context) => {
 afterAll(async () => {
   await tools?.[Symbol.asyncDispose]();
   await cluster?.close();
-  await folder?.[Symbol.asyncDispose]();
+  await directory?.[Symbol.asyncDispose]();
 });
 
 /** Runs a tool that has to succeed; gives the rows of its output that begin with a word. */
@@ -59,7 +59,7 @@ async function partitionsOf(topic: string): Promise<readonly { leader: string; r
 const sorted = (ids: string): string => ids.split(',').toSorted().join(',');
 
 async function writeJson(name: string, content: unknown): Promise<string> {
-  const path = `${folder.path}/${name}.json`;
+  const path = `${directory.path}/${name}.json`;
   await writeFile(path, typeof content === 'string' ? content : JSON.stringify(content));
   return path;
 }
@@ -73,7 +73,7 @@ describe('the command-line tools of Apache Kafka', () => {
     expect(await partitionsOf('letters')).toHaveLength(4);
     expect(await rowsOf('letters', 'TopicCommand', '--list')).toEqual([['letters']]);
     await rowsOf('', 'TopicCommand', '--delete', '--topic', 'letters');
-    await expect.poll(() => rowsOf('letters', 'TopicCommand', '--list'), patience).toEqual([]);
+    await expect.poll(() => rowsOf('letters', 'TopicCommand', '--list'), waitOptions).toEqual([]);
   });
 
   it('kafka-configs changes settings of topics, brokers, loggers and groups, and shows them', async () => {
@@ -161,7 +161,7 @@ describe('the command-line tools of Apache Kafka', () => {
       );
     const file = await writeJson('away', { version: 1, partitions: away });
     const written = await reassign('--reassignment-json-file', file, '--execute', '--throttle', '50000000');
-    await expect.poll(() => finished(file), patience).toBe(true);
+    await expect.poll(() => finished(file), waitOptions).toBe(true);
     expect((await partitionsOf('moved')).map(({ replicas }) => replicas)).toEqual(
       away.map(({ replicas }) => replicas.join(',')),
     );
@@ -170,7 +170,7 @@ describe('the command-line tools of Apache Kafka', () => {
     expect(saved).toContain('"log_dirs":["/');
     const back = await writeJson('back', saved);
     await reassign('--reassignment-json-file', back, '--execute');
-    await expect.poll(() => finished(back), patience).toBe(true);
+    await expect.poll(() => finished(back), waitOptions).toBe(true);
     expect((await partitionsOf('moved')).map(({ replicas }) => replicas)).toEqual(
       before.map(({ replicas }) => replicas),
     );
@@ -208,9 +208,9 @@ describe('the command-line tools of Apache Kafka', () => {
       await rowsOf('Topic:', 'TopicCommand', '--describe', '--under-replicated-partitions', '--topic', 'elected'),
     ).toHaveLength(1);
     await cluster.restart(victim);
-    await expect.poll(async () => sorted((await partitionsOf('elected'))[0]?.inSync ?? ''), patience).toBe('1,2,3');
+    await expect.poll(async () => sorted((await partitionsOf('elected'))[0]?.inSync ?? ''), waitOptions).toBe('1,2,3');
     await rowsOf('', 'LeaderElectionCommand', '--election-type', 'preferred', '--topic', 'elected', '--partition', '0');
-    await expect.poll(async () => (await partitionsOf('elected'))[0]?.leader, patience).toBe(before?.leader);
+    await expect.poll(async () => (await partitionsOf('elected'))[0]?.leader, waitOptions).toBe(before?.leader);
     const read = ['--topic', 'elected', '--from-beginning', '--max-messages', '1'];
     expect(await rowsOf('still', 'consumer.ConsoleConsumer', ...read)).toEqual([['still', 'here']]);
   });

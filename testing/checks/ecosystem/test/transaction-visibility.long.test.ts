@@ -1,4 +1,4 @@
-import { makeTemporaryFolder, skipMissing } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, skipMissing } from '@streambus-testing/harness';
 import { expect, it, type TestContext } from 'vitest';
 import { ClientProgram, javaCommand, startApacheKafka } from '../src/index.ts';
 import { Comparison, type OpenReader, openClientReader } from './visibility/comparison.ts';
@@ -29,9 +29,9 @@ it('the client gets the records of the model from the local log, a mirror, remot
 
 it("Java's consumer and the client get the records of the model from Apache Kafka, and from its mirror", async (context) => {
   const comparison = new Comparison(histories, [await prepareJavaReader(context), openClientReader]);
-  await using folder = await makeTemporaryFolder();
+  await using directory = await makeTemporaryDirectory();
   const settings = { 'transaction.state.log.num.partitions': 1 };
-  await using kafka = await startApacheKafka({ folder: folder.path, count: 1, settings }).catch((thrown) =>
+  await using kafka = await startApacheKafka({ directory: directory.path, count: 1, settings }).catch((thrown) =>
     skipMissing(context, thrown),
   );
   await comparison.compareKafka(kafka.bootstrap);

@@ -3,7 +3,7 @@ import { connect, type Socket } from 'node:net';
 /** One connection of the attack. It counts the answers that come, and looks into none. */
 export class AttackConnection {
   readonly #socket: Socket;
-  #answers = 0;
+  #responses = 0;
   #headerBytes = 0;
   #length = 0;
   #skip = 0;
@@ -35,8 +35,8 @@ export class AttackConnection {
     });
   }
 
-  get answers(): number {
-    return this.#answers;
+  get responses(): number {
+    return this.#responses;
   }
 
   /** Whether the other side has ended it. */
@@ -49,10 +49,10 @@ export class AttackConnection {
   }
 
   /** Resolves when so many answers have come in all, when the connection is over, or when the time is. */
-  settle(answers: number, timeoutMs: number): Promise<void> {
+  settle(responses: number, timeoutMs: number): Promise<void> {
     return new Promise((resolve) => {
       const look = (): void => {
-        if (this.#answers >= answers || this.#isClosed) done();
+        if (this.#responses >= responses || this.#isClosed) done();
       };
       const done = (): void => {
         clearTimeout(timer);
@@ -82,7 +82,7 @@ export class AttackConnection {
       }
       this.#length = this.#length * 256 + (chunk[at++] ?? 0);
       if (++this.#headerBytes < 4) continue;
-      this.#answers++;
+      this.#responses++;
       this.#skip = this.#length;
       this.#length = 0;
       this.#headerBytes = 0;

@@ -30,7 +30,7 @@ const options: AttackWorkerData = workerData;
 const { port, idleConnections, idleAtOnce, misbehaving } = options;
 const say = (message: AttackMessage): void => parentPort?.postMessage(message);
 
-const counts: AttackCounts = { frames: {}, large: {}, connections: 0, answers: 0, ended: 0, givenUp: 0 };
+const counts: AttackCounts = { frames: {}, large: {}, connections: 0, responses: 0, ended: 0, abandoned: 0 };
 const ticker = setInterval(() => say({ kind: 'counts', counts }), 1000);
 const bad = {
   'never read': neverRead(port, misbehaving),

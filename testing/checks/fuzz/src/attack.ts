@@ -18,17 +18,17 @@ export interface AttackCounts {
   readonly frames: Record<string, number>;
   readonly large: Record<string, number>;
   connections: number;
-  answers: number;
+  responses: number;
   /** Connections that the broker ended. */
   ended: number;
   /** Connections that had no answer any more and were given up, such as those after half a frame. */
-  givenUp: number;
+  abandoned: number;
 }
 
 const connectionCount = 400;
 /** How long an answer may take before the connection is given up; after half a frame there will be none. */
-const answerTimeoutMs = 500;
-const noAnswerTimeoutMs = 50;
+const responseTimeoutMs = 500;
+const noResponseTimeoutMs = 50;
 const largeTimeoutMs = 60_000;
 const onLinux = process.platform === 'linux';
 
@@ -42,28 +42,30 @@ export async function attack(
   const source = new FrameSource(dice);
   let left = options.frames;
   const take = (): FuzzFrame | undefined => (left-- > 0 ? source.next() : undefined);
-  const lanes = Array.from({ length: connectionCount }, (_, lane) => runLane(options.port, lane, dice, take, counts));
-  await Promise.all([...lanes, sendLarge(options, dice, counts, onLarge, () => left > 0)]);
+  const connections = Array.from({ length: connectionCount }, (_, connectionIndex) =>
+    runConnection(options.port, connectionIndex, dice, take, counts),
+  );
+  await Promise.all([...connections, sendLarge(options, dice, counts, onLarge, () => left > 0)]);
 }
 
-async function runLane(
+async function runConnection(
   port: number,
-  lane: number,
+  connectionIndex: number,
   dice: Dice,
   take: () => FuzzFrame | undefined,
   counts: AttackCounts,
 ): Promise<void> {
   // Each connection ends soon; from one address the ports would be used up.
-  const localAddress = onLinux ? `127.0.${1 + (lane >> 7)}.${1 + (lane & 127)}` : undefined;
+  const localAddress = onLinux ? `127.0.${1 + (connectionIndex >> 7)}.${1 + (connectionIndex & 127)}` : undefined;
   for (;;) {
     const first = take();
     if (first === undefined) return;
     const connection = await AttackConnection.open(port, localAddress);
     counts.connections++;
     await sendBursts(connection, first, dice, take, counts.frames);
-    counts.answers += connection.answers;
+    counts.responses += connection.responses;
     if (connection.isClosed) counts.ended++;
-    else counts.givenUp++;
+    else counts.abandoned++;
     connection.end(dice.pick(['end', 'end', 'reset', 'destroy']));
   }
 }
@@ -89,8 +91,8 @@ async function sendBursts(
     expected += burst.length;
     write(connection, burst, dice);
     const isLast = burst.at(-1)?.isLast === true;
-    await connection.settle(expected, isLast ? noAnswerTimeoutMs : answerTimeoutMs);
-    if (isLast || connection.answers < expected) return;
+    await connection.settle(expected, isLast ? noResponseTimeoutMs : responseTimeoutMs);
+    if (isLast || connection.responses < expected) return;
   }
 }
 
@@ -119,7 +121,7 @@ async function sendLarge(
       connection.send(bytes);
       await connection.settle(1, largeTimeoutMs);
       onLarge(name, 'done');
-      counts.answers += connection.answers;
+      counts.responses += connection.responses;
       if (connection.isClosed) counts.ended++;
       connection.end('destroy');
     }

@@ -1,9 +1,9 @@
 import { apis } from '@streambus/kafka';
 import { connectKafka, type KafkaClient } from '@streambus-testing/harness';
-import { filledTopic, fuzzTopics, witnessTopic } from './names.ts';
+import { canaryTopic, filledTopic, fuzzTopics } from './names.ts';
 
 const intervalMs = 1000;
-const kept = new Set([witnessTopic, filledTopic, ...fuzzTopics]);
+const kept = new Set([canaryTopic, filledTopic, ...fuzzTopics]);
 
 /** Removes topics that frames have made, as an operator would: making them is allowed, and would fill any memory. */
 export function keepClean(port: number): { stop(): Promise<number> } {

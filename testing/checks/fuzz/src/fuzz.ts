@@ -1,16 +1,21 @@
 import { Worker } from 'node:worker_threads';
 import { apis, encodeRecordBatch } from '@streambus/kafka';
-import { type BrokerProcess, connectKafka, makeTemporaryFolder, startBrokerProcess } from '@streambus-testing/harness';
+import {
+  type BrokerProcess,
+  connectKafka,
+  makeTemporaryDirectory,
+  startBrokerProcess,
+} from '@streambus-testing/harness';
 import type { AttackCounts } from './attack.ts';
 import type { AttackMessage, AttackRest, AttackWorkerData } from './attack-worker.ts';
 import { type BrokerLog, createBrokerLog } from './broker-log.ts';
 import { makeTopics } from './cleaner.ts';
 import { collectGarbage, inspectorOptions } from './collect-garbage.ts';
 import { Dice } from './dice.ts';
-import { compactedTopic, filledTopic, fuzzTopics, witnessTopic } from './names.ts';
+import { canaryTopic, compactedTopic, filledTopic, fuzzTopics } from './names.ts';
 import { permille } from './process-usage.ts';
 import { startWatch } from './watch.ts';
-import { startWitness } from './witness.ts';
+import { startCanary } from './witness.ts';
 
 /** A run of the fuzzer. */
 export interface FuzzOptions {
@@ -50,7 +55,7 @@ export interface FuzzReport {
     readonly standstill: number;
     readonly count: number;
   };
-  readonly witness: { readonly client: string; readonly rounds: number; readonly slowestMs: number };
+  readonly canary: { readonly client: string; readonly rounds: number; readonly slowestMs: number };
 }
 
 const mib = 1024 * 1024;
@@ -86,10 +91,10 @@ const settings: readonly string[] = [
 
 /** Starts a broker, treats it badly for as long as the frames last, and says what that did. */
 export async function fuzz(options: FuzzOptions): Promise<FuzzReport> {
-  await using folder = await makeTemporaryFolder();
+  await using directory = await makeTemporaryDirectory();
   const log = createBrokerLog();
   await using broker = await startBrokerProcess({
-    dataDir: folder.path,
+    dataDir: directory.path,
     settings,
     nodeOptions: inspectorOptions,
     onStderr: (text) => log.take(text),
@@ -111,20 +116,20 @@ async function attackBroker(broker: BrokerProcess, log: BrokerLog, options: Fuzz
   // The first look loads what all later ones use.
   await readRefusals(broker.adminUrl);
   const startRss = watch.rssBytes() ?? 0;
-  const witness = startWitness(broker.bootstrap, broker.port);
+  const canary = startCanary(broker.bootstrap, broker.port);
   let attackFailure: string | undefined;
   let collectFailure: string | undefined;
-  let counts: AttackCounts = { frames: {}, large: {}, connections: 0, answers: 0, ended: 0, givenUp: 0 };
+  let counts: AttackCounts = { frames: {}, large: {}, connections: 0, responses: 0, ended: 0, abandoned: 0 };
   const rest = await runAttack(broker.port, options, (message) => {
     if (message.kind === 'large') large = `${message.state}: ${message.name}`;
     else counts = message.counts;
-    if (message.kind === 'counts') onProgress(progressLine(message.counts, watch.rssBytes(), witness.rounds));
+    if (message.kind === 'counts') onProgress(progressLine(message.counts, watch.rssBytes(), canary.rounds));
   }).catch((thrown: unknown) => {
     attackFailure = `the attack ended early: ${thrown instanceof Error ? thrown.message : thrown}; ${large}`;
     return { idleOpenTogether: 0, topicsRemoved: 0, ended: {} };
   });
   const seconds = (performance.now() - startedMs) / 1000;
-  await witness.stop();
+  await canary.stop();
   const refused = await readRefusals(broker.adminUrl).catch(() => ({}));
   const unusedRss = watch.rssBytes() ?? 0;
   await collectGarbage(broker).catch((thrown: unknown) => {
@@ -137,9 +142,9 @@ async function attackBroker(broker: BrokerProcess, log: BrokerLog, options: Fuzz
   const maxMs = permille(latencies, 1000);
   // On a busy machine the broker waits for the processor too, which is not its fault.
   const standstillMs = watch.maxLoopMs ?? maxMs;
-  const problems: (string | undefined)[] = [attackFailure, collectFailure, witness.failure, watch.failure];
+  const problems: (string | undefined)[] = [attackFailure, collectFailure, canary.failure, watch.failure];
   if (!broker.isRunning) problems.push(`the broker is gone; its last words: ${broker.stderr().slice(-2000)}`);
-  if (witness.rounds === 0) problems.push('the witness did not get one round done');
+  if (canary.rounds === 0) problems.push('the witness did not get one round done');
   if (watch.maxRssBytes > bound) problems.push(`memory reached ${inMib(watch.maxRssBytes)} MiB of ${inMib(bound)} MiB`);
   if (endRss > startRss + restSlackBytes)
     problems.push(`memory stayed at ${inMib(endRss)} MiB, from ${inMib(startRss)}`);
@@ -170,13 +175,13 @@ async function attackBroker(broker: BrokerProcess, log: BrokerLog, options: Fuzz
       standstill: standstillMs,
       count: latencies.length,
     },
-    witness: { client: witness.client, rounds: witness.rounds, slowestMs: witness.slowestMs },
+    canary: { client: canary.client, rounds: canary.rounds, slowestMs: canary.slowestMs },
   };
 }
 
 async function prepareTopics(port: number): Promise<void> {
   using socket = await connectKafka(port);
-  await makeTopics(socket, [witnessTopic], 1);
+  await makeTopics(socket, [canaryTopic], 1);
   await makeTopics(socket, [compactedTopic], 3, [{ name: 'cleanup.policy', value: 'compact' }]);
   await makeTopics(socket, fuzzTopics, 3);
   await makeTopics(socket, [filledTopic], 4);
@@ -238,7 +243,7 @@ async function readRefusals(adminUrl: string): Promise<Record<string, number>> {
 
 function progressLine(counts: AttackCounts, rssBytes: number | undefined, rounds: number): string {
   const frames = Object.values(counts.frames).reduce((sum, one) => sum + one, 0);
-  return `${frames} frames, ${counts.answers} answers, ${inMib(rssBytes ?? 0)} MiB, ${rounds} rounds of the witness`;
+  return `${frames} frames, ${counts.responses} answers, ${inMib(rssBytes ?? 0)} MiB, ${rounds} rounds of the witness`;
 }
 
 function inMib(bytes: number): number {

@@ -24,10 +24,10 @@ export function neverRead(port: number, count: number): Misbehaviour {
   const asks = { maxBytes: 50 * mib, minBytes: 1, maxWaitMs: 100 };
   const fetch = frame(apis.fetch, 11, { ...asks, topics: [{ topic: filledTopic, partitions }] });
   const metadata = frame(apis.metadata, 9, { topics: null });
-  const questions = Buffer.concat(Array.from({ length: 60 }, (_, index) => (index % 3 === 0 ? metadata : fetch)));
+  const requests = Buffer.concat(Array.from({ length: 60 }, (_, index) => (index % 3 === 0 ? metadata : fetch)));
   return keepOpen(port, count, (socket) => {
     socket.pause();
-    socket.write(questions);
+    socket.write(requests);
   });
 }
 
@@ -40,11 +40,11 @@ export function halfSend(port: number, count: number, partBytes: number): Misbeh
 
 /** Connections that send one byte now and then. */
 export function sendSlowly(port: number, count: number, dice: Dice): Misbehaviour {
-  const question = frame(apis.metadata, 9, { topics: null });
+  const request = frame(apis.metadata, 9, { topics: null });
   return keepOpen(port, count, (socket) => {
     let at = 0;
     socket.resume();
-    const timer = setInterval(() => socket.write(question.subarray(at, ++at % question.length)), dice.between(20, 400));
+    const timer = setInterval(() => socket.write(request.subarray(at, ++at % request.length)), dice.between(20, 400));
     socket.on('close', () => clearInterval(timer));
   });
 }

@@ -2,15 +2,15 @@ import type { FuzzReport } from './fuzz.ts';
 
 /** Prints what a run has found, for people. */
 export function printReport(report: FuzzReport): void {
-  const { counts, rest, rssMib, heartbeatMs, witness } = report;
+  const { counts, rest, rssMib, heartbeatMs, canary } = report;
   const total = Object.values(counts.frames).reduce((sum, one) => sum + one, 0);
   const rows: readonly (readonly [string, string])[] = [
     ['frames', `${total} in ${report.seconds.toFixed(0)} s`],
     ...entries(counts.frames, '  '),
     ['large requests', `${Object.values(counts.large).reduce((sum, one) => sum + one, 0)}`],
     ...entries(counts.large, '  '),
-    ['answers', `${counts.answers}`],
-    ['connections', `${counts.connections}, ${counts.ended} ended by the broker, ${counts.givenUp} given up`],
+    ['answers', `${counts.responses}`],
+    ['connections', `${counts.connections}, ${counts.ended} ended by the broker, ${counts.abandoned} given up`],
     ['idle connections open together', `${rest.idleOpenTogether}`],
     ...entries(rest.ended, 'ended of those '),
     ...entries(report.refused, 'ended or refused: '),
@@ -25,7 +25,7 @@ export function printReport(report: FuzzReport): void {
       `median ${heartbeatMs.median.toFixed(1)} ms, p99 ${heartbeatMs.p99.toFixed(1)} ms, max ${heartbeatMs.max.toFixed(1)} ms of ${heartbeatMs.count}`,
     ],
     ['event loop at a standstill', `${heartbeatMs.standstill.toFixed(0)} ms of processor time at most`],
-    [`witness (${witness.client})`, `${witness.rounds} rounds, the slowest ${witness.slowestMs.toFixed(0)} ms`],
+    [`witness (${canary.client})`, `${canary.rounds} rounds, the slowest ${canary.slowestMs.toFixed(0)} ms`],
   ];
   for (const [name, value] of rows) console.log(`${name.padEnd(48)} ${value}`);
   if (report.problems.length === 0) console.log('all is well');

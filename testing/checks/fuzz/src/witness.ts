@@ -1,9 +1,9 @@
 import { apis, decodeRecords, encodeRecordBatch } from '@streambus/kafka';
 import { connectKafka, hasProgram, runProgram } from '@streambus-testing/harness';
-import { witnessTopic } from './names.ts';
+import { canaryTopic } from './names.ts';
 
 /** The client beside: a well-behaved one that must never notice. */
-export interface Witness {
+export interface Canary {
   readonly client: 'kcat' | 'own';
   readonly rounds: number;
   readonly slowestMs: number;
@@ -24,7 +24,7 @@ const recordsPerRound = 20;
 const roundTimeoutMs = 120_000;
 
 /** Begins: writes, reads, compares, again and again. */
-export function startWitness(bootstrap: string, port: number): Witness {
+export function startCanary(bootstrap: string, port: number): Canary {
   const isKcat = hasProgram('kcat');
   const client = isKcat ? kcatRoundTrip(bootstrap) : ownRoundTrip(port);
   let rounds = 0;
@@ -67,8 +67,8 @@ export function startWitness(bootstrap: string, port: number): Witness {
 
 function kcatRoundTrip(bootstrap: string): RoundTrip {
   // By itself kcat gives up after 5 s without metadata and 10 s without versions, which a busy machine can take.
-  const patience = ['-m', '60', '-X', 'api.version.request.timeout.ms=60000'];
-  const place = ['-b', bootstrap, '-t', witnessTopic, '-p', '0', ...patience];
+  const waitOptions = ['-m', '60', '-X', 'api.version.request.timeout.ms=60000'];
+  const place = ['-b', bootstrap, '-t', canaryTopic, '-p', '0', ...waitOptions];
   const run = async (parameters: readonly string[], input?: string): Promise<string> => {
     const options = { timeoutMs: roundTimeoutMs, ...(input !== undefined && { input }) };
     const { code, stdout, stderr } = await runProgram('kcat', [...place, ...parameters], options);
@@ -95,7 +95,7 @@ function ownRoundTrip(port: number): RoundTrip {
     async write(values) {
       using socket = await connectKafka(port);
       const records = encodeRecordBatch(values.map((value) => ({ value })));
-      const topicData = [{ name: witnessTopic, partitionData: [{ index: 0, records }] }];
+      const topicData = [{ name: canaryTopic, partitionData: [{ index: 0, records }] }];
       const { responses } = await socket.call(apis.produce, 9, { acks: -1, timeoutMs: 10_000, topicData });
       const error = responses[0]?.partitionResponses[0]?.errorCode;
       if (error !== 0) throw new Error(`produce was answered with error ${error}`);
@@ -106,7 +106,7 @@ function ownRoundTrip(port: number): RoundTrip {
       const asks = { maxBytes: 1_000_000, minBytes: 1, maxWaitMs: 1000 };
       const { responses } = await socket.call(apis.fetch, 11, {
         ...asks,
-        topics: [{ topic: witnessTopic, partitions }],
+        topics: [{ topic: canaryTopic, partitions }],
       });
       const records = responses[0]?.partitions[0]?.records ?? new Uint8Array(0);
       const values = [...decodeRecords(records, fromOffset)].map(({ value }) =>

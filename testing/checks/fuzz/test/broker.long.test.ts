@@ -17,9 +17,9 @@ describe(`a broker that is treated badly (TEST_SEED=${seed})`, () => {
     expect(report.problems, report.problems.join('\n')).toEqual([]);
     expect(Object.values(report.counts.frames).reduce((sum, one) => sum + one, 0)).toBe(3000);
     // How many of them depends on how busy the machine is.
-    expect(report.counts.answers).toBeGreaterThan(0);
+    expect(report.counts.responses).toBeGreaterThan(0);
     expect(report.refused['bad_request']).toBeGreaterThan(0);
-    expect(report.witness.rounds).toBeGreaterThan(0);
+    expect(report.canary.rounds).toBeGreaterThan(0);
     expect(report.rest.idleOpenTogether).toBe(500);
   });
 });

@@ -1,11 +1,11 @@
-import { makeTemporaryFolder, startBrokerProcess } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, startBrokerProcess } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
 import { RegistryFuzzer } from '../src/schemas/fuzz-registry.ts';
 
 const first = Number(process.env['TEST_SEED'] ?? 1);
 
 it('a broker gives the verdicts of the library on generated schemas and records', async () => {
-  await using directory = await makeTemporaryFolder();
+  await using directory = await makeTemporaryDirectory();
   await using broker = await startBrokerProcess({ dataDir: directory.path });
   const fuzzer = new RegistryFuzzer(broker);
   await fuzzer.prepare();

@@ -13,7 +13,7 @@ describe(`a transport that is treated badly (TEST_SEED=${seed})`, () => {
     const bytes = Object.values(report.counts).reduce((sum, stage) => sum + stage.bytes, 0);
     expect(bytes).toBeGreaterThanOrEqual(1_000_000);
     expect(report.comparedMessages).toBeGreaterThan(100);
-    expect(report.witness.messages).toBeGreaterThan(0);
+    expect(report.canary.messages).toBeGreaterThan(0);
     expect(report.end.metrics.handshakesInProgress).toBe(0);
   });
 });

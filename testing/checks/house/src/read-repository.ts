@@ -1,13 +1,13 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { workspaceFolders } from '../../../../scripts/workspace.ts';
+import { workspaceDirectories } from '../../../../scripts/workspace.ts';
 import type { Manifest, Repository, SourceFile, WorkspacePackage } from './repository.ts';
 
 const skippedDirectories = new Set(['node_modules', 'dist', 'generated']);
 
 /** Reads the repository at `root` for the rules. */
 export function readRepository(root: string): Repository {
-  const directories = workspaceFolders(root).filter((directory) => directory !== 'scripts');
+  const directories = workspaceDirectories(root).filter((directory) => directory !== 'scripts');
   return {
     packages: directories.map((directory) => readPackage(root, directory)),
     rootManifest: readJson<Manifest>(join(root, 'package.json')),

@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { workspaceFolders } from '../../../../scripts/workspace.ts';
+import { workspaceDirectories } from '../../../../scripts/workspace.ts';
 import { publishedLayers } from '../src/layers.ts';
 
 const root = join(import.meta.dirname, '../../../..');
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
 
-const product = workspaceFolders(root)
+const product = workspaceDirectories(root)
   .filter((path) => /^(apps|internal|packages)\//.test(path))
   .map((path) => ({ path, manifest: JSON.parse(read(`${path}/package.json`)) }));
 

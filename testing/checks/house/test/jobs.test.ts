@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { testsConcernedBy } from '../../../../scripts/test/changed.ts';
 import { isTest, readFileGraph, readTree } from '../../../../scripts/test/file-graph.ts';
-import { workspaceFolders } from '../../../../scripts/workspace.ts';
+import { workspaceDirectories } from '../../../../scripts/workspace.ts';
 
 const root = fileURLToPath(new URL('../../../..', import.meta.url));
 
@@ -87,7 +87,7 @@ describe('turbo', () => {
   });
 
   it('tests a package again when a file changes that its tests import, read or run', () => {
-    const graph = readFileGraph(readTree(root, files, workspaceFolders(root)));
+    const graph = readFileGraph(readTree(root, files, workspaceDirectories(root)));
     const unknown = testTasks.flatMap((task) => {
       const used = new Set(
         files.filter((file) => file.startsWith(`${task.directory}/`) && isTest(file) && !isLong(file)),

@@ -24,7 +24,7 @@ describe('the tests that npm test -- --changed runs', () => {
   };
   const graph = readFileGraph({
     files: Object.keys(sources),
-    packageFolders: ['packages/low', 'packages/high'],
+    packageDirectories: ['packages/low', 'packages/high'],
     read: (file) => sources[file] ?? expect.fail(file),
   });
   const testsOf = (file: string) => [...dependents(graph, [file])].filter(isTest).sort();

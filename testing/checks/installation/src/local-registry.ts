@@ -19,8 +19,8 @@ export interface LocalRegistry extends AsyncDisposable {
   readonly published: () => readonly string[];
 }
 
-export async function startLocalRegistry(folder: string): Promise<LocalRegistry> {
-  const upstream = (await runIn({ folder }, 'npm', 'config', 'get', 'registry')).trim().replace(/\/$/, '');
+export async function startLocalRegistry(directory: string): Promise<LocalRegistry> {
+  const upstream = (await runIn({ directory }, 'npm', 'config', 'get', 'registry')).trim().replace(/\/$/, '');
   const names: string[] = [];
   const files = new Map<string, string | Buffer>();
 
@@ -43,7 +43,7 @@ export async function startLocalRegistry(folder: string): Promise<LocalRegistry>
   const server = createServer((request, response) => void serve(request, response)).listen(0, '127.0.0.1');
   await once(server, 'listening');
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
-  const config = join(folder, 'local-registry.npmrc');
+  const config = join(directory, 'local-registry.npmrc');
   await writeFile(
     config,
     `registry=${url}\n@streambus:registry=${url}\n${url.slice('http:'.length)}:_authToken=local\n`,

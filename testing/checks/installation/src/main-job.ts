@@ -62,7 +62,7 @@ export function startPythonClient(...args: readonly string[]): PythonClient {
 }
 
 /** `startCluster` of the package that is installed in a folder. */
-export function startClusterOf(folder: string): typeof startCluster {
+export function startClusterOf(directory: string): typeof startCluster {
   // By its path: the tests' own process would take the sources.
-  return createRequire(join(folder, 'package.json'))(join(folder, 'node_modules', 'streambus')).startCluster;
+  return createRequire(join(directory, 'package.json'))(join(directory, 'node_modules', 'streambus')).startCluster;
 }

@@ -19,7 +19,7 @@ const environment: NodeJS.ProcessEnv = {
 
 /** Where a command is run, and for how long. */
 interface RunOptions {
-  readonly folder: string;
+  readonly directory: string;
   /** Default 240 s. */
   readonly timeoutMs?: number;
   /** Further environment variables. */
@@ -28,7 +28,7 @@ interface RunOptions {
 
 /** Runs a command as in a user's shell; resolves with all that it writes. @throws Error with the same when it fails */
 export async function runIn(
-  { folder, timeoutMs = 240_000, variables }: RunOptions,
+  { directory, timeoutMs = 240_000, variables }: RunOptions,
   command: string,
   ...args: readonly string[]
 ): Promise<string> {
@@ -36,7 +36,7 @@ export async function runIn(
   const shell = process.platform === 'win32' && ['npm', 'npx'].includes(command);
   const child = spawn(shell ? [command, ...args.map((arg) => `"${arg}"`)].join(' ') : command, shell ? [] : args, {
     shell,
-    cwd: folder,
+    cwd: directory,
     env: { ...environment, ...variables },
     stdio: ['ignore', 'pipe', 'pipe'],
     timeout: timeoutMs,
@@ -56,7 +56,7 @@ export async function runIn(
 
 /** Packs the `streambus` package by `npm pack`, which builds it; resolves with the path of its file. */
 export async function packBroker(target: string): Promise<readonly string[]> {
-  await runIn({ folder: root }, 'npm', 'pack', '--pack-destination', target, join(root, 'apps', 'broker'));
+  await runIn({ directory: root }, 'npm', 'pack', '--pack-destination', target, join(root, 'apps', 'broker'));
   return packedIn(target);
 }
 
@@ -64,7 +64,7 @@ export async function packBroker(target: string): Promise<readonly string[]> {
 export async function packLibraries(target: string, names: readonly string[]): Promise<readonly string[]> {
   const pnpm = await prepareLibraries(names);
   const filters = names.flatMap((name) => ['--filter', name]);
-  await runIn({ folder: root }, 'npx', ...pnpm, ...filters, 'pack', '--pack-destination', target);
+  await runIn({ directory: root }, 'npx', ...pnpm, ...filters, 'pack', '--pack-destination', target);
   return packedIn(target);
 }
 
@@ -75,7 +75,7 @@ export async function publishAll(registry: {
 }): Promise<void> {
   const pnpm = await prepareLibraries(await readdir(join(root, 'packages')));
   const publish = ['publish', '--no-git-checks', '--registry', registry.url];
-  await runIn({ folder: root, variables: registry.variables }, 'npx', ...pnpm, ...publish);
+  await runIn({ directory: root, variables: registry.variables }, 'npx', ...pnpm, ...publish);
 }
 
 /** Builds the packages. @returns the arguments of npx that run pnpm in all packages */
@@ -83,21 +83,30 @@ async function prepareLibraries(names: readonly string[]): Promise<readonly stri
   const { packageManager } = JSON.parse(await readFile(join(root, 'package.json'), 'utf8')) as {
     readonly packageManager: string;
   };
-  await runIn({ folder: root }, process.execPath, join('scripts', 'prepare.mjs'));
+  await runIn({ directory: root }, process.execPath, join('scripts', 'prepare.mjs'));
   for (const name of names) {
     const script = join('packages', name.replace('@streambus/', ''), 'scripts', 'bundle.ts');
-    if (existsSync(join(root, script))) await runIn({ folder: root }, process.execPath, script);
+    if (existsSync(join(root, script))) await runIn({ directory: root }, process.execPath, script);
   }
   // Each of them would prepare all again.
   return ['--yes', packageManager, '--config.ignore-scripts=true', '--recursive'];
 }
 
-async function packedIn(folder: string): Promise<readonly string[]> {
-  return (await readdir(folder)).filter((name) => name.endsWith('.tgz')).map((name) => join(folder, name));
+async function packedIn(directory: string): Promise<readonly string[]> {
+  return (await readdir(directory)).filter((name) => name.endsWith('.tgz')).map((name) => join(directory, name));
 }
 
 /** Installs packages into a folder by `npm install`, as somebody does who begins there. */
-export async function install(folder: string, ...packages: readonly string[]): Promise<void> {
-  await writeFile(join(folder, 'package.json'), '{ "name": "user", "private": true }');
-  await runIn({ folder }, 'npm', 'install', '--no-audit', '--no-fund', '--prefer-offline', '--save-dev', ...packages);
+export async function install(directory: string, ...packages: readonly string[]): Promise<void> {
+  await writeFile(join(directory, 'package.json'), '{ "name": "user", "private": true }');
+  await runIn(
+    { directory },
+    'npm',
+    'install',
+    '--no-audit',
+    '--no-fund',
+    '--prefer-offline',
+    '--save-dev',
+    ...packages,
+  );
 }

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { mkdir, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { makeTemporaryFolder } from '@streambus-testing/harness';
+import { makeTemporaryDirectory } from '@streambus-testing/harness';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { root, runIn } from '../src/index.ts';
 
@@ -17,8 +17,8 @@ describe.skipIf(!existsSync(join(root, '.git')))(
     let url: readonly string[];
     // npm clones three times for each installation, and the whole history would take longer than the build.
     beforeAll(async () => {
-      const clone = await makeTemporaryFolder();
-      await runIn({ folder: clone.path }, 'git', 'clone', '--bare', '--depth=1', pathToFileURL(root).href, '.');
+      const clone = await makeTemporaryDirectory();
+      await runIn({ directory: clone.path }, 'git', 'clone', '--bare', '--depth=1', pathToFileURL(root).href, '.');
       // npm 12 asks for the permission, and older ones do not know it.
       url = ['--allow-git=all', `git+${pathToFileURL(clone.path).href}`];
       return () => clone[Symbol.asyncDispose]();
@@ -27,17 +27,19 @@ describe.skipIf(!existsSync(join(root, '.git')))(
     it(
       'into a project',
       async () => {
-        await using temporary = await makeTemporaryFolder();
-        const folder = temporary.path;
-        await writeFile(join(folder, 'package.json'), '{}');
-        await runIn({ folder, timeoutMs }, 'npm', 'install', ...flags, ...url);
+        await using temporary = await makeTemporaryDirectory();
+        const directory = temporary.path;
+        await writeFile(join(directory, 'package.json'), '{}');
+        await runIn({ directory, timeoutMs }, 'npm', 'install', ...flags, ...url);
         const program = `import { startBroker } from 'streambus/testing';
       const broker = await startBroker();
       const orders = await broker.topic();
       await orders.send('two coffees');
       console.log((await orders.records()).map(({ value }) => value).join());
       await broker.close();`;
-        expect(await runIn({ folder }, process.execPath, '--input-type=module', '-e', program)).toBe('two coffees\n');
+        expect(await runIn({ directory }, process.execPath, '--input-type=module', '-e', program)).toBe(
+          'two coffees\n',
+        );
       },
       2 * timeoutMs,
     );
@@ -45,27 +47,29 @@ describe.skipIf(!existsSync(join(root, '.git')))(
     it(
       'as a command, where npx has never run',
       async () => {
-        await using temporary = await makeTemporaryFolder();
-        const folder = temporary.path;
+        await using temporary = await makeTemporaryDirectory();
+        const directory = temporary.path;
         // The downloads of the machine's cache, without the programs that npx has installed there.
-        const cache = join(folder, 'cache');
-        const downloads = join((await runIn({ folder }, 'npm', 'config', 'get', 'cache')).trim(), '_cacache');
+        const cache = join(directory, 'cache');
+        const downloads = join((await runIn({ directory }, 'npm', 'config', 'get', 'cache')).trim(), '_cacache');
         await Promise.all([mkdir(cache), mkdir(downloads, { recursive: true })]);
         await symlink(downloads, join(cache, '_cacache'), 'junction');
 
         await runIn(
-          { folder, timeoutMs },
+          { directory, timeoutMs },
           'npm',
           'install',
           '--global',
           '--prefix',
-          folder,
+          directory,
           '--cache',
           cache,
           ...flags,
           ...url,
         );
-        expect(await runIn({ folder }, join(folder, 'bin', 'streambus'), '--version')).toMatch(/^\d+\.\d+\.\d+\n$/);
+        expect(await runIn({ directory }, join(directory, 'bin', 'streambus'), '--version')).toMatch(
+          /^\d+\.\d+\.\d+\n$/,
+        );
       },
       2 * timeoutMs,
     );

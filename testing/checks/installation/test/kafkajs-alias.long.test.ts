@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { makeTemporaryFolder, type TemporaryFolder } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, type TemporaryDirectory } from '@streambus-testing/harness';
 import { startBroker } from 'streambus';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { install, packLibraries, root, runIn } from '../src/index.ts';
@@ -95,15 +95,15 @@ const compilerOptions = {
   typeRoots: [join(root, 'node_modules', '@types')],
 };
 
-let temporary: TemporaryFolder;
-let folder: string;
+let temporary: TemporaryDirectory;
+let directory: string;
 
 beforeAll(async () => {
-  temporary = await makeTemporaryFolder();
-  folder = temporary.path;
-  const [packed] = await packLibraries(folder, ['@streambus/kafkajs']);
+  temporary = await makeTemporaryDirectory();
+  directory = temporary.path;
+  const [packed] = await packLibraries(directory, ['@streambus/kafkajs']);
   await install(
-    folder,
+    directory,
     `kafkajs@file:${packed}`,
     ...['@nestjs/common@12', '@nestjs/core@12', '@nestjs/microservices@12', 'reflect-metadata', 'rxjs'],
     ...['@opentelemetry/api@1.9', '@opentelemetry/instrumentation-kafkajs@0.32', '@opentelemetry/sdk-trace-node@2.12'],
@@ -114,18 +114,18 @@ afterAll(() => temporary?.[Symbol.asyncDispose]());
 
 describe('@streambus/kafkajs, installed under the name kafkajs', () => {
   it('runs a server and a client of NestJS, with requests and replies', async () => {
-    await writeFile(join(folder, 'nest.mts'), nestApplication);
-    await writeFile(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions, files: ['nest.mts'] }));
-    await runIn({ folder }, join(root, 'node_modules', '.bin', 'tsc'), '-p', 'tsconfig.json');
+    await writeFile(join(directory, 'nest.mts'), nestApplication);
+    await writeFile(join(directory, 'tsconfig.json'), JSON.stringify({ compilerOptions, files: ['nest.mts'] }));
+    await runIn({ directory }, join(root, 'node_modules', '.bin', 'tsc'), '-p', 'tsconfig.json');
     await using broker = await startBroker();
-    const output = await runIn({ folder }, process.execPath, 'nest.mjs', broker.bootstrap);
+    const output = await runIn({ directory }, process.execPath, 'nest.mjs', broker.bootstrap);
     expect(output.trim().split('\n')).toEqual(['1 coffee', '2 coffee', '3 coffee', 'no more coffee']);
   });
 
   it('is traced by the instrumentation of OpenTelemetry for kafkajs', async () => {
-    await writeFile(join(folder, 'traced.cjs'), tracedApplication);
+    await writeFile(join(directory, 'traced.cjs'), tracedApplication);
     await using broker = await startBroker();
-    const output = await runIn({ folder }, process.execPath, 'traced.cjs', broker.bootstrap);
+    const output = await runIn({ directory }, process.execPath, 'traced.cjs', broker.bootstrap);
     expect(output.trim().split('\n')).toEqual(['send traced, process traced', '1 trace']);
   });
 });

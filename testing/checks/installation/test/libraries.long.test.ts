@@ -1,26 +1,26 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { makeTemporaryFolder, type TemporaryFolder } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, type TemporaryDirectory } from '@streambus-testing/harness';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { install, packLibraries, root, runIn } from '../src/index.ts';
 
 const names = readdirSync(join(root, 'packages'))
-  .map((folder) => JSON.parse(readFileSync(join(root, 'packages', folder, 'package.json'), 'utf8')))
+  .map((directory) => JSON.parse(readFileSync(join(root, 'packages', directory, 'package.json'), 'utf8')))
   .filter((manifest) => manifest.private !== true)
   .map((manifest) => manifest.name);
 
-let temporary: TemporaryFolder;
+let temporary: TemporaryDirectory;
 /** A user's project, in which the packed files are installed, and `@streambus/runtime` a second time under another name. */
-let folder: string;
+let directory: string;
 
 beforeAll(async () => {
-  temporary = await makeTemporaryFolder();
-  folder = temporary.path;
-  const files = await packLibraries(folder, names);
+  temporary = await makeTemporaryDirectory();
+  directory = temporary.path;
+  const files = await packLibraries(directory, names);
   expect(files).toHaveLength(names.length);
   const runtime = files.find((file) => file.includes('streambus-runtime-'));
-  await install(folder, ...files, `second-runtime@file:${runtime}`);
+  await install(directory, ...files, `second-runtime@file:${runtime}`);
 });
 
 afterAll(() => temporary?.[Symbol.asyncDispose]());
@@ -28,7 +28,7 @@ afterAll(() => temporary?.[Symbol.asyncDispose]());
 it('npm installs the packed library packages into an empty folder, and each can be imported', async () => {
   const imports = names.map((name) => `Object.keys(await import('${name}')).length > 0`);
   const output = await runIn(
-    { folder },
+    { directory },
     process.execPath,
     '--input-type=module',
     '-e',
@@ -81,6 +81,6 @@ rmSync(folder, { recursive: true });
 `;
 
 it('a log and a Raft node recover when their disk comes from a second copy of the runtime', async () => {
-  await writeFile(join(folder, 'second-copy.mts'), withSecondCopy);
-  await runIn({ folder }, process.execPath, 'second-copy.mts');
+  await writeFile(join(directory, 'second-copy.mts'), withSecondCopy);
+  await runIn({ directory }, process.execPath, 'second-copy.mts');
 });

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { hasProgram, makeTemporaryFolder, type TemporaryFolder } from '@streambus-testing/harness';
+import { hasProgram, makeTemporaryDirectory, type TemporaryDirectory } from '@streambus-testing/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { publishAll, root, runIn, scriptOf, startLocalRegistry, stepsOf } from '../src/index.ts';
 import { common, otherHosts, plans } from './manual-plans.ts';
@@ -23,18 +23,18 @@ const namespaces = ['--map-root-user', '--net', '--mount', '--pid', '--mount-pro
 const canRun =
   spawnSync('unshare', [...namespaces, 'true']).status === 0 && ['ip', 'curl', 'jq', 'kcat', 'git'].every(hasProgram);
 
-let project: TemporaryFolder;
+let project: TemporaryDirectory;
 
 beforeAll(async () => {
-  project = await makeTemporaryFolder();
-  const folder = project.path;
-  await using registry = await startLocalRegistry(folder);
+  project = await makeTemporaryDirectory();
+  const directory = project.path;
+  await using registry = await startLocalRegistry(directory);
   await publishAll(registry);
   const scoped = libraries.map((name) => `@streambus/${name}`);
   expect(registry.published().toSorted()).toEqual([...scoped, 'streambus'].toSorted());
-  await writeFile(join(folder, 'package.json'), '{ "name": "user", "private": true, "type": "module" }');
+  await writeFile(join(directory, 'package.json'), '{ "name": "user", "private": true, "type": "module" }');
   const names = [...registry.published(), 'kafkajs@2', '@platformatic/kafka@2', 'zod@4', '@opentelemetry/api@1'];
-  await runIn({ folder, variables: registry.variables }, 'npm', 'install', '--no-audit', '--no-fund', ...names);
+  await runIn({ directory, variables: registry.variables }, 'npm', 'install', '--no-audit', '--no-fund', ...names);
 }, 900_000);
 
 afterAll(() => project?.[Symbol.asyncDispose]());
@@ -52,15 +52,15 @@ describe.skipIf(!canRun)(
   () => {
     it.for(pages)('the examples of $path run in order, in an empty directory', async ({ path, steps }) => {
       const outer = join(project.path, path.replaceAll('/', '-'));
-      const folder = join(outer, basename(path, '.md'));
-      await mkdir(folder, { recursive: true });
+      const directory = join(outer, basename(path, '.md'));
+      await mkdir(directory, { recursive: true });
       await writeFile(join(outer, 'hosts'), `127.0.0.1 localhost\n127.0.0.2 ${otherHosts.join(' ')}\n`);
       const prelude = `mount --bind ../hosts /etc/hosts; PATH='${join(project.path, 'node_modules/.bin')}':$PATH`;
       await writeFile(
         join(outer, 'page.sh'),
         `${prelude}\n${scriptOf(steps, plans[path] ?? {}, common)}\necho the end`,
       );
-      expect(await runIn({ folder }, 'unshare', ...namespaces, 'bash', '../page.sh')).toMatch(/^the end$/m);
+      expect(await runIn({ directory }, 'unshare', ...namespaces, 'bash', '../page.sh')).toMatch(/^the end$/m);
     });
   },
 );

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { rm, writeFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { makeTemporaryFolder, type TemporaryFolder } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, type TemporaryDirectory } from '@streambus-testing/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import {
   hasConfluentKafka,
@@ -20,23 +20,23 @@ import {
 const recordCount = 100_000;
 const tools = join(root, 'node_modules', '.bin');
 
-let temporary: TemporaryFolder;
+let temporary: TemporaryDirectory;
 /** A user's project, in which the packed file is installed. */
-let folder: string;
+let directory: string;
 
 beforeAll(async () => {
-  temporary = await makeTemporaryFolder();
-  folder = temporary.path;
-  await packBroker(folder);
-  const packed = await packLibraries(folder, ['@streambus/client']);
-  await install(folder, ...packed, 'kafkajs@2', '@platformatic/kafka@2');
+  temporary = await makeTemporaryDirectory();
+  directory = temporary.path;
+  await packBroker(directory);
+  const packed = await packLibraries(directory, ['@streambus/client']);
+  await install(directory, ...packed, 'kafkajs@2', '@platformatic/kafka@2');
 });
 
 afterAll(() => temporary?.[Symbol.asyncDispose]());
 
-const node = (...args: readonly string[]): Promise<string> => runIn({ folder }, process.execPath, ...args);
+const node = (...args: readonly string[]): Promise<string> => runIn({ directory }, process.execPath, ...args);
 
-const command = (): string => join(folder, 'node_modules', '.bin', 'streambus');
+const command = (): string => join(directory, 'node_modules', '.bin', 'streambus');
 
 /** A test as somebody writes it, with all that `startBroker` offers. */
 const test = `
@@ -53,22 +53,22 @@ const test = `
 
 describe('the packed file, installed by npm into an empty folder', () => {
   it('brings the command', async () => {
-    expect(await runIn({ folder }, command(), '--version')).toMatch(/^\d+\.\d+\.\d+\n$/);
-    expect(await runIn({ folder }, command(), 'config')).toContain('kafka.listen');
+    expect(await runIn({ directory }, command(), '--version')).toMatch(/^\d+\.\d+\.\d+\n$/);
+    expect(await runIn({ directory }, command(), 'config')).toContain('kafka.listen');
   });
 
   it('runs `streambus dev`, and with it the example of the README', async () => {
     const child = spawn(
       process.execPath,
       [
-        join(folder, 'node_modules/streambus/bin/streambus.js'),
+        join(directory, 'node_modules/streambus/bin/streambus.js'),
         'dev',
         '--kafka-listen',
         '127.0.0.1:0',
         '--admin-listen',
         'none',
       ],
-      { cwd: folder, stdio: ['ignore', 'pipe', 'ignore'] },
+      { cwd: directory, stdio: ['ignore', 'pipe', 'ignore'] },
     );
     try {
       const [line] = await once(child.stdout.setEncoding('utf8'), 'data');
@@ -76,7 +76,7 @@ describe('the packed file, installed by npm into an empty folder', () => {
       const example = readmeExample('README.md', 'js', 'kitchen').replace('localhost:9092', bootstrap);
       // It would read for ever.
       const ending = example.replace('console.log(', '((line) => process.stdout.write(line, () => process.exit()))(');
-      await writeFile(join(folder, 'example.mjs'), ending);
+      await writeFile(join(directory, 'example.mjs'), ending);
       expect(await node('example.mjs')).toContain('orders[0]@0: two coffees');
       child.kill('SIGTERM');
       expect(await once(child, 'exit')).toEqual([0, null]);
@@ -87,25 +87,25 @@ describe('the packed file, installed by npm into an empty folder', () => {
 
   it('runs the examples of a test, in both READMEs', async () => {
     const short = readmeExample('README.md', 'js', 'startBroker()');
-    await writeFile(join(folder, 'short.mjs'), short);
+    await writeFile(join(directory, 'short.mjs'), short);
     await node('short.mjs');
-    await writeFile(join(folder, 'long.mts'), readmeExample('apps/broker/README.md', 'ts', 'startBroker()'));
+    await writeFile(join(directory, 'long.mts'), readmeExample('apps/broker/README.md', 'ts', 'startBroker()'));
     await node('long.mts');
   });
 
   it('can be required, and in Jest as well', async () => {
     const required = `const { ConfigError, startBroker, startCluster } = require('streambus');\nconst { Kafka } = require('kafkajs');`;
-    await writeFile(join(folder, 'required.cjs'), `${required}\n(async () => {${test}\n})();`);
+    await writeFile(join(directory, 'required.cjs'), `${required}\n(async () => {${test}\n})();`);
     await node('required.cjs');
     const cluster =
       'const cluster = await startCluster({ brokers: 1 }); await cluster.restart(1); await cluster.close();';
     const jestTest = (name: string, code: string): string => `test('${name}', async () => {${code}\n}, 120_000);\n`;
     await writeFile(
-      join(folder, 'user.test.js'),
+      join(directory, 'user.test.js'),
       `${required}\n${jestTest('a broker', test)}${jestTest('a cluster', cluster)}`,
     );
     const jest = createRequire(import.meta.url).resolve('jest/bin/jest');
-    expect(await node(jest, '--rootDir', folder, '--watchman=false')).toContain('2 passed');
+    expect(await node(jest, '--rootDir', directory, '--watchman=false')).toContain('2 passed');
   });
 
   it('has an entry for tests, which is the same library', async () => {
@@ -113,12 +113,12 @@ describe('the packed file, installed by npm into an empty folder', () => {
       await broker.close();
       if (testing.startCluster !== library.startCluster) throw new Error('another library');`;
     await writeFile(
-      join(folder, 'entry.mjs'),
+      join(directory, 'entry.mjs'),
       `import * as library from 'streambus';\nimport * as testing from 'streambus/testing';\n${check}`,
     );
     await node('entry.mjs');
     await writeFile(
-      join(folder, 'entry.cjs'),
+      join(directory, 'entry.cjs'),
       `const library = require('streambus');\nconst testing = require('streambus/testing');\n(async () => {${check}})();`,
     );
     await node('entry.cjs');
@@ -134,19 +134,19 @@ describe('the packed file, installed by npm into an empty folder', () => {
     };
     const files = ['imported.mts', 'required.cts', 'testing.mts', 'testing.cts'];
     await writeFile(
-      join(folder, 'imported.mts'),
+      join(directory, 'imported.mts'),
       `import { type StartBrokerOptions, startBroker } from 'streambus';
        const options: StartBrokerOptions = { port: 0, config: { numPartitions: 6 } };
        export const bootstrap: string = (await startBroker(options)).bootstrap;`,
     );
     await writeFile(
-      join(folder, 'required.cts'),
+      join(directory, 'required.cts'),
       `import streambus = require('streambus');
        // @ts-expect-error a port is a number
        export const broker: Promise<streambus.RunningBroker> = streambus.startBroker({ port: '0' });`,
     );
     await writeFile(
-      join(folder, 'testing.mts'),
+      join(directory, 'testing.mts'),
       `import { ConfigError } from 'streambus';
        import { type RunningCluster, ConfigError as Same, startCluster } from 'streambus/testing';
        export const error: Same = new ConfigError({ code: 'CONFIG_BAD_VALUE', message: '' });
@@ -155,23 +155,23 @@ describe('the packed file, installed by npm into an empty folder', () => {
        export const cluster = startCluster({ brokers: '3' });`,
     );
     await writeFile(
-      join(folder, 'testing.cts'),
+      join(directory, 'testing.cts'),
       `import testing = require('streambus/testing');
        export const broker: Promise<testing.RunningBroker> = testing.startBroker({ port: 0 });`,
     );
     const config = { compilerOptions: { ...options, noEmit: true }, files };
-    await writeFile(join(folder, 'tsconfig.json'), JSON.stringify(config));
-    await runIn({ folder }, join(tools, 'tsc'), '-p', folder);
+    await writeFile(join(directory, 'tsconfig.json'), JSON.stringify(config));
+    await runIn({ directory }, join(tools, 'tsc'), '-p', directory);
   });
 
   // The job that the product is for, with the newest librdkafka.
   it.skipIf(!hasConfluentKafka)(
     `keeps ${recordCount} records of an idempotent producer once while a leader is killed and its data deleted${hasConfluentKafka ? '' : ' (needs python3 with confluent-kafka)'}`,
     async () => {
-      const data = join(folder, 'data');
-      await using cluster = await startClusterOf(folder)({ storage: { dir: data } });
+      const data = join(directory, 'data');
+      await using cluster = await startClusterOf(directory)({ storage: { dir: data } });
       const streambus = (...args: readonly string[]): Promise<string> =>
-        runIn({ folder }, command(), ...args, '--bootstrap', cluster.bootstrap);
+        runIn({ directory }, command(), ...args, '--bootstrap', cluster.bootstrap);
       await streambus(
         'topics',
         'create',

@@ -1,4 +1,4 @@
-import { makeTemporaryFolder, type TemporaryFolder } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, type TemporaryDirectory } from '@streambus-testing/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import {
   brokerPrograms,
@@ -17,10 +17,10 @@ const libraries = ['client', 'codec', 'log', 'metadata', 'raft', 'raft-node', 'r
 const programs = [...brokerPrograms, 'storage'];
 const isLinux = process.platform === 'linux';
 
-let project: TemporaryFolder;
+let project: TemporaryDirectory;
 
 beforeAll(async () => {
-  project = await makeTemporaryFolder();
+  project = await makeTemporaryDirectory();
   await packBroker(project.path);
   const packed = await packLibraries(
     project.path,
@@ -37,7 +37,7 @@ describe(isLinux ? 'without native libraries' : `on ${process.platform}`, () => 
   // Other tests cover clusters and commands on Linux.
   it.each(isLinux ? ['brokers', 'storage'] : programs)('%s', async (name) => {
     const file = await copyProgram(name, project.path);
-    expect(await runIn({ folder: project.path }, process.execPath, '--no-warnings', file)).toBe('ok\n');
+    expect(await runIn({ directory: project.path }, process.execPath, '--no-warnings', file)).toBe('ok\n');
   });
 });
 

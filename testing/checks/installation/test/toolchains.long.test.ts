@@ -1,6 +1,6 @@
 import { mkdir, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { makeTemporaryFolder, type TemporaryFolder } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, type TemporaryDirectory } from '@streambus-testing/harness';
 import { startBroker, type TestBroker } from 'streambus';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import {
@@ -28,12 +28,12 @@ const toolchains = [
   ],
 ];
 
-let application: TemporaryFolder;
+let application: TemporaryDirectory;
 /** Bundles run here, where no package is installed. */
-let deployed: TemporaryFolder;
+let deployed: TemporaryDirectory;
 let broker: TestBroker;
 
-function run(directory: TemporaryFolder, command: string, ...args: readonly string[]): Promise<string> {
+function run(directory: TemporaryDirectory, command: string, ...args: readonly string[]): Promise<string> {
   const variables = {
     BROKER: broker.bootstrap,
     NO_COLOR: '1',
@@ -41,14 +41,18 @@ function run(directory: TemporaryFolder, command: string, ...args: readonly stri
     DENO_NO_UPDATE_CHECK: '1',
     DO_NOT_TRACK: '1',
   };
-  return runIn({ folder: directory.path, variables }, command, ...args);
+  return runIn({ directory: directory.path, variables }, command, ...args);
 }
 
 const tool = (name: string, ...args: readonly string[]): Promise<string> =>
   run(application, join(application.path, 'node_modules', '.bin', name), ...args);
 
 beforeAll(async () => {
-  [application, deployed, broker] = await Promise.all([makeTemporaryFolder(), makeTemporaryFolder(), startBroker()]);
+  [application, deployed, broker] = await Promise.all([
+    makeTemporaryDirectory(),
+    makeTemporaryDirectory(),
+    startBroker(),
+  ]);
   await packBroker(application.path);
   const packed = await packLibraries(application.path, ['@streambus/client', '@streambus/kafkajs']);
   const packages = packed.map((file) => (file.includes('streambus-kafkajs') ? `kafkajs@file:${file}` : file));

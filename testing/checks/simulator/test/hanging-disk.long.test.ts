@@ -2,7 +2,7 @@ import { createSeededRandom } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import { Cluster } from '../src/cluster/cluster.ts';
 import { WholeReplicas } from '../src/cluster/whole-replicas.ts';
-import { Judge } from '../src/run/judge.ts';
+import { Checker } from '../src/run/judge.ts';
 import { createLoad } from '../src/run/load.ts';
 import { configurationOf } from '../src/setup/draw-configuration.ts';
 import { noTrace } from '../src/setup/trace.ts';
@@ -14,16 +14,16 @@ it('a leader whose disk hangs gives its partitions to brokers whose disks answer
   const drawn = configurationOf(1, 'brokers', 'disks');
   const topics = [{ partitions: 3, replicationFactor: 3, minInsyncReplicas: 2, isCompacted: false }];
   const configuration = { ...drawn, size: 3, brokers: { ...drawn.brokers, topics } };
-  const judge = new Judge(world, noTrace, new WholeReplicas(() => cluster));
-  const cluster = new Cluster({ configuration, world, random: random.fork(), trace: noTrace, observer: judge });
-  const load = createLoad({ world, cluster, configuration, random: random.fork(), judge, trace: noTrace });
+  const checker = new Checker(world, noTrace, new WholeReplicas(() => cluster));
+  const cluster = new Cluster({ configuration, world, random: random.fork(), trace: noTrace, observer: checker });
+  const load = createLoad({ world, cluster, configuration, random: random.fork(), checker, trace: noTrace });
   world.afterEvent = () => {
     cluster.look();
-    judge.assertNoViolation();
+    checker.assertNoViolation();
   };
   cluster.boot();
   load.start();
-  const { figures } = judge.brokers;
+  const { figures } = checker.brokers;
   expect(await world.runUntil(() => figures.acknowledgedByAll > 20, 20_000_000)).toBe(true);
 
   const hanging = cluster.member(1);

@@ -3,7 +3,7 @@ import { createSeededRandom } from '@streambus/runtime/testing';
 import { expect, it, vi } from 'vitest';
 import { Cluster } from '../src/cluster/cluster.ts';
 import { WholeReplicas } from '../src/cluster/whole-replicas.ts';
-import { Judge } from '../src/run/judge.ts';
+import { Checker } from '../src/run/judge.ts';
 import { createLoad } from '../src/run/load.ts';
 import { configurationOf } from '../src/setup/draw-configuration.ts';
 import { noTrace } from '../src/setup/trace.ts';
@@ -42,17 +42,17 @@ it('99 % of the delayed records are at most a second late while each broker is k
       config: { logMessageTimestampType: 'LogAppendTime' as const },
     },
   };
-  const judge = new Judge(world, noTrace, new WholeReplicas(() => cluster));
-  const cluster = new Cluster({ configuration, world, random: random.fork(), trace: noTrace, observer: judge });
-  const load = createLoad({ world, cluster, configuration, random: random.fork(), judge, trace: noTrace });
-  const replicas = vi.spyOn(judge.brokers, 'onReplicas');
+  const checker = new Checker(world, noTrace, new WholeReplicas(() => cluster));
+  const cluster = new Cluster({ configuration, world, random: random.fork(), trace: noTrace, observer: checker });
+  const load = createLoad({ world, cluster, configuration, random: random.fork(), checker, trace: noTrace });
+  const replicas = vi.spyOn(checker.brokers, 'onReplicas');
   world.afterEvent = () => {
     cluster.look();
-    judge.assertNoViolation();
+    checker.assertNoViolation();
   };
   cluster.boot();
   load.start();
-  expect(await world.runUntil(() => judge.brokers.figures.recordsPostponed > 0, 10 * second)).toBe(true);
+  expect(await world.runUntil(() => checker.brokers.figures.recordsPostponed > 0, 10 * second)).toBe(true);
   for (const member of cluster.members) {
     await world.run(10 * second);
     member.kill('none');

@@ -2,7 +2,7 @@ import { createSeededRandom } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import { Cluster } from '../src/cluster/cluster.ts';
 import { WholeReplicas } from '../src/cluster/whole-replicas.ts';
-import { Judge } from '../src/run/judge.ts';
+import { Checker } from '../src/run/judge.ts';
 import { configurationOf } from '../src/setup/draw-configuration.ts';
 import { noTrace } from '../src/setup/trace.ts';
 import { World } from '../src/world/world.ts';
@@ -26,9 +26,9 @@ it('a broker that was cut off for five minutes is back two seconds after it can 
   const random = createSeededRandom(1);
   const drawn = configurationOf(1, 'brokers');
   const configuration = { ...drawn, size: 3, brokers: { ...drawn.brokers, config: {} } };
-  const judge = new Judge(world, noTrace, new WholeReplicas(() => cluster));
-  const cluster = new Cluster({ configuration, world, random, trace: noTrace, observer: judge });
-  world.afterEvent = () => judge.assertNoViolation();
+  const checker = new Checker(world, noTrace, new WholeReplicas(() => cluster));
+  const cluster = new Cluster({ configuration, world, random, trace: noTrace, observer: checker });
+  world.afterEvent = () => checker.assertNoViolation();
   cluster.boot();
   expect(await world.runUntil(() => isWhole(cluster), 10_000_000)).toBe(true);
 

@@ -27,8 +27,8 @@ export interface Export {
 
 /** Reads with the compiler what declaration files export, as a program that imports them sees it. */
 export function readExports(files: readonly string[]): ReadonlyMap<string, readonly Export[]> {
-  const folder = mkdtempSync(join(tmpdir(), 'streambus-surface-'));
-  const config = join(folder, 'tsconfig.json');
+  const directory = mkdtempSync(join(tmpdir(), 'streambus-surface-'));
+  const config = join(directory, 'tsconfig.json');
   const compilerOptions = {
     module: 'nodenext',
     target: 'es2024',
@@ -45,7 +45,7 @@ export function readExports(files: readonly string[]): ReadonlyMap<string, reado
     return new Map(files.map((file) => [file, exportsOf(file, program, checker)]));
   } finally {
     api.close();
-    rmSync(folder, { recursive: true });
+    rmSync(directory, { recursive: true });
   }
 }
 

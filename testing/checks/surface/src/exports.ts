@@ -26,16 +26,16 @@ export function offeredExports(root: string): Surface {
 /** Each entry of a published package, such as `@streambus/raft/testing`, with its declaration file. */
 function publishedEntries(root: string): ReadonlyMap<string, string> {
   const entries = new Map<string, string>();
-  const folders = ['packages', 'apps'].flatMap((group) =>
+  const directories = ['packages', 'apps'].flatMap((group) =>
     readdirSync(join(root, group)).map((name) => join(root, group, name)),
   );
-  for (const folder of folders.filter((one) => existsSync(join(one, 'package.json')))) {
-    const manifest: Manifest = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
+  for (const directory of directories.filter((one) => existsSync(join(one, 'package.json')))) {
+    const manifest: Manifest = JSON.parse(readFileSync(join(directory, 'package.json'), 'utf8'));
     if (manifest.private === true) continue;
     for (const [entry, target] of Object.entries(manifest.publishConfig?.exports ?? {})) {
       // Such as ./package.json, which is not a module.
       if (typeof target === 'string') continue;
-      entries.set(manifest.name + entry.slice(1), join(folder, builtTypes(manifest, entry) ?? target.types));
+      entries.set(manifest.name + entry.slice(1), join(directory, builtTypes(manifest, entry) ?? target.types));
     }
   }
   return entries;

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Admin, ConfigResourceTypes } from '@platformatic/kafka';
-import { makeTemporaryFolder, runProgram, startBrokerProcess } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, runProgram, startBrokerProcess } from '@streambus-testing/harness';
 import type { Surface } from './surface.ts';
 
 type Things = Iterable<readonly [string, ReadonlySet<string>]>;
@@ -22,8 +22,8 @@ export async function offeredConfiguration(root: string): Promise<Surface> {
  * @param listedRoutes - paths that it may serve without naming them
  */
 export async function offeredByBroker(root: string, listedRoutes: readonly string[]): Promise<Surface> {
-  await using folder = await makeTemporaryFolder();
-  await using broker = await startBrokerProcess({ dataDir: folder.path, command: 'dev' });
+  await using directory = await makeTemporaryDirectory();
+  await using broker = await startBrokerProcess({ dataDir: directory.path, command: 'dev' });
   const admin = new Admin({ clientId: 'surface', bootstrapBrokers: [broker.bootstrap] });
   try {
     return new Map([

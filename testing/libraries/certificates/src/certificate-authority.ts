@@ -1,6 +1,6 @@
 import {
   type CertificateRole,
-  createAuthority,
+  createCa,
   type IssuedCertificate,
   type CertificateAuthority as Signer,
 } from '@streambus/certificates';
@@ -32,7 +32,7 @@ const defaultValidity = { notBefore: new Date('2000-01-01T00:00:00Z'), notAfter:
 
 /** Creates a root authority. */
 export function createCertificateAuthority({ name }: { readonly name: string }): CertificateAuthority {
-  return withDefaults(createAuthority({ name, validity: defaultValidity }));
+  return withDefaults(createCa({ name, validity: defaultValidity }));
 }
 
 function withDefaults(signer: Signer): CertificateAuthority {

@@ -22,8 +22,8 @@ export interface TlsUnderTest {
   readonly host: string;
 }
 
-const authority = createCertificateAuthority({ name: 'Test authority' });
-const good = authority.issue({ names: ['node-1'] });
+const ca = createCertificateAuthority({ name: 'Test authority' });
+const good = ca.issue({ names: ['node-1'] });
 /** Never reached, even on a busy machine. */
 const timeoutMs = 120_000;
 const roles = ['client', 'server'] as const;
@@ -97,7 +97,7 @@ export function describeTlsCompliance(name: string, makeTls: () => TlsUnderTest)
 
     describe('a handshake', () => {
       it('gives each side the identity of its peer', async () => {
-        const server = authority.issue({ names: ['node-2'] });
+        const server = ca.issue({ names: ['node-2'] });
         const secured = await securePair({ client: good, server });
         expect(secured.client.peer).toEqual({ verified: true, ...tls.checkCredentials(server) });
         expect(secured.server.peer).toEqual({ verified: true, ...tls.checkCredentials(good) });
@@ -114,20 +114,20 @@ export function describeTlsCompliance(name: string, makeTls: () => TlsUnderTest)
       });
 
       it('follows certificates from a node to a CA', async () => {
-        const below = authority.createIntermediate({ name: 'Below' }).createIntermediate({ name: 'Lowest' });
+        const below = ca.createIntermediate({ name: 'Below' }).createIntermediate({ name: 'Lowest' });
         const { other } = await secureWith('client', below.issue({ names: ['node-3'] }));
         expect(other.peer).toMatchObject({ verified: true, names: ['node-3'] });
       });
 
       it('is new with each connection: credentials that were replaced since count no more', async () => {
         const first = await secureWith('client', good);
-        const expired = authority.issue({ names: ['node-1'], notAfter: new Date('2020-01-01T00:00:00Z') });
+        const expired = ca.issue({ names: ['node-1'], notAfter: new Date('2020-01-01T00:00:00Z') });
         const second = await secureWith('client', expired);
         expect([first.other.peer.verified, second.other.peer.verified]).toEqual([true, false]);
       });
 
       it('of many at once on one listener: each gets its own peer', async () => {
-        const nodes = Array.from({ length: 20 }, (_, index) => authority.issue({ names: [`node-${index}`] }));
+        const nodes = Array.from({ length: 20 }, (_, index) => ca.issue({ names: [`node-${index}`] }));
         const secured = await Promise.all(nodes.map((client) => securePair({ client, server: good })));
         const names = secured.map(({ server }) => (server.peer.verified ? server.peer.names : []));
         expect(names).toEqual(nodes.map((_, index) => [`node-${index}`]));
@@ -137,18 +137,14 @@ export function describeTlsCompliance(name: string, makeTls: () => TlsUnderTest)
     describe.each(roles)('a %s that is not verified', (role) => {
       const foreign = createCertificateAuthority({ name: 'Another authority' });
       const impostor = createCertificateAuthority({ name: 'Test authority' });
-      const notSent = authority.createIntermediate({ name: 'Below' }).issue();
-      const narrow = authority.issue({ roles: [otherRole(role)] });
+      const notSent = ca.createIntermediate({ name: 'Below' }).issue();
+      const narrow = ca.issue({ roles: [otherRole(role)] });
       const past = new Date('2020-01-01T00:00:00Z');
       const future = new Date('2090-01-01T00:00:00Z');
 
       it.each([
-        ['expired', authority.issue({ notAfter: past }), 'the certificate expired at 2020-01-01T00:00:00.000Z'],
-        [
-          'early',
-          authority.issue({ notBefore: future }),
-          'the certificate is not valid before 2090-01-01T00:00:00.000Z',
-        ],
+        ['expired', ca.issue({ notAfter: past }), 'the certificate expired at 2020-01-01T00:00:00.000Z'],
+        ['early', ca.issue({ notBefore: future }), 'the certificate is not valid before 2090-01-01T00:00:00.000Z'],
         ['of a foreign CA', trusting(foreign.issue()), 'the certificate was not issued by a trusted CA'],
         ['of a CA with the name of ours', trusting(impostor.issue()), 'the certificate was not issued by a trusted CA'],
         ['without its intermediate CA', withoutChain(notSent), 'the certificate was not issued by a trusted CA'],
@@ -364,11 +360,11 @@ export function describeTlsCompliance(name: string, makeTls: () => TlsUnderTest)
         const peer = new Ear(self.connection);
         self.connection.end();
         // The answer to another connection shows that time enough has passed.
-        const witness = await secureWith('client', good);
-        const witnessEar = new Ear(witness.other.connection);
-        new Ear(witness.self.connection);
-        witness.self.connection.write([bytesOf('x')]);
-        await witnessEar.until(() => witnessEar.received.length === 1);
+        const canary = await secureWith('client', good);
+        const canaryEar = new Ear(canary.other.connection);
+        new Ear(canary.self.connection);
+        canary.self.connection.write([bytesOf('x')]);
+        await canaryEar.until(() => canaryEar.received.length === 1);
         const ear = new Ear(other.connection);
         await ear.untilHeard('end');
         other.connection.end();
@@ -382,7 +378,7 @@ export function describeTlsCompliance(name: string, makeTls: () => TlsUnderTest)
         const notBefore = new Date('2024-02-29T12:00:00Z');
         const notAfter = new Date('2034-02-28T12:00:00Z');
         const names = ['node-1', 'spiffe://test/node-1', '*.test'];
-        const certificate = tls.checkCredentials(authority.issue({ names, notBefore, notAfter, roles: ['server'] }));
+        const certificate = tls.checkCredentials(ca.issue({ names, notBefore, notAfter, roles: ['server'] }));
         expect(certificate).toMatchObject({
           names,
           validFromMs: notBefore.getTime(),
@@ -390,12 +386,12 @@ export function describeTlsCompliance(name: string, makeTls: () => TlsUnderTest)
           roles: ['server'],
         });
         expect(certificate.fingerprint).toMatch(/^([0-9A-F]{2}:){31}[0-9A-F]{2}$/);
-        expect(tls.checkCredentials(authority.issue())).toMatchObject({ names: [], roles: ['client', 'server'] });
+        expect(tls.checkCredentials(ca.issue())).toMatchObject({ names: [], roles: ['client', 'server'] });
       });
 
       it('may have text between the certificates, and more than one CA', () => {
         const other = createCertificateAuthority({ name: 'Another authority' });
-        const authorities = `ours:\n${authority.certificate}\nanother:\n${other.certificate}`;
+        const authorities = `ours:\n${ca.certificate}\nanother:\n${other.certificate}`;
         expect(tls.checkCredentials({ ...good, authorities }).names).toEqual(['node-1']);
       });
 
@@ -404,7 +400,7 @@ export function describeTlsCompliance(name: string, makeTls: () => TlsUnderTest)
         ['no certificate', { ...good, certificate: '' }, /certificate contains no PEM certificate/],
         ['a key in its place', { ...good, certificate: good.privateKey }, /certificate contains no PEM certificate/],
         ['no key', { ...good, privateKey: 'secret' }, /privateKey is not an unencrypted PEM private key/],
-        ['the key of another', { ...good, privateKey: authority.issue().privateKey }, /does not match the certificate/],
+        ['the key of another', { ...good, privateKey: ca.issue().privateKey }, /does not match the certificate/],
         ['no authorities', { ...good, authorities: '' }, /authorities contains no PEM certificate/],
         ['a broken authority', { ...good, authorities: broken }, /authorities: certificate 2 cannot be parsed/],
       ])('with %s are refused before they replace good ones', (_what, credentials, message) => {
@@ -427,7 +423,7 @@ function otherRole(role: TlsRole): TlsRole {
 
 /** Issued elsewhere, trusting ours. */
 function trusting(credentials: TlsCredentials): TlsCredentials {
-  return { ...credentials, authorities: authority.certificate };
+  return { ...credentials, authorities: ca.certificate };
 }
 
 function withoutChain(credentials: TlsCredentials): TlsCredentials {

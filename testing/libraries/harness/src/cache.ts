@@ -5,7 +5,7 @@ import { homedir } from 'node:os';
 import { join } from 'node:path';
 
 /** What tests fetch or build is kept here, outside the repository. */
-const cacheFolder = join(process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache'), 'streambus-tests');
+const cacheDirectory = join(process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache'), 'streambus-tests');
 
 /**
  * Resolves with a folder that `fill` has filled for the same `inputs`, now or in an earlier run. A fill that fails leaves nothing
@@ -14,21 +14,21 @@ const cacheFolder = join(process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cach
 export async function cached(
   name: string,
   inputs: readonly (string | Uint8Array)[],
-  fill: (folder: string) => Promise<void>,
+  fill: (directory: string) => Promise<void>,
 ): Promise<string> {
   const hash = createHash('sha256');
   for (const input of inputs) hash.update(input).update('\0');
-  const folder = join(cacheFolder, `${name}-${hash.digest('hex').slice(0, 16)}`);
-  if (existsSync(folder)) return folder;
-  await mkdir(cacheFolder, { recursive: true });
+  const directory = join(cacheDirectory, `${name}-${hash.digest('hex').slice(0, 16)}`);
+  if (existsSync(directory)) return directory;
+  await mkdir(cacheDirectory, { recursive: true });
   // Somebody else may fill the same folder meanwhile: the first to finish wins.
-  const temporary = await mkdtemp(`${folder}.`);
+  const temporary = await mkdtemp(`${directory}.`);
   try {
     await fill(temporary);
-    await rename(temporary, folder);
+    await rename(temporary, directory);
   } catch (thrown) {
     await rm(temporary, { recursive: true, force: true });
-    if (!existsSync(folder)) throw thrown;
+    if (!existsSync(directory)) throw thrown;
   }
-  return folder;
+  return directory;
 }

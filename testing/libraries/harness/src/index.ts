@@ -2,18 +2,18 @@
 export { freePort } from '@streambus/runtime/node';
 export {
   type Api,
-  answerCalls,
   hasProgram,
   type LineProcess,
-  makeTemporaryFolder,
+  makeTemporaryDirectory,
   type ProgramOptions,
   type ProgramResult,
   type Remote,
   type RemoteOptions,
   runProgram,
+  serveCalls,
   startLineProcess,
   startRemote,
-  type TemporaryFolder,
+  type TemporaryDirectory,
 } from '@streambus-testing/processes';
 export { type BrokerProcess, type BrokerProcessOptions, startBrokerProcess } from './broker-process.ts';
 export {

@@ -5,7 +5,7 @@ import { chown, writeFile } from 'node:fs/promises';
 import { delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
 import { freePort } from '@streambus/runtime/node';
-import { makeTemporaryFolder } from '@streambus-testing/processes';
+import { makeTemporaryDirectory } from '@streambus-testing/processes';
 
 /** A PostgreSQL server on a loopback port. Disposing of it stops it and removes its data. */
 export interface PostgresServer extends AsyncDisposable {
@@ -23,7 +23,7 @@ export async function startPostgres(settings: Readonly<Record<string, string>> =
   const programs = findPrograms();
   if (programs === undefined) throw new Error('PostgreSQL is not installed: initdb and postgres were not found');
   await using stack = new AsyncDisposableStack();
-  const directory = stack.use(await makeTemporaryFolder()).path;
+  const directory = stack.use(await makeTemporaryDirectory()).path;
   // PostgreSQL refuses to run as root.
   const user = process.getuid?.() === 0 ? { uid: idOfNobody('-u'), gid: idOfNobody('-g') } : undefined;
   const password = randomUUID();

@@ -18,6 +18,7 @@ export function describeViolation<Input, Output>(
 
 function lineOf({ client, input, output, calledAt, returnedAt }: Operation<unknown, unknown>): string {
   const what = `client ${client} did from ${calledAt}`;
-  const answer = returnedAt === undefined ? 'without an answer' : `to ${returnedAt}, answer ${JSON.stringify(output)}`;
-  return `${what} ${answer}: ${JSON.stringify(input)}`;
+  const response =
+    returnedAt === undefined ? 'without an answer' : `to ${returnedAt}, answer ${JSON.stringify(output)}`;
+  return `${what} ${response}: ${JSON.stringify(input)}`;
 }

@@ -46,7 +46,7 @@ export class EventList {
   }
 
   /** Whether every operation that was answered has been taken. */
-  get allAnsweredTaken(): boolean {
+  get allCompletedTaken(): boolean {
     return this.#returns === 0;
   }
 

@@ -44,7 +44,7 @@ export class Search<State, Input, Output> {
 
   /** Tries one more operation, or takes one back. */
   goOn(): 'found' | 'impossible' | 'open' {
-    if (this.#events.allAnsweredTaken) return 'found';
+    if (this.#events.allCompletedTaken) return 'found';
     const at = this.#at;
     if (at?.isCall === true) {
       this.#at = this.#choose(at) ? this.#events.first : at.next;

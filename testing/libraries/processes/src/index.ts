@@ -4,5 +4,5 @@ export { type LineProcess, startLineProcess } from './line-process.ts';
 export { uniqueLoopbackHost } from './loopback.ts';
 export { machineMs, ObservedProcess, sendEvent, type Timed } from './observed-process.ts';
 export { hasProgram, type ProgramOptions, type ProgramResult, runProgram } from './program.ts';
-export { type Api, answerCalls, type Remote, type RemoteOptions, startRemote } from './remote-process.ts';
-export { makeTemporaryFolder, type TemporaryFolder } from './temporary-folder.ts';
+export { type Api, type Remote, type RemoteOptions, serveCalls, startRemote } from './remote-process.ts';
+export { makeTemporaryDirectory, type TemporaryDirectory } from './temporary-folder.ts';

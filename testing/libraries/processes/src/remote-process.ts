@@ -12,16 +12,16 @@ interface Call {
   readonly parameters: readonly unknown[];
 }
 
-interface Answer {
+interface Result {
   readonly id: number;
   readonly result?: unknown;
   readonly problem?: string;
 }
 
 /** Answers what the process that started this one asks. With its end this one ends. */
-export function answerCalls<Functions extends Api<Functions>>(functions: Functions): void {
+export function serveCalls<Functions extends Api<Functions>>(functions: Functions): void {
   // With whoever asked gone there is nobody to hear that an answer cannot be sent.
-  const send = (answer: Answer): void => void process.send?.(answer, () => {});
+  const send = (response: Result): void => void process.send?.(response, () => {});
   process.on('message', async ({ id, name, parameters }: Call) => {
     const asked = functions[name as keyof Functions];
     try {
@@ -61,7 +61,7 @@ export interface RemoteOptions {
 }
 
 /**
- * Starts a program that calls {@link answerCalls}.
+ * Starts a program that calls {@link serveCalls}.
  *
  * @param name - what its errors begin with; where `STREAMBUS_BENCH_PROFILES` names a folder, the profile of its processor time is kept there under it
  */
@@ -70,9 +70,9 @@ export function startRemote<Functions extends Api<Functions>>(
   name: string,
   { namespace, environment, flags = [], onEvent }: RemoteOptions = {},
 ): Remote<Functions> {
-  const folder = process.env['STREAMBUS_BENCH_PROFILES'];
+  const directory = process.env['STREAMBUS_BENCH_PROFILES'];
   const profile =
-    folder === undefined ? [] : ['--cpu-prof', `--cpu-prof-dir=${folder}`, `--cpu-prof-name=${name}.cpuprofile`];
+    directory === undefined ? [] : ['--cpu-prof', `--cpu-prof-dir=${directory}`, `--cpu-prof-name=${name}.cpuprofile`];
   const command = ['--conditions=@streambus/source', ...flags, ...profile];
   const child = fork(fileURLToPath(script), {
     serialization: 'advanced',
@@ -84,7 +84,7 @@ export function startRemote<Functions extends Api<Functions>>(
   const ended = once(child, 'exit').then(([code, signal]) => (signal ?? code) as number | NodeJS.Signals);
   const open = new Map<number, PromiseWithResolvers<unknown>>();
   let nextId = 0;
-  child.on('message', (message: Answer | { readonly event: unknown }) => {
+  child.on('message', (message: Result | { readonly event: unknown }) => {
     if ('event' in message) return onEvent?.(message.event);
     const { id, result, problem } = message;
     const call = open.get(id);

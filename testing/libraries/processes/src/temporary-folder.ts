@@ -3,12 +3,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 /** A folder that is removed when its owner is done. */
-export interface TemporaryFolder extends AsyncDisposable {
+export interface TemporaryDirectory extends AsyncDisposable {
   readonly path: string;
 }
 
 /** Makes an empty folder among the system's temporary ones. */
-export async function makeTemporaryFolder(): Promise<TemporaryFolder> {
+export async function makeTemporaryDirectory(): Promise<TemporaryDirectory> {
   const path = await mkdtemp(join(tmpdir(), 'streambus-'));
   return { path, [Symbol.asyncDispose]: () => rm(path, { recursive: true, force: true }) };
 }

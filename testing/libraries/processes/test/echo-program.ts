@@ -1,4 +1,4 @@
-import { answerCalls, sendEvent } from '../src/index.ts';
+import { sendEvent, serveCalls } from '../src/index.ts';
 
 export type EchoEvent = { readonly type: 'sum'; readonly sum: number };
 export type EchoFunctions = typeof functions;
@@ -7,4 +7,4 @@ const functions = {
   add: (one: number, other: number): void => sendEvent<EchoEvent>({ type: 'sum', sum: one + other }),
   fail: (): Promise<void> => Promise.reject(new Error('planted')),
 };
-answerCalls(functions);
+serveCalls(functions);

@@ -15,11 +15,11 @@ export async function openPeerTls(
   if (tls === undefined) return undefined;
   const listeners = new Listeners<(credentials: TlsCredentials) => void>();
   const use = (stored: StoredCredentials): void => {
-    const next = withAuthorities(stored);
+    const next = withCaCertificates(stored);
     listeners.tell((callback) => callback(next));
     current = next;
   };
-  let current = withAuthorities(await watchCertificate('peer', tls, ports, closers, use));
+  let current = withCaCertificates(await watchCertificate('peer', tls, ports, closers, use));
   return {
     tls: createNodeTls(),
     use: config.peerTls === 'required' ? 'required' : 'preferred',
@@ -28,7 +28,7 @@ export async function openPeerTls(
   };
 }
 
-function withAuthorities({ authorities, ...own }: StoredCredentials): TlsCredentials {
+function withCaCertificates({ authorities, ...own }: StoredCredentials): TlsCredentials {
   assert(authorities !== undefined, 'peer.tls needs a trust store');
   return { ...own, authorities };
 }

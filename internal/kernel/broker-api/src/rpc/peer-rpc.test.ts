@@ -100,10 +100,10 @@ describe('requests between brokers', () => {
     const begun = Promise.withResolvers<void>();
     pair.two.serve((_, request, signal) => {
       if (decode(request) === 'wrong') return Promise.reject(new Error('wrong'));
-      const answer = Promise.withResolvers<never>();
-      signal.addEventListener('abort', () => answer.reject(signal.reason));
+      const response = Promise.withResolvers<never>();
+      signal.addEventListener('abort', () => response.reject(signal.reason));
       begun.resolve();
-      return answer.promise;
+      return response.promise;
     });
     const cancelled = pair.one.call(2, encode('slow'), controller.signal);
     await begun.promise;

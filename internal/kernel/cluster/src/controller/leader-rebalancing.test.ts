@@ -91,10 +91,10 @@ describe('leader rebalancing', () => {
           },
           async electPreferredLeaders(fields) {
             entries.push(fields.partitions?.length ?? 0);
-            const answer = machine.apply({ kind: 'electPreferredLeaders', ...fields });
-            if (answer.status !== 'applied' || answer.result.kind !== 'electPreferredLeaders')
+            const response = machine.apply({ kind: 'electPreferredLeaders', ...fields });
+            if (response.status !== 'applied' || response.result.kind !== 'electPreferredLeaders')
               throw new Error('refused');
-            return answer.result;
+            return response.result;
           },
         },
       },

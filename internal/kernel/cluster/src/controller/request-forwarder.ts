@@ -63,7 +63,7 @@ export class RequestForwarder {
       const { leader } = node.status();
       if (leader === nodeId || leader === 0) return await this.#respond(handler, request, client);
       // The controller may run a version without ACLs.
-      this.#requireRight(handler, request, client);
+      this.#requirePermission(handler, request, client);
       const passedClient = client === undefined ? null : formatClient(client);
       return await callPeer(peers, leader, { api: handler.api, version }, request, signal, passedClient);
     } catch (thrown) {
@@ -90,7 +90,7 @@ export class RequestForwarder {
     client: AccessClient | undefined,
   ): Promise<ResponseInputOf<A>> {
     try {
-      this.#requireRight(handler, request, client);
+      this.#requirePermission(handler, request, client);
       const { nodeId, node, waitStatus } = this.#dependencies;
       const { leader } = node.status();
       if (leader !== nodeId) throw notController(nodeId, leader, waitStatus.text);
@@ -101,7 +101,7 @@ export class RequestForwarder {
     }
   }
 
-  #requireRight<A extends Api>(
+  #requirePermission<A extends Api>(
     handler: ControllerHandler<A>,
     request: RequestOf<A>,
     client: AccessClient | undefined,

@@ -1,14 +1,14 @@
 import { createMemoryDisk, createSeededRandom } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
-import { openDataFolder } from './data-folder.ts';
+import { openDataDirectory } from './data-folder.ts';
 
 it('syncs the names of directories that a killed process had just created', async () => {
   const disk = createMemoryDisk({ directories: ['/data'] });
   const wanted = { nodeId: 1, clusterId: undefined, newClusterId: undefined };
-  const open = () => openDataFolder('/data', wanted, { disk, random: createSeededRandom(1) });
+  const open = () => openDataDirectory('/data', wanted, { disk, random: createSeededRandom(1) });
   const first = await open();
   await first.release();
-  const created = [first.raftFolder, `${first.topicsFolder}/orders`];
+  const created = [first.raftDirectory, `${first.topicsDirectory}/orders`];
   for (const path of created) await disk.makeDirectory(path);
   await open();
   disk.crash('unsynced');

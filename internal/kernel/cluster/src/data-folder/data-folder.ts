@@ -12,7 +12,7 @@ import type { IncarnationRecord } from '../session/broker-session.ts';
 import { UnsyncedRecords } from './unsynced-records.ts';
 
 /** The broker and cluster that a data directory belongs to, and the facts stored about them. */
-export interface FolderIdentity {
+export interface DirectoryIdentity {
   readonly clusterId: string;
   readonly nodeId: number;
   /**
@@ -27,7 +27,7 @@ export interface FolderIdentity {
   readonly incarnations: readonly string[] | undefined;
   /** Whether the broker joined an existing cluster or is joining one. Then it never forms its own. */
   readonly joined: boolean;
-  /** Whether {@link DataFolder.highWatermarksFile} is complete. An older version does not update that file, and removes this field. */
+  /** Whether {@link DataDirectory.highWatermarksFile} is complete. An older version does not update that file, and removes this field. */
   readonly knowsReplicas: boolean;
   /** Last known addresses of the other brokers, needed to find them before the metadata can be read. */
   readonly peers: readonly PeerAddress[];
@@ -54,17 +54,17 @@ export interface FoundCluster {
 const keptIncarnations = 16;
 
 /** The data directory of a broker, locked against other processes. */
-export interface DataFolder extends IncarnationRecord {
+export interface DataDirectory extends IncarnationRecord {
   readonly path: string;
-  readonly identity: FolderIdentity;
+  readonly identity: DirectoryIdentity;
   /** Directory of the metadata's Raft log. */
-  readonly raftFolder: string;
+  readonly raftDirectory: string;
   /** Directory of the partitions. */
-  readonly topicsFolder: string;
+  readonly topicsDirectory: string;
   /** Directory of the journal for small batches of all partitions. */
-  readonly journalFolder: string;
+  readonly journalDirectory: string;
   /** Directory for the files of unknown topics. */
-  readonly orphanFolder: string;
+  readonly orphanDirectory: string;
   readonly unsynced: UnsyncedRecords;
   /** File with the high watermarks of replicas, which distinguishes replicas with lost files from new replicas. */
   readonly highWatermarksFile: string;
@@ -90,21 +90,21 @@ const formatVersion = 1;
  * @throws DiskError `DISK_LOCKED` when another process uses it
  * @throws BrokerError `BROKER_IDENTITY_MISMATCH`, `BROKER_IDENTITY_UNREADABLE`
  */
-export async function openDataFolder(
+export async function openDataDirectory(
   path: string,
   wanted: WantedIdentity,
   { disk, random }: { readonly disk: Disk; readonly random: Random },
-): Promise<DataFolder> {
-  const topicsFolder = `${path}/topics`;
-  await makeDurableDirectory(disk, topicsFolder);
+): Promise<DataDirectory> {
+  const topicsDirectory = `${path}/topics`;
+  await makeDurableDirectory(disk, topicsDirectory);
   const lock = await disk.lock(`${path}/lock`);
   try {
     // A process may have been killed after it created a directory, and before it synced the name.
-    await Promise.all([disk.syncDirectory(path), disk.syncDirectory(topicsFolder)]);
+    await Promise.all([disk.syncDirectory(path), disk.syncDirectory(topicsDirectory)]);
     let identity = await identify(disk, path, wanted, random);
     const unsynced = await UnsyncedRecords.open(disk, `${path}/unsynced`);
     const writes = new SerialQueue();
-    const update = (fields: Partial<FolderIdentity>): Promise<void> => {
+    const update = (fields: Partial<DirectoryIdentity>): Promise<void> => {
       identity = { ...identity, ...fields };
       return writes.run(() => writeIdentity(disk, path, identity));
     };
@@ -116,10 +116,10 @@ export async function openDataFolder(
       get incarnations() {
         return identity.incarnations;
       },
-      raftFolder: `${path}/raft`,
-      journalFolder: `${path}/journal`,
-      orphanFolder: `${path}/orphans`,
-      topicsFolder,
+      raftDirectory: `${path}/raft`,
+      journalDirectory: `${path}/journal`,
+      orphanDirectory: `${path}/orphans`,
+      topicsDirectory,
       highWatermarksFile: `${path}/high-watermarks`,
       unsynced,
       async markFormed() {
@@ -141,7 +141,7 @@ export async function openDataFolder(
   }
 }
 
-async function identify(disk: Disk, path: string, wanted: WantedIdentity, random: Random): Promise<FolderIdentity> {
+async function identify(disk: Disk, path: string, wanted: WantedIdentity, random: Random): Promise<DirectoryIdentity> {
   const found = await readIdentity(disk, path);
   if (found === undefined) {
     const unfinished = `${path}/${unfinishedRestoreName}`;
@@ -183,7 +183,7 @@ function mismatch(path: string, key: string, found: string | number, wanted: str
   );
 }
 
-async function readIdentity(disk: Disk, path: string): Promise<FolderIdentity | undefined> {
+async function readIdentity(disk: Disk, path: string): Promise<DirectoryIdentity | undefined> {
   const file = `${path}/${identityFile}`;
   const bytes = await readFileIfPresent(disk, file);
   if (bytes === undefined) return undefined;
@@ -197,7 +197,7 @@ async function readIdentity(disk: Disk, path: string): Promise<FolderIdentity | 
   return value;
 }
 
-function parse(text: string): FolderIdentity | undefined {
+function parse(text: string): DirectoryIdentity | undefined {
   try {
     const value: unknown = JSON.parse(text);
     if (typeof value !== 'object' || value === null) return undefined;
@@ -232,7 +232,7 @@ function isTexts(value: unknown): value is readonly string[] {
   return Array.isArray(value) && value.every((element) => typeof element === 'string');
 }
 
-async function writeIdentity(disk: Disk, path: string, identity: FolderIdentity): Promise<void> {
+async function writeIdentity(disk: Disk, path: string, identity: DirectoryIdentity): Promise<void> {
   const peers = identity.peers.map(formatPeerAddress);
   const text = `${JSON.stringify({ version: formatVersion, ...identity, peers })}\n`;
   await replaceFile(disk, `${path}/${identityFile}`, new TextEncoder().encode(text));

@@ -5,7 +5,7 @@ import type { SocketAddress } from '@streambus/runtime';
 import type { BrokerPorts } from '@streambus/settings';
 import { type BrokerConfig, formatPeerAddress, formatSocketAddress, type PeerAddress } from '@streambus/settings';
 import { type Asker, type Transport, TransportError } from '@streambus/transport';
-import type { DataFolder, FolderIdentity, FoundCluster } from '../data-folder/data-folder.ts';
+import type { DataDirectory, DirectoryIdentity, FoundCluster } from '../data-folder/data-folder.ts';
 import type { WaitStatus } from '../diagnostics/wait-status.ts';
 import { clusterIdOf } from './cluster-id.ts';
 import { findCluster, requestAdmission } from './join-client.ts';
@@ -21,7 +21,7 @@ type MembershipPorts = Pick<BrokerPorts, 'clock' | 'logger' | 'network' | 'rando
 export interface ClusterMembershipOptions {
   readonly config: Pick<BrokerConfig, 'brokerMachine' | 'clusterId' | 'join' | 'listenInsecure' | 'nodeId' | 'peers'> &
     MembershipManagerDependencies['config'];
-  readonly folder: Pick<DataFolder, 'identity' | 'incarnations' | 'path' | 'saveIncarnation' | 'savePeers'>;
+  readonly dataDirectory: Pick<DataDirectory, 'identity' | 'incarnations' | 'path' | 'saveIncarnation' | 'savePeers'>;
   /** Addresses of this broker. */
   readonly endpoints: readonly BrokerEndpoint[];
   /** TLS with other brokers, if it is configured. */
@@ -47,12 +47,12 @@ export class ClusterMembership {
   constructor(options: ClusterMembershipOptions, ports: MembershipPorts) {
     this.#options = options;
     this.#ports = ports;
-    const { config, folder, endpoints, onNotMember } = options;
+    const { config, dataDirectory, endpoints, onNotMember } = options;
     const { clock, logger } = ports;
     this.#send = createJoinRequestSender(ports, config.listenInsecure, options.security);
     const configured = config.peers ?? [];
     this.#discovery = new PeerDiscovery({
-      folder,
+      dataDirectory,
       configured,
       endpoints,
       send: this.#send,
@@ -69,9 +69,9 @@ export class ClusterMembership {
 
   /** Registers this broker if it joins an existing cluster. @throws BrokerError `BROKER_NOT_ADMITTED`, `BROKER_IDENTITY_MISMATCH` */
   async join(signal: AbortSignal): Promise<void> {
-    const { config, folder, endpoints, waitStatus } = this.#options;
-    const { joined, formed } = folder.identity;
-    assertOwnPeers(config, folder.identity);
+    const { config, dataDirectory, endpoints, waitStatus } = this.#options;
+    const { joined, formed } = dataDirectory.identity;
+    assertOwnPeers(config, dataDirectory.identity);
     if (formed && config.join !== undefined) await this.#checkJoinAddress(config.join, signal);
     if (!joined || formed) return;
     const others = this.peers.filter(({ id }) => id !== config.nodeId).map(({ address }) => address);
@@ -80,19 +80,19 @@ export class ClusterMembership {
     const further = machine === undefined ? others : [];
     const contacts = config.join === undefined ? others : [config.join, ...further];
     const dependencies = { ...this.#ports, send: this.#send, signal, waitStatus };
-    await requestAdmission(folder, endpoints, contacts, dependencies, machine);
+    await requestAdmission(dataDirectory, endpoints, contacts, dependencies, machine);
   }
 
   /** Refuses `join` with the address of another cluster: a data directory belongs to one cluster forever. */
   async #checkJoinAddress(join: SocketAddress, signal: AbortSignal): Promise<void> {
-    const { folder } = this.#options;
-    const { nodeId, clusterId, peers } = folder.identity;
+    const { dataDirectory } = this.#options;
+    const { nodeId, clusterId, peers } = dataDirectory.identity;
     const isKnown = peers.some(({ address }) => formatSocketAddress(address) === formatSocketAddress(join));
     if (isKnown) return;
     try {
-      const answer = await this.#send(join, { type: 'members', nodeId }, signal);
-      if (answer.type !== 'members' || answer.clusterId === clusterId) return;
-      const message = `the data directory ${folder.path} belongs to cluster ${clusterId}, and ${formatSocketAddress(join)} to cluster ${answer.clusterId}; to join that cluster, start with another data.dir`;
+      const response = await this.#send(join, { type: 'members', nodeId }, signal);
+      if (response.type !== 'members' || response.clusterId === clusterId) return;
+      const message = `the data directory ${dataDirectory.path} belongs to cluster ${clusterId}, and ${formatSocketAddress(join)} to cluster ${response.clusterId}; to join that cluster, start with another data.dir`;
       throw new BrokerError('BROKER_IDENTITY_MISMATCH', message);
     } catch (thrown) {
       // A broker that has joined already can start without that address.
@@ -107,20 +107,20 @@ export class ClusterMembership {
 
   /** Starts to follow the metadata. Call it when the metadata is up to date. */
   start(node: RaftNode, store: MetadataStore): void {
-    const { config, folder, security } = this.#options;
+    const { config, dataDirectory, security } = this.#options;
     const { clock, random, logger } = this.#ports;
     this.#discovery.follow(store, node);
     const addressOf = (id: number): SocketAddress | undefined => this.#discovery.addressOf(id);
     const isTrusted = (nodeId: number, sender: Asker): boolean => maySpeakFor(nodeId, sender, security);
-    const { clusterId } = folder.identity;
+    const { clusterId } = dataDirectory.identity;
     this.#joinServer = new JoinServer({ clusterId, node, store, addressOf, logger, isTrusted });
     this.#manager = new MembershipManager({ config, node, store, clock, random, logger });
     this.#manager.start();
   }
 
   /** Handles a request from a broker that is not a known peer. */
-  async answer(request: Uint8Array, sender: Asker): Promise<Uint8Array> {
-    if (this.#joinServer !== undefined) return this.#joinServer.answer(request, sender);
+  async respond(request: Uint8Array, sender: Asker): Promise<Uint8Array> {
+    if (this.#joinServer !== undefined) return this.#joinServer.respond(request, sender);
     return encodeJoinResponse({ type: 'later', reason: 'this broker is starting or shutting down' });
   }
 
@@ -153,7 +153,7 @@ export function clusterFinder(
 /** Refuses to start if `peers` lists a different cluster than the data directory's, because no broker would respond. */
 function assertOwnPeers(
   { nodeId, peers, clusterId }: Pick<BrokerConfig, 'nodeId' | 'peers' | 'clusterId'>,
-  identity: Pick<FolderIdentity, 'clusterId' | 'formed' | 'peers'>,
+  identity: Pick<DirectoryIdentity, 'clusterId' | 'formed' | 'peers'>,
 ): void {
   const others = identity.peers.filter(({ id }) => id !== nodeId).map(formatPeerAddress);
   if (!identity.formed || clusterId !== undefined || peers === undefined || others.length === 0) return;

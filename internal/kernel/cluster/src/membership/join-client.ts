@@ -11,7 +11,7 @@ import {
 } from '@streambus/runtime';
 import type { BrokerPorts } from '@streambus/settings';
 import { formatSocketAddress } from '@streambus/settings';
-import type { DataFolder, FoundCluster } from '../data-folder/data-folder.ts';
+import type { DataDirectory, FoundCluster } from '../data-folder/data-folder.ts';
 import type { WaitReason } from '../diagnostics/missing-leader.ts';
 import type { WaitStatus } from '../diagnostics/wait-status.ts';
 import type { JoinRequest, JoinResponse, SendJoinRequest } from './join-protocol.ts';
@@ -51,16 +51,17 @@ export async function findCluster(
  * @throws BrokerError `BROKER_NOT_ADMITTED`
  */
 export async function requestAdmission(
-  folder: Pick<DataFolder, 'identity' | 'incarnations' | 'saveIncarnation'>,
+  dataDirectory: Pick<DataDirectory, 'identity' | 'incarnations' | 'saveIncarnation'>,
   endpoints: readonly BrokerEndpoint[],
   contacts: readonly SocketAddress[],
   dependencies: JoinDependencies,
   machine?: number,
 ): Promise<void> {
-  const { clusterId, nodeId } = folder.identity;
+  const { clusterId, nodeId } = dataDirectory.identity;
   // Saved before the registration, so that a process that crashes after it can prove who it is.
-  if ((folder.incarnations ?? []).length === 0) await folder.saveIncarnation(randomUuid(dependencies.random));
-  const incarnations = folder.incarnations ?? [];
+  if ((dataDirectory.incarnations ?? []).length === 0)
+    await dataDirectory.saveIncarnation(randomUuid(dependencies.random));
+  const incarnations = dataDirectory.incarnations ?? [];
   const request: JoinRequest = {
     type: 'join',
     clusterId,

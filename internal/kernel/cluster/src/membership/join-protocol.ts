@@ -86,7 +86,7 @@ export function encodeJoinResponse(response: JoinResponse): Uint8Array {
 /** Sends a request to one broker. @throws TransportError `TRANSPORT_UNANSWERED`; the signal's reason */
 export type SendJoinRequest = (
   address: SocketAddress,
-  question: JoinRequest,
+  request: JoinRequest,
   signal: AbortSignal,
 ) => Promise<JoinResponse>;
 
@@ -96,10 +96,10 @@ export function createJoinRequestSender(
   isInsecure: boolean,
   security: PeerSecurity | undefined,
 ): SendJoinRequest {
-  return async (address, question, signal) => {
+  return async (address, request, signal) => {
     const options = {
       address,
-      question: encode(question),
+      question: encode(request),
       signal,
       plaintext: isInsecure ? ('anywhere-without-encryption' as const) : ('loopback-only' as const),
       ...(security !== undefined && { credentials: security.credentials(), use: security.use }),

@@ -42,12 +42,12 @@ async function setUp(security?: PeerSecurity, voters: readonly number[] = [1, 2,
   return {
     store,
     random,
-    async ask(question: JoinRequest, ...names: readonly string[]): Promise<JoinResponse> {
-      const answer = await server.answer(new TextEncoder().encode(JSON.stringify(question)), {
+    async ask(request: JoinRequest, ...names: readonly string[]): Promise<JoinResponse> {
+      const response = await server.respond(new TextEncoder().encode(JSON.stringify(request)), {
         address: { host: 'h', port: 1 },
         names,
       });
-      return JSON.parse(new TextDecoder().decode(answer));
+      return JSON.parse(new TextDecoder().decode(response));
     },
   };
 }
@@ -111,8 +111,8 @@ describe('the join server', () => {
 
   it('rejects another data folder with an id that is in use, with the steps to replace the broker', async () => {
     const { ask, store } = await setUp();
-    const answer = await ask({ ...join, nodeId: 2 });
-    expect(answer).toMatchObject({ type: 'refused', reason: expect.stringContaining('streambus cluster add 2') });
+    const response = await ask({ ...join, nodeId: 2 });
+    expect(response).toMatchObject({ type: 'refused', reason: expect.stringContaining('streambus cluster add 2') });
     expect(store.state.brokers.get(2)?.incarnation).toBe('first-2');
   });
 
@@ -153,9 +153,9 @@ describe('the join server', () => {
 
   it.each([{ type: 'leave' }, { ...join, incarnations: [] }, { ...join, nodeId: 0 }, 7])(
     'rejects an invalid request: %j',
-    async (question) => {
+    async (request) => {
       const { ask } = await setUp();
-      await expect(ask(question as JoinRequest)).rejects.toThrow();
+      await expect(ask(request as JoinRequest)).rejects.toThrow();
     },
   );
 });

@@ -52,7 +52,7 @@ export class JoinServer {
   }
 
   /** @throws Error for an invalid request */
-  async answer(bytes: Uint8Array, sender: Asker): Promise<Uint8Array> {
+  async respond(bytes: Uint8Array, sender: Asker): Promise<Uint8Array> {
     const request = decodeJoinRequest(bytes);
     const { nodeId } = request;
     if (!this.#dependencies.isTrusted(nodeId, sender)) {

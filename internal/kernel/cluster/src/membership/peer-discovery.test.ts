@@ -36,7 +36,7 @@ class Bench {
     this.store = createMetadataStore({}, { proposer, stateMachine, clock, random: createSeededRandom(1) });
     const identity = { nodeId: 1, clusterId: 'orders', formed, peers: [at(1), at(2), at(3)] };
     this.directory = new PeerDiscovery({
-      folder: {
+      dataDirectory: {
         identity: identity as never,
         savePeers: async (peers) => void this.noted.push(texts(peers)),
       },

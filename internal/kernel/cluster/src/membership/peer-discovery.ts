@@ -12,12 +12,12 @@ import {
 } from '@streambus/runtime';
 import { formatSocketAddress, type PeerAddress } from '@streambus/settings';
 import type { Transport } from '@streambus/transport';
-import type { DataFolder, FolderIdentity } from '../data-folder/data-folder.ts';
+import type { DataDirectory, DirectoryIdentity } from '../data-folder/data-folder.ts';
 import type { JoinResponse, SendJoinRequest } from './join-protocol.ts';
 import { memberAddresses } from './members.ts';
 
 export interface PeerDiscoveryDependencies {
-  readonly folder: Pick<DataFolder, 'identity' | 'savePeers'>;
+  readonly dataDirectory: Pick<DataDirectory, 'identity' | 'savePeers'>;
   /** Addresses from the configuration. Registered addresses override them. */
   readonly configured: readonly PeerAddress[];
   /** Addresses of this broker. */
@@ -49,8 +49,8 @@ export class PeerDiscovery {
 
   constructor(dependencies: PeerDiscoveryDependencies) {
     this.#dependencies = dependencies;
-    const { folder, configured } = dependencies;
-    this.#known = new Map([...folder.identity.peers, ...configured].map(({ id, address }) => [id, address]));
+    const { dataDirectory, configured } = dependencies;
+    this.#known = new Map([...dataDirectory.identity.peers, ...configured].map(({ id, address }) => [id, address]));
   }
 
   /** Sorted by id. */
@@ -97,9 +97,9 @@ export class PeerDiscovery {
   #replace(next: ReadonlyMap<number, SocketAddress>): void {
     if (isSame(this.#known, next)) return;
     this.#known = next;
-    const { folder, logger } = this.#dependencies;
+    const { dataDirectory, logger } = this.#dependencies;
     this.#transport?.setPeers(this.peers);
-    folder.savePeers(this.peers).catch((err: unknown) => {
+    dataDirectory.savePeers(this.peers).catch((err: unknown) => {
       reportIfProgrammingError(err);
       logger.warn({ err }, 'cannot save the addresses of the brokers: after a restart this broker may not find them');
     });
@@ -118,8 +118,8 @@ export class PeerDiscovery {
 
   /** Asks the next known broker for the members of the cluster. */
   async #requestMembers(): Promise<void> {
-    const { folder, endpoints, send, logger, onNotMember } = this.#dependencies;
-    const { nodeId, incarnations = [] } = folder.identity;
+    const { dataDirectory, endpoints, send, logger, onNotMember } = this.#dependencies;
+    const { nodeId, incarnations = [] } = dataDirectory.identity;
     const others = this.peers.filter(({ id }) => id !== nodeId);
     const contact = others[this.#asked++ % others.length];
     if (contact === undefined) return;
@@ -128,14 +128,14 @@ export class PeerDiscovery {
       const presence = incarnations.length === 0 ? {} : { incarnations, endpoints };
       const response = await send(contact.address, { type: 'members', nodeId, ...presence }, signal);
       if (signal.aborted || response.type !== 'members') return;
-      const reason = whyNotMember(folder.identity, response, contact);
+      const reason = whyNotMember(dataDirectory.identity, response, contact);
       if (reason !== undefined) {
         this.stop();
         onNotMember(new BrokerError('BROKER_REPLACED', reason));
         return;
       }
       // Another cluster may use the address by now.
-      if (response.clusterId !== folder.identity.clusterId) return;
+      if (response.clusterId !== dataDirectory.identity.clusterId) return;
       const told = response.members.map(({ id, address }) => [id, address] as const);
       this.#replace(new Map([...this.#known, ...told]));
     } catch (thrown) {
@@ -151,7 +151,7 @@ export class PeerDiscovery {
 
 /** Why another broker does not count this one as a member of its cluster; undefined if it does. */
 function whyNotMember(
-  { nodeId, clusterId, formed }: FolderIdentity,
+  { nodeId, clusterId, formed }: DirectoryIdentity,
   response: Extract<JoinResponse, { readonly type: 'members' }>,
   { id, address }: PeerAddress,
 ): string | undefined {

@@ -1,7 +1,7 @@
 import type { Broker, BrokerEndpoint } from '@streambus/metadata';
 import type { SocketAddress } from '@streambus/runtime';
 import { peerAdvertiseOf, peerListenOf } from '@streambus/settings';
-import type { FolderIdentity } from '../data-folder/data-folder.ts';
+import type { DirectoryIdentity } from '../data-folder/data-folder.ts';
 
 /**
  * Name under which every broker registers an address for clients. A broker with `listeners` registers these as well, by
@@ -21,7 +21,7 @@ export interface PeerListener {
 /** Addresses from the configuration, or else those saved in the data directory; undefined for a single broker. */
 export function peerListenerOf(
   config: Parameters<typeof peerAdvertiseOf>[0],
-  { peers }: Pick<FolderIdentity, 'peers'>,
+  { peers }: Pick<DirectoryIdentity, 'peers'>,
 ): PeerListener | undefined {
   const noted = peers.find(({ id }) => id === config.nodeId)?.address;
   const listen = peerListenOf(config) ?? noted;

@@ -23,7 +23,7 @@ import {
   type PeerAddress,
 } from '@streambus/settings';
 import { type AnyChannel, createTransport, type Transport } from '@streambus/transport';
-import type { DataFolder, FolderIdentity } from '../data-folder/data-folder.ts';
+import type { DataDirectory, DirectoryIdentity } from '../data-folder/data-folder.ts';
 import type { WaitStatus } from '../diagnostics/wait-status.ts';
 import { ClusterMembership, type ClusterMembershipOptions } from '../membership/cluster-membership.ts';
 import { endpointsOf, type PeerListener, peerListenerOf } from '../membership/peer-listener.ts';
@@ -52,7 +52,8 @@ type QuorumPorts = Pick<BrokerPorts, 'clock' | 'disk' | 'logger' | 'network' | '
 
 export interface QuorumOptions {
   readonly config: QuorumConfig;
-  readonly folder: ClusterMembershipOptions['folder'] & Pick<DataFolder, 'markFormed' | 'raftFolder'>;
+  readonly dataDirectory: ClusterMembershipOptions['dataDirectory'] &
+    Pick<DataDirectory, 'markFormed' | 'raftDirectory'>;
   readonly observer: RaftNodeObserver;
   /** Listens to all events of the node. */
   readonly onEvent: RaftNodeListener;
@@ -74,12 +75,12 @@ export interface QuorumOptions {
  * of the voters.
  */
 export async function startQuorum(options: QuorumOptions, ports: QuorumPorts, closers: Closers): Promise<Quorum> {
-  const { config, folder, observer, peers, clientEndpoints, security, signal, waitStatus, onFailed } = options;
+  const { config, dataDirectory, observer, peers, clientEndpoints, security, signal, waitStatus, onFailed } = options;
   const { disk, clock, random, logger } = ports;
-  const { clusterId, nodeId, formed, joined } = folder.identity;
+  const { clusterId, nodeId, formed, joined } = dataDirectory.identity;
   const machine = createMetadataStateMachine({ logger });
   const channels = createRaftChannels('metadata');
-  const listener = peerListenerOf(config, folder.identity);
+  const listener = peerListenerOf(config, dataDirectory.identity);
   const endpoints = endpointsOf(clientEndpoints, listener);
   const notMember = defer<never>();
   notMember.promise.catch(() => {});
@@ -87,7 +88,10 @@ export async function startQuorum(options: QuorumOptions, ports: QuorumPorts, cl
     notMember.reject(error);
     onFailed(error);
   };
-  const membership = new ClusterMembership({ config, folder, endpoints, security, waitStatus, onNotMember }, ports);
+  const membership = new ClusterMembership(
+    { config, dataDirectory, endpoints, security, waitStatus, onNotMember },
+    ports,
+  );
   await membership.join(signal);
   const transport = createPeerTransport(
     config,
@@ -101,7 +105,7 @@ export async function startQuorum(options: QuorumOptions, ports: QuorumPorts, cl
     {
       clusterId,
       nodeId,
-      storage: { folder: folder.raftFolder, whenEmpty: formed ? 'refuse' : joined ? 'join' : 'bootstrap' },
+      storage: { folder: dataDirectory.raftDirectory, whenEmpty: formed ? 'refuse' : joined ? 'join' : 'bootstrap' },
       ...(config.peers !== undefined && { members: config.peers.map(({ id }) => id) }),
       maxQueuedProposalBytes: limits.maxQueuedProposalBytes,
     },
@@ -123,7 +127,7 @@ export async function startQuorum(options: QuorumOptions, ports: QuorumPorts, cl
     await startTransport(transport, { ...listener, clock, waitStatus, signal });
   }
   await Promise.race([startNode({ node, transport, membership }, options, ports, closers), notMember.promise]);
-  await folder.markFormed();
+  await dataDirectory.markFormed();
   const { maxInflightCommands, maxQueuedCommands } = limits;
   const store = createMetadataStore(
     { maxInflightCommands, maxQueuedCommands },
@@ -144,13 +148,13 @@ export async function startQuorum(options: QuorumOptions, ports: QuorumPorts, cl
 /** Starts the Raft node and the search for other brokers. Resolves when all entries that were committed before have been applied. */
 async function startNode(
   { node, transport, membership }: Pick<Quorum, 'node' | 'transport' | 'membership'>,
-  { config, folder, signal, waitStatus, onEvent, onFailed }: QuorumOptions,
+  { config, dataDirectory, signal, waitStatus, onEvent, onFailed }: QuorumOptions,
   { clock }: Pick<QuorumPorts, 'clock'>,
   closers: Closers,
 ): Promise<void> {
   closers.add(() => node.stop());
   const explain = (thrown: unknown): Error => {
-    return explainLostMetadata(thrown, { config, identity: folder.identity, peers: membership.peers });
+    return explainLostMetadata(thrown, { config, identity: dataDirectory.identity, peers: membership.peers });
   };
   node.subscribe(onEvent);
   node.subscribe((event) => {
@@ -195,7 +199,7 @@ function createPeerTransport(
       nodeId: config.nodeId,
       listen: listener.listen,
       peers: membership.peers,
-      answer: (request, sender) => membership.answer(request, sender),
+      answer: (request, sender) => membership.respond(request, sender),
       ...transportTls(security),
       channels,
       features,
@@ -221,7 +225,7 @@ function createPeerTransport(
 /** The broker whose metadata is lost. */
 interface MetadataOwner {
   readonly config: Pick<BrokerConfig, 'dataDir' | 'nodeId'>;
-  readonly identity: Pick<FolderIdentity, 'clusterId'>;
+  readonly identity: Pick<DirectoryIdentity, 'clusterId'>;
   /** Known addresses of all brokers. */
   readonly peers: readonly PeerAddress[];
 }

@@ -11,7 +11,7 @@ class Bench {
   readonly folders = new Map<number, string[]>();
   readonly replaced: Error[] = [];
   /** Called once, between the next change and its answer. */
-  beforeAnswer: (() => void) | undefined;
+  beforeResponse: (() => void) | undefined;
   readonly #random = createSeededRandom(7);
 
   session(brokerId: number): BrokerSession {
@@ -25,7 +25,7 @@ class Bench {
       },
       {
         store: this.#store(),
-        folder: {
+        dataDirectory: {
           incarnations: noted,
           saveIncarnation: async (incarnation) => void noted.push(incarnation),
           unsynced: { mayBeLost: false },
@@ -65,12 +65,12 @@ class Bench {
     const { machine } = this;
     const submit = async (command: never) => machine.apply(command);
     const method = (kind: string) => async (fields: object) => {
-      const answer = machine.apply({ kind, ...fields } as never);
-      if (answer.status === 'refused') throw new Error(answer.refusal.code);
-      const { beforeAnswer } = this;
-      this.beforeAnswer = undefined;
-      beforeAnswer?.();
-      return answer.result;
+      const response = machine.apply({ kind, ...fields } as never);
+      if (response.status === 'refused') throw new Error(response.refusal.code);
+      const { beforeResponse } = this;
+      this.beforeResponse = undefined;
+      beforeResponse?.();
+      return response.result;
     };
     return {
       get state() {
@@ -109,9 +109,9 @@ describe('a broker session', () => {
     const bench = new Bench();
     const { incarnation } = await bench.running(1);
     const fence = () => bench.machine.apply({ kind: 'fenceBroker', brokerId: 1, incarnation });
-    bench.beforeAnswer = fence;
+    bench.beforeResponse = fence;
     fence();
-    await expect.poll(() => [bench.beforeAnswer, bench.status(1)]).toEqual([undefined, 'active']);
+    await expect.poll(() => [bench.beforeResponse, bench.status(1)]).toEqual([undefined, 'active']);
   });
 
   it('does not rejoin after it was stopped', async () => {

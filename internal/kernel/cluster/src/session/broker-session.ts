@@ -53,7 +53,7 @@ export interface BrokerSessionDependencies {
     MetadataStore,
     'drainBroker' | 'fenceBroker' | 'read' | 'state' | 'submit' | 'subscribe' | 'unfenceBroker'
   >;
-  readonly folder: IncarnationRecord;
+  readonly dataDirectory: IncarnationRecord;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
@@ -96,9 +96,11 @@ export class BrokerSession {
    * `BROKER_NOT_REGISTERED`
    */
   async register(): Promise<void> {
-    const { store, folder } = this.#dependencies;
+    const { store, dataDirectory } = this.#dependencies;
     const { brokerId } = this.#options;
-    await this.#register(previousIncarnation(await store.read({ barrier: true }), brokerId, folder.incarnations));
+    await this.#register(
+      previousIncarnation(await store.read({ barrier: true }), brokerId, dataDirectory.incarnations),
+    );
   }
 
   /**
@@ -113,11 +115,11 @@ export class BrokerSession {
   }
 
   async #register(previous: string | null | undefined): Promise<void> {
-    const { store, folder, logger } = this.#dependencies;
-    const { mayBeLost: mayHaveLostTail } = folder.unsynced;
+    const { store, dataDirectory, logger } = this.#dependencies;
+    const { mayBeLost: mayHaveLostTail } = dataDirectory.unsynced;
     const { brokerId, endpoints, rack, machine, holdsLevel } = this.#options;
     // Saved before the registration, so that a process that crashes after it can prove which broker it is.
-    await folder.saveIncarnation(this.incarnation);
+    await dataDirectory.saveIncarnation(this.incarnation);
     const response = await store.submit({
       kind: 'registerBroker',
       brokerId,

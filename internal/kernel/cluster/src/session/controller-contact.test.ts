@@ -8,22 +8,22 @@ function createBench() {
   const clock = createManualClock();
   const waiting: Deferred<number>[] = [];
   const controller = { isReachable: true, asked: 0 };
-  const answerAll = (): void => {
-    for (const answer of waiting.splice(0)) answer.resolve(1);
+  const respondToAll = (): void => {
+    for (const response of waiting.splice(0)) response.resolve(1);
   };
   const readBarrier = (): Promise<never> => {
     controller.asked++;
-    const answer = defer<number>();
-    waiting.push(answer);
-    if (controller.isReachable) answerAll();
-    return answer.promise as Promise<never>;
+    const response = defer<number>();
+    waiting.push(response);
+    if (controller.isReachable) respondToAll();
+    return response.promise as Promise<never>;
   };
   const contact = new ControllerContact(3000, { node: { readBarrier }, transport: {}, clock });
-  return { clock, controller, contact, answerAll };
+  return { clock, controller, contact, respondToAll };
 }
 
 it('the contact lasts for a session after the last answered request, and returns with the next answer', async () => {
-  const { clock, controller, contact, answerAll } = createBench();
+  const { clock, controller, contact, respondToAll } = createBench();
   await clock.advance(60_000);
   expect(contact.isLost).toBe(false);
   controller.isReachable = false;
@@ -32,7 +32,7 @@ it('the contact lasts for a session after the last answered request, and returns
   await clock.advance(1000);
   expect(contact.isLost).toBe(true);
   controller.isReachable = true;
-  answerAll();
+  respondToAll();
   await clock.settle();
   expect(contact.isLost).toBe(false);
   contact.stop();
@@ -42,10 +42,10 @@ it('the contact lasts for a session after the last answered request, and returns
 });
 
 it('an answer that arrives after a session does not prove that the contact lasted', async () => {
-  const { clock, controller, contact, answerAll } = createBench();
+  const { clock, controller, contact, respondToAll } = createBench();
   controller.isReachable = false;
   await clock.advance(10_000);
-  answerAll();
+  respondToAll();
   await clock.settle();
   expect(contact.isLost).toBe(true);
   contact.stop();

@@ -60,9 +60,9 @@ export class ControllerContact {
     const { signal } = this.#stopping;
     const askedMs = clock.monotonicMs();
     this.#openCount++;
-    const isAnswered = await node.readBarrier({ signal }).then(() => true, fallbackTo(false));
+    const hasResponse = await node.readBarrier({ signal }).then(() => true, fallbackTo(false));
     this.#openCount--;
-    if (!isAnswered) return;
+    if (!hasResponse) return;
     this.#lastResponseMs = Math.max(this.#lastResponseMs, askedMs);
     // If the process was paused, the response belongs to a request from before the pause.
     if (this.isLost && !signal.aborted) void this.#sendRequest();

@@ -17,9 +17,9 @@ const clock = createManualClock();
 async function cluster(level: 0 | 1) {
   const machine = createMetadataStateMachine();
   const method = (kind: string) => async (fields: object) => {
-    const answer = machine.apply({ kind, ...fields } as never);
-    if (answer.status === 'refused') throw new Error(answer.refusal.message);
-    return answer.result;
+    const response = machine.apply({ kind, ...fields } as never);
+    if (response.status === 'refused') throw new Error(response.refusal.message);
+    return response.result;
   };
   const store = {
     get state() {
@@ -61,7 +61,7 @@ function session(brokerId: number, store: MetadataStore): BrokerSession {
       clock,
       logger: silentLogger,
       random: createSeededRandom(brokerId),
-      folder: { incarnations, saveIncarnation: noteIncarnation, unsynced },
+      dataDirectory: { incarnations, saveIncarnation: noteIncarnation, unsynced },
     },
   );
 }

@@ -32,8 +32,8 @@ function createBench() {
       peers: {
         async call(to, bytes, signal) {
           called.push(to);
-          const answer = dispatchToPeerHandlers([second.handover.peerHandler as PeerHandler]);
-          return Buffer.concat(await answer(nodeId, Buffer.concat(bytes), signal));
+          const respond = dispatchToPeerHandlers([second.handover.peerHandler as PeerHandler]);
+          return Buffer.concat(await respond(nodeId, Buffer.concat(bytes), signal));
         },
       },
     });

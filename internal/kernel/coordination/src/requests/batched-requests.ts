@@ -1,7 +1,7 @@
 import type { Clock } from '@streambus/runtime';
 
 /** After this time an open request no longer delays the next one, since it must be waiting for replicas or markers. */
-const patienceMs = 10;
+const maxWaitMs = 10;
 /** Limit on requests in flight to one broker. At the limit, the next request waits for a response. */
 const maxOpenRequests = 16;
 /** Longer than the other broker's own timeouts for replicas, its log and markers. */
@@ -37,8 +37,8 @@ export class BatchedRequests {
     };
     this.#holdsBack = true;
     this.#openRequests++;
-    let timer = this.#clock.setTimer(patienceMs, () => {
-      timer = this.#clock.setTimer(timeoutMs - patienceMs, () =>
+    let timer = this.#clock.setTimer(maxWaitMs, () => {
+      timer = this.#clock.setTimer(timeoutMs - maxWaitMs, () =>
         late.abort(new Error(`no response within ${timeoutMs} ms`)),
       );
       letNextPass();

@@ -21,7 +21,7 @@ const maxBatchesPerRequest = 5_000;
 
 interface PendingRequest {
   readonly operation: OperationInput;
-  readonly answer: Deferred<Result>;
+  readonly response: Deferred<Result>;
 }
 
 /**
@@ -49,11 +49,11 @@ export class CoordinatorCalls {
    * carried out.
    */
   call(operation: OperationInput): Promise<Result> {
-    const answer = defer<Result>();
+    const response = defer<Result>();
     // Further operations of the same client request are added in the same turn.
     if (this.#waiting.length === 0) queueMicrotask(() => this.#requests.next());
-    this.#waiting.push({ operation, answer });
-    return answer.promise;
+    this.#waiting.push({ operation, response });
+    return response.promise;
   }
 
   #send(signal: AbortSignal): Promise<void> | undefined {
@@ -79,15 +79,15 @@ export class CoordinatorCalls {
       const request = { operations: requested.map(({ operation }) => operation) };
       const api = { api: shareStates, version: metadataLevel(this.#store.state) >= queuesFromLevel ? 1 : 0 };
       const { results } = await callPeer(this.#peers, broker, api, request, signal);
-      for (const [index, { answer }] of requested.entries()) {
+      for (const [index, { response }] of requested.entries()) {
         const result = results[index];
-        if (result === undefined) answer.reject(unanswered(broker));
-        else answer.resolve(result);
+        if (result === undefined) response.reject(unanswered(broker));
+        else response.resolve(result);
       }
     } catch (thrown) {
       reportIfProgrammingError(thrown);
       this.#logger.debug({ err: toError(thrown), broker }, 'the coordinator of share states does not respond');
-      for (const { answer } of requested) answer.reject(unanswered(broker));
+      for (const { response } of requested) response.reject(unanswered(broker));
     }
   }
 }

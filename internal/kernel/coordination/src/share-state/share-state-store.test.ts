@@ -21,7 +21,7 @@ class Bench {
   leader: number | undefined;
   requests = 0;
   /** The next answers of broker 2 that are lost. */
-  lostAnswers = 0;
+  lostResponses = 0;
   hasTopic = true;
   readonly featureLevels = new Map([['streambus.metadata', 14]]);
   readonly ending = new AbortController();
@@ -35,7 +35,7 @@ class Bench {
         topics: { has: (name: string) => this.hasTopic && name === shareStateTopicName },
       },
     } as never,
-    peers: { call: (_broker, sent) => this.#answer(Buffer.concat(sent)) },
+    peers: { call: (_broker, sent) => this.#respond(Buffer.concat(sent)) },
     clock: this.clock,
     random: createSeededRandom(1),
     logger: createRecordingLogger(),
@@ -48,13 +48,13 @@ class Bench {
     await this.clock.until(this.coordinators[broker - 1]?.load(0) ?? Promise.resolve());
   }
 
-  async #answer(frame: Uint8Array): Promise<Uint8Array> {
+  async #respond(frame: Uint8Array): Promise<Uint8Array> {
     this.requests++;
     const { apiVersion, correlationId, bodyStart } = decodeRequestHeader(frame.subarray(4));
     const { operations } = decodeRequest(shareStates, apiVersion, frame.subarray(4), bodyStart);
     const there = this.coordinators[1] as ShareStateCoordinator;
     const results = await Promise.all(operations.map((operation) => execute(there, operation)));
-    if (this.lostAnswers-- > 0) throw new Error('the connection was lost');
+    if (this.lostResponses-- > 0) throw new Error('the connection was lost');
     return Buffer.concat(encodeResponse(shareStates, apiVersion, correlationId, { results }));
   }
 }
@@ -66,7 +66,7 @@ it('finds the coordinator on another broker, and follows it when it moves', asyn
   await until(bench.store.initialize(key, { stateEpoch: 0, startOffset: 8 }));
   const { stateEpoch } = await until(bench.store.read(key, 5));
   const change = { stateEpoch, startOffset: -1, deliveryCompleteCount: 2, batches: [finished] };
-  bench.lostAnswers = 2;
+  bench.lostResponses = 2;
   await until(bench.store.write(key, 5, change));
   expect(bench.requests).toBe(5);
   const summary = { stateEpoch, leaderEpoch: 5, startOffset: 8, deliveryCompleteCount: 2 };

@@ -21,7 +21,7 @@ interface Item {
   readonly marker: DecisionMarker;
   readonly partition: TransactionPartition;
   readonly signal: AbortSignal;
-  readonly answer: Deferred<ErrorName>;
+  readonly response: Deferred<ErrorName>;
 }
 
 /** Markers for the partitions of one other broker. Markers of many transactions share a request. */
@@ -47,11 +47,11 @@ export class BrokerMarkers {
    * is not sent any more.
    */
   write(marker: DecisionMarker, partition: TransactionPartition, signal: AbortSignal): Promise<ErrorName> {
-    const answer = defer<ErrorName>();
+    const response = defer<ErrorName>();
     // The other partitions of the transaction, and other transactions that were decided with it, are added in the same turn.
     if (this.#waiting.length === 0) queueMicrotask(() => this.#requests.next());
-    this.#waiting.push({ marker, partition, signal, answer });
-    return answer.promise;
+    this.#waiting.push({ marker, partition, signal, response });
+    return response.promise;
   }
 
   #send(signal: AbortSignal): Promise<void> | undefined {
@@ -64,7 +64,7 @@ export class BrokerMarkers {
     let next = 0;
     for (; next < this.#waiting.length && taken.length < maxPartitionsPerRequest; next++) {
       const item = this.#waiting[next] as Item;
-      if (item.signal.aborted) item.answer.resolve('NOT_COORDINATOR');
+      if (item.signal.aborted) item.response.resolve('NOT_COORDINATOR');
       else taken.push(item);
     }
     this.#waiting = this.#waiting.slice(next);
@@ -78,8 +78,8 @@ export class BrokerMarkers {
       const response = await callPeer(this.#peers, this.#broker, writeTxnMarkers, requestOf(byMarker), signal);
       for (const [index, ofMarker] of byMarker.entries()) {
         const errors = errorsOf(response.markers[index]);
-        for (const { partition, answer } of ofMarker)
-          answer.resolve(errors.get(partitionKey(partition)) ?? 'NETWORK_EXCEPTION');
+        for (const { partition, response } of ofMarker)
+          response.resolve(errors.get(partitionKey(partition)) ?? 'NETWORK_EXCEPTION');
       }
     } catch (thrown) {
       const error = reportIfProgrammingError(thrown) ? 'UNKNOWN_SERVER_ERROR' : 'NETWORK_EXCEPTION';
@@ -88,7 +88,7 @@ export class BrokerMarkers {
         { err: toError(thrown), broker },
         'cannot write the markers of transactions on another broker',
       );
-      for (const { answer } of items) answer.resolve(error);
+      for (const { response } of items) response.resolve(error);
     }
   }
 }

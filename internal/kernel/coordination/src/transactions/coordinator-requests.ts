@@ -18,9 +18,9 @@ const addPartitionsToTxn = { api: apis.addPartitionsToTxn, version: 5 };
 const maxPartitionsPerRequest = 1_000;
 
 interface PendingRequest {
-  readonly question: TransactionCheck;
+  readonly request: TransactionCheck;
   readonly signal: AbortSignal;
-  readonly answer: Deferred<TransactionRefusals>;
+  readonly response: Deferred<TransactionRefusals>;
 }
 
 /** Checks of one transaction that share an entry of the request. */
@@ -48,11 +48,11 @@ export class CoordinatorRequests {
     this.#requests = new BatchedRequests(dependencies.clock, (signal) => this.#sendWaiting(signal));
   }
 
-  ask(question: TransactionCheck, signal: AbortSignal): Promise<TransactionRefusals> {
-    const answer = defer<TransactionRefusals>();
-    this.#waiting.push({ question, signal, answer });
+  ask(request: TransactionCheck, signal: AbortSignal): Promise<TransactionRefusals> {
+    const response = defer<TransactionRefusals>();
+    this.#waiting.push({ request, signal, response });
     this.#requests.next();
-    return answer.promise;
+    return response.promise;
   }
 
   #sendWaiting(signal: AbortSignal): Promise<void> | undefined {
@@ -66,19 +66,19 @@ export class CoordinatorRequests {
     const later: PendingRequest[] = [];
     let partitions = 0;
     for (const requested of this.#waiting) {
-      const { question, signal, answer } = requested;
+      const { request, signal, response } = requested;
       if (signal.aborted) {
-        answer.resolve(refuseAll(question, 'COORDINATOR_NOT_AVAILABLE'));
+        response.resolve(refuseAll(request, 'COORDINATOR_NOT_AVAILABLE'));
         continue;
       }
-      const entry = entries.get(question.transactionalId);
-      const isFull = partitions > 0 && partitions + question.partitions.length > maxPartitionsPerRequest;
-      if (isFull || (entry !== undefined && !isSameProducer(entry[0].question, question))) {
+      const entry = entries.get(request.transactionalId);
+      const isFull = partitions > 0 && partitions + request.partitions.length > maxPartitionsPerRequest;
+      if (isFull || (entry !== undefined && !isSameProducer(entry[0].request, request))) {
         later.push(requested);
         continue;
       }
-      partitions += question.partitions.length;
-      if (entry === undefined) entries.set(question.transactionalId, [requested]);
+      partitions += request.partitions.length;
+      if (entry === undefined) entries.set(request.transactionalId, [requested]);
       else entry.push(requested);
     }
     this.#waiting = later;
@@ -93,11 +93,11 @@ export class CoordinatorRequests {
     try {
       const response = await callPeer(peers, broker, addPartitionsToTxn, requestOf(entries), signal);
       const errors = errorsOf(response);
-      for (const { question, answer } of requested) answer.resolve(refusalsOf(question, errors));
+      for (const { request, response } of requested) response.resolve(refusalsOf(request, errors));
     } catch (thrown) {
       const error = reportIfProgrammingError(thrown) ? 'UNKNOWN_SERVER_ERROR' : 'NETWORK_EXCEPTION';
       logger.debug({ err: toError(thrown), broker }, 'cannot verify transactions: their coordinator does not respond');
-      for (const { question, answer } of requested) answer.resolve(refuseAll(question, error));
+      for (const { request, response } of requested) response.resolve(refuseAll(request, error));
     }
   }
 }
@@ -109,8 +109,8 @@ function isSameProducer(a: TransactionCheck, b: TransactionCheck): boolean {
 function requestOf(entries: readonly Entry[]): AddPartitionsToTxnRequestInput {
   return {
     transactions: entries.map((requested) => {
-      const { transactionalId, producerId, producerEpoch, adds } = requested[0].question;
-      const partitions = requested.flatMap(({ question }) => question.partitions);
+      const { transactionalId, producerId, producerEpoch, adds } = requested[0].request;
+      const partitions = requested.flatMap(({ request }) => request.partitions);
       const topics = Array.from(
         Map.groupBy(partitions, ({ topic }) => topic),
         ([name, ofTopic]) => ({ name, partitions: [...new Set(ofTopic.map(({ partitionIndex }) => partitionIndex))] }),

@@ -28,7 +28,7 @@ const marker = (producerId: number): DecisionMarker => ({
 class Bench {
   readonly clock = createManualClock();
   readonly log = createRecordingLogger();
-  readonly requests: { readonly broker: number; readonly markers: Markers; answer(error?: ErrorName): void }[] = [];
+  readonly requests: { readonly broker: number; readonly markers: Markers; respond(error?: ErrorName): void }[] = [];
   readonly written: string[] = [];
   /** The leaders of the partitions of the topic `orders`. */
   leaders: (number | undefined)[] = [];
@@ -101,7 +101,7 @@ class Bench {
     const { markers } = decodeRequest(apis.writeTxnMarkers, apiVersion, frame, bodyStart);
     const answered = defer<ErrorName>();
     signal.addEventListener('abort', () => answered.reject(signal.reason));
-    this.requests.push({ broker, markers, answer: (error = 'NONE') => answered.resolve(error) });
+    this.requests.push({ broker, markers, respond: (error = 'NONE') => answered.resolve(error) });
     const code = errorCode(await answered.promise);
     const body = {
       markers: markers.map(({ producerId, topics }) => ({
@@ -127,7 +127,7 @@ describe('the markers of a transaction', () => {
       [2, [expect.objectContaining({ transactionVersion: 2, topics: [{ name: 'orders', partitionIndexes: [1, 2] }] })]],
       [3, [expect.objectContaining({ decidedMs: 5000, topics: [{ name: 'orders', partitionIndexes: [3] }] })]],
     ]);
-    for (const { answer } of bench.requests) answer();
+    for (const { respond } of bench.requests) respond();
     await written;
     expect(bench.clock.pendingTimers).toBe(0);
   });
@@ -140,13 +140,13 @@ describe('the markers of a transaction', () => {
     written.push(...[3, 4].map((producerId) => bench.write(producerId, [0])));
     await bench.clock.settle();
     expect(bench.producersSentTo(2)).toEqual([[1, 2]]);
-    bench.requests[0]?.answer();
+    bench.requests[0]?.respond();
     await bench.clock.settle();
     expect(bench.producersSentTo(2)).toEqual([
       [1, 2],
       [3, 4],
     ]);
-    bench.requests[1]?.answer();
+    bench.requests[1]?.respond();
     await Promise.all(written);
   });
 
@@ -155,7 +155,7 @@ describe('the markers of a transaction', () => {
     bench.leaders = [2];
     const written = bench.write(7, [0]);
     await bench.clock.settle();
-    bench.requests[0]?.answer('NOT_LEADER_OR_FOLLOWER');
+    bench.requests[0]?.respond('NOT_LEADER_OR_FOLLOWER');
     bench.elect(0, undefined);
     await bench.clock.settle();
     await bench.clock.advance(5_000);
@@ -171,7 +171,7 @@ describe('the markers of a transaction', () => {
     const stuck = bench.write(1, [0]);
     const other = bench.write(2, [1]);
     await bench.clock.settle();
-    bench.requests[0]?.answer();
+    bench.requests[0]?.respond();
     await other;
     await bench.clock.advance(40_000);
     expect(bench.log.lines.filter(({ level }) => level === 'warn')).toEqual([
@@ -182,7 +182,7 @@ describe('the markers of a transaction', () => {
     ]);
     bench.elect(0, 3);
     await bench.clock.settle();
-    bench.requests[1]?.answer();
+    bench.requests[1]?.respond();
     await stuck;
   });
 
@@ -211,7 +211,7 @@ describe('the markers of a transaction', () => {
     await bench.clock.settle();
     bench.takeover.abort(new Error('another coordinator'));
     expect((await ends).map(({ status }) => status)).toEqual(['rejected', 'rejected', 'rejected']);
-    bench.requests[0]?.answer();
+    bench.requests[0]?.respond();
     await bench.clock.settle();
     expect(bench.producersSentTo(2)).toEqual([[1]]);
     expect(bench.clock.pendingTimers).toBe(0);
@@ -223,7 +223,7 @@ it('does not retry a marker for a partition that has become a mirror', async () 
   bench.leaders = [2];
   const written = bench.write(7, [0]);
   await bench.clock.advance(10);
-  bench.requests[0]?.answer('POLICY_VIOLATION');
+  bench.requests[0]?.respond('POLICY_VIOLATION');
   await bench.clock.advance(5000);
   expect(bench.producersSentTo(2)).toEqual([[7]]);
   await written;

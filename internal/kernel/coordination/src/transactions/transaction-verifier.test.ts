@@ -22,14 +22,14 @@ const errors: ReadonlyMap<number, ErrorName> = new Map([
 
 /** Brokers that answer when told to. Partition 9 is in no transaction, and that of partition 8 waits for markers. */
 function createPeers() {
-  const requests: { readonly broker: number; readonly transactions: Transactions; answer(): void }[] = [];
+  const requests: { readonly broker: number; readonly transactions: Transactions; respond(): void }[] = [];
   const call = async (broker: number, chunks: readonly Uint8Array[], signal: AbortSignal): Promise<Uint8Array> => {
     const frame = Buffer.concat(chunks).subarray(4);
     const { apiVersion, correlationId, bodyStart } = decodeRequestHeader(frame);
     const { transactions } = decodeRequest(apis.addPartitionsToTxn, apiVersion, frame, bodyStart);
     const answered = defer<void>();
     signal.addEventListener('abort', () => answered.reject(signal.reason));
-    requests.push({ broker, transactions, answer: () => answered.resolve() });
+    requests.push({ broker, transactions, respond: () => answered.resolve() });
     await answered.promise;
     const resultsByTransaction = transactions.map(({ transactionalId, topics }) => ({
       transactionalId,
@@ -70,19 +70,19 @@ function setUp(coordinatorOf: Parameters<typeof createTransactionVerifier>[0]['c
 describe('questions about transactions', () => {
   it('share the next request while one is open', async () => {
     const { clock, requests, ask } = setUp();
-    const answers = [ask('a', [0])];
+    const responses = [ask('a', [0])];
     await clock.settle();
-    answers.push(ask('b', [1, 9]), ask('c', [2]), ask('b', [3]));
+    responses.push(ask('b', [1, 9]), ask('c', [2]), ask('b', [3]));
     await clock.settle();
     expect(requests).toHaveLength(1);
-    requests[0]?.answer();
+    requests[0]?.respond();
     await clock.settle();
     expect(requests[1]?.transactions.map(({ transactionalId, topics }) => [transactionalId, topics])).toEqual([
       ['b', [{ name: 'orders', partitions: [1, 9, 3] }]],
       ['c', [{ name: 'orders', partitions: [2] }]],
     ]);
-    requests[1]?.answer();
-    expect((await Promise.all(answers)).map((refusals) => [...refusals])).toEqual([
+    requests[1]?.respond();
+    expect((await Promise.all(responses)).map((refusals) => [...refusals])).toEqual([
       [],
       [['orders-9', 'TRANSACTION_ABORTABLE']],
       [],
@@ -99,7 +99,7 @@ describe('questions about transactions', () => {
     void ask('b', [2], { producerEpoch: 2, adds: false });
     for (let index = 0; index < 4; index++) {
       await clock.settle();
-      requests[index]?.answer();
+      requests[index]?.respond();
     }
     const epochs = requests.map(({ transactions }) => transactions.map((one) => [one.producerEpoch, one.verifyOnly]));
     expect(epochs).toEqual([[[0, false]], [[1, false]], [[2, false]], [[2, true]]]);
@@ -108,24 +108,24 @@ describe('questions about transactions', () => {
   it('do not wait for a transaction whose markers take long', async () => {
     const { clock, requests, ask } = setUp();
     void ask('slow', [0]);
-    const answer = ask('quick', [0]);
+    const response = ask('quick', [0]);
     await clock.advance(10);
-    requests[1]?.answer();
-    expect((await answer).size).toBe(0);
+    requests[1]?.respond();
+    expect((await response).size).toBe(0);
   });
 
   it('are asked again while the markers of the last transaction are missing', async () => {
     const { clock, requests, ask } = setUp();
-    const answer = ask('slow', [8]);
+    const response = ask('slow', [8]);
     for (let index = 0; index < 2; index++) {
       await clock.advance(100);
-      requests[index]?.answer();
+      requests[index]?.respond();
     }
     await clock.settle();
     expect(requests).toHaveLength(3);
     await clock.advance(1_000);
-    requests[2]?.answer();
-    expect([...(await answer)]).toEqual([['orders-8', 'CONCURRENT_TRANSACTIONS']]);
+    requests[2]?.respond();
+    expect([...(await response)]).toEqual([['orders-8', 'CONCURRENT_TRANSACTIONS']]);
   });
 
   it('are refused with a retriable error without a coordinator that responds', async () => {
@@ -139,7 +139,7 @@ describe('questions about transactions', () => {
     const left = ask('c', [0]);
     connection.abort();
     await clock.settle();
-    requests[1]?.answer();
+    requests[1]?.respond();
     expect([...(await left).values()]).toEqual(['COORDINATOR_NOT_AVAILABLE']);
     expect(requests).toHaveLength(2);
   });

@@ -11,7 +11,7 @@ export interface TransactionVerifier {
    *
    * @param signal - aborted when the client no longer waits for the response
    */
-  verify(question: TransactionCheck, signal: AbortSignal): Promise<TransactionRefusals>;
+  verify(request: TransactionCheck, signal: AbortSignal): Promise<TransactionRefusals>;
 }
 
 type OwnCoordinator = Pick<TransactionCoordinator, 'addPartitions'>;
@@ -44,10 +44,10 @@ export function createTransactionVerifier(dependencies: TransactionVerifierDepen
 
   const askHere = async (
     coordinator: OwnCoordinator,
-    question: TransactionCheck,
+    request: TransactionCheck,
     signal: AbortSignal,
   ): Promise<TransactionRefusals> => {
-    const { adds, ...transaction } = question;
+    const { adds, ...transaction } = request;
     try {
       const request = { ...transaction, verifyOnly: !adds, apiVersion };
       const { partitions } = await coordinator.addPartitions(request, { signal });
@@ -55,26 +55,26 @@ export function createTransactionVerifier(dependencies: TransactionVerifierDepen
       return new Map(refused.map((partition) => [partitionKey(partition), partition.error]));
     } catch (thrown) {
       reportIfProgrammingError(thrown);
-      const { transactionalId } = question;
+      const { transactionalId } = request;
       dependencies.logger.debug({ err: toError(thrown), transactionalId }, 'cannot verify a transaction');
-      return refuseAll(question, 'COORDINATOR_NOT_AVAILABLE');
+      return refuseAll(request, 'COORDINATOR_NOT_AVAILABLE');
     }
   };
 
   return {
-    async verify(question, signal) {
-      const coordinator = dependencies.coordinatorOf(question.transactionalId);
-      if (coordinator === undefined) return refuseAll(question, 'COORDINATOR_NOT_AVAILABLE');
-      if (typeof coordinator !== 'number') return askHere(coordinator, question, signal);
-      let questions = byBroker.get(coordinator);
-      if (questions === undefined) {
-        questions = new CoordinatorRequests(coordinator, dependencies);
-        byBroker.set(coordinator, questions);
+    async verify(request, signal) {
+      const coordinator = dependencies.coordinatorOf(request.transactionalId);
+      if (coordinator === undefined) return refuseAll(request, 'COORDINATOR_NOT_AVAILABLE');
+      if (typeof coordinator !== 'number') return askHere(coordinator, request, signal);
+      let requests = byBroker.get(coordinator);
+      if (requests === undefined) {
+        requests = new CoordinatorRequests(coordinator, dependencies);
+        byBroker.set(coordinator, requests);
       }
       const untilMs = dependencies.clock.monotonicMs() + markerWaitMs;
-      let refusals = await questions.ask(question, signal);
+      let refusals = await requests.ask(request, signal);
       while (isWaiting(refusals) && !signal.aborted && dependencies.clock.monotonicMs() < untilMs)
-        refusals = await questions.ask(question, signal);
+        refusals = await requests.ask(request, signal);
       return refusals;
     },
   };

@@ -15,17 +15,17 @@ import type { Operation, ResourceType } from '@streambus/security';
 import type { Handler } from '@streambus/server';
 
 /** A permission that a client needs. */
-export type Right = `${Operation} ${ResourceType}`;
+export type Permission = `${Operation} ${ResourceType}`;
 
 /**
  * The permissions that a handler checks with the authorizer. The content of a request decides which of them it needs.
  * An API without any is open to every client that may connect. The checks for the authorized operations in a response
  * (KIP-430) are not listed.
  */
-export type RightsOfApi = readonly Right[];
+export type ApiPermissions = readonly Permission[];
 
 /** The permissions of Kafka's APIs. The type requires an entry for every API, even one that needs no permission. */
-const rights: Readonly<Record<keyof typeof apis, RightsOfApi>> = {
+const permissions: Readonly<Record<keyof typeof apis, ApiPermissions>> = {
   addOffsetsToTxn: ['write transactionalId', 'read group'],
   addPartitionsToTxn: ['write transactionalId', 'write topic', 'clusterAction cluster'],
   addRaftVoter: ['alter cluster'],
@@ -105,8 +105,8 @@ const rights: Readonly<Record<keyof typeof apis, RightsOfApi>> = {
 };
 
 /** The permissions of every client API of the kernel, including StreamBus's own. */
-export const apiPermissions: ReadonlyMap<Api, RightsOfApi> = new Map<Api, RightsOfApi>([
-  ...Object.entries(rights).map(([name, needed]) => [apis[name as keyof typeof apis], needed] as const),
+export const apiPermissions: ReadonlyMap<Api, ApiPermissions> = new Map<Api, ApiPermissions>([
+  ...Object.entries(permissions).map(([name, needed]) => [apis[name as keyof typeof apis], needed] as const),
   [checkReassignments, ['alter cluster']],
   [describeKnownBrokers, ['describe cluster']],
   [describeLags, ['describe group', 'describe topic']],

@@ -104,8 +104,8 @@ export function withRefusals(
       if (refused.length === 0 || !isLoggedAt('warn', logLevels.all.get(loggerNames.audit) ?? 'INFO')) return response;
       const { principal, remoteAddress, clientId } = context;
       const who = { user: formatPrincipal(principal), client: `${remoteAddress.host}:${remoteAddress.port}`, clientId };
-      for (const { error, ...right } of refused) {
-        audit.warn({ ...who, request: handler.api.name, ...right, result: error }, 'access refused');
+      for (const { error, ...permission } of refused) {
+        audit.warn({ ...who, request: handler.api.name, ...permission, result: error }, 'access refused');
       }
       return response;
     },

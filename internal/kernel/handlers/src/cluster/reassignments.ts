@@ -62,14 +62,14 @@ export function alterPartitionReassignmentsHandler(
         const isWanted = ({ name, partition }: Move): boolean => !resized.has(`${name}-${partition}`);
         const refusals = await submitEach(services, topics.flatMap(commandsFor).filter(isWanted), call);
         let next = 0;
-        const answer = (name: string, partition: number): ResponseTopic['partitions'][number] =>
+        const makeResponse = (name: string, partition: number): ResponseTopic['partitions'][number] =>
           isWanted({ name, partition }) ? partitionResponse(partition, refusals[next++]) : refusedSize(partition);
         return {
           ...succeeded,
           allowReplicationFactorChange,
           responses: topics.map(({ name, partitions }) => ({
             name,
-            partitions: partitions.map(({ partitionIndex }) => answer(name, partitionIndex)),
+            partitions: partitions.map(({ partitionIndex }) => makeResponse(name, partitionIndex)),
           })),
         };
       } catch (thrown) {
@@ -98,9 +98,9 @@ export function checkReassignmentsHandler(services: Services): Handler<typeof ch
           ({ kind: 'beginReassignment', name, partition, targetReplicas }) as const,
       );
       try {
-        const answers = await checkEach(services, commands);
+        const responses = await checkEach(services, commands);
         const refusals = moves.flatMap(({ topic, partition }, index) => {
-          const reason = answers[index]?.message;
+          const reason = responses[index]?.message;
           return reason === undefined ? [] : [{ topic, partition, reason }];
         });
         return { ...succeeded, refusals };

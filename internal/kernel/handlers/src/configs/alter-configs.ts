@@ -121,7 +121,7 @@ async function alter(
       throw new MetadataError('INVALID_REQUEST', `resource ${resource.resourceName} is named twice`);
     }
     const refusal = configRefusal(services, context, resource, 'alterConfigs');
-    if (refusal !== undefined) return answered(resource, refusal.error, refusal.message);
+    if (refusal !== undefined) return resourceResponse(resource, refusal.error, refusal.message);
     const alterResource = alterers.get(resource.resourceType);
     if (alterResource === undefined) {
       throw new MetadataError(
@@ -131,23 +131,23 @@ async function alter(
     }
     const changes = changesOf();
     const denied = deadLetterRefusal(services, context, resource, changes);
-    if (denied !== undefined) return answered(resource, denied.error, denied.message);
+    if (denied !== undefined) return resourceResponse(resource, denied.error, denied.message);
     await alterResource(services, resource, changes, validateOnly);
-    return answered(resource, 'NONE', null);
+    return resourceResponse(resource, 'NONE', null);
   } catch (thrown) {
     const error = toError(thrown);
     if (error instanceof UnknownOperation) {
       // In Kafka, brokers check their own settings, and the controller all others.
       const isOwn =
         resource.resourceType === resourceType.broker || resource.resourceType === resourceType.brokerLogger;
-      return answered(resource, isOwn ? 'INVALID_REQUEST' : 'UNKNOWN_SERVER_ERROR', error.message);
+      return resourceResponse(resource, isOwn ? 'INVALID_REQUEST' : 'UNKNOWN_SERVER_ERROR', error.message);
     }
     if (!(error instanceof MetadataError)) services.logger.error({ err: error }, 'changing settings failed');
-    return answered(resource, metadataErrorName(error), error.message);
+    return resourceResponse(resource, metadataErrorName(error), error.message);
   }
 }
 
-function answered(
+function resourceResponse(
   { resourceType: type, resourceName }: Resource,
   error: ErrorName,
   errorMessage: string | null,

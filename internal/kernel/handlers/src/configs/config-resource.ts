@@ -111,8 +111,8 @@ export async function submitChange(
   command: SingleCommand,
   validateOnly: boolean,
 ): Promise<void> {
-  const answer = validateOnly ? applyCommand(store.state, command).answer : await store.submit(command);
-  if (answer.status !== 'applied') throw new MetadataError(answer.refusal.code, answer.refusal.message);
+  const response = validateOnly ? applyCommand(store.state, command).answer : await store.submit(command);
+  if (response.status !== 'applied') throw new MetadataError(response.refusal.code, response.refusal.message);
 }
 
 /** An error of the request itself. */

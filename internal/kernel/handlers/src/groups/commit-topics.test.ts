@@ -41,14 +41,14 @@ it('commits thousands of offsets in several turns, and answers them as one reque
   };
   const request = { topics: [requested('few', 3), requested('many', known + 1), requested('few', 2)] };
   const committing = commitTopics(services as unknown as BrokerServices, {} as RequestContext, request, commit);
-  const answer = await clock.until(committing);
+  const response = await clock.until(committing);
   expect([...turns.values()]).toEqual([1000, 1000, 505]);
-  expect(answer.topics.map(({ name, partitions }) => [name, partitions.length])).toEqual([
+  expect(response.topics.map(({ name, partitions }) => [name, partitions.length])).toEqual([
     ['few', 3],
     ['many', known + 1],
     ['few', 2],
   ]);
-  const [unknown, ...committed] = answer.topics[1]?.partitions ?? [];
+  const [unknown, ...committed] = response.topics[1]?.partitions ?? [];
   expect(unknown).toEqual({ partitionIndex: known, errorCode: errorCode('UNKNOWN_TOPIC_OR_PARTITION') });
   expect(committed.map(({ partitionIndex }) => partitionIndex)).toEqual(Array.from({ length: known }, (_, i) => i));
   expect(committed.filter((partition) => partition.errorCode !== 0)).toHaveLength(1000);

@@ -52,12 +52,12 @@ export async function commitTopics(
   commit: CommitOffsets,
 ): Promise<CommitResponse> {
   const commits: Promise<void>[] = [];
-  const answers = request.topics.map((): PartitionResponse[] => []);
+  const responses = request.topics.map((): PartitionResponse[] => []);
   for (const part of partsOf(request.topics)) {
     if (commits.length > 0) await nextTurn(services.clock);
     const topics = part.map(({ topic }) => topic);
-    const committed = commitPart(services, context, topics, commit).then((answered) => {
-      for (const [position, { index }] of part.entries()) answers[index]?.push(...(answered[position] ?? []));
+    const committed = commitPart(services, context, topics, commit).then((results) => {
+      for (const [position, { index }] of part.entries()) responses[index]?.push(...(results[position] ?? []));
     });
     // Avoids an unhandled rejection before the next turn. The error is thrown below.
     committed.catch(() => {});
@@ -68,7 +68,7 @@ export async function commitTopics(
     topics: request.topics
       .map((topic, index) => {
         const name = nameOf(services, topic) ?? '';
-        return { name, topicId: topic.topicId, partitions: unknownFirst(answers[index] ?? []) };
+        return { name, topicId: topic.topicId, partitions: unknownFirst(responses[index] ?? []) };
       })
       .filter(({ partitions }) => partitions.length > 0),
   };
@@ -175,7 +175,7 @@ export function nameOf(
 }
 
 /** Puts partitions that do not exist first, as Kafka does. */
-export function unknownFirst<Answer extends { readonly errorCode: number }>(partitions: readonly Answer[]): Answer[] {
-  const isUnknown = ({ errorCode: code }: Answer): boolean => code === errorCode('UNKNOWN_TOPIC_OR_PARTITION');
+export function unknownFirst<Result extends { readonly errorCode: number }>(partitions: readonly Result[]): Result[] {
+  const isUnknown = ({ errorCode: code }: Result): boolean => code === errorCode('UNKNOWN_TOPIC_OR_PARTITION');
   return [...partitions.filter(isUnknown), ...partitions.filter((partition) => !isUnknown(partition))];
 }

@@ -15,7 +15,7 @@ async function errorAfter(refusal: ErrorName, apiVersion: number): Promise<Error
     store: { state: { topics: new Map([['orders', { partitions: [{}] }]]), featureLevels: new Map() } },
     coordinator: { partitionFor: () => 0 },
     partitions: { lookup: () => ({ kind: 'leading', partition: { verifyTransaction: () => ({}) } }) },
-    transactionVerifier: { verify: async (question: TransactionCheck) => refuseAll(question, refusal) },
+    transactionVerifier: { verify: async (request: TransactionCheck) => refuseAll(request, refusal) },
   } as unknown as BrokerServices;
   const partitions = [{ partitionIndex: 0, committedOffset: 1, committedLeaderEpoch: -1, committedMetadata: null }];
   const request: TxnOffsetCommitRequest = {

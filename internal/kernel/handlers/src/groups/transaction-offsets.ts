@@ -68,14 +68,14 @@ async function verify(
   if (lookup.kind !== 'leading') return 'NOT_COORDINATOR';
   const guard = lookup.partition.verifyTransaction(producerId, producerEpoch);
   if (guard === undefined) return { producerId, producerEpoch };
-  const question = {
+  const request = {
     transactionalId,
     producerId,
     producerEpoch,
     partitions: [partition],
     adds: apiVersion >= firstVersionThatAdds,
   };
-  const refusals = await transactionVerifier.verify(question, signal);
+  const refusals = await transactionVerifier.verify(request, signal);
   return refusals.get(partitionKey(partition)) ?? { producerId, producerEpoch, guard };
 }
 

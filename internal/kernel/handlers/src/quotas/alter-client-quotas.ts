@@ -43,11 +43,11 @@ export function alterClientQuotasHandler(services: Services): Handler<typeof api
       if (refusal !== undefined)
         return { throttleTimeMs: 0, entries: entries.map((entry) => ({ ...refusal, entity: responseEntity(entry) })) };
       const alterations = await mapInTurns(services.clock, entries, alterationOf);
-      const answered: Altered[] = [];
+      const responses: Altered[] = [];
       for (const group of groupsOf(withoutRepeated(alterations))) {
-        answered.push(...(await alter(services, group, validateOnly)));
+        responses.push(...(await alter(services, group, validateOnly)));
       }
-      return { throttleTimeMs: 0, entries: answered };
+      return { throttleTimeMs: 0, entries: responses };
     },
   };
 }
@@ -132,9 +132,9 @@ async function submit(
   if (changes.length === 0) return undefined;
   const command = { kind: 'configureClientQuotas', changes } as const;
   try {
-    const answer = validateOnly ? applyCommand(store.state, command).answer : await store.submit(command);
-    if (answer.status === 'applied') return undefined;
-    return new MetadataError(answer.refusal.code, answer.refusal.message);
+    const response = validateOnly ? applyCommand(store.state, command).answer : await store.submit(command);
+    if (response.status === 'applied') return undefined;
+    return new MetadataError(response.refusal.code, response.refusal.message);
   } catch (thrown) {
     reportIfProgrammingError(thrown);
     const error = toError(thrown);

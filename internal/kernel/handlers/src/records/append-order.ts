@@ -11,23 +11,23 @@ export class AppendOrder {
    *
    * @param connection - the signal that all requests of one connection share
    * @param append - the next request starts when this has returned
-   * @param answer - the next request does not wait for this
+   * @param respond - the next request does not wait for this
    */
-  run<Checked, Appended, Answer>(
+  run<Checked, Appended, Result>(
     connection: AbortSignal,
     checked: Checked | Promise<Checked>,
     append: (checked: Checked) => Appended | Promise<Appended>,
-    answer: (appended: Appended) => Answer | Promise<Answer>,
-  ): Answer | Promise<Answer> {
+    respond: (appended: Appended) => Result | Promise<Result>,
+  ): Result | Promise<Result> {
     const earlier = this.#latest.get(connection);
     let appended: Appended | Promise<Appended>;
     if (earlier === undefined && !(checked instanceof Promise)) {
       appended = append(checked);
-      if (!(appended instanceof Promise)) return answer(appended);
+      if (!(appended instanceof Promise)) return respond(appended);
     } else {
       appended = Promise.all([checked, earlier]).then(([ready]) => append(ready));
     }
-    const result = appended.then(answer);
+    const result = appended.then(respond);
     const done = (): void => {
       if (this.#latest.get(connection) === latest) this.#latest.delete(connection);
     };

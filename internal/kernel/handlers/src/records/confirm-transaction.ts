@@ -67,9 +67,9 @@ export function confirmTransaction(
   const asked = unopened(services, request, context);
   if (asked.size === 0 || transactionalId === null) return inspections;
   const adds = context.apiVersion >= firstVersionThatAdds;
-  const question = { transactionalId, producerId, producerEpoch, partitions: [...asked.values()], adds };
-  const answer = services.transactionVerifier.verify(question, context.signal);
-  return Promise.all([inspections, answer]).then(([inspected, refusals]) =>
+  const query = { transactionalId, producerId, producerEpoch, partitions: [...asked.values()], adds };
+  const response = services.transactionVerifier.verify(query, context.signal);
+  return Promise.all([inspections, response]).then(([inspected, refusals]) =>
     inspected.map((inspection) => {
       const { topic, index } = inspection;
       const key = partitionKey({ topic, partitionIndex: index });

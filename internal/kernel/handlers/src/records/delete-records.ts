@@ -29,12 +29,12 @@ export function deleteRecordsHandler(services: Services): Handler<typeof apis.de
       const deadlineMs = services.clock.monotonicMs() + request.timeoutMs;
       const topics = Array.from(wantedOffsets(request), async ([name, offsets]) => {
         const isAllowed = services.authorizer.allows(context, 'delete', 'topic', name);
-        const answers = Array.from(offsets, ([index, offset]) =>
+        const responses = Array.from(offsets, ([index, offset]) =>
           isAllowed
             ? deleteBefore(services, name, index, offset, deadlineMs)
-            : failed(index, 'TOPIC_AUTHORIZATION_FAILED'),
+            : errorResponse(index, 'TOPIC_AUTHORIZATION_FAILED'),
         );
-        return { name, partitions: await Promise.all(answers) };
+        return { name, partitions: await Promise.all(responses) };
       });
       return { throttleTimeMs: 0, topics: await Promise.all(topics) };
     },
@@ -53,7 +53,7 @@ function wantedOffsets({ topics }: DeleteRecordsRequest): ReadonlyMap<string, Re
   return wanted;
 }
 
-function failed(partitionIndex: number, error: ErrorName): PartitionInput {
+function errorResponse(partitionIndex: number, error: ErrorName): PartitionInput {
   return { partitionIndex, lowWatermark: -1, errorCode: errorCode(error) };
 }
 
@@ -64,25 +64,28 @@ async function deleteBefore(
   offset: number,
   deadlineMs: number,
 ): Promise<PartitionInput> {
-  if (isInternalTopic(topic)) return failed(partitionIndex, 'TOPIC_AUTHORIZATION_FAILED');
+  if (isInternalTopic(topic)) return errorResponse(partitionIndex, 'TOPIC_AUTHORIZATION_FAILED');
   const lookup = services.partitions.lookup(topic, partitionIndex);
-  if (lookup.kind !== 'leading') return failed(partitionIndex, lookupError(services, lookup, topic, partitionIndex));
+  if (lookup.kind !== 'leading')
+    return errorResponse(partitionIndex, lookupError(services, lookup, topic, partitionIndex));
   const { partition } = lookup;
   // A compacted topic keeps the last value of each key, so its log is never truncated at the start.
-  if (partition.settings.compacted && !partition.settings.deleted) return failed(partitionIndex, 'POLICY_VIOLATION');
-  if (offset < toHighWatermark) return failed(partitionIndex, 'OFFSET_OUT_OF_RANGE');
+  if (partition.settings.compacted && !partition.settings.deleted)
+    return errorResponse(partitionIndex, 'POLICY_VIOLATION');
+  if (offset < toHighWatermark) return errorResponse(partitionIndex, 'OFFSET_OUT_OF_RANGE');
   const startOffset = offset === toHighWatermark ? partition.highWatermark : offset;
   // A mirror looks up the outcome of an open transaction by the offset and the epoch of its first batch.
   const cutsTransaction = startOffset > partition.lastStableOffset && startOffset <= partition.highWatermark;
-  if (cutsTransaction && partition.settings.mirroredBy !== undefined) return failed(partitionIndex, 'POLICY_VIOLATION');
+  if (cutsTransaction && partition.settings.mirroredBy !== undefined)
+    return errorResponse(partitionIndex, 'POLICY_VIOLATION');
   try {
     const lowWatermark = await partition.deleteRecordsBefore(startOffset);
     const error = await waitForFollowers(services, partition, startOffset, deadlineMs);
-    if (error !== 'NONE') return failed(partitionIndex, error);
+    if (error !== 'NONE') return errorResponse(partitionIndex, error);
     return { partitionIndex, lowWatermark, errorCode: errorCode('NONE') };
   } catch (thrown) {
     if (!(thrown instanceof PartitionError)) throw thrown;
-    return failed(partitionIndex, partitionErrorName(thrown));
+    return errorResponse(partitionIndex, partitionErrorName(thrown));
   }
 }
 

@@ -35,7 +35,7 @@ describe('fetch sessions', () => {
     const first = plan(0, 0, [0, 1]);
     const state = { errorCode: 0, highWatermark: 5, logStartOffset: 0 };
     const news = (made: FetchPlan, told = state): boolean[] =>
-      made.partitions.map((partition) => made.hasNews(partition, told, false));
+      made.partitions.map((partition) => made.hasChanges(partition, told, false));
     expect(news(first)).toEqual([true, true]);
     const second = plan(first.sessionId, 1, [2], [0]);
     expect(indexes(second)).toEqual([1, 2]);
@@ -59,7 +59,7 @@ describe('fetch sessions', () => {
     const { plan } = sessionsWith();
     const made = plan(0, 0, [0, 1, 2]);
     for (const partition of made.partitions) {
-      made.hasNews(partition, { errorCode: 0 }, partition.request.partition === 0);
+      made.hasChanges(partition, { errorCode: 0 }, partition.request.partition === 0);
     }
     expect(indexes(plan(made.sessionId, 1, []))).toEqual([1, 2, 0]);
   });

@@ -41,7 +41,7 @@ export interface FetchPlan {
   readonly sessionId: number;
   readonly partitions: readonly FetchedPartition[];
   /** Whether a partition's response has news for the client. Without a session every response counts as news. */
-  hasNews(partition: FetchedPartition, state: SentState, isActedOn: boolean): boolean;
+  hasChanges(partition: FetchedPartition, state: SentState, isActedOn: boolean): boolean;
   /** Marks the response as containing no partitions. @returns its session id; such a response never starts a session */
   skip(): number;
 }
@@ -123,7 +123,7 @@ export class FetchSessions {
   }
 
   #create(partitions: Map<string, SessionPartition>, apiVersion: number): Session | undefined {
-    if (!this.#hasRoomFor(partitions.size)) return undefined;
+    if (!this.#hasCapacityFor(partitions.size)) return undefined;
     const usedMs = this.#clock.monotonicMs();
     const session = {
       id: this.#newId(),
@@ -145,7 +145,7 @@ export class FetchSessions {
     return id;
   }
 
-  #hasRoomFor(partitionCount: number): boolean {
+  #hasCapacityFor(partitionCount: number): boolean {
     const { maxSessions, maxPartitions, minEvictionMs } = this.#limits;
     const isFull = (): boolean =>
       this.#sessions.size >= maxSessions || this.#partitionCount + partitionCount > maxPartitions;
@@ -165,7 +165,7 @@ export class FetchSessions {
 }
 
 function planWithoutSession(partitions: ReadonlyMap<string, FetchedPartition>): FetchPlan {
-  return { sessionId: 0, partitions: [...partitions.values()], hasNews: () => true, skip: () => 0 };
+  return { sessionId: 0, partitions: [...partitions.values()], hasChanges: () => true, skip: () => 0 };
 }
 
 function planOf(session: Session, isFirst: boolean): FetchPlan {
@@ -173,18 +173,18 @@ function planOf(session: Session, isFirst: boolean): FetchPlan {
   return {
     sessionId: session.id,
     partitions,
-    hasNews(partition, state, isActedOn) {
+    hasChanges(partition, state, isActedOn) {
       const key = keyOf(partition.topic, partition.topicId, partition.request.partition);
       const known = session.partitions.get(key);
       if (known === undefined) return true;
-      const isNews = isFirst || isActedOn || state.errorCode !== 0 || !isSame(known.told, state);
+      const isChanged = isFirst || isActedOn || state.errorCode !== 0 || !isSame(known.told, state);
       known.told = state;
       if (isActedOn) {
         // Serve the other partitions first next time, because one response may not have room for all.
         session.partitions.delete(key);
         session.partitions.set(key, known);
       }
-      return isNews;
+      return isChanged;
     },
     skip: () => session.id,
   };

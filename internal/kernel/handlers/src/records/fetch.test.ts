@@ -80,10 +80,10 @@ describe('Fetch of a client that has closed its connection', () => {
   it('reads nothing again after it has waited for records', async () => {
     const client = new AbortController();
     const { partition, listeners, count } = createReads(() => {});
-    const answer = fetchOf(partition, 4, client.signal);
+    const response = fetchOf(partition, 4, client.signal);
     await expect.poll(() => listeners.size).toBeGreaterThan(0);
     client.abort();
-    expect(await answer).toEqual({ responses: [] });
+    expect(await response).toEqual({ responses: [] });
     expect(count()).toBe(4);
     expect(listeners.size).toBe(0);
   });
@@ -109,8 +109,8 @@ it('reads 8 MiB at a time, and more for a client that waits for more', async () 
 
 it('describes and counts the records of thousands of partitions in several turns', async () => {
   const batch = encodeRecordBatch([{ value: 'a record' }], { timestamp: 0 });
-  const answer = { kind: 'records', chunks: [batch], sizeBytes: 1, highWatermark: 1, logStartOffset: 0 };
-  const partition = { highWatermark: 1, logStartOffset: 0, fetch: () => answer } as unknown as Partition;
+  const result = { kind: 'records', chunks: [batch], sizeBytes: 1, highWatermark: 1, logStartOffset: 0 };
+  const partition = { highWatermark: 1, logStartOffset: 0, fetch: () => result } as unknown as Partition;
   // Each partition that is counted takes a millisecond.
   let counted = 0;
   const countedInTurns = [0];

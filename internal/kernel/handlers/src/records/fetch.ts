@@ -52,7 +52,7 @@ const readsFromFollowersSince = 11;
 const usualResponseBytes = 8 * 1024 * 1024;
 
 /** The properties of the client that affect how records are read. */
-interface Asker {
+interface Requester {
   /** The consumer's rack; empty if it sent none. */
   readonly rackId: string;
   readonly reader: FetchReader;
@@ -86,7 +86,7 @@ export function fetchHandler(services: Services): Handler<typeof apis.fetch> {
       if (typeof plan === 'string') return { errorCode: errorCode(plan), responses: [] };
       const problem = requestProblem(services, request, context);
       if (problem === undefined) return fetch(services, plan, request, context);
-      const partitions = plan.partitions.map((wanted) => ({ wanted, answer: emptyAnswer(wanted, problem) }));
+      const partitions = plan.partitions.map((wanted) => ({ wanted, response: emptyResponse(wanted, problem) }));
       const error = problem === 'UNKNOWN_SERVER_ERROR' ? errorCode(problem) : 0;
       return { errorCode: error, sessionId: plan.sessionId, responses: respond(partitions) };
     },
@@ -120,13 +120,13 @@ async function fetch(
   const isCommitted = request.isolationLevel === readCommitted;
   const reader: FetchReader = { kind: 'consumer', readsFromFollowers, ...(isCommitted && { isolation: 'committed' }) };
   const mayRead = (topic: string): boolean => services.authorizer.allows(context, 'read', 'topic', topic);
-  const asker: Asker = { rackId, reader, isCommitted, toSend: context.sendsFiles === true, mayRead };
+  const requester: Requester = { rackId, reader, isCommitted, toSend: context.sendsFiles === true, mayRead };
   const deadlineMs = services.clock.monotonicMs() + Math.max(0, request.maxWaitMs);
   let hurry: AbortSignal | undefined;
   for (;;) {
     // Looked up each time: after a topic is deleted, its name may belong to another topic.
-    const wanted = plan.partitions.map((partition) => named(services, partition, plan.sessionId !== 0));
-    const pass = await readWithin(services, request, wanted, context, asker);
+    const wanted = plan.partitions.map((partition) => withTopicName(services, partition, plan.sessionId !== 0));
+    const pass = await readWithin(services, request, wanted, context, requester);
     if (context.signal.aborted) {
       returnRecords(pass);
       return unread;
@@ -140,7 +140,7 @@ async function fetch(
         return { sessionId: plan.skip(), responses: [] };
       }
       const hints = new LeaderHints(services, context);
-      const answers = await responsesOf(services, plan, { wanted, pass, isCommitted }, hints);
+      const responses = await responsesOf(services, plan, { wanted, pass, isCommitted }, hints);
       if (context.signal.aborted) {
         returnRecords(pass);
         return unread;
@@ -148,7 +148,7 @@ async function fetch(
       returnWhenSent(pass, context);
       return {
         sessionId: plan.sessionId,
-        responses: respond(unresolvedLast(answers)),
+        responses: respond(unresolvedLast(responses)),
         nodeEndpoints: hints.nodeEndpoints,
       };
     }
@@ -165,20 +165,20 @@ async function responsesOf(
   plan: FetchPlan,
   read: { readonly wanted: readonly FetchedPartition[]; readonly pass: Pass; readonly isCommitted: boolean },
   hints: LeaderHints,
-): Promise<readonly Answered[]> {
-  const answers: Answered[] = [];
+): Promise<readonly PartitionResult[]> {
+  const responses: PartitionResult[] = [];
   const turns = createTurns(services.clock);
   for (const [index, found] of read.pass.partitions.entries()) {
     if (turns.isOver()) await turns.next();
     const partition = read.wanted[index];
     assert(partition !== undefined, 'every requested partition has a response');
     countFetched(services, partition.name, found);
-    if (!plan.hasNews(partition, found, isActedOn(found))) continue;
-    const answer = hints.add(partition.name, found.partitionIndex, found);
-    const lacksList = read.isCommitted && answer.errorCode === 0 && answer.abortedTransactions === null;
-    answers.push({ wanted: partition, answer: lacksList ? { ...answer, abortedTransactions: [] } : answer });
+    if (!plan.hasChanges(partition, found, isActedOn(found))) continue;
+    const response = hints.add(partition.name, found.partitionIndex, found);
+    const lacksList = read.isCommitted && response.errorCode === 0 && response.abortedTransactions === null;
+    responses.push({ wanted: partition, response: lacksList ? { ...response, abortedTransactions: [] } : response });
   }
-  return answers;
+  return responses;
 }
 
 /** Frees the memory and the files of records that were sent, or will be read again. */
@@ -210,7 +210,7 @@ export function hurrySignal(context: RequestContext): AbortSignal {
 }
 
 /** Adds the topic's name, if a topic has the id. A session remembers the name, as Kafka's sessions do. */
-function named({ store }: Services, partition: FetchedPartition, isInSession: boolean): FetchedPartition {
+function withTopicName({ store }: Services, partition: FetchedPartition, isInSession: boolean): FetchedPartition {
   const { topic, topicId, name } = partition;
   const known = isInSession ? name : undefined;
   partition.name = topicId === undefined ? topic : (store.state.topicNamesById.get(topicId) ?? known);
@@ -228,14 +228,14 @@ async function readWithin(
   request: FetchRequest,
   wanted: readonly FetchedPartition[],
   { answerMemory, quotas, signal }: RequestContext,
-  asker: Asker,
+  requester: Requester,
 ): Promise<Pass> {
   const usefulBytes = Math.max(usualResponseBytes, request.minBytes);
   const allowedBytes = Math.min(request.maxBytes, services.config.fetchMaxBytes, usefulBytes);
   const maxBytes = answerMemory.reserve(Math.min(allowedBytes, quotas?.fetchableBytes() ?? allowedBytes));
   const stored: StoredBatches[] = [];
   try {
-    return { ...(await readAll(services, wanted, maxBytes, asker, signal, stored)), stored };
+    return { ...(await readAll(services, wanted, maxBytes, requester, signal, stored)), stored };
   } catch (thrown) {
     releaseAll(stored);
     throw thrown;
@@ -248,7 +248,7 @@ async function readAll(
   services: Services,
   wanted: readonly FetchedPartition[],
   maxBytes: number,
-  asker: Asker,
+  requester: Requester,
   signal: AbortSignal,
   stored: StoredBatches[],
 ): Promise<Omit<Pass, 'stored'>> {
@@ -266,15 +266,15 @@ async function readAll(
     if (signal.aborted) break;
     if (one.name !== undefined && one.name !== topic) {
       topic = one.name;
-      isAllowed = asker.mayRead(topic);
+      isAllowed = requester.mayRead(topic);
     }
     const found = one.name === undefined || isAllowed ? find(services, one) : 'TOPIC_AUTHORIZATION_FAILED';
     if (typeof found === 'string') {
-      partitions.push(emptyAnswer(one, found));
+      partitions.push(emptyResponse(one, found));
       isUrgent = true;
       continue;
     }
-    const preferred = preferredReplica(services, found, asker.rackId, one.request);
+    const preferred = preferredReplica(services, found, requester.rackId, one.request);
     if (preferred !== undefined) {
       partitions.push({ ...responseOf(one.request.partition, found), preferredReadReplica: preferred });
       isUrgent = true;
@@ -285,15 +285,15 @@ async function readAll(
       partitions.push({ ...responseOf(one.request.partition, found), logStartOffset: found.earliestOffset });
       continue;
     }
-    const seenEndOffset = readableEnd(found, asker.isCommitted);
-    const result = await readOne(found, one.request, asker, remainingBytes, sizeBytes === 0);
+    const seenEndOffset = readableEnd(found, requester.isCommitted);
+    const result = await readOne(found, one.request, requester, remainingBytes, sizeBytes === 0);
     if (typeof result === 'string') {
-      partitions.push(emptyAnswer(one, result));
+      partitions.push(emptyResponse(one, result));
       isUrgent = true;
       continue;
     }
     if (result.kind === 'records' && result.stored !== undefined) stored.push(result.stored);
-    partitions.push(described(one.request.partition, result));
+    partitions.push(partitionResponse(one.request.partition, result));
     if (result.kind === 'diverging') {
       isUrgent = true;
       continue;
@@ -302,7 +302,7 @@ async function readAll(
     // delivered them.
     isRemoteLate ||= result.isLate === true;
     isUrgent ||= isRemoteLate;
-    readable.push({ partition: found, seenEndOffset, isCommitted: asker.isCommitted });
+    readable.push({ partition: found, seenEndOffset, isCommitted: requester.isCommitted });
     sizeBytes += awaitedBytes(result);
     remainingBytes -= result.sizeBytes;
   }
@@ -335,7 +335,7 @@ type Found = Exclude<PartitionFetchAnswer, { kind: 'refused' }>;
 async function readOne(
   partition: Partition,
   request: PartitionRequest,
-  { reader, toSend }: Asker,
+  { reader, toSend }: Requester,
   remainingBytes: number,
   isFirst: boolean,
 ): Promise<Found | ErrorName> {
@@ -352,23 +352,23 @@ async function readOne(
       minOneBatch: isFirst,
       toSend,
     });
-    const answer = fetched instanceof Promise ? await fetched : fetched;
-    if (answer.kind === 'refused') return answer.error;
-    return answer;
+    const response = fetched instanceof Promise ? await fetched : fetched;
+    if (response.kind === 'refused') return response.error;
+    return response;
   } catch (thrown) {
     if (!(thrown instanceof PartitionError)) throw thrown;
     return partitionErrorName(thrown);
   }
 }
 
-function described(partitionIndex: number, found: Found): PartitionInput {
-  const answer = responseOf(partitionIndex, found);
+function partitionResponse(partitionIndex: number, found: Found): PartitionInput {
+  const response = responseOf(partitionIndex, found);
   if (found.kind === 'records') {
     const records = found.stored === undefined ? found.chunks : [found.stored];
-    return { ...answer, records, abortedTransactions: found.abortedTransactions ?? null };
+    return { ...response, records, abortedTransactions: found.abortedTransactions ?? null };
   }
   const { epoch, endOffset } = found;
-  return { ...answer, divergingEpoch: { epoch, endOffset } };
+  return { ...response, divergingEpoch: { epoch, endOffset } };
 }
 
 /** A response without records. */
@@ -388,32 +388,32 @@ const unresolved: readonly ErrorName[] = [
   'UNKNOWN_SERVER_ERROR',
 ];
 
-function emptyAnswer({ request }: FetchedPartition, error: ErrorName): PartitionInput {
+function emptyResponse({ request }: FetchedPartition, error: ErrorName): PartitionInput {
   const abortedTransactions = unresolved.includes(error) ? [] : null;
   const nothing = { highWatermark: -1, logStartOffset: -1, abortedTransactions, records: [] };
   return { partitionIndex: request.partition, errorCode: errorCode(error), ...nothing };
 }
 
-interface Answered {
+interface PartitionResult {
   readonly wanted: FetchedPartition;
-  readonly answer: PartitionInput;
+  readonly response: PartitionInput;
 }
 
 /** Sorts partitions in Kafka's order. */
-function unresolvedLast(answers: readonly Answered[]): readonly Answered[] {
-  const isUnresolved = ({ answer }: Answered): boolean => unresolved.includes(errorName(answer.errorCode));
-  if (!answers.some(isUnresolved)) return answers;
-  return [...answers.filter((answered) => !isUnresolved(answered)), ...answers.filter(isUnresolved)];
+function unresolvedLast(responses: readonly PartitionResult[]): readonly PartitionResult[] {
+  const isUnresolved = ({ response }: PartitionResult): boolean => unresolved.includes(errorName(response.errorCode));
+  if (!responses.some(isUnresolved)) return responses;
+  return [...responses.filter((result) => !isUnresolved(result)), ...responses.filter(isUnresolved)];
 }
 
 /** Groups adjacent partitions by topic. */
-function respond(partitions: readonly Answered[]): TopicInput[] {
+function respond(partitions: readonly PartitionResult[]): TopicInput[] {
   const responses: { topic: string; topicId: string; partitions: PartitionInput[] }[] = [];
-  for (const { wanted, answer } of partitions) {
+  for (const { wanted, response } of partitions) {
     const { topic, topicId = noTopicId } = wanted;
     const last = responses.at(-1);
-    if (last?.topic === topic && last.topicId === topicId) last.partitions.push(answer);
-    else responses.push({ topic, topicId, partitions: [answer] });
+    if (last?.topic === topic && last.topicId === topicId) last.partitions.push(response);
+    else responses.push({ topic, topicId, partitions: [response] });
   }
   return responses;
 }

@@ -102,14 +102,14 @@ function inspect(
   budget: RequestBudget,
 ): Inspection | Promise<Inspection> {
   const { topic, index, records } = part;
-  if (!part.isAllowed) return failed(part, 'TOPIC_AUTHORIZATION_FAILED', null);
+  if (!part.isAllowed) return failedInspection(part, 'TOPIC_AUTHORIZATION_FAILED', null);
   if (!mayCarry(context.apiVersion, records)) {
-    return failed(part, 'UNSUPPORTED_COMPRESSION_TYPE', 'zstd needs version 7 of Produce');
+    return failedInspection(part, 'UNSUPPORTED_COMPRESSION_TYPE', 'zstd needs version 7 of Produce');
   }
-  if (isInternalTopic(topic)) return failed(part, 'INVALID_TOPIC_EXCEPTION', `${topic} is an internal topic`);
+  if (isInternalTopic(topic)) return failedInspection(part, 'INVALID_TOPIC_EXCEPTION', `${topic} is an internal topic`);
   const lookup = services.partitions.lookup(topic, index);
-  if (lookup.kind !== 'leading') return failed(part, lookupError(services, lookup, topic, index), null);
-  if (records === null || records.length === 0) return failed(part, 'INVALID_RECORD', 'there are no records');
+  if (lookup.kind !== 'leading') return failedInspection(part, lookupError(services, lookup, topic, index), null);
+  if (records === null || records.length === 0) return failedInspection(part, 'INVALID_RECORD', 'there are no records');
   const { partition } = lookup;
   const ready = (batch: InspectedBatch): Inspection => ({
     topic,
@@ -125,7 +125,7 @@ function inspect(
   return batch instanceof Promise ? batch.then(ready) : ready(batch);
 }
 
-function failed({ topic, index }: Part, error: ErrorName, message: string | null): Inspection {
+function failedInspection({ topic, index }: Part, error: ErrorName, message: string | null): Inspection {
   return { topic, index, kind: 'failed', error, message };
 }
 

@@ -29,8 +29,8 @@ describe('ListOffsets right after an election', () => {
   const ask = async (apiVersion: number, timestamp: number) => {
     const partitions = [{ partitionIndex: 0, currentLeaderEpoch: -1, timestamp, maxNumOffsets: 1 }];
     const request = { replicaId: -1, isolationLevel: 0, timeoutMs: 0, topics: [{ name: 'orders', partitions }] };
-    const answer = await handler.handle(request, { apiVersion } as RequestContext);
-    return errorName(answer?.topics[0]?.partitions[0]?.errorCode ?? -1);
+    const response = await handler.handle(request, { apiVersion } as RequestContext);
+    return errorName(response?.topics[0]?.partitions[0]?.errorCode ?? -1);
   };
 
   it.each([

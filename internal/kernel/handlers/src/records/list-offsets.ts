@@ -62,7 +62,7 @@ export function listOffsetsHandler(services: Services): Handler<typeof apis.list
         distinctTopics(request.topics).map(async ({ name, partitions }) => {
           if (!services.authorizer.allows(context, 'describe', 'topic', name)) {
             const refused = partitions.map(({ partitionIndex }) =>
-              failed(partitionIndex, 'TOPIC_AUTHORIZATION_FAILED'),
+              errorResponse(partitionIndex, 'TOPIC_AUTHORIZATION_FAILED'),
             );
             return { name, partitions: refused };
           }
@@ -70,10 +70,10 @@ export function listOffsetsHandler(services: Services): Handler<typeof apis.list
             name,
             partitions: await mapLimited(services.clock, uniqueOf(partitions), maxConcurrentLookups, (partition) =>
               typeof partition === 'number'
-                ? Promise.resolve(failed(partition, 'INVALID_REQUEST'))
+                ? Promise.resolve(errorResponse(partition, 'INVALID_REQUEST'))
                 : isKnown
                   ? listOffset(services, name, partition, apiVersion, bound)
-                  : Promise.resolve(failed(partition.partitionIndex, 'UNKNOWN_SERVER_ERROR')),
+                  : Promise.resolve(errorResponse(partition.partitionIndex, 'UNKNOWN_SERVER_ERROR')),
             ),
           };
         }),
@@ -111,21 +111,23 @@ async function listOffset(
 ): Promise<PartitionInput> {
   const { partitionIndex } = request;
   const lookup = services.partitions.lookup(topic, partitionIndex);
-  if (lookup.kind !== 'leading') return failed(partitionIndex, lookupError(services, lookup, topic, partitionIndex));
+  if (lookup.kind !== 'leading')
+    return errorResponse(partitionIndex, lookupError(services, lookup, topic, partitionIndex));
   const { partition } = lookup;
   const epochError = leaderEpochError(request.currentLeaderEpoch, partition.leaderEpoch);
-  if (epochError !== 'NONE') return failed(partitionIndex, epochError);
+  if (epochError !== 'NONE') return errorResponse(partitionIndex, epochError);
   try {
-    if (apiVersion < (specialSince.get(request.timestamp) ?? 0)) return failed(partitionIndex, 'UNSUPPORTED_VERSION');
+    if (apiVersion < (specialSince.get(request.timestamp) ?? 0))
+      return errorResponse(partitionIndex, 'UNSUPPORTED_VERSION');
     const found = await find(partition, request.timestamp, bound);
-    if (found === 'unsupported') return failed(partitionIndex, 'UNSUPPORTED_VERSION');
+    if (found === 'unsupported') return errorResponse(partitionIndex, 'UNSUPPORTED_VERSION');
     if (found === 'unavailable')
-      return failed(partitionIndex, apiVersion < 5 ? 'LEADER_NOT_AVAILABLE' : 'OFFSET_NOT_AVAILABLE');
+      return errorResponse(partitionIndex, apiVersion < 5 ? 'LEADER_NOT_AVAILABLE' : 'OFFSET_NOT_AVAILABLE');
     return apiVersion === 0 ? oldStyle(partitionIndex, found) : newStyle(partitionIndex, found);
   } catch (thrown) {
-    if (thrown instanceof KafkaError) return failed(partitionIndex, errorName(thrown.protocolCode));
+    if (thrown instanceof KafkaError) return errorResponse(partitionIndex, errorName(thrown.protocolCode));
     if (!(thrown instanceof PartitionError)) throw thrown;
-    return failed(partitionIndex, partitionErrorName(thrown));
+    return errorResponse(partitionIndex, partitionErrorName(thrown));
   }
 }
 
@@ -190,6 +192,6 @@ function oldStyle(partitionIndex: number, found: TimestampedOffset | undefined):
   return { partitionIndex, errorCode: errorCode('NONE'), oldStyleOffsets: found === undefined ? [] : [found.offset] };
 }
 
-function failed(partitionIndex: number, error: ErrorName): PartitionInput {
+function errorResponse(partitionIndex: number, error: ErrorName): PartitionInput {
   return { partitionIndex, errorCode: errorCode(error), oldStyleOffsets: [] };
 }

@@ -31,7 +31,7 @@ export function offsetForLeaderEpochHandler(services: Services): Handler<typeof 
             partitions: partitions.map((partition) =>
               isVisible
                 ? endOffset(services, topic, partition)
-                : answer(partition.partition, 'TOPIC_AUTHORIZATION_FAILED'),
+                : makeResponse(partition.partition, 'TOPIC_AUTHORIZATION_FAILED'),
             ),
           };
         }),
@@ -43,13 +43,13 @@ export function offsetForLeaderEpochHandler(services: Services): Handler<typeof 
 function endOffset(services: Services, topic: string, request: PartitionRequest): PartitionInput {
   const { partition } = request;
   const lookup = services.partitions.lookup(topic, partition);
-  if (lookup.kind !== 'leading') return answer(partition, lookupError(services, lookup, topic, partition));
+  if (lookup.kind !== 'leading') return makeResponse(partition, lookupError(services, lookup, topic, partition));
   const epochError = leaderEpochError(request.currentLeaderEpoch, lookup.partition.leaderEpoch);
-  if (epochError !== 'NONE') return answer(partition, epochError);
+  if (epochError !== 'NONE') return makeResponse(partition, epochError);
   const end = lookup.partition.epochEndOffset(request.leaderEpoch);
-  return { ...answer(partition, 'NONE'), leaderEpoch: end?.epoch ?? -1, endOffset: end?.endOffset ?? -1 };
+  return { ...makeResponse(partition, 'NONE'), leaderEpoch: end?.epoch ?? -1, endOffset: end?.endOffset ?? -1 };
 }
 
-function answer(partition: number, error: ErrorName): PartitionInput {
+function makeResponse(partition: number, error: ErrorName): PartitionInput {
   return { partition, errorCode: errorCode(error) };
 }

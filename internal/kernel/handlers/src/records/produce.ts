@@ -31,7 +31,7 @@ const firstVersionWithIds = 13;
 /** See {@link refuseNothing}. */
 const lastVersionOfKafkajs = 7;
 
-type Answer = ProduceResponseInput | undefined;
+type ProduceResult = ProduceResponseInput | undefined;
 type Outcomes = readonly PartitionOutcome[];
 
 const forAll = { acks: 'all' } as const;
@@ -57,7 +57,7 @@ export function produceHandler(services: Services): Handler<typeof apis.produce>
       const batches = inspectBatches(services, request, context);
       const inspections =
         write === undefined ? batches : confirmTransaction(services, request, write, context, batches);
-      const answer = (outcomes: Outcomes): Answer | Promise<Answer> => {
+      const makeResponse = (outcomes: Outcomes): ProduceResult | Promise<ProduceResult> => {
         returnRecords(request);
         // With `acks` 0 the client continues at once. Its next request of another API waits for this one, so that it
         // finds the records, as with Kafka.
@@ -70,7 +70,7 @@ export function produceHandler(services: Services): Handler<typeof apis.produce>
           clock: services.clock,
           connection: context.signal,
         });
-      return order.run(context.signal, inspections, appendAll, answer);
+      return order.run(context.signal, inspections, appendAll, makeResponse);
     },
   };
 }
@@ -153,14 +153,14 @@ function append(
   const usual = acks === -1 ? forAll : forLeader;
   const options = guard === undefined ? usual : { ...usual, guard };
   const result = partition.append(batch, replacement === undefined ? options : { ...options, ...replacement.around });
-  if (result.kind === 'refused') return refused(index, partition, result, batch);
+  if (result.kind === 'refused') return errorResponse(index, partition, result, batch);
   if (result.kind === 'appended' && batch.kind === 'checked') {
     const meter = services.meters.of(topic);
     meter.producedRecords.add(result.recordCount);
     meter.producedBytes.add(batch.bytes.length);
     if (batch.hasDelayHeaders) ignoredDelays.note(topic);
   }
-  const response = stored(index, partition, result);
+  const response = successResponse(index, partition, result);
   const outcome = new PartitionOutcome(response);
   const { firstOffset, endOffset } = result;
   if (result.kind === 'appended') replacement?.onAppended(firstOffset);
@@ -192,7 +192,7 @@ const errorsOfRecords: readonly ErrorName[] = [
   'UNKNOWN_SERVER_ERROR',
 ];
 
-function refused(
+function errorResponse(
   index: number,
   partition: Partition,
   { code, message, recordErrors = [], whenRoom }: Extract<AppendResult, { kind: 'refused' }>,
@@ -211,7 +211,7 @@ function refused(
   return outcome;
 }
 
-function stored(
+function successResponse(
   index: number,
   partition: Partition,
   result: Exclude<AppendResult, { kind: 'refused' }>,
@@ -226,7 +226,12 @@ function stored(
 }
 
 /** @param outcomes - one for each partition, in the order of the request */
-function respond(services: Services, context: RequestContext, request: ProduceRequest, outcomes: Outcomes): Answer {
+function respond(
+  services: Services,
+  context: RequestContext,
+  request: ProduceRequest,
+  outcomes: Outcomes,
+): ProduceResult {
   const hints = new LeaderHints(services, context);
   let at = 0;
   const responses = request.topicData.map(({ name, topicId, partitionData }) => {
@@ -238,8 +243,8 @@ function respond(services: Services, context: RequestContext, request: ProduceRe
     });
     return { name, topicId, partitionResponses };
   });
-  const answer = { responses, nodeEndpoints: hints.nodeEndpoints };
-  return request.acks === 0 ? endIfFailed(context, answer) : answer;
+  const response = { responses, nodeEndpoints: hints.nodeEndpoints };
+  return request.acks === 0 ? endIfFailed(context, response) : response;
 }
 
 function refuseAll(request: ProduceRequest, errorOf: (topic: string) => ErrorName): ProduceResponseInput {
@@ -260,6 +265,6 @@ function refuseAll(request: ProduceRequest, errorOf: (topic: string) => ErrorNam
  * response names a partition that cannot exist; the client then looks up the leader again.
  */
 function refuseNothing(): ProduceResponseInput {
-  const answer = failedResponse(-1, 'NOT_LEADER_OR_FOLLOWER', 'the request names no topic');
-  return { responses: [{ name: '', partitionResponses: [answer] }] };
+  const response = failedResponse(-1, 'NOT_LEADER_OR_FOLLOWER', 'the request names no topic');
+  return { responses: [{ name: '', partitionResponses: [response] }] };
 }

@@ -67,11 +67,11 @@ async function createBroker(metadataLevel = latestMetadataLevel) {
       },
     },
     transactionVerifier: {
-      async verify(question: TransactionCheck) {
+      async verify(request: TransactionCheck) {
         const answer = defer<ErrorName>();
-        asked.push({ ...question, answer });
+        asked.push({ ...request, answer });
         const error = await answer.promise;
-        return new Map(error === 'NONE' ? [] : question.partitions.map((one) => [partitionKey(one), error]));
+        return new Map(error === 'NONE' ? [] : request.partitions.map((one) => [partitionKey(one), error]));
       },
     },
     stopping: new AbortController().signal,
@@ -106,8 +106,8 @@ function clientOf(services: BrokerServices) {
       });
       const topicData = [{ name: topic, topicId: '', partitionData }];
       const request = { transactionalId, acks, timeoutMs: 5000, topicData } as ProduceRequest;
-      const answer = await produce.handle(request, context(version));
-      return answer?.responses[0]?.partitionResponses.map((one) => errorName(one.errorCode)) ?? [];
+      const response = await produce.handle(request, context(version));
+      return response?.responses[0]?.partitionResponses.map((one) => errorName(one.errorCode)) ?? [];
     },
     async read(isolationLevel: number, { fetchOffset = 0, maxWaitMs = 0 } = {}) {
       const asked = { fetchOffset, currentLeaderEpoch: -1, lastFetchedEpoch: -1, partitionMaxBytes: 100_000 };
@@ -124,13 +124,13 @@ function clientOf(services: BrokerServices) {
         forgottenTopicsData: [],
         topics: [{ topic, topicId: '', partitions: [{ ...asked, partition: 0 }] }],
       } as unknown as FetchRequest;
-      const answer = (await fetch.handle(request, context(12)))?.responses[0]?.partitions[0];
-      const records = Buffer.concat((answer?.records ?? []) as readonly Uint8Array[]);
+      const response = (await fetch.handle(request, context(12)))?.responses[0]?.partitions[0];
+      const records = Buffer.concat((response?.records ?? []) as readonly Uint8Array[]);
       const offsets: number[] = [];
       for (let at = 0; at < records.length; at = nextBatch(records, at)) {
         offsets.push(...Array.from(decodeRecords(records, at), ({ offset }) => offset));
       }
-      const { lastStableOffset, highWatermark, abortedTransactions } = answer ?? {};
+      const { lastStableOffset, highWatermark, abortedTransactions } = response ?? {};
       return { offsets, lastStableOffset, highWatermark, abortedTransactions };
     },
     async latest(isolationLevel: number, timestamp = -1): Promise<number | undefined> {

@@ -40,19 +40,19 @@ export class LeaderHints {
   }
 
   /** Adds the leader to a partition's response, if its error is one of {@link leaderErrors} and an active leader is known. */
-  add<Answer extends PartitionResponse>(topic: string | undefined, index: number, answer: Answer): Answer {
-    if (!leaderErrors.includes(answer.errorCode) || topic === undefined) return answer;
+  add<Result extends PartitionResponse>(topic: string | undefined, index: number, response: Result): Result {
+    if (!leaderErrors.includes(response.errorCode) || topic === undefined) return response;
     const { store, elections } = this.#services;
     const { topics, brokers } = store.state;
     const partition = topics.get(topic)?.partitions[index];
     const broker = partition?.leader === undefined ? undefined : brokers.get(partition.leader);
     // A client that connects to a lost broker fails, and waits before it tries again.
-    if (partition === undefined || broker === undefined || elections.isLost(broker.brokerId)) return answer;
+    if (partition === undefined || broker === undefined || elections.isLost(broker.brokerId)) return response;
     const { brokerId: leaderId } = broker;
     this.#named ??= new Map();
     const endpoint = this.#named.get(leaderId) ?? brokerEndpoint(this.#services, this.#context, broker);
-    if (endpoint === undefined) return answer;
+    if (endpoint === undefined) return response;
     this.#named.set(leaderId, endpoint);
-    return { ...answer, currentLeader: { leaderId, leaderEpoch: partition.leaderEpoch } };
+    return { ...response, currentLeader: { leaderId, leaderEpoch: partition.leaderEpoch } };
   }
 }

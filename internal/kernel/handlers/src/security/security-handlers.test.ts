@@ -136,8 +136,8 @@ describe('delegation tokens', () => {
     const { hmac = new Uint8Array(), issueTimestampMs: issuedMs = 0 } = token ?? {};
     expect(token).toMatchObject({ expiryTimestampMs: issuedMs + 1_000, maxTimestampMs: issuedMs + 3_000 });
     const renew = async (renewPeriodMs: number) => {
-      const answer = await call(apis.renewDelegationToken, { hmac, renewPeriodMs });
-      return [answer?.errorCode, (answer?.expiryTimestampMs ?? 0) - issuedMs];
+      const response = await call(apis.renewDelegationToken, { hmac, renewPeriodMs });
+      return [response?.errorCode, (response?.expiryTimestampMs ?? 0) - issuedMs];
     };
     await clock.advance(900);
     expect(await renew(200)).toEqual([0, 1_100]);

@@ -2,7 +2,7 @@ import { type Api, apis, errorCode } from '@streambus/kafka';
 import type { Handler } from '@streambus/server';
 import type { BrokerServices } from '../services/services.ts';
 
-const noLogins = 'this listener does not use authentication: connect without SASL';
+const noAuthentication = 'this listener does not use authentication: connect without SASL';
 
 /** Handlers of the APIs for ACLs, credentials, delegation tokens and authentication. */
 export function securityHandlers(services: BrokerServices): readonly Handler[] {
@@ -37,7 +37,11 @@ const saslHandshakeHandler: Handler<typeof apis.saslHandshake> = {
 /** Handles SaslAuthenticate on listeners without SASL. */
 const saslAuthenticateHandler: Handler<typeof apis.saslAuthenticate> = {
   api: apis.saslAuthenticate,
-  handle: () => ({ errorCode: errorCode('ILLEGAL_SASL_STATE'), errorMessage: noLogins, authBytes: new Uint8Array() }),
+  handle: () => ({
+    errorCode: errorCode('ILLEGAL_SASL_STATE'),
+    errorMessage: noAuthentication,
+    authBytes: new Uint8Array(),
+  }),
 };
 
 /** A handler for requests that most brokers never get. Its code is loaded with the first request. */

@@ -68,10 +68,10 @@ export async function acquireForMember(
     const remainingMs = deadlineMs - clock.monotonicMs();
     const isLoading = pass.failed.some(({ error }) => error === 'OFFSET_NOT_AVAILABLE');
     // An error that the member already knows does not end its wait, because it would only fetch again immediately.
-    const hasNews = pass.failed.some(
+    const hasChanges = pass.failed.some(
       ({ partition, error }) => error !== 'OFFSET_NOT_AVAILABLE' && partition.reportedError !== error,
     );
-    const isOver = hasNews || remainingMs <= 0 || hurry?.aborted === true || stopping.aborted;
+    const isOver = hasChanges || remainingMs <= 0 || hurry?.aborted === true || stopping.aborted;
     const minBytes = Math.max(1, request.minBytes);
     const loadedBytes = pass.readable.reduce((total, { share }) => total + share.loadedBytes(minBytes), 0);
     const isEnough = isOver || loadedBytes >= minBytes;

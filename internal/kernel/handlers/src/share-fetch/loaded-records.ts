@@ -87,7 +87,7 @@ export class LoadedRecords {
   load(offset: number, records: number): ErrorName | Promise<ErrorName> {
     if (this.#reading !== undefined) return this.#reading;
     const isCommitted = this.#isCommitted();
-    const answer = this.#partition.fetch({
+    const response = this.#partition.fetch({
       reader: { kind: 'consumer', readsFromFollowers: false, ...(isCommitted && { isolation: 'committed' }) },
       currentLeaderEpoch: -1,
       lastFetchedEpoch: -1,
@@ -95,8 +95,8 @@ export class LoadedRecords {
       minOneBatch: true,
       maxBytes: sizeOf(this.#partition, records),
     });
-    if (!(answer instanceof Promise)) return this.#take(answer, offset);
-    this.#reading = answer
+    if (!(response instanceof Promise)) return this.#take(response, offset);
+    this.#reading = response
       .then((later) => this.#take(later, offset))
       .finally(() => {
         this.#reading = undefined;
@@ -104,11 +104,11 @@ export class LoadedRecords {
     return this.#reading;
   }
 
-  #take(answer: PartitionFetchAnswer, offset: number): ErrorName {
+  #take(response: PartitionFetchAnswer, offset: number): ErrorName {
     this.#fromOffset = offset;
-    this.isLate = answer.kind === 'records' && answer.isLate === true;
-    this.#batches = answer.kind === 'records' ? locate(answer.chunks, answer.abortedTransactions ?? []) : [];
-    return answer.kind === 'refused' ? answer.error : 'NONE';
+    this.isLate = response.kind === 'records' && response.isLate === true;
+    this.#batches = response.kind === 'records' ? locate(response.chunks, response.abortedTransactions ?? []) : [];
+    return response.kind === 'refused' ? response.error : 'NONE';
   }
 }
 

@@ -31,8 +31,13 @@ export function shareAcknowledgeHandler(services: ShareServices): Handler<typeof
       const responses: { topicId: string; partitions: PartitionInput[] }[] = [];
       for (const { partition, topic, error, message } of outcomes) {
         const { topicId, partition: partitionIndex } = partition;
-        const answer = { partitionIndex, errorCode: errorCode(error), errorMessage: message, currentLeader: noLeader };
-        const hinted = hints.add(topic, partitionIndex, answer);
+        const response = {
+          partitionIndex,
+          errorCode: errorCode(error),
+          errorMessage: message,
+          currentLeader: noLeader,
+        };
+        const hinted = hints.add(topic, partitionIndex, response);
         const last = responses.at(-1);
         if (last?.topicId === topicId) last.partitions.push(hinted);
         else responses.push({ topicId, partitions: [hinted] });

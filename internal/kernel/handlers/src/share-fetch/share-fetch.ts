@@ -71,23 +71,23 @@ async function fetch(
   const outcomes = await Promise.all(acknowledged);
   if (isFinal) services.sessions.close(session, 'left');
 
-  const isNews = (found: AcquiredPartition): boolean =>
+  const isChanged = (found: AcquiredPartition): boolean =>
     found.error !== 'NONE' || found.acquired.length > 0 || (found.removedRecords ?? 0) > 0;
-  const answers = new Map<string, { readonly topicId: string; topic: string | undefined; answer: PartitionInput }>();
+  const results = new Map<string, { readonly topicId: string; topic: string | undefined; answer: PartitionInput }>();
   for (const found of acquired) {
-    if (request.shareSessionEpoch !== sessionEpochs.initial && !isNews(found)) continue;
+    if (request.shareSessionEpoch !== sessionEpochs.initial && !isChanged(found)) continue;
     const { partition, topic } = found;
-    answers.set(partitionKey(partition), { topicId: partition.topicId, topic, answer: responseOf(found) });
+    results.set(partitionKey(partition), { topicId: partition.topicId, topic, answer: responseOf(found) });
   }
   for (const { partition, topic, error, message } of outcomes) {
-    const known = answers.get(partitionKey(partition));
+    const known = results.get(partitionKey(partition));
     const acknowledgeError = { acknowledgeErrorCode: errorCode(error), acknowledgeErrorMessage: message };
-    const answer = { ...(known?.answer ?? emptyAnswer(partition.partition)), ...acknowledgeError };
-    answers.set(partitionKey(partition), { topicId: partition.topicId, topic, answer });
+    const answer = { ...(known?.answer ?? emptyPartitionResponse(partition.partition)), ...acknowledgeError };
+    results.set(partitionKey(partition), { topicId: partition.topicId, topic, answer });
   }
   const hints = new LeaderHints(services, context);
   const responses: { topicId: string; partitions: PartitionInput[] }[] = [];
-  for (const { topicId, topic, answer } of answers.values()) {
+  for (const { topicId, topic, answer } of results.values()) {
     const hinted = hints.add(topic, answer.partitionIndex, answer);
     const last = responses.at(-1);
     if (last?.topicId === topicId) last.partitions.push(hinted);
@@ -134,7 +134,7 @@ function updatePartitions(
 
 function responseOf({ partition, error, records, acquired, removedRecords = 0 }: AcquiredPartition): PartitionInput {
   return {
-    ...emptyAnswer(partition.partition),
+    ...emptyPartitionResponse(partition.partition),
     errorCode: errorCode(error),
     records,
     acquiredRecords: acquired,
@@ -142,7 +142,7 @@ function responseOf({ partition, error, records, acquired, removedRecords = 0 }:
   };
 }
 
-function emptyAnswer(partitionIndex: number): PartitionInput {
+function emptyPartitionResponse(partitionIndex: number): PartitionInput {
   const none = errorCode('NONE');
   return {
     partitionIndex,

@@ -101,23 +101,23 @@ async function deleteTopic(
   const { state } = services.store;
   const byId = wanted.name === null;
   const name = wanted.name ?? state.topicNamesById.get(wanted.topicId);
-  const answer = (error: ErrorName, errorMessage: string | null): DeletedTopic => ({
+  const makeResponse = (error: ErrorName, errorMessage: string | null): DeletedTopic => ({
     name: name ?? null,
     topicId: byId ? wanted.topicId : (state.topics.get(name ?? '')?.topicId ?? noTopicId),
     errorCode: errorCode(error),
     errorMessage,
   });
   if (byId === (wanted.topicId === noTopicId))
-    return answer('INVALID_REQUEST', 'a topic is deleted by its name or by its id');
-  if (name === undefined) return answer('UNKNOWN_TOPIC_ID', `there is no topic with the id ${wanted.topicId}`);
-  if (isInternalTopic(name)) return answer('TOPIC_AUTHORIZATION_FAILED', `${name} is an internal topic`);
+    return makeResponse('INVALID_REQUEST', 'a topic is deleted by its name or by its id');
+  if (name === undefined) return makeResponse('UNKNOWN_TOPIC_ID', `there is no topic with the id ${wanted.topicId}`);
+  if (isInternalTopic(name)) return makeResponse('TOPIC_AUTHORIZATION_FAILED', `${name} is an internal topic`);
   const partitions = state.topics.get(name)?.partitions.length;
   if (partitions !== undefined && exceedsMutationQuota(context, partitions, refusableSince.deleteTopics))
-    return answer(mutationRefusal.error, mutationRefusal.message);
+    return makeResponse(mutationRefusal.error, mutationRefusal.message);
   try {
     await services.topics.delete({ name, ...(byId && { topicId: wanted.topicId }) }, call);
-    return answer('NONE', null);
+    return makeResponse('NONE', null);
   } catch (thrown) {
-    return answer(metadataErrorName(thrown), messageOf(services, thrown));
+    return makeResponse(metadataErrorName(thrown), messageOf(services, thrown));
   }
 }

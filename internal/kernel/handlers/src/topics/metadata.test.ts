@@ -40,8 +40,8 @@ describe('the Metadata handler', () => {
       },
     } as unknown as BrokerServices;
     const context = { apiVersion: 12, advertisedAddress: { host: 'h', port: 1 } } as RequestContext;
-    let answered = false;
-    const answer = Promise.resolve(
+    let hasResponded = false;
+    const response = Promise.resolve(
       metadataHandler(services).handle(
         {
           topics: asked,
@@ -52,13 +52,13 @@ describe('the Metadata handler', () => {
         context,
       ),
     ).finally(() => {
-      answered = true;
+      hasResponded = true;
     });
     await new Promise<void>((done) => setImmediate(done));
-    expect(answered).toBe(false);
+    expect(hasResponded).toBe(false);
     expect(waited).toEqual(waitsFor);
     resolve();
-    expect((await answer)?.topics).toMatchObject([{ name: 'orders', errorCode: 0 }]);
+    expect((await response)?.topics).toMatchObject([{ name: 'orders', errorCode: 0 }]);
   });
 
   it('logs the command that creates a topic which a client waits for', async () => {
@@ -127,8 +127,8 @@ describe('the Metadata handler', () => {
       const context = { apiVersion: 12, advertisedAddress: { host: 'h', port: 1 }, software: { name, version: '1' } };
       const asked = { includeClusterAuthorizedOperations: false, includeTopicAuthorizedOperations: false };
       const request = { topics: [], allowAutoTopicCreation: false, ...asked };
-      const answer = await metadataHandler(services).handle(request, context as unknown as RequestContext);
-      return answer?.brokers.map(({ nodeId }) => nodeId) ?? [];
+      const response = await metadataHandler(services).handle(request, context as unknown as RequestContext);
+      return response?.brokers.map(({ nodeId }) => nodeId) ?? [];
     };
     const names = ['librdkafka', 'confluent-kafka-python', 'apache-kafka-java', ''];
     const all = (): Promise<number[][]> => Promise.all(names.map(told));

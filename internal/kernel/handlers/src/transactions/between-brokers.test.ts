@@ -37,9 +37,9 @@ describe('a request of another broker', () => {
     const { clock, handle } = createBroker();
     const topics = ['orders', slow].map((name) => ({ name, partitionIndexes: [0] }));
     const marker = { producerId: 1, producerEpoch: 0, coordinatorEpoch: 0, transactionVersion: 2 };
-    const answer = handle(apis.writeTxnMarkers, { markers: [{ ...marker, transactionResult: true, topics }] });
+    const response = handle(apis.writeTxnMarkers, { markers: [{ ...marker, transactionResult: true, topics }] });
     await clock.advance(100);
-    const { markers } = (await answer) as WriteTxnMarkersResponse;
+    const { markers } = (await response) as WriteTxnMarkersResponse;
     const errors = markers[0]?.topics.map(({ partitions }) => errorName(partitions[0]?.errorCode ?? -1));
     expect(errors).toEqual(['NONE', 'REQUEST_TIMED_OUT']);
     expect(clock.pendingTimers).toBe(0);
@@ -55,9 +55,9 @@ describe('a request of another broker', () => {
       verifyOnly: false,
       topics,
     }));
-    const answer = handle(apis.addPartitionsToTxn, { transactions });
+    const response = handle(apis.addPartitionsToTxn, { transactions });
     await clock.advance(100);
-    const { resultsByTransaction } = (await answer) as AddPartitionsToTxnResponse;
+    const { resultsByTransaction } = (await response) as AddPartitionsToTxnResponse;
     const errors = resultsByTransaction.map(({ topicResults }) =>
       errorName(topicResults[0]?.resultsByPartition[0]?.partitionErrorCode ?? -1),
     );

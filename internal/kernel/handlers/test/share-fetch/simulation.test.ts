@@ -80,7 +80,7 @@ async function work(world: World, observer: Observer, memberId: string, isCalm: 
       for (const [offset, { acknowledgeTypes }] of acknowledged) {
         if (acknowledgeTypes[0] !== types.release) observer.claimed.add(offset);
       }
-      const answer = world.fetch(member, { ...request, topics: [{ topicId, partitions: [partition] }] });
+      const result = world.fetch(member, { ...request, topics: [{ topicId, partitions: [partition] }] });
       // Lost before or after the broker has answered.
       const isLost = happens(10);
       if (isLost && random.below(2) === 0) {
@@ -91,7 +91,7 @@ async function work(world: World, observer: Observer, memberId: string, isCalm: 
         observer.letGo(offset);
         held.delete(offset);
       }
-      const response = await answer;
+      const response = await result;
       for (const { offset, deliveryCount } of acquiredIn(response)) {
         observer.deliver(memberId, offset, deliveryCount, started.ms, [started.epoch, world.leaderEpoch]);
         held.add(offset);

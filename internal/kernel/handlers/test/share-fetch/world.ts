@@ -209,8 +209,8 @@ export class World {
           return Promise.resolve({ kind: 'records', chunks: [], sizeBytes: 0, isLate: true });
         }
         const chunks = world.#batches.filter(({ lastOffset }) => lastOffset >= fetchOffset).map(({ bytes }) => bytes);
-        const answer = { kind: 'records', chunks, sizeBytes: chunks.reduce((sum, { length }) => sum + length, 0) };
-        return world.random.below(2) === 0 ? answer : Promise.resolve(answer);
+        const response = { kind: 'records', chunks, sizeBytes: chunks.reduce((sum, { length }) => sum + length, 0) };
+        return world.random.below(2) === 0 ? response : Promise.resolve(response);
       },
       onHighWatermark(listener: () => void) {
         world.#listeners.add(listener);

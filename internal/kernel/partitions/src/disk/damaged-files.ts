@@ -3,8 +3,8 @@ import { type Disk, parentDirectory } from '@streambus/runtime';
 import { unusedPath } from './unused-path.ts';
 
 /** Directory for the damaged files of a replica, until the replica is in sync again. */
-export function damagedFolderOf(folder: string): string {
-  return `${folder}.damaged`;
+export function damagedDirectoryOf(directory: string): string {
+  return `${directory}.damaged`;
 }
 
 /** Finds the damaged file and position in an error and its causes. */
@@ -17,7 +17,7 @@ export function damageIn(error: unknown): LogDamage {
 }
 
 /** Preserves damaged files for an operator, because no replica has their records. */
-export async function preserveDamagedFiles(disk: Disk, folder: string): Promise<void> {
-  await disk.rename(damagedFolderOf(folder), await unusedPath(disk, `${folder}.lost`));
-  await disk.syncDirectory(parentDirectory(folder));
+export async function preserveDamagedFiles(disk: Disk, directory: string): Promise<void> {
+  await disk.rename(damagedDirectoryOf(directory), await unusedPath(disk, `${directory}.lost`));
+  await disk.syncDirectory(parentDirectory(directory));
 }

@@ -1,11 +1,11 @@
 import { createMetadataStateMachine, type MetadataStateMachine } from '@streambus/metadata';
 import { createMemoryDisk, createRecordingLogger, type MemoryDisk } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
-import { reconcileTopicFolders } from './orphaned-files.ts';
+import { reconcileTopicDirectories } from './orphaned-files.ts';
 import { ReadAheadDisk } from './read-ahead.ts';
 
 const path = '/data';
-const folders = { nodeId: 1, path, topicsFolder: `${path}/topics`, orphanFolder: `${path}/orphans` };
+const directories = { nodeId: 1, path, topicsDirectory: `${path}/topics`, orphanDirectory: `${path}/orphans` };
 const incarnation = 'first';
 const topicId = '00000000-0000-4000-8000-000000000001';
 const earlierId = '00000000-0000-4000-8000-000000000002';
@@ -28,11 +28,11 @@ async function write(disk: MemoryDisk, file: string): Promise<void> {
   await opened.close();
 }
 
-async function filesIn(disk: MemoryDisk, folder: string): Promise<string[]> {
-  const entries = await disk.list(folder);
+async function filesIn(disk: MemoryDisk, directory: string): Promise<string[]> {
+  const entries = await disk.list(directory);
   const below = await Promise.all(
     entries.map(async ({ name, kind }) =>
-      kind === 'file' ? [name] : (await filesIn(disk, `${folder}/${name}`)).map((file) => `${name}/${file}`),
+      kind === 'file' ? [name] : (await filesIn(disk, `${directory}/${name}`)).map((file) => `${name}/${file}`),
     ),
   );
   return below.flat();
@@ -40,7 +40,7 @@ async function filesIn(disk: MemoryDisk, folder: string): Promise<string[]> {
 
 async function tidy(disk: MemoryDisk, machine: MetadataStateMachine): Promise<readonly string[]> {
   const logger = createRecordingLogger();
-  await reconcileTopicFolders(folders, machine.state, {
+  await reconcileTopicDirectories(directories, machine.state, {
     disk: new ReadAheadDisk(disk),
     logger,
     memory: { forget: async () => {} },
@@ -56,9 +56,9 @@ async function tidy(disk: MemoryDisk, machine: MetadataStateMachine): Promise<re
 }
 
 it('moves unknown topics aside, including an earlier topic with the same name', async () => {
-  const disk = createMemoryDisk({ directories: [folders.topicsFolder] });
+  const disk = createMemoryDisk({ directories: [directories.topicsDirectory] });
   for (const topic of [`known/${topicId}`, `known/${earlierId}`, `unknown/${earlierId}`]) {
-    await write(disk, `${folders.topicsFolder}/${topic}/0/segment`);
+    await write(disk, `${directories.topicsDirectory}/${topic}/0/segment`);
   }
   expect(await tidy(disk, createCluster([[1]]))).toEqual([
     `/data/orphans/known/${earlierId}`,
@@ -69,46 +69,46 @@ it('moves unknown topics aside, including an earlier topic with the same name', 
     `orphans/unknown/${earlierId}/0/segment`,
     `topics/known/${topicId}/0/segment`,
   ]);
-  expect((await disk.list(folders.topicsFolder)).map(({ name }) => name)).toEqual(['known']);
+  expect((await disk.list(directories.topicsDirectory)).map(({ name }) => name)).toEqual(['known']);
 });
 
 it('keeps what it has moved aside earlier', async () => {
-  const disk = createMemoryDisk({ directories: [folders.topicsFolder] });
+  const disk = createMemoryDisk({ directories: [directories.topicsDirectory] });
   for (const segment of ['first', 'second']) {
-    await write(disk, `${folders.topicsFolder}/unknown/${earlierId}/0/${segment}`);
+    await write(disk, `${directories.topicsDirectory}/unknown/${earlierId}/0/${segment}`);
     await tidy(disk, createCluster([[1]]));
   }
-  expect(await filesIn(disk, folders.orphanFolder)).toEqual([
+  expect(await filesIn(disk, directories.orphanDirectory)).toEqual([
     `unknown/${earlierId}/0/first`,
     `unknown/${earlierId}.2/0/second`,
   ]);
 });
 
 it('keeps the lost records of a partition that was moved to other brokers', async () => {
-  const disk = createMemoryDisk({ directories: [folders.topicsFolder] });
-  const folder = `${folders.topicsFolder}/known/${topicId}`;
-  for (const name of ['0', '0.damaged', '0.lost', '0.lost.2']) await write(disk, `${folder}/${name}/segment`);
+  const disk = createMemoryDisk({ directories: [directories.topicsDirectory] });
+  const directory = `${directories.topicsDirectory}/known/${topicId}`;
+  for (const name of ['0', '0.damaged', '0.lost', '0.lost.2']) await write(disk, `${directory}/${name}/segment`);
   expect(await tidy(disk, createCluster([[2]]))).toEqual(['0', '0']);
-  expect(await filesIn(disk, folder)).toEqual(['0.lost/segment', '0.lost.2/segment']);
+  expect(await filesIn(disk, directory)).toEqual(['0.lost/segment', '0.lost.2/segment']);
 });
 
 it('accepts a missing folder of a topic beside that of an earlier one', async () => {
-  const disk = createMemoryDisk({ directories: [`${folders.topicsFolder}/known`] });
+  const disk = createMemoryDisk({ directories: [`${directories.topicsDirectory}/known`] });
   expect(await tidy(disk, createCluster([[2]]))).toEqual([]);
 });
 
 it('removes partitions that were moved to other brokers, and keeps those without a leader', async () => {
-  const disk = createMemoryDisk({ directories: [folders.topicsFolder] });
+  const disk = createMemoryDisk({ directories: [directories.topicsDirectory] });
   const machine = createCluster([[1], [2], [3]]);
   machine.apply({ kind: 'fenceBroker', brokerId: 3, incarnation });
-  const folder = `${folders.topicsFolder}/known/${topicId}`;
-  for (const partition of [0, 1, 2, 3]) await write(disk, `${folder}/${partition}/segment`);
+  const directory = `${directories.topicsDirectory}/known/${topicId}`;
+  for (const partition of [0, 1, 2, 3]) await write(disk, `${directory}/${partition}/segment`);
   expect(await tidy(disk, machine)).toEqual(['1']);
-  expect(await filesIn(disk, folder)).toEqual(['0/segment', '2/segment', '3/segment']);
+  expect(await filesIn(disk, directory)).toEqual(['0/segment', '2/segment', '3/segment']);
 });
 
 it('ignores unknown files in every folder, and logs each once', async () => {
-  const disk = createMemoryDisk({ directories: [folders.topicsFolder] });
+  const disk = createMemoryDisk({ directories: [directories.topicsDirectory] });
   const foreign = [
     'notes.txt',
     'topics/.DS_Store',
@@ -122,7 +122,7 @@ it('ignores unknown files in every folder, and logs each once', async () => {
   for (const file of foreign) await write(disk, `${path}/${file}`);
   await write(disk, `${path}/broker-2/broker.json`);
   await write(disk, `${path}/remote-cache/1`);
-  await write(disk, `${folders.topicsFolder}/known/${topicId}/0/segment`);
+  await write(disk, `${directories.topicsDirectory}/known/${topicId}/0/segment`);
   const before = await filesIn(disk, path);
   const named = [
     'notes.txt',
@@ -141,21 +141,21 @@ it('ignores unknown files in every folder, and logs each once', async () => {
 it.each(['list', 'rename', 'makeDirectory', 'remove'] as const)(
   'continues with the other folders when %s is not permitted in one',
   async (operation) => {
-    const disk = createMemoryDisk({ directories: [folders.topicsFolder] });
+    const disk = createMemoryDisk({ directories: [directories.topicsDirectory] });
     for (const topic of ['closed', 'open'])
-      await write(disk, `${folders.topicsFolder}/${topic}/${earlierId}/0/segment`);
+      await write(disk, `${directories.topicsDirectory}/${topic}/${earlierId}/0/segment`);
     disk.failNext({ operation, code: 'DISK_DENIED', pathIncludes: '/closed' });
     const named = await tidy(disk, createCluster([[1]]));
     expect(named).toContain(`/data/orphans/open/${earlierId}`);
-    expect(named.filter((name) => name.startsWith(`${folders.topicsFolder}/closed`))).toHaveLength(1);
+    expect(named.filter((name) => name.startsWith(`${directories.topicsDirectory}/closed`))).toHaveLength(1);
     expect((await filesIn(disk, path)).filter((file) => file.includes('closed'))).toHaveLength(1);
   },
 );
 
 it('keeps a topic in the directory of a name that differs in case, where the file system ignores case', async () => {
-  const disk = createMemoryDisk({ fileSystem: 'ntfs', directories: [folders.topicsFolder] });
-  await write(disk, `${folders.topicsFolder}/Known/${earlierId}/0/segment`);
-  await write(disk, `${folders.topicsFolder}/known/${topicId}/0/segment`);
+  const disk = createMemoryDisk({ fileSystem: 'ntfs', directories: [directories.topicsDirectory] });
+  await write(disk, `${directories.topicsDirectory}/Known/${earlierId}/0/segment`);
+  await write(disk, `${directories.topicsDirectory}/known/${topicId}/0/segment`);
   await tidy(disk, createCluster([[1]]));
   expect(await filesIn(disk, path)).toEqual([
     `orphans/Known/${earlierId}/0/segment`,
@@ -164,8 +164,9 @@ it('keeps a topic in the directory of a name that differs in case, where the fil
 });
 
 it('moves a copy under a name that differs in case aside, where the file system does not ignore case', async () => {
-  const disk = createMemoryDisk({ fileSystem: 'posix', directories: [folders.topicsFolder] });
-  for (const name of ['Known', 'known']) await write(disk, `${folders.topicsFolder}/${name}/${topicId}/0/segment`);
+  const disk = createMemoryDisk({ fileSystem: 'posix', directories: [directories.topicsDirectory] });
+  for (const name of ['Known', 'known'])
+    await write(disk, `${directories.topicsDirectory}/${name}/${topicId}/0/segment`);
   await tidy(disk, createCluster([[1]]));
   expect(await filesIn(disk, path)).toEqual([
     `orphans/Known/${topicId}/0/segment`,

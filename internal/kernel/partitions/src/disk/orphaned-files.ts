@@ -6,13 +6,13 @@ import { UnknownFiles } from './unknown-files.ts';
 import { unusedPath } from './unused-path.ts';
 
 /** Directories of a broker's partitions. */
-export interface TopicFolders {
+export interface TopicDirectories {
   readonly nodeId: number;
   readonly path: string;
   /** Directory with one subdirectory for each topic. */
-  readonly topicsFolder: string;
+  readonly topicsDirectory: string;
   /** Directory for the files of unknown topics. */
-  readonly orphanFolder: string;
+  readonly orphanDirectory: string;
 }
 
 type Dependencies = { readonly disk: ReadAheadDisk; readonly logger: Logger };
@@ -29,7 +29,7 @@ const ownNames =
   /^(lock.*|broker\.json|unsynced|high-watermarks|room|raft|journal|topics|orphans|remote-cache|broker-\d+|process-\d+)(\.tmp)?$/;
 
 /** Whether an entry is a directory, or a link in place of a known directory, which operators may create. */
-const isFolder = ({ kind }: DiskEntry, isKnown: boolean): boolean =>
+const isDirectory = ({ kind }: DiskEntry, isKnown: boolean): boolean =>
   kind === 'directory' || (kind === 'other' && isKnown);
 
 /**
@@ -43,26 +43,26 @@ const isFolder = ({ kind }: DiskEntry, isKnown: boolean): boolean =>
  *
  * The disk is told which directories will be opened.
  */
-export async function reconcileTopicFolders(
-  folders: TopicFolders,
+export async function reconcileTopicDirectories(
+  directories: TopicDirectories,
   { topics, topicNamesById }: Pick<MetadataState, 'topics' | 'topicNamesById'>,
   dependencies: ReconcileDependencies,
 ): Promise<void> {
-  const { path, topicsFolder } = folders;
+  const { path, topicsDirectory } = directories;
   const { disk } = dependencies;
   const foreign = new UnknownFiles(dependencies);
   await foreign.knownNames(path, ({ name }) => ownNames.test(name));
   const isTopic = (entry: DiskEntry): boolean =>
-    isFolder(entry, topics.has(entry.name)) && topicNameProblem(entry.name) === undefined;
-  const names = await foreign.knownNames(topicsFolder, isTopic);
-  disk.expect(names.map((topic) => `${topicsFolder}/${topic}`));
+    isDirectory(entry, topics.has(entry.name)) && topicNameProblem(entry.name) === undefined;
+  const names = await foreign.knownNames(topicsDirectory, isTopic);
+  disk.expect(names.map((topic) => `${topicsDirectory}/${topic}`));
   const found: { readonly topic: string; readonly topicId: string }[] = [];
   for (const topic of names) {
     const known = topics.get(topic);
     const isIncarnation = (entry: DiskEntry): boolean =>
-      isFolder(entry, entry.name === known?.topicId) && isTopicId(entry.name);
-    const topicIds = await foreign.knownNames(`${topicsFolder}/${topic}`, isIncarnation);
-    disk.forget(`${topicsFolder}/${topic}`);
+      isDirectory(entry, entry.name === known?.topicId) && isTopicId(entry.name);
+    const topicIds = await foreign.knownNames(`${topicsDirectory}/${topic}`, isIncarnation);
+    disk.forget(`${topicsDirectory}/${topic}`);
     for (const topicId of topicIds) {
       const owner = topicNamesById.get(topicId) ?? topic;
       // Where the file system ignores case, `orders` and `Orders` share the directory that was created first.
@@ -70,46 +70,46 @@ export async function reconcileTopicFolders(
         owner !== topic &&
         owner.toLowerCase() === topic.toLowerCase() &&
         !names.includes(owner) &&
-        (await disk.stat(`${topicsFolder}/${owner}/${topicId}`)) !== undefined;
+        (await disk.stat(`${topicsDirectory}/${owner}/${topicId}`)) !== undefined;
       found.push({ topic: isShared ? owner : topic, topicId });
     }
   }
-  disk.expect(found.map(({ topic, topicId }) => `${topicsFolder}/${topic}/${topicId}`));
+  disk.expect(found.map(({ topic, topicId }) => `${topicsDirectory}/${topic}/${topicId}`));
   await dependencies.memory.forget((topicId, partition) =>
-    wasMovedAway(topics.get(topicNamesById.get(topicId) ?? '')?.partitions[partition], folders.nodeId),
+    wasMovedAway(topics.get(topicNamesById.get(topicId) ?? '')?.partitions[partition], directories.nodeId),
   );
   const partitions: string[] = [];
   for (const each of found) {
     const known = topics.get(each.topic);
-    if (each.topicId !== known?.topicId) await setAside(folders, each, dependencies, foreign);
-    else partitions.push(...(await removeMovedAway(folders, known, dependencies, foreign)));
+    if (each.topicId !== known?.topicId) await setAside(directories, each, dependencies, foreign);
+    else partitions.push(...(await removeMovedAway(directories, known, dependencies, foreign)));
   }
   for (const topic of names) {
-    if (!topics.has(topic)) await removeEmpty(`${topicsFolder}/${topic}`, dependencies, foreign);
+    if (!topics.has(topic)) await removeEmpty(`${topicsDirectory}/${topic}`, dependencies, foreign);
   }
   disk.expect(partitions);
 }
 
 async function setAside(
-  { topicsFolder, orphanFolder }: TopicFolders,
+  { topicsDirectory, orphanDirectory }: TopicDirectories,
   { topic, topicId }: { readonly topic: string; readonly topicId: string },
   { disk, logger }: Dependencies,
   foreign: UnknownFiles,
 ): Promise<void> {
-  const from = `${topicsFolder}/${topic}/${topicId}`;
+  const from = `${topicsDirectory}/${topic}/${topicId}`;
   try {
-    if (!(await makeDurableDirectory(disk, `${orphanFolder}/${topic}`))) await disk.syncDirectory(orphanFolder);
+    if (!(await makeDurableDirectory(disk, `${orphanDirectory}/${topic}`))) await disk.syncDirectory(orphanDirectory);
     // Do not overwrite files that were moved aside earlier: they may have records that these lack.
-    const aside = await unusedPath(disk, `${orphanFolder}/${topic}/${topicId}`);
+    const aside = await unusedPath(disk, `${orphanDirectory}/${topic}/${topicId}`);
     await disk.rename(from, aside);
-    await disk.syncDirectory(`${orphanFolder}/${topic}`);
+    await disk.syncDirectory(`${orphanDirectory}/${topic}`);
     logger.warn(
       { topic, topicId, aside },
       'moved the files of a topic that the cluster does not know; delete them if the topic was deleted on purpose',
     );
   } catch (thrown) {
     reportIfProgrammingError(thrown);
-    foreign.logSkippedFolder(from, thrown);
+    foreign.logSkippedDirectory(from, thrown);
   }
 }
 
@@ -122,7 +122,7 @@ async function removeEmpty(path: string, { disk }: Dependencies, foreign: Unknow
     if ((await disk.list(path)).length === 0) await disk.remove(path);
   } catch (thrown) {
     reportIfProgrammingError(thrown);
-    foreign.logSkippedFolder(path, thrown);
+    foreign.logSkippedDirectory(path, thrown);
   }
 }
 
@@ -133,17 +133,17 @@ export function wasMovedAway(partition: Partition | undefined, nodeId: number): 
 
 /** @returns the directories of the partitions that stay, in the order of their numbers */
 async function removeMovedAway(
-  { nodeId, topicsFolder }: TopicFolders,
+  { nodeId, topicsDirectory }: TopicDirectories,
   { name: topic, topicId, partitions }: Topic,
   { disk, logger }: Dependencies,
   foreign: UnknownFiles,
 ): Promise<readonly string[]> {
-  const folder = `${topicsFolder}/${topic}/${topicId}`;
+  const directory = `${topicsDirectory}/${topic}/${topicId}`;
   // A partition's damaged files are in a directory beside its own.
   const isPartition = (entry: DiskEntry): boolean =>
-    isFolder(entry, true) && /^(0|[1-9]\d*)(\.damaged|\.lost(\.\d+)?)?$/.test(entry.name);
+    isDirectory(entry, true) && /^(0|[1-9]\d*)(\.damaged|\.lost(\.\d+)?)?$/.test(entry.name);
   const staying: number[] = [];
-  for (const name of await foreign.knownNames(folder, isPartition)) {
+  for (const name of await foreign.knownNames(directory, isPartition)) {
     const partition = partitions[Number.parseInt(name, 10)];
     // Keep records that an unclean election discarded, because no other broker has them.
     if (!wasMovedAway(partition, nodeId) || name.includes('.lost')) {
@@ -156,11 +156,11 @@ async function removeMovedAway(
       'removing the files of a partition that was moved to other brokers',
     );
     try {
-      await disk.remove(`${folder}/${name}`);
+      await disk.remove(`${directory}/${name}`);
     } catch (thrown) {
       reportIfProgrammingError(thrown);
-      foreign.logSkippedFolder(`${folder}/${name}`, thrown);
+      foreign.logSkippedDirectory(`${directory}/${name}`, thrown);
     }
   }
-  return staying.sort((one, other) => one - other).map((partition) => `${folder}/${partition}`);
+  return staying.sort((one, other) => one - other).map((partition) => `${directory}/${partition}`);
 }

@@ -13,8 +13,8 @@ const segmentWriteDelayMs = 10_000;
 
 export interface PartitionJournalOptions {
   readonly nodeId: number;
-  readonly journalFolder: string;
-  readonly topicsFolder: string;
+  readonly journalDirectory: string;
+  readonly topicsDirectory: string;
   /** Maximum size of the journal; 0 if partitions are to sync their own files. */
   readonly maxBytes: number;
 }
@@ -32,7 +32,7 @@ export interface PartitionJournalDependencies {
  * support it. Call this before anything reads the files of partitions, and close the partitions before the journal.
  */
 export async function openPartitionJournal(
-  { nodeId, journalFolder, topicsFolder, maxBytes }: PartitionJournalOptions,
+  { nodeId, journalDirectory, topicsDirectory, maxBytes }: PartitionJournalOptions,
   { store, ...ports }: PartitionJournalDependencies,
   closers: Closers,
 ): Promise<Journal> {
@@ -47,8 +47,8 @@ export async function openPartitionJournal(
   };
   // The journal may have the only copy of acknowledged records.
   const options = {
-    folder: journalFolder,
-    root: topicsFolder,
+    folder: journalDirectory,
+    root: topicsDirectory,
     fileBytes,
     segmentWriteDelayMs,
     strict: true,
@@ -75,12 +75,12 @@ export async function openPartitionJournal(
 /** The replicas whose latest records wait in the journal for missing files. */
 export function* replicasWithKeptRecords(
   journal: Pick<Journal, 'lastKeptFrames'>,
-  topicsFolder: string,
+  topicsDirectory: string,
   { topics }: Pick<MetadataState, 'topics'>,
 ): Generator<KnownReplica> {
   for (const [name, { topicId, partitions }] of topics) {
     for (const [partition, { replicas }] of partitions.entries()) {
-      const kept = journal.lastKeptFrames(`${topicsFolder}/${name}/${topicId}/${partition}`);
+      const kept = journal.lastKeptFrames(`${topicsDirectory}/${name}/${topicId}/${partition}`);
       if (kept === undefined) continue;
       // Other replicas may not have received these records.
       yield { topicId, partition, highWatermark: replicas.length === 1 ? endOffsetOfBatches(kept) : 0 };

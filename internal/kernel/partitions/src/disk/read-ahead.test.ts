@@ -21,9 +21,9 @@ async function createBench() {
     return { entries, files: new Map(await Promise.all(wanted.map(({ name }) => read(name)))) };
   };
   const folders = Array.from({ length: 30 }, (_, index) => `/t/${index}`);
-  for (const folder of folders) {
-    await disk.makeDirectory(folder);
-    for (const name of ['0.log', 'checkpoint']) await write(disk, `${folder}/${name}`, `${folder} ${name}`);
+  for (const directory of folders) {
+    await disk.makeDirectory(directory);
+    for (const name of ['0.log', 'checkpoint']) await write(disk, `${directory}/${name}`, `${directory} ${name}`);
   }
   const ahead = new ReadAheadDisk(disk);
   ahead.expect(folders);
@@ -36,13 +36,13 @@ async function write(disk: Disk, path: string, text: string): Promise<void> {
   await file.close();
 }
 
-async function everything(disk: Disk, folder: string): Promise<unknown> {
-  const names = (await disk.list(folder)).map(({ name }) => name);
+async function everything(disk: Disk, directory: string): Promise<unknown> {
+  const names = (await disk.list(directory)).map(({ name }) => name);
   const read = async (name: string) => [
-    await disk.stat(`${folder}/${name}`),
-    await readWholeFile(disk, `${folder}/${name}`),
+    await disk.stat(`${directory}/${name}`),
+    await readWholeFile(disk, `${directory}/${name}`),
   ];
-  return [names, await disk.stat(`${folder}/none`), await Promise.all(names.map(read))];
+  return [names, await disk.stat(`${directory}/none`), await Promise.all(names.map(read))];
 }
 
 describe('a disk that reads ahead', () => {
@@ -50,10 +50,10 @@ describe('a disk that reads ahead', () => {
     const { memory, disk, ahead, folders } = await createBench();
     await ahead.stat('/t/0');
     const { open, list, stat } = memory.operationCounts;
-    for (const folder of folders) await readWholeFile(ahead, `${folder}/checkpoint`);
+    for (const directory of folders) await readWholeFile(ahead, `${directory}/checkpoint`);
     expect(memory.operationCounts).toMatchObject({ open, list, stat });
-    for (const folder of folders)
-      expect(await everything(ahead, folder)).toMatchObject((await everything(disk, folder)) as object);
+    for (const directory of folders)
+      expect(await everything(ahead, directory)).toMatchObject((await everything(disk, directory)) as object);
   });
 
   it.each<[string, (disk: Disk) => Promise<unknown>]>([

@@ -8,16 +8,16 @@ import {
   ReadOnlyFile,
 } from '@streambus/runtime';
 
-type FolderContents = Awaited<ReturnType<NonNullable<Disk['readFolders']>>>[number];
+type DirectoryContents = Awaited<ReturnType<NonNullable<Disk['readFolders']>>>[number];
 
 /** A file in a directory that was read ahead, with its content if it is a small one. */
-type FoundFile = NonNullable<FolderContents>['entries'][number] & { readonly content: Uint8Array | undefined };
+type FoundFile = NonNullable<DirectoryContents>['entries'][number] & { readonly content: Uint8Array | undefined };
 
 /** The number of directories read in one batch. */
-const foldersPerBatch = 100;
+const directoriesPerBatch = 100;
 
 /** For fewer directories, a worker thread is slower than individual calls. */
-const minFolders = 20;
+const minDirectories = 20;
 
 /** Everything except records and indexes, which may be large. */
 const smallFiles = /^(?!.*\.(log|index|timeindex)$)/;
@@ -27,7 +27,7 @@ interface Batch {
   readonly paths: readonly string[];
   /** The next batch, which is read concurrently because it will be needed soon. */
   next: Batch | undefined;
-  found: Promise<ReadonlyMap<string, FolderContents>> | undefined;
+  found: Promise<ReadonlyMap<string, DirectoryContents>> | undefined;
 }
 
 /**
@@ -52,11 +52,15 @@ export class ReadAheadDisk implements Disk {
   }
 
   /** Announces that these directories will be opened soon, in about this order. */
-  expect(folders: readonly string[]): void {
-    if (this.#disk.readFolders === undefined || folders.length < minFolders) return;
+  expect(directories: readonly string[]): void {
+    if (this.#disk.readFolders === undefined || directories.length < minDirectories) return;
     let last: Batch | undefined;
-    for (let at = 0; at < folders.length; at += foldersPerBatch) {
-      const batch: Batch = { paths: folders.slice(at, at + foldersPerBatch), next: undefined, found: undefined };
+    for (let at = 0; at < directories.length; at += directoriesPerBatch) {
+      const batch: Batch = {
+        paths: directories.slice(at, at + directoriesPerBatch),
+        next: undefined,
+        found: undefined,
+      };
       for (const path of batch.paths) this.#batches.set(path, batch);
       if (last !== undefined) last.next = batch;
       last = batch;
@@ -64,10 +68,10 @@ export class ReadAheadDisk implements Disk {
   }
 
   /** Drops the cached contents of a directory that was opened or is about to change. */
-  forget(folder: string): void {
-    this.#batches.delete(folder);
-    this.#changed.delete(folder);
-    if (this.#disk instanceof ReadAheadDisk) this.#disk.forget(folder);
+  forget(directory: string): void {
+    this.#batches.delete(directory);
+    this.#changed.delete(directory);
+    if (this.#disk instanceof ReadAheadDisk) this.#disk.forget(directory);
   }
 
   /** Drops all cached contents, once no more partitions will be opened. */
@@ -152,20 +156,20 @@ export class ReadAheadDisk implements Disk {
     return entry === undefined ? 'missing' : { ...entry, content: contents.files.get(name) };
   }
 
-  async #find(folder: string): Promise<FolderContents> {
-    const batch = this.#batches.get(folder);
+  async #find(directory: string): Promise<DirectoryContents> {
+    const batch = this.#batches.get(directory);
     if (batch === undefined) return undefined;
     const found = await this.#read(batch);
     if (batch.next !== undefined) void this.#read(batch.next);
-    return this.#batches.get(folder) === batch ? found.get(folder) : undefined;
+    return this.#batches.get(directory) === batch ? found.get(directory) : undefined;
   }
 
-  #read(batch: Batch): Promise<ReadonlyMap<string, FolderContents>> {
+  #read(batch: Batch): Promise<ReadonlyMap<string, DirectoryContents>> {
     batch.found ??= this.#readAll(batch.paths);
     return batch.found;
   }
 
-  async #readAll(paths: readonly string[]): Promise<ReadonlyMap<string, FolderContents>> {
+  async #readAll(paths: readonly string[]): Promise<ReadonlyMap<string, DirectoryContents>> {
     const found = (await this.#disk.readFolders?.(paths, smallFiles)) ?? [];
     return new Map(paths.map((path, index) => [path, found[index]]));
   }

@@ -1,5 +1,5 @@
 import { makeDurableDirectory, parentDirectory } from '@streambus/runtime';
-import { damagedFolderOf } from './damaged-files.ts';
+import { damagedDirectoryOf } from './damaged-files.ts';
 import type { ReadAheadDisk } from './read-ahead.ts';
 
 const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
@@ -8,7 +8,7 @@ const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
  * The directory of a topic's partitions. A partition creates its own directory in it with its first record, so
  * thousands of empty partitions cost no files.
  */
-export class TopicFolder {
+export class TopicDirectory {
   readonly path: string;
   readonly #disk: ReadAheadDisk;
   /** Names in the directory; resolves when the directory exists and is synced. */
@@ -42,7 +42,7 @@ export class TopicFolder {
 
   /** Whether an earlier process moved damaged files of a partition aside. */
   async hasDamaged(partition: number): Promise<boolean> {
-    return (await this.#names()).has(nameOf(damagedFolderOf(this.pathOf(partition))));
+    return (await this.#names()).has(nameOf(damagedDirectoryOf(this.pathOf(partition))));
   }
 
   #names(): Promise<Set<string>> {

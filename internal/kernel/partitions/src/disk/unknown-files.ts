@@ -23,7 +23,7 @@ export class UnknownFiles {
       entries = await this.#disk.list(folder);
     } catch (thrown) {
       reportIfProgrammingError(thrown);
-      this.logSkippedFolder(folder, thrown);
+      this.logSkippedDirectory(folder, thrown);
       return [];
     }
     const foreign = entries.filter((entry) => !isOwn(entry)).map(({ name }) => name);
@@ -37,7 +37,7 @@ export class UnknownFiles {
   }
 
   /** Logs that a directory was skipped. */
-  logSkippedFolder(folder: string, thrown: unknown): void {
+  logSkippedDirectory(folder: string, thrown: unknown): void {
     this.#logger.warn(
       { folder, err: toError(thrown) },
       'ignoring a directory that cannot be read or moved; check its owner and permissions',

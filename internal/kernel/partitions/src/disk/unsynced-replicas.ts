@@ -11,7 +11,7 @@ const maxConcurrentReads = 16;
  */
 export async function forgetUnsyncedReplicas(
   memory: Pick<HighWatermarks, 'forget' | 'of'>,
-  topicsFolder: string,
+  topicsDirectory: string,
   { topics }: Pick<MetadataState, 'topics'>,
   { disk, clock }: { readonly disk: Disk; readonly clock: Clock },
 ): Promise<void> {
@@ -22,7 +22,7 @@ export async function forgetUnsyncedReplicas(
   );
   const unsynced = new Set<string>();
   await mapLimited(clock, replicas, maxConcurrentReads, async ({ name, key }) => {
-    if (await wasWrittenUnsynced(disk, `${topicsFolder}/${name}/${key}`).catch(fallbackTo(false))) unsynced.add(key);
+    if (await wasWrittenUnsynced(disk, `${topicsDirectory}/${name}/${key}`).catch(fallbackTo(false))) unsynced.add(key);
   });
   await memory.forget((topicId, partition) => unsynced.has(partitionKey(topicId, partition)));
 }

@@ -27,7 +27,7 @@ it('a disk without a response for the timeout hangs, and the log names the call'
   const { disk, clock, logger, hanging, calls } = createBench();
   const file = await disk.open('/orders', 'write');
   await clock.advance(60_000);
-  const answer = disk.hang();
+  const resume = disk.hang();
   const written = file.write([Uint8Array.of(1)], 0);
   await clock.advance(4500);
   expect(hanging.isHanging).toBe(false);
@@ -37,7 +37,7 @@ it('a disk without a response for the timeout hangs, and the log names the call'
   const before = calls();
   await clock.advance(1000);
   expect(calls()).toBe(before + 2);
-  answer();
+  resume();
   await written;
   await clock.advance(500);
   expect(hanging.isHanging).toBe(false);
@@ -68,10 +68,10 @@ it('a disk hangs if no sync returns, although the page cache accepts writes', as
 it('a slow disk does not hang while any call completes', async () => {
   const { disk, clock, hanging, calls } = createBench();
   for (let round = 0; round < 10; round++) {
-    const answer = disk.hang();
+    const resume = disk.hang();
     const slow = disk.syncDirectory('/');
     await clock.advance(4000);
-    answer();
+    resume();
     await slow;
   }
   expect(calls()).toBe(0);

@@ -30,12 +30,16 @@ function createBench() {
   machine.apply({ kind: 'changePartition', ...where, isr: [{ brokerId: 1 }] });
   const clock = createManualClock();
   const told: string[] = [];
-  const given = { hasRoom: false, isControllerAway: false, state: 'rejecting' as 'absent' | 'failed' | 'rejecting' };
+  const given = {
+    hasCapacity: false,
+    isControllerAway: false,
+    state: 'rejecting' as 'absent' | 'failed' | 'rejecting',
+  };
   const failing = new FailingReplicas(self, {
     store: machine,
     clock,
     logger: silentLogger,
-    acceptsWrites: async () => given.hasRoom,
+    acceptsWrites: async () => given.hasCapacity,
     async withdraw(topics: PartitionsByTopic) {
       told.push(`ask ${JSON.stringify(topics.map(({ name, partitions }) => [name, ...partitions]))}`);
       if (given.isControllerAway) throw new Error('no leader is known');
@@ -66,7 +70,7 @@ describe('replicas with a failing disk', () => {
 
   it('resume when there is free space again, but not at the first check', async () => {
     const { clock, told, given, failing } = createBench();
-    given.hasRoom = true;
+    given.hasCapacity = true;
     for (const partition of [0, 1]) failing.add({ topic: 'orders', partition });
     await clock.advance(0);
     expect(told).toHaveLength(4);
@@ -112,7 +116,7 @@ describe('replicas with a failing disk', () => {
 
   it('stay suspended after a disk failure, until their topic is deleted', async () => {
     const { clock, told, given, failing } = createBench();
-    Object.assign(given, { hasRoom: true, state: 'failed' });
+    Object.assign(given, { hasCapacity: true, state: 'failed' });
     failing.add({ topic: 'orders', partition: 1 });
     await clock.advance(5000);
     expect(told).toEqual(['stop copying 1']);

@@ -30,13 +30,13 @@ export interface Loss {
 /** Creates the error of a replica with missing files. */
 export function lossError(
   name: string,
-  folder: string,
+  directory: string,
   { highWatermark = 0 }: ReplicaMemory,
   endOffset: number,
 ): PartitionError {
   const found = endOffset === 0 ? 'there are none' : `they end at offset ${endOffset}`;
   const had = highWatermark === 0 ? 'had records' : `had records up to offset ${highWatermark}`;
-  return new PartitionError('PARTITION_DAMAGED', `${name} ${had}, but in ${folder} ${found}: files are missing`);
+  return new PartitionError('PARTITION_DAMAGED', `${name} ${had}, but in ${directory} ${found}: files are missing`);
 }
 
 /** Creates the error of a replica whose files are outdated: other replicas may have removed tombstones of their records. */

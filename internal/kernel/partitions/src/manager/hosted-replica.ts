@@ -1,6 +1,6 @@
 import type { Partition, PartitionSettings } from '@streambus/replication';
 import type { Timer } from '@streambus/runtime';
-import type { TopicFolder } from '../disk/topic-directory.ts';
+import type { TopicDirectory } from '../disk/topic-directory.ts';
 import type { Loss } from '../failures/replica-loss.ts';
 import type { ReplicaRole } from './replica-role.ts';
 
@@ -8,7 +8,7 @@ import type { ReplicaRole } from './replica-role.ts';
 export interface HostedTopic {
   readonly topicId: string;
   readonly name: string;
-  readonly folder: TopicFolder;
+  readonly folder: TopicDirectory;
   /** By partition number; undefined where this broker has no replica. */
   readonly replicas: (HostedReplica | undefined)[];
   /** All partitions share one settings object, because there may be thousands of partitions. */

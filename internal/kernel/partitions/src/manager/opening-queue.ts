@@ -60,8 +60,8 @@ export class OpeningQueue {
   }
 
   async #letOthersWork(): Promise<void> {
-    const isPatient = this.isInBackground && this.#urgent.length === 0;
-    await (isPatient ? delay(this.#clock, restMs) : nextTurn(this.#clock));
+    const canWait = this.isInBackground && this.#urgent.length === 0;
+    await (canWait ? delay(this.#clock, restMs) : nextTurn(this.#clock));
     this.#turnBeganMs = this.#clock.monotonicMs();
     this.#rest = undefined;
   }

@@ -21,7 +21,7 @@ import {
 import { expect, it } from 'vitest';
 import { testSettings } from '../../test/settings.ts';
 import { HighWatermarks } from '../disk/high-watermarks.ts';
-import { reconcileTopicFolders } from '../disk/orphaned-files.ts';
+import { reconcileTopicDirectories } from '../disk/orphaned-files.ts';
 import { openPartitionJournal } from '../disk/partition-journal.ts';
 import { ReadAheadDisk } from '../disk/read-ahead.ts';
 import { PartitionManager } from './partition-manager.ts';
@@ -32,7 +32,7 @@ const seeds = Array.from(
   (_, index) => firstSeed + index,
 );
 
-const topicsFolder = '/data/topics';
+const topicsDirectory = '/data/topics';
 const settings = testSettings();
 
 const brief = { limitMs: 5000 };
@@ -46,7 +46,7 @@ async function start(disk: Disk, machine: MetadataStateMachine, journalBytes = 0
   const store = { state, subscribe: () => () => {} };
   const journal = await clock.until(
     openPartitionJournal(
-      { nodeId: 1, journalFolder: '/data/journal', topicsFolder, maxBytes: journalBytes },
+      { nodeId: 1, journalDirectory: '/data/journal', topicsDirectory, maxBytes: journalBytes },
       { ...dependencies, store, random },
       new Closers(),
     ),
@@ -55,7 +55,7 @@ async function start(disk: Disk, machine: MetadataStateMachine, journalBytes = 0
   const memory = await clock.until(HighWatermarks.open('/data/high-watermarks', true, dependencies), brief);
   const lost: string[] = [];
   const partitions = new PartitionManager(
-    { nodeId: 1, folder: topicsFolder, lagTimeMaxMs: 30_000, settingsOf: () => settings },
+    { nodeId: 1, folder: topicsDirectory, lagTimeMaxMs: 30_000, settingsOf: () => settings },
     {
       ...dependencies,
       memory,
@@ -64,8 +64,10 @@ async function start(disk: Disk, machine: MetadataStateMachine, journalBytes = 0
       onLoss: ({ name, partition }) => lost.push(`${name}-${partition}`),
     },
   );
-  const folders = { nodeId: 1, path: '/data', topicsFolder, orphanFolder: '/data/orphans' };
-  await clock.until(reconcileTopicFolders(folders, machine.state, { disk: new ReadAheadDisk(disk), logger, memory }));
+  const directories = { nodeId: 1, path: '/data', topicsDirectory, orphanDirectory: '/data/orphans' };
+  await clock.until(
+    reconcileTopicDirectories(directories, machine.state, { disk: new ReadAheadDisk(disk), logger, memory }),
+  );
   partitions.follow(diffStates(emptyState(), machine.state), machine.state);
   await clock.until(partitions.allSettled(), brief);
   const stop = machine.onDelta((delta, state) => partitions.follow(delta, state));
@@ -146,10 +148,10 @@ async function run(disk: MemoryDisk, machine: MetadataStateMachine, journalBytes
 }
 
 it('records survive a power failure in a topic directory that a killed process had just created', async () => {
-  const disk = createMemoryDisk({ directories: [`${topicsFolder}/orders`] });
+  const disk = createMemoryDisk({ directories: [`${topicsDirectory}/orders`] });
   const machine = createBroker();
   createTopic(machine, 1);
-  await disk.makeDirectory(`${topicsFolder}/orders/${machine.state.topics.get('orders')?.topicId}`);
+  await disk.makeDirectory(`${topicsDirectory}/orders/${machine.state.topics.get('orders')?.topicId}`);
   const broker = await start(disk, machine);
   await broker.append('a');
   broker.stop();
@@ -173,7 +175,7 @@ it.each<[loss: DiskLoss, way: string, journalBytes: number]>([
       let left = step;
       const disk: MemoryDisk = createMemoryDisk({
         random: createSeededRandom(step),
-        directories: [topicsFolder],
+        directories: [topicsDirectory],
         beforeOperation: () => {
           if (left-- === 0) disk.crash(loss);
         },
@@ -197,7 +199,7 @@ it.each<[loss: DiskLoss, way: string, journalBytes: number]>([
 );
 
 it.each(['stays', 'is moved away'])('a start without the files of a partition that %s', async (fate) => {
-  const disk = createMemoryDisk({ directories: [topicsFolder] });
+  const disk = createMemoryDisk({ directories: [topicsDirectory] });
   const machine = createBroker();
   const first = await start(disk, machine, 131_072);
   createTopic(machine, 1);
@@ -205,7 +207,7 @@ it.each(['stays', 'is moved away'])('a start without the files of a partition th
   await first.append('a');
   first.stop();
   disk.crash('unsynced');
-  await disk.rename(`${topicsFolder}/orders`, '/data/unmounted');
+  await disk.rename(`${topicsDirectory}/orders`, '/data/unmounted');
   addBroker(machine, 2);
   if (fate !== 'stays') for (const replicas of [[1, 2], [2]]) move(machine, replicas);
   for (let starts = 0; starts < 2; starts++) {
@@ -216,8 +218,8 @@ it.each(['stays', 'is moved away'])('a start without the files of a partition th
   expect((await disk.stat('/data/journal')) !== undefined).toBe(fate === 'stays');
   if (fate !== 'stays') return;
   // A mount hides what the broker has created in its place.
-  await disk.remove(`${topicsFolder}/orders`);
-  await disk.rename('/data/unmounted', `${topicsFolder}/orders`);
+  await disk.remove(`${topicsDirectory}/orders`);
+  await disk.rename('/data/unmounted', `${topicsDirectory}/orders`);
   const third = await start(disk, machine, 131_072);
   expect(third.partitions.lookup('orders', 0)).toMatchObject({ partition: { logEndOffset: 1 } });
   third.stop();
@@ -226,7 +228,7 @@ it.each(['stays', 'is moved away'])('a start without the files of a partition th
 it.each<DiskLoss>(['none', 'unsynced'])(
   'a partition that was moved away while its broker was down is new when it is moved back, also after a crash (%s)',
   async (loss) => {
-    const disk = createMemoryDisk({ directories: [topicsFolder] });
+    const disk = createMemoryDisk({ directories: [topicsDirectory] });
     const machine = createBroker();
     const first = await start(disk, machine);
     createTopic(machine, 1);
@@ -249,7 +251,7 @@ it.each<DiskLoss>(['none', 'unsynced'])(
 );
 
 it('records do not return from the journal to a partition that was moved away and back', async () => {
-  const disk = createMemoryDisk({ directories: [topicsFolder] });
+  const disk = createMemoryDisk({ directories: [topicsDirectory] });
   const machine = createBroker();
   addBroker(machine, 2);
   const first = await start(disk, machine, 131_072);
@@ -270,7 +272,7 @@ it('records do not return from the journal to a partition that was moved away an
 });
 
 it('reports ten logs that it recovers after a crash, and the number of the others', async () => {
-  const disk = createMemoryDisk({ directories: [topicsFolder] });
+  const disk = createMemoryDisk({ directories: [topicsDirectory] });
   const machine = createBroker();
   const broker = await start(disk, machine);
   createTopic(machine, 1, 14);
@@ -314,7 +316,7 @@ class KillSequence {
     this.#random = createSeededRandom(seed);
     this.#disk = createMemoryDisk({
       random: this.#random,
-      directories: [topicsFolder],
+      directories: [topicsDirectory],
       syncsOnKill: false,
       blockBytes: 256,
       beforeOperation: () => {
@@ -328,7 +330,7 @@ class KillSequence {
   async runProcess(): Promise<void> {
     const random = this.#random;
     // A broker syncs these when it opens its data directory.
-    for (const directory of ['/data', topicsFolder]) await this.#disk.syncDirectory(directory);
+    for (const directory of ['/data', topicsDirectory]) await this.#disk.syncDirectory(directory);
     const current = { isDead: false, operationsLeft: random.below(4) === 0 ? random.below(50) : -1 };
     this.#process = current;
     let broker: Broker | undefined;

@@ -22,7 +22,7 @@ import type { LostReplica } from '../failures/replica-loss.ts';
 import { PartitionManager } from './partition-manager.ts';
 
 const topicId = '00000000-0000-4000-8000-000000000001';
-const folder = `/data/topics/orders/${topicId}`;
+const directory = `/data/topics/orders/${topicId}`;
 const clock = createManualClock();
 const compression = createCompression();
 // Opening a compacted topic loads them, which takes real time.
@@ -90,13 +90,13 @@ function change(machine: MetadataStateMachine, isr: readonly number[], leader?: 
   if (partitionEpoch === undefined) throw new Error('there is no such topic');
   const members = isr.map((brokerId) => ({ brokerId }));
   const where = { name: 'orders', partition: 0, partitionEpoch } as const;
-  const answer = machine.apply({
+  const response = machine.apply({
     kind: 'changePartition',
     ...where,
     isr: members,
     ...(leader !== undefined && { leader }),
   });
-  expect(answer.status).toBe('applied');
+  expect(response.status).toBe('applied');
 }
 
 /** Writes three batches, each in a segment of its own, as the leader and only replica in sync. */
@@ -114,14 +114,14 @@ async function fill(disk: MemoryDisk, machine: MetadataStateMachine): Promise<vo
   await close();
 }
 
-const names = async (disk: MemoryDisk): Promise<string[]> => (await disk.list(folder)).map(({ name }) => name);
+const names = async (disk: MemoryDisk): Promise<string[]> => (await disk.list(directory)).map(({ name }) => name);
 
 describe('a replica that lost records', () => {
-  const segment = `${folder}/0/00000000000000000001.log`;
+  const segment = `${directory}/0/00000000000000000001.log`;
   const whole = { name: 'orders', topicId, partition: 0 };
 
   it.each([
-    ['its folder', (disk: MemoryDisk) => disk.remove(`${folder}/0`), 'everything', 0, []],
+    ['its folder', (disk: MemoryDisk) => disk.remove(`${directory}/0`), 'everything', 0, []],
     ['a segment', (disk: MemoryDisk) => disk.remove(segment), 'tail', 1, ['0.damaged']],
   ] as const)(
     '%s: is not used before the loss is reported, then follows with the remaining records',
@@ -188,7 +188,7 @@ describe('a replica that lost records', () => {
     const disk = createMemoryDisk({ directories: ['/data/topics'] });
     const machine = createCluster();
     await fill(disk, machine);
-    for (const name of ['0.damaged', '0.lost']) await disk.makeDirectory(`${folder}/${name}`);
+    for (const name of ['0.damaged', '0.lost']) await disk.makeDirectory(`${directory}/${name}`);
     const { kind, close } = await open(disk, machine);
     expect([kind(), await names(disk)]).toEqual(['leading', ['0', '0.lost', '0.lost.2']]);
     await close();
@@ -227,10 +227,10 @@ it('a follower that finds damage while truncating is copied again', async () => 
   if (lookup.kind !== 'following') throw new Error(`it is ${lookup.kind}`);
   const fetch = lookup.partition.nextFetch();
   if (fetch === undefined) throw new Error('it must ask');
-  for (const name of await disk.list(`${folder}/0`)) {
-    if (name.name.startsWith('partition-state')) await disk.remove(`${folder}/0/${name.name}`);
+  for (const name of await disk.list(`${directory}/0`)) {
+    if (name.name.startsWith('partition-state')) await disk.remove(`${directory}/0/${name.name}`);
   }
-  const file = await disk.open(`${folder}/0/00000000000000000001.log`, 'write');
+  const file = await disk.open(`${directory}/0/00000000000000000001.log`, 'write');
   await file.write([Buffer.from('?')], 65);
   await file.close();
   const ends0 = { highWatermark: 2, logStartOffset: 0, errorCode: 0, records: null };

@@ -78,8 +78,8 @@ function createBench(msPerLook = 0, beforeUnsynced = async () => {}): Bench {
     createTopic(name, partitionCount) {
       const topicId = '00000000-0000-4000-8000-000000000001';
       const placement = { kind: 'automatic', partitionCount, replicationFactor: 1 } as const;
-      const answer = machine.apply({ kind: 'createTopic', name, topicId, placement });
-      expect(answer.status).toBe('applied');
+      const response = machine.apply({ kind: 'createTopic', name, topicId, placement });
+      expect(response.status).toBe('applied');
     },
   };
 }
@@ -153,8 +153,8 @@ describe('a partition that moves to another broker', () => {
     move([1]);
     await clock.until(partitions.settled('orders'));
     await append();
-    const [folderOfTopic = ''] = (await disk.list(`${folder}/orders`)).map(({ name }) => `${folder}/orders/${name}`);
-    expect(await disk.list(folderOfTopic)).toHaveLength(1);
+    const [directoryOfTopic = ''] = (await disk.list(`${folder}/orders`)).map(({ name }) => `${folder}/orders/${name}`);
+    expect(await disk.list(directoryOfTopic)).toHaveLength(1);
     hold('/orders/');
     move([2]);
     expect(partitions.lookup('orders', 0).kind).toBe('absent');
@@ -164,7 +164,7 @@ describe('a partition that moves to another broker', () => {
     await append();
     move([2]);
     await clock.until(partitions.allSettled());
-    expect(await disk.list(folderOfTopic)).toEqual([]);
+    expect(await disk.list(directoryOfTopic)).toEqual([]);
     await clock.until(partitions.close());
   });
 });
@@ -176,8 +176,8 @@ describe('a partition without records', () => {
     await clock.until(partitions.allSettled());
     expect([...partitions.open()]).toHaveLength(1000);
     await clock.until(partitions.close());
-    const [folderOfTopic = ''] = (await disk.list(`${folder}/orders`)).map(({ name }) => `${folder}/orders/${name}`);
-    expect(await disk.list(folderOfTopic)).toEqual([]);
+    const [directoryOfTopic = ''] = (await disk.list(`${folder}/orders`)).map(({ name }) => `${folder}/orders/${name}`);
+    expect(await disk.list(directoryOfTopic)).toEqual([]);
   });
 });
 
@@ -204,8 +204,8 @@ describe('opened', () => {
 describe('a start', () => {
   it('waits half a second for partitions with one replica, and as long as necessary for those with several', async () => {
     const { clock, machine, partitions, hold, release, createTopic } = createBench();
-    const start = (patienceMs: number): { isOver: boolean; readonly over: Promise<void> } => {
-      const over = partitions.openedToStart(machine.state, patienceMs).then(() => {
+    const start = (timeoutMs: number): { isOver: boolean; readonly over: Promise<void> } => {
+      const over = partitions.openedToStart(machine.state, timeoutMs).then(() => {
         started.isOver = true;
       });
       const started = { isOver: false, over };

@@ -10,7 +10,7 @@ import {
   StepQueue,
 } from '@streambus/runtime';
 import { ReadAheadDisk } from '../disk/read-ahead.ts';
-import { TopicFolder } from '../disk/topic-directory.ts';
+import { TopicDirectory } from '../disk/topic-directory.ts';
 import { type HostedReplica, type HostedTopic, lookupOf, type PartitionLookup } from './hosted-replica.ts';
 import { ReplicaDeletions } from './replica-deletions.ts';
 import { ReplicaFailures } from './replica-failures.ts';
@@ -146,14 +146,14 @@ export class PartitionManager {
   }
 
   /**
-   * Resolves when this broker may become active: when all replicas are open or, after `patienceMs`, when the replicas
+   * Resolves when this broker may become active: when all replicas are open or, after `timeoutMs`, when the replicas
    * that another replica depends on are open. If one of these lacks records, that must be reported before it could be
    * elected. The remaining replicas open in the background, starting with the ones that clients request.
    */
-  async openedToStart({ topics }: Pick<MetadataState, 'topics'>, patienceMs: number): Promise<void> {
+  async openedToStart({ topics }: Pick<MetadataState, 'topics'>, timeoutMs: number): Promise<void> {
     await this.#changes.idle();
     const enough = new AbortController();
-    const timeout = delay(this.#dependencies.clock, patienceMs, enough.signal).catch(() => {});
+    const timeout = delay(this.#dependencies.clock, timeoutMs, enough.signal).catch(() => {});
     await Promise.race([this.allSettled(), timeout]);
     enough.abort();
     const needed = Array.from(this.#replicas()).filter(({ topic, partition, state }) => {
@@ -349,7 +349,7 @@ export class PartitionManager {
 
   #hostTopic(topic: Topic, state: MetadataState): HostedTopic {
     const { topicId, name } = topic;
-    const folder = new TopicFolder(`${this.#options.folder}/${name}/${topicId}`, this.#disk);
+    const folder = new TopicDirectory(`${this.#options.folder}/${name}/${topicId}`, this.#disk);
     const hosted = { topicId, name, folder, replicas: [], settings: this.#options.settingsOf(state, topic) };
     this.#topics.set(name, hosted);
     return hosted;

@@ -6,7 +6,7 @@ import {
   reportIfProgrammingError,
   type Turns,
 } from '@streambus/runtime';
-import { damagedFolderOf } from '../disk/damaged-files.ts';
+import { damagedDirectoryOf } from '../disk/damaged-files.ts';
 import type { HighWatermarks } from '../disk/high-watermarks.ts';
 import type { HostedReplica, HostedTopic } from './hosted-replica.ts';
 import type { ReplicaLifecycle } from './replica-lifecycle.ts';
@@ -25,7 +25,7 @@ export class ReplicaDeletions {
   readonly #turns: Turns;
   readonly #running = new Set<Promise<void>>();
   /** Deletions of single replicas, by directory. */
-  readonly #byFolder = new Map<string, Promise<void>>();
+  readonly #byDirectory = new Map<string, Promise<void>>();
 
   constructor(dependencies: ReplicaDeletionsDependencies, lifecycle: Pick<ReplicaLifecycle, 'close'>) {
     this.#dependencies = dependencies;
@@ -37,15 +37,15 @@ export class ReplicaDeletions {
   deleteReplica(replica: HostedReplica): void {
     const { topic, partition } = replica;
     const { disk } = this.#dependencies;
-    const folder = topic.folder.pathOf(partition);
+    const directory = topic.folder.pathOf(partition);
     const deletion = this.#start(topic.name, async () => {
       await this.#destroy(replica);
-      await disk.remove(folder);
-      await disk.remove(damagedFolderOf(folder));
+      await disk.remove(directory);
+      await disk.remove(damagedDirectoryOf(directory));
     });
-    this.#byFolder.set(folder, deletion);
+    this.#byDirectory.set(directory, deletion);
     deletion.finally(() => {
-      if (this.#byFolder.get(folder) === deletion) this.#byFolder.delete(folder);
+      if (this.#byDirectory.get(directory) === deletion) this.#byDirectory.delete(directory);
     });
   }
 
@@ -60,8 +60,8 @@ export class ReplicaDeletions {
   }
 
   /** Resolves when a directory is free for a new replica. */
-  whenFree(folder: string): Promise<void> {
-    return this.#byFolder.get(folder) ?? Promise.resolve();
+  whenFree(directory: string): Promise<void> {
+    return this.#byDirectory.get(directory) ?? Promise.resolve();
   }
 
   /** Resolves when all deletions have ended. */

@@ -1,7 +1,7 @@
 import { moveDamagedPart } from '@streambus/log';
 import type { OpenedPartition, ReplicaMemory } from '@streambus/replication';
 import { type Disk, type Logger, reportIfProgrammingError } from '@streambus/runtime';
-import { damagedFolderOf, preserveDamagedFiles } from '../disk/damaged-files.ts';
+import { damagedDirectoryOf, preserveDamagedFiles } from '../disk/damaged-files.ts';
 import { type Loss, type LostReplica, lossError, outdatedError } from '../failures/replica-loss.ts';
 import type { HostedReplica } from './hosted-replica.ts';
 
@@ -50,7 +50,7 @@ export class ReplicaLosses {
     if (loss?.damage !== undefined) {
       if (loss.isOutdated === true) await memory?.lower(0);
       const folder = topic.folder.pathOf(partition);
-      await moveDamagedPart(this.#dependencies.disk, { folder, damage: loss.damage, to: damagedFolderOf(folder) });
+      await moveDamagedPart(this.#dependencies.disk, { folder, damage: loss.damage, to: damagedDirectoryOf(folder) });
       loss.damage = undefined;
       replica.hasDamagedFiles = true;
     } else if (!isNew) {
@@ -101,11 +101,11 @@ export class ReplicaLosses {
       logger.info({ topic, partition }, 'a replica that had lost records is complete again');
     }
     if (!hasDamagedFiles) return undefined;
-    const folder = replica.topic.folder.pathOf(partition);
+    const directory = replica.topic.folder.pathOf(partition);
     // A leader that finds such files at its start may have been elected uncleanly just before a crash.
     const isRecovered = role.kind !== 'leader' || (loss === undefined && replica.isRebuilt === true);
     return () =>
-      (isRecovered ? disk.remove(damagedFolderOf(folder)) : preserveDamagedFiles(disk, folder)).catch(
+      (isRecovered ? disk.remove(damagedDirectoryOf(directory)) : preserveDamagedFiles(disk, directory)).catch(
         (thrown: unknown) => {
           reportIfProgrammingError(thrown);
           logger.warn({ err: thrown, topic, partition }, 'cannot remove the damaged files of a replica');

@@ -20,8 +20,8 @@ interface Watched {
 }
 
 function apply(command: MetadataCommand): void {
-  const answer = machine.apply(command);
-  if (answer.status === 'refused') throw new Error(answer.refusal.message);
+  const response = machine.apply(command);
+  if (response.status === 'refused') throw new Error(response.refusal.message);
 }
 
 const identity = (brokerId: number, start = 1) => ({ brokerId, incarnation: `broker ${brokerId}, start ${start}` });

@@ -29,7 +29,7 @@ it('changes of many partitions share one entry, and a rejected one does not affe
   machine.apply({ kind: 'createTopic', name: 'orders', topicId, placement: { kind: 'explicit', replicas } });
 
   const proposals = new IsrChanges({ store, clock, logger: silentLogger });
-  const answers = new Map<number, IsrAnswer>();
+  const responses = new Map<number, IsrAnswer>();
   for (let partition = 0; partition < partitionCount; partition++) {
     const proposal: IsrProposal = {
       topic: 'orders',
@@ -40,12 +40,12 @@ it('changes of many partitions share one entry, and a rejected one does not affe
       entering: [],
       leaving: [2],
     };
-    proposals.propose({ isrAnswered: (_proposal, answer) => answers.set(partition, answer) }, proposal);
+    proposals.propose({ isrAnswered: (_proposal, response) => responses.set(partition, response) }, proposal);
   }
   await clock.settle();
-  expect(answers.size).toBe(partitionCount);
-  expect(answers.get(7)).toEqual({ kind: 'rejected' });
-  expect(answers.get(8)).toEqual({ kind: 'accepted', partitionEpoch: 1, isr: [1] });
+  expect(responses.size).toBe(partitionCount);
+  expect(responses.get(7)).toEqual({ kind: 'rejected' });
+  expect(responses.get(8)).toEqual({ kind: 'accepted', partitionEpoch: 1, isr: [1] });
   // The one that was refused, and the rest.
   expect(submitted.map((command) => command.kind === 'batch' && command.commands.length)).toEqual([50, 49]);
   const isrs = machine.state.topics.get('orders')?.partitions.map(({ isr }) => isr.length);

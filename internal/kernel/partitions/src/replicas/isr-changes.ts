@@ -44,9 +44,9 @@ export class IsrChanges {
     while (this.#waiting.length > 0) {
       const requested = this.#waiting;
       this.#waiting = [];
-      const answers = await this.#propose(requested.map(({ proposal }) => proposal));
+      const responses = await this.#propose(requested.map(({ proposal }) => proposal));
       for (const [index, { partition, proposal }] of requested.entries()) {
-        partition.isrAnswered(proposal, answers[index] ?? { kind: 'unknown' });
+        partition.isrAnswered(proposal, responses[index] ?? { kind: 'unknown' });
       }
     }
     this.#isProposing = false;
@@ -55,8 +55,8 @@ export class IsrChanges {
   async #propose(proposals: readonly IsrProposal[]): Promise<readonly IsrAnswer[]> {
     const { logger } = this.#dependencies;
     try {
-      const answers = await answersToEach(this.#dependencies, proposals.map(commandOf));
-      return answers.map((answer, index) => this.#toIsrAnswer(answer, proposals[index]));
+      const responses = await answersToEach(this.#dependencies, proposals.map(commandOf));
+      return responses.map((response, index) => this.#toIsrResponse(response, proposals[index]));
     } catch (thrown) {
       reportIfProgrammingError(thrown);
       const error = toError(thrown);
@@ -66,12 +66,12 @@ export class IsrChanges {
     }
   }
 
-  #toIsrAnswer(answer: AnswerToOne, proposal: IsrProposal | undefined): IsrAnswer {
-    if (answer.status === 'applied' && answer.result.kind === 'changePartition') {
-      const { partitionEpoch: epoch, isr } = answer.result;
+  #toIsrResponse(response: AnswerToOne, proposal: IsrProposal | undefined): IsrAnswer {
+    if (response.status === 'applied' && response.result.kind === 'changePartition') {
+      const { partitionEpoch: epoch, isr } = response.result;
       return { kind: 'accepted', partitionEpoch: epoch, isr };
     }
-    const refusal = answer.status === 'refused' ? answer.refusal.code : undefined;
+    const refusal = response.status === 'refused' ? response.refusal.code : undefined;
     const { topic, partition, entering, leaving } = proposal ?? {};
     const fields = { topic, partition, entering, leaving, refusal };
     this.#dependencies.logger.debug(fields, 'the controller rejected a change of the in-sync replicas');

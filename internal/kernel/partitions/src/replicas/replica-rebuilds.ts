@@ -12,7 +12,7 @@ import {
   reportIfProgrammingError,
   toError,
 } from '@streambus/runtime';
-import { damagedFolderOf } from '../disk/damaged-files.ts';
+import { damagedDirectoryOf } from '../disk/damaged-files.ts';
 import type { HighWatermarks } from '../disk/high-watermarks.ts';
 import type { LostReplica } from '../failures/replica-loss.ts';
 import type { ReplicaFailures } from '../manager/replica-failures.ts';
@@ -119,8 +119,8 @@ export class ReplicaRebuilds {
     if (partition === undefined) return false;
     const fromOffset = partition.logEndOffset;
     // A broker that does not respond may have more records than the others, so its error ends the attempt.
-    const answers = await Promise.all(others.map((id) => this.#request(id, replica, fromOffset)));
-    const wanted = Math.max(0, this.#expectedEnd(replica), ...answers.map(({ highWatermark }) => highWatermark));
+    const responses = await Promise.all(others.map((id) => this.#request(id, replica, fromOffset)));
+    const wanted = Math.max(0, this.#expectedEnd(replica), ...responses.map(({ highWatermark }) => highWatermark));
     // An append discards the records that the journal keeps for the missing files.
     const isRisky = journal.lastKeptFrames(partition.folder) !== undefined;
     if (isRisky && (await this.#findEnd(replica, others, fromOffset)) < wanted) {
@@ -175,14 +175,14 @@ export class ReplicaRebuilds {
     return found.flatMap(({ records }) => records ?? []);
   }
 
-  #folderOf({ name, topicId, partition }: Omit<LostReplica, 'lacks'>): string {
+  #directoryOf({ name, topicId, partition }: Omit<LostReplica, 'lacks'>): string {
     return `${this.#dependencies.folder}/${name}/${topicId}/${partition}`;
   }
 
   /** Records below this offset may have been acknowledged. The journal is ahead of the saved high watermark. */
   #expectedEnd(replica: Omit<LostReplica, 'lacks'>): number {
     const { memory, journal } = this.#dependencies;
-    const kept = journal.lastKeptFrames(this.#folderOf(replica));
+    const kept = journal.lastKeptFrames(this.#directoryOf(replica));
     return Math.max(
       memory.of(replica.topicId, replica.partition).highWatermark ?? -1,
       kept ? endOffsetOfBatches(kept) : -1,
@@ -191,8 +191,8 @@ export class ReplicaRebuilds {
 
   async #ownRecords(replica: Omit<LostReplica, 'lacks'>, fromOffset: number): Promise<Surviving> {
     const { disk } = this.#dependencies;
-    const folder = this.#folderOf(replica);
-    const folders = [folder, damagedFolderOf(folder)];
+    const directory = this.#directoryOf(replica);
+    const folders = [directory, damagedDirectoryOf(directory)];
     const records = await survivingBatches(disk, { folders, fromOffset, sizeBytes: wantedBytes });
     return { highWatermark: this.#expectedEnd(replica), records: records ?? null };
   }

@@ -13,7 +13,7 @@ export function findConflicts(config: BrokerConfig): readonly ConfigProblem[] {
     ...findNumberConflicts(config),
     ...findGroupConflicts(config),
     ...findListenerConflicts(config),
-    ...findLoginConflicts(config),
+    ...findAuthenticationConflicts(config),
     ...findPeerConflicts(config),
     ...findStorageConflicts(config),
   ].map((message) => ({ code: 'CONFIG_CONFLICT', message }));
@@ -134,7 +134,7 @@ function findGroupConflicts(config: BrokerConfig): readonly string[] {
 }
 
 /** An incompletely validated token would be worse than no token. */
-function findLoginConflicts(config: BrokerConfig): readonly string[] {
+function findAuthenticationConflicts(config: BrokerConfig): readonly string[] {
   if (!config.saslEnabledMechanisms.includes('OAUTHBEARER')) return [];
   const required = {
     'sasl.oauthbearer.jwks.endpoint.url': config.saslOauthbearerJwksEndpointUrl,

@@ -155,7 +155,7 @@ function findInsecure(config: BrokerConfig): readonly string[] {
 /** The protection that a listener lacks (TLS, authentication); undefined if it has both. */
 function missingSecurity(config: BrokerConfig, listener: ClientListener): string | undefined {
   const tls = tlsOfListener(config, listener);
-  const hasLogin = listener.protocol.startsWith('SASL_');
-  if (tls === undefined) return hasLogin ? 'TLS' : 'TLS and authentication';
-  return hasLogin || tls.clientAuth === 'required' ? undefined : 'authentication';
+  const hasAuthentication = listener.protocol.startsWith('SASL_');
+  if (tls === undefined) return hasAuthentication ? 'TLS' : 'TLS and authentication';
+  return hasAuthentication || tls.clientAuth === 'required' ? undefined : 'authentication';
 }

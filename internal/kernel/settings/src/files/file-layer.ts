@@ -13,10 +13,11 @@ import { isPropertiesFile, propertiesLayer } from './properties-layer.ts';
  */
 export function fileLayer(path: string, content: string): ConfigLayer {
   if (isPropertiesFile(path, content)) return propertiesLayer(path, content);
-  const folder = parentDirectory(path);
+  const directory = parentDirectory(path);
   const values = Object.entries(parseConfigFile(path, content)).map(([key, value]) => {
-    const isRelative = typeof value === 'string' && !isAbsolutePath(value) && folder !== '.' && namesFile(key, value);
-    return [key, isRelative ? `${folder}/${value}` : value];
+    const isRelative =
+      typeof value === 'string' && !isAbsolutePath(value) && directory !== '.' && namesFile(key, value);
+    return [key, isRelative ? `${directory}/${value}` : value];
   });
   return { kind: 'file', name: path, values: Object.fromEntries(values) };
 }

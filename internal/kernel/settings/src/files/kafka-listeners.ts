@@ -20,7 +20,7 @@ export interface TranslatedListeners {
   /** The address at which other brokers can reach this one, if the file gives it. */
   readonly peerAdvertise: string | undefined;
   /** Whether clients authenticate. */
-  readonly hasLogins: boolean;
+  readonly hasAuthentication: boolean;
 }
 
 /**
@@ -55,10 +55,10 @@ export function translateListeners(file: KafkaFile): TranslatedListeners {
   keepLocal(file);
   translateTls(file, inner);
   const protocols = protocolsOf(file);
-  const hasLogins = (parseListeners(file.values['listeners']?.value ?? '', 0) ?? []).some(({ name = '' }) =>
+  const hasAuthentication = (parseListeners(file.values['listeners']?.value ?? '', 0) ?? []).some(({ name = '' }) =>
     (protocols[name] ?? name).startsWith('SASL_'),
   );
-  return { ownHosts: new Set(reachable.map((each) => each.host)), peerAdvertise, hasLogins };
+  return { ownHosts: new Set(reachable.map((each) => each.host)), peerAdvertise, hasAuthentication };
 }
 
 /**

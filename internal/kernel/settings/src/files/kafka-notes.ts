@@ -14,7 +14,7 @@ const alreadySo: Readonly<Record<string, string>> = {
 };
 
 /** Lists the settings of a file that have no effect, with the reason, and other notes for its author. */
-export function explainFile(file: KafkaFile, { hasLogins }: TranslatedListeners): readonly SettingsNote[] {
+export function explainFile(file: KafkaFile, { hasAuthentication }: TranslatedListeners): readonly SettingsNote[] {
   const notes = new Map<string, string[]>();
   for (const name of file.rest) {
     if (file.read(name)?.toLowerCase() === alreadySo[name]) continue;
@@ -32,7 +32,7 @@ export function explainFile(file: KafkaFile, { hasLogins }: TranslatedListeners)
       toOthers,
     );
   }
-  if (hasLogins) {
+  if (hasAuthentication) {
     const reason = 'has to name the first administrator, with admin.password.file, as users of Kafka are unknown here';
     warn('admin.user', reason, 'admin.user');
   }

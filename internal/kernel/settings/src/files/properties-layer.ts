@@ -28,7 +28,7 @@ export function propertiesLayer(path: string, content: string): ConfigLayer {
     file,
     file.rest.filter((name) => isConfigKey(name) && !interpreted.includes(name)),
   );
-  translateFolders(file);
+  translateDirectories(file);
   const listeners = translateListeners(file);
   translateQuorum(file, listeners);
   adviseLoneBroker(file);
@@ -60,14 +60,14 @@ function refuseUnknownTasks(path: string, file: KafkaFile): void {
 }
 
 /** A broker has one data directory. */
-function translateFolders(file: KafkaFile): void {
+function translateDirectories(file: KafkaFile): void {
   const name = ['log.dirs', 'log.dir'].find((each) => file.read(each) !== undefined);
-  const folders = name === undefined ? [] : file.takeList(name);
+  const directories = name === undefined ? [] : file.takeList(name);
   for (const each of ['log.dir', 'metadata.log.dir']) file.take(each);
-  if (name === undefined || folders[0] === undefined) return;
-  const problem = `names ${folders.length} directories, and a broker has one; allowed: data.dir=DIR on a volume that joins the disks, such as one of LVM or RAID`;
-  if (folders.length > 1) file.refuse('data.dir', name, problem);
-  else file.set('data.dir', name, folders[0]);
+  if (name === undefined || directories[0] === undefined) return;
+  const problem = `names ${directories.length} directories, and a broker has one; allowed: data.dir=DIR on a volume that joins the disks, such as one of LVM or RAID`;
+  if (directories.length > 1) file.refuse('data.dir', name, problem);
+  else file.set('data.dir', name, directories[0]);
 }
 
 /** Kafka names classes with their Java package. ZooKeeper-era authorizers are equivalent to StandardAuthorizer. */

@@ -57,7 +57,7 @@ export async function cleanBackup(options: CleanBackupOptions, dependencies: Cle
     neededSince({ topics: topics.values(), positions: state.positions }, horizonMs),
     neededSince(earliest, horizonMs),
   );
-  if (isComplete) for (const folder of brokers) await removeOlder(store, folder, neededMs);
+  if (isComplete) for (const directory of brokers) await removeOlder(store, directory, neededMs);
   await removeOlder(store, metadataPrefix(clusterId), horizonMs);
   await removeListed(clusterId, horizonMs, dependencies);
   await listUnneeded(clusterId, dependencies);
@@ -90,8 +90,8 @@ async function readEarliest(
   if (metadata === undefined) return { topics: [], positions };
   const { topics } = await decodeMetadataObject(metadata.key, (await store.get(metadata.key)).bytes);
   const timeMs = Math.max(horizonMs, timeOf(metadata.key) ?? 0);
-  for (const folder of brokers) {
-    const newest = await newestBefore(store, folder, timeMs);
+  for (const directory of brokers) {
+    const newest = await newestBefore(store, directory, timeMs);
     if (newest !== undefined) mergePositions(positions, (await readRecentIndex(store, newest)).positions);
   }
   return { topics: topics.values(), positions };
@@ -160,9 +160,9 @@ async function listUnneeded(clusterId: string, dependencies: CleanBackupDependen
     for (const segment of await readList(store, key)) listed.add(segment);
   }
   const unneeded = await findUnneeded(await listSegments(store, segmentsPrefix(clusterId)), dependencies);
-  const news = unneeded.filter((key) => !listed.has(key));
-  if (news.length === 0) return;
-  const content = new TextEncoder().encode(news.join('\n'));
+  const added = unneeded.filter((key) => !listed.has(key));
+  if (added.length === 0) return;
+  const content = new TextEncoder().encode(added.join('\n'));
   await store.put(removedKey(clusterId, clock.wallTimeMs()), content, { ifAbsent: true });
 }
 

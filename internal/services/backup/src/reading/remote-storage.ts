@@ -23,7 +23,7 @@ import { SegmentCache } from './segment-cache.ts';
 export interface RemoteStorageOptions {
   readonly clusterId: string;
   /** The directory that caches segments while they are read. */
-  readonly folder: string;
+  readonly directory: string;
   readonly maxCacheBytes: number;
   /** How long a fetch waits for the store. */
   readonly maxWaitMs: () => number;
@@ -77,8 +77,8 @@ export class RemoteStorage {
       const topic = topics.get(topicNamesById.get(topicId) ?? '');
       return topic !== undefined && wasMirrored(topic.configs);
     };
-    const { folder, maxCacheBytes: maxBytes } = options;
-    this.#cache = new SegmentCache({ folder, maxBytes }, { ...dependencies, mayHaveGaps, onFetched });
+    const { directory, maxCacheBytes: maxBytes } = options;
+    this.#cache = new SegmentCache({ directory, maxBytes }, { ...dependencies, mayHaveGaps, onFetched });
     this.#markers = new MarkerCache(this.#cache);
   }
 
@@ -161,26 +161,26 @@ export class RemoteStorage {
   }
 
   /** A slow download continues after the timeout, so that the next read finds the segment on disk. */
-  async #inTime(answer: Promise<RemoteBatches>): Promise<RemoteBatches | undefined> {
+  async #inTime(response: Promise<RemoteBatches>): Promise<RemoteBatches | undefined> {
     const enough = new AbortController();
     const timeout = delay(this.#dependencies.clock, this.#options.maxWaitMs(), enough.signal).catch(() => {});
     try {
-      return (await Promise.race([answer, timeout])) ?? undefined;
+      return (await Promise.race([response, timeout])) ?? undefined;
     } finally {
       enough.abort();
       // No caller awaits the result any more.
-      answer.catch(reportIfProgrammingError);
+      response.catch(reportIfProgrammingError);
     }
   }
 
   /** @throws PartitionError */
-  async #withStore<Answer>(name: string, segments: RemotePartition, work: () => Promise<Answer>): Promise<Answer> {
+  async #withStore<Result>(name: string, segments: RemotePartition, work: () => Promise<Result>): Promise<Result> {
     const { clock, logger } = this.#dependencies;
     const failure = this.#failure;
     if (failure !== undefined && clock.monotonicMs() < failure.untilMs) throw failure.error;
     this.#counters.requests++;
     try {
-      const answer = await work().catch((thrown: unknown) => {
+      const response = await work().catch((thrown: unknown) => {
         // The backup cleanup may have replaced the object.
         if (!isStoreError(thrown, 'STORE_NOT_FOUND')) throw thrown;
         segments.forget();
@@ -188,7 +188,7 @@ export class RemoteStorage {
       });
       if (this.#failure !== undefined) logger.info({}, 'old records can be read from the remote storage again');
       this.#failure = undefined;
-      return answer;
+      return response;
     } catch (thrown) {
       rethrowProgrammingError(thrown);
       throw this.#failed(name, toError(thrown));
@@ -202,11 +202,11 @@ export class RemoteStorage {
     const error = new PartitionError('PARTITION_STORAGE_FAILED', message, { cause, retriable: true });
     const nowMs = clock.monotonicMs();
     const { loggedMs = Number.NEGATIVE_INFINITY } = this.#failure ?? {};
-    const isNews = nowMs - loggedMs > remindAfterMs;
-    if (isNews) logger.warn({ err: error }, 'old records cannot be read from the remote storage; new ones can');
+    const isNew = nowMs - loggedMs > remindAfterMs;
+    if (isNew) logger.warn({ err: error }, 'old records cannot be read from the remote storage; new ones can');
     // One damaged or refused object does not make reads of other objects fail fast.
     const untilMs = cause instanceof BackupError || this.#cache.isSegmentError(cause) ? nowMs : nowMs + failFastMs;
-    this.#failure = { error, untilMs, loggedMs: isNews ? nowMs : loggedMs };
+    this.#failure = { error, untilMs, loggedMs: isNew ? nowMs : loggedMs };
     return error;
   }
 }

@@ -12,7 +12,7 @@ import { DamagedSegmentError, indexSegment, type SegmentIndex } from './segment-
 
 export interface SegmentCacheOptions {
   /** The cache directory. It is emptied before the first use. */
-  readonly folder: string;
+  readonly directory: string;
   readonly maxBytes: number;
 }
 
@@ -136,7 +136,7 @@ export class SegmentCache {
     const { key, name } = segment;
     const { disk, clock, mayHaveGaps, onFetched } = this.#dependencies;
     // An earlier process may have left files.
-    this.#prepared ??= disk.remove(this.#options.folder).catch((thrown: unknown) => {
+    this.#prepared ??= disk.remove(this.#options.directory).catch((thrown: unknown) => {
       this.#prepared = undefined;
       throw thrown;
     });
@@ -150,8 +150,8 @@ export class SegmentCache {
       throw error;
     });
     await this.#evict(bytes.length);
-    await disk.makeDirectory(this.#options.folder);
-    const path = `${this.#options.folder}/${++this.#fileCount}`;
+    await disk.makeDirectory(this.#options.directory);
+    const path = `${this.#options.directory}/${++this.#fileCount}`;
     const file = await disk.open(path, 'write');
     try {
       await file.write([bytes], 0);

@@ -20,10 +20,10 @@ const readBytes = 256 * 1024;
  *
  * @param offsets - in ascending order
  */
-export async function abortMarkers(disk: Disk, folder: string, offsets: readonly number[]): Promise<void> {
-  const segments = (await disk.list(folder)).flatMap(({ name }) => {
+export async function abortMarkers(disk: Disk, directory: string, offsets: readonly number[]): Promise<void> {
+  const segments = (await disk.list(directory)).flatMap(({ name }) => {
     const segment = parseSegmentFileName(name);
-    return segment === undefined ? [] : [{ path: `${folder}/${name}`, baseOffset: segment.baseOffset }];
+    return segment === undefined ? [] : [{ path: `${directory}/${name}`, baseOffset: segment.baseOffset }];
   });
   for (const [at, { path, baseOffset }] of segments.entries()) {
     const end = segments[at + 1]?.baseOffset ?? Number.POSITIVE_INFINITY;

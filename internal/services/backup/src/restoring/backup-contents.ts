@@ -240,8 +240,8 @@ function selectTopics(metadata: MetadataState, { topic, isAtRest = false }: Back
 export async function listClusters(store: ObjectStore): Promise<readonly string[]> {
   const found: string[] = [];
   for await (const { folders } of store.list({ inFolders: true })) {
-    for (const folder of folders) {
-      const clusterId = folder.slice(0, -1);
+    for (const directory of folders) {
+      const clusterId = directory.slice(0, -1);
       if (await newestObject(store, metadataPrefix(clusterId))) found.push(clusterId);
     }
   }

@@ -88,7 +88,7 @@ export function noDecisions(completeMs: number, clockSkewMs: number): Decisions 
 }
 
 /** Whether a marker's transaction was decided in time. @param previous - the producer's last marker that is kept */
-export function judgeMarker(
+export function classifyMarker(
   decisions: Decisions,
   partition: SettledPartition,
   marker: FoundMarker,
@@ -103,7 +103,7 @@ export function judgeMarker(
   if (decision !== undefined) return { isKept: isEarly || isInTime(decisions, decision) };
   // A larger difference may come from a coordinator with a wrong clock.
   if (decidedMs === undefined || Math.abs(timestampMs - decidedMs) > lateMarkersMs)
-    return judgeByLeaderTime(decisions, partition, marker, previous);
+    return classifyByLeaderTime(decisions, partition, marker, previous);
   return { isKept: decidedMs <= completeMs && !isUnsaved(decisions, producerId, decidedMs) };
 }
 
@@ -125,7 +125,7 @@ function isUnsaved({ states, highestMs, completeMs }: Decisions, producerId: num
   return decidedMs > (highestMs.get(producerId) ?? -1);
 }
 
-function judgeByLeaderTime(
+function classifyByLeaderTime(
   { completeMs, clockSkewMs, inTime, late, replaced }: Decisions,
   partition: SettledPartition,
   { producerId, producerEpoch, timestampMs }: FoundMarker,
@@ -155,7 +155,7 @@ function judgeByLeaderTime(
  * Whether an open transaction was committed in time. It is never committed by a guess.
  * @param markers - the last ones of its producer in this partition, oldest first
  */
-export function judgeOpen(
+export function classifyOpen(
   decisions: Decisions,
   partition: SettledPartition,
   open: OpenTransaction,

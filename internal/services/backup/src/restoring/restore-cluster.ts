@@ -31,8 +31,8 @@ export interface RestoreTarget extends RestoredBroker {
   /** The id of the new cluster. */
   readonly clusterId: string;
   /** The directories for partitions and for the metadata's Raft log, inside a new data directory. */
-  readonly topicsFolder: string;
-  readonly raftFolder: string;
+  readonly topicsDirectory: string;
+  readonly raftDirectory: string;
 }
 
 export interface RestoreReport extends Losses {
@@ -74,7 +74,7 @@ export async function restoreCluster(
   const reader = new ObjectReader(dependencies.store, dependencies.clock, contents);
   const transactionsMs = await commonTime(reader, contents);
   const outdated = await describeOutdatedMetadata(reader, contents);
-  const wanted = { folder: target.topicsFolder, transactionsSinceMs: transactionsMs - lateMarkersMs };
+  const wanted = { directory: target.topicsDirectory, transactionsSinceMs: transactionsMs - lateMarkersMs };
   const restored = await restoreRecords(contents, wanted, dependencies, reader);
   const missing = await finishRecords(contents, restored);
   const uncopied = [...restored.values()].flatMap(unsavedCopies);
@@ -104,7 +104,7 @@ export async function restoreCluster(
   for (const [{ log }, markers] of aborted) {
     await abortMarkers(
       dependencies.disk,
-      log.folder,
+      log.directory,
       markers.map(({ markerOffset }) => markerOffset),
     );
   }
@@ -120,7 +120,7 @@ export async function restoreCluster(
     nextProducerId: lastProducerId + 1,
     losses: [...missing, ...uncopied, ...abortedTransactions],
   });
-  const { clusterId: newClusterId, brokerId: nodeId, raftFolder: folder } = target;
+  const { clusterId: newClusterId, brokerId: nodeId, raftDirectory: folder } = target;
   await foundCluster(
     { clusterId: newClusterId, nodeId, folder, state: encodeMetadataStatePieces(state) },
     dependencies,

@@ -97,7 +97,7 @@ const defaultSegmentBytes = 2 ** 30;
  */
 export async function restoreRecords(
   contents: BackupContents,
-  { folder, transactionsSinceMs }: { readonly folder: string; readonly transactionsSinceMs: number },
+  { directory, transactionsSinceMs }: { readonly directory: string; readonly transactionsSinceMs: number },
   dependencies: RestoreDependencies,
   reader: ObjectReader = new ObjectReader(dependencies.store, dependencies.clock, contents),
 ): Promise<ReadonlyMap<string, RestoredPartition>> {
@@ -107,7 +107,7 @@ export async function restoreRecords(
     const { topic, topicId, partition, configs, startOffset, position } = saved;
     const segmentBytes = Number(configs.get('segment.bytes') ?? defaultSegmentBytes);
     const options = {
-      folder: `${folder}/${topic}/${topicId}/${partition}`,
+      directory: `${directory}/${topic}/${topicId}/${partition}`,
       segmentBytes,
       startOffset,
       position,
@@ -117,9 +117,9 @@ export async function restoreRecords(
     return { ...saved, log: new RestoredLog(options, { disk, clock, logger, resources, compression }) };
   });
   const segmentsBytes = partitions.reduce((sum, { segments }) => sum + sizeOf(segments), 0);
-  const freeBytes = await disk.freeBytes(folder);
+  const freeBytes = await disk.freeBytes(directory);
   if (segmentsBytes > freeBytes) {
-    const message = `${folder} has ${toGiB(freeBytes)} GiB of free space, and the records need at least ${toGiB(segmentsBytes)}`;
+    const message = `${directory} has ${toGiB(freeBytes)} GiB of free space, and the records need at least ${toGiB(segmentsBytes)}`;
     throw new BackupError('BACKUP_TARGET_FULL', message);
   }
   const recent = neededRecent(contents, partitions);

@@ -14,7 +14,7 @@ async function restore(
   { disk = createMemoryDisk({ directories: ['/data'] }) as Disk, segmentBytes = 2 ** 30, onWritten = () => {} } = {},
 ): Promise<number> {
   const clock = createManualClock();
-  const options = { folder: '/data/log', segmentBytes, startOffset: 0, transactionsSinceMs: 0 };
+  const options = { directory: '/data/log', segmentBytes, startOffset: 0, transactionsSinceMs: 0 };
   const log = new RestoredLog(options, {
     disk,
     clock,

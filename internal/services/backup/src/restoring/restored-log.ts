@@ -34,7 +34,7 @@ export interface SavedRecords extends IntactRun {
 }
 
 export interface RestoredLogOptions {
-  readonly folder: string;
+  readonly directory: string;
   readonly segmentBytes: number;
   /** The first offset that the partition had. */
   readonly startOffset: number;
@@ -116,8 +116,8 @@ export class RestoredLog {
     return this.#waiting.length > 0;
   }
 
-  get folder(): string {
-    return this.#options.folder;
+  get directory(): string {
+    return this.#options.directory;
   }
 
   get endOffset(): number {
@@ -352,9 +352,11 @@ export class RestoredLog {
   }
 
   async #create(initialOffset: number): Promise<Log> {
-    const { folder, segmentBytes } = this.#options;
+    const { directory, segmentBytes } = this.#options;
     const settings = { segmentBytes, maxFrameBytes, sync: { kind: 'os' }, tailCacheBytes: 0 } as const;
-    return (await openLog({ folder, format: recordBatchFormat, initialOffset, ...settings }, this.#dependencies)).log;
+    return (
+      await openLog({ folder: directory, format: recordBatchFormat, initialOffset, ...settings }, this.#dependencies)
+    ).log;
   }
 }
 

@@ -36,7 +36,7 @@ async function settle(
   const compression = createCompression();
   const ports = { disk, clock, compression, logger: silentLogger, resources: createLogResources({ disk }) };
   const restored = (topic: string): RestoredPartition => {
-    const options = { folder: `/topics/${topic}`, segmentBytes: 4096, startOffset: 0, transactionsSinceMs: 10 };
+    const options = { directory: `/topics/${topic}`, segmentBytes: 4096, startOffset: 0, transactionsSinceMs: 10 };
     const place = { key: partitionKey(topic, 0), topic, topicId: topic, partition: 0 };
     const position = { completeMs: savedMs } as SavedPosition;
     return {

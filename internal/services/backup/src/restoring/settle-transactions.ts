@@ -1,5 +1,5 @@
 import type { TransactionMarker } from '@streambus/kafka';
-import { type Decisions, judgeMarker, judgeOpen, keptEpoch, type SettledPartition } from './match-decisions.ts';
+import { classifyMarker, classifyOpen, type Decisions, keptEpoch, type SettledPartition } from './match-decisions.ts';
 import type { FoundMarker } from './transaction-tail.ts';
 
 /** The changes that a partition needs. */
@@ -33,7 +33,7 @@ export function settleTransactions<Partition extends SettledPartition>(
       const { isKept, isGuess = false } =
         isMirrored || tail.doubtful.has(producerId)
           ? { isKept: false }
-          : judgeOpen(decisions, partition, open, own.get(producerId) ?? []);
+          : classifyOpen(decisions, partition, open, own.get(producerId) ?? []);
       if (isGuess) guessed.push(open.firstOffset);
       const epoch = isKept ? keptEpoch(decisions, producerId) : open.producerEpoch + 1;
       return { producerId, producerEpoch: Math.min(epoch, lastEpoch), coordinatorEpoch: 0, committed: isKept };
@@ -53,7 +53,7 @@ function settleMarkers(partition: SettledPartition, decisions: Decisions) {
       if (marker.timestampMs > decisions.completeMs) dropped.add(marker);
       continue;
     }
-    const { isKept, isGuess } = judgeMarker(decisions, partition, marker, last.get(marker.producerId));
+    const { isKept, isGuess } = classifyMarker(decisions, partition, marker, last.get(marker.producerId));
     if (isKept) last.set(marker.producerId, marker);
     else dropped.add(marker);
     const firstOffset = marker.compactedOffset ?? marker.firstOffset;

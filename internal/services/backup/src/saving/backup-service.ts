@@ -421,7 +421,15 @@ export class BackupService {
   #saving({ store, state }: Session) {
     const { clock } = this.#dependencies;
     const { signal } = this.#stopping;
-    return { options: this.#options, store, state, pace: this.#rateLimiter, clock, signal, onSaved: this.#onSaved };
+    return {
+      options: this.#options,
+      store,
+      state,
+      rateLimiter: this.#rateLimiter,
+      clock,
+      signal,
+      onSaved: this.#onSaved,
+    };
   }
 
   readonly #onSaved = (bytes: number): void => {

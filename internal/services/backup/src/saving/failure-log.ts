@@ -32,10 +32,10 @@ export class FailureLog {
     const known = this.#failures.get(what);
     const nowMs = this.#clock.wallTimeMs();
     const sinceMs = known?.sinceMs ?? nowMs;
-    const isNews =
+    const isNew =
       known === undefined || kindOf(known.error) !== kindOf(error) || nowMs - known.loggedMs > remindAfterMs;
-    this.#failures.set(what, { what, error, sinceMs, loggedMs: isNews ? nowMs : known.loggedMs });
-    if (!isNews) return;
+    this.#failures.set(what, { what, error, sinceMs, loggedMs: isNew ? nowMs : known.loggedMs });
+    if (!isNew) return;
     const since = new Date(sinceMs).toISOString();
     this.#logger.warn({ err: error, since }, `the backup cannot ${what}; clients are served, and the backup retries`);
   }

@@ -36,7 +36,7 @@ export interface SaveRecentDependencies {
   readonly options: SaveRecentOptions;
   readonly store: ObjectStore;
   readonly state: SavedState;
-  readonly pace: RateLimiter;
+  readonly rateLimiter: RateLimiter;
   readonly clock: Clock;
   readonly signal: AbortSignal;
   readonly leaders: ConfirmedLeaders;
@@ -77,9 +77,11 @@ export async function saveRecent(
     state.update(keyOf(partition), partition.log.leaderEpoch, () => ({ completeMs: savedMs }));
   }
   let waiting = all.filter((one) => isWaiting(one) && !needsSegments(one.partition, state));
-  const hasNews =
-    heartbeat.isDue || state.hasNewDivergence || led.some((partition) => state.hasNews(partition, heartbeat.everyMs));
-  const written = waiting.length > 0 ? 'records' : hasNews ? 'positions' : 'nothing';
+  const hasChanges =
+    heartbeat.isDue ||
+    state.hasNewDivergence ||
+    led.some((partition) => state.hasChanges(partition, heartbeat.everyMs));
+  const written = waiting.length > 0 ? 'records' : hasChanges ? 'positions' : 'nothing';
   if (written === 'positions') await saveObject([], dependencies);
   while (waiting.length > 0) {
     signal.throwIfAborted();
@@ -109,7 +111,18 @@ function isOutdated(partition: LedPartition, state: SavedState): boolean {
 /** @returns the number of partitions visited before the object was full */
 async function saveObject(
   waiting: readonly Waiting[],
-  { options, store, state, leaders, unreplicated, heartbeat, pace, clock, signal, onSaved }: SaveRecentDependencies,
+  {
+    options,
+    store,
+    state,
+    leaders,
+    unreplicated,
+    heartbeat,
+    rateLimiter,
+    clock,
+    signal,
+    onSaved,
+  }: SaveRecentDependencies,
 ): Promise<number> {
   const { atMs: savedMs, metadataVersion, isLeader } = leaders;
   const records: RecordsToSave[] = [];
@@ -150,7 +163,7 @@ async function saveObject(
   const { diverged } = state;
   const index = { brokerId, savedMs, metadataVersion, heartbeatMs: heartbeat.everyMs, settings, positions, diverged };
   const object = await encodeRecentObject({ ...index, unreplicated }, records, clock);
-  await pace.take(object.length, signal);
+  await rateLimiter.take(object.length, signal);
   const objectKey = recentKey(clusterId, brokerId, timeMs);
   await store.put(objectKey, object, { ifAbsent: true });
   for (const [key, saved] of changes) state.update(key, saved.epoch, (latest) => withRecent(latest, saved, timeMs));

@@ -20,7 +20,7 @@ export interface SaveSegmentDependencies extends ReadSegmentOptions {
   readonly options: SavedStateOptions;
   readonly store: ObjectStore;
   readonly state: SavedState;
-  readonly pace: RateLimiter;
+  readonly rateLimiter: RateLimiter;
   readonly clock: Clock;
   /** Called after each object. */
   readonly onSaved: (bytes: number) => void;
@@ -147,10 +147,10 @@ async function putSegment(
   { bytes, fromOffset, toOffset }: ReadSegment,
   epoch: number,
   savedMs: number,
-  { options, store, pace, signal, coversGaps, onSaved }: SaveSegmentDependencies,
+  { options, store, rateLimiter, signal, coversGaps, onSaved }: SaveSegmentDependencies,
 ): Promise<void> {
   const name = { topicId, partition: log.partition, fromOffset, toOffset, epoch, savedMs, coversGaps };
-  await pace.take(bytes.length, signal);
+  await rateLimiter.take(bytes.length, signal);
   await store.put(segmentKey(options.clusterId, name), bytes, { ifAbsent: true });
   onSaved(bytes.length);
 }

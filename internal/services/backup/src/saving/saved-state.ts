@@ -129,7 +129,7 @@ export class SavedState {
   async refresh(): Promise<void> {
     const prefix = recentPrefix(this.#options.clusterId);
     for await (const { folders } of this.#store.list({ prefix, inFolders: true })) {
-      for (const folder of folders) await this.#readNewest(folder);
+      for (const directory of folders) await this.#readNewest(directory);
     }
   }
 
@@ -319,7 +319,7 @@ export class SavedState {
    * Whether a restore would miss something about a partition that has no new records: that it exists, where it starts,
    * which offsets its segments cover, or that it is current although the last object is more than `maxAgeMs` behind.
    */
-  hasNews(partition: LedPartition, maxAgeMs: number): boolean {
+  hasChanges(partition: LedPartition, maxAgeMs: number): boolean {
     const [known, written] = [this.positionOf(partition), this.#published.get(keyOf(partition))];
     if (known === undefined) return false;
     if (written === undefined || (written.completeMs === 0 && known.completeMs > 0)) return true;

@@ -55,7 +55,7 @@ export async function openRemoteStorage(
   const storage = new RemoteStorage(
     {
       clusterId,
-      folder: `${path}/remote-cache`,
+      directory: `${path}/remote-cache`,
       maxCacheBytes: config.remoteLogIndexFileCacheTotalSizeBytes,
       maxWaitMs: () => config.remoteFetchMaxWaitMs,
     },

@@ -4,7 +4,7 @@ import { describeBackup } from '@streambus/broker-api';
 import { apis } from '@streambus/kafka';
 import {
   createTopic,
-  makeFolder,
+  makeDirectory,
   type ProtocolClient,
   produceValues,
   runCommand,
@@ -33,8 +33,8 @@ async function committed(client: ProtocolClient, groupId: string) {
 }
 
 it('restores records, offsets and settings, also of a topic that was deleted since', async () => {
-  using folder = makeFolder();
-  const [backup, data] = [join(folder.path, 'backup'), join(folder.path, 'data')];
+  using directory = makeDirectory();
+  const [backup, data] = [join(directory.path, 'backup'), join(directory.path, 'data')];
   mkdirSync(backup);
   const location = { backupLocation: `file:${backup}`, backupMaxDelayMs: 1000 };
   const first = await start(data, location);
@@ -52,17 +52,17 @@ it('restores records, offsets and settings, also of a topic that was deleted sin
   await second.close();
 
   const restore = async (name: string, ...options: readonly string[]) => {
-    const dir = join(folder.path, name);
+    const dir = join(directory.path, name);
     const args = ['restore', '--from', `file:${backup}`, '--data-dir', dir, ...options];
     expect(await runCommand(args)).toMatchObject({ code: 0, stderr: '' });
     return await start(dir);
   };
   // An earlier attempt was killed while it moved its files, and no broker starts on them.
   for (const left of ['restoring/raft', 'topics/left'])
-    mkdirSync(join(folder.path, 'latest', left), { recursive: true });
-  await expect(start(join(folder.path, 'latest'))).rejects.toThrow('has a restore that is not complete');
+    mkdirSync(join(directory.path, 'latest', left), { recursive: true });
+  await expect(start(join(directory.path, 'latest'))).rejects.toThrow('has a restore that is not complete');
   const latest = await restore('latest');
-  expect(existsSync(join(folder.path, 'latest', 'topics/left'))).toBe(false);
+  expect(existsSync(join(directory.path, 'latest', 'topics/left'))).toBe(false);
   expect(await valuesFrom(latest.client, 'orders')).toEqual(['new']);
   await latest.close();
 
@@ -79,7 +79,7 @@ it('restores records, offsets and settings, also of a topic that was deleted sin
   const status = await runCommand(['backup', 'status', ...from, '--json']);
   expect(JSON.parse(status.stdout)).toMatchObject([{ topics: 2, partitions: 2 }]);
   expect(await runCommand(['backup', 'verify', ...from])).toMatchObject({ code: 0, stderr: '' });
-  const target = await start(join(folder.path, 'target'));
+  const target = await start(join(directory.path, 'target'));
   const copy = ['restore', ...from, '--until', String(untilMs), '--bootstrap', target.bootstrap, '--topic', 'orders'];
   expect(await runCommand([...copy, '--as', 'old-orders'])).toMatchObject({
     code: 0,
@@ -96,7 +96,7 @@ it('restores records, offsets and settings, also of a topic that was deleted sin
   });
   await target.close();
 
-  const unknown = join(folder.path, 'unknown');
+  const unknown = join(directory.path, 'unknown');
   const wrong = (...options: readonly string[]) => runCommand(['restore', ...from, '--data-dir', unknown, ...options]);
   expect(await wrong('--until', '2999-01-01')).toMatchObject({
     code: 2,
@@ -115,20 +115,20 @@ it('restores records, offsets and settings, also of a topic that was deleted sin
 it.each(['backup', 'restoring/backup'])(
   'deletes no other files with the remains of an interrupted restore: %s',
   async (name) => {
-    using folder = makeFolder();
-    const backup = join(folder.path, name);
-    for (const path of [join(folder.path, 'restoring/topics'), backup]) mkdirSync(path, { recursive: true });
-    const { code, stderr } = await runCommand(['restore', '--from', `file:${backup}`, '--data-dir', folder.path]);
+    using directory = makeDirectory();
+    const backup = join(directory.path, name);
+    for (const path of [join(directory.path, 'restoring/topics'), backup]) mkdirSync(path, { recursive: true });
+    const { code, stderr } = await runCommand(['restore', '--from', `file:${backup}`, '--data-dir', directory.path]);
     expect(existsSync(backup)).toBe(true);
     expect({ code, stderr }).toEqual({ code: 1, stderr: expect.stringContaining(`it contains ${name};`) });
   },
 );
 
 it('fails to copy from a state without topics', async () => {
-  using folder = makeFolder();
-  const backup = join(folder.path, 'backup');
+  using directory = makeDirectory();
+  const backup = join(directory.path, 'backup');
   mkdirSync(backup);
-  const broker = await start(join(folder.path, 'data'), { backupLocation: `file:${backup}` });
+  const broker = await start(join(directory.path, 'data'), { backupLocation: `file:${backup}` });
   try {
     await expect.poll(() => runCommand(['backup', 'verify', '--from', `file:${backup}`])).toMatchObject({ code: 0 });
     expect(await runCommand(['restore', '--from', `file:${backup}`, '--bootstrap', broker.bootstrap])).toMatchObject({
@@ -143,8 +143,8 @@ it('fails to copy from a state without topics', async () => {
 it.skipIf(process.platform === 'win32')(
   'reports a partition whose leader cannot open its log (needs POSIX)',
   async () => {
-    using folder = makeFolder();
-    const [backup, data] = [join(folder.path, 'backup'), join(folder.path, 'data')];
+    using path = makeDirectory();
+    const [backup, data] = [join(path.path, 'backup'), join(path.path, 'data')];
     mkdirSync(backup);
     const first = await start(data);
     const topicId = await createTopic(first.client, 'orders');

@@ -1,12 +1,12 @@
 import { describeBackup } from '@streambus/broker-api';
 import { apis, encodeRecordBatch } from '@streambus/kafka';
-import { connectClient, createTopic, makeFolder, runCommand } from '@streambus-testing/broker';
+import { connectClient, createTopic, makeDirectory, runCommand } from '@streambus-testing/broker';
 import { startBroker } from 'streambus';
 import { expect, it } from 'vitest';
 
 it('copies a compacted topic as it was saved, whatever the dynamic settings of the cleaner', async () => {
-  using folder = makeFolder();
-  const backupLocation = `file:${folder.path}`;
+  using directory = makeDirectory();
+  const backupLocation = `file:${directory.path}`;
   {
     // Its cleaner is already waiting when the setting changes.
     await using saved = await startBroker({ config: { backupLocation, logCleanerBackoffMs: 3_600_000 } });

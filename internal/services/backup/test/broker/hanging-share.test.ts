@@ -1,15 +1,15 @@
 import { spawnSync } from 'node:child_process';
 import { closeSync, constants, mkdirSync, openSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { connectClient, createTopic, fetchFrom, makeFolder } from '@streambus-testing/broker';
+import { connectClient, createTopic, fetchFrom, makeDirectory } from '@streambus-testing/broker';
 import { startCluster } from 'streambus';
 import { expect, it } from 'vitest';
 
 it.skipIf(process.platform === 'win32')(
   'a backup directory that hangs does not count as a hung disk (needs mkfifo)',
   async () => {
-    using folder = makeFolder();
-    const share = join(folder.path, 'share');
+    using directory = makeDirectory();
+    const share = join(directory.path, 'share');
     mkdirSync(share);
     const lines: string[] = [];
     const config = { backupLocation: `file:${share}`, backupMaxDelayMs: 1000, diskTimeoutMs: 500 };
@@ -21,7 +21,7 @@ it.skipIf(process.platform === 'win32')(
 
     // Opening a FIFO blocks until it has a writer, like a call to a hard NFS mount whose server is gone.
     const identity = join(share, readdirSync(share)[0] ?? '', 'identity');
-    const fifo = join(folder.path, 'fifo');
+    const fifo = join(directory.path, 'fifo');
     expect(spawnSync('mkfifo', [fifo]).status).toBe(0);
     renameSync(fifo, identity);
     try {

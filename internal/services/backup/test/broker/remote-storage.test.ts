@@ -9,7 +9,7 @@ import {
   createTopic,
   errorName,
   fetchFrom,
-  makeFolder,
+  makeDirectory,
   type ProtocolClient,
   produce,
   produceValues,
@@ -27,16 +27,16 @@ const remote = {
   'local.retention.bytes': '4000',
 };
 
-function startWithRemoteStorage(folder: string, changes: Parameters<typeof startBroker>[0] = {}) {
+function startWithRemoteStorage(directory: string, changes: Parameters<typeof startBroker>[0] = {}) {
   const config = {
-    backupLocation: `file:${join(folder, 'bucket')}`,
+    backupLocation: `file:${join(directory, 'bucket')}`,
     backupMaxDelayMs: 1000,
     offsetsTopicNumPartitions: 1,
     remoteLogStorageSystemEnable: true,
     logRetentionCheckIntervalMs: 100,
     ...changes.config,
   };
-  return startWithClient({ storage: { dir: join(folder, 'data') }, ...changes, config });
+  return startWithClient({ storage: { dir: join(directory, 'data') }, ...changes, config });
 }
 
 const offsetTypes = { earliest: -2, maxTimestamp: -3, earliestLocal: -4, latestTiered: -5, pendingUpload: -6 } as const;
@@ -74,9 +74,9 @@ async function readFrom(client: ProtocolClient, topic: string, fromOffset: numbe
 }
 
 it('a topic keeps its old records in the bucket: they are read, found, deleted, and gone with the topic', async () => {
-  using folder = makeFolder();
-  mkdirSync(join(folder.path, 'bucket'));
-  const first = await startWithRemoteStorage(folder.path);
+  using directory = makeDirectory();
+  mkdirSync(join(directory.path, 'bucket'));
+  const first = await startWithRemoteStorage(directory.path);
   await createTopic(first.client, 'orders', 1, remote);
   const values = await fill(first.client, 'orders', 'order');
   expect(await offsetOf(first.client, 'orders', 'earliest')).toBe(0);
@@ -85,10 +85,10 @@ it('a topic keeps its old records in the bucket: they are read, found, deleted, 
   expect(await readFrom(first.client, 'orders', 0)).toEqual(values);
   await first.close();
 
-  const { client, close } = await startWithRemoteStorage(folder.path);
+  const { client, close } = await startWithRemoteStorage(directory.path);
   expect(await readFrom(client, 'orders', 0)).toEqual(values);
   // An operator frees disk space.
-  rmSync(join(folder.path, 'data', 'remote-cache'), { recursive: true });
+  rmSync(join(directory.path, 'data', 'remote-cache'), { recursive: true });
   expect(await readFrom(client, 'orders', 0)).toEqual(values);
   const partitions = [{ partitionIndex: 0, offset: 42 }];
   const deleted = await client.call(apis.deleteRecords, 2, {
@@ -107,8 +107,8 @@ it('a topic keeps its old records in the bucket: they are read, found, deleted, 
   expect(await readFrom(client, 'orders', 0)).toEqual(others);
   await close();
 
-  const from = ['--from', `file:${join(folder.path, 'bucket')}`];
-  const dir = join(folder.path, 'restored');
+  const from = ['--from', `file:${join(directory.path, 'bucket')}`];
+  const dir = join(directory.path, 'restored');
   expect(await runCommand(['restore', ...from, '--data-dir', dir])).toMatchObject({ code: 0 });
   const restored = await startBroker({ storage: { dir }, config: { offsetsTopicNumPartitions: 1 } });
   const reader = await connectClient(restored.bootstrap);
@@ -130,8 +130,8 @@ it('a topic keeps its old records in the bucket: they are read, found, deleted, 
 });
 
 it('old records move to another location, and a broker without them says so', async () => {
-  using folder = makeFolder();
-  const [bucket, other, empty] = ['bucket', 'other', 'empty'].map((name) => join(folder.path, name)) as [
+  using directory = makeDirectory();
+  const [bucket, other, empty] = ['bucket', 'other', 'empty'].map((name) => join(directory.path, name)) as [
     string,
     string,
     string,
@@ -139,7 +139,7 @@ it('old records move to another location, and a broker without them says so', as
   for (const path of [bucket, other, empty]) mkdirSync(path);
   const backup = ({ bootstrap }: { bootstrap: string }, command: string) =>
     runCommand(['backup', command, '--bootstrap', bootstrap]);
-  const first = await startWithRemoteStorage(folder.path);
+  const first = await startWithRemoteStorage(directory.path);
   await createTopic(first.client, 'orders', 1, remote);
   await produce(first.client, { topic: 'orders' }, [{ value: 'latest', timestamp: Date.now() + 1_800_000 }]);
   const values = ['latest', ...(await fill(first.client, 'orders', 'order'))];
@@ -151,12 +151,12 @@ it('old records move to another location, and a broker without them says so', as
   renameSync(bucket, `${bucket}.gone`);
 
   const logger = createRecordingLogger();
-  const off = await startBroker({ storage: { dir: join(folder.path, 'data') }, logger });
+  const off = await startBroker({ storage: { dir: join(directory.path, 'data') }, logger });
   const warnings = () => logger.lines.filter(({ level }) => level === 'warn').map(({ message }) => message);
   await expect.poll(warnings).toContainEqual(expect.stringContaining('consumers cannot read old records'));
   await off.close();
 
-  const wrong = await startWithRemoteStorage(folder.path, { config: { backupLocation: `file:${empty}` } });
+  const wrong = await startWithRemoteStorage(directory.path, { config: { backupLocation: `file:${empty}` } });
   expect(await backup(wrong, 'reset')).toMatchObject({
     code: 1,
     stdout: expect.stringMatching(
@@ -166,17 +166,17 @@ it('old records move to another location, and a broker without them says so', as
   });
   await wrong.close();
 
-  const last = await startWithRemoteStorage(folder.path, { config: { backupLocation: `file:${other}` } });
+  const last = await startWithRemoteStorage(directory.path, { config: { backupLocation: `file:${other}` } });
   expect(await backup(last, 'status')).toMatchObject({ code: 0, stdout: expect.stringContaining('works') });
   expect(await readFrom(last.client, 'orders', 0)).toEqual(values);
   await last.close();
 });
 
 it('clients neither see nor replace the identity of the backup location', async () => {
-  using folder = makeFolder();
-  mkdirSync(join(folder.path, 'bucket'));
+  using directory = makeDirectory();
+  mkdirSync(join(directory.path, 'bucket'));
   const logger = createRecordingLogger();
-  const { client, close } = await startWithRemoteStorage(folder.path, { logger });
+  const { client, close } = await startWithRemoteStorage(directory.path, { logger });
   const claims = () => logger.lines.filter(({ message }) => message.startsWith('claimed the backup location'));
   await expect.poll(claims).toHaveLength(1);
   const cluster = { resourceType: 4, resourceName: '' };
@@ -201,9 +201,9 @@ it('clients neither see nor replace the identity of the backup location', async 
 });
 
 it('the settings for remote storage are checked together, as in Kafka', async () => {
-  using folder = makeFolder();
-  mkdirSync(join(folder.path, 'bucket'));
-  const { client, close } = await startWithRemoteStorage(folder.path);
+  using directory = makeDirectory();
+  mkdirSync(join(directory.path, 'bucket'));
+  const { client, close } = await startWithRemoteStorage(directory.path);
   const refusal = (configs: Readonly<Record<string, string>>) =>
     createTopic(client, 'refused', 1, { 'remote.storage.enable': 'true', ...configs }).then(
       () => 'created',
@@ -235,27 +235,27 @@ it('the settings for remote storage are checked together, as in Kafka', async ()
   await close();
 });
 
-async function startWithBucket(folder: string) {
+async function startWithBucket(directory: string) {
   const bucket = await startFakeS3();
   onTestFinished(() => bucket.close());
   vi.stubEnv('AWS_ACCESS_KEY_ID', 'id');
   vi.stubEnv('AWS_SECRET_ACCESS_KEY', 'secret');
   onTestFinished(() => void vi.unstubAllEnvs());
   const backupLocation = `s3://bucket/main?endpoint=${bucket.endpoint}`;
-  const { client, close } = await startWithRemoteStorage(folder, { config: { backupLocation } });
+  const { client, close } = await startWithRemoteStorage(directory, { config: { backupLocation } });
   onTestFinished(close);
   return { client, bucket, backupLocation };
 }
 
 it('reports its location with the endpoint, since two services can have the same bucket', async () => {
-  using folder = makeFolder();
-  const { client, backupLocation } = await startWithBucket(folder.path);
+  using directory = makeDirectory();
+  const { client, backupLocation } = await startWithBucket(directory.path);
   await expect.poll(() => client.call(describeBackup, 0, {})).toMatchObject({ location: backupLocation });
 });
 
 it('applies the retention of other topics while the bucket does not respond', async () => {
-  using folder = makeFolder();
-  const { client, bucket } = await startWithBucket(folder.path);
+  using directory = makeDirectory();
+  const { client, bucket } = await startWithBucket(directory.path);
   let isWaiting = false;
   bucket.fault = ({ url = '' }) => {
     if (!url.includes('%2Fsegments%2F')) return undefined;

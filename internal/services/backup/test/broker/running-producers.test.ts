@@ -4,7 +4,7 @@ import { describeBackup } from '@streambus/broker-api';
 import { apis, batchTimestampType, decodeTransactionMarker, encodeRecordBatch, errorName } from '@streambus/kafka';
 import {
   createTopic,
-  makeFolder,
+  makeDirectory,
   type ProtocolClient,
   runCommand,
   startWithClient,
@@ -70,8 +70,8 @@ async function commit(client: ProtocolClient, producer: Producer) {
 it.each([{ wasOpen: false }, { wasOpen: true }])(
   'does not commit the rest of a transaction whose start is not in the backup: %o',
   async ({ wasOpen }) => {
-    using folder = makeFolder();
-    const brokers = brokersIn(folder.path);
+    using directory = makeDirectory();
+    const brokers = brokersIn(directory.path);
     let running: Producer;
     {
       await using saved = await brokers.saved();
@@ -125,8 +125,8 @@ async function writeFirst(client: ProtocolClient, producerId: number, value: str
 it.each([2 ** 53 - 2, 2 ** 53 - 1])(
   'allocates producer ids although a saved record has the id %d',
   async (producerId) => {
-    using folder = makeFolder();
-    const brokers = brokersIn(folder.path);
+    using directory = makeDirectory();
+    const brokers = brokersIn(directory.path);
     {
       await using saved = await brokers.saved();
       await createTopic(saved.client, 'orders');
@@ -140,8 +140,8 @@ it.each([2 ** 53 - 2, 2 ** 53 - 1])(
 );
 
 it('aborts an open transaction of the older protocol after the marker of its predecessor was deleted', async () => {
-  using folder = makeFolder();
-  const brokers = brokersIn(folder.path);
+  using directory = makeDirectory();
+  const brokers = brokersIn(directory.path);
   {
     await using unsaved = await brokers.unsaved();
     const { client } = unsaved;

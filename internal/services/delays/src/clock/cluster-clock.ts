@@ -94,8 +94,8 @@ export class ClusterClock implements Clock {
     const others = [...store.state.brokers.values()].filter(
       ({ brokerId, status }) => brokerId !== nodeId && status === 'active',
     );
-    const answers = await Promise.all(others.map(({ brokerId }) => this.#measureOffset(brokerId)));
-    const offsets = answers.filter((offset) => offset !== undefined);
+    const responses = await Promise.all(others.map(({ brokerId }) => this.#measureOffset(brokerId)));
+    const offsets = responses.filter((offset) => offset !== undefined);
     const own = clock.wallTimeMs() - clock.monotonicMs();
     // One other broker cannot outvote this one, but it can confirm it.
     if (offsets.length < minOthers && !offsets.some((offset) => Math.abs(offset - own) <= toleratedMs)) return;

@@ -70,7 +70,7 @@ export class Copier {
   }
 
   /** When a broker of the source cluster last responded, in monotonic milliseconds. */
-  get answeredMs(): number {
+  get lastResponseMs(): number {
     return this.#lastResponseMs;
   }
 

@@ -51,7 +51,7 @@ export class MirrorLocks {
   }
 
   /** Handles the action `locked` of another broker. */
-  answer({ name }: MirrorRequest): MirrorResponse {
+  respond({ name }: MirrorRequest): MirrorResponse {
     return { errorCode: this.#marked.has(name) ? errorCodes.DUPLICATE_RESOURCE : errorCodes.NONE, mirrors: [] };
   }
 

@@ -48,7 +48,7 @@ export class MirrorRequests {
     this.#dependencies = dependencies;
   }
 
-  async answer(request: MirrorRequest, version: number): Promise<MirrorResponse> {
+  async respond(request: MirrorRequest, version: number): Promise<MirrorResponse> {
     return fitResponse(await this.#handle(request, version));
   }
 

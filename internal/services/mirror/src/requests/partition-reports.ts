@@ -80,19 +80,19 @@ export class PartitionReports {
     if (checkRemote) settings.push({ key: checkRemoteOption, value: 'true' });
     const request = { action: mirrorActions.indexOf(action), name, settings, topics: [...topics], acceptLoss };
     const brokers = [...store.state.brokers.values()].filter(({ status }) => status !== 'fenced');
-    const answers = await Promise.all(
+    const responses = await Promise.all(
       brokers.map(({ brokerId }) =>
         brokerId === nodeId ? this.#report(request) : this.#requestReport(brokerId, request),
       ),
     );
     return {
-      problem: answers.map(({ problem }) => problem).find((problem) => problem !== '') ?? '',
-      partitions: answers.flatMap(({ partitions }) => partitions),
+      problem: responses.map(({ problem }) => problem).find((problem) => problem !== '') ?? '',
+      partitions: responses.flatMap(({ partitions }) => partitions),
     };
   }
 
   /** Handles the request of another broker. A second entry in the response lists the compared partitions. */
-  async answer(request: MirrorRequest): Promise<MirrorResponse> {
+  async respond(request: MirrorRequest): Promise<MirrorResponse> {
     const { problem, partitions } = await this.#report(request);
     const { store } = this.#dependencies;
     const { name, from, topics, groups, state } = readDefinition(

@@ -6,7 +6,7 @@ import { SourceCluster } from './source-cluster.ts';
 async function settingsWith(value: string, configSource: number) {
   const configs = ['delete.retention.ms', 'retention.ms'].map((name) => ({ name, value, configSource }));
   const response = { results: [{ resourceName: 'table', errorCode: 0, errorMessage: null, configs }] };
-  const link = { openLane: () => undefined, call: async () => response } as unknown as ClusterLink;
+  const link = { reserveConnection: () => undefined, call: async () => response } as unknown as ClusterLink;
   return (await new SourceCluster(link).settingsOf(['table'])).settings.get('table');
 }
 
@@ -25,7 +25,7 @@ it('keeps a tombstone retention of 0', async () => {
 
 function sourceWith(metadata: object): SourceCluster {
   const view = { apply: () => {}, topic: () => undefined, brokers: new Map() };
-  const link = { openLane: () => undefined, view, refresh: async () => {}, call: async () => metadata };
+  const link = { reserveConnection: () => undefined, view, refresh: async () => {}, call: async () => metadata };
   return new SourceCluster(link as unknown as ClusterLink);
 }
 

@@ -104,7 +104,7 @@ export interface FetchLimits {
 /** A read-only client of the source cluster. */
 export class SourceCluster {
   readonly link: ClusterLink;
-  readonly #lane: ReturnType<ClusterLink['openLane']>;
+  readonly #connectionId: ReturnType<ClusterLink['reserveConnection']>;
   readonly #connections = new WeakMap<object, FetchConnection>();
   #topics: ReadonlyMap<string, SourceTopic> = new Map();
   #unreadable: ReadonlyMap<string, string> = new Map();
@@ -116,7 +116,7 @@ export class SourceCluster {
 
   constructor(link: ClusterLink) {
     this.link = link;
-    this.#lane = link.openLane('fetch');
+    this.#connectionId = link.reserveConnection('fetch');
   }
 
   /** The topics at the last {@link refresh}. */
@@ -225,10 +225,13 @@ export class SourceCluster {
     // Below the last stable offset every transaction is decided, so a stop knows how to end those that are open here.
     const request = { maxWaitMs, minBytes: 1, maxBytes, isolationLevel: 1, topics, forgottenTopicsData: [] };
     const limits = hasIds ? {} : { maxVersion: lastFetchWithNames };
-    const opened = await this.link.connect({ broker }, this.#lane);
+    const opened = await this.link.connect({ broker }, this.#connectionId);
     const connection = this.#connections.get(opened) ?? new FetchConnection(opened, this.link.ports.clock);
     this.#connections.set(opened, connection);
-    const response = await this.link.call({ broker }, apis.fetch, request, { lane: this.#lane, ...limits });
+    const response = await this.link.call({ broker }, apis.fetch, request, {
+      connectionId: this.#connectionId,
+      ...limits,
+    });
     connection.noteResponse();
     if (response.errorCode !== 0) throw protocolError('cannot read records', response.errorCode);
     const found = new Map<string, FetchedPartition>();

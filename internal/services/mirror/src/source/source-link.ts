@@ -3,7 +3,7 @@ import { apis, type MetadataResponse } from '@streambus/kafka';
 import { formatAddress, type SocketAddress } from '@streambus/runtime';
 
 type Connection = Awaited<ReturnType<ClusterLink['connect']>>;
-type Lane = Parameters<ClusterLink['connect']>[1];
+type ConnectionId = Parameters<ClusterLink['connect']>[1];
 
 const noTopics = { topics: [], allowAutoTopicCreation: false };
 /** How many of the known brokers are asked whether the source cluster is still there. */
@@ -25,8 +25,8 @@ export class SourceLink extends ClusterLink {
     this.#bootstrap = bootstrap;
   }
 
-  override async connect(target: Target, lane?: Lane): Promise<Connection> {
-    const connection = await super.connect(target, lane);
+  override async connect(target: Target, connectionId?: ConnectionId): Promise<Connection> {
+    const connection = await super.connect(target, connectionId);
     const clusterId = await this.#clusterIdOf(connection);
     this.#clusterId ||= clusterId;
     if (!clusterId || clusterId === this.#clusterId) return connection;

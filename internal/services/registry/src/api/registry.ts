@@ -128,8 +128,8 @@ export class Registry implements Startable {
     const endMs = clock.monotonicMs() + this.#timeoutMs;
     await yieldIfLong(clock, request.body);
     for (;;) {
-      const answer = await this.#handleOnce(request, caller, delivery);
-      if (caller.isForwarded || !mayRepeat(request, answer) || clock.monotonicMs() >= endMs) return answer;
+      const response = await this.#handleOnce(request, caller, delivery);
+      if (caller.isForwarded || !mayRepeat(request, response) || clock.monotonicMs() >= endMs) return response;
       await delay(clock, repeatAfterMs);
     }
   }
@@ -196,7 +196,7 @@ export class Registry implements Startable {
     delivery: ResponseDelivery | undefined,
   ): Promise<RegistryResponse> {
     const contentType = chooseType(request.headers['accept']);
-    const answer = (status: number, body: string): RegistryResponse => ({
+    const makeResponse = (status: number, body: string): RegistryResponse => ({
       status,
       headers: { 'content-type': contentType },
       body,
@@ -215,7 +215,7 @@ export class Registry implements Startable {
       const isForwarded = found.route.isWrite && !this.#options.log.isLeader;
       const response = isForwarded
         ? await this.#forward(request, caller)
-        : answer(200, await this.#serialize(await this.#run(found, request, caller), reserve));
+        : makeResponse(200, await this.#serialize(await this.#run(found, request, caller), reserve));
       reserve(response.body.length);
       await yieldIfLong(this.#options.clock, response.body);
       share.releaseWhenWritten();
@@ -226,7 +226,10 @@ export class Registry implements Startable {
       const { code, message } = this.#describeError(error, request);
       const number = errorCodes[code];
       const status = Number(String(number).slice(0, 3));
-      const refusal = answer(status, JSON.stringify({ error_code: number, message: message.slice(0, longCharacters) }));
+      const refusal = makeResponse(
+        status,
+        JSON.stringify({ error_code: number, message: message.slice(0, longCharacters) }),
+      );
       if (code !== 'METHOD_NOT_ALLOWED') return refusal;
       return { ...refusal, headers: { ...refusal.headers, allow: this.#router.methodsOf(request.path).join(', ') } };
     }
@@ -339,8 +342,8 @@ function plainSource({ type, text, references }: Omit<RecordSchema, 'id'>): Sche
 function mayRepeat({ method, body: sent }: RegistryRequest, { status, body }: RegistryResponse): boolean {
   if (status === errorCodes.TOO_MANY_REQUESTS) return method === 'GET' && sent === '';
   if (status !== 500) return false;
-  const isAnswer = (code: RegistryErrorCode): boolean => body.startsWith(`{"error_code":${errorCodes[code]},`);
-  return isAnswer('NO_LEADER') || (isAnswer('FORWARDING_FAILED') && method !== 'DELETE');
+  const isResponse = (code: RegistryErrorCode): boolean => body.startsWith(`{"error_code":${errorCodes[code]},`);
+  return isResponse('NO_LEADER') || (isResponse('FORWARDING_FAILED') && method !== 'DELETE');
 }
 
 const mediaTypes = [

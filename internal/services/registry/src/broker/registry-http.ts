@@ -37,14 +37,14 @@ interface Session {
 /** Passes HTTP requests of Kafka listeners to the schema registry. */
 export class RegistryHttp {
   readonly #context: RegistryContext;
-  readonly #registry: Pick<RunningRegistry, 'answer'>;
+  readonly #registry: Pick<RunningRegistry, 'respond'>;
   readonly #server: HttpServer;
   readonly #sessions = new WeakMap<object, Session>();
   /** The target of each request as it was sent. */
   readonly #targets = new WeakMap<IncomingMessage, string>();
   #bodyBytes = 0;
 
-  constructor(context: RegistryContext, registry: Pick<RunningRegistry, 'answer'>) {
+  constructor(context: RegistryContext, registry: Pick<RunningRegistry, 'respond'>) {
     this.#context = context;
     this.#registry = registry;
     const app = new Hono<AdminEnvironment>()
@@ -134,7 +134,7 @@ export class RegistryHttp {
     const caller = { principal, remoteAddress: client.connection.remoteAddress };
     const abort = (): void => void env.outgoing.destroy();
     const delivery = { client: formatClient(caller), ended, abort };
-    return this.#registry.answer({ method, path, query, headers, body }, caller, delivery);
+    return this.#registry.respond({ method, path, query, headers, body }, caller, delivery);
   }
 
   /** Hono's `bodyLimit` bounds only one request, and a Kafka listener has thousands of connections. */

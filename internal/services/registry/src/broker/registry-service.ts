@@ -44,7 +44,7 @@ export class RegistryService {
       const { clock } = this.#context;
       const { decodeJson, encodeJson } = await import('../base/long-json.ts');
       const forwarded = (await decodeJson(clock, request)) as RegistryRequest;
-      const response = await registry.answerForwarded(forwarded, client);
+      const response = await registry.respondToForwarded(forwarded, client);
       return { response: response === undefined ? null : await encodeJson(clock, response) };
     },
   };

@@ -109,12 +109,12 @@ export class RunningRegistry {
   }
 
   /** Handles a request from a client of this broker. */
-  answer(request: RegistryRequest, client: AccessClient, delivery: ResponseDelivery): Promise<RegistryResponse> {
+  respond(request: RegistryRequest, client: AccessClient, delivery: ResponseDelivery): Promise<RegistryResponse> {
     return this.#registry.handle(request, new ClientCaller(client, this.#context.authorizer), delivery);
   }
 
   /** Handles a request that another broker forwarded. @returns undefined if this broker does not lead the topic */
-  async answerForwarded(request: RegistryRequest, client: AccessClient): Promise<RegistryResponse | undefined> {
+  async respondToForwarded(request: RegistryRequest, client: AccessClient): Promise<RegistryResponse | undefined> {
     const { partitions, authorizer } = this.#context;
     await partitions.settled(schemasTopicName);
     if (partitions.lookup(schemasTopicName, 0).kind !== 'leading') return undefined;
@@ -132,7 +132,7 @@ export class RunningRegistry {
       try {
         const response =
           leader === config.nodeId
-            ? await this.answerForwarded(request, caller.client)
+            ? await this.respondToForwarded(request, caller.client)
             : leader !== undefined && (await this.#send(leader, request, caller.client));
         if (response) return response;
       } catch (thrown) {

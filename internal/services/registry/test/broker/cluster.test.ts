@@ -51,12 +51,12 @@ describe('the schema registry of three brokers', () => {
 
   it('gives every schema an id of its own when all brokers register at the same time', async () => {
     const subjects = Array.from({ length: 12 }, () => fresh('parallel'));
-    const answers = (await Promise.all(
+    const responses = (await Promise.all(
       subjects.map((subject, index) =>
         ask((index % 3) + 1, 'POST', `/subjects/${subject}/versions`, record(subject.replace('-', ''), 'a')),
       ),
     )) as { id: number }[];
-    expect(new Set(answers.map(({ id }) => id)).size).toBe(subjects.length);
+    expect(new Set(responses.map(({ id }) => id)).size).toBe(subjects.length);
   });
 
   it('takes a schema whose record has more than 1 MiB', async () => {

@@ -37,7 +37,7 @@ it('clients of other brokers notice nothing when the leader of the schemas is ki
   const register = async (broker: number): Promise<void> => {
     while (!isOver) {
       const subject = `subject-${next++}`;
-      const answer = (await ask(
+      const response = (await ask(
         broker,
         'POST',
         `/subjects/${subject}/versions`,
@@ -45,8 +45,8 @@ it('clients of other brokers notice nothing when the leader of the schemas is ki
       )) as {
         id: number;
       };
-      expect(answer).toMatchObject({ version: 1, id: expect.any(Number) });
-      registered.push({ subject, id: answer.id });
+      expect(response).toMatchObject({ version: 1, id: expect.any(Number) });
+      registered.push({ subject, id: response.id });
     }
   };
   const registering = Promise.all(others.map(register));

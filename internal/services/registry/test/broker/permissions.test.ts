@@ -9,11 +9,11 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 
 const logger = createRecordingLogger();
 let broker: RunningBroker | undefined;
-let folder = '';
+let directory = '';
 
 beforeAll(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'streambus-rights-'));
-  const adminPasswordFile = join(folder, 'password');
+  directory = await mkdtemp(join(tmpdir(), 'streambus-rights-'));
+  const adminPasswordFile = join(directory, 'password');
   await writeFile(adminPasswordFile, 'secret');
   await chmod(adminPasswordFile, 0o600);
   const config = makeBrokerConfig({
@@ -28,7 +28,7 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   await broker?.close();
-  await rm(folder, { recursive: true });
+  await rm(directory, { recursive: true });
 });
 
 const ask = async (user: string, method: string, path: string, body?: object): Promise<unknown> => {

@@ -87,9 +87,9 @@ it.each([
   const parsed = parseSchema(type, schema) as { encode(value: unknown, options?: object): Uint8Array };
   const value = framed(id, parsed.encode(good, options), path);
   expect(await write(topic, value)).toMatchObject({ error: 'NONE' });
-  const answer = await write(topic, value, framed(id, bad, path));
-  expect(answer).toMatchObject({ error: 'INVALID_RECORD', records: [1] });
-  expect(answer.errorMessage).toMatch(new RegExp(`^record 1: the value does not match schema ${id}: .+`));
+  const response = await write(topic, value, framed(id, bad, path));
+  expect(response).toMatchObject({ error: 'INVALID_RECORD', records: [1] });
+  expect(response.errorMessage).toMatch(new RegExp(`^record 1: the value does not match schema ${id}: .+`));
 });
 
 it('compares compressed records with the subject that the strategy names', async () => {

@@ -26,11 +26,11 @@ function borrowing(connection: Connection): Connection {
 it.each([
   ['HTTP/1.1 400 Bad Request\r\n\r\n', 'speaks HTTP'],
   ['\x15\x03\x03\x00\x02\x02\x46', 'expects TLS'],
-])('says what is at an address that answers %j', async (answer, expected) => {
+])('says what is at an address that answers %j', async (response, expected) => {
   const { client, server } = createConnectionPair({ host: '10.0.0.1', port: 1 }, { host: '10.0.0.2', port: 2 });
-  server.start({ onData: () => void server.write([Buffer.from(answer, 'latin1')]), onClose() {} });
+  server.start({ onData: () => void server.write([Buffer.from(response, 'latin1')]), onClose() {} });
   const network = { connect: async () => borrowing(client) } as unknown as Network;
   const connection = { clientId: 'test', requestTimeout: 60_000, connectTimeout: 60_000 } as never;
-  const question = { api: apis.apiVersions, version: 0, request: {} } as never;
-  await expect(exchange(network, '10.0.0.2:2', connection, question)).rejects.toThrow(expected);
+  const request = { api: apis.apiVersions, version: 0, request: {} } as never;
+  await expect(exchange(network, '10.0.0.2:2', connection, request)).rejects.toThrow(expected);
 });

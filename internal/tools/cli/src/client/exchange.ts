@@ -19,7 +19,7 @@ import { parseSocketAddress } from '@streambus/settings';
 import type { ClientSecurity } from '../security/client-security.ts';
 import { AccessError } from './access-error.ts';
 import type { ClientConnection } from './connection.ts';
-import { logIn } from './login.ts';
+import { authenticate } from './login.ts';
 import { describeTlsError, requiresCertificate } from './tls-error.ts';
 
 /** A request, and how long its response may take. */
@@ -81,7 +81,8 @@ export async function withClient<Result>(
   });
   const client = createProtocolClient(observed, { clock: nodeClock, clientId, timeoutMs });
   try {
-    if (security.credentials !== undefined) await logIn(client, address, security.credentials, security.mechanism);
+    if (security.credentials !== undefined)
+      await authenticate(client, address, security.credentials, security.mechanism);
     return await use(client);
   } catch (thrown) {
     if (thrown instanceof AccessError || (thrown instanceof KafkaError && beginsFrame(received))) throw thrown;

@@ -3,9 +3,9 @@ import { expect, it } from 'vitest';
 import { requireBroker } from './first-contact.ts';
 
 /** Something that listens on a free port, and does one thing to each connection. */
-async function serve(answer: (socket: Socket) => void): Promise<{ readonly address: string } & AsyncDisposable> {
+async function serve(respond: (socket: Socket) => void): Promise<{ readonly address: string } & AsyncDisposable> {
   const server: Server = createServer((socket) => {
-    socket.on('error', () => {}).once('data', () => answer(socket));
+    socket.on('error', () => {}).once('data', () => respond(socket));
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const { port } = server.address() as { port: number };
@@ -40,8 +40,8 @@ it.each([
   ['SBTP\u0002\u0000\u0000', 'is for other brokers (peer.listen; clients connect to kafka.listen)'],
   ['220 mail.example ESMTP\r\n', 'does not speak the Kafka protocol'],
   ['', 'closed the connection without a response (it may expect TLS, or be another kind of server)'],
-])('names what answers %j', async (answer, found) => {
-  await using server = await serve((socket) => socket.end(Buffer.from(answer, 'latin1')));
+])('names what answers %j', async (response, found) => {
+  await using server = await serve((socket) => socket.end(Buffer.from(response, 'latin1')));
   expect(await contact(server.address)).toBe(
     `cannot do it: no Kafka broker responds: ${server.address} ${found}; start one with "streambus dev", or name another with --bootstrap`,
   );
@@ -66,11 +66,11 @@ it.each([
     '\u0015\u0003\u0001\u0000\u0002\u0002\u0046',
   ],
   ['that requires a login', 'requires authentication: name a user with --user NAME', apiVersions],
-])('does not advise to start a broker beside one %s', async (_case, found, answer) => {
+])('does not advise to start a broker beside one %s', async (_case, found, response) => {
   await using server = await serve((socket) => {
-    socket.write(answer as Buffer, 'latin1');
+    socket.write(response as Buffer, 'latin1');
     socket.once('data', () => socket.end());
-    if (answer !== apiVersions) socket.end();
+    if (response !== apiVersions) socket.end();
   });
   expect(await contact(server.address)).toBe(`cannot do it: ${server.address} ${found}`);
 });

@@ -46,8 +46,8 @@ export async function contactBroker(connection: ClientConnection, what: string):
     const failures: readonly unknown[] = thrown instanceof AggregateError ? thrown.errors : [thrown];
     const found = failures.map((failure) => toError(failure).message).join('; ');
     // These brokers responded, and any other broker would return the same error.
-    const isAnswered = failures.every((failure) => failure instanceof AccessError);
-    const message = isAnswered ? `${what}: ${found}` : `${what}: no Kafka broker responds: ${found}; ${otherBroker}`;
+    const hasResponse = failures.every((failure) => failure instanceof AccessError);
+    const message = hasResponse ? `${what}: ${found}` : `${what}: no Kafka broker responds: ${found}; ${otherBroker}`;
     throw new CliError('CLI_FAILED', message, { cause: thrown });
   }
 }

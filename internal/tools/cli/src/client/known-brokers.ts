@@ -9,7 +9,7 @@ import type { CommandTransport } from './transport.ts';
 type KnownBrokers = ResponseOf<typeof describeKnownBrokers>;
 
 /** Longer than an election. */
-const patienceMs = 15_000;
+const timeoutMs = 15_000;
 const retryAfterMs = 300;
 
 /**
@@ -18,7 +18,7 @@ const retryAfterMs = 300;
  * @returns undefined if there is a controller, or the broker is too old to report it
  */
 export async function findWithoutController(transport: CommandTransport): Promise<KnownBrokers | undefined> {
-  for (const endMs = nodeClock.monotonicMs() + patienceMs; ; await delay(nodeClock, retryAfterMs)) {
+  for (const endMs = nodeClock.monotonicMs() + timeoutMs; ; await delay(nodeClock, retryAfterMs)) {
     const known = await transport.call('any', describeKnownBrokers, {}).catch((thrown: unknown) => {
       if (thrown instanceof CliError) return undefined;
       throw thrown;

@@ -23,7 +23,7 @@ const versions = { handshake: 1, authenticate: 0 } as const;
  *
  * @throws AccessError if the broker refuses it; other errors if the connection fails
  */
-export async function logIn(
+export async function authenticate(
   client: ProtocolClient,
   address: string,
   credentials: SaslCredentials,

@@ -3,7 +3,7 @@ import { fallbackTo, reportIfProgrammingError } from '@streambus/runtime';
 import { atBootstrap, type CommandTransport } from './transport.ts';
 
 /** How a broker authenticates the clients of its listeners. */
-interface Logins {
+interface AuthenticationMethods {
   readonly byPassword: boolean;
   /** Whether the user is the whole subject of a certificate, such as `CN=billing`. */
   readonly bySubject: boolean;
@@ -13,8 +13,8 @@ const keys = ['listeners', 'listener.security.protocol.map', 'ssl.client.auth', 
 
 /** Says why a new user cannot use Kafka clients; undefined if it can, or the caller may not know. */
 export async function noteOnNewUser(transport: CommandTransport, user: string): Promise<string | undefined> {
-  const logins = await readLogins(transport);
-  if (logins === undefined || logins.byPassword) return undefined;
+  const methods = await readAuthenticationMethods(transport);
+  if (methods === undefined || methods.byPassword) return undefined;
   return `no listener for Kafka clients accepts passwords, so ${user} can log in at the console and the admin listener only; a listener with SASL_SSL accepts them`;
 }
 
@@ -22,18 +22,18 @@ export async function noteOnNewUser(transport: CommandTransport, user: string): 
 export async function noteOnRules(transport: CommandTransport, principal: string): Promise<string | undefined> {
   const user = principal.replace(/^User:/, '');
   if (user === '*' || user === 'ANONYMOUS' || user.includes('=')) return undefined;
-  if ((await readLogins(transport))?.bySubject !== true) return undefined;
+  if ((await readAuthenticationMethods(transport))?.bySubject !== true) return undefined;
   const hasPassword = await listUsers(transport, [user]).then((users) => users.length > 0, fallbackTo(true));
   if (hasPassword) return undefined;
   return `${user} has no password, and the principal of a client certificate is its whole subject: ACLs for the certificate ${user} need the name "CN=${user}"`;
 }
 
-async function readLogins(transport: CommandTransport): Promise<Logins | undefined> {
+async function readAuthenticationMethods(transport: CommandTransport): Promise<AuthenticationMethods | undefined> {
   try {
     const ids = Array.from((await readMetadata(transport, [])).brokers.keys(), String);
     // A broker describes only itself, and the id of the bootstrap broker is not known.
     const [configs] = (await describeConfigs(atBootstrap(transport), 'broker', ids, { keys })).values.values();
-    return configs && loginsOf(new Map(configs.map(({ name, value }) => [name, value ?? ''])));
+    return configs && authenticationMethodsOf(new Map(configs.map(({ name, value }) => [name, value ?? ''])));
   } catch (thrown) {
     reportIfProgrammingError(thrown);
     // The change has been made, so a failure only omits the note.
@@ -41,7 +41,7 @@ async function readLogins(transport: CommandTransport): Promise<Logins | undefin
   }
 }
 
-function loginsOf(settings: ReadonlyMap<string, string>): Logins {
+function authenticationMethodsOf(settings: ReadonlyMap<string, string>): AuthenticationMethods {
   const textOf = (key: string): string => settings.get(key) ?? '';
   const mapped = new Map(
     textOf('listener.security.protocol.map')

@@ -1,13 +1,13 @@
-import { createAuthority } from '@streambus/certificates';
+import { createCa } from '@streambus/certificates';
 import { expect, it } from 'vitest';
-import { describeMissingRight, userOf } from './missing-right.ts';
+import { describeMissingPermission, userOf } from './missing-right.ts';
 
 it('names user, right and resource, and the command that grants it', () => {
-  const right = { operation: 'write', type: 'topic', name: 'orders' } as const;
-  expect(describeMissingRight('TOPIC_AUTHORIZATION_FAILED', 'bob', right)).toBe(
+  const permission = { operation: 'write', type: 'topic', name: 'orders' } as const;
+  expect(describeMissingPermission('TOPIC_AUTHORIZATION_FAILED', 'bob', permission)).toBe(
     'TOPIC_AUTHORIZATION_FAILED: user bob has no "write" permission on topic orders; "streambus acls add bob --allow write --topic orders" grants it',
   );
-  const ofCluster = describeMissingRight('CLUSTER_AUTHORIZATION_FAILED', "O'Hara & co", {
+  const ofCluster = describeMissingPermission('CLUSTER_AUTHORIZATION_FAILED', "O'Hara & co", {
     operation: 'alter',
     type: 'cluster',
   });
@@ -17,7 +17,7 @@ it('names user, right and resource, and the command that grants it', () => {
 });
 
 it('knows the user of a login, of a certificate, and of neither', () => {
-  const { certificate } = createAuthority({
+  const { certificate } = createCa({
     name: 'billing',
     validity: { notBefore: new Date(0), notAfter: new Date(1) },
   });
@@ -28,6 +28,8 @@ it('knows the user of a login, of a certificate, and of neither', () => {
 });
 
 it('says that the topic of delayed records also needs a permission on the cluster', () => {
-  const right = { operation: 'read', type: 'topic', name: '__streambus_delays' } as const;
-  expect(describeMissingRight('TOPIC_AUTHORIZATION_FAILED', 'bob', right)).toContain('ClusterAction on the cluster');
+  const permission = { operation: 'read', type: 'topic', name: '__streambus_delays' } as const;
+  expect(describeMissingPermission('TOPIC_AUTHORIZATION_FAILED', 'bob', permission)).toContain(
+    'ClusterAction on the cluster',
+  );
 });

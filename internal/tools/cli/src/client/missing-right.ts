@@ -5,7 +5,7 @@ import type { Operation, ResourceType } from '@streambus/security';
 import type { ClientConnection } from './connection.ts';
 
 /** A permission that a request needs. */
-export interface NeededRight {
+export interface RequiredPermission {
   readonly operation: Operation;
   readonly type: ResourceType;
   /** Undefined for the cluster. */
@@ -40,10 +40,10 @@ export function userOf({ security = {} }: Pick<ClientConnection, 'security'>): s
  * `TOPIC_AUTHORIZATION_FAILED: user billing has no "read" permission on topic orders; "streambus acls add …" grants
  * it`.
  */
-export function describeMissingRight(
+export function describeMissingPermission(
   error: string,
   user: string | undefined,
-  { operation, type, name }: NeededRight,
+  { operation, type, name }: RequiredPermission,
 ): string {
   const isChange = operation === 'create' || operation === 'delete' || operation === 'alter';
   if (isChange && type === 'topic' && name !== undefined && isInternalTopic(name))

@@ -24,7 +24,7 @@ const maxAheadBytes = 16 * 1024 * 1024;
 /** Records are written together up to this size. */
 const maxTakenBytes = 1024 * 1024;
 /** Longer than an election takes after a crash. */
-const patienceMs = 30_000;
+const timeoutMs = 30_000;
 const lookEveryMs = 1000;
 
 /** Reads partitions without a consumer group, so that nothing is stored in the cluster. */
@@ -99,7 +99,7 @@ function createWatch(clock: Clock, topic: string): (partitions: Iterable<Partiti
   return (partitions) => {
     const failing = [...partitions].find(({ failures }) => failures > 0);
     if (failing === undefined) succeededMs = clock.monotonicMs();
-    else if (clock.monotonicMs() - succeededMs > patienceMs)
+    else if (clock.monotonicMs() - succeededMs > timeoutMs)
       throw (
         failing.lastError ?? new Error(`${topic}-${failing.partition} has no leader; see "streambus cluster status"`)
       );

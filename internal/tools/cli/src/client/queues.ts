@@ -6,7 +6,7 @@ import { didYouMean } from '@streambus/settings';
 import type { CliContext } from '../base/context.ts';
 import { CliError } from '../base/errors.ts';
 import { type ConnectionOptions, readConnection } from './connection.ts';
-import { describeMissingRight } from './missing-right.ts';
+import { describeMissingPermission } from './missing-right.ts';
 import { createTransport } from './transport.ts';
 
 /** A command on one queue. */
@@ -35,7 +35,11 @@ export async function withQueue<Result>(
     if (kafkaError === 'TOPIC_AUTHORIZATION_FAILED') {
       // Every command looks the queue up, and only AlterConfigs does not imply Describe.
       const missing = operation === 'alterConfigs' && (await lacksDescribe(transport, queue)) ? 'describe' : operation;
-      reason = describeMissingRight(kafkaError, transport.user, { operation: missing, type: 'topic', name: queue });
+      reason = describeMissingPermission(kafkaError, transport.user, {
+        operation: missing,
+        type: 'topic',
+        name: queue,
+      });
     } else if (kafkaError === 'UNKNOWN_TOPIC_OR_PARTITION')
       reason = `there is no queue ${queue}${didYouMean(queue, await listQueues(transport).catch(fallbackTo([])))}`;
     else if (cause.outcome === 'unknown' && (operation === 'write' || operation === 'delete'))

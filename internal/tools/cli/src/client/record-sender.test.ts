@@ -63,9 +63,9 @@ it('sends what stands before a partition that does not exist', async () => {
 });
 
 it('reads no further than the cluster takes records', async () => {
-  let answer = (): void => {};
+  let respond = (): void => {};
   const producer = {
-    send: () => new Promise<never>((_, reject) => (answer = () => reject(new Error('late')))),
+    send: () => new Promise<never>((_, reject) => (respond = () => reject(new Error('late')))),
   };
   const sender = createRecordSender(
     producer,
@@ -79,7 +79,7 @@ it('reads no further than the cluster takes records', async () => {
   });
   await new Promise((resolve) => setImmediate(resolve));
   expect(isAdded).toBe(false);
-  answer();
+  respond();
   await adding;
   await expect(sender.finish()).rejects.toThrow('late');
 });

@@ -1,7 +1,7 @@
 import { ClientError, kafkaErrorOf } from '@streambus/client/admin';
 import { CliError } from '../base/errors.ts';
 import { describeError } from './client-error.ts';
-import { describeMissingRight, type NeededRight } from './missing-right.ts';
+import { describeMissingPermission, type RequiredPermission } from './missing-right.ts';
 
 /** The broker's own message, or else the name of its error. */
 export function brokerMessage(error: Error): string {
@@ -19,7 +19,7 @@ export function failAs(what: string): (thrown: unknown) => never {
 /** The user of a request, and the permission that it needs. */
 export interface Access {
   readonly user: string | undefined;
-  readonly right: NeededRight;
+  readonly right: RequiredPermission;
 }
 
 /** Describes why an item of an operation failed: the name of the broker's error with advice, or the network error. */
@@ -31,7 +31,7 @@ export function describeFailure(error: Error, access?: Access): string {
     return causes.map(({ message }: Error) => message).join('; ');
   }
   if (access !== undefined && name.endsWith('_AUTHORIZATION_FAILED'))
-    return describeMissingRight(name, access.user, access.right);
+    return describeMissingPermission(name, access.user, access.right);
   return describeError(name, error instanceof ClientError ? error.kafkaMessage : undefined);
 }
 
@@ -45,8 +45,11 @@ export function throwFirst(
   errors: ReadonlyMap<string, Error>,
   what: string,
   user: string | undefined,
-  right: Omit<NeededRight, 'name'>,
+  permission: Omit<RequiredPermission, 'name'>,
 ): void {
   for (const [name, error] of errors)
-    throw new CliError('CLI_FAILED', `${what} ${name}: ${describeFailure(error, { user, right: { ...right, name } })}`);
+    throw new CliError(
+      'CLI_FAILED',
+      `${what} ${name}: ${describeFailure(error, { user, right: { ...permission, name } })}`,
+    );
 }

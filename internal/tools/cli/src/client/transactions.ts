@@ -148,9 +148,9 @@ export async function findTransactions(cluster: ClusterBrokers): Promise<FoundTr
   const responses = await Promise.allSettled(
     Array.from(cluster.metadata.brokers.keys(), (brokerId) => listCoordinated(cluster, brokerId)),
   );
-  const coordinated = responses.flatMap((answer) => (answer.status === 'fulfilled' ? answer.value : []));
-  const failures = responses.flatMap((answer) =>
-    answer.status === 'rejected' ? [describeFailure(toError(answer.reason))] : [],
+  const coordinated = responses.flatMap((response) => (response.status === 'fulfilled' ? response.value : []));
+  const failures = responses.flatMap((response) =>
+    response.status === 'rejected' ? [describeFailure(toError(response.reason))] : [],
   );
   const suspects = found.filter((open) => !coordinated.some((transaction) => contains(transaction, open)));
   if (suspects.length > 0 && failures.length === 0) failures.push(...(await findMissingPermissions(cluster)));

@@ -9,7 +9,7 @@ import { describeError } from './client-error.ts';
 import type { ClientConnection } from './connection.ts';
 import { Endpoint } from './endpoint.ts';
 import { exchange } from './exchange.ts';
-import { describeMissingRight, type NeededRight, userOf } from './missing-right.ts';
+import { describeMissingPermission, type RequiredPermission, userOf } from './missing-right.ts';
 
 /** The transport of a command. It throws a `CliError` if there is no response, or if a whole request is refused. */
 export interface CommandTransport extends AdminTransport {
@@ -106,7 +106,10 @@ export function refuseError(what: string, user: string | undefined, api: Api, re
   if (errorCode === 0) return;
   const name = errorNameOf(errorCode);
   if (name === 'CLUSTER_AUTHORIZATION_FAILED')
-    throw new CliError('CLI_FAILED', `${what}: ${describeMissingRight(name, user, clusterRight(api, request))}`);
+    throw new CliError(
+      'CLI_FAILED',
+      `${what}: ${describeMissingPermission(name, user, clusterPermission(api, request))}`,
+    );
   // Apache Kafka's message for a denied request is a dump of Java objects.
   const reason = name.endsWith('_AUTHORIZATION_FAILED') ? describeError(name) : (errorMessage ?? name);
   throw new CliError('CLI_FAILED', `${what}: ${reason}`);
@@ -132,7 +135,7 @@ const describingConfigs: ReadonlySet<string> = new Set(['DescribeClientQuotas', 
 const alteringConfigs: ReadonlySet<string> = new Set(['AlterClientQuotas', 'IncrementalAlterConfigs']);
 
 /** The permission that was missing when a request is refused as a whole. */
-function clusterRight({ name }: Api, request: object): NeededRight {
+function clusterPermission({ name }: Api, request: object): RequiredPermission {
   const actions: readonly unknown[] = name === manageMirrors.name ? [mirrorActions.indexOf('list')] : ['describe'];
   const isDescribing = describing.has(name) || ('action' in request && actions.includes(request.action));
   if (describingConfigs.has(name)) return { operation: 'describeConfigs', type: 'cluster' };

@@ -5,7 +5,7 @@ import { didYouMean } from '@streambus/settings';
 import { CliError } from '../base/errors.ts';
 import { isBrokerError, isOfMissingBroker, isUnknownTopic, silentLeader, toCliError } from './client-error.ts';
 import type { ClientConnection } from './connection.ts';
-import { describeMissingRight, type NeededRight, userOf } from './missing-right.ts';
+import { describeMissingPermission, type RequiredPermission, userOf } from './missing-right.ts';
 import { createTransport, findMissingController } from './transport.ts';
 
 /** Returns the number of partitions of each topic. @throws CliError for the first one that does not exist */
@@ -57,15 +57,15 @@ export function describeUnknownPartition(
 function describeDenial(
   thrown: unknown,
   connection: ClientConnection,
-  permissions: readonly NeededRight[],
+  permissions: readonly RequiredPermission[],
 ): string | undefined {
   const denials = permissions.map((right) => ({ right, error: `${right.type.toUpperCase()}_AUTHORIZATION_FAILED` }));
   const found = denials.find(({ error }) => isBrokerError(thrown, error));
-  if (found !== undefined) return describeMissingRight(found.error, userOf(connection), found.right);
+  if (found !== undefined) return describeMissingPermission(found.error, userOf(connection), found.right);
   // An idempotent producer gets a cluster authorization error even if it only lacks Write on a topic.
   const [first] = denials;
   const isOfProducer = first?.right.operation === 'write' && isBrokerError(thrown, 'CLUSTER_AUTHORIZATION_FAILED');
-  return isOfProducer ? describeMissingRight(first.error, userOf(connection), first.right) : undefined;
+  return isOfProducer ? describeMissingPermission(first.error, userOf(connection), first.right) : undefined;
 }
 
 /**
@@ -78,7 +78,7 @@ export async function explain(
   what: string,
   connection: ClientConnection,
   topics: readonly string[],
-  permissions: readonly NeededRight[] = [],
+  permissions: readonly RequiredPermission[] = [],
 ): Promise<CliError> {
   if (thrown instanceof CliError) return thrown;
   const denied = describeDenial(thrown, connection, permissions);

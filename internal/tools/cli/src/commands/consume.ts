@@ -12,7 +12,7 @@ import {
 } from '../client/connection.ts';
 import { requireBroker } from '../client/first-contact.ts';
 import { createGroupSource } from '../client/group-source.ts';
-import type { NeededRight } from '../client/missing-right.ts';
+import type { RequiredPermission } from '../client/missing-right.ts';
 import { findTopic, openCluster } from '../client/open-cluster.ts';
 import type { StartDependencies } from '../client/partition-offsets.ts';
 import { createPartitionSource } from '../client/partition-source.ts';
@@ -147,7 +147,7 @@ async function consume(topic: string, options: ConsumeOptions, context: CliConte
   } catch (thrown) {
     // Errors are expected while the connection is being closed on request.
     if (stop.signal.aborted) return;
-    const permissions: readonly NeededRight[] = [
+    const permissions: readonly RequiredPermission[] = [
       { operation: 'read', type: 'topic', name: topic },
       { operation: 'read', type: 'group', name: options.group ?? connection.clientId },
     ];

@@ -3,10 +3,10 @@ import { expect, it } from 'vitest';
 import type { CliContext } from '../base/context.ts';
 import { confirmOnTerminal } from './confirm.ts';
 
-const ask = async (answer: string | undefined, options = {}): Promise<string> => {
-  const stdin = Object.assign(new PassThrough(), { isTTY: answer !== undefined });
+const ask = async (response: string | undefined, options = {}): Promise<string> => {
+  const stdin = Object.assign(new PassThrough(), { isTTY: response !== undefined });
   const stderr = new PassThrough();
-  stdin.end(`${answer}\n`);
+  stdin.end(`${response}\n`);
   const context = { stdin, stderr } as unknown as CliContext;
   await confirmOnTerminal(context, options, ['orders', 'a\nb'], (what) => `Delete ${what}?`);
   return String(stderr.read() ?? '');

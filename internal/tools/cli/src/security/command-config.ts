@@ -8,7 +8,7 @@ import type { ClientSecurity } from './client-security.ts';
 import { parseJaas } from './jaas.ts';
 import { decodeProperties } from './java-properties.ts';
 import { readToken } from './oauth-token.ts';
-import { readOwnCertificate, readTrustedAuthorities, storeProperties } from './stores.ts';
+import { readOwnCertificate, readTrustedCas, storeProperties } from './stores.ts';
 
 /** The properties of Kafka's clients that have an effect here. All others are ignored, as Kafka's tools do. */
 const used = [
@@ -76,7 +76,7 @@ export async function readCommandConfig(
   try {
     return {
       bootstrap: get('bootstrap.servers'),
-      ...(protocol.startsWith('SASL') ? await readLogin(context, get) : {}),
+      ...(protocol.startsWith('SASL') ? await readCredentials(context, get) : {}),
       tls: protocol.endsWith('SSL') ? await readTls(context, get, properties) : undefined,
     };
   } catch (thrown) {
@@ -92,14 +92,14 @@ async function readTls(
   // Only an empty value switches the check of the host name off.
   const isChecked = properties.get('ssl.endpoint.identification.algorithm')?.trim() !== '';
   return {
-    ...(await readTrustedAuthorities(context, get)),
+    ...(await readTrustedCas(context, get)),
     ...(await readOwnCertificate(context, get)),
     ...(isChecked ? {} : { checkServerIdentity: () => undefined }),
   };
 }
 
 /** @throws Error whose message does not contain the value of `sasl.jaas.config` */
-async function readLogin(
+async function readCredentials(
   context: Pick<CliContext, 'disk'>,
   get: GetProperty,
 ): Promise<{ readonly credentials: SaslCredentials; readonly mechanism: SaslMechanism }> {

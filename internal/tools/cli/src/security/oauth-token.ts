@@ -40,8 +40,8 @@ async function postForToken(url: URL, request: RequestInit): Promise<string> {
   try {
     const response = await fetch(url, { ...request, signal: controller.signal });
     if (!response.ok) throw new Error(`it responded with status ${response.status}`);
-    const answer: unknown = await response.json();
-    const token = typeof answer === 'object' && answer !== null && 'access_token' in answer && answer.access_token;
+    const result: unknown = await response.json();
+    const token = typeof result === 'object' && result !== null && 'access_token' in result && result.access_token;
     if (typeof token !== 'string' || token === '') throw new Error('its response has no access_token');
     return token;
   } catch (thrown) {

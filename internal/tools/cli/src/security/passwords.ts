@@ -28,14 +28,14 @@ export async function promptForPassword(
   const { stdin, stderr } = context;
   const silent = new Writable({ write: (_chunk, _encoding, done) => done() });
   const terminal = createInterface({ input: stdin, output: silent, terminal: true, historySize: 0 });
-  const givenUp = new Promise<undefined>((resolve) => {
+  const cancelled = new Promise<undefined>((resolve) => {
     for (const event of ['SIGINT', 'close'] as const) terminal.once(event, () => resolve(undefined));
   });
   try {
     const answer = terminal.question('');
     // Prompt only now: earlier, the terminal would echo what the user types.
     stderr.write(`${question}: `);
-    const password = await Promise.race([answer, givenUp]);
+    const password = await Promise.race([answer, cancelled]);
     if (password === undefined) throw new CliError('CLI_FAILED', 'no password was entered');
     return checkPassword(password, 'the password');
   } finally {

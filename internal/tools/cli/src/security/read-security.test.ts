@@ -2,13 +2,13 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { PassThrough } from 'node:stream';
 import { text } from 'node:stream/consumers';
-import { createAuthority } from '@streambus/certificates';
+import { createCa } from '@streambus/certificates';
 import { createMemoryDisk } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import { readSecurity, type SecurityOptions } from './read-security.ts';
 
 const validity = { notBefore: new Date(0), notAfter: new Date('2100-01-01T00:00:00Z') };
-const pem = createAuthority({ name: 'cluster', validity }).certificate;
+const pem = createCa({ name: 'cluster', validity }).certificate;
 
 /** Reads the options beside these files; `stdin` is no terminal. */
 async function read(

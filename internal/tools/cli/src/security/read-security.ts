@@ -4,7 +4,7 @@ import { CliError } from '../base/errors.ts';
 import type { ClientSecurity } from './client-security.ts';
 import { type CommandConfig, readCommandConfig } from './command-config.ts';
 import { promptForPassword, readPasswordFile } from './passwords.ts';
-import { readAuthorities } from './stores.ts';
+import { readCaCertificates } from './stores.ts';
 
 /** The options for TLS and authentication. */
 export interface SecurityOptions {
@@ -47,7 +47,7 @@ export async function readSecurity(options: SecurityOptions, context: SecurityCo
 async function readTls(context: SecurityContext, path: string): Promise<ClientSecurity['tls']> {
   if (path === 'system') return {};
   try {
-    return { ca: await readAuthorities(context, '--tls-ca', path) };
+    return { ca: await readCaCertificates(context, '--tls-ca', path) };
   } catch (thrown) {
     throw new CliError('CLI_USAGE', `${toError(thrown).message}, or "system"`);
   }

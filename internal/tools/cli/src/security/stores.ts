@@ -23,7 +23,7 @@ export const storeProperties = [
 type GetProperty = (key: (typeof storeProperties)[number]) => string | undefined;
 
 /** The trusted CA certificates of `ssl.truststore.…`. @throws CredentialsError that names the property */
-export async function readTrustedAuthorities(files: Files, get: GetProperty): Promise<ClientTlsOptions> {
+export async function readTrustedCas(files: Files, get: GetProperty): Promise<ClientTlsOptions> {
   const certificates = get('ssl.truststore.certificates');
   const source = sourceOf('truststore', get, certificates, 'ssl.truststore.certificates');
   return source === undefined ? {} : { ca: await loadTrustStore(source, readFrom(files)) };
@@ -40,7 +40,7 @@ export async function readOwnCertificate(files: Files, get: GetProperty): Promis
 }
 
 /** Trusted CA certificates in a file of any format. @throws CredentialsError that names the option */
-export function readAuthorities(files: Files, option: string, path: string): Promise<string> {
+export function readCaCertificates(files: Files, option: string, path: string): Promise<string> {
   return loadTrustStore({ from: { path }, settings: { from: option } }, readFrom(files));
 }
 

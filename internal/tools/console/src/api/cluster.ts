@@ -18,7 +18,7 @@ import {
   snippetQuery,
 } from '../schemas/cluster.ts';
 import { settingChanges, settingList } from '../schemas/settings.ts';
-import { loginMechanisms, type SnippetTarget, snippets } from '../snippets/index.ts';
+import { type SnippetTarget, saslMechanisms, snippets } from '../snippets/index.ts';
 
 export const clusterRoutes = {
   describe: defineRoute({
@@ -155,7 +155,7 @@ function targetOf(
   user: string,
 ): SnippetTarget {
   const hasLogin = protocol.startsWith('SASL_');
-  const mechanism = loginMechanisms.find((each) => mechanisms.includes(each));
+  const mechanism = saslMechanisms.find((each) => mechanisms.includes(each));
   if (hasLogin && mechanism === undefined) {
     const message = `listener ${name} only supports ${mechanisms.join(', ')}; "Clients" in the manual has programs for them`;
     throw new ConsoleError(400, 'UNSUPPORTED_SASL_MECHANISM', message);

@@ -11,7 +11,7 @@ import type { ClusterClient } from '../cluster/cluster-client.ts';
 import { ConsoleError, failAs } from '../http/console-error.ts';
 import type { ConsoleApp } from '../http/environment.ts';
 import { defineRoute, serve } from '../http/route.ts';
-import { hasClusterRight } from '../operations/cluster-permissions.ts';
+import { hasClusterPermission } from '../operations/cluster-permissions.ts';
 import { readLags } from '../operations/figures.ts';
 import { findGroup, readPartitions } from '../operations/groups.ts';
 import { applyReset, planGroupReset } from '../operations/reset-offsets.ts';
@@ -137,7 +137,7 @@ function addList(app: ConsoleApp): void {
       total: matching.length,
       next,
       unavailable: [...errors.keys()].sort((one, other) => one - other),
-      isRestricted: matching.length === 0 && !(await hasClusterRight(cluster, 'describe')),
+      isRestricted: matching.length === 0 && !(await hasClusterPermission(cluster, 'describe')),
     };
   });
 }

@@ -1,6 +1,6 @@
 import type { ConsoleApp } from '../http/environment.ts';
 import { defineRoute, serve } from '../http/route.ts';
-import { hasClusterRight } from '../operations/cluster-permissions.ts';
+import { hasClusterPermission } from '../operations/cluster-permissions.ts';
 import { registryOf } from '../registry/request-registry.ts';
 import { compareVersions, describeSubject, describeVersion, listSubjects } from '../registry/subjects.ts';
 import {
@@ -43,7 +43,7 @@ export const subjectRoutes = {
 
 export function addSubjectRoutes(app: ConsoleApp): void {
   serve(app, subjectRoutes.list, ({ context, query }) =>
-    listSubjects(registryOf(context), query, () => hasClusterRight(context.var.cluster, 'describe')),
+    listSubjects(registryOf(context), query, () => hasClusterPermission(context.var.cluster, 'describe')),
   );
   serve(app, subjectRoutes.describe, ({ context, name }) => describeSubject(registryOf(context), name('subject')));
   serve(app, subjectRoutes.version, ({ context, name }) =>

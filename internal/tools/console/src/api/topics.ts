@@ -16,7 +16,7 @@ import { type ClusterClient, withTimeout } from '../cluster/cluster-client.ts';
 import { ConsoleError, failAs, requireAll } from '../http/console-error.ts';
 import type { ConsoleApp } from '../http/environment.ts';
 import { defineRoute, serve } from '../http/route.ts';
-import { hasClusterRight } from '../operations/cluster-permissions.ts';
+import { hasClusterPermission } from '../operations/cluster-permissions.ts';
 import { readFigure, readFigures } from '../operations/figures.ts';
 import { findOffsets, findSizes, findTopic } from '../operations/partitions.ts';
 import { changeSettings, readSettings } from '../operations/settings.ts';
@@ -116,7 +116,7 @@ export function addTopicRoutes(app: ConsoleApp, clock: Pick<Clock, 'wallTimeMs'>
   serve(app, topicRoutes.list, async ({ context, query }) => {
     const { cluster } = context.var;
     const { topics, total, isLast } = await find(cluster, query);
-    const isRestricted = total === 0 && !(await hasClusterRight(cluster, 'create'));
+    const isRestricted = total === 0 && !(await hasClusterPermission(cluster, 'create'));
     return { topics, total, next: isLast ? null : (topics.at(-1)?.name ?? null), isRestricted };
   });
   serve(app, topicRoutes.listFigures, async ({ context, query }) => {

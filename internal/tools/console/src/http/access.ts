@@ -42,7 +42,7 @@ export interface ConsoleAccess {
   /** Which requests need a login. All other requests run as `User:ANONYMOUS`. */
   readonly login: RequiredLogin;
   /** Whether requests are authorized, so that users can have different permissions. */
-  readonly hasRights: boolean;
+  readonly checksPermissions: boolean;
   /** Returns another value when the password of a user has changed, and undefined when the user was removed. Sessions end then. */
   versionOf(principal: Principal): unknown;
   /** Returns what a local proxy reports about a request; undefined if the client connected directly. */
@@ -116,11 +116,11 @@ async function identify(context: ConsoleContext, access: ConsoleAccess, sessions
 
 function describeSession(
   identity: ConsoleIdentity,
-  { login: required, hasRights }: ConsoleAccess,
+  { login: required, checksPermissions }: ConsoleAccess,
   principal: Principal | undefined,
 ): Session {
   const isAnonymous = principal !== undefined && formatPrincipal(principal) === formatPrincipal(anonymous);
-  const shown = { hasLogin: hasRights || !isAnonymous, isOpenAtLocalhost: required !== 'required' };
+  const shown = { hasLogin: checksPermissions || !isAnonymous, isOpenAtLocalhost: required !== 'required' };
   if (principal === undefined) return { ...shown, broker: null, user: null };
   return { ...shown, broker: identity, user: formatPrincipal(principal) };
 }

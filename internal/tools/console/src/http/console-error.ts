@@ -20,16 +20,16 @@ export class ConsoleError extends Error {
 /** A user lacks a permission. The message names the user. */
 export class AccessDenied extends ConsoleError {
   readonly #subject: string;
-  readonly #right: string;
+  readonly #permission: string;
 
-  constructor(code: string, subject: string, right: string) {
-    super(403, code, `${subject}: the user lacks the permission ${right}`);
+  constructor(code: string, subject: string, permission: string) {
+    super(403, code, `${subject}: the user lacks the permission ${permission}`);
     this.#subject = subject;
-    this.#right = right;
+    this.#permission = permission;
   }
 
   describeFor(user: string): string {
-    return `${this.#subject}: ${user} lacks the permission ${this.#right}`;
+    return `${this.#subject}: ${user} lacks the permission ${this.#permission}`;
   }
 }
 
@@ -52,27 +52,27 @@ const statusByName: Readonly<Record<string, ErrorStatus>> = {
  * Throws the error that a broker returned.
  *
  * @param subject - the resource that the message names
- * @param right - the required permission, such as `Read`
+ * @param permission - the required permission, such as `Read`
  */
-export function requireSuccess(errorCode: number, subject: string, right: string, message?: string | null): void {
+export function requireSuccess(errorCode: number, subject: string, permission: string, message?: string | null): void {
   if (errorCode === 0) return;
   const { name, message: meaning } = errorByCode(errorCode) ?? { name: `ERROR_${errorCode}`, message: undefined };
-  if (name.endsWith('_AUTHORIZATION_FAILED')) throw new AccessDenied(name, subject, right);
+  if (name.endsWith('_AUTHORIZATION_FAILED')) throw new AccessDenied(name, subject, permission);
   throw new ConsoleError(statusByName[name] ?? 400, name, `${subject}: ${message ?? meaning ?? name}`);
 }
 
 /** A handler for `.catch()` that converts the error of an admin operation like {@link requireSuccess}. */
-export function failAs(subject: string, right: string): (thrown: unknown) => never {
+export function failAs(subject: string, permission: string): (thrown: unknown) => never {
   return (thrown) => {
     if (thrown instanceof ClientError && thrown.kafkaError !== undefined)
-      requireSuccess(errorCodes[thrown.kafkaError], subject, right, thrown.kafkaMessage);
+      requireSuccess(errorCodes[thrown.kafkaError], subject, permission, thrown.kafkaMessage);
     throw thrown;
   };
 }
 
 /** Throws for the first item that failed. @param kind - precedes the item's name in the message, such as `topic` */
-export function requireAll(errors: Errors<string>, kind: string, right: string): void {
-  for (const [name, error] of errors) failAs(`${kind} ${name}`, right)(error);
+export function requireAll(errors: Errors<string>, kind: string, permission: string): void {
+  for (const [name, error] of errors) failAs(`${kind} ${name}`, permission)(error);
 }
 
 /** Converts an error of an admin operation whose own message is fit to show. */

@@ -11,8 +11,8 @@ import type { ConsoleContext } from './environment.ts';
 export function respondWithError(context: ConsoleContext, thrown: Error, logger: Logger): Response {
   const [status, code, message] = describe(thrown, context.get('client')?.principal);
   // Leaving a page aborts its requests, which makes them fail.
-  const isGivenUp = context.req.raw.signal.aborted;
-  if (status === 500 && !isGivenUp)
+  const isAborted = context.req.raw.signal.aborted;
+  if (status === 500 && !isAborted)
     logger.error({ err: thrown, path: context.req.path }, 'cannot handle a request of the console');
   return context.json({ error: { code, message } } satisfies Failure, status);
 }

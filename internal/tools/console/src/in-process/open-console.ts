@@ -63,7 +63,7 @@ export async function openConsole(dependencies: OpenConsoleDependencies): Promis
       versionOf: ({ name }) => dependencies.credentialsOf(name),
 
       login: login === 'remote' || login === 'none' ? login : 'required',
-      hasRights: hasAuthorizer(config),
+      checksPermissions: hasAuthorizer(config),
       isSecure: config.adminTls,
       forwarded: config.brokerMachine === undefined ? () => undefined : readForwarded,
     },

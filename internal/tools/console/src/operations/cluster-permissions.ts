@@ -5,9 +5,12 @@ import type { ClusterClient } from '../cluster/cluster-client.ts';
 const operations = { create: 5, describe: 8 } as const;
 
 /** Whether a user has a permission on the cluster. */
-export async function hasClusterRight(cluster: ClusterClient, right: keyof typeof operations): Promise<boolean> {
+export async function hasClusterPermission(
+  cluster: ClusterClient,
+  permission: keyof typeof operations,
+): Promise<boolean> {
   const { clusterAuthorizedOperations: permissions } = await cluster.call('any', apis.describeCluster, {
     includeClusterAuthorizedOperations: true,
   });
-  return ((permissions >> operations[right]) & 1) === 1;
+  return ((permissions >> operations[permission]) & 1) === 1;
 }

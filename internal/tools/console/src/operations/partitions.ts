@@ -13,10 +13,10 @@ import { apis } from '@streambus/kafka';
 import { fallbackTo } from '@streambus/runtime';
 import { requireAll } from '../http/console-error.ts';
 
-/** @param right - the permission that the caller goes on to need @throws ConsoleError */
-export async function findTopic(cluster: AdminTransport, name: string, right: string): Promise<TopicMetadata> {
+/** @param permission - the permission that the caller goes on to need @throws ConsoleError */
+export async function findTopic(cluster: AdminTransport, name: string, permission: string): Promise<TopicMetadata> {
   const { topics: values, errors } = await readMetadata(cluster, [name]);
-  requireAll(errors, 'topic', right);
+  requireAll(errors, 'topic', permission);
   return valueAt({ values, errors }, name);
 }
 

@@ -18,7 +18,7 @@ const types: readonly Setting['type'][] = [
 /** Reads all settings of a resource, defaults included. @throws ConsoleError */
 export async function readSettings(cluster: ClusterClient, resource: Resource): Promise<readonly Setting[]> {
   const configs = await describeConfig(cluster, resource.type, resource.name, { includeDocumentation: true }).catch(
-    failAs(subjectOf(resource), rightOn(resource, 'DescribeConfigs')),
+    failAs(subjectOf(resource), permissionOn(resource, 'DescribeConfigs')),
   );
   return configs
     .map(({ name, value, configSource, configType, readOnly: isReadOnly, documentation }) => ({
@@ -42,13 +42,13 @@ export async function changeSettings(
   await requireKnownResets(cluster, resource.type, resource.name, entries)
     .then(() => alterConfigs(cluster, resource.type, [resource.name], entries))
     .then(throwIfAny)
-    .catch(failAs(subjectOf(resource), rightOn(resource, 'AlterConfigs')));
+    .catch(failAs(subjectOf(resource), permissionOn(resource, 'AlterConfigs')));
 }
 
 function subjectOf({ type, name }: Resource): string {
   return name === '' ? 'the brokers' : `${type} ${name}`;
 }
 
-function rightOn({ type }: Resource, right: string): string {
-  return type === 'broker' ? `${right} on the cluster` : right;
+function permissionOn({ type }: Resource, permission: string): string {
+  return type === 'broker' ? `${permission} on the cluster` : permission;
 }

@@ -14,7 +14,7 @@ import type {
 import type { pageQuery } from '../schemas/topics.ts';
 import { findVersion, refuseMisfit, requestRegistry } from './request-registry.ts';
 
-interface Answer {
+interface Result {
   readonly subject: string;
   readonly version: number;
   readonly id: number;
@@ -43,7 +43,7 @@ export async function listSubjects(
   const subjects: SubjectSummary[] = [];
   for (const name of page) {
     // It may have been deleted, or the user may not read it.
-    const latest = await requestRegistry<Answer>(registry, `${pathOf(name)}/versions/latest`).catch(ignoreMissing);
+    const latest = await requestRegistry<Result>(registry, `${pathOf(name)}/versions/latest`).catch(ignoreMissing);
     if (latest !== undefined)
       subjects.push({ name, type: latest.schemaType ?? 'AVRO', version: latest.version, id: latest.id });
   }
@@ -65,7 +65,7 @@ export async function describeVersion(
   given: string,
 ): Promise<VersionDescription> {
   const { version, schema } = await findVersion(registry, subject, given);
-  const { references = [] } = await requestRegistry<Answer>(registry, `${pathOf(subject)}/versions/${version}`);
+  const { references = [] } = await requestRegistry<Result>(registry, `${pathOf(subject)}/versions/${version}`);
   // For some schemas, no example record is short enough.
   const example = await refuseMisfit(registry.createExample(schema), subject).then(indent, ignoreMissing);
   return { version, id: schema.id, type: schema.type, text: readable(schema), references, example: example ?? null };

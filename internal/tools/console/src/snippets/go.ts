@@ -1,6 +1,6 @@
-import { type LoginMechanism, lines, type Snippet, type SnippetTarget } from './target.ts';
+import { lines, type SaslMechanism, type Snippet, type SnippetTarget } from './target.ts';
 
-const scramMethods: Readonly<Partial<Record<LoginMechanism, string>>> = {
+const scramMethods: Readonly<Partial<Record<SaslMechanism, string>>> = {
   'SCRAM-SHA-512': 'AsSha512Mechanism',
   'SCRAM-SHA-256': 'AsSha256Mechanism',
 };

@@ -9,7 +9,7 @@ import { kafkajs, platformatic, streambus } from './javascript.ts';
 import { kcat, python } from './librdkafka.ts';
 import type { Snippet } from './target.ts';
 
-export { loginMechanisms, type Snippet, type SnippetTarget } from './target.ts';
+export { type Snippet, type SnippetTarget, saslMechanisms } from './target.ts';
 
 /** The clients in the order in which the console shows them. */
 export const snippets: readonly Snippet[] = [streambus, kafkajs, platformatic, python, java, kcat, franzGo];

@@ -1,6 +1,6 @@
 import { lines, type Snippet, type SnippetTarget } from './target.ts';
 
-const authority = "readFileSync('authority.pem', 'utf8')";
+const ca = "readFileSync('authority.pem', 'utf8')";
 const certificate = "readFileSync('client.pem', 'utf8')";
 
 /** Formats a JavaScript string literal with single quotes. */
@@ -9,7 +9,7 @@ function quote(text: string): string {
 }
 
 function tlsOf({ hasCertificate }: SnippetTarget): string {
-  return hasCertificate ? `{ ca: ${authority}, cert: ${certificate}, key: ${certificate} }` : `{ ca: ${authority} }`;
+  return hasCertificate ? `{ ca: ${ca}, cert: ${certificate}, key: ${certificate} }` : `{ ca: ${ca} }`;
 }
 
 function saslOf({ login }: SnippetTarget, mechanism: string): string | undefined {

@@ -7,15 +7,15 @@ export interface SnippetTarget {
   /** Whether the client shows the certificate in `client.pem`, which also has its key. */
   readonly hasCertificate: boolean;
   /** Undefined if the client does not authenticate. The password is in the environment variable `KAFKA_PASSWORD`. */
-  readonly login: { readonly mechanism: LoginMechanism; readonly user: string } | undefined;
+  readonly login: { readonly mechanism: SaslMechanism; readonly user: string } | undefined;
   readonly topic: string;
 }
 
 /** Mechanisms for a user and a password, the best first. */
-export const loginMechanisms = ['SCRAM-SHA-512', 'SCRAM-SHA-256', 'PLAIN'] as const;
+export const saslMechanisms = ['SCRAM-SHA-512', 'SCRAM-SHA-256', 'PLAIN'] as const;
 
-/** One of {@link loginMechanisms}. */
-export type LoginMechanism = (typeof loginMechanisms)[number];
+/** One of {@link saslMechanisms}. */
+export type SaslMechanism = (typeof saslMechanisms)[number];
 
 /** A program that sends a record, reads the topic in a group, and prints what it gets. */
 export interface Snippet {

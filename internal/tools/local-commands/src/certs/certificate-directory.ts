@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import { resolve } from 'node:path';
-import { type CertificateAuthority, type IssuedCertificate, openAuthority } from '@streambus/certificates';
+import { type CertificateAuthority, type IssuedCertificate, openCa } from '@streambus/certificates';
 import { CliError } from '@streambus/cli';
 import {
   type Disk,
@@ -28,21 +28,21 @@ export interface CertificateFile {
 }
 
 export interface StoredCertificate {
-  /** The name of the broker or client, or `authority` for the CA. */
+  /** The name of the broker or client, or `ca` for the CA. */
   readonly name: string;
   readonly certificate: X509Certificate;
 }
 
-const authorityCertificate = 'authority.pem';
-const authorityKey = 'authority.key';
+const caCertificate = 'authority.pem';
+const caKey = 'authority.key';
 const settingsFile = 'broker.json';
 const holderFile = /^(?:broker|client)\.pem$/;
 
 /** The files of a CA. */
-export function authorityFiles({ certificate, privateKey }: CertificateAuthority): readonly CertificateFile[] {
+export function caFiles({ certificate, privateKey }: CertificateAuthority): readonly CertificateFile[] {
   return [
-    { path: authorityCertificate, content: certificate, isSecret: false },
-    { path: authorityKey, content: privateKey, isSecret: true },
+    { path: caCertificate, content: certificate, isSecret: false },
+    { path: caKey, content: privateKey, isSecret: true },
   ];
 }
 
@@ -57,7 +57,7 @@ export function holderFiles(name: string, issued: IssuedCertificate): readonly C
 
 /** The CA certificate that a broker or client trusts. */
 export function trustFile(name: string, { certificate }: Pick<CertificateAuthority, 'certificate'>): CertificateFile {
-  return { path: `${name}/${authorityCertificate}`, content: certificate, isSecret: false };
+  return { path: `${name}/${caCertificate}`, content: certificate, isSecret: false };
 }
 
 /** The configuration file of a broker. */
@@ -77,10 +77,10 @@ export class CertificateDirectory {
   }
 
   /** @throws CliError if the CA is missing or unusable */
-  async readAuthority(): Promise<CertificateAuthority> {
-    const [certificate, privateKey] = await Promise.all([this.#read(authorityCertificate), this.#read(authorityKey)]);
+  async readCa(): Promise<CertificateAuthority> {
+    const [certificate, privateKey] = await Promise.all([this.#read(caCertificate), this.#read(caKey)]);
     try {
-      return openAuthority({ certificate, privateKey });
+      return openCa({ certificate, privateKey });
     } catch (thrown) {
       const { message } = toError(thrown);
       throw new CliError('CLI_FAILED', `${this.path} has no usable certificate authority: ${message}`);
@@ -89,7 +89,7 @@ export class CertificateDirectory {
 
   /** Lists the CA first, then brokers and clients by name. @throws CliError when the directory cannot be read */
   async list(): Promise<readonly StoredCertificate[]> {
-    const authority = await this.#certificate('authority', authorityCertificate);
+    const ca = await this.#certificate('authority', caCertificate);
     const directories = (await this.#disk.list(this.path)).filter(({ kind }) => kind === 'directory');
     const holders = await Promise.all(
       directories.map(async ({ name }) => {
@@ -97,7 +97,7 @@ export class CertificateDirectory {
         return file === undefined ? [] : [await this.#certificate(name, `${name}/${file.name}`)];
       }),
     );
-    return [authority, ...holders.flat().sort((one, other) => compareNames(one.name, other.name))];
+    return [ca, ...holders.flat().sort((one, other) => compareNames(one.name, other.name))];
   }
 
   /** The brokers whose configuration files are here. */
@@ -171,7 +171,7 @@ export class CertificateDirectory {
         throw new CliError('CLI_FAILED', toError(thrown).message);
       }
       const advice =
-        path === authorityKey
+        path === caKey
           ? 'put the CA key there to create certificates'
           : '"streambus certs create" creates it, and --dir names another directory';
       throw new CliError('CLI_FAILED', `${this.path}/${path} does not exist; ${advice}`);

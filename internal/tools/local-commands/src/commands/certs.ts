@@ -1,13 +1,13 @@
 import { X509Certificate } from 'node:crypto';
-import { type CertificateAuthority, createAuthority, type Validity } from '@streambus/certificates';
+import { type CertificateAuthority, createCa, type Validity } from '@streambus/certificates';
 import { type CliContext, CliError, countOption, formatTable, printResult, type ResultOptions } from '@streambus/cli';
 import { maxLocalBrokers } from '@streambus/supervisor';
 import type { Command } from 'commander';
 import {
-  authorityFiles,
   brokerFile,
   CertificateDirectory,
   type CertificateFile,
+  caFiles,
   holderFiles,
   trustFile,
 } from '../certs/certificate-directory.ts';
@@ -27,7 +27,7 @@ const dayMs = 24 * 60 * 60 * 1000;
 const clockSkewMs = 60 * 60 * 1000;
 
 /** Replacing a CA touches every machine, so it is valid for longer than the certificates that it issues. */
-const authorityDays = 3650;
+const caDays = 3650;
 
 const examples = `
 The directory has the cluster's certificate authority (CA), and a subdirectory
@@ -78,12 +78,12 @@ function defineCreate(command: Command, context: CliContext): void {
     const brokers = [...broker, ...Array.from({ length: local }, (_, index) => localBroker(index + 1))];
     const clients = brokers.length > 0 ? [...new Set([administrator, ...client])] : client;
     const nowMs = context.clock.wallTimeMs();
-    const authority = createAuthority({ name: 'StreamBus cluster', validity: validFor(authorityDays, nowMs) });
+    const ca = createCa({ name: 'StreamBus cluster', validity: validFor(caDays, nowMs) });
     const directory = new CertificateDirectory(options.dir, context.disk);
     const planned = planBrokers(brokers);
     await directory.create([
-      ...authorityFiles(authority),
-      ...issueFor(holdersOf(brokers, clients), authority, options.days, nowMs),
+      ...caFiles(ca),
+      ...issueFor(holdersOf(brokers, clients), ca, options.days, nowMs),
       ...planned.map((each) => brokerFile(each, { begins: planned })),
       ...clients.map((name) => directory.clientFile(name, planned)),
     ]);
@@ -104,8 +104,8 @@ function defineAdd(command: Command, context: CliContext): void {
     const holders = holdersOf(broker, client);
     if (holders.length === 0) throw new CliError('CLI_USAGE', 'nothing to add; allowed: --broker, --client');
     const directory = new CertificateDirectory(options.dir, context.disk);
-    const authority = await directory.readAuthority();
-    const files = issueFor(holders, authority, options.days, context.clock.wallTimeMs());
+    const ca = await directory.readCa();
+    const files = issueFor(holders, ca, options.days, context.clock.wallTimeMs());
     if (options.replace === true) await directory.replace(files);
     else await directory.create([...files, ...(await settingsFor(directory, broker, client))]);
     await printDirectory(directory, options, context);
@@ -181,15 +181,15 @@ function holdersOf(brokers: readonly BrokerHolder[], clients: readonly string[])
   return holders;
 }
 
-function issueFor(holders: readonly Holder[], authority: CertificateAuthority, days: number, nowMs: number) {
-  const validity = validFor(days, nowMs, endOf(authority, nowMs));
-  return holders.flatMap(({ name, content }) => holderFiles(name, authority.issue({ ...content, validity })));
+function issueFor(holders: readonly Holder[], ca: CertificateAuthority, days: number, nowMs: number) {
+  const validity = validFor(days, nowMs, endOf(ca, nowMs));
+  return holders.flatMap(({ name, content }) => holderFiles(name, ca.issue({ ...content, validity })));
 }
 
 async function renew(
   directory: CertificateDirectory,
   names: readonly string[],
-  { authority: renewsAuthority, days }: RenewOptions,
+  { authority: renewsCa, days }: RenewOptions,
   nowMs: number,
 ): Promise<void> {
   const holders = (await directory.list()).filter(({ name }) => name !== 'authority');
@@ -198,15 +198,15 @@ async function renew(
     const known = holders.map(({ name }) => name).join(', ') || 'none';
     throw new CliError('CLI_USAGE', `${directory.path} has no certificate of ${unknown}; allowed: ${known}`);
   }
-  let authority = await directory.readAuthority();
-  if (renewsAuthority === true) {
-    authority = authority.renewOwn(validFor(authorityDays, nowMs));
-    await directory.replace([...authorityFiles(authority), ...holders.map(({ name }) => trustFile(name, authority))]);
+  let ca = await directory.readCa();
+  if (renewsCa === true) {
+    ca = ca.renewOwn(validFor(caDays, nowMs));
+    await directory.replace([...caFiles(ca), ...holders.map(({ name }) => trustFile(name, ca))]);
   }
-  const validity = validFor(days, nowMs, endOf(authority, nowMs));
+  const validity = validFor(days, nowMs, endOf(ca, nowMs));
   const chosen = names.length === 0 ? holders : holders.filter(({ name }) => names.includes(name));
   for (const { name, certificate } of chosen) {
-    await directory.replace(holderFiles(name, authority.renew(certificate, validity)));
+    await directory.replace(holderFiles(name, ca.renew(certificate, validity)));
   }
 }
 

@@ -1,6 +1,6 @@
 import { type BackupSelection, type RestoreProgress, type RestoreReport, restoreCluster } from '@streambus/backup';
 import { type CliContext, CliError } from '@streambus/cli';
-import { openDataFolder, unfinishedRestoreName } from '@streambus/cluster';
+import { openDataDirectory, unfinishedRestoreName } from '@streambus/cluster';
 import { findAbortedRecords, findDeliveredRecords, findLostDeliveries, holdsRecordsOf } from '@streambus/delays';
 import { createCompression } from '@streambus/kafka';
 import type { ObjectStore } from '@streambus/object-store';
@@ -33,11 +33,11 @@ export async function restoreDirectory(
   await makeDurableDirectory(disk, dataDir);
   await makeRoom(disk, dataDir, unfinished);
   const wanted = { nodeId, clusterId: undefined, newClusterId: undefined };
-  const directory = await openDataFolder(unfinished, wanted, { disk, random });
+  const directory = await openDataDirectory(unfinished, wanted, { disk, random });
   const incarnation = randomUuid(random);
   const { clusterId } = directory.identity;
-  const { topicsFolder, raftFolder } = directory;
-  const target = { clusterId, brokerId: nodeId, incarnation, topicsFolder, raftFolder };
+  const { topicsDirectory, raftDirectory } = directory;
+  const target = { clusterId, brokerId: nodeId, incarnation, topicsDirectory, raftDirectory };
   const ports = { store, disk, clock, random, logger: silentLogger, compression: createCompression() };
   const others = {
     findAbortedRecords,

@@ -42,7 +42,7 @@ function batchAt(offset: number, bytes = 10): Uint8Array {
   return batch;
 }
 
-const answer = (changes: Partial<FetchResult> = {}): FetchResult => ({
+const makeResponse = (changes: Partial<FetchResult> = {}): FetchResult => ({
   errorCode: 0,
   highWatermark: 100,
   lastStableOffset: 100,
@@ -70,18 +70,18 @@ it('hands out the batches of partitions in turn, and fetches no more than the ap
   expect(action).toMatchObject({ broker: 1, partitions: [first, second], maxWaitMs: 500 });
   expect(core.plan(0).fetches).toEqual([]);
   const records = Buffer.concat([batchAt(5, 2000), batchAt(6, 2000)]);
-  core.answerFetch(
+  core.handleFetchResponse(
     action,
     new Map([
-      [first, answer({ records })],
-      [second, answer({ records: batchAt(5) })],
+      [first, makeResponse({ records })],
+      [second, makeResponse({ records: batchAt(5) })],
     ]),
     1,
   );
   // The second one alone, without a wait that would delay the first.
   const next = fetch(1);
   expect(next).toMatchObject({ partitions: [second], maxWaitMs: 0 });
-  core.answerFetch(next, new Map([[second, answer({ highWatermark: 6, lastStableOffset: 6 })]]), 2);
+  core.handleFetchResponse(next, new Map([[second, makeResponse({ highWatermark: 6, lastStableOffset: 6 })]]), 2);
   expect(core.plan(2)).toMatchObject({ fetches: [], wakeAtMs: 102 });
   expect([1, 2, 3, 4].map(() => core.take()).map((batch) => [batch?.source.partition, batch?.nextOffset])).toEqual([
     [0, 6],
@@ -94,14 +94,14 @@ it('hands out the batches of partitions in turn, and fetches no more than the ap
 
 it('requests the partitions first that got nothing, because only the first may exceed the size limit', () => {
   const { core, first, second, fetch } = start();
-  core.answerFetch(fetch(0), new Map([[first, answer({ records: batchAt(5) })]]), 1);
+  core.handleFetchResponse(fetch(0), new Map([[first, makeResponse({ records: batchAt(5) })]]), 1);
   expect(fetch(1).partitions).toEqual([second, first]);
 });
 
 it('asks a new leader whether it has what was read, and tells of what it has not', () => {
   const { view, core, first, fetch } = start();
   const action = fetch(0);
-  core.answerFetch(action, new Map([[first, answer({ records: batchAt(5) })]]), 1);
+  core.handleFetchResponse(action, new Map([[first, makeResponse({ records: batchAt(5) })]]), 1);
   view.learnLeader('orders', 0, { leaderId: 2, leaderEpoch: 4 });
   const { positions } = core.plan(1);
   expect(positions).toEqual([{ broker: 2, step: 'validate', partitions: [first] }]);
@@ -116,8 +116,8 @@ it('asks a new leader whether it has what was read, and tells of what it has not
 
 it('tells of records that were deleted before it continues behind them', () => {
   const { core, first, second, fetch } = start();
-  const outOfRange = answer({ errorCode: errorCodes.OFFSET_OUT_OF_RANGE });
-  core.answerFetch(fetch(0), new Map([[first, outOfRange]]), 1);
+  const outOfRange = makeResponse({ errorCode: errorCodes.OFFSET_OUT_OF_RANGE });
+  core.handleFetchResponse(fetch(0), new Map([[first, outOfRange]]), 1);
   expect(core.plan(1).positions).toEqual([{ broker: 1, step: 'range', partitions: [first] }]);
   first.isBusy = false;
   core.limit(first, 50, 100, 1);
@@ -145,8 +145,8 @@ it('does not take the end of a deposed leader as a truncation, unless no newer l
 
 it('reads from the replica that the leader names, and from the leader again when that fails', () => {
   const { core, first, second, fetch } = start();
-  const near = answer({ preferredReadReplica: 2 });
-  core.answerFetch(
+  const near = makeResponse({ preferredReadReplica: 2 });
+  core.handleFetchResponse(
     fetch(0),
     new Map([
       [first, near],
@@ -156,8 +156,8 @@ it('reads from the replica that the leader names, and from the leader again when
   );
   const action = fetch(1);
   expect(action.broker).toBe(2);
-  const outOfRange = answer({ errorCode: errorCodes.OFFSET_OUT_OF_RANGE });
-  core.answerFetch(
+  const outOfRange = makeResponse({ errorCode: errorCodes.OFFSET_OUT_OF_RANGE });
+  core.handleFetchResponse(
     action,
     new Map([
       [first, outOfRange],
@@ -193,7 +193,7 @@ it('tells a broker only what has changed, and begins again after an error of the
 
 it('begins again with a topic that was created again, and says so', () => {
   const { view, core, first, fetch } = start();
-  core.answerFetch(fetch(0), new Map([[first, answer({ records: batchAt(5) })]]), 1);
+  core.handleFetchResponse(fetch(0), new Map([[first, makeResponse({ records: batchAt(5) })]]), 1);
   describeTopic(view, 0, 'second');
   expect(core.plan(1).positions).toMatchObject([
     { step: 'locate', partitions: [{ timestamp: -2 }, { timestamp: -2 }] },
@@ -211,7 +211,7 @@ it('holds no more than its limit, however far behind and however slow the applic
   let most = 0;
   for (let nowMs = 0; nowMs < 20_000; nowMs += 20) {
     for (const action of core.plan(nowMs).fetches) {
-      const answers = action.partitions.map((partition) => {
+      const responses = action.partitions.map((partition) => {
         const batches: Uint8Array[] = [];
         for (let [size, offset] = [0, partition.offset]; ; offset++) {
           const batch = batchAt(offset, random.below(500));
@@ -220,9 +220,9 @@ it('holds no more than its limit, however far behind and however slow the applic
           batches.push(batch);
         }
         const records = Buffer.concat(batches);
-        return [partition, answer({ records, highWatermark: 1_000_000, lastStableOffset: 1_000_000 })] as const;
+        return [partition, makeResponse({ records, highWatermark: 1_000_000, lastStableOffset: 1_000_000 })] as const;
       });
-      core.answerFetch(action, new Map(answers), nowMs);
+      core.handleFetchResponse(action, new Map(responses), nowMs);
     }
     for (let left = random.below(3); left > 0; left--) core.take();
     most = Math.max(most, first.bufferedBytes + second.bufferedBytes);
@@ -241,11 +241,15 @@ it('does not keep the responses of which one partition is read slowly', () => {
     const frame = new Uint8Array(Buffer.concat([batchAt(offset, 2500), batchAt(offset)]));
     const large = frame.length - batchAt(offset).length;
     const records = [frame.subarray(0, large), frame.subarray(large)] as const;
-    const answers = new Map([
-      [first, answer({ records: records[0] })],
-      [second, answer({ records: records[1] })],
+    const responses = new Map([
+      [first, makeResponse({ records: records[0] })],
+      [second, makeResponse({ records: records[1] })],
     ]);
-    core.answerFetch({ broker: 1, partitions: [first, second], partitionMaxBytes: 3000, maxWaitMs: 0 }, answers, 1);
+    core.handleFetchResponse(
+      { broker: 1, partitions: [first, second], partitionMaxBytes: 3000, maxWaitMs: 0 },
+      responses,
+      1,
+    );
     expect(core.take((partition) => partition === first)?.nextOffset).toBe(offset + 1);
     kept.add(frame.buffer);
   }
@@ -261,14 +265,14 @@ it('fetches nothing more after a corrupt batch, so that other partitions cannot 
   const { core, first, fetch } = start();
   const records = Buffer.from(batchAt(5));
   records.write('X', records.length - 2);
-  core.answerFetch(fetch(0), new Map([[first, answer({ records })]]), 1);
+  core.handleFetchResponse(fetch(0), new Map([[first, makeResponse({ records })]]), 1);
   expect([core.failure?.code, first.offset, core.plan(1000).fetches]).toEqual(['CLIENT_CORRUPT', 5, []]);
 });
 
 it('refreshes the metadata and backs off when the preferred replica is a broker that it does not know', () => {
   const { core, first, second, fetch } = start();
-  const near = answer({ preferredReadReplica: 3 });
-  core.answerFetch(fetch(0), new Map([[first, near]]), 1);
+  const near = makeResponse({ preferredReadReplica: 3 });
+  core.handleFetchResponse(fetch(0), new Map([[first, near]]), 1);
   expect(core.plan(1)).toMatchObject({ needsMetadata: true, fetches: [{ broker: 1, partitions: [second] }] });
 });
 
@@ -276,6 +280,10 @@ it('gives each batch of a response its own leader epoch', () => {
   const { core, first, fetch } = start();
   const older = batchAt(5);
   stampBatch(older, 0, 5, 2);
-  core.answerFetch(fetch(0), new Map([[first, answer({ records: Buffer.concat([older, batchAt(6)]) })]]), 1);
+  core.handleFetchResponse(
+    fetch(0),
+    new Map([[first, makeResponse({ records: Buffer.concat([older, batchAt(6)]) })]]),
+    1,
+  );
   expect([core.take()?.leaderEpoch, core.take()?.leaderEpoch]).toEqual([2, 3]);
 });

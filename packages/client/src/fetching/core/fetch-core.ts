@@ -193,9 +193,9 @@ export class FetchCore {
   }
 
   /** Handles a Fetch response, or the failure of its request. Partitions that it omits have no new records. */
-  answerFetch(
+  handleFetchResponse(
     action: FetchAction,
-    answers: ReadonlyMap<PartitionFetch, FetchResult> | ClientError,
+    responses: ReadonlyMap<PartitionFetch, FetchResult> | ClientError,
     nowMs: number,
   ): void {
     this.#brokers.set(action.broker, { endedAtMs: nowMs });
@@ -203,20 +203,20 @@ export class FetchCore {
     for (const partition of action.partitions) {
       partition.isBusy = false;
       if (!this.#partitions.has(partition)) continue;
-      if (answers instanceof ClientError) {
+      if (responses instanceof ClientError) {
         // If a follower refuses the client, the leader may still accept it.
-        if (isConnectionRefusal(answers) && partition.closest === undefined) this.fail(answers);
-        else this.#onResponseLost(partition, answers, nowMs);
+        if (isConnectionRefusal(responses) && partition.closest === undefined) this.fail(responses);
+        else this.#onResponseLost(partition, responses, nowMs);
         continue;
       }
-      const answer = answers.get(partition);
-      if (answer === undefined) {
+      const response = responses.get(partition);
+      if (response === undefined) {
         partition.succeed();
         partition.isCaughtUp = true;
       } else {
-        this.#handlePartitionResponse(partition, action.broker, answer, nowMs);
+        this.#handlePartitionResponse(partition, action.broker, response, nowMs);
         // A broker exceeds the size limit only for the first partition with records, so each must get to be the first.
-        if (answer.records?.length && this.#partitions.delete(partition)) this.#partitions.add(partition);
+        if (response.records?.length && this.#partitions.delete(partition)) this.#partitions.add(partition);
       }
     }
   }
@@ -347,15 +347,15 @@ export class FetchCore {
     return { broker, partitions: wanted, partitionMaxBytes, maxWaitMs: isComplete ? maxWaitMs : 0 };
   }
 
-  #handlePartitionResponse(partition: PartitionFetch, broker: number, answer: FetchResult, nowMs: number): void {
+  #handlePartitionResponse(partition: PartitionFetch, broker: number, response: FetchResult, nowMs: number): void {
     const { topic, partition: index } = partition;
-    const { errorCode, preferredReadReplica } = answer;
+    const { errorCode, preferredReadReplica } = response;
     if (errorCode === errorCodes.OFFSET_OUT_OF_RANGE) {
       // A follower may lag, so only the leader decides that an offset is out of range.
       if (partition.closest === undefined) partition.step = 'range';
       partition.closest = undefined;
     } else if (errorCode !== 0) {
-      this.#view.learnLeader(topic, index, answer.currentLeader);
+      this.#view.learnLeader(topic, index, response.currentLeader);
       const error = protocolError(`cannot read partition ${index} of ${topic}`, errorCode);
       this.refuse(partition, error, nowMs);
     } else if (preferredReadReplica >= 0 && preferredReadReplica !== broker) {
@@ -363,11 +363,11 @@ export class FetchCore {
       // The leader returns no records while it prefers another replica, so a broker that has just started must be found.
       if (!this.#view.brokers.has(preferredReadReplica)) this.#awaitMetadata(partition, nowMs);
     } else {
-      this.#receive(partition, answer);
+      this.#receive(partition, response);
     }
   }
 
-  #receive(partition: PartitionFetch, { records, abortedTransactions, ...answer }: FetchResult): void {
+  #receive(partition: PartitionFetch, { records, abortedTransactions, ...response }: FetchResult): void {
     const { isCommittedOnly, checkCrcs = true } = this.#limits;
     partition.succeed();
     try {
@@ -388,7 +388,7 @@ export class FetchCore {
         this.#add({ source: partition, bytes: undefined, fromOffset, nextOffset, leaderEpoch, topicId });
       partition.offset = nextOffset;
       partition.offsetEpoch = leaderEpoch;
-      partition.endOffset = isCommittedOnly ? answer.lastStableOffset : answer.highWatermark;
+      partition.endOffset = isCommittedOnly ? response.lastStableOffset : response.highWatermark;
       partition.isCaughtUp = nextOffset >= partition.endOffset;
       if (found.corruptOffset !== undefined) this.fail(corruptBatchError(partition, found.corruptOffset));
     } catch (thrown) {

@@ -43,9 +43,9 @@ it.each(seeds)(
       // Connecting takes time, in which other partitions get their answers.
       for (const batch of request.batches) expect(batchProducerId(core.encode(batch, undefined))).not.toBe(-1);
       core.endRequest(request.broker);
-      for (const batch of request.batches) core.answer(batch, drawAnswer(), nowMs);
+      for (const batch of request.batches) core.handleResponse(batch, drawResponse(), nowMs);
     }
-    function drawAnswer(): BatchResult {
+    function drawResponse(): BatchResult {
       const draw = random.below(10);
       if (draw > 3) return { baseOffset: 0, appendTimeMs: -1 };
       return draw === 0 ? { lost } : { kafkaCode: codes[random.below(codes.length)] ?? 0, message: null };
@@ -76,7 +76,7 @@ describe('records of concurrent callers', () => {
       core.append('orders', partition, { value: new Uint8Array(valueBytes), timestamp: 0 }, partition, nowMs);
     const respond = (request: ProduceAction<number>): boolean => {
       core.endRequest(request.broker);
-      for (const batch of request.batches) core.answer(batch, { baseOffset: 0, appendTimeMs: -1 }, 1);
+      for (const batch of request.batches) core.handleResponse(batch, { baseOffset: 0, appendTimeMs: -1 }, 1);
       return core.noteDelivered(request);
     };
     for (let record = 0; record < records; record++) append(record % 3, 0);

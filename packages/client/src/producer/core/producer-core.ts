@@ -356,20 +356,20 @@ export class ProducerCore<Receipt> {
   }
 
   /** Handles the response for a batch, or the reason why there is none. */
-  answer(batch: Batch<Receipt>, answer: BatchResult, nowMs: number): void {
+  handleResponse(batch: Batch<Receipt>, response: BatchResult, nowMs: number): void {
     const queue = this.#queueOf(batch.topic, batch.partition);
     queue.inFlight = undefined;
     this.#ready.add(queue);
-    if ('baseOffset' in answer) {
-      this.#succeed(queue, batch, answer);
-    } else if ('lost' in answer) {
-      batch.isMaybeWritten ||= answer.lost.outcome === 'unknown';
-      if (answer.lost.retriable) this.#repeat(queue, batch, answer.lost, nowMs);
-      else this.#fail(queue, batch, answer.lost);
-    } else if ('invalid' in answer) {
-      this.#failSome(queue, batch, answer.indexes, answer.invalid);
+    if ('baseOffset' in response) {
+      this.#succeed(queue, batch, response);
+    } else if ('lost' in response) {
+      batch.isMaybeWritten ||= response.lost.outcome === 'unknown';
+      if (response.lost.retriable) this.#repeat(queue, batch, response.lost, nowMs);
+      else this.#fail(queue, batch, response.lost);
+    } else if ('invalid' in response) {
+      this.#failSome(queue, batch, response.indexes, response.invalid);
     } else {
-      this.#handleBatchError(queue, batch, answer, nowMs);
+      this.#handleBatchError(queue, batch, response, nowMs);
     }
   }
 
@@ -441,11 +441,11 @@ export class ProducerCore<Receipt> {
   #handleBatchError(
     queue: PartitionQueue<Receipt>,
     batch: Batch<Receipt>,
-    answer: Extract<BatchResult, { readonly kafkaCode: number }>,
+    response: Extract<BatchResult, { readonly kafkaCode: number }>,
     nowMs: number,
   ): void {
     const { topic, partition, count, byteLength } = batch;
-    const { kafkaCode, message, refused } = answer;
+    const { kafkaCode, message, refused } = response;
     const what = count === 1 ? `a record of ${byteLength} bytes` : `${count} records`;
     const error = protocolError(`cannot write ${what} to ${topic}-${partition}`, kafkaCode, message);
     batch.isMaybeWritten ||= mayBeWritten(kafkaCode);

@@ -48,14 +48,14 @@ function* spreadEvenly({ members, topics }: Subscriptions): Steps<Assignment> {
         builder.add(owner, topicId, partition);
         continue;
       }
-      while (!hasRoom(next)) next++;
+      while (!hasCapacity(next)) next++;
       builder.add(next, topicId, partition);
       counts[next] = (counts[next] ?? 0) + 1;
     }
   }
   return builder.finish();
 
-  function hasRoom(member: number): boolean {
+  function hasCapacity(member: number): boolean {
     const count = counts[member] ?? 0;
     if (count !== share) return count < share;
     if (remainder === 0) return false;

@@ -30,17 +30,17 @@ export function joinClassicMember(
   request: JoinGroupRequest,
   token: CallToken,
 ): void {
-  const answer = (response: JoinGroupResponse) => ({ type: 'answer', api: 'JoinGroup', token, response }) as const;
+  const respond = (response: JoinGroupResponse) => ({ type: 'answer', api: 'JoinGroup', token, response }) as const;
   const change: Change = { turn, group, consumers, records: [] };
   const response = join(change, request);
   if (response.error !== 'NONE') {
-    turn.effects.push(answer(response));
+    turn.effects.push(respond(response));
     return;
   }
   storeChange(change, {
     token,
-    stored: answer(response),
-    failed: (error) => answer(joinError(response.memberId, error)),
+    stored: respond(response),
+    failed: (error) => respond(joinError(response.memberId, error)),
   });
 }
 

@@ -25,11 +25,11 @@ export function syncClassicMember(
   request: SyncGroupRequest,
   token: CallToken,
 ): void {
-  const answer = (response: SyncGroupResponse) => ({ type: 'answer', api: 'SyncGroup', token, response }) as const;
+  const respond = (response: SyncGroupResponse) => ({ type: 'answer', api: 'SyncGroup', token, response }) as const;
   const found = findClassic(consumers, request);
   const error = typeof found === 'string' ? found : checkSync(turn, consumers, found, request);
   if (typeof found === 'string' || error !== 'NONE') {
-    turn.effects.push(answer(syncError(error)));
+    turn.effects.push(respond(syncError(error)));
     return;
   }
   const { member, classic } = found;
@@ -44,8 +44,8 @@ export function syncClassicMember(
   // The change that gave it these partitions may not be durable yet.
   appendChange(turn, group, [], {
     token,
-    stored: answer(response),
-    failed: (failure) => answer(syncError(failure)),
+    stored: respond(response),
+    failed: (failure) => respond(syncError(failure)),
   });
 }
 
@@ -116,14 +116,14 @@ export function leaveConsumerGroup(
     return { memberId, groupInstanceId, error: 'NONE' as const };
   });
   if (consumers.epoch !== epoch) downgradeGroup(change);
-  const answer = (error: GroupErrorName) =>
+  const respond = (error: GroupErrorName) =>
     ({
       type: 'answer',
       api: 'LeaveGroup',
       token,
       response: { error, members: error === 'NONE' ? members : [] },
     }) as const;
-  storeChange(change, { token, stored: answer('NONE'), failed: answer });
+  storeChange(change, { token, stored: respond('NONE'), failed: respond });
 }
 
 function findLeaving(

@@ -36,30 +36,30 @@ export function handleHeartbeat(
   token: CallToken,
   awaitsTarget = true,
 ): void {
-  const answer = (response: ConsumerGroupHeartbeatResponse) =>
+  const respond = (response: ConsumerGroupHeartbeatResponse) =>
     ({ type: 'answer', api: 'managed', token, response }) as const;
   const outcome = heartbeat(turn, request);
   if (outcome instanceof Refusal) {
-    turn.effects.push(answer(refusedHeartbeat(outcome)));
+    turn.effects.push(respond(refusedHeartbeat(outcome)));
     return;
   }
   const { change, response } = outcome;
   const failed = (error: GroupErrorName) =>
-    answer(refusedHeartbeat(new Refusal(error, 'the change of the group could not be stored')));
+    respond(refusedHeartbeat(new Refusal(error, 'the change of the group could not be stored')));
   const { memberId, memberEpoch, assignment } = response;
   const isWaiting =
     awaitsTarget &&
     waitForAssignment(turn, change.group, {
       token,
       memberEpoch,
-      hasNews: assignment !== null,
+      hasChanges: assignment !== null,
       refusal: failed('NOT_COORDINATOR'),
       request: { ...request, memberId: memberId ?? request.memberId },
     });
   const onStored = (nowMs: number): void => {
     if (assignment !== null) change.consumers.members.get(memberId ?? '')?.reports.sent(nowMs);
   };
-  storeChange(change, isWaiting ? undefined : { token, stored: answer(response), failed, onStored });
+  storeChange(change, isWaiting ? undefined : { token, stored: respond(response), failed, onStored });
 }
 
 /** The response to a request that is refused. */

@@ -113,18 +113,18 @@ function checkGroupId(groupId: string): Refusal | undefined {
 }
 
 function respondToChange(turn: Turn, token: CallToken, work: () => Suspended | Refusal): void {
-  const answer = (response: StatesOutcome) => ({ type: 'answer', api: 'managed', token, response }) as const;
+  const respond = (response: StatesOutcome) => ({ type: 'answer', api: 'managed', token, response }) as const;
   const result = mayWait(turn.state)
     ? work()
     : new Refusal('COORDINATOR_NOT_AVAILABLE', 'too many requests are waiting');
   if (result instanceof Refusal) {
-    turn.effects.push(answer(refusedStates(result)));
+    turn.effects.push(respond(refusedStates(result)));
     return;
   }
   const { change, partitions } = result;
   appendChange(turn, change.group, change.records, {
     token,
-    stored: answer({ error: 'NONE', errorMessage: null, partitions }),
-    failed: (error) => answer(refusedStates(new Refusal(error, 'the change of the group could not be stored'))),
+    stored: respond({ error: 'NONE', errorMessage: null, partitions }),
+    failed: (error) => respond(refusedStates(new Refusal(error, 'the change of the group could not be stored'))),
   });
 }

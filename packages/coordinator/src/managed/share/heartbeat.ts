@@ -43,20 +43,20 @@ export function handleHeartbeat(
   token: CallToken,
   awaitsTarget = true,
 ): void {
-  const answer = (response: HeartbeatOutcome) => ({ type: 'answer', api: 'managed', token, response }) as const;
+  const respond = (response: HeartbeatOutcome) => ({ type: 'answer', api: 'managed', token, response }) as const;
   const result = heartbeat(turn, request);
   if (result instanceof Refusal) {
-    turn.effects.push(answer(refusedHeartbeat(result)));
+    turn.effects.push(respond(refusedHeartbeat(result)));
     return;
   }
   const { change, outcome } = result;
   const failed = (error: GroupErrorName) =>
-    answer(refusedHeartbeat(new Refusal(error, 'the change of the group could not be stored')));
+    respond(refusedHeartbeat(new Refusal(error, 'the change of the group could not be stored')));
   const { memberEpoch, assignment } = outcome.response;
-  const handled = { token, request, memberEpoch, hasNews: assignment !== null, refusal: failed('NOT_COORDINATOR') };
+  const handled = { token, request, memberEpoch, hasChanges: assignment !== null, refusal: failed('NOT_COORDINATOR') };
   // The caller has to start partitions at once.
   const isWaiting = awaitsTarget && outcome.toStart.size === 0 && waitForAssignment(turn, change.group, handled);
-  appendChange(turn, change.group, change.records, isWaiting ? undefined : { token, stored: answer(outcome), failed });
+  appendChange(turn, change.group, change.records, isWaiting ? undefined : { token, stored: respond(outcome), failed });
 }
 
 /** The outcome of a request that is refused. */

@@ -38,24 +38,24 @@ export function handleHeartbeat(
   token: CallToken,
   awaitsTarget = true,
 ): void {
-  const answer = (response: StreamsGroupHeartbeatResponse) =>
+  const respond = (response: StreamsGroupHeartbeatResponse) =>
     ({ type: 'answer', api: 'managed', token, response }) as const;
   const outcome = heartbeat(turn, request);
   if (outcome instanceof Refusal) {
-    turn.effects.push(answer(refusedHeartbeat(outcome)));
+    turn.effects.push(respond(refusedHeartbeat(outcome)));
     return;
   }
   const { change, response } = outcome;
   const failed = (error: GroupErrorName) =>
-    answer(refusedHeartbeat(new Refusal(error, 'the change of the group could not be stored')));
+    respond(refusedHeartbeat(new Refusal(error, 'the change of the group could not be stored')));
   const { memberEpoch, activeTasks, topologyDescriptionRequired } = response;
-  const hasNews = activeTasks !== null || topologyDescriptionRequired;
-  const handled = { token, request, memberEpoch, hasNews, refusal: failed('NOT_COORDINATOR') };
+  const hasChanges = activeTasks !== null || topologyDescriptionRequired;
+  const handled = { token, request, memberEpoch, hasChanges, refusal: failed('NOT_COORDINATOR') };
   const isWaiting = awaitsTarget && waitForAssignment(turn, change.group, handled);
   const onStored = (nowMs: number): void => {
     if (activeTasks !== null) change.streams.members.get(request.memberId)?.reports.sent(nowMs);
   };
-  const answered = isWaiting ? undefined : { token, stored: answer(response), failed, onStored };
+  const answered = isWaiting ? undefined : { token, stored: respond(response), failed, onStored };
   appendChange(turn, change.group, change.records, answered);
 }
 

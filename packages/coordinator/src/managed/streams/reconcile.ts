@@ -33,10 +33,10 @@ export interface Reconciliation {
  */
 export function reconcile(current: CurrentTasks, to: Reconciliation): CurrentTasks {
   if (current.state === 'stable' && current.memberEpoch === to.targetEpoch) return current;
-  const isRevoked = current.state === 'unrevoked' && hasGivenUp(to.reported, current.revoking);
+  const isRevoked = current.state === 'unrevoked' && hasRevoked(to.reported, current.revoking);
   if (current.state === 'unrevoked' && !isRevoked) return current;
   const step = nextStep(current.assigned, to);
-  if (!isWithoutTasks(step.revoking) && !hasGivenUp(to.reported, step.revoking)) {
+  if (!isWithoutTasks(step.revoking) && !hasRevoked(to.reported, step.revoking)) {
     const memberEpoch = current.memberEpoch + Number(isRevoked);
     return advanced(current, memberEpoch, 'unrevoked', step.kept, step.revoking);
   }
@@ -118,7 +118,7 @@ function tasksOf({ active, standby, warmup }: TaskSets): TasksByRole {
 }
 
 /** Whether the member reports that it no longer owns any of these tasks. */
-function hasGivenUp(reported: TasksByRole | undefined, revoking: TasksByRole): boolean {
+function hasRevoked(reported: TasksByRole | undefined, revoking: TasksByRole): boolean {
   return reported !== undefined && !haveCommonTasks(reported, revoking);
 }
 

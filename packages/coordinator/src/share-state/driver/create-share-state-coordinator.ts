@@ -155,7 +155,7 @@ class DrivenShareStateCoordinator implements ShareStateCoordinator {
       partition,
       options: this.#options,
       logger: this.#logger,
-      onAnswer: (token, outcome) => this.#calls.answer(token, outcome),
+      onResponse: (token, outcome) => this.#calls.respond(token, outcome),
       onDeadlineMs: (deadlineMs) => this.#timer.notAfter(deadlineMs),
     });
   }
@@ -169,9 +169,9 @@ class DrivenShareStateCoordinator implements ShareStateCoordinator {
     const found = this.#find(request.key);
     if (typeof found === 'string') throw refusal(request.key, found);
     const token = ++this.#lastToken as CallToken;
-    const answered = this.#calls.begin(token, undefined, () => undefined);
+    const response = this.#calls.begin(token, undefined, () => undefined);
     found.run((core, moment) => core.call(request, token, moment));
-    const outcome = await answered;
+    const outcome = await response;
     if (outcome.error !== 'NONE') throw refusal(request.key, outcome.error);
     return outcome;
   }
@@ -186,7 +186,7 @@ interface ShareStatePartitionDependencies extends ShareStateCoordinatorDependenc
   readonly options: ResolvedShareStateOptions;
   readonly clock: Clock;
   readonly logger: Logger;
-  readonly onAnswer: (token: CallToken, outcome: ShareStateOutcome) => void;
+  readonly onResponse: (token: CallToken, outcome: ShareStateOutcome) => void;
   /** Called when the earliest deadline may be earlier than before. */
   readonly onDeadlineMs: (deadlineMs: number) => void;
 }
@@ -202,7 +202,7 @@ class ShareStatePartition extends StatePartition<ShareStateCore, ShareStateEffec
 
   protected execute(effect: ShareStateEffect): void {
     if (effect.type === 'append') this.append(effect);
-    else this.#dependencies.onAnswer(effect.token, effect.outcome);
+    else this.#dependencies.onResponse(effect.token, effect.outcome);
   }
 
   protected async recover(): Promise<void> {

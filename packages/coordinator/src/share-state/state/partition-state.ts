@@ -37,14 +37,14 @@ export interface ShareStateOutcome {
 }
 
 /** The response to a call. Every token gets exactly one. */
-interface AnswerEffect {
+interface ResponseEffect {
   readonly type: 'answer';
   readonly token: CallToken;
   readonly outcome: ShareStateOutcome;
 }
 
 /** An effect for the driver to execute. Effects are executed in order. */
-export type ShareStateEffect = AnswerEffect | AppendEffect;
+export type ShareStateEffect = ResponseEffect | AppendEffect;
 
 /** An append of one entry, with the calls that wait for it. */
 export interface PendingAppend {

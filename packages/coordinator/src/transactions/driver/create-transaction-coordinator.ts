@@ -150,7 +150,7 @@ class DrivenTransactionCoordinator implements TransactionCoordinator {
       coordinatorEpoch,
       options: this.#options,
       logger: this.#logger,
-      onAnswer: (token, outcome) => this.#calls.answer(token, outcome),
+      onResponse: (token, outcome) => this.#calls.respond(token, outcome),
       onDeadlineMs: (deadlineMs) => this.#timer.notAfter(deadlineMs),
     });
   }
@@ -165,9 +165,9 @@ class DrivenTransactionCoordinator implements TransactionCoordinator {
     const found = this.#find(request.transactionalId);
     if (typeof found === 'string') return failure(found);
     const token = ++this.#lastToken as CallToken;
-    const answered = this.#calls.begin(token, call?.signal, () => found.cancel(token));
+    const response = this.#calls.begin(token, call?.signal, () => found.cancel(token));
     found.run((core, moment) => core.call(request, token, moment));
-    return answered;
+    return response;
   }
 
   #onDue(): void {

@@ -17,7 +17,7 @@ export interface TransactionPartitionDependencies extends TransactionCoordinator
   readonly coordinatorEpoch: number;
   readonly options: ResolvedTransactionCoordinatorOptions;
   readonly logger: Logger;
-  readonly onAnswer: (token: CallToken, outcome: Outcome) => void;
+  readonly onResponse: (token: CallToken, outcome: Outcome) => void;
   /** Called when the earliest deadline may be earlier than before. */
   readonly onDeadlineMs: (deadlineMs: number) => void;
 }
@@ -68,10 +68,10 @@ export class TransactionPartition extends StatePartition<TransactionCore, Transa
   }
 
   protected execute(effect: TransactionEffect): void {
-    const { partition, logger, onAnswer, onCommitLatency } = this.#dependencies;
+    const { partition, logger, onResponse, onCommitLatency } = this.#dependencies;
     switch (effect.type) {
       case 'answer':
-        onAnswer(effect.token, effect.outcome);
+        onResponse(effect.token, effect.outcome);
         return;
       case 'append':
         this.append(effect);

@@ -9,7 +9,7 @@ export interface Outcome extends ProducerResponse {
 }
 
 /** The response to a call. Every token gets exactly one. */
-interface AnswerEffect {
+interface ResponseEffect {
   readonly type: 'answer';
   readonly token: CallToken;
   readonly outcome: Outcome;
@@ -55,7 +55,7 @@ export type TransactionNotice =
 
 /** An effect for the driver to execute. Effects are executed in order. */
 export type TransactionEffect =
-  | AnswerEffect
+  | ResponseEffect
   | AppendEffect
   | MarkersEffect
   | AllocateEffect

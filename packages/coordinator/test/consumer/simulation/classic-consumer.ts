@@ -56,8 +56,8 @@ export class ClassicConsumer {
   #call<Response>(send: Parameters<World['call']>[0], onResponse: (response: Response) => void): void {
     const request = ++this.#requests;
     const isCurrent = (): boolean => this.isRunning && request === this.#requests;
-    this.#world.call(send, (answer) => {
-      if (isCurrent()) onResponse(answer.response as Response);
+    this.#world.call(send, (response) => {
+      if (isCurrent()) onResponse(response.response as Response);
     });
     this.#world.after(requestTimeoutMs, () => {
       if (isCurrent()) this.#join(this.memberId);

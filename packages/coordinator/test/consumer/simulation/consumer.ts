@@ -112,14 +112,14 @@ export class Consumer {
       });
     const owned = [...this.owned.keys()].sort();
     // Java's client says with every heartbeat that it has nothing.
-    const isNews = this.#isComplete || owned.length === 0 || owned.join() !== this.#reported;
+    const isChanged = this.#isComplete || owned.length === 0 || owned.join() !== this.#reported;
     const { topicNames, topicRegex, rebalanceTimeoutMs } = this.traits;
-    let isAnswered = false;
+    let hasResponse = false;
     this.#send(
       {
         memberId: this.memberId,
         memberEpoch: this.memberEpoch,
-        topicPartitions: isNews ? partitionsOf(owned) : null,
+        topicPartitions: isChanged ? partitionsOf(owned) : null,
         ...(this.#isComplete && {
           rebalanceTimeoutMs,
           subscribedTopicRegex: topicRegex,
@@ -128,17 +128,17 @@ export class Consumer {
         }),
       },
       (response) => {
-        if (!isCurrent() || isAnswered) return;
-        isAnswered = true;
-        if (isNews) this.#reported = owned.join();
+        if (!isCurrent() || hasResponse) return;
+        hasResponse = true;
+        if (isChanged) this.#reported = owned.join();
         const isDone = this.#receive(response);
         // A client also says at once what has changed.
         repeat(isDone ? 100 + this.#world.random.below(900) : retryMs);
       },
     );
     this.#world.after(requestTimeoutMs, () => {
-      if (!isCurrent() || isAnswered) return;
-      isAnswered = true;
+      if (!isCurrent() || hasResponse) return;
+      hasResponse = true;
       this.#isComplete = true;
       this.#beat();
     });
@@ -167,8 +167,8 @@ export class Consumer {
     const isLost = this.#world.random.below(30) === 0;
     this.#world.call(
       (core, token, moment) => core.handle((turn) => handleHeartbeat(turn, complete, token), moment),
-      (answer) => {
-        if (!isLost) onResponse(answer.response as ConsumerGroupHeartbeatResponse);
+      (response) => {
+        if (!isLost) onResponse(response.response as ConsumerGroupHeartbeatResponse);
       },
     );
   }
@@ -211,9 +211,9 @@ export class Consumer {
     });
     this.#world.call(
       (core, token, moment) => core.commit({ groupId, generationId, memberId, groupInstanceId, topics }, token, moment),
-      (answer) => {
-        if (answer.api !== 'OffsetCommit') return;
-        for (const { name, partitions } of answer.response.topics) {
+      (response) => {
+        if (response.api !== 'OffsetCommit') return;
+        for (const { name, partitions } of response.response.topics) {
           for (const { partitionIndex, error } of partitions)
             if (error === 'NONE') offsets.onStored(name, partitionIndex);
         }

@@ -5,7 +5,7 @@ import type { StoredOffsetsRecord } from '../../../src/api/offsets-log.ts';
 import { type ResolvedGroupCoordinatorOptions, resolveGroupCoordinatorOptions } from '../../../src/api/options.ts';
 import { ConsumerGroup } from '../../../src/managed/consumer/consumer-group.ts';
 import { PartitionCore } from '../../../src/partition/partition-core.ts';
-import type { AnswerEffect, AppendEffect, CallToken, Effect, Moment } from '../../../src/state/effects.ts';
+import type { AppendEffect, CallToken, Effect, Moment, ResponseEffect } from '../../../src/state/effects.ts';
 import { TestTopics } from '../../managed-fixture.ts';
 
 interface Planned {
@@ -32,7 +32,7 @@ export class World {
   failovers = 0;
   readonly #options: ResolvedGroupCoordinatorOptions;
   readonly #planned: Planned[] = [];
-  readonly #calls = new Map<CallToken, (answer: AnswerEffect) => void>();
+  readonly #calls = new Map<CallToken, (response: ResponseEffect) => void>();
   #appends: AppendEffect[] = [];
   #term = 0;
   #lastToken = 0;
@@ -72,10 +72,10 @@ export class World {
   /** Passes a request to the coordinator. It is not answered if the coordinator is replaced meanwhile. */
   call(
     input: (core: PartitionCore, token: CallToken, moment: Moment) => Effect[],
-    onAnswer: (answer: AnswerEffect) => void,
+    onResponse: (response: ResponseEffect) => void,
   ): void {
     const token = ++this.#lastToken as CallToken;
-    this.#calls.set(token, onAnswer);
+    this.#calls.set(token, onResponse);
     this.#carryOut(input(this.core, token, this.moment()));
   }
 
@@ -116,16 +116,16 @@ export class World {
     const isIdle = this.#appends.length === 0;
     for (const effect of effects) {
       if (effect.type === 'append') this.#appends.push(effect);
-      if (effect.type === 'answer') this.#answer(effect);
+      if (effect.type === 'answer') this.#respond(effect);
     }
     if (isIdle && this.#appends.length > 0) this.#appendLater();
   }
 
-  #answer(effect: AnswerEffect): void {
-    const onAnswer = this.#calls.get(effect.token);
-    assert(onAnswer !== undefined, () => `call ${effect.token} is answered twice`);
+  #respond(effect: ResponseEffect): void {
+    const onResponse = this.#calls.get(effect.token);
+    assert(onResponse !== undefined, () => `call ${effect.token} is answered twice`);
     this.#calls.delete(effect.token);
-    onAnswer(effect);
+    onResponse(effect);
   }
 
   #appendLater(): void {
@@ -153,7 +153,7 @@ export class World {
         : this.core.appended(appendId, moment);
       for (const effect of effects) {
         if (effect.type === 'append') this.#appends.push(effect);
-        if (effect.type === 'answer') this.#answer(effect);
+        if (effect.type === 'answer') this.#respond(effect);
       }
     }
     if (this.#appends.length > 0) this.#appendLater();

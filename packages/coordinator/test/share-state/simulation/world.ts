@@ -66,12 +66,12 @@ export class World {
 
   /** Ends the coordinator. Another one takes over soon. */
   crash(): void {
-    const answers = [...this.#responses.values()];
+    const responses = [...this.#responses.values()];
     this.crashes++;
     this.core = undefined;
     this.#responses = new Map();
     this.#queue = [];
-    for (const answer of answers) answer(undefined);
+    for (const respond of responses) respond(undefined);
     this.clock.setTimer(this.random.below(300), () => this.#load());
   }
 
@@ -99,10 +99,10 @@ export class World {
     for (const effect of effects) {
       if (this.core !== core) return;
       if (effect.type === 'answer') {
-        const answer = this.#responses.get(effect.token);
-        assert(answer !== undefined, () => `call ${effect.token} is answered twice`);
+        const respond = this.#responses.get(effect.token);
+        assert(respond !== undefined, () => `call ${effect.token} is answered twice`);
         this.#responses.delete(effect.token);
-        answer(effect.outcome);
+        respond(effect.outcome);
       } else {
         this.#queue.push(effect);
         if (this.#appending !== core) void this.#append(core);

@@ -113,13 +113,13 @@ export class SimulatedMember {
   #send(
     request: Partial<StreamsGroupHeartbeatRequest>,
     /** Without a response if none came in time. */
-    onAnswer: (response: StreamsGroupHeartbeatResponse | undefined) => void,
+    onResponse: (response: StreamsGroupHeartbeatResponse | undefined) => void,
   ): void {
     const complete = heartbeatRequest({ groupId, memberId: this.memberId, ...request });
     let isOpen = true;
     const finish = (delayMs: number, response: StreamsGroupHeartbeatResponse | undefined): void =>
       this.#world.after(delayMs, () => {
-        if (isOpen) onAnswer(response);
+        if (isOpen) onResponse(response);
         isOpen = false;
       });
     const isLost = this.#world.random.below(30) === 0;

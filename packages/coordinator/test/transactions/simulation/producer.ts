@@ -110,8 +110,8 @@ export class Producer {
         await this.#world.sleep(this.#world.random.below(10));
       }
       // A marker that was written meanwhile, perhaps a late copy of the last one, makes the verification void.
-      const answer = partition.append(this.#id, this.#epoch, transaction, guard);
-      if (answer !== 'unverified') return answer === 'written';
+      const response = partition.append(this.#id, this.#epoch, transaction, guard);
+      if (response !== 'unverified') return response === 'written';
     }
   }
 

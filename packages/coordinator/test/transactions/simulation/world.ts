@@ -78,12 +78,12 @@ export class World {
 
   /** Ends the coordinator. What it has sent may still arrive. */
   crash(): void {
-    const answers = [...this.#responses.values()];
+    const responses = [...this.#responses.values()];
     this.crashes++;
     this.core = undefined;
     this.#responses = new Map();
     this.#queue = [];
-    for (const answer of answers) answer(undefined);
+    for (const respond of responses) respond(undefined);
     this.clock.setTimer(this.random.below(300), () => this.#load());
   }
 
@@ -114,10 +114,10 @@ export class World {
   #execute(core: TransactionCore, effect: TransactionEffect): void {
     switch (effect.type) {
       case 'answer': {
-        const answer = this.#responses.get(effect.token);
-        assert(answer !== undefined, () => `call ${effect.token} is answered twice`);
+        const respond = this.#responses.get(effect.token);
+        assert(respond !== undefined, () => `call ${effect.token} is answered twice`);
         this.#responses.delete(effect.token);
-        answer(effect.outcome);
+        respond(effect.outcome);
         return;
       }
       case 'append':

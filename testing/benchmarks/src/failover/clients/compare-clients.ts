@@ -88,7 +88,7 @@ export async function tryClients(
       ...(observed[index] as ObservedClient).report(),
       silenceMs: silences[index] ?? { send: 0, read: 0 },
     };
-    results.push({ client: names[client], kills, ...(await judge(cluster.bootstrap, client, report)) });
+    results.push({ client: names[client], kills, ...(await evaluate(cluster.bootstrap, client, report)) });
   }
   return results;
 }
@@ -106,7 +106,7 @@ function startClient(client: keyof typeof names, bootstrap: string): ReturnType<
 }
 
 /** Reads everything without a group. */
-async function judge(
+async function evaluate(
   bootstrap: string,
   topic: string,
   report: ClientReport,
@@ -134,7 +134,7 @@ async function judge(
   };
 }
 
-async function until(test: () => boolean, patienceMs = Number.POSITIVE_INFINITY): Promise<void> {
-  const endsMs = performance.now() + patienceMs;
+async function until(test: () => boolean, timeoutMs = Number.POSITIVE_INFINITY): Promise<void> {
+  const endsMs = performance.now() + timeoutMs;
   while (!test() && performance.now() < endsMs) await new Promise((resolve) => setTimeout(resolve, lookEveryMs));
 }

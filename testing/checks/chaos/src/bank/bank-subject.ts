@@ -6,10 +6,10 @@ import type { ObserverFunctions } from '../kafka/observer-program.ts';
 import { type Injected, injectFaults, type Victims } from '../nemesis/nemesis.ts';
 import { planFaults } from '../nemesis/schedule.ts';
 import { within } from '../processes/deadline.ts';
-import type { Judgement, Subject } from '../run/subject.ts';
+import type { Subject, Verdict } from '../run/subject.ts';
 import { machineMs } from '../time/machine-time.ts';
 import { accountsTopic, bankTopics, journalTopic, ordersTopic, tellerGroup } from './bank-records.ts';
-import { judgeBank } from './judge-bank.ts';
+import { checkBank } from './judge-bank.ts';
 import type { OfficeFunctions } from './office-program.ts';
 import { Outages } from './outages.ts';
 import { Tellers } from './tellers.ts';
@@ -60,7 +60,7 @@ export class BankSubject implements Subject {
   constructor(options: BankSubjectOptions) {
     this.#options = options;
     const {
-      folder,
+      directory,
       seed,
       transactionTimeoutMs = 10_000,
       areMembers = false,
@@ -73,7 +73,7 @@ export class BankSubject implements Subject {
     const mended = { NODE_OPTIONS: `--import ${sortedTransactions.href}` };
     const access = { ...this.#brokers?.access, ...(options.mayBeApacheKafka === true && mended) };
     this.#place = { namespace, access };
-    const tellers = { folder, seed, transactionTimeoutMs, areMembers, writesBesideTransaction };
+    const tellers = { directory, seed, transactionTimeoutMs, areMembers, writesBesideTransaction };
     this.#tellers = new Tellers({ ...tellers, bootstrap: this.#bootstrap, ...this.#place });
     this.victims = this.#brokers?.victims ?? this.#tellers;
     const where = { environment: { NODE_NO_WARNINGS: '1', ...access }, ...(namespace !== undefined && { namespace }) };
@@ -82,7 +82,7 @@ export class BankSubject implements Subject {
   }
 
   async begin(): Promise<void> {
-    const { folder, seed, durationMs } = this.#options;
+    const { directory, seed, durationMs } = this.#options;
     if (this.#brokers !== undefined)
       await within(limitMs, 'the cluster has not started', this.#brokers.victims.start());
     const bootstrap = this.#bootstrap;
@@ -94,14 +94,14 @@ export class BankSubject implements Subject {
     await this.#observer.call('awaitReplicas', limitMs);
     await this.#startReaders();
     await this.#office.call('begin', { bootstrap, seed, historyPath: this.#pathOf(officeReader), group: officeReader });
-    this.#tellers.start(await buildWithLibrdkafka(folder, tellerSource));
+    this.#tellers.start(await buildWithLibrdkafka(directory, tellerSource));
     if (this.#brokers === undefined) return;
     const { nodes, paceMs } = this.#tellers;
     const schedule = planFaults({ seed: seed + 1, kind: 'processes', durationMs, nodes, paceMs });
     this.#tellerFaults = injectFaults(schedule, this.#tellers);
   }
 
-  async judge(): Promise<Judgement> {
+  async evaluate(): Promise<Verdict> {
     const injected = await this.#tellerFaults;
     const findings: string[] = [];
     const attempt = async (what: string, work: () => Promise<unknown>): Promise<boolean> => {
@@ -134,7 +134,7 @@ export class BankSubject implements Subject {
     );
     const checkedMs = machineMs();
     const { transactionTimeoutMs = 10_000 } = this.#options;
-    const judged = judgeBank({
+    const checked = checkBank({
       tellers: this.#tellers.historyPaths,
       readers: readers.map((reader) => this.#pathOf(reader)),
       final: isRead ? final : undefined,
@@ -142,15 +142,15 @@ export class BankSubject implements Subject {
       outageMs: (fromMs, toMs) => this.#outages?.between(fromMs, toMs) ?? 0,
     });
     return {
-      ...judged,
+      ...checked,
       figures: {
-        ...judged.figures,
+        ...checked.figures,
         'processes of tellers': this.#tellers.lives,
         ...(injected !== undefined && { 'faults of tellers': injected.journal.length >> 1 }),
         clients: this.#readers.length > 0 ? 'kafkajs and librdkafka' : 'kafkajs; librdkafka cannot be built here',
       },
       promise,
-      findings: [...findings, ...judged.findings, ...(this.#brokers?.victims.deaths ?? [])],
+      findings: [...findings, ...checked.findings, ...(this.#brokers?.victims.deaths ?? [])],
       recoveryMs,
       checkMs: machineMs() - checkedMs,
     };
@@ -167,7 +167,7 @@ export class BankSubject implements Subject {
 
   /** Starts a consumer that reads from leaders, and one for each broker that prefers its replicas. */
   async #startReaders(): Promise<void> {
-    const program = await buildWithLibrdkafka(this.#options.folder);
+    const program = await buildWithLibrdkafka(this.#options.directory);
     if (program === undefined) return;
     const topics = [accountsTopic, journalTopic];
     const start = (group: string, rack?: string): LibrdkafkaClient => {
@@ -184,6 +184,6 @@ export class BankSubject implements Subject {
   }
 
   #pathOf(name: string): string {
-    return join(this.#options.folder, `history-${name}`);
+    return join(this.#options.directory, `history-${name}`);
   }
 }

@@ -1,10 +1,10 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { makeTemporaryFolder } from '@streambus-testing/harness';
+import { makeTemporaryDirectory } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
 import { formatLine, type HistoryLine } from '../kafka/history-lines.ts';
 import { formatChange, formatEntry, formatOrder } from './bank-records.ts';
-import { judgeBank } from './judge-bank.ts';
+import { checkBank } from './judge-bank.ts';
 
 const transfer = { from: 0, to: 4, amount: 10 };
 const order = { teller: 0, offset: 0 };
@@ -28,19 +28,19 @@ const committed: HistoryLine = {
   offset: 0,
 };
 
-async function judge(given: {
+async function evaluate(given: {
   readonly final?: readonly HistoryLine[];
   readonly maxStandstillMs?: number;
   readonly outage?: number;
 }) {
-  await using folder = await makeTemporaryFolder();
+  await using directory = await makeTemporaryDirectory();
   const write = (name: string, lines: readonly HistoryLine[]): string => {
-    const path = join(folder.path, name);
+    const path = join(directory.path, name);
     writeFileSync(path, lines.map((line) => `${formatLine(line)}\n`).join(''));
     return path;
   };
   const final = given.final ?? [...reads, read(1, 'orders/0', 0, formatOrder(transfer))];
-  return judgeBank({
+  return checkBank({
     tellers: [write('teller', [committed])],
     readers: [write('reader', reads)],
     final: write('final', final),
@@ -50,7 +50,7 @@ async function judge(given: {
 }
 
 it('a bank whose orders were carried out once has no findings', async () => {
-  expect(await judge({})).toEqual({
+  expect(await evaluate({})).toEqual({
     findings: [],
     tally: { transfers: { acknowledged: 1 }, 'records read': { 'by reader': 3 } },
     acknowledgedMs: [2000],
@@ -61,19 +61,19 @@ it('a bank whose orders were carried out once has no findings', async () => {
 });
 
 it('a reader that stands still for too long is a finding', async () => {
-  const { findings } = await judge({ maxStandstillMs: 6000 });
+  const { findings } = await evaluate({ maxStandstillMs: 6000 });
   expect(findings).toEqual(['reader has read 0:0 in journal/0 7000 ms after its commit']);
-  expect((await judge({ maxStandstillMs: 6000, outage: 1500 })).findings).toEqual([]);
+  expect((await evaluate({ maxStandstillMs: 6000, outage: 1500 })).findings).toEqual([]);
 });
 
 it('transfers are found that are lost, or are not what was ordered', async () => {
   const other = formatOrder({ ...transfer, amount: 11 });
-  expect((await judge({ final: [...reads, read(1, 'orders/0', 0, other)] })).findings).toEqual([
+  expect((await evaluate({ final: [...reads, read(1, 'orders/0', 0, other)] })).findings).toEqual([
     'order 0:0 is 0:4:11, and the journal has 0:4:10',
     'account 0 has 990 in the end, and its orders make it 989',
     'account 4 has 1010 in the end, and its orders make it 1011',
   ]);
-  expect((await judge({ final: [read(1, 'orders/0', 0, formatOrder(transfer))] })).findings).toContain(
+  expect((await evaluate({ final: [read(1, 'orders/0', 0, formatOrder(transfer))] })).findings).toContain(
     'transfer 0:0 was committed and is lost',
   );
 });

@@ -1,5 +1,5 @@
 import { readLines } from '../kafka/history-lines.ts';
-import type { Judgement } from '../run/subject.ts';
+import type { Verdict } from '../run/subject.ts';
 import {
   accountCount,
   formatOrder,
@@ -53,13 +53,13 @@ class Anomalies {
 }
 
 /** Compares what consumers have read with the orders and with what tellers have committed. */
-export function judgeBank({
+export function checkBank({
   tellers,
   readers,
   final,
   maxStandstillMs,
   outageMs = () => 0,
-}: BankHistories): Omit<Judgement, 'promise' | 'recoveryMs' | 'checkMs'> {
+}: BankHistories): Omit<Verdict, 'promise' | 'recoveryMs' | 'checkMs'> {
   const problems: string[] = [];
   const transfers: Record<string, number> = {};
   const reads: Record<string, number> = {};
@@ -92,7 +92,7 @@ export function judgeBank({
     for (const ledger of ledgers.values()) ledger.end();
     if (ledgers.size === 0) problems.push(`a reader has read nothing: ${path}`);
   }
-  const found = final === undefined ? [] : judgeFinal(final, committedNs, anomalies);
+  const found = final === undefined ? [] : checkFinal(final, committedNs, anomalies);
   const late = `${standstill.what} ${Math.round(standstill.ms)} ms after its commit`;
   return {
     findings: [...problems, ...anomalies.describe(), ...(standstill.ms > maxStandstillMs ? [late] : []), ...found],
@@ -103,7 +103,7 @@ export function judgeBank({
 }
 
 /** Checks that the final balances are the opening balances after each order, counted once. */
-function judgeFinal(path: string, committed: ReadonlyMap<string, unknown>, anomalies: Anomalies): readonly string[] {
+function checkFinal(path: string, committed: ReadonlyMap<string, unknown>, anomalies: Anomalies): readonly string[] {
   const ledger = new Ledger(anomalies.reporterOf('the last reader'));
   const orders = new Map<string, Order>();
   const made = new Map<string, string>();

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { appendFileSync } from 'node:fs';
 import { setTimeout as elapse } from 'node:timers/promises';
 import { createSeededRandom, type SeededRandom } from '@streambus/runtime/testing';
-import { answerCalls } from '@streambus-testing/harness';
+import { serveCalls } from '@streambus-testing/harness';
 import type { Consumer, Kafka, Message, Producer } from 'kafkajs';
 import { formatLine, type HistoryLine } from '../kafka/history-lines.ts';
 import { connectKafkajs, retry } from '../kafka/kafkajs-connection.ts';
@@ -45,7 +45,7 @@ export interface TellerFunctions {
 }
 
 /** One of so many transfers is first written with a wrong amount and aborted. */
-const givenUpOneIn = 8;
+const abortedOneIn = 8;
 const restMs = 100;
 /** A request to a broker that is cut off would wait for 30 s by default, which is too long for a short run. */
 const requestTimeoutMs = 5000;
@@ -174,7 +174,7 @@ class Teller {
     if (this.#next === undefined || offset < this.#next) return;
     try {
       const order = parseOrder(value);
-      if (this.#random.below(givenUpOneIn) === 0)
+      if (this.#random.below(abortedOneIn) === 0)
         await this.#transfer(offset, { ...order, amount: order.amount + 1000 }, false);
       await this.#transfer(offset, order, true);
       this.#next = offset + 1;
@@ -251,7 +251,7 @@ function isFenced(thrown: unknown): boolean {
   return false;
 }
 
-answerCalls<TellerFunctions>({
+serveCalls<TellerFunctions>({
   begin(options) {
     const random = createSeededRandom(options.seed);
     // Synchronous, because the process may be killed at any time.

@@ -2,7 +2,7 @@ import { createWriteStream } from 'node:fs';
 import { finished } from 'node:stream/promises';
 import { setTimeout as elapse } from 'node:timers/promises';
 import { createSeededRandom } from '@streambus/runtime/testing';
-import { answerCalls } from '@streambus-testing/harness';
+import { serveCalls } from '@streambus-testing/harness';
 import kafkajs, { type Kafka, type Producer } from 'kafkajs';
 import { formatLine, type HistoryLine } from '../kafka/history-lines.ts';
 import { connectKafkajs } from '../kafka/kafkajs-connection.ts';
@@ -129,7 +129,7 @@ async function readBooks({ historyPath, group }: OfficeOptions): Promise<void> {
   await finished(file);
 }
 
-answerCalls<OfficeFunctions>({
+serveCalls<OfficeFunctions>({
   begin(options) {
     kafka = connectKafkajs(options.bootstrap, 'office');
     orders = giveOrders(options.seed);

@@ -8,7 +8,7 @@ import { startLibrdkafkaTeller, type TellerProcess } from './librdkafka-teller.t
 /** Options of all tellers. */
 export interface TellersOptions {
   /** For histories. */
-  readonly folder: string;
+  readonly directory: string;
   readonly seed: number;
   readonly bootstrap: string;
   readonly namespace: string | undefined;
@@ -132,6 +132,6 @@ export class Tellers implements Victims, AsyncDisposable {
   }
 
   #historyPathOf(node: number): string {
-    return join(this.#options.folder, `history-teller-${node - 1}`);
+    return join(this.#options.directory, `history-teller-${node - 1}`);
   }
 }

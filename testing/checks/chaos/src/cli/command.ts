@@ -16,7 +16,7 @@ keeps disks and histories then, or if told to`;
 
 /** What a subject is made with, whichever it is. */
 interface SubjectChoice {
-  readonly folder: string;
+  readonly directory: string;
   readonly seed: number;
   readonly cuttable: boolean;
   readonly size: number;
@@ -71,9 +71,9 @@ export async function command(args: readonly string[]): Promise<number> {
   const durationMs = minutes * 60_000;
   const cutsClients = values['cut-clients'];
   const choice = { seed, cuttable, size, durationMs, cutsClients, isSecured: values.secured };
-  const createSubject = (folder: string): Subject =>
+  const createSubject = (directory: string): Subject =>
     disposedOnSignals(
-      create({ ...choice, folder, ...(bootstrap !== undefined && { bootstrap, mayBeApacheKafka: true }) }),
+      create({ ...choice, directory, ...(bootstrap !== undefined && { bootstrap, mayBeApacheKafka: true }) }),
     );
   const report = await runChaos({ kind, seed, durationMs, keep: values.keep, createSubject });
   console.log(describeReport(report));

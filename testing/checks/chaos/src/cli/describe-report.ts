@@ -5,7 +5,7 @@ const maxFindings = 10;
 
 /** A report for people. */
 export function describeReport(report: ChaosReport): string {
-  const { kind, seed, durationMs, findings, folder } = report;
+  const { kind, seed, durationMs, findings, directory } = report;
   const seconds = (ms: number): string => `${(ms / 1000).toFixed(2)} s`;
   const gap = ({ fromMs, durationMs: ms }: Gap): string => `${seconds(ms)}, from ${seconds(fromMs)} on`;
   const rows: readonly (readonly [string, string])[] = [
@@ -23,7 +23,7 @@ export function describeReport(report: ChaosReport): string {
   ];
   const width = Math.max(...rows.map(([what]) => what.length));
   const shown = findings.slice(0, maxFindings).map((finding) => `\n${finding}`);
-  const where = folder === undefined ? [] : [`\nhistories, disks and diaries are in ${folder}`];
+  const where = directory === undefined ? [] : [`\nhistories, disks and diaries are in ${directory}`];
   return [...rows.map(([what, text]) => `${what.padEnd(width)}  ${text}`), ...shown, ...where].join('\n');
 }
 

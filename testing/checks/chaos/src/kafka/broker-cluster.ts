@@ -9,7 +9,7 @@ import { ClusterSecurity } from './cluster-security.ts';
 /** How the brokers of a run are started. */
 export interface BrokerClusterOptions {
   /** For disks and logs. */
-  readonly folder: string;
+  readonly directory: string;
   readonly cuttable: boolean;
   /** Whether clients may be cut off from brokers that are cut off from each other. Default false. */
   readonly cutsClients?: boolean;
@@ -37,8 +37,8 @@ export class BrokerCluster implements AsyncDisposable {
 
   constructor(options: BrokerClusterOptions) {
     this.#options = options;
-    const { folder, cuttable, cutsClients = false, size = 3, paceMs = 2000 } = options;
-    this.#security = options.isSecured === true ? new ClusterSecurity(folder) : undefined;
+    const { directory, cuttable, cutsClients = false, size = 3, paceMs = 2000 } = options;
+    this.#security = options.isSecured === true ? new ClusterSecurity(directory) : undefined;
     this.victims = new ProcessCluster({
       size,
       cuttable,
@@ -47,7 +47,7 @@ export class BrokerCluster implements AsyncDisposable {
       spawn: () => new BrokerNode(),
       start: (broker, node, peers) => this.#start(broker, node, peers),
     });
-    for (const node of this.victims.nodes) mkdirSync(this.#folderOf(node));
+    for (const node of this.victims.nodes) mkdirSync(this.#directoryOf(node));
   }
 
   /** What clients find in their environment: a `ClientAccess`, or nothing if the brokers ask for no login. */
@@ -72,17 +72,24 @@ export class BrokerCluster implements AsyncDisposable {
     const settings = [...(isVaried ? fileHeavySettings : []), ...(this.#options.settings ?? [])];
     const namespace = this.victims.namespaceOf(node);
     const addresses = peers.map(({ id, address }) => `${this.#idOf(id)}@${address.host}:${address.port}`);
-    const folder = this.#folderOf(node);
+    const directory = this.#directoryOf(node);
     await broker.start({
       args: [
         'start',
-        ...['--node-id', String(this.#idOf(node)), '--peers', addresses.join(','), '--data-dir', join(folder, 'data')],
+        ...[
+          '--node-id',
+          String(this.#idOf(node)),
+          '--peers',
+          addresses.join(','),
+          '--data-dir',
+          join(directory, 'data'),
+        ],
         ...['--admin-listen', 'none', ...this.#listenerOf(node)],
         // For readers that name a rack; for all others nothing is different.
         ...['--broker-rack', rackOf(node), '--replica-selector-class', 'RackAwareReplicaSelector'],
         ...settings.flatMap((setting) => ['--set', setting]),
       ],
-      onStderr: (text) => appendFileSync(join(folder, 'log'), text),
+      onStderr: (text) => appendFileSync(join(directory, 'log'), text),
       ...(namespace !== undefined && { namespace }),
       ...(preload !== undefined && { fromSource: true, nodeOptions: ['--import', preload.href] }),
     });
@@ -107,8 +114,8 @@ export class BrokerCluster implements AsyncDisposable {
     return this.victims.peers.find(({ id }) => id === node)?.address.host ?? '';
   }
 
-  #folderOf(node: number): string {
-    return join(this.#options.folder, `broker-${node}`);
+  #directoryOf(node: number): string {
+    return join(this.#options.directory, `broker-${node}`);
   }
 }
 

@@ -17,21 +17,21 @@ export interface ClientAccess extends Record<string, string> {
 /** Certificates and a user for a cluster whose brokers use TLS for clients and among each other. */
 export class ClusterSecurity {
   readonly clientAccess: ClientAccess;
-  readonly #folder: string;
-  readonly #authority = createCertificateAuthority({ name: 'Chaos' });
+  readonly #directory: string;
+  readonly #ca = createCertificateAuthority({ name: 'Chaos' });
 
-  constructor(folder: string) {
-    this.#folder = folder;
-    const authorityPath = join(folder, 'authority.pem');
-    writeFileSync(authorityPath, this.#authority.certificate);
+  constructor(directory: string) {
+    this.#directory = directory;
+    const caPath = join(directory, 'authority.pem');
+    writeFileSync(caPath, this.#ca.certificate);
     writeFileSync(this.#passwordPath, password, { mode: 0o600 });
-    this.clientAccess = { CLIENT_USER: user, CLIENT_PASSWORD: password, CLIENT_AUTHORITY: authorityPath };
+    this.clientAccess = { CLIENT_USER: user, CLIENT_PASSWORD: password, CLIENT_AUTHORITY: caPath };
   }
 
   /** Issues a new certificate for a broker. @returns its settings, as `--set` takes them */
   settingsFor(node: number, host: string, port: number): readonly string[] {
-    const { certificate, privateKey } = this.#authority.issue({ names: [`node-${node}`, host] });
-    const keyStore = join(this.#folder, `broker-${node}.pem`);
+    const { certificate, privateKey } = this.#ca.issue({ names: [`node-${node}`, host] });
+    const keyStore = join(this.#directory, `broker-${node}.pem`);
     writeFileSync(keyStore, privateKey + certificate, { mode: 0o600 });
     return [
       `listeners=SASL_SSL://${host}:${port}`,
@@ -44,6 +44,6 @@ export class ClusterSecurity {
   }
 
   get #passwordPath(): string {
-    return join(this.#folder, 'admin-password');
+    return join(this.#directory, 'admin-password');
   }
 }

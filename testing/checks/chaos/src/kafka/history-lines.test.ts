@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { makeTemporaryFolder } from '@streambus-testing/harness';
+import { makeTemporaryDirectory } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
 import { formatLine, type HistoryLine, parseLine, readLines } from './history-lines.ts';
-import { judgeHistories } from './judge-histories.ts';
+import { checkHistories } from './judge-histories.ts';
 
 const partition = 'orders/0';
 const lines: readonly HistoryLine[] = [
@@ -20,8 +20,8 @@ const lines: readonly HistoryLine[] = [
 
 it('lines of histories are read as they were written', async () => {
   expect(lines.map((line) => parseLine(formatLine(line)))).toEqual(lines);
-  await using folder = await makeTemporaryFolder();
-  const path = join(folder.path, 'history');
+  await using directory = await makeTemporaryDirectory();
+  const path = join(directory.path, 'history');
   // More than is read at once.
   const copies = Array.from({ length: 3000 }, () => lines).flat();
   writeFileSync(path, copies.map((line) => `${formatLine(line)}\n`).join(''));
@@ -30,17 +30,17 @@ it('lines of histories are read as they were written', async () => {
 });
 
 it('histories are held against what is there in the end, if that is known', async () => {
-  await using folder = await makeTemporaryFolder();
-  const [history, log] = [join(folder.path, 'history'), join(folder.path, 'log')];
+  await using directory = await makeTemporaryDirectory();
+  const [history, log] = [join(directory.path, 'history'), join(directory.path, 'log')];
   writeFileSync(history, lines.map((line) => `${formatLine(line)}\n`).join(''));
   writeFileSync(log, '');
-  const judged = judgeHistories([history], log, ['g']);
-  expect(judged.tally).toEqual({
+  const checked = checkHistories([history], log, ['g']);
+  expect(checked.tally).toEqual({
     'records sent': { acknowledged: 2, unknown: 1, rejected: 1 },
     'records read': { 'by g': 1 },
   });
-  expect(judged.acknowledgedMs).toEqual([5, 5.5]);
-  const kinds = judged.findings.map((finding) => finding.split(',')[0]);
+  expect(checked.acknowledgedMs).toEqual([5, 5.5]);
+  const kinds = checked.findings.map((finding) => finding.split(',')[0]);
   expect(kinds).toEqual(expect.arrayContaining(['one cannot go on: it is tired', 'lost-write', 'vanished-read']));
-  expect(judgeHistories([history], undefined, ['g']).findings).toEqual(['one cannot go on: it is tired']);
+  expect(checkHistories([history], undefined, ['g']).findings).toEqual(['one cannot go on: it is tired']);
 });

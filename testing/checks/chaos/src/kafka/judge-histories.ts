@@ -1,21 +1,21 @@
 import { anomalyKinds, checkKafkaHistory, type KafkaEvent, type PlacedRecord } from '@streambus-testing/histories';
-import type { Judgement, Tally } from '../run/subject.ts';
+import type { Tally, Verdict } from '../run/subject.ts';
 import { readLines } from './history-lines.ts';
 import { findSharedPartitions, type OwnershipEvent } from './one-owner.ts';
 
 /** What can be known from histories alone. */
-export type HistoryJudgement = Pick<Judgement, 'findings' | 'tally' | 'acknowledgedMs' | 'figures'>;
+export type HistoryVerdict = Pick<Verdict, 'findings' | 'tally' | 'acknowledgedMs' | 'figures'>;
 
 /**
  * Holds what clients wrote down against what is there in the end.
  *
  * @param logPath - the history of a consumer that has read everything when all was quiet; undefined where there is none, and nobody knows what is lost
  */
-export function judgeHistories(
+export function checkHistories(
   paths: readonly string[],
   logPath: string | undefined,
   groups: readonly string[],
-): HistoryJudgement {
+): HistoryVerdict {
   const problems: string[] = [];
   const acknowledgedMs: number[] = [];
   const records: Record<string, number> = {};

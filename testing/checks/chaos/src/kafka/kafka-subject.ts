@@ -2,11 +2,11 @@ import { join } from 'node:path';
 import { type Remote, startRemote } from '@streambus-testing/harness';
 import { within } from '../processes/deadline.ts';
 import type { ProcessCluster } from '../processes/process-cluster.ts';
-import type { Judgement, Subject } from '../run/subject.ts';
+import type { Subject, Verdict } from '../run/subject.ts';
 import { machineMs } from '../time/machine-time.ts';
 import { BrokerCluster, type BrokerClusterOptions } from './broker-cluster.ts';
 import type { BrokerNode } from './broker-node.ts';
-import { judgeHistories } from './judge-histories.ts';
+import { checkHistories } from './judge-histories.ts';
 import { Load } from './load.ts';
 import type { ObserverFunctions } from './observer-program.ts';
 import { loadTopics } from './topics.ts';
@@ -37,8 +37,8 @@ export class KafkaSubject implements Subject {
     const namespace = this.victims.clientNamespace;
     const where = { environment: { NODE_NO_WARNINGS: '1', ...access }, ...(namespace !== undefined && { namespace }) };
     this.#observer = startRemote(new URL('./observer-program.ts', import.meta.url), 'observer', where);
-    const { folder, seed } = options;
-    this.#load = new Load({ folder, seed, namespace, access, bootstrap, racks, topics: loadTopics });
+    const { directory, seed } = options;
+    this.#load = new Load({ directory, seed, namespace, access, bootstrap, racks, topics: loadTopics });
   }
 
   async begin(): Promise<void> {
@@ -53,7 +53,7 @@ export class KafkaSubject implements Subject {
     await this.#load.begin();
   }
 
-  async judge(): Promise<Judgement> {
+  async evaluate(): Promise<Verdict> {
     const findings: string[] = [];
     const attempt = async (what: () => Promise<void>): Promise<boolean> => {
       try {
@@ -64,7 +64,7 @@ export class KafkaSubject implements Subject {
         return false;
       }
     };
-    const logPath = join(this.#options.folder, 'history-final');
+    const logPath = join(this.#options.directory, 'history-final');
     const { groups } = this.#load;
     const wholeMs = machineMs();
     await attempt(() => within(limitMs, 'a broker has not started again', this.victims.started()));
@@ -75,19 +75,19 @@ export class KafkaSubject implements Subject {
     await attempt(() => this.#load.end(limitMs));
     const isRead = await attempt(() => this.#observe('readAll', { path: logPath, limitMs }));
     const checkedMs = machineMs();
-    const { findings: found, ...judged } = judgeHistories(
+    const { findings: found, ...checked } = checkHistories(
       this.#load.historyPaths,
       isRead ? logPath : undefined,
       groups,
     );
     const figures = {
-      ...judged.figures,
+      ...checked.figures,
       processes: this.victims.lives,
       clients: this.#load.hasLibrdkafka ? 'kafkajs and librdkafka' : 'kafkajs; librdkafka cannot be built here',
       ...(!this.#load.hasNewerGroup && { 'newer groups': 'none: the newest librdkafka cannot be had here' }),
     };
     return {
-      ...judged,
+      ...checked,
       figures,
       promise,
       findings: [...found, ...findings, ...this.victims.deaths],

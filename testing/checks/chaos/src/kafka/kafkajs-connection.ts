@@ -23,7 +23,7 @@ export function connectKafkajs(bootstrap: string, clientId: string, options: Par
 
 /** TLS and a login, if the environment has a `ClientAccess`. */
 function security(): Pick<KafkaConfig, 'ssl' | 'sasl'> {
-  const { CLIENT_USER: username, CLIENT_PASSWORD: password = '', CLIENT_AUTHORITY: authority = '' } = process.env;
+  const { CLIENT_USER: username, CLIENT_PASSWORD: password = '', CLIENT_AUTHORITY: ca = '' } = process.env;
   if (username === undefined) return {};
-  return { ssl: { ca: readFileSync(authority) }, sasl: { mechanism: 'scram-sha-256', username, password } };
+  return { ssl: { ca: readFileSync(ca) }, sasl: { mechanism: 'scram-sha-256', username, password } };
 }

@@ -11,7 +11,7 @@ const minLifeMs = 5000;
 const lifeSpreadMs = 15_000;
 const restMs = 100;
 /** Who is gone without a word holds the others up for no longer than brokers allow by default. */
-const patience = {
+const longTimeouts = {
   sessionTimeout: 6000,
   rebalanceTimeout: 6000,
   heartbeatInterval: 500,
@@ -36,7 +36,7 @@ export async function joinWithKafkajs(
   const { kafka, name, topics, record } = parts;
   // One that begins anew by itself does so after it was told to leave too, and lives on.
   const restartOnFailure = async (): Promise<boolean> => false;
-  const consumer = kafka.consumer({ groupId: group, ...patience, retry: { ...retry, restartOnFailure } });
+  const consumer = kafka.consumer({ groupId: group, ...longTimeouts, retry: { ...retry, restartOnFailure } });
   const crash = Promise.withResolvers<never>();
   crash.promise.catch(() => {});
   consumer.on(consumer.events.CRASH, ({ payload }) => {

@@ -65,8 +65,12 @@ async function send(producer: Producer, batch: Batch, record: KafkajsParts['reco
     }
   };
   try {
-    const [answer] = await producer.send({ topic, acks: -1, messages: values.map((value) => ({ partition, value })) });
-    const baseOffset = Number(answer?.baseOffset);
+    const [response] = await producer.send({
+      topic,
+      acks: -1,
+      messages: values.map((value) => ({ partition, value })),
+    });
+    const baseOffset = Number(response?.baseOffset);
     note((index) => ({ outcome: 'acknowledged', offset: baseOffset + index }));
   } catch (thrown) {
     note(() => ({ outcome: 'unknown' }));

@@ -1,7 +1,7 @@
 import { createWriteStream } from 'node:fs';
 import { finished } from 'node:stream/promises';
 import { createSeededRandom } from '@streambus/runtime/testing';
-import { answerCalls } from '@streambus-testing/harness';
+import { serveCalls } from '@streambus-testing/harness';
 import { formatLine, type HistoryLine } from './history-lines.ts';
 import { connectKafkajs } from './kafkajs-connection.ts';
 import { consumeWithKafkajs } from './kafkajs-consumer.ts';
@@ -35,7 +35,7 @@ let producers: readonly Promise<void>[] = [];
 let consumers: readonly Promise<void>[] = [];
 let close: () => Promise<void> = async () => {};
 
-answerCalls<KafkajsFunctions>({
+serveCalls<KafkajsFunctions>({
   begin(options) {
     const random = createSeededRandom(options.seed);
     const file = createWriteStream(options.historyPath);

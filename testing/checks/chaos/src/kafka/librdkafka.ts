@@ -40,8 +40,8 @@ export interface LibrdkafkaPlace {
 }
 
 /** Builds a program into a folder. @returns its path; undefined where there is no compiler, or no librdkafka to build with */
-export async function buildWithLibrdkafka(folder: string, source: URL = clientSource): Promise<string | undefined> {
-  const program = join(folder, basename(source.pathname, '.c'));
+export async function buildWithLibrdkafka(directory: string, source: URL = clientSource): Promise<string | undefined> {
+  const program = join(directory, basename(source.pathname, '.c'));
   const sourcePath = fileURLToPath(source);
   const built = await runProgram('gcc', ['-O2', '-o', program, sourcePath, '-lrdkafka']).catch(() => undefined);
   return built?.code === 0 ? program : undefined;

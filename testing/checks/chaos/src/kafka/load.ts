@@ -14,7 +14,7 @@ import type { LoadTopic } from './topics.ts';
 /** Where the clients of a run are, and what they use. */
 export interface LoadOptions {
   /** For histories. */
-  readonly folder: string;
+  readonly directory: string;
   readonly seed: number;
   readonly namespace: string | undefined;
   readonly bootstrap: string;
@@ -73,8 +73,8 @@ export class Load implements AsyncDisposable {
   }
 
   async begin(): Promise<void> {
-    const { seed, folder, bootstrap, topics } = this.#options;
-    const program = await buildWithLibrdkafka(folder);
+    const { seed, directory, bootstrap, topics } = this.#options;
+    const program = await buildWithLibrdkafka(directory);
     const historyPath = this.#historyPath('kafkajs');
     const counts = { producers: 2, members: 2 } as const;
     await this.#kafkajs.call('begin', { bootstrap, topics, seed, historyPath, group: kafkajsGroup, ...counts });
@@ -120,7 +120,7 @@ export class Load implements AsyncDisposable {
   }
 
   #historyPath(name: string): string {
-    const path = join(this.#options.folder, `history-${name}`);
+    const path = join(this.#options.directory, `history-${name}`);
     this.historyPaths.push(path);
     return path;
   }

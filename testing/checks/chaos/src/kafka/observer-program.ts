@@ -1,7 +1,7 @@
 import { createWriteStream } from 'node:fs';
 import { finished } from 'node:stream/promises';
 import { setTimeout as elapse } from 'node:timers/promises';
-import { answerCalls } from '@streambus-testing/harness';
+import { serveCalls } from '@streambus-testing/harness';
 import type { Admin, Kafka } from 'kafkajs';
 import { machineMs } from '../time/machine-time.ts';
 import { formatLine, type HistoryLine } from './history-lines.ts';
@@ -105,7 +105,7 @@ async function readOnce(path: string): Promise<string | undefined> {
   return hasFailed ? 'the last consumer could not go on' : undefined;
 }
 
-answerCalls<ObserverFunctions>({
+serveCalls<ObserverFunctions>({
   async prepare(options) {
     ({ topics } = options);
     kafka = connectKafkajs(options.bootstrap, 'observer');

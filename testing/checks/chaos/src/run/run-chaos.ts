@@ -6,7 +6,7 @@ import type { NemesisKind } from '../nemesis/nemesis-kinds.ts';
 import { planFaults } from '../nemesis/schedule.ts';
 import { machineMs } from '../time/machine-time.ts';
 import { type Availability, measureAvailability } from './availability.ts';
-import type { Judgement, Subject } from './subject.ts';
+import type { Subject, Verdict } from './subject.ts';
 
 /** What is to be run. */
 export interface ChaosOptions {
@@ -15,12 +15,12 @@ export interface ChaosOptions {
   readonly durationMs: number;
   /** Whether the folder stays in any case. Default: only if something does not hold. */
   readonly keep?: boolean;
-  /** Makes what the nemesis is let loose on. @param folder - empty, for all that it writes */
-  readonly createSubject: (folder: string) => Subject;
+  /** Makes what the nemesis is let loose on. @param directory - empty, for all that it writes */
+  readonly createSubject: (directory: string) => Subject;
 }
 
 /** What came of a run. */
-export interface ChaosReport extends Omit<Judgement, 'acknowledgedMs'>, Availability {
+export interface ChaosReport extends Omit<Verdict, 'acknowledgedMs'>, Availability {
   readonly kind: NemesisKind;
   readonly seed: number;
   readonly durationMs: number;
@@ -29,7 +29,7 @@ export interface ChaosReport extends Omit<Judgement, 'acknowledgedMs'>, Availabi
   /** By how much the nemesis was late at most: on a busy machine faults last longer than planned. */
   readonly maxDelayMs: number;
   /** Where disks, diaries, histories and the journal of the nemesis are, if they were kept. */
-  readonly folder: string | undefined;
+  readonly directory: string | undefined;
 }
 
 /** Lets a nemesis loose on a subject under load, heals everything, and judges. */
@@ -40,15 +40,15 @@ export async function runChaos({
   keep = false,
   createSubject,
 }: ChaosOptions): Promise<ChaosReport> {
-  const folder = await mkdtemp(join(tmpdir(), 'streambus-chaos-'));
+  const directory = await mkdtemp(join(tmpdir(), 'streambus-chaos-'));
   await using running = new AsyncDisposableStack();
-  const subject = running.use(createSubject(folder));
+  const subject = running.use(createSubject(directory));
   const { nodes, clients, paceMs } = subject.victims;
   const schedule = planFaults({ seed, kind, durationMs, nodes, clients, paceMs });
   await subject.begin();
   const beganMs = machineMs();
   const { journal, counts, maxDelayMs } = await injectFaults(schedule, subject.victims);
-  const { acknowledgedMs, findings, ...judgement } = await subject.judge();
+  const { acknowledgedMs, findings, ...verdict } = await subject.evaluate();
   // Its processes write to the folder until they end.
   await running.disposeAsync();
   const idle = [
@@ -56,10 +56,10 @@ export async function runChaos({
     ...(acknowledgedMs.length > 0 ? [] : ['no operation was acknowledged']),
   ];
   const all = [...idle, ...findings];
-  await writeFile(join(folder, 'nemesis.jsonl'), journal.map((entry) => `${JSON.stringify(entry)}\n`).join(''));
-  await writeFile(join(folder, 'findings.txt'), all.join('\n'));
+  await writeFile(join(directory, 'nemesis.jsonl'), journal.map((entry) => `${JSON.stringify(entry)}\n`).join(''));
+  await writeFile(join(directory, 'findings.txt'), all.join('\n'));
   const isKept = keep || all.length > 0;
-  if (!isKept) await rm(folder, { recursive: true });
+  if (!isKept) await rm(directory, { recursive: true });
   const availability = measureAvailability(acknowledgedMs, schedule.phases, beganMs);
   return {
     kind,
@@ -67,9 +67,9 @@ export async function runChaos({
     durationMs,
     faults: counts,
     maxDelayMs,
-    ...judgement,
+    ...verdict,
     ...availability,
     findings: all,
-    folder: isKept ? folder : undefined,
+    directory: isKept ? directory : undefined,
   };
 }

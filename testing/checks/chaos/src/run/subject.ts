@@ -4,7 +4,7 @@ import type { Victims } from '../nemesis/nemesis.ts';
 export type Tally = Readonly<Record<string, Readonly<Record<string, number>>>>;
 
 /** What came of a load. */
-export interface Judgement {
+export interface Verdict {
   /** What does not hold, in words. */
   readonly findings: readonly string[];
   /** What holds when there are none, in words. */
@@ -25,5 +25,5 @@ export interface Subject extends AsyncDisposable {
   /** Resolves when the cluster serves and its clients have begun. */
   begin(): Promise<void>;
   /** Called when all faults are taken back: waits until it serves everywhere, ends the load, and judges what clients saw. */
-  judge(): Promise<Judgement>;
+  evaluate(): Promise<Verdict>;
 }

@@ -38,12 +38,12 @@ export async function expectFinding(
   for (let run = 0; run < maxRuns && !finding.test(found); run++) {
     const runSeed = run === 0 ? knownSeed : seed + run;
     const options = optionsOf(runSeed);
-    const { findings, folder } = await runChaos({
+    const { findings, directory } = await runChaos({
       ...options,
       seed: runSeed,
       durationMs: options.durationMs * (run + 1),
     });
-    if (folder !== undefined) await rm(folder, { recursive: true });
+    if (directory !== undefined) await rm(directory, { recursive: true });
     found = findings.join('\n');
     console.log(`run ${run + 1}, seed ${runSeed}: ${findings.length} findings\n${findings.slice(0, 3).join('\n')}`);
   }

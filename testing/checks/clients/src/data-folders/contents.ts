@@ -104,10 +104,10 @@ async function readOne(
 
 async function findEarliest(port: number, topic: string, partitionIndex: number): Promise<number> {
   const topics = [{ name: topic, partitions: [{ partitionIndex, timestamp: earliest }] }];
-  const answer = await withWireConnection(port, (connection) =>
+  const response = await withWireConnection(port, (connection) =>
     connection.call(apis.listOffsets, 2, { replicaId: -1, topics }),
   );
-  const found = answer.topics[0]?.partitions[0];
+  const found = response.topics[0]?.partitions[0];
   requireNone(`${topic}-${partitionIndex} has no first offset`, found?.errorCode);
   return found?.offset ?? 0;
 }

@@ -95,8 +95,8 @@ async function deleteSome(ports: Ports): Promise<void> {
   const leader = ports.get(await leaderOf(port, 'trimmed', 0)) ?? port;
   await withWireConnection(leader, async (connection) => {
     const topics = [{ name: 'trimmed', partitions: [{ partitionIndex: 0, offset: 20 }] }];
-    const answer = await connection.call(apis.deleteRecords, 1, { topics, timeoutMs: 30_000 });
-    if (answer.topics[0]?.partitions[0]?.errorCode !== 0) throw new Error('records cannot be deleted');
+    const response = await connection.call(apis.deleteRecords, 1, { topics, timeoutMs: 30_000 });
+    if (response.topics[0]?.partitions[0]?.errorCode !== 0) throw new Error('records cannot be deleted');
     const deleted = await connection.call(apis.deleteTopics, 4, { topicNames: ['gone'], timeoutMs: 30_000 });
     if (deleted.responses[0]?.errorCode !== 0) throw new Error('a topic cannot be deleted');
   });
@@ -109,8 +109,8 @@ async function commitOffsets(ports: Ports): Promise<void> {
     ['billing', 123],
   ] as const) {
     const coordinator = await withWireConnection(port, async (connection) => {
-      const answer = await connection.call(apis.findCoordinator, 2, { key: group, keyType: 0 });
-      return answer.port;
+      const response = await connection.call(apis.findCoordinator, 2, { key: group, keyType: 0 });
+      return response.port;
     });
     await withWireConnection(coordinator, async (connection) => {
       await findCoordinator(connection, group);

@@ -46,9 +46,9 @@ async function withCoordinator(
 ): Promise<void> {
   const [port = 0] = ports.values();
   const coordinator = await withWireConnection(port, async (connection) => {
-    const answer = await connection.call(apis.findCoordinator, 2, { key, keyType: 0 });
-    requireNone(`no coordinator of ${key}`, answer.errorCode);
-    return answer.port;
+    const response = await connection.call(apis.findCoordinator, 2, { key, keyType: 0 });
+    requireNone(`no coordinator of ${key}`, response.errorCode);
+    return response.port;
   });
   await withWireConnection(coordinator, run);
 }

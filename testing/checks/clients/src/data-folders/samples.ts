@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import {
   type BrokerProcesses,
-  makeTemporaryFolder,
+  makeTemporaryDirectory,
   runProgram,
   startBrokerProcesses,
 } from '@streambus-testing/harness';
@@ -11,7 +11,7 @@ import { type Contents, readContents } from './contents.ts';
 import { fill, fillMore } from './fill.ts';
 import { type Ports, untilSettled } from './settled.ts';
 
-const samplesFolder = fileURLToPath(new URL('../../data-folders', import.meta.url));
+const samplesDirectory = fileURLToPath(new URL('../../data-folders', import.meta.url));
 
 /** Data folders that an earlier version has written, and what is in them. */
 export interface Sample {
@@ -28,20 +28,20 @@ const cluster = { name: 'three-brokers', brokers: 3 };
 const remember = ['offsets.retention.minutes=100000000', 'producer.id.expiration.ms=2147483647'];
 
 export function listSamples(): readonly Sample[] {
-  const files = readdirSync(samplesFolder, { recursive: true, encoding: 'utf8' });
+  const files = readdirSync(samplesDirectory, { recursive: true, encoding: 'utf8' });
   return files
     .filter((file) => file.endsWith('.json'))
     .sort()
     .map((file) => ({
       name: file.slice(0, -'.json'.length),
       brokers: file.endsWith(`${cluster.name}.json`) ? cluster.brokers : 1,
-      contents: JSON.parse(readFileSync(join(samplesFolder, file), 'utf8')),
+      contents: JSON.parse(readFileSync(join(samplesDirectory, file), 'utf8')),
     }));
 }
 
 /** Unpacks a sample into a folder: `broker-1` and, of a cluster, `broker-2` and `broker-3`. */
-export async function unpack({ name }: Pick<Sample, 'name'>, folder: string): Promise<void> {
-  await tar('-xzf', join(samplesFolder, `${name}.tar.gz`), '-C', folder);
+export async function unpack({ name }: Pick<Sample, 'name'>, directory: string): Promise<void> {
+  await tar('-xzf', join(samplesDirectory, `${name}.tar.gz`), '-C', directory);
 }
 
 /** Runs tar. */
@@ -54,23 +54,23 @@ export async function tar(...parameters: readonly string[]): Promise<void> {
 const security = ['authorizer.class.name=StandardAuthorizer', 'super.users=User:ANONYMOUS'];
 
 /** Starts a broker for each folder. @param binary - the `bin/streambus.js` of another version than this one */
-export async function startOn(folder: string, count: number, binary?: string): Promise<BrokerProcesses> {
+export async function startOn(directory: string, count: number, binary?: string): Promise<BrokerProcesses> {
   return startBrokerProcesses({
-    dataDir: folder,
+    dataDir: directory,
     count,
-    settings: binary === undefined ? settingsFor(folder) : [...remember, ...clusterIdIn(folder)],
+    settings: binary === undefined ? settingsFor(directory) : [...remember, ...clusterIdIn(directory)],
     ...(binary !== undefined && { binary }),
   });
 }
 
 /** What a broker of this version needs to show all that is in a sample. */
-export function settingsFor(folder: string): readonly string[] {
-  return [...remember, ...security, ...clusterIdIn(folder)];
+export function settingsFor(directory: string): readonly string[] {
+  return [...remember, ...security, ...clusterIdIn(directory)];
 }
 
 /** Brokers that all have new addresses need the name of their cluster. */
-function clusterIdIn(folder: string): readonly string[] {
-  const file = join(folder, 'broker-1', 'broker.json');
+function clusterIdIn(directory: string): readonly string[] {
+  const file = join(directory, 'broker-1', 'broker.json');
   return existsSync(file) ? [`cluster.id=${JSON.parse(readFileSync(file, 'utf8')).clusterId}`] : [];
 }
 
@@ -81,24 +81,24 @@ export function portsOf(brokers: BrokerProcesses): Ports {
 
 /** Writes the samples of a version: one broker that was stopped, and three that were killed. */
 export async function writeSamples(version: string, binary?: string): Promise<void> {
-  mkdirSync(join(samplesFolder, version), { recursive: true });
+  mkdirSync(join(samplesDirectory, version), { recursive: true });
   for (const { name, brokers } of [{ name: 'one-broker', brokers: 1 }, cluster]) {
-    await using folder = await makeTemporaryFolder();
-    const contents = await fillFolder(folder.path, brokers, binary);
-    const target = join(samplesFolder, version, name);
-    await tar('-czf', `${target}.tar.gz`, '-C', folder.path, '.');
+    await using directory = await makeTemporaryDirectory();
+    const contents = await fillDirectory(directory.path, brokers, binary);
+    const target = join(samplesDirectory, version, name);
+    await tar('-czf', `${target}.tar.gz`, '-C', directory.path, '.');
     writeFileSync(`${target}.json`, `${JSON.stringify(contents, undefined, 2)}\n`);
   }
 }
 
-async function fillFolder(folder: string, count: number, binary: string | undefined): Promise<Contents> {
+async function fillDirectory(directory: string, count: number, binary: string | undefined): Promise<Contents> {
   {
-    await using brokers = await startOn(folder, count, binary);
+    await using brokers = await startOn(directory, count, binary);
     await untilSettled(portsOf(brokers));
     await fill(portsOf(brokers));
   }
   // Again, so that the logs have several leader epochs.
-  await using brokers = await startOn(folder, count, binary);
+  await using brokers = await startOn(directory, count, binary);
   const ports = portsOf(brokers);
   await untilSettled(ports);
   await fillMore(ports);

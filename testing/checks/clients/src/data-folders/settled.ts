@@ -10,7 +10,7 @@ const retryAfterMs = 50;
 /** Waits until all replicas are in sync, and every feature is at the highest level that the brokers support. */
 export async function untilSettled(ports: Ports): Promise<void> {
   const [port = 0] = ports.values();
-  const giveUpAt = performance.now() + deadlineMs;
+  const deadline = performance.now() + deadlineMs;
   for (;;) {
     const missing = await withWireConnection(port, async (connection) => {
       const { topics } = await connection.call(apis.metadata, 9, { topics: null });
@@ -29,7 +29,7 @@ export async function untilSettled(ports: Ports): Promise<void> {
       return [...lagging, ...low.map(({ name }) => `${name} is not at its highest level`)];
     });
     if (missing.length === 0) return;
-    if (performance.now() > giveUpAt) throw new Error(`not within ${deadlineMs} ms: ${missing.join('; ')}`);
+    if (performance.now() > deadline) throw new Error(`not within ${deadlineMs} ms: ${missing.join('; ')}`);
     await new Promise((resolve) => setTimeout(resolve, retryAfterMs));
   }
 }

@@ -2,7 +2,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { apis, encodeRecordBatch } from '@streambus/kafka';
-import { makeTemporaryFolder, startBrokerProcesses } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, startBrokerProcesses } from '@streambus-testing/harness';
 import { createTopic, produce } from '../wire-calls.ts';
 import { withWireConnection } from '../wire-connection.ts';
 import { type Contents, readContents } from './contents.ts';
@@ -10,7 +10,7 @@ import { fill, recordOf } from './fill.ts';
 import { portsOf, settingsFor, tar } from './samples.ts';
 import { untilSettled } from './settled.ts';
 
-const bucketsFolder = fileURLToPath(new URL('../../stored-buckets', import.meta.url));
+const bucketsDirectory = fileURLToPath(new URL('../../stored-buckets', import.meta.url));
 const earliestLocal = -4;
 
 /** A folder `bucket` to which an earlier version has saved, the data folder `broker-1` of its broker, and what is in both. */
@@ -21,31 +21,35 @@ export interface StoredBucket {
 }
 
 export function listStoredBuckets(): readonly StoredBucket[] {
-  const names = readdirSync(bucketsFolder).filter((file) => file.endsWith('.json'));
+  const names = readdirSync(bucketsDirectory).filter((file) => file.endsWith('.json'));
   return names.sort().map((file) => {
     return {
       name: file.slice(0, -'.json'.length),
-      contents: JSON.parse(readFileSync(join(bucketsFolder, file), 'utf8')),
+      contents: JSON.parse(readFileSync(join(bucketsDirectory, file), 'utf8')),
     };
   });
 }
 
-export function unpackBucket({ name }: StoredBucket, folder: string): Promise<void> {
-  return tar('-xzf', join(bucketsFolder, `${name}.tar.gz`), '-C', folder);
+export function unpackBucket({ name }: StoredBucket, directory: string): Promise<void> {
+  return tar('-xzf', join(bucketsDirectory, `${name}.tar.gz`), '-C', directory);
 }
 
 /** What the broker needs to read its old records from the bucket in a folder, on a slow machine too. */
-export function bucketSettings(folder: string): readonly string[] {
+export function bucketSettings(directory: string): readonly string[] {
   const remote = ['remote.log.storage.system.enable=true', 'remote.fetch.max.wait.ms=60000'];
-  return [...settingsFor(folder), `backup.location=file:${folder}/bucket`, ...remote];
+  return [...settingsFor(directory), `backup.location=file:${directory}/bucket`, ...remote];
 }
 
 /** Writes the bucket of this version. */
 export async function writeBucket(name: string): Promise<void> {
-  await using folder = await makeTemporaryFolder();
-  mkdirSync(join(folder.path, 'bucket'));
-  const settings = [...bucketSettings(folder.path), 'backup.max.delay.ms=1000', 'log.retention.check.interval.ms=200'];
-  await using brokers = await startBrokerProcesses({ dataDir: folder.path, count: 1, settings });
+  await using directory = await makeTemporaryDirectory();
+  mkdirSync(join(directory.path, 'bucket'));
+  const settings = [
+    ...bucketSettings(directory.path),
+    'backup.max.delay.ms=1000',
+    'log.retention.check.interval.ms=200',
+  ];
+  await using brokers = await startBrokerProcesses({ dataDir: directory.path, count: 1, settings });
   const ports = portsOf(brokers);
   await untilSettled(ports);
   await fill(ports);
@@ -53,8 +57,8 @@ export async function writeBucket(name: string): Promise<void> {
   const contents = await readContents(ports);
   // It saves what is left.
   await brokers.of(1).stop();
-  await tar('-czf', join(bucketsFolder, `${name}.tar.gz`), '-C', folder.path, '.');
-  writeFileSync(join(bucketsFolder, `${name}.json`), `${JSON.stringify(contents, undefined, 2)}\n`);
+  await tar('-czf', join(bucketsDirectory, `${name}.tar.gz`), '-C', directory.path, '.');
+  writeFileSync(join(bucketsDirectory, `${name}.json`), `${JSON.stringify(contents, undefined, 2)}\n`);
 }
 
 /** A topic whose old records are in the bucket only. */

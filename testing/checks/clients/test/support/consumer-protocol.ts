@@ -36,9 +36,9 @@ export async function consumeOnce(port: number, topic: string, partitionCount: n
     const partitions = [{ partitionIndex: 0, committedOffset: 1, committedMetadata: '' }];
     const topics = [{ name: topic, partitions }];
     const request = { groupId, memberId, generationIdOrMemberEpoch: memberEpoch, topics };
-    const answer = await connection.call(apis.offsetCommit, 9, request);
+    const response = await connection.call(apis.offsetCommit, 9, request);
     await heartbeat(connection, leaveEpoch, topic);
-    const committed = answer.topics[0]?.partitions[0]?.errorCode ?? -1;
+    const committed = response.topics[0]?.partitions[0]?.errorCode ?? -1;
     return committed === 0 ? 'committed' : nameOf(committed);
   });
 }

@@ -4,7 +4,7 @@ import type { SeededRandom } from '../../src/seeded-random.ts';
 import { metadataGroup, ProtocolError, unregisterBroker } from '../../src/wire-calls.ts';
 import { portOf } from './loaded-cluster.ts';
 
-const patience = { timeout: 90_000, interval: 100 };
+const waitOptions = { timeout: 90_000, interval: 100 };
 const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** What may be done to the members of a cluster. The first three hold what is written, and stay. */
@@ -53,7 +53,7 @@ export class ClusterMembers {
       for (const group of told) expect(group).toEqual(first);
       expect([...(first?.voters ?? []), ...(first?.learners ?? [])].toSorted()).toEqual(this.ids);
       expect(first?.voters.length).toBeGreaterThanOrEqual(count >= 5 ? 5 : 3);
-    }, patience);
+    }, waitOptions);
   }
 
   async #addOverKill(): Promise<void> {
@@ -75,7 +75,7 @@ export class ClusterMembers {
         // An answer that was lost may have been yes.
         if (!(thrown instanceof ProtocolError && thrown.message.includes('there is no such broker'))) throw thrown;
       }
-    }, patience);
+    }, waitOptions);
     removed.catch(() => {});
     if (victim !== undefined) await this.#kill([victim]);
     await removed;

@@ -2,7 +2,7 @@ import { apis, batchBytes, batchRecordCount } from '@streambus/kafka';
 import {
   type BrokerProcess,
   type BrokerProcesses,
-  makeTemporaryFolder,
+  makeTemporaryDirectory,
   startBrokerProcess,
   startBrokerProcesses,
   streambusOutput,
@@ -12,11 +12,11 @@ import { leaderOf, requireNone } from '../../src/wire-calls.ts';
 import { withWireConnection } from '../../src/wire-connection.ts';
 
 /** For conditions that take long on a busy machine. */
-export const patience = { timeout: 120_000, interval: 300 };
+export const waitOptions = { timeout: 120_000, interval: 300 };
 
 /** A broker, and a cluster of three that mirrors it. */
 export interface MirroredClusters extends AsyncDisposable {
-  readonly folder: string;
+  readonly directory: string;
   readonly source: BrokerProcess;
   readonly target: BrokerProcesses;
   there(...args: readonly string[]): Promise<string>;
@@ -27,14 +27,14 @@ export interface MirroredClusters extends AsyncDisposable {
 
 export async function startMirroredClusters(): Promise<MirroredClusters> {
   await using resources = new AsyncDisposableStack();
-  const { path: folder } = resources.use(await makeTemporaryFolder());
-  const source = resources.use(await startBrokerProcess({ dataDir: `${folder}/source` }));
+  const { path: directory } = resources.use(await makeTemporaryDirectory());
+  const source = resources.use(await startBrokerProcess({ dataDir: `${directory}/source` }));
   const target = resources.use(
-    await startBrokerProcesses({ dataDir: folder, settings: ['default.replication.factor=3'] }),
+    await startBrokerProcesses({ dataDir: directory, settings: ['default.replication.factor=3'] }),
   );
   const owned = resources.move();
   return {
-    folder,
+    directory,
     source,
     target,
     there: (...args) => streambusOutput(source.bootstrap, ...args),
@@ -60,9 +60,9 @@ export async function batchesOf(bootstrap: string, topic: string, partition = 0)
     const partitions = [{ partition, fetchOffset, partitionMaxBytes: 10_000_000 }];
     const request = { maxWaitMs: 0, minBytes: 0, topics: [{ topic, partitions }] };
     const { responses } = await withWireConnection(port, (connection) => connection.call(apis.fetch, 11, request));
-    const answer = responses[0]?.partitions[0];
-    requireNone(`${topic}-${partition} cannot be read`, answer?.errorCode);
-    const records = Buffer.from(answer?.records ?? []);
+    const response = responses[0]?.partitions[0];
+    requireNone(`${topic}-${partition} cannot be read`, response?.errorCode);
+    const records = Buffer.from(response?.records ?? []);
     if (records.length === 0) return batches;
     for (let at = 0; at < records.length; at += batchBytes(records, at)) {
       const batch = records.subarray(at, at + batchBytes(records, at));
@@ -83,6 +83,6 @@ export async function expectSameBatches(
   for (const partition of partitions) {
     const there = await batchesOf(from, topic, partition);
     expect(there.length).toBeGreaterThan(0);
-    await expect.poll(() => batchesOf(to, topic, partition).catch(String), patience).toEqual(there);
+    await expect.poll(() => batchesOf(to, topic, partition).catch(String), waitOptions).toEqual(there);
   }
 }

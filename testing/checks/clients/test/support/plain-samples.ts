@@ -1,4 +1,4 @@
-import { makeTemporaryFolder } from '@streambus-testing/harness';
+import { makeTemporaryDirectory } from '@streambus-testing/harness';
 import type { RunningBroker } from 'streambus/internal';
 import { expect, vi } from 'vitest';
 import { readContents } from '../../src/data-folders/contents.ts';
@@ -22,11 +22,11 @@ async function copiedBytes(brokers: readonly RunningBroker[]): Promise<number> {
 
 /** Opens a sample twice, because the first start upgrades it, and compares its contents. */
 export async function expectToOpenWhole(sample: Sample): Promise<void> {
-  await using folder = await makeTemporaryFolder();
-  await unpack(sample, folder.path);
-  const dataDirs = Array.from({ length: sample.brokers }, (_, index) => `${folder.path}/broker-${index + 1}`);
+  await using directory = await makeTemporaryDirectory();
+  await unpack(sample, directory.path);
+  const dataDirs = Array.from({ length: sample.brokers }, (_, index) => `${directory.path}/broker-${index + 1}`);
   for (const _start of ['first', 'second']) {
-    await using started = await startStoredBrokers(dataDirs, settingsFor(folder.path));
+    await using started = await startStoredBrokers(dataDirs, settingsFor(directory.path));
     await untilSettled(started.ports);
     // A partition may get another leader while it is read. Errors are tried again, other contents are not.
     const contents = await vi.waitFor(() => readContents(started.ports), { timeout: 60_000, interval: 200 });

@@ -1,7 +1,7 @@
 import {
   type BrokerProcesses,
   buildRelease,
-  makeTemporaryFolder,
+  makeTemporaryDirectory,
   type Release,
   releases,
   skipMissing,
@@ -31,10 +31,10 @@ const changes = [
 /** Moves three brokers under load between a release and this version, and checks that every acknowledged record is there in order. */
 export async function expectRollingUpgrade(release: Release, context: TestContext): Promise<void> {
   const previous = await buildRelease(release).catch((thrown: unknown) => skipMissing(context, thrown));
-  await using folder = await makeTemporaryFolder();
+  await using directory = await makeTemporaryDirectory();
   const upgraded = new Set<number>();
   await using cluster = await startBrokerProcesses({
-    dataDir: folder.path,
+    dataDir: directory.path,
     // A broker that exceeds this exits with 1, and the default is too short for a busy machine.
     settings: ['shutdown.timeout.ms=120000'],
     binary: (id) => (upgraded.has(id) ? undefined : previous),

@@ -26,14 +26,14 @@ export async function mountSmallDisk(path: string, sizeBytes: number): Promise<S
 export const mayMount: boolean = await canMount();
 
 async function canMount(): Promise<boolean> {
-  const folder = mkdtempSync(join(tmpdir(), 'streambus-mount-'));
+  const directory = mkdtempSync(join(tmpdir(), 'streambus-mount-'));
   try {
-    await (await mountSmallDisk(folder, 64 * 1024))[Symbol.asyncDispose]();
+    await (await mountSmallDisk(directory, 64 * 1024))[Symbol.asyncDispose]();
     return true;
   } catch {
     return false;
   } finally {
-    rmdirSync(folder);
+    rmdirSync(directory);
   }
 }
 

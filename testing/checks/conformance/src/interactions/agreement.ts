@@ -17,9 +17,9 @@ export class Names {
   readonly #named = new Map<string, Named>();
 
   /** Notes values of an answer. */
-  note(names: Shown['names'], answer: Json): void {
+  note(names: Shown['names'], response: Json): void {
     for (const { name, path } of names) {
-      const value = valueAt(answer, path) ?? null;
+      const value = valueAt(response, path) ?? null;
       this.#named.set(name, { value, field: path.slice(path.lastIndexOf('.') + 1) });
     }
   }
@@ -46,8 +46,8 @@ export class Names {
 }
 
 /** An answer in the form in which recordings have it. */
-export function shownAnswer(answer: Json, { any, sorted }: Shown, names: Names): Json {
-  const shown = normalized(answer, '', any, names);
+export function shownResponse(response: Json, { any, sorted }: Shown, names: Names): Json {
+  const shown = normalized(response, '', any, names);
   return sorted.reduce(withSortedList, shown);
 }
 

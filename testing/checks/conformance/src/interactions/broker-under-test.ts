@@ -77,8 +77,8 @@ function start(dataDir: string, own: readonly string[], clock: Clock): Promise<R
   return runBroker(config, { clock, logger: silentLogger, logLevels: createLogLevels(config.logLevel) });
 }
 
-async function writeTokenKey(folder: string): Promise<string> {
-  const path = join(folder, 'token.key');
+async function writeTokenKey(directory: string): Promise<string> {
+  const path = join(directory, 'token.key');
   await writeFile(path, 'recorded', { mode: 0o600 });
   return path;
 }

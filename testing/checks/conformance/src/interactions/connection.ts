@@ -13,10 +13,10 @@ import { type Message, requestFromJson, responseToJson } from './message-json.ts
 /** Behind the frame's length and the key of the API. */
 const versionPlace = 6;
 
-const patienceMs = 30_000;
+const timeoutMs = 30_000;
 
 /** How an exchange ended that has no answer. */
-export type NoAnswer = 'closed' | 'no answer within 30 s';
+export type NoResponse = 'closed' | 'no answer within 30 s';
 
 /** One connection of a recording: requests go out at once, answers are taken in order. */
 export class Connection {
@@ -43,7 +43,7 @@ export class Connection {
   }
 
   /** Sends a request; its answer is owed from then on, unless none is to come. */
-  async send(api: Api, version: number, body: Json, clientId: string, isAnswered: boolean): Promise<void> {
+  async send(api: Api, version: number, body: Json, clientId: string, hasResponse: boolean): Promise<void> {
     const request = await requestFromJson(api, body);
     this.#lastCorrelationId += 1;
     const header = { correlationId: this.#lastCorrelationId, clientId };
@@ -53,11 +53,11 @@ export class Connection {
     );
     frame.writeInt16BE(version, versionPlace);
     this.#socket.write(frame);
-    if (isAnswered) this.#owed.push({ api, version });
+    if (hasResponse) this.#owed.push({ api, version });
   }
 
   /** Waits for the oldest answer that is owed. */
-  async receive(): Promise<{ readonly answer: Json } | NoAnswer> {
+  async receive(): Promise<{ readonly answer: Json } | NoResponse> {
     const frame = await this.#nextFrame();
     if (typeof frame === 'string') return frame;
     const owed = this.#owed.shift();
@@ -69,9 +69,9 @@ export class Connection {
     this.#socket.destroy();
   }
 
-  async #nextFrame(): Promise<Uint8Array | NoAnswer> {
+  async #nextFrame(): Promise<Uint8Array | NoResponse> {
     const deadline = Promise.withResolvers<'late'>();
-    const timer = setTimeout(() => deadline.resolve('late'), patienceMs);
+    const timer = setTimeout(() => deadline.resolve('late'), timeoutMs);
     try {
       for (;;) {
         const frame = this.#frames.shift();

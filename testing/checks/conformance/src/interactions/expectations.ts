@@ -74,7 +74,7 @@ export function expectedOf(
 }
 
 /** Compares a result with what is expected. */
-export function judge(
+export function evaluate(
   expectations: Expectations,
   file: string,
   { block, differences }: Omit<BlockResult, 'tookMs'>,

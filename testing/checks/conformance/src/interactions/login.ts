@@ -1,7 +1,7 @@
 import { createHash, createHmac, pbkdf2Sync, randomBytes } from 'node:crypto';
 import { apis } from '@streambus/kafka';
 import type { Command } from './command.ts';
-import type { Connection, NoAnswer } from './connection.ts';
+import type { Connection, NoResponse } from './connection.ts';
 import { type Json, textAt } from './json.ts';
 
 type Login = Pick<Extract<Command, { readonly kind: 'login' }>, 'mechanism' | 'user' | 'password'>;
@@ -50,7 +50,7 @@ export function saltPassword(hash: string, password: string, salt: Uint8Array, i
   return pbkdf2Sync(password, salt, iterations, hash === 'sha512' ? 64 : 32, hash);
 }
 
-type Received = { readonly answer: Json } | NoAnswer;
+type Received = { readonly answer: Json } | NoResponse;
 
 async function authenticate(connection: Connection, message: string): Promise<Received> {
   const authBytes = Buffer.from(message).toString('base64');

@@ -1,7 +1,7 @@
-import type { JudgedBlock } from './run-folder.ts';
+import type { CheckedBlock } from './run-folder.ts';
 
 /** A block in which something is to be told, a line each; none where it agrees or is not counted. */
-export function describeBlock({ block, differences, verdict }: JudgedBlock): string[] {
+export function describeBlock({ block, differences, verdict }: CheckedBlock): string[] {
   const place = `line ${block.line}: ${block.command}`;
   switch (verdict.kind) {
     case 'agrees':

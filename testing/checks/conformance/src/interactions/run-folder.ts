@@ -1,17 +1,17 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { Clock } from '@streambus/runtime';
-import { makeTemporaryFolder } from '@streambus-testing/harness';
+import { makeTemporaryDirectory } from '@streambus-testing/harness';
 import { type BrokerNeeds, startBrokerUnderTest } from './broker-under-test.ts';
 import { parseCommand } from './command.ts';
-import { type Expectations, expectedOf, judge, type Verdict } from './expectations.ts';
+import { type Expectations, evaluate, expectedOf, type Verdict } from './expectations.ts';
 import { type Block, parseRecording } from './recording.ts';
 import { type BlockResult, runRecording } from './run-recording.ts';
 import { createSlowClock } from './slow-clock.ts';
 
-const untilPatienceMs = 20_000;
+const untilTimeoutMs = 20_000;
 /** A block that is known to differ need not be given the time that a slow machine needs. */
-const differingPatienceMs = 1000;
+const differingTimeoutMs = 1000;
 /**
  * Kafka answered each block in a few milliseconds. Groups wait for a second between assignments: when the blocks between two waits take
  * longer than this, they may meet other states than Kafka's did, and their answers say nothing.
@@ -20,14 +20,14 @@ const comparableMs = 200;
 const maxRuns = 6;
 
 /** A block's result, held against what is expected of it. */
-export interface JudgedBlock extends BlockResult {
+export interface CheckedBlock extends BlockResult {
   readonly verdict: Verdict;
 }
 
 /** What one recording came to. */
 export interface RecordingResult {
   readonly file: string;
-  readonly blocks: readonly JudgedBlock[];
+  readonly blocks: readonly CheckedBlock[];
 }
 
 /** The recordings in files and folders, in the order of their names. */
@@ -67,8 +67,8 @@ export function hasKeptUp(blocks: readonly Pick<BlockResult, 'block' | 'tookMs'>
 
 async function runOnce(file: string, expectations: Expectations, clock: Clock): Promise<RecordingResult> {
   const blocks = parseRecording(readFileSync(file, 'utf8'));
-  await using folder = await makeTemporaryFolder();
-  await using broker = await startBrokerUnderTest(folder.path, needsOf(file, blocks), clock);
+  await using directory = await makeTemporaryDirectory();
+  await using broker = await startBrokerUnderTest(directory.path, needsOf(file, blocks), clock);
   const isExpectedToAgree = ({ line }: Block): boolean => {
     const { subject, reason } = expectedOf(expectations, file, line);
     return subject === undefined && reason === undefined;
@@ -78,9 +78,9 @@ async function runOnce(file: string, expectations: Expectations, clock: Clock): 
     host: '127.0.0.1',
     port: isForSaslListener(file) ? broker.saslPort : broker.port,
     saslPort: broker.saslPort,
-    untilPatienceMs: (block) => (isExpectedToAgree(block) ? untilPatienceMs : differingPatienceMs),
+    untilTimeoutMs: (block) => (isExpectedToAgree(block) ? untilTimeoutMs : differingTimeoutMs),
   });
-  return { file, blocks: results.map((result) => ({ ...result, verdict: judge(expectations, file, result) })) };
+  return { file, blocks: results.map((result) => ({ ...result, verdict: evaluate(expectations, file, result) })) };
 }
 
 /** Recordings in this folder were sent to the listener with SASL, where they log in byte by byte. */

@@ -1,6 +1,6 @@
 import { type Api, apis } from '@streambus/kafka';
 import { type Clock, delay } from '@streambus/runtime';
-import { differences, Names, shownAnswer } from './agreement.ts';
+import { differences, Names, shownResponse } from './agreement.ts';
 import { type Command, parseCommand, type Shown } from './command.ts';
 import { Connection } from './connection.ts';
 import { isObject, type Json, mapLeaves, parseRelaxedJson, textAt } from './json.ts';
@@ -22,7 +22,7 @@ export interface Target {
   /** Waits of the recording, and times of the results, are by this clock, which is the broker's. */
   readonly clock: Clock;
   /** How long a block with `until` asks again. */
-  untilPatienceMs(block: Block): number;
+  untilTimeoutMs(block: Block): number;
 }
 
 /** What a block came to. */
@@ -115,23 +115,23 @@ class Run {
     const api = apisByName.get(command.api);
     if (api === undefined) throw new Error(`${command.api} is no API of ours`);
     const template = block.body.trim() === '' ? {} : parseRelaxedJson(block.body);
-    const isAnswered = api.name !== 'Produce' || (isObject(template) && template['acks'] !== 0);
+    const hasResponse = api.name !== 'Produce' || (isObject(template) && template['acks'] !== 0);
     const { clock } = this.#target;
     for (
-      const giveUpAt = clock.monotonicMs() + this.#target.untilPatienceMs(block);
+      const deadline = clock.monotonicMs() + this.#target.untilTimeoutMs(block);
       ;
       await delay(clock, askAgainAfterMs)
     ) {
       const request = mapLeaves(template, (leaf) => this.#names.resolve(leaf));
-      await this.#connection(name).send(api, version, request, clientId, isAnswered);
+      await this.#connection(name).send(api, version, request, clientId, hasResponse);
       if (isLater) return 'sent';
-      if (!isAnswered) return 'no answer';
+      if (!hasResponse) return 'no answer';
       const received = await this.#connection(name).receive();
       if (typeof received === 'string') return this.#without(name, received);
       const { answer } = received;
       if (until === undefined || isSameText(textAt(answer, until.path), until.value))
         return this.#show(answer, command);
-      if (clock.monotonicMs() > giveUpAt) return `never ${until.path}=${until.value}`;
+      if (clock.monotonicMs() > deadline) return `never ${until.path}=${until.value}`;
     }
   }
 
@@ -140,9 +140,9 @@ class Run {
     return typeof received === 'string' ? this.#without(name, received) : this.#show(received.answer, shown);
   }
 
-  #show(answer: Json, shown: Shown): Json {
-    this.#names.note(shown.names, answer);
-    return shownAnswer(answer, shown, this.#names);
+  #show(response: Json, shown: Shown): Json {
+    this.#names.note(shown.names, response);
+    return shownResponse(response, shown, this.#names);
   }
 
   #without(name: string, why: string): string {

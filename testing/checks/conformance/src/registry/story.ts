@@ -12,13 +12,13 @@ export interface StoryRequest {
   /** Whether lists of the answer may have another order, and further elements. */
   readonly isUnordered: boolean;
   readonly mayHaveMore: boolean;
-  readonly answer: StoryAnswer;
+  readonly answer: StoryResponse;
   /** Fields of the answer to remember, by name. */
   readonly lets: ReadonlyMap<string, string>;
 }
 
 /** The body is undefined, a text, or JSON. */
-export interface StoryAnswer {
+export interface StoryResponse {
   readonly status: number;
   readonly body: unknown;
 }
@@ -52,7 +52,7 @@ function parseRequest(line: number, command: string, lines: readonly string[]): 
   const [method = '', path = '', ...words] = command.split(' ');
   const after = (word: string): string | undefined => words[words.indexOf(word) + 1 || words.length];
   // A part with a name is the answer of another registry.
-  const [body = '', answer = ''] = lines.join('\n').split(/^----.*$\n?/m);
+  const [body = '', response = ''] = lines.join('\n').split(/^----.*$\n?/m);
   const lets = words.flatMap((word, index) => (word === 'let' ? [(words[index + 1] ?? '').split('=')] : []));
   return {
     line,
@@ -64,12 +64,12 @@ function parseRequest(line: number, command: string, lines: readonly string[]): 
     accept: after('accept') ?? mediaType,
     isUnordered: words.includes('unordered') || words.includes('some'),
     mayHaveMore: words.includes('some'),
-    answer: parseAnswer(answer),
+    answer: parseResponse(response),
     lets: new Map(lets.map(([name = '', field = '']) => [name, field])),
   };
 }
 
-function parseAnswer(text: string): StoryAnswer {
+function parseResponse(text: string): StoryResponse {
   const [, status = '', body = ''] = /^(\d{3})\s*([\s\S]*)$/.exec(text.trim()) ?? [];
   return {
     status: Number(status),

@@ -37,7 +37,7 @@ export interface Commands {
 }
 
 /** Answers the commands on stdin, one after the other. */
-export async function answerCommands(client: Commands): Promise<void> {
+export async function serveCommands(client: Commands): Promise<void> {
   const commands: Readonly<Record<string, (first: string, second: string) => Promise<unknown>>> = {
     create: (retentionMs) => client.create(retentionMs),
     describe: () => client.describe(),
@@ -52,8 +52,8 @@ export async function answerCommands(client: Commands): Promise<void> {
   for await (const line of createInterface(process.stdin)) {
     const [name = '', first = '', second = ''] = line.split(' ');
     try {
-      const answer = await commands[name]?.(first, second);
-      console.log(['=', ...(Array.isArray(answer) ? answer : [])].join(' '));
+      const response = await commands[name]?.(first, second);
+      console.log(['=', ...(Array.isArray(response) ? response : [])].join(' '));
     } catch (thrown) {
       console.log(`! ${String(thrown).replaceAll('\n', ' ')}`);
     }

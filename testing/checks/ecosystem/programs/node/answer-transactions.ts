@@ -25,14 +25,14 @@ interface WrittenRecord {
 }
 
 /** Answers the commands on stdin, one after the other. */
-export async function answerTransactions(client: TransactionCommands): Promise<void> {
+export async function serveTransactions(client: TransactionCommands): Promise<void> {
   for await (const line of createInterface(process.stdin)) {
     const [name, ...words] = line.split(' ');
     const isCommit = words.at(-1) === 'commit';
     const [first = 0, second = 0] = words.map(Number);
     try {
-      const answer = await (name === 'write' ? client.write(first, second, isCommit) : client.move(first, isCommit));
-      console.log(['=', ...(answer ?? [])].join(' '));
+      const response = await (name === 'write' ? client.write(first, second, isCommit) : client.move(first, isCommit));
+      console.log(['=', ...(response ?? [])].join(' '));
     } catch (thrown) {
       console.log(`! ${String(thrown).replaceAll('\n', ' ')}`);
     }

@@ -1,7 +1,7 @@
 /** Transactions of kafkajs. */
 import kafkajs, { type Producer, type Transaction } from 'kafkajs';
 import { bootstrap, topic } from './answer-commands.ts';
-import { answerTransactions, mover, output, recordsFrom } from './answer-transactions.ts';
+import { mover, output, recordsFrom, serveTransactions } from './answer-transactions.ts';
 
 const kafka = new kafkajs.Kafka({
   clientId: 'ecosystem',
@@ -21,7 +21,7 @@ const end = (transaction: Transaction, isCommit: boolean): Promise<void> =>
 
 let writer: Producer | undefined;
 
-await answerTransactions({
+await serveTransactions({
   async write(first, count, isCommit) {
     writer ??= await open(topic);
     const producer = writer;

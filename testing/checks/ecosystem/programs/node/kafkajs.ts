@@ -1,6 +1,6 @@
 /** https://www.npmjs.com/package/kafkajs */
 import kafkajs from 'kafkajs';
-import { Arrivals, answerCommands, bootstrap, login, partitions, topic } from './answer-commands.ts';
+import { Arrivals, bootstrap, login, partitions, serveCommands, topic } from './answer-commands.ts';
 
 const kafka = new kafkajs.Kafka({
   clientId: 'ecosystem',
@@ -42,7 +42,7 @@ const resource = { type: kafkajs.ConfigResourceTypes.TOPIC, name: topic };
 const inOrder = (all: readonly { readonly partition: number; readonly offset: string }[]): string[] =>
   all.toSorted((one, other) => one.partition - other.partition).map(({ offset }) => offset);
 
-await answerCommands({
+await serveCommands({
   async create(retentionMs) {
     const configEntries = [{ name: 'retention.ms', value: retentionMs }];
     await admin.createTopics({

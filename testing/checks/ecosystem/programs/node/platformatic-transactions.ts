@@ -1,7 +1,7 @@
 /** Transactions of `@platformatic/kafka`. */
 import { Consumer, Producer, stringDeserializers, stringSerializers, type Transaction } from '@platformatic/kafka';
 import { bootstrap, topic } from './answer-commands.ts';
-import { answerTransactions, mover, output, recordsFrom } from './answer-transactions.ts';
+import { mover, output, recordsFrom, serveTransactions } from './answer-transactions.ts';
 
 const options = { clientId: 'ecosystem', bootstrapBrokers: bootstrap.split(',') };
 
@@ -23,7 +23,7 @@ const end = (transaction: Transaction<string, string, string, string>, isCommit:
 
 let writer: ReturnType<typeof open> | undefined;
 
-await answerTransactions({
+await serveTransactions({
   async write(first, count, isCommit) {
     writer ??= open(topic);
     const transaction = await writer.beginTransaction();

@@ -9,7 +9,7 @@ import {
   stringDeserializers,
   stringSerializers,
 } from '@platformatic/kafka';
-import { Arrivals, answerCommands, bootstrap, login, partitions, topic } from './answer-commands.ts';
+import { Arrivals, bootstrap, login, partitions, serveCommands, topic } from './answer-commands.ts';
 
 const options = {
   clientId: 'ecosystem',
@@ -33,11 +33,11 @@ let isConsuming = false;
 async function consume(): Promise<void> {
   const stream = await consumer.consume({ topics: [topic], mode: 'committed', fallbackMode: 'earliest' });
   stream.on('data', ({ partition, offset, value }) => arrivals.add(partition, String(offset), value ?? ''));
-  stream.once('error', (error) => void beginAnew(error).catch(beginAnew));
+  stream.once('error', (error) => void restart(error).catch(restart));
 }
 
 /** As docs/clients.md says: a consumer may not recover from the loss of a broker. */
-async function beginAnew(error: unknown): Promise<void> {
+async function restart(error: unknown): Promise<void> {
   console.error(String(error));
   consumer.close(true).catch(() => {});
   consumer = createConsumer();
@@ -58,7 +58,7 @@ async function deleteGroup(): Promise<void> {
 const resource = { resourceType: ConfigResourceTypes.TOPIC, resourceName: topic };
 const offsetsOf = (all: ReadonlyMap<string, readonly bigint[]>): readonly bigint[] => all.get(topic) ?? [];
 
-await answerCommands({
+await serveCommands({
   async create(retentionMs) {
     const configs = [{ name: 'retention.ms', value: retentionMs }];
     await admin.createTopics({ topics: [topic], partitions: partitions.length, replicas: 3, configs });
@@ -100,7 +100,7 @@ await answerCommands({
     try {
       return offsetsOf(await consumer.listCommittedOffsets({ topics: [{ topic, partitions: [...partitions] }] }));
     } catch (thrown) {
-      await beginAnew(thrown);
+      await restart(thrown);
       throw thrown;
     }
   },

@@ -2,7 +2,7 @@ import { type LineProcess, startLineProcess } from '@streambus-testing/harness';
 import { expect } from 'vitest';
 import type { ClientCommand } from '../../src/index.ts';
 
-const patience = { timeout: 120_000, interval: 100 };
+const waitOptions = { timeout: 120_000, interval: 100 };
 
 /** A stretch of time in which a member has a partition. */
 interface Ownership {
@@ -69,7 +69,7 @@ export class GroupMembers implements AsyncDisposable {
   async untilShared(partitions: readonly string[], members: readonly GroupMember[]): Promise<void> {
     const owned = (): readonly (readonly string[])[] => members.map((member) => this.owned(member));
     await expect
-      .poll(() => ({ all: owned().flat().sort(), idle: owned().filter((of) => of.length === 0).length }), patience)
+      .poll(() => ({ all: owned().flat().sort(), idle: owned().filter((of) => of.length === 0).length }), waitOptions)
       .toEqual({ all: partitions.toSorted(), idle: 0 });
   }
 

@@ -2,7 +2,12 @@ import { generateKeyPairSync, sign } from 'node:crypto';
 import { chmod, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { type BrokerProcess, makeTemporaryFolder, runStreambus, startBrokerProcess } from '@streambus-testing/harness';
+import {
+  type BrokerProcess,
+  makeTemporaryDirectory,
+  runStreambus,
+  startBrokerProcess,
+} from '@streambus-testing/harness';
 
 /** A broker with TLS, logins and access rules. Its administrator is `admin` with the password `admin-secret`. */
 export interface SecuredBroker extends AsyncDisposable {
@@ -14,7 +19,7 @@ export interface SecuredBroker extends AsyncDisposable {
   /** A token of the identity provider for a user. */
   tokenOf(user: string): string;
   /** A folder for files of the test. */
-  readonly folder: string;
+  readonly directory: string;
   /** Runs `streambus` as the administrator, with `input` on stdin; resolves with its stdout. */
   administrate(args: readonly string[], input?: string): Promise<string>;
 }
@@ -40,12 +45,12 @@ function createProvider(): { readonly keys: string; tokenOf(user: string): strin
 /** Starts a broker, as docs/security.md describes it. */
 export async function startSecuredBroker(): Promise<SecuredBroker> {
   const provider = createProvider();
-  const folder = await makeTemporaryFolder();
-  const at = (...names: readonly string[]): string => join(folder.path, ...names);
+  const directory = await makeTemporaryDirectory();
+  const at = (...names: readonly string[]): string => join(directory.path, ...names);
   let broker: BrokerProcess | undefined;
   const close = async (): Promise<void> => {
     await broker?.kill();
-    await folder[Symbol.asyncDispose]();
+    await directory[Symbol.asyncDispose]();
   };
   try {
     await runStreambus(['certs', 'create', '--dir', at('certs'), '--broker', '1=localhost,127.0.0.1']);
@@ -77,7 +82,7 @@ export async function startSecuredBroker(): Promise<SecuredBroker> {
     bootstrap,
     adminUrl,
     authority,
-    folder: folder.path,
+    directory: directory.path,
     tokenOf: provider.tokenOf,
     administrate: (args, input = '') => runStreambus([...args, ...login], { input }),
     [Symbol.asyncDispose]: close,

@@ -3,7 +3,7 @@ import type { ClientProgram } from '../../src/index.ts';
 
 const partitionCount = 3;
 const openingRecords = 20;
-const patience = { timeout: 60_000, interval: 100 };
+const waitOptions = { timeout: 60_000, interval: 100 };
 
 /** The same offset for each partition. */
 const everywhere = (offset: number): string[] => Array.from({ length: partitionCount }, () => String(offset));
@@ -24,9 +24,9 @@ export class Story implements AsyncDisposable {
   async begin(): Promise<void> {
     const program = this.#program;
     await program.ask('create', 3_600_000);
-    await expect.poll(() => program.ask('describe'), patience).toEqual(['3', '3', '3600000']);
+    await expect.poll(() => program.ask('describe'), waitOptions).toEqual(['3', '3', '3600000']);
     await program.ask('alter', 7_200_000);
-    await expect.poll(() => program.ask('describe'), patience).toEqual(['3', '3', '7200000']);
+    await expect.poll(() => program.ask('describe'), waitOptions).toEqual(['3', '3', '7200000']);
     await this.#produce(openingRecords);
     await this.#consume();
     const timeMs = await nextMillisecond();
@@ -58,9 +58,9 @@ export class Story implements AsyncDisposable {
       this.#records.filter((record) => record.startsWith(`${partition}:`)),
     );
     expect(byPartition.flat()).toEqual(expected);
-    await expect.poll(() => program.ask('committed'), patience).toEqual(everywhere(this.#sent));
+    await expect.poll(() => program.ask('committed'), waitOptions).toEqual(everywhere(this.#sent));
     await program.ask('delete');
-    await expect.poll(() => program.ask('topics'), patience).not.toContain(this.#topic);
+    await expect.poll(() => program.ask('topics'), waitOptions).not.toContain(this.#topic);
   }
 
   /** Reads until it has everything that was sent. A group that loses its coordinator may see records again. */

@@ -1,6 +1,6 @@
 import { mkdir } from 'node:fs/promises';
 import { type Cluster, connect } from '@streambus/client';
-import { connectKafka, makeTemporaryFolder, ownBinary, runProgram } from '@streambus-testing/harness';
+import { connectKafka, makeTemporaryDirectory, ownBinary, runProgram } from '@streambus-testing/harness';
 import { startBroker } from 'streambus';
 import { expect } from 'vitest';
 import { type History, partitions } from './history.ts';
@@ -61,9 +61,9 @@ export class Comparison {
 
   /** The local log, a mirror of it, remote storage and a restore. */
   async compareStreamBus(): Promise<void> {
-    await using folder = await makeTemporaryFolder();
-    await mkdir(`${folder.path}/bucket`);
-    const backupLocation = `file:${folder.path}/bucket`;
+    await using directory = await makeTemporaryDirectory();
+    await mkdir(`${directory.path}/bucket`);
+    const backupLocation = `file:${directory.path}/bucket`;
     const config = {
       backupLocation,
       backupMaxDelayMs: 1000,
@@ -71,14 +71,14 @@ export class Comparison {
       logRetentionCheckIntervalMs: 100,
     };
     {
-      await using broker = await startBroker({ storage: { dir: `${folder.path}/source` }, config });
+      await using broker = await startBroker({ storage: { dir: `${directory.path}/source` }, config });
       await this.#play(broker.bootstrap, { 'segment.bytes': '1024', 'remote.storage.enable': 'true' });
       await this.#compare('local log', broker.bootstrap);
       await this.#compareMirror('StreamBus', broker.bootstrap);
       await this.#moveToRemoteStorage(broker.bootstrap);
       await this.#compare('remote storage', broker.bootstrap);
     }
-    const dir = `${folder.path}/restored`;
+    const dir = `${directory.path}/restored`;
     expect(await streambus('restore', '--from', backupLocation, '--data-dir', dir)).toMatchObject({ code: 0 });
     await using restored = await startBroker({ storage: { dir } });
     // A restore aborts open transactions, so that they no longer hold back the records after them.

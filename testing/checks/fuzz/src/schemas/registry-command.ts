@@ -1,4 +1,4 @@
-import { makeTemporaryFolder } from '@streambus-testing/harness';
+import { makeTemporaryDirectory } from '@streambus-testing/harness';
 import { startTracedBroker } from '@streambus-testing/harness/turns';
 import { integerOptions } from '../integer-options.ts';
 import { RegistryFuzzer } from './fuzz-registry.ts';
@@ -13,7 +13,7 @@ const warmUpSeed = 0;
  */
 export async function run(args: readonly string[]): Promise<number> {
   const { seed: first, seconds, profile } = integerOptions(args, { seed: 1, seconds: 60, profile: 0 });
-  await using directory = await makeTemporaryFolder();
+  await using directory = await makeTemporaryDirectory();
   const { broker, reports } = await startTracedBroker({ dataDir: directory.path }, profile > 0);
   await using _ = broker;
   const fuzzer = new RegistryFuzzer(broker);

@@ -64,28 +64,28 @@ export async function attack(options: AttackOptions): Promise<AttackResult> {
   ) as unknown as AttackCounts;
   const expected: Expectations = {};
   const running: Promise<void>[] = [];
-  const run = (name: StageName, go: (stage: Stage, lane: number, dice: Dice) => Promise<void>): void => {
-    const lane = running.length;
-    running.push(go(stages[name], lane, new Dice(seed * 1000 + lane)));
+  const run = (name: StageName, go: (stage: Stage, connectionIndex: number, dice: Dice) => Promise<void>): void => {
+    const connectionIndex = running.length;
+    running.push(go(stages[name], connectionIndex, new Dice(seed * 1000 + connectionIndex)));
   };
   for (let one = 0; one < strangers; one++) run('before the handshake', runStranger);
   for (let one = 0; one < halfHandshakes; one++) run('during the handshake', runHalfHandshake);
   for (const id of badPeerIds.checked) {
     const sent = emptyRecord();
     expected[id] = sent;
-    run('after it, compared', (stage, lane, dice) => runCheckedPeer(stage, lane, dice, id, sent));
+    run('after it, compared', (stage, connectionIndex, dice) => runCheckedPeer(stage, connectionIndex, dice, id, sent));
   }
   for (const id of badPeerIds.talkedTo) {
-    run('after it, talked to', (stage, lane, dice) => runTalkedTo(stage, lane, dice, id));
+    run('after it, talked to', (stage, connectionIndex, dice) => runTalkedTo(stage, connectionIndex, dice, id));
   }
   for (let one = 0; one < contenders; one++) {
     const [id] = badPeerIds.contested;
-    run('after it, contested', (stage, lane, dice) => runContested(stage, lane, dice, id));
+    run('after it, contested', (stage, connectionIndex, dice) => runContested(stage, connectionIndex, dice, id));
   }
   for (const peer of dialled) {
     const sent = emptyRecord();
     expected[peer.nodeId] = sent;
-    run('dialled by the victim', (stage, lane, dice) => peer.run(stage, lane, dice, sent));
+    run('dialled by the victim', (stage, connectionIndex, dice) => peer.run(stage, connectionIndex, dice, sent));
   }
   const timer = setInterval(() => options.onCounts(counts), countsIntervalMs);
   await Promise.all(running).finally(() => clearInterval(timer));

@@ -7,7 +7,7 @@ import { StreamSource } from './random-stream.ts';
 import type { RawSocket } from './raw-socket.ts';
 import { type Stage, sendInPieces } from './stage.ts';
 import { drawKind, mutate, type StreamKind } from './stream-mutations.ts';
-import { judgeStream, type StreamVerdict } from './stream-oracle.ts';
+import { classifyStream, type StreamVerdict } from './stream-oracle.ts';
 import { encodeHello } from './wire-bytes.ts';
 
 /** What has arrived from one peer on one channel, or must have. */
@@ -30,13 +30,13 @@ export function emptyRecord(): PeerRecord {
   return { channels: {}, disconnects: Object.fromEntries(zeros) as Record<PeerDownReason, number> };
 }
 
-const answerTimeoutMs = 10_000;
+const responseTimeoutMs = 10_000;
 /** How often of 100 a stream that goes on is left alone, until the victim has waited long enough. */
 const silent = 1;
 const compared = new Set(comparedChannels.map(({ name }) => name));
 
 /** A stream that is ready to be sent, and what must come of it. */
-export interface JudgedStream {
+export interface ClassifiedStream {
   readonly kind: StreamKind;
   readonly names: readonly string[];
   readonly hello: Buffer;
@@ -45,7 +45,7 @@ export interface JudgedStream {
 }
 
 /** Makes a stream of a peer that the victim sends nothing to. */
-export function drawStream(nodeId: number, senderDialled: boolean, dice: Dice, source: StreamSource): JudgedStream {
+export function drawStream(nodeId: number, senderDialled: boolean, dice: Dice, source: StreamSource): ClassifiedStream {
   const fields = validHello(nodeId, dice);
   const hello = encodeHello(fields);
   const { channelNames: names } = fields;
@@ -53,7 +53,7 @@ export function drawStream(nodeId: number, senderDialled: boolean, dice: Dice, s
   const channels = names.flatMap((_name, number) => (isKnown[number] ? [number] : []));
   const kind = drawKind(dice);
   const bytes = mutate(kind, source.frames(channels), { dice, source, channels, hello });
-  const verdict = judgeStream(bytes, { isKnown, maxMessageBytes: limits.maxMessageBytes, senderDialled });
+  const verdict = classifyStream(bytes, { isKnown, maxMessageBytes: limits.maxMessageBytes, senderDialled });
   return { kind, names, hello, bytes, verdict };
 }
 
@@ -64,7 +64,7 @@ export function drawStream(nodeId: number, senderDialled: boolean, dice: Dice, s
  */
 export async function runCheckedPeer(
   stage: Stage,
-  lane: number,
+  connectionIndex: number,
   dice: Dice,
   nodeId: number,
   expected: PeerRecord,
@@ -75,7 +75,7 @@ export async function runCheckedPeer(
   while (!stage.isOver) {
     const stream = drawStream(nodeId, true, dice, source);
     stage.note(stream.kind);
-    const socket = await stage.dial(lane);
+    const socket = await stage.dial(connectionIndex);
     const isGreeted = await greetAndSend(socket, stream, dice);
     const mayBeSilent: boolean = stage.isPatient && (!wasSilent || dice.chance(silent));
     if (isGreeted) wasSilent = (await finishStream(stage, socket, stream, mayBeSilent, expected)) || wasSilent;
@@ -85,10 +85,10 @@ export async function runCheckedPeer(
 }
 
 /** What the victim waits for does not come in pieces: then a busy machine could make it give up. */
-async function greetAndSend(socket: RawSocket, { hello, bytes }: JudgedStream, dice: Dice): Promise<boolean> {
+async function greetAndSend(socket: RawSocket, { hello, bytes }: ClassifiedStream, dice: Dice): Promise<boolean> {
   const first = dice.chance(20) ? bytes.subarray(0, dice.between(1, 2000)) : Buffer.of();
   socket.send(Buffer.concat([hello, first]));
-  await socket.untilAnswered(answerTimeoutMs);
+  await socket.untilAnswered(responseTimeoutMs);
   if (socket.answer !== 'hello') return false;
   await sendInPieces(socket, bytes.subarray(first.length), dice);
   return true;
@@ -104,7 +104,7 @@ async function greetAndSend(socket: RawSocket, { hello, bytes }: JudgedStream, d
 export async function finishStream(
   stage: Stage,
   socket: RawSocket,
-  stream: JudgedStream,
+  stream: ClassifiedStream,
   isLeftAlone: boolean,
   expected: PeerRecord,
 ): Promise<boolean> {
@@ -128,7 +128,7 @@ function disconnectOf({ end, goodbye }: StreamVerdict, isFinished: boolean): Pee
   return said === 'local-stop' ? 'stopped' : said;
 }
 
-function expectMessages({ channels }: PeerRecord, { names, verdict }: JudgedStream): void {
+function expectMessages({ channels }: PeerRecord, { names, verdict }: ClassifiedStream): void {
   for (const { channel, bytes } of verdict.messages) {
     const name = names[channel] ?? '';
     channels[name] ??= { messages: 0, bytes: 0, checksum: 0 };

@@ -78,19 +78,19 @@ export function findMissed({ metrics }: VictimSample): readonly string[] {
 }
 
 /** Waits until only the witnesses are connected. @returns what else is there after a time in which nothing should be */
-export function untilQuiet(victim: Victim, witnesses: number): Promise<string | undefined> {
+export function untilQuiet(victim: Victim, canaries: number): Promise<string | undefined> {
   return settled(victim, ({ metrics: { peers, handshakesInProgress } }) => {
     const connected = peers.filter((peer) => peer.connected).length;
-    if (connected === witnesses && handshakesInProgress === 0) return undefined;
+    if (connected === canaries && handshakesInProgress === 0) return undefined;
     return `when all was over, ${connected} peers and ${handshakesInProgress} handshakes were left`;
   });
 }
 
 /** Waits until the witnesses' connections are all there is. @returns what else is there after a time in which nothing should be */
-export function untilAlone(victim: Victim, witnesses: number): Promise<string | undefined> {
+export function untilAlone(victim: Victim, canaries: number): Promise<string | undefined> {
   return settled(victim, ({ resources }) => {
     const { TCPSocketWrap: sockets = 0, ConnectWrap: attempts = 0 } = resources;
-    if (sockets === witnesses && attempts === 0) return undefined;
+    if (sockets === canaries && attempts === 0) return undefined;
     return `when the witnesses were the only peers, ${sockets} sockets and ${attempts} attempts were left`;
   });
 }

@@ -6,11 +6,11 @@ import { permille } from '../process-usage.ts';
 import type { AttackCounts, AttackResult } from './attack.ts';
 import type { AttackMessage, AttackWorkerData } from './attack-worker.ts';
 import { compareReceived, findLeaks, findMissed, untilAlone, untilQuiet } from './findings.ts';
-import { allBadPeerIds, heldBytesBound, host, limits, witnessIds } from './plan.ts';
+import { allBadPeerIds, canaryIds, heldBytesBound, host, limits } from './plan.ts';
 import { type HandshakeTimes, overflowHandshakes, timeHandshakes } from './slow-handshakes.ts';
 import { startVictim, type Victim, type VictimSample } from './victim.ts';
 import { type VictimWatch, watchVictim } from './watch-victim.ts';
-import { Witness } from './witness.ts';
+import { Canary } from './witness.ts';
 
 /** A run of the transport's fuzzer. */
 export interface TransportFuzzOptions {
@@ -39,7 +39,7 @@ export interface TransportFuzzReport {
   >;
   readonly bounds: { readonly rssBytes: number; readonly heldBytes: number; readonly descriptors: number };
   readonly handshakeMs: HandshakeTimes;
-  readonly witness: {
+  readonly canary: {
     readonly messages: number;
     readonly p50Ms: number;
     readonly p99Ms: number;
@@ -57,8 +57,8 @@ const stopTimeoutMs = 10_000;
 /** Starts a victim and its witnesses, attacks it until the bytes are sent, and says what that did. */
 export async function fuzzTransport(options: TransportFuzzOptions): Promise<TransportFuzzReport> {
   await using victim = await startVictim();
-  await using caller = await Witness.start(witnessIds.dials);
-  await using called = await Witness.start(witnessIds.isDialled);
+  await using caller = await Canary.start(canaryIds.dials);
+  await using called = await Canary.start(canaryIds.isDialled);
   try {
     return await new Run(victim, [caller, called], options).report();
   } catch (cause) {
@@ -69,14 +69,14 @@ export async function fuzzTransport(options: TransportFuzzOptions): Promise<Tran
 
 class Run {
   readonly #victim: Victim;
-  readonly #witnesses: readonly Witness[];
+  readonly #canaries: readonly Canary[];
   readonly #options: TransportFuzzOptions;
   readonly #dice: Dice;
   readonly #problems: string[] = [];
 
-  constructor(victim: Victim, witnesses: readonly Witness[], options: TransportFuzzOptions) {
+  constructor(victim: Victim, canaries: readonly Canary[], options: TransportFuzzOptions) {
     this.#victim = victim;
-    this.#witnesses = witnesses;
+    this.#canaries = canaries;
     this.#options = options;
     this.#dice = new Dice(options.seed);
   }
@@ -84,7 +84,7 @@ class Run {
   async report(): Promise<TransportFuzzReport> {
     const { bytes, seed } = this.#options;
     const startedMs = performance.now();
-    await this.#beginWitnesses();
+    await this.#startCanaries();
     await this.#compare(await this.#attack(Math.ceil(bytes * warmUpShare), seed + 1, false));
     const start = await this.#rest();
     const watch = watchVictim(this.#victim);
@@ -98,14 +98,14 @@ class Run {
     await watch.stop();
     this.#problems.push(...watch.problems, ...findMissed(await this.#victim.sample()));
     const end = await this.#rest();
-    await this.#endWitnesses();
+    await this.#stopCanaries();
     const seconds = (performance.now() - startedMs) / 1000;
     this.#problems.push(...findLeaks(start, end));
     const bounds = this.#holdToBounds(start, watch);
     await this.#stopVictim();
     const { log } = this.#victim;
     this.#problems.push(...log.errors.map((line) => `an error in the log: ${line}`));
-    const delays = this.#witnesses.flatMap(({ delaysMs }) => delaysMs);
+    const delays = this.#canaries.flatMap(({ delaysMs }) => delaysMs);
     return {
       problems: this.#problems,
       seconds,
@@ -118,7 +118,7 @@ class Run {
       most: watch,
       bounds,
       handshakeMs,
-      witness: {
+      canary: {
         messages: delays.length,
         p50Ms: permille(delays, 500),
         p99Ms: permille(delays, 990),
@@ -127,20 +127,20 @@ class Run {
     };
   }
 
-  async #beginWitnesses(): Promise<void> {
-    await this.#victim.setPeers(this.#witnesses.map(({ peer }) => peer));
-    await Promise.all(this.#witnesses.map((witness) => witness.begin(this.#victim.port)));
+  async #startCanaries(): Promise<void> {
+    await this.#victim.setPeers(this.#canaries.map(({ peer }) => peer));
+    await Promise.all(this.#canaries.map((canary) => canary.begin(this.#victim.port)));
   }
 
   #time(isTimed: boolean): void {
-    for (const witness of this.#witnesses) witness.isTimed = isTimed;
+    for (const canary of this.#canaries) canary.isTimed = isTimed;
   }
 
   /** @param ports - of the peers that listen; the others are where nobody does */
   async #setPeers(ports: Readonly<Record<number, number>>): Promise<void> {
     const nobody = await unusedPort();
     const bad = allBadPeerIds.map((id) => ({ id, address: { host, port: ports[id] ?? nobody } }));
-    await this.#victim.setPeers([...this.#witnesses.map(({ peer }) => peer), ...bad]);
+    await this.#victim.setPeers([...this.#canaries.map(({ peer }) => peer), ...bad]);
   }
 
   /** The attack has a thread of its own, so that what it costs does not look like the victim's slowness. */
@@ -165,7 +165,7 @@ class Run {
   }
 
   async #compare({ expected }: AttackResult): Promise<number> {
-    this.#note(await untilQuiet(this.#victim, this.#witnesses.length));
+    this.#note(await untilQuiet(this.#victim, this.#canaries.length));
     const { problems, messages } = compareReceived(expected, await this.#victim.received());
     this.#problems.push(...problems);
     return messages;
@@ -173,8 +173,8 @@ class Run {
 
   /** What the victim holds when the witnesses are its only peers and its garbage is collected. */
   async #rest(): Promise<VictimSample> {
-    await this.#victim.setPeers(this.#witnesses.map(({ peer }) => peer));
-    this.#note(await untilAlone(this.#victim, this.#witnesses.length));
+    await this.#victim.setPeers(this.#canaries.map(({ peer }) => peer));
+    this.#note(await untilAlone(this.#victim, this.#canaries.length));
     await this.#victim.collectGarbage();
     return await this.#victim.sample();
   }
@@ -183,19 +183,19 @@ class Run {
     if (problem !== undefined) this.#problems.push(problem);
   }
 
-  async #endWitnesses(): Promise<void> {
-    await Promise.all(this.#witnesses.map((witness) => witness.end()));
-    const { witnessMessages, witnessProblems } = await this.#victim.status();
-    this.#problems.push(...this.#witnesses.flatMap(({ problems }) => problems), ...witnessProblems);
-    for (const { nodeId, sent } of this.#witnesses) {
-      const came = witnessMessages[nodeId] ?? 0;
+  async #stopCanaries(): Promise<void> {
+    await Promise.all(this.#canaries.map((canary) => canary.end()));
+    const { canaryMessages, canaryProblems } = await this.#victim.status();
+    this.#problems.push(...this.#canaries.flatMap(({ problems }) => problems), ...canaryProblems);
+    for (const { nodeId, sent } of this.#canaries) {
+      const came = canaryMessages[nodeId] ?? 0;
       if (came !== sent) this.#problems.push(`witness ${nodeId} asked ${sent} questions, and ${came} came`);
       if (sent === 0) this.#problems.push(`witness ${nodeId} asked nothing`);
     }
   }
 
   #holdToBounds(start: VictimSample, watch: VictimWatch): TransportFuzzReport['bounds'] {
-    const heldBytes = heldBytesBound(allBadPeerIds.length + this.#witnesses.length);
+    const heldBytes = heldBytesBound(allBadPeerIds.length + this.#canaries.length);
     const rssBytes = start.rss + heldBytes + rssSlackBytes;
     // Unfinished handshakes, connections that end, and one connection and one attempt of each peer.
     const descriptors = (start.descriptors ?? 0) + limits.maxHandshakes + 256 + 2 * allBadPeerIds.length;

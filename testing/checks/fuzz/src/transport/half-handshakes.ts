@@ -5,7 +5,7 @@ import type { RawSocket } from './raw-socket.ts';
 import { type Stage, sendInPieces } from './stage.ts';
 import { encodeHello, magic } from './wire-bytes.ts';
 
-const answerTimeoutMs = 5000;
+const responseTimeoutMs = 5000;
 /** How often of 100 nothing follows. */
 const silent = 3;
 
@@ -23,7 +23,7 @@ const sequels: Readonly<Record<string, (dice: Dice, hello: Buffer) => Buffer>> =
 const sequelNames = Object.keys(sequels);
 
 /** Whoever begins as a peer does, and does not go on as one. */
-export async function runHalfHandshake(stage: Stage, lane: number, dice: Dice): Promise<void> {
+export async function runHalfHandshake(stage: Stage, connectionIndex: number, dice: Dice): Promise<void> {
   while (!stage.isOver) {
     const isSilent = dice.chance(silent) && stage.isPatient;
     const kind = isSilent ? 'silence' : dice.pick(sequelNames);
@@ -34,7 +34,7 @@ export async function runHalfHandshake(stage: Stage, lane: number, dice: Dice): 
       instance: dice.bytes(8),
     });
     const sequel = sequels[kind]?.(dice, hello) ?? Buffer.of();
-    const socket = await stage.dial(lane);
+    const socket = await stage.dial(connectionIndex);
     await sayBoth(socket, hello, sequel, dice);
     if (isSilent) await stage.expectEnd(socket, 'a hello and silence');
     else await leave(socket, dice);
@@ -48,7 +48,7 @@ async function sayBoth(socket: RawSocket, hello: Buffer, sequel: Buffer, dice: D
     return;
   }
   await sendInPieces(socket, hello, dice);
-  await socket.untilAnswered(answerTimeoutMs);
+  await socket.untilAnswered(responseTimeoutMs);
   await sendInPieces(socket, sequel, dice);
 }
 

@@ -1,6 +1,6 @@
 import type { RefusalReason } from '@streambus/transport';
 import type { Dice } from '../dice.ts';
-import { badPeerIds, channelNames, clusterId, victimId, witnessIds } from './plan.ts';
+import { badPeerIds, canaryIds, channelNames, clusterId, victimId } from './plan.ts';
 import {
   encodeCounter,
   encodeHandshake,
@@ -107,7 +107,7 @@ export const badHellos = {
   'the own id': (hello) => encodeHello({ ...hello, nodeId: victimId }),
   'meant for another': (hello, dice) => encodeHello({ ...hello, meantNodeId: dice.pick(unknownIds) }),
   "a witness's id": (hello, dice) => {
-    const [nodeId, incarnation] = [dice.pick(Object.values(witnessIds)), dice.pick([0, 1, 1000])];
+    const [nodeId, incarnation] = [dice.pick(Object.values(canaryIds)), dice.pick([0, 1, 1000])];
     // With a frame, which would make it a connection.
     return Buffer.concat([encodeHello({ ...hello, nodeId, incarnation }), encodeCounter(kinds.ping, 1)]);
   },

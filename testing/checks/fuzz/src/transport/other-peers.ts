@@ -9,18 +9,18 @@ import { RawSocket } from './raw-socket.ts';
 import { type Stage, sendInPieces } from './stage.ts';
 import { encodeCounter, encodeHello, kinds } from './wire-bytes.ts';
 
-const answerTimeoutMs = 10_000;
+const responseTimeoutMs = 10_000;
 /** How often of 100 a stream that could go on is left alone. */
 const silent = 1;
 /** What the victim sends in that time is more than it may have under way. */
 const listeningMs = 300;
 
 /** A peer that the victim sends to without end: it reads or does not, and acknowledges what it likes. */
-export async function runTalkedTo(stage: Stage, lane: number, dice: Dice, nodeId: number): Promise<void> {
+export async function runTalkedTo(stage: Stage, connectionIndex: number, dice: Dice, nodeId: number): Promise<void> {
   while (!stage.isOver) {
-    const socket = await stage.dial(lane);
+    const socket = await stage.dial(connectionIndex);
     socket.send(Buffer.concat([encodeHello(validHello(nodeId, dice)), encodeCounter(kinds.ping, 1)]));
-    await socket.untilAnswered(answerTimeoutMs);
+    await socket.untilAnswered(responseTimeoutMs);
     const kind = dice.pick(['reads nothing', 'acknowledges nothing', 'acknowledges', 'takes it back', 'lies'] as const);
     stage.note(kind);
     if (kind === 'reads nothing') await floodWithoutReading(socket, dice);
@@ -62,19 +62,19 @@ async function acknowledge(
 }
 
 /** Many processes with one id: they displace each other, or are refused, in the middle of whatever they send. */
-export async function runContested(stage: Stage, lane: number, dice: Dice, nodeId: number): Promise<void> {
+export async function runContested(stage: Stage, connectionIndex: number, dice: Dice, nodeId: number): Promise<void> {
   const source = new StreamSource(dice);
   for (let round = 0; !stage.isOver; round++) {
     // Once at least.
     if (round === 0 || dice.chance(20)) {
-      await displaceOneself(stage, lane, dice, nodeId);
+      await displaceOneself(stage, connectionIndex, dice, nodeId);
       continue;
     }
     const { kind, bytes } = drawStream(nodeId, true, dice, source);
     stage.note(kind);
     const incarnation = dice.below(1000);
     const hello = encodeHello({ ...validHello(nodeId, dice), incarnation, instance: Buffer.alloc(8, dice.below(2)) });
-    const socket = await stage.dial(lane);
+    const socket = await stage.dial(connectionIndex);
     await sendInPieces(socket, Buffer.concat([hello, bytes]), dice);
     if (dice.chance(30)) socket.reset();
     else if (dice.chance(50)) socket.finish();
@@ -84,14 +84,14 @@ export async function runContested(stage: Stage, lane: number, dice: Dice, nodeI
 }
 
 /** A process that dials again knows better than the victim that its first connection is of no more use. */
-async function displaceOneself(stage: Stage, lane: number, dice: Dice, nodeId: number): Promise<void> {
+async function displaceOneself(stage: Stage, connectionIndex: number, dice: Dice, nodeId: number): Promise<void> {
   stage.note('displaces itself');
   const hello = encodeHello({ ...validHello(nodeId, dice), incarnation: 1000 });
   const both = Buffer.concat([hello, encodeCounter(kinds.ping, 1)]);
-  const first = await stage.dial(lane);
+  const first = await stage.dial(connectionIndex);
   first.send(both);
-  await first.untilAnswered(answerTimeoutMs);
-  const second = await stage.dial(lane);
+  await first.untilAnswered(responseTimeoutMs);
+  const second = await stage.dial(connectionIndex);
   second.send(both);
   await stage.expectEnd(first, 'a peer that dialled again');
   stage.close(first);
@@ -99,7 +99,7 @@ async function displaceOneself(stage: Stage, lane: number, dice: Dice, nodeId: n
 }
 
 /** What the victim may hear where it dialled. */
-const answers: Readonly<Record<string, (nodeId: number, dice: Dice) => Buffer>> = {
+const responses: Readonly<Record<string, (nodeId: number, dice: Dice) => Buffer>> = {
   nothing: () => Buffer.of(),
   garbage: (_nodeId, dice) => dice.bytes(dice.between(1, 2000)),
   'another protocol': (_nodeId, dice) => dice.pick(otherProtocols),
@@ -107,7 +107,7 @@ const answers: Readonly<Record<string, (nodeId: number, dice: Dice) => Buffer>> 
   'a bad hello': (nodeId, dice) => badHellos[dice.pick(badHelloNames)](validHello(nodeId, dice), dice),
   'a hello of another peer': (_nodeId, dice) => encodeHello(validHello(badPeerIds.contested[0], dice)),
 };
-const answerNames = Object.keys(answers);
+const responseNames = Object.keys(responses);
 
 /** A peer that the victim dials: it asks for that by a hello of its own, which the victim refuses and heeds. */
 export class DialledPeer {
@@ -145,22 +145,22 @@ export class DialledPeer {
   }
 
   /** @param expected - what must have come so far; grows */
-  async run(stage: Stage, lane: number, dice: Dice, expected: PeerRecord): Promise<void> {
+  async run(stage: Stage, connectionIndex: number, dice: Dice, expected: PeerRecord): Promise<void> {
     const source = new StreamSource(dice);
     while (!stage.isOver) {
-      const socket = await this.#beDialled(stage, lane, dice);
+      const socket = await this.#beDialled(stage, connectionIndex, dice);
       if (socket === undefined) continue;
-      if (dice.chance(40)) await this.#answerBadly(stage, socket, dice);
-      else await this.#answerWell(stage, socket, dice, source, expected);
+      if (dice.chance(40)) await this.#respondBadly(stage, socket, dice);
+      else await this.#respondWell(stage, socket, dice, source, expected);
       stage.close(socket);
     }
   }
 
-  async #beDialled(stage: Stage, lane: number, dice: Dice): Promise<RawSocket | undefined> {
+  async #beDialled(stage: Stage, connectionIndex: number, dice: Dice): Promise<RawSocket | undefined> {
     if (this.#arrived.length === 0) {
-      const knock = await stage.dial(lane);
+      const knock = await stage.dial(connectionIndex);
       knock.send(encodeHello(validHello(this.nodeId, dice)));
-      await knock.untilAnswered(answerTimeoutMs);
+      await knock.untilAnswered(responseTimeoutMs);
       stage.close(knock);
       if (this.#arrived.length === 0) await this.#untilArrived();
     }
@@ -176,7 +176,7 @@ export class DialledPeer {
 
   async #untilArrived(): Promise<void> {
     await new Promise<void>((resolve) => {
-      const timer = setTimeout(resolve, answerTimeoutMs);
+      const timer = setTimeout(resolve, responseTimeoutMs);
       this.#wake = () => {
         clearTimeout(timer);
         resolve();
@@ -185,17 +185,17 @@ export class DialledPeer {
     this.#wake = undefined;
   }
 
-  async #answerBadly(stage: Stage, socket: RawSocket, dice: Dice): Promise<void> {
-    const kind = dice.pick(answerNames);
+  async #respondBadly(stage: Stage, socket: RawSocket, dice: Dice): Promise<void> {
+    const kind = dice.pick(responseNames);
     stage.note(`answer: ${kind}`);
-    await sendInPieces(socket, answers[kind]?.(this.nodeId, dice) ?? Buffer.of(), dice);
+    await sendInPieces(socket, responses[kind]?.(this.nodeId, dice) ?? Buffer.of(), dice);
     if (dice.chance(10)) await stage.expectEnd(socket, `an answer of ${kind}`);
     else if (dice.chance(50)) socket.finish();
     else socket.reset();
   }
 
   /** As the peer that was meant, and then with a stream that is compared. */
-  async #answerWell(
+  async #respondWell(
     stage: Stage,
     socket: RawSocket,
     dice: Dice,

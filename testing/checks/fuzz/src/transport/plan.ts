@@ -16,7 +16,7 @@ export const clusterId = 'fuzzed';
 export const victimId = 0x1200_5a5a_0003;
 
 /** Well-behaved peers, which must never notice: one dials the victim, one is dialled. */
-export const witnessIds = { dials: 0x0042_1357_9bdf, isDialled: 0x1f00_2468_ace1 } as const;
+export const canaryIds = { dials: 0x0042_1357_9bdf, isDialled: 0x1f00_2468_ace1 } as const;
 
 /** Peers of the victim that are none. */
 export const badPeerIds = {
@@ -35,7 +35,7 @@ export const badPeerIds = {
 export const allBadPeerIds: readonly number[] = Object.values(badPeerIds).flat();
 
 /** None of what they ask is ever dropped for want of room, be the machine as busy as it may. */
-const forWitnesses = {
+const forCanaries = {
   codec: bytesCodec,
   priority: 'urgent',
   maxQueuedMessages: 4096,
@@ -45,8 +45,8 @@ const small = { maxQueuedMessages: 64, maxQueuedBytes: 256 * kib } as const;
 
 /** What the victim has. */
 export const channels = {
-  questions: defineChannel<Uint8Array>({ name: 'questions', ...forWitnesses }),
-  answers: defineChannel<Uint8Array>({ name: 'answers', ...forWitnesses }),
+  requests: defineChannel<Uint8Array>({ name: 'questions', ...forCanaries }),
+  responses: defineChannel<Uint8Array>({ name: 'answers', ...forCanaries }),
   bytes: defineChannel<Uint8Array>({ name: 'bytes', codec: bytesCodec, ...small }),
   json: defineChannel<unknown>({ name: 'json', codec: jsonCodec(), ...small }),
   urgent: defineChannel<Uint8Array>({ name: 'urgent', codec: bytesCodec, priority: 'urgent', ...small }),

@@ -26,7 +26,7 @@ function attackRows({ counts, seconds, comparedMessages, refused }: TransportFuz
     ['messages compared with what was sent', `${comparedMessages}`],
     [
       'refusals compared with the only right one',
-      `${stages.reduce((sum, [, stage]) => sum + stage.checkedAnswers, 0)}`,
+      `${stages.reduce((sum, [, stage]) => sum + stage.checkedResponses, 0)}`,
     ],
     ...Object.entries(refused).flatMap(([reason, count]): Row[] =>
       count === 0 ? [] : [[`refused: ${reason}`, `${count}`]],
@@ -34,7 +34,7 @@ function attackRows({ counts, seconds, comparedMessages, refused }: TransportFuz
   ];
 }
 
-function victimRows({ start, end, most, bounds, handshakeMs, witness, logLines }: TransportFuzzReport): Row[] {
+function victimRows({ start, end, most, bounds, handshakeMs, canary, logLines }: TransportFuzzReport): Row[] {
   return [
     ['resident memory', `${inMib(start.rss)} before, ${inMib(most.maxRssBytes)} at most, ${inMib(end.rss)} after`],
     ['  its bound', `${inMib(bounds.rssBytes)}, of which the transport's own limits allow ${inMib(bounds.heldBytes)}`],
@@ -54,7 +54,7 @@ function victimRows({ start, end, most, bounds, handshakeMs, witness, logLines }
     [`  beside ${handshakeMs.slowOpen} slow ones`, times(handshakeMs.besideSlow)],
     [
       'witnesses',
-      `${witness.messages} answers; median ${witness.p50Ms.toFixed(2)} ms, p99 ${witness.p99Ms.toFixed(1)} ms, max ${witness.maxMs.toFixed(1)} ms`,
+      `${canary.messages} answers; median ${canary.p50Ms.toFixed(2)} ms, p99 ${canary.p99Ms.toFixed(1)} ms, max ${canary.maxMs.toFixed(1)} ms`,
     ],
   ];
 }

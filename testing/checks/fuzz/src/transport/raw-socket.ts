@@ -10,7 +10,7 @@ export type Answer = 'hello' | 'refusal';
 export class RawSocket {
   readonly #socket: Socket;
   #input: Buffer = Buffer.of();
-  #answer: Answer | undefined;
+  #response: Answer | undefined;
   #refusal: RefusalReason | undefined;
   #isEnded = false;
   #isClosed = false;
@@ -47,7 +47,7 @@ export class RawSocket {
 
   /** What the victim answered a hello. */
   get answer(): Answer | undefined {
-    return this.#answer;
+    return this.#response;
   }
 
   /** Why, where that is a refusal. */
@@ -103,7 +103,7 @@ export class RawSocket {
 
   /** @returns whether the victim has answered, with a hello or a refusal */
   untilAnswered(timeoutMs: number): Promise<boolean> {
-    return this.until(() => this.#answer !== undefined || this.#isEnded, timeoutMs);
+    return this.until(() => this.#response !== undefined || this.#isEnded, timeoutMs);
   }
 
   /** @returns whether the victim has ended the connection */
@@ -143,8 +143,8 @@ export class RawSocket {
     const input = this.#input;
     if (input[0] === magic[0]) {
       if (input.length < 7 || input.length < 7 + input.readUInt16BE(5)) return false;
-      this.#answer = input[4] === 1 ? 'hello' : 'refusal';
-      if (this.#answer === 'refusal') this.#refusal = refusalReasons[input.readUInt8(7) - 1];
+      this.#response = input[4] === 1 ? 'hello' : 'refusal';
+      if (this.#response === 'refusal') this.#refusal = refusalReasons[input.readUInt8(7) - 1];
       this.#input = input.subarray(7 + input.readUInt16BE(5));
       return true;
     }

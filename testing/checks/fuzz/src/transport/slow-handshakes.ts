@@ -19,7 +19,7 @@ const slowHandshakes = 100;
 const goodHandshakes = 100;
 const excessHandshakes = 10;
 const dripIntervalMs = 20;
-const answerTimeoutMs = 30_000;
+const responseTimeoutMs = 30_000;
 const eventTimeoutMs = 10_000;
 const oneAddress = '127.0.2.1';
 
@@ -27,7 +27,9 @@ const oneAddress = '127.0.2.1';
 export async function timeHandshakes(victim: Victim, dice: Dice, problems: string[]): Promise<HandshakeTimes> {
   const alone = await timeGood(victim.port, dice, problems);
   const slow = await Promise.all(
-    Array.from({ length: slowHandshakes }, (_, lane) => RawSocket.dial(victim.port, loopback(lane))),
+    Array.from({ length: slowHandshakes }, (_, connectionIndex) =>
+      RawSocket.dial(victim.port, loopback(connectionIndex)),
+    ),
   );
   const hello = encodeHello(validHello(badPeerIds.contested[0], dice));
   let at = 0;
@@ -54,7 +56,7 @@ async function timeGood(port: number, dice: Dice, problems: string[]): Promise<r
     const startedMs = performance.now();
     const socket = await RawSocket.dial(port, undefined);
     socket.send(hello);
-    await socket.untilAnswered(answerTimeoutMs);
+    await socket.untilAnswered(responseTimeoutMs);
     times.push(performance.now() - startedMs);
     if (socket.answer !== 'hello') problems.push('a good handshake was not answered');
     socket[Symbol.dispose]();

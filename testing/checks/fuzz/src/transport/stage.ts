@@ -18,14 +18,14 @@ export interface StageCounts {
   /** Those that the victim ended, while the attack kept them. */
   ended: number;
   /** Answers to handshakes that could only have one. */
-  checkedAnswers: number;
+  checkedResponses: number;
   readonly kinds: Record<string, number>;
 }
 
 /** One part of the attack: so many bytes of one sort. */
 export class Stage {
   readonly port: number;
-  readonly counts: StageCounts = { bytes: 0, connections: 0, ended: 0, checkedAnswers: 0, kinds: {} };
+  readonly counts: StageCounts = { bytes: 0, connections: 0, ended: 0, checkedResponses: 0, kinds: {} };
   readonly problems: string[];
   readonly #budgetBytes: number;
   readonly #isPatient: boolean;
@@ -47,10 +47,10 @@ export class Stage {
     return this.#isPatient && this.counts.bytes < this.#budgetBytes / 2;
   }
 
-  /** @param lane - each has an address of its own, where the system has several */
-  dial(lane: number): Promise<RawSocket> {
+  /** @param connectionIndex - each has an address of its own, where the system has several */
+  dial(connectionIndex: number): Promise<RawSocket> {
     this.counts.connections++;
-    return RawSocket.dial(this.port, loopback(lane));
+    return RawSocket.dial(this.port, loopback(connectionIndex));
   }
 
   note(kind: string): void {
@@ -75,8 +75,8 @@ export class Stage {
 }
 
 /** One of the addresses of this machine. */
-export function loopback(lane: number): string {
-  return `127.0.1.${1 + (lane % addresses)}`;
+export function loopback(connectionIndex: number): string {
+  return `127.0.1.${1 + (connectionIndex % addresses)}`;
 }
 
 /** Sends in pieces of all sizes. */

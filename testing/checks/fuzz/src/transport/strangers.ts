@@ -40,25 +40,25 @@ interface Saying {
 }
 
 /** Whoever is not a peer, one connection after the other. */
-export async function runStranger(stage: Stage, lane: number, dice: Dice): Promise<void> {
+export async function runStranger(stage: Stage, connectionIndex: number, dice: Dice): Promise<void> {
   while (!stage.isOver) {
     const saying = draw(dice);
     stage.note(saying.kind);
-    const socket = await stage.dial(lane);
+    const socket = await stage.dial(connectionIndex);
     await sendInPieces(socket, saying.bytes, dice);
     const roll = dice.below(100);
     if (roll < stays && stage.isPatient) await stage.expectEnd(socket, `a stranger with ${saying.kind}`);
     else if (roll < 40) await socket.untilAnswered(saying.refusal === undefined ? shortWaitMs : longWaitMs);
     else if (roll < 70) socket.finish();
     else if (roll < 85) socket.reset();
-    checkAnswer(stage, socket, saying);
+    checkResponse(stage, socket, saying);
     stage.close(socket);
   }
 }
 
-function checkAnswer(stage: Stage, { answer, refusal }: RawSocket, { kind, refusal: due }: Saying): void {
+function checkResponse(stage: Stage, { answer, refusal }: RawSocket, { kind, refusal: due }: Saying): void {
   if (due === undefined || answer === undefined) return;
-  stage.counts.checkedAnswers++;
+  stage.counts.checkedResponses++;
   if (refusal !== due) stage.report(`${kind} was answered by ${refusal ?? answer}, not by ${due}`);
 }
 

@@ -40,7 +40,7 @@ const controlBytes: Readonly<Record<number, number>> = {
  * Reads a whole stream at once, in the plainest way: the twin that the transport's reader, which gets it in pieces, is compared with. The
  * receiver has sent no message itself, so that no acknowledgement but 0 is true.
  */
-export function judgeStream(stream: Buffer, rules: StreamRules): StreamVerdict {
+export function classifyStream(stream: Buffer, rules: StreamRules): StreamVerdict {
   if (rules.senderDialled && (stream.length === 0 || stream[0] === magic[0])) return { messages: [], end: 'handshake' };
   const messages: { channel: number; bytes: Buffer }[] = [];
   const unfinished = new Map<number, Unfinished>();

@@ -5,6 +5,7 @@ import { createNodeNetwork, nodeClock, nodeRandom } from '@streambus/runtime/nod
 import { type Channel, createTransport, type Peer } from '@streambus/transport';
 import {
   badPeerIds,
+  canaryIds,
   channelList,
   channels,
   clusterId,
@@ -12,7 +13,6 @@ import {
   host,
   limits,
   victimId,
-  witnessIds,
 } from './plan.ts';
 import type { Received, VictimRequest, VictimSample, VictimStatus } from './victim.ts';
 
@@ -22,8 +22,8 @@ const transport = createTransport(
   { clock: nodeClock, random: nodeRandom, network: createNodeNetwork(), logger: lineLogger({}) },
 );
 
-const witnesses = new Set<number>(Object.values(witnessIds));
-const status: VictimStatus = { witnessMessages: {}, witnessProblems: [] };
+const canaries = new Set<number>(Object.values(canaryIds));
+const status: VictimStatus = { canaryMessages: {}, canaryProblems: [] };
 const checksums = new Map<string, number>();
 const talk = setInterval(talkToPeers, 5);
 let talks = 0;
@@ -32,29 +32,29 @@ const longMessage = Buffer.alloc(limits.maxMessageBytes, 'l');
 const message = Buffer.alloc(16 * 1024, 'm');
 const shortMessage = Buffer.alloc(100, 's');
 
-transport.receive(channels.questions, (from, question) => {
-  if (witnesses.has(from)) answerWitness(from, question);
+transport.receive(channels.requests, (from, request) => {
+  if (canaries.has(from)) respondToCanary(from, request);
 });
-transport.receive(channels.answers, () => {});
+transport.receive(channels.responses, () => {});
 transport.receive(channels.json, () => {});
 for (const channel of comparedChannels) transport.receive(channel, (from, bytes) => addTo(from, channel, bytes));
 transport.subscribe({
   onPeerDown(id, reason) {
-    if (witnesses.has(id)) report(`the victim lost witness ${id}: ${reason}`);
+    if (canaries.has(id)) report(`the victim lost witness ${id}: ${reason}`);
   },
 });
 
 function report(problem: string): void {
-  if (status.witnessProblems.length < keptProblems) status.witnessProblems.push(problem);
+  if (status.canaryProblems.length < keptProblems) status.canaryProblems.push(problem);
 }
 
 /** A question is its number, and whatever the witness wrote after it. */
-function answerWitness(from: number, question: Uint8Array): void {
-  const expected = status.witnessMessages[from] ?? 0;
-  const number = new DataView(question.buffer, question.byteOffset).getFloat64(0);
+function respondToCanary(from: number, request: Uint8Array): void {
+  const expected = status.canaryMessages[from] ?? 0;
+  const number = new DataView(request.buffer, request.byteOffset).getFloat64(0);
   if (number !== expected) report(`witness ${from}: ${number} came where ${expected} was due`);
-  status.witnessMessages[from] = number + 1;
-  const sent = transport.send(from, channels.answers, question);
+  status.canaryMessages[from] = number + 1;
+  const sent = transport.send(from, channels.responses, request);
   if (sent !== 'queued') report(`an answer to witness ${from} was not queued: ${sent}`);
 }
 
@@ -131,7 +131,7 @@ async function stop(): Promise<void> {
   process.disconnect();
 }
 
-async function answer(request: VictimRequest): Promise<unknown> {
+async function respond(request: VictimRequest): Promise<unknown> {
   switch (request.name) {
     case 'start':
       await transport.start();
@@ -156,7 +156,7 @@ async function answer(request: VictimRequest): Promise<unknown> {
 }
 
 process.on('message', (request: VictimRequest) => {
-  void answer(request).then((result) => {
+  void respond(request).then((result) => {
     process.send?.({ id: request.id, result });
     if (request.name === 'stop') void stop();
   });

@@ -16,8 +16,8 @@ export type Received = Record<number, PeerRecord>;
 /** What became of the witnesses, as the victim saw it. */
 export interface VictimStatus {
   /** By witness. */
-  readonly witnessMessages: Record<number, number>;
-  readonly witnessProblems: string[];
+  readonly canaryMessages: Record<number, number>;
+  readonly canaryProblems: string[];
 }
 
 /** The victim at one moment. */
@@ -49,7 +49,7 @@ export interface Victim extends AsyncDisposable {
 }
 
 const script = fileURLToPath(new URL('./victim-process.ts', import.meta.url));
-const answerTimeoutMs = 30_000;
+const responseTimeoutMs = 30_000;
 
 /** Starts the victim; it has no peers yet. */
 export async function startVictim(): Promise<Victim> {
@@ -84,7 +84,7 @@ export async function startVictim(): Promise<Victim> {
     child.send({ id, ...request });
     const timer = setTimeout(
       () => call.reject(new Error(`the victim did not answer '${request.name}'`)),
-      answerTimeoutMs,
+      responseTimeoutMs,
     );
     return call.promise.finally(() => clearTimeout(timer));
   };

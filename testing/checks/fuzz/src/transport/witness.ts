@@ -7,11 +7,11 @@ const intervalMs = 5;
 const shortBytes = 64;
 const longBytes = 150_000;
 const longEvery = 100;
-const answersTimeoutMs = 20_000;
+const responsesTimeoutMs = 20_000;
 const keptProblems = 10;
 
 /** A peer that asks the victim all the time, and must never notice anything. */
-export class Witness {
+export class Canary {
   readonly nodeId: number;
   /** From a question until its answer, of those that came while {@link isTimed}. */
   readonly delaysMs: number[] = [];
@@ -30,7 +30,7 @@ export class Witness {
       { clusterId, nodeId, listen: { host, port: 0 }, channels: channelList, maxMessageBytes: limits.maxMessageBytes },
       { clock: nodeClock, random: nodeRandom, network: createNodeNetwork() },
     );
-    this.#transport.receive(channels.answers, (_from, answer) => this.#hear(answer));
+    this.#transport.receive(channels.responses, (_from, response) => this.#hear(response));
     this.#transport.subscribe({
       onPeerUp: () => this.#wake?.(),
       onPeerDown: (_id, reason) => this.#report(`witness ${nodeId} lost the victim: ${reason}`),
@@ -38,10 +38,10 @@ export class Witness {
     });
   }
 
-  static async start(nodeId: number): Promise<Witness> {
-    const witness = new Witness(nodeId);
-    await witness.#transport.start();
-    return witness;
+  static async start(nodeId: number): Promise<Canary> {
+    const canary = new Canary(nodeId);
+    await canary.#transport.start();
+    return canary;
   }
 
   get sent(): number {
@@ -66,7 +66,7 @@ export class Witness {
   /** Asks no more; resolves when every answer has come, or too much time has passed. */
   async end(): Promise<void> {
     clearInterval(this.#timer);
-    const deadline = performance.now() + answersTimeoutMs;
+    const deadline = performance.now() + responsesTimeoutMs;
     while (this.#answered < this.#sent && performance.now() < deadline) {
       await new Promise((resolve) => setTimeout(resolve, 10));
     }
@@ -87,9 +87,9 @@ export class Witness {
   }
 
   #ask(): void {
-    const question = Buffer.alloc(this.#sent % longEvery === longEvery - 1 ? longBytes : shortBytes, this.#sent & 0xff);
-    question.writeDoubleBE(this.#sent, 0);
-    const result = this.#transport.send(victimId, channels.questions, question);
+    const request = Buffer.alloc(this.#sent % longEvery === longEvery - 1 ? longBytes : shortBytes, this.#sent & 0xff);
+    request.writeDoubleBE(this.#sent, 0);
+    const result = this.#transport.send(victimId, channels.requests, request);
     if (result !== 'queued') {
       this.#report(`witness ${this.nodeId}: a question was not queued: ${result}`);
       return;
@@ -98,8 +98,8 @@ export class Witness {
     this.#sentMs.push(performance.now());
   }
 
-  #hear(answer: Uint8Array): void {
-    const view = Buffer.from(answer.buffer, answer.byteOffset, answer.length);
+  #hear(response: Uint8Array): void {
+    const view = Buffer.from(response.buffer, response.byteOffset, response.length);
     const expected = this.#answered++;
     const wantedBytes = expected % longEvery === longEvery - 1 ? longBytes : shortBytes;
     const isRight =

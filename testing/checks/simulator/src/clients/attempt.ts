@@ -36,7 +36,7 @@ export function attempt<Value>({ world, process, deadlineMs, call, onCalled, onE
     onCalled();
     call(abort.signal).then(
       (value) => end({ type: 'answered', value }),
-      (thrown) => end(thrown === tooLate ? { type: 'unknown', why: 'deadline' } : judge(thrown)),
+      (thrown) => end(thrown === tooLate ? { type: 'unknown', why: 'deadline' } : classify(thrown)),
     );
   });
   const deadline = world.after(deadlineMs * 1000, () => {
@@ -50,7 +50,7 @@ export function attempt<Value>({ world, process, deadlineMs, call, onCalled, onE
 /** Why a client gives up. */
 const tooLate = new Error('deadline');
 
-function judge(thrown: unknown): AttemptEnd<never> {
+function classify(thrown: unknown): AttemptEnd<never> {
   if (!(thrown instanceof StreamBusError)) throw thrown;
   return { type: thrown.outcome, why: thrown.code };
 }

@@ -41,7 +41,7 @@ export interface ClientOperation {
   calledAt: number;
   state: OperationState;
   /** In the same order; undefined while pending, and where it is unknown. */
-  answeredAt: number | undefined;
+  respondedAt: number | undefined;
   /** As the state machine gave it, or a digest of that. */
   answer: number | undefined;
   /** The node that answered. */
@@ -59,7 +59,7 @@ export function newOperation(
     ...fields,
     calledAt: 0,
     state: 'pending',
-    answeredAt: undefined,
+    respondedAt: undefined,
     answer: undefined,
     answeredBy: undefined,
     readIndex: undefined,

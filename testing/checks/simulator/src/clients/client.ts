@@ -90,10 +90,10 @@ export class Client {
   }
 
   /** An operation was answered. */
-  answered(operation: ClientOperation, life: Life, answer: number): void {
-    operation.answer = answer;
+  answered(operation: ClientOperation, life: Life, result: number): void {
+    operation.answer = result;
     operation.answeredBy = life.watch.id;
-    operation.answeredAt = this.parts.workload.nextMoment();
+    operation.respondedAt = this.parts.workload.nextMoment();
     this.ended(operation, 'answered', undefined);
   }
 

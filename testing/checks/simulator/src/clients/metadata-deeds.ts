@@ -54,7 +54,7 @@ export class MetadataDeeds implements Deeds {
         const state = await store.read({ ...options, barrier: true });
         return { state, index: node.status().applied };
       },
-      onAnswer: ({ state, index }) => {
+      onResponse: ({ state, index }) => {
         operation.readIndex = index;
         metadata.version = state.version;
         metadata.digest = digestOfState(state);
@@ -72,19 +72,19 @@ export class MetadataDeeds implements Deeds {
         if (refusal !== undefined) throw new MetadataError(refusal.code, refusal.message);
         return store.submit(command, options);
       },
-      onAnswer: (answer) => {
-        metadata.version = answer.version;
-        this.#client.answered(operation, life, digestOf(encodeMetadataAnswer(answer)));
+      onResponse: (result) => {
+        metadata.version = result.version;
+        this.#client.answered(operation, life, digestOf(encodeMetadataAnswer(result)));
       },
     });
   }
 
-  #attempt<Answer>(
+  #attempt<Result>(
     operation: ClientOperation,
     { process }: Life,
     deed: {
-      readonly call: (options: { readonly signal: AbortSignal; readonly timeoutMs: number }) => Promise<Answer>;
-      readonly onAnswer: (answer: Answer) => void;
+      readonly call: (options: { readonly signal: AbortSignal; readonly timeoutMs: number }) => Promise<Result>;
+      readonly onResponse: (result: Result) => void;
     },
   ): void {
     const { world, traits } = this.#client.parts;
@@ -98,7 +98,7 @@ export class MetadataDeeds implements Deeds {
       call: (signal) => deed.call({ signal, timeoutMs }),
       onCalled: () => this.#client.called(operation),
       onEnd: (end) => {
-        if (end.type === 'answered') deed.onAnswer(end.value);
+        if (end.type === 'answered') deed.onResponse(end.value);
         else this.#client.ended(operation, operation.isBarrier ? 'unknown' : end.type, end.why);
       },
     });

@@ -1,7 +1,7 @@
 import type { SessionId } from '@streambus/raft-node';
 import { assert } from '@streambus/runtime';
 import type { Life } from '../cluster/life.ts';
-import { decodeAnswer, encodeCommand } from '../machines/register-command.ts';
+import { decodeResult, encodeCommand } from '../machines/register-command.ts';
 import type { RegisterMachine } from '../machines/register-machine.ts';
 import { type AttemptEnd, attempt } from './attempt.ts';
 import type { Client, Deeds } from './client.ts';
@@ -20,7 +20,7 @@ interface Task {
   readonly data: Uint8Array;
   readonly session: OpenSession | undefined;
   readonly sequence: number;
-  readonly giveUpAtUs: number;
+  readonly deadlineUs: number;
   maybeApplied: boolean;
 }
 
@@ -62,7 +62,7 @@ export class RegisterDeeds implements Deeds {
       data: isBarrier ? noBytes : encodeCommand({ ...register, operation: id, ballastBytes }),
       session,
       sequence,
-      giveUpAtUs: world.nowUs + 2 * traits.deadlineMs * 1000,
+      deadlineUs: world.nowUs + 2 * traits.deadlineMs * 1000,
       maybeApplied: false,
     };
     this.#try(task, life);
@@ -119,7 +119,7 @@ export class RegisterDeeds implements Deeds {
           return;
         }
         operation.readIndex = end.value.index;
-        this.#answered(task, life, end.value.value);
+        this.#onResponse(task, life, end.value.value);
       },
     });
   }
@@ -133,14 +133,14 @@ export class RegisterDeeds implements Deeds {
   #attemptEnded(task: Task, life: Life, end: AttemptEnd<Uint8Array>): void {
     if (end.type === 'answered') {
       task.session?.outstanding.delete(task.sequence);
-      this.#answered(task, life, decodeAnswer(end.value));
+      this.#onResponse(task, life, decodeResult(end.value));
       return;
     }
     if (end.type === 'unknown') task.maybeApplied = true;
     const expired = end.why === 'RAFT_NODE_SESSION_EXPIRED';
     if (expired && this.#session === task.session) this.#session = undefined;
     const goesOn = task.session !== undefined && !expired && task.operation.attempts < maxAttempts;
-    if (goesOn && this.#client.parts.world.nowUs < task.giveUpAtUs) this.#tryAgain(task);
+    if (goesOn && this.#client.parts.world.nowUs < task.deadlineUs) this.#tryAgain(task);
     else this.#giveUp(task, end.why);
   }
 
@@ -159,7 +159,7 @@ export class RegisterDeeds implements Deeds {
     this.#client.ended(operation, maybeApplied ? 'unknown' : 'rejected', why);
   }
 
-  #answered({ operation }: Task, life: Life, before: number): void {
+  #onResponse({ operation }: Task, life: Life, before: number): void {
     const { type, key = 0 } = operation.register ?? {};
     this.#seen.set(key, type === 'write' ? operation.id : before);
     this.#client.answered(operation, life, before);

@@ -43,7 +43,7 @@ export class WholeReplicas {
   readonly #cluster: () => Cluster;
   readonly #partitions = new Map<string, Replicas>();
   /** Partitions of which somebody has had a replica elected that may lack records. */
-  readonly #givenUp = new Set<string>();
+  readonly #abandoned = new Set<string>();
   #version = 0;
 
   /** @param cluster - called when something has happened there */
@@ -156,27 +156,27 @@ export class WholeReplicas {
 
   /** Somebody has a replica elected that may lack records: from now on this partition promises nothing of before. */
   giveUp(label: string): void {
-    this.#givenUp.add(label);
+    this.#abandoned.add(label);
   }
 
   /** Whether an error line tells of what was done to the disk of another broker, or of a partition that was given up. */
   explains({ peer, topic, partition }: LogFields): boolean {
     const isOfPeer = typeof peer === 'number' && this.#cluster().member(peer).blemishes.losses > 0;
-    return isOfPeer || this.#givenUp.has(`${topic}-${partition}`);
+    return isOfPeer || this.#abandoned.has(`${topic}-${partition}`);
   }
 
   /** Whether it promises nothing of before; what groups have committed does not either, once a partition of that was given up. */
-  isGivenUp(label: string): boolean {
-    return this.#givenUp.has(label);
+  isAbandoned(label: string): boolean {
+    return this.#abandoned.has(label);
   }
 
   /** Whether transactions may have lost a part: a record, an offset, a marker or the decision. */
-  get areTransactionsGivenUp(): boolean {
-    return this.#givenUp.size > 0;
+  get areTransactionsAbandoned(): boolean {
+    return this.#abandoned.size > 0;
   }
 
-  get areOffsetsGivenUp(): boolean {
-    return [...this.#givenUp].some(isInternal);
+  get areOffsetsAbandoned(): boolean {
+    return [...this.#abandoned].some(isInternal);
   }
 
   #change(label: string, after: Partition): void {

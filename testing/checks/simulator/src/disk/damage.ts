@@ -9,9 +9,9 @@ export interface CopiedEntry {
 }
 
 /** Names in a folder; none where there is no such folder. */
-export async function namesIn(disk: MemoryDisk, folder: string): Promise<readonly string[]> {
-  if ((await disk.stat(folder)) === undefined) return [];
-  return (await disk.list(folder)).map(({ name }) => name);
+export async function namesIn(disk: MemoryDisk, directory: string): Promise<readonly string[]> {
+  if ((await disk.stat(directory)) === undefined) return [];
+  return (await disk.list(directory)).map(({ name }) => name);
 }
 
 /** Removes a file or a folder so that no crash brings it back. */
@@ -52,11 +52,11 @@ export async function byteAt(disk: MemoryDisk, path: string, position: number): 
 }
 
 /** Everything below a folder, folders before what they contain. */
-export async function copyOf(disk: MemoryDisk, folder: string): Promise<readonly CopiedEntry[]> {
-  if ((await disk.stat(folder)) === undefined) return [];
+export async function copyOf(disk: MemoryDisk, directory: string): Promise<readonly CopiedEntry[]> {
+  if ((await disk.stat(directory)) === undefined) return [];
   const entries: CopiedEntry[] = [];
-  for (const { name, kind } of await disk.list(folder)) {
-    const path = `${folder}/${name}`;
+  for (const { name, kind } of await disk.list(directory)) {
+    const path = `${directory}/${name}`;
     if (kind === 'directory') entries.push({ path, content: undefined }, ...(await copyOf(disk, path)));
     else entries.push({ path, content: await readWholeFile(disk, path) });
   }
@@ -64,9 +64,9 @@ export async function copyOf(disk: MemoryDisk, folder: string): Promise<readonly
 }
 
 /** Puts a copy in the place of what is in a folder now. */
-export async function restore(disk: MemoryDisk, folder: string, copy: readonly CopiedEntry[]): Promise<void> {
-  for (const name of await namesIn(disk, folder)) await disk.remove(`${folder}/${name}`);
-  await disk.syncDirectory(folder);
+export async function restore(disk: MemoryDisk, directory: string, copy: readonly CopiedEntry[]): Promise<void> {
+  for (const name of await namesIn(disk, directory)) await disk.remove(`${directory}/${name}`);
+  await disk.syncDirectory(directory);
   for (const { path, content } of copy) {
     if (content === undefined) {
       await disk.makeDirectory(path);

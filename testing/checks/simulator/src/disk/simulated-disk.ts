@@ -66,7 +66,7 @@ export class SimulatedDisk {
 
   /** The disk as a process sees it. */
   portOf(process: SimulatedProcess): Disk {
-    const calls = new ProcessCalls((operation, onAnswer) => this.#answer(process, operation, onAnswer));
+    const calls = new ProcessCalls((operation, onResponse) => this.#respond(process, operation, onResponse));
     const { memory } = this;
     return {
       activity: calls.activity,
@@ -194,11 +194,11 @@ export class SimulatedDisk {
     return (usualUs / 2 + this.#random.below(usualUs + 1)) * slow;
   }
 
-  #answer<T>(process: SimulatedProcess, operation: Promise<T>, onAnswer: () => void): Promise<T> {
+  #respond<T>(process: SimulatedProcess, operation: Promise<T>, onResponse: () => void): Promise<T> {
     return new Promise((resolve, reject) => {
       const wake = (callback: () => void): void => {
         process.wakeAfter(this.#random.below(50), 'input', () => {
-          onAnswer();
+          onResponse();
           callback();
         });
       };
@@ -213,23 +213,23 @@ export class SimulatedDisk {
 /** The calls of one process, and which of them the disk has not answered yet. */
 class ProcessCalls {
   readonly activity = { reads: new CallTracker(), writes: new CallTracker() };
-  readonly #answer: <T>(operation: Promise<T>, onAnswer: () => void) => Promise<T>;
+  readonly #respond: <T>(operation: Promise<T>, onResponse: () => void) => Promise<T>;
 
-  constructor(answer: <T>(operation: Promise<T>, onAnswer: () => void) => Promise<T>) {
-    this.#answer = answer;
+  constructor(respond: <T>(operation: Promise<T>, onResponse: () => void) => Promise<T>) {
+    this.#respond = respond;
   }
 
   read<T>(name: string, path: string, operation: Promise<T>): Promise<T> {
-    return this.#answer(operation, this.activity.reads.begin(name, path));
+    return this.#respond(operation, this.activity.reads.begin(name, path));
   }
 
   write<T>(name: string, path: string, operation: Promise<T>): Promise<T> {
-    return this.#answer(operation, this.activity.writes.begin(name, path));
+    return this.#respond(operation, this.activity.writes.begin(name, path));
   }
 
   /** One by which nobody can tell whether the disk hangs. */
   other<T>(operation: Promise<T>): Promise<T> {
-    return this.#answer(operation, () => {});
+    return this.#respond(operation, () => {});
   }
 }
 

@@ -5,7 +5,7 @@ import { drawTopic } from '../setup/broker-traits.ts';
 import type { Fault, FaultContext } from './fault-context.ts';
 
 /** Whoever stops a broker kills it after this (Docker's 10 s). */
-const patienceUs = 10_000_000;
+const timeoutUs = 10_000_000;
 
 /** SIGTERM: the broker gives its leaderships away and ends by itself; then it is started again. */
 export const gracefulRestart: Fault = (context) => {
@@ -33,7 +33,7 @@ export const gracefulRestart: Fault = (context) => {
       (error: Error) => end(`has stopped: ${error.message}`),
     );
   });
-  context.undoAfter(patienceUs, () => end('is killed, since it does not stop'));
+  context.undoAfter(timeoutUs, () => end('is killed, since it does not stop'));
 };
 
 /** Somebody creates a topic. */

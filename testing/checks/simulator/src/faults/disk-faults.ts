@@ -91,9 +91,9 @@ async function flipOneBit(
 }
 
 /** A machine may lose its power before it has made anything durable. */
-async function namesIn(disk: MemoryDisk, folder: string): Promise<readonly string[]> {
-  if ((await disk.stat(folder)) === undefined) return [];
-  return (await disk.list(folder)).map(({ name }) => name);
+async function namesIn(disk: MemoryDisk, directory: string): Promise<readonly string[]> {
+  if ((await disk.stat(directory)) === undefined) return [];
+  return (await disk.list(directory)).map(({ name }) => name);
 }
 
 async function wholeFile(disk: MemoryDisk, file: string): Promise<{ readonly file: string; readonly end: number }> {

@@ -6,19 +6,19 @@ import type { Fault, FaultContext } from './fault-context.ts';
 import {
   damageReplicas,
   flipSegment,
-  loseFolder,
+  loseDirectory,
   loseIndex,
   loseSegment,
   type PartitionDamage,
-  restoreFolder,
+  restoreDirectory,
   storedReplicas,
-  topicsFolder,
+  topicsDirectory,
   truncateSegment,
 } from './partition-damage.ts';
 
-const dataFolder = '/data';
-const journalFolder = '/data/journal';
-const raftFolder = '/data/raft';
+const dataDirectory = '/data';
+const journalDirectory = '/data/journal';
+const raftDirectory = '/data/raft';
 
 /** Between the end of a process and what happens to its disk. */
 const strikesAfterUs = 1000;
@@ -27,7 +27,7 @@ const strikesAfterUs = 1000;
 const retriesAfterUs = 300_000;
 
 /** Folders of partitions are gone when a broker starts again. */
-export const partitionLost: Fault = (context) => damageAtRest(context, 'partition lost', loseFolder);
+export const partitionLost: Fault = (context) => damageAtRest(context, 'partition lost', loseDirectory);
 
 /** Segments are gone when a broker starts again. */
 export const segmentLost: Fault = (context) => damageAtRest(context, 'segment lost', loseSegment);
@@ -53,10 +53,10 @@ export const syncsIgnored: Fault = (context) => {
   const member = context.anyAlive();
   if (member === undefined) return;
   member.disk
-    .instantly((disk) => copyOf(disk, topicsFolder))
+    .instantly((disk) => copyOf(disk, topicsDirectory))
     .then((copy) => {
       context.world.after(context.durationUs(5000), () => {
-        if (!context.isHealed()) damageAtRest(context, 'syncs ignored', restoreFolder(copy), member);
+        if (!context.isHealed()) damageAtRest(context, 'syncs ignored', restoreDirectory(copy), member);
         return true;
       });
     });
@@ -76,17 +76,17 @@ export const journalSyncsIgnored: Fault = (context) => {
     const done = await damageReplicas(
       context,
       member,
-      (disk, folder, below) => restoreFolder(topics)(disk, folder, below, () => true),
+      (disk, directory, below) => restoreDirectory(topics)(disk, directory, below, () => true),
       100,
     );
     return await member.disk.instantly(async (disk) => {
       if (done.length === 0 || done.length < (await storedReplicas(disk)).length) return done;
-      if ((await disk.stat(journalFolder)) !== undefined) await restore(disk, journalFolder, journal);
-      return [...done, journalFolder];
+      if ((await disk.stat(journalDirectory)) !== undefined) await restore(disk, journalDirectory, journal);
+      return [...done, journalDirectory];
     });
   };
   member.disk
-    .instantly(async (disk) => [await copyOf(disk, topicsFolder), await copyOf(disk, journalFolder)] as const)
+    .instantly(async (disk) => [await copyOf(disk, topicsDirectory), await copyOf(disk, journalDirectory)] as const)
     .then((copies) => {
       context.world.after(context.durationUs(5000), () => {
         if (context.isHealed() || !member.alive) return false;
@@ -101,8 +101,8 @@ export const journalSyncsIgnored: Fault = (context) => {
 /** The metadata of a broker is gone when it starts again. */
 export const metadataLost: Fault = (context) => {
   loseAtRest({ context, kind: 'metadata lost', member: context.anyAlive() }, async (member) => {
-    await member.disk.instantly((disk) => removeForGood(disk, raftFolder));
-    return [raftFolder];
+    await member.disk.instantly((disk) => removeForGood(disk, raftDirectory));
+    return [raftDirectory];
   });
 };
 
@@ -112,9 +112,12 @@ export const metadataDamaged: Fault = (context) => {
   const loss = 'none';
   loseAtRest({ context, kind: 'metadata damaged', member: context.anyAlive(), loss }, (member) => {
     return member.disk.instantly(async (disk) => {
-      const log = (await namesIn(disk, `${raftFolder}/log`)).map((name) => `log/${name}`);
-      const names = [...log, ...(await namesIn(disk, raftFolder)).filter((name) => name !== 'log' && name !== 'lock')];
-      const path = `${raftFolder}/${names[draw.below(Math.max(1, names.length))]}`;
+      const log = (await namesIn(disk, `${raftDirectory}/log`)).map((name) => `log/${name}`);
+      const names = [
+        ...log,
+        ...(await namesIn(disk, raftDirectory)).filter((name) => name !== 'log' && name !== 'lock'),
+      ];
+      const path = `${raftDirectory}/${names[draw.below(Math.max(1, names.length))]}`;
       const sizeBytes = (await disk.stat(path))?.sizeBytes ?? 0;
       const how = draw.below(3);
       if (names.length === 0) return [];
@@ -129,8 +132,8 @@ export const metadataDamaged: Fault = (context) => {
 /** A broker has a new, empty disk. */
 export const diskReplaced: Fault = (context) => {
   loseAtRest({ context, kind: 'disk replaced', member: context.anyAlive() }, async (member) => {
-    await member.disk.instantly((disk) => restore(disk, dataFolder, []));
-    return [dataFolder];
+    await member.disk.instantly((disk) => restore(disk, dataDirectory, []));
+    return [dataDirectory];
   });
 };
 
@@ -141,7 +144,7 @@ export const diskRestored: Fault = (context) => {
   let copy: readonly CopiedEntry[] = [];
   const takenUs = context.world.nowUs;
   member.disk
-    .instantly((disk) => copyOf(disk, dataFolder))
+    .instantly((disk) => copyOf(disk, dataDirectory))
     .then((entries) => {
       copy = entries;
     });
@@ -155,8 +158,8 @@ export const diskRestored: Fault = (context) => {
       loseAtRest({ context, kind: 'disk restored', member }, async () => {
         // The others may have lost power too, and with it what they had not synced.
         if (!(await canBeRecognized(context, member, copy))) return [];
-        await member.disk.instantly((disk) => restore(disk, dataFolder, copy));
-        return [`${dataFolder} as it was at ${Math.round(takenUs / 1000)} ms`];
+        await member.disk.instantly((disk) => restore(disk, dataDirectory, copy));
+        return [`${dataDirectory} as it was at ${Math.round(takenUs / 1000)} ms`];
       });
     });
     return true;
@@ -170,7 +173,7 @@ interface StorageMarks {
   readonly peers: Readonly<Record<string, string>>;
 }
 
-const marksFile = `${raftFolder}/peers-marks`;
+const marksFile = `${raftDirectory}/peers-marks`;
 
 /** Whether every other broker has written down a mark of this one that the copy lacks. */
 async function canBeRecognized(
@@ -182,7 +185,7 @@ async function canBeRecognized(
   const { own } = marksIn(copy);
   for (const other of cluster.members) {
     if (other === member) continue;
-    const { peers } = marksIn(await other.disk.instantly((disk) => copyOf(disk, raftFolder)));
+    const { peers } = marksIn(await other.disk.instantly((disk) => copyOf(disk, raftDirectory)));
     const known = peers[member.id];
     if (known === undefined || own.includes(known)) return false;
   }

@@ -25,37 +25,40 @@ type CanTell = (fromOffset: number) => boolean;
 /** Damages one stored replica. @returns undefined where there is nothing that it could take */
 export type PartitionDamage = (
   disk: MemoryDisk,
-  folder: string,
+  directory: string,
   below: Below,
   canTell: CanTell,
 ) => Promise<Done | undefined>;
 
 /** Its folder is gone. */
-export const loseFolder: PartitionDamage = async (disk, folder) => {
-  await removeForGood(disk, folder);
-  return { text: folder, isThere: async () => !(await namesIn(disk, folder)).some((name) => name.endsWith('.log')) };
+export const loseDirectory: PartitionDamage = async (disk, directory) => {
+  await removeForGood(disk, directory);
+  return {
+    text: directory,
+    isThere: async () => !(await namesIn(disk, directory)).some((name) => name.endsWith('.log')),
+  };
 };
 
 /** A segment is gone, the newest as often as all others. */
-export const loseSegment: PartitionDamage = async (disk, folder, below, canTell) => {
-  const path = await anySegment(disk, folder, below);
+export const loseSegment: PartitionDamage = async (disk, directory, below, canTell) => {
+  const path = await anySegment(disk, directory, below);
   if (path === undefined || !canTell(baseOffsetOf(path))) return undefined;
   await removeForGood(disk, path);
   return { text: path, isThere: async () => (await disk.stat(path)) === undefined };
 };
 
 /** A file is gone that says what is in the segments. */
-export const loseIndex: PartitionDamage = async (disk, folder, below) => {
-  const names = (await namesIn(disk, folder)).filter((name) => !name.endsWith('.log'));
+export const loseIndex: PartitionDamage = async (disk, directory, below) => {
+  const names = (await namesIn(disk, directory)).filter((name) => !name.endsWith('.log'));
   const name = names[below(Math.max(1, names.length))];
   if (name === undefined) return undefined;
-  await removeForGood(disk, `${folder}/${name}`);
-  return { text: `${folder}/${name}` };
+  await removeForGood(disk, `${directory}/${name}`);
+  return { text: `${directory}/${name}` };
 };
 
 /** A segment ends early. */
-export const truncateSegment: PartitionDamage = async (disk, folder, below, canTell) => {
-  const path = await anySegment(disk, folder, below);
+export const truncateSegment: PartitionDamage = async (disk, directory, below, canTell) => {
+  const path = await anySegment(disk, directory, below);
   const sizeBytes = path === undefined ? 0 : ((await disk.stat(path))?.sizeBytes ?? 0);
   if (path === undefined || sizeBytes === 0) return undefined;
   const left = below(sizeBytes);
@@ -66,8 +69,8 @@ export const truncateSegment: PartitionDamage = async (disk, folder, below, canT
 };
 
 /** A byte of a segment is another. Nobody may notice until it is read. */
-export const flipSegment: PartitionDamage = async (disk, folder, below, canTell) => {
-  const path = await anySegment(disk, folder, below);
+export const flipSegment: PartitionDamage = async (disk, directory, below, canTell) => {
+  const path = await anySegment(disk, directory, below);
   const sizeBytes = path === undefined ? 0 : ((await disk.stat(path))?.sizeBytes ?? 0);
   if (path === undefined || sizeBytes === 0) return undefined;
   const position = below(sizeBytes);
@@ -77,15 +80,15 @@ export const flipSegment: PartitionDamage = async (disk, folder, below, canTell)
 };
 
 /** Its files are as they were when the copy was made. */
-export function restoreFolder(copy: readonly CopiedEntry[]): PartitionDamage {
-  return async (disk, folder, _below, canTell) => {
-    const entries = copy.filter(({ path }) => path.startsWith(`${folder}/`));
+export function restoreDirectory(copy: readonly CopiedEntry[]): PartitionDamage {
+  return async (disk, directory, _below, canTell) => {
+    const entries = copy.filter(({ path }) => path.startsWith(`${directory}/`));
     const last = entries.findLast(({ path }) => path.endsWith('.log'));
     const endOffset = last?.content === undefined ? 0 : offsetIn(last.path, last.content, last.content.length);
     if (!canTell(endOffset)) return undefined;
-    if (entries.length === 0) await removeForGood(disk, folder);
-    else await restore(disk, folder, entries);
-    return { text: `${folder} as it was up to offset ${endOffset}` };
+    if (entries.length === 0) await removeForGood(disk, directory);
+    else await restore(disk, directory, entries);
+    return { text: `${directory} as it was up to offset ${endOffset}` };
   };
 }
 
@@ -120,26 +123,26 @@ export async function damageReplicas(
 }
 
 /** Folder of all partitions of a broker. */
-export const topicsFolder = '/data/topics';
+export const topicsDirectory = '/data/topics';
 
 /** The replicas that have a folder on a disk. */
 export async function storedReplicas(disk: MemoryDisk): Promise<readonly StoredReplica[]> {
   const found: StoredReplica[] = [];
-  for (const topic of await namesIn(disk, topicsFolder)) {
-    for (const id of await namesIn(disk, `${topicsFolder}/${topic}`)) {
-      const folder = `${topicsFolder}/${topic}/${id}`;
-      for (const name of await namesIn(disk, folder)) {
-        found.push({ label: `${topic}-${name}`, folder: `${folder}/${name}` });
+  for (const topic of await namesIn(disk, topicsDirectory)) {
+    for (const id of await namesIn(disk, `${topicsDirectory}/${topic}`)) {
+      const directory = `${topicsDirectory}/${topic}/${id}`;
+      for (const name of await namesIn(disk, directory)) {
+        found.push({ label: `${topic}-${name}`, folder: `${directory}/${name}` });
       }
     }
   }
   return found;
 }
 
-async function anySegment(disk: MemoryDisk, folder: string, below: Below): Promise<string | undefined> {
-  const names = (await namesIn(disk, folder)).filter((name) => name.endsWith('.log'));
+async function anySegment(disk: MemoryDisk, directory: string, below: Below): Promise<string | undefined> {
+  const names = (await namesIn(disk, directory)).filter((name) => name.endsWith('.log'));
   const name = below(2) === 0 ? names.at(-1) : names[below(Math.max(1, names.length))];
-  return name && `${folder}/${name}`;
+  return name && `${directory}/${name}`;
 }
 
 function baseOffsetOf(path: string): number {

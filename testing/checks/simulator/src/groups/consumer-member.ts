@@ -119,18 +119,18 @@ export class ConsumerMember {
     if (this.#epoch === 0 && instanceId === null) this.#parts.observer.onJoining(groupId, this.#memberId);
     const sentMs = nowMs();
     const broker = this.#coordinator;
-    const answer = await client.attempt(() =>
+    const response = await client.attempt(() =>
       client.call(broker, apis.consumerGroupHeartbeat, heartbeatVersion, request),
     );
-    if (answer?.errorCode !== 0) {
-      this.#heed(answer?.errorCode);
+    if (response?.errorCode !== 0) {
+      this.#heed(response?.errorCode);
       return false;
     }
     this.#isKnown = true;
     this.#subscribed = names.length;
     this.#heldUntilMs = sentMs + traits.sessionTimeoutMs * certainPartOfSession;
-    this.#epoch = answer.memberEpoch;
-    this.#assignment = answer.assignment?.topicPartitions ?? this.#assignment;
+    this.#epoch = response.memberEpoch;
+    this.#assignment = response.assignment?.topicPartitions ?? this.#assignment;
     this.#reconcile();
     // A static member keeps its epoch when it comes back under another id.
     const assigned = { group: groupId, member: instanceId ?? this.#memberId, partitions: [...this.#owned.keys()] };
@@ -225,9 +225,9 @@ export class ConsumerMember {
     };
     observer.onHandled(groupId, name, position, next);
     const coordinator = this.#coordinator;
-    const answer = await client.attempt(() => client.call(coordinator, apis.offsetCommit, offsetVersion, request));
+    const response = await client.attempt(() => client.call(coordinator, apis.offsetCommit, offsetVersion, request));
     // What was not committed is handled again.
-    if (answer?.topics[0]?.partitions[0]?.errorCode === 0 && this.#owned.has(name)) this.#positions.set(name, next);
+    if (response?.topics[0]?.partitions[0]?.errorCode === 0 && this.#owned.has(name)) this.#positions.set(name, next);
   }
 
   async #committed(topic: string, partition: number): Promise<number | undefined> {
@@ -238,9 +238,9 @@ export class ConsumerMember {
     const groups = [{ groupId, memberId: this.#memberId, memberEpoch: this.#epoch, topics }];
     const request = { groups, requireStable: true };
     const response = await client.attempt(() => client.call(coordinator, apis.offsetFetch, offsetVersion, request));
-    const answer = response?.groups[0]?.topics[0]?.partitions[0];
-    if (response?.groups[0]?.errorCode !== 0 || answer?.errorCode !== 0) return undefined;
-    return Math.max(0, answer.committedOffset);
+    const result = response?.groups[0]?.topics[0]?.partitions[0];
+    if (response?.groups[0]?.errorCode !== 0 || result?.errorCode !== 0) return undefined;
+    return Math.max(0, result.committedOffset);
   }
 
   async #leave(memberEpoch: number): Promise<void> {
@@ -256,7 +256,7 @@ export class ConsumerMember {
   async #findCoordinator(): Promise<number | undefined> {
     const { client } = this.#parts;
     const request = { key: groupId };
-    const answer = await client.attempt(() => client.call(client.anyBroker(), apis.findCoordinator, 2, request));
-    return answer?.errorCode === 0 ? answer.nodeId : undefined;
+    const response = await client.attempt(() => client.call(client.anyBroker(), apis.findCoordinator, 2, request));
+    return response?.errorCode === 0 ? response.nodeId : undefined;
   }
 }

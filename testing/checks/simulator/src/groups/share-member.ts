@@ -65,12 +65,12 @@ export class ShareMember {
     // Of compacted topics some records may be gone before anybody has seen them.
     const subscribedTopicNames = this.#topics.names.filter((name) => !name.startsWith(compactedPrefix));
     const request = { groupId: shareGroupId, memberId: this.#memberId, memberEpoch, subscribedTopicNames };
-    const answer = await client.attempt(() =>
+    const response = await client.attempt(() =>
       client.call(found.nodeId, apis.shareGroupHeartbeat, heartbeatVersion, request),
     );
-    if (answer === undefined) return;
-    this.#epoch = answer.errorCode === 0 ? answer.memberEpoch : 0;
-    this.#assignment = answer.assignment?.topicPartitions ?? this.#assignment;
+    if (response === undefined) return;
+    this.#epoch = response.errorCode === 0 ? response.memberEpoch : 0;
+    this.#assignment = response.assignment?.topicPartitions ?? this.#assignment;
   }
 
   /** Takes records of partitions with the same leader in a session of their own. */
@@ -92,12 +92,12 @@ export class ShareMember {
       maxRecords: 20,
       batchSize: 5,
     };
-    const answer = await client.attempt(() => client.call(leader, apis.shareFetch, fetchVersion, request));
-    note(() => `takes records from broker ${leader}: ${describeAnswer(answer)}`);
-    if (answer === undefined)
+    const response = await client.attempt(() => client.call(leader, apis.shareFetch, fetchVersion, request));
+    note(() => `takes records from broker ${leader}: ${describeResponse(response)}`);
+    if (response === undefined)
       for (const { topic, partition } of owned) observer.onFetchLost(shareGroupId, `${topic}-${partition}`);
-    if (answer?.errorCode !== 0) return;
-    for (const { topicId, partitions } of answer.responses) {
+    if (response?.errorCode !== 0) return;
+    for (const { topicId, partitions } of response.responses) {
       for (const { partitionIndex, acquiredRecords } of partitions) {
         const [target] = this.#topics.resolve([{ topicId, partitions: [partitionIndex] }]);
         if (target === undefined) continue;
@@ -109,7 +109,7 @@ export class ShareMember {
         }
       }
     }
-    await this.#acknowledge(leader, answer.responses);
+    await this.#acknowledge(leader, response.responses);
   }
 
   async #acknowledge(
@@ -140,19 +140,20 @@ export class ShareMember {
     }));
     if (topics.length === 0) return;
     const request = { groupId: shareGroupId, memberId: this.#memberId, shareSessionEpoch: 1, topics };
-    const answer = await client.attempt(() => client.call(leader, apis.shareAcknowledge, fetchVersion, request));
+    const response = await client.attempt(() => client.call(leader, apis.shareAcknowledge, fetchVersion, request));
     note(
-      () => `acknowledges ${JSON.stringify(topics.flatMap(({ partitions }) => partitions))}: ${describeAnswer(answer)}`,
+      () =>
+        `acknowledges ${JSON.stringify(topics.flatMap(({ partitions }) => partitions))}: ${describeResponse(response)}`,
     );
     const codes = new Map(
-      (answer?.responses ?? []).flatMap(({ topicId, partitions }) =>
+      (response?.responses ?? []).flatMap(({ topicId, partitions }) =>
         this.#topics
           .resolve(partitions.map(({ partitionIndex }) => ({ topicId, partitions: [partitionIndex] })))
           .map(({ topic, partition }, at) => [`${topic}-${partition}`, partitions[at]?.errorCode]),
       ),
     );
     for (const batch of accepted) {
-      const isSure = answer?.errorCode === 0 && codes.get(batch.partition) === 0;
+      const isSure = response?.errorCode === 0 && codes.get(batch.partition) === 0;
       observer.onAccepted({ group: shareGroupId, ...batch, isSure });
     }
   }
@@ -167,6 +168,6 @@ export class ShareMember {
   }
 }
 
-function describeAnswer(answer: { readonly errorCode: number } | undefined): string {
-  return answer === undefined ? 'no answer' : errorName(answer.errorCode);
+function describeResponse(response: { readonly errorCode: number } | undefined): string {
+  return response === undefined ? 'no answer' : errorName(response.errorCode);
 }

@@ -29,8 +29,10 @@ export class TopicIds {
   async refresh(): Promise<void> {
     const client = this.#client;
     const request = { topics: null, allowAutoTopicCreation: false };
-    const answer = await client.attempt(() => client.call(client.anyBroker(), apis.metadata, metadataVersion, request));
-    for (const { name, topicId, isInternal } of answer?.topics ?? []) {
+    const response = await client.attempt(() =>
+      client.call(client.anyBroker(), apis.metadata, metadataVersion, request),
+    );
+    for (const { name, topicId, isInternal } of response?.topics ?? []) {
       if (name === null || isInternal) continue;
       this.#names.set(topicId, name);
       this.#ids.set(name, topicId);

@@ -34,7 +34,7 @@ import { replicasAgree } from './replicas-agree.ts';
 import { singleVote } from './single-vote.ts';
 import { stableOffsetAdvances } from './stable-offset-advances.ts';
 import { stateMachineSafety } from './state-machine-safety.ts';
-import { trueAnswers } from './true-answers.ts';
+import { correctResults } from './true-answers.ts';
 import { wholeTransactions } from './whole-transactions.ts';
 import { workQueue } from './work-queue.ts';
 
@@ -50,7 +50,7 @@ export const invariants: readonly CreateInvariant[] = [
   stateMachineSafety,
   appliedOnce,
   keptPromises,
-  trueAnswers,
+  correctResults,
   readBarrier,
   logOrder,
   linearizability,

@@ -41,7 +41,7 @@ function toRegisterOperation(operation: ClientOperation, applied: ReadonlyMap<nu
   const { id, client, calledAt, state, register } = operation;
   const before = state === 'answered' ? operation.answer : applied.get(id);
   if (before === undefined || register === undefined) return [];
-  const returnedAt = operation.answeredAt ?? Number.MAX_SAFE_INTEGER;
+  const returnedAt = operation.respondedAt ?? Number.MAX_SAFE_INTEGER;
   const input = toInput(id, register);
   return [{ client, key: register.key, calledAt, returnedAt, input, output: { before: toValue(before) } }];
 }

@@ -2,13 +2,13 @@ import type { ClientOperation } from '../clients/client-operation.ts';
 import type { CreateInvariant } from './invariant.ts';
 
 /** What a node said of an operation is so: an answer is that of the state machine, and what was rejected is never applied. */
-export const trueAnswers: CreateInvariant = (violated) => {
-  const answers = new Map<number, number>();
+export const correctResults: CreateInvariant = (violated) => {
+  const results = new Map<number, number>();
   const rejected = new Set<number>();
   const check = (operation: ClientOperation): void => {
     const { id, isBarrier, state, answer, answeredBy, attempts } = operation;
     if (isBarrier) return;
-    const given = answers.get(id);
+    const given = results.get(id);
     if (state === 'rejected') {
       rejected.add(id);
       if (given !== undefined) violated(`operation ${id} was rejected after ${attempts} attempts, and is applied`);
@@ -21,7 +21,7 @@ export const trueAnswers: CreateInvariant = (violated) => {
     name: 'True Answers',
     source: 'RaftNode: invariants 1 and 3',
     onApplied({ id }, { index, operation, answer }) {
-      answers.set(operation, answer);
+      results.set(operation, answer);
       if (rejected.has(operation)) violated(`node ${id} applies operation ${operation} at ${index}; it was rejected`);
     },
     onEnded: check,

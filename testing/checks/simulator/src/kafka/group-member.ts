@@ -63,11 +63,11 @@ export class GroupMember {
       protocols,
     };
     const timeoutMs = rebalanceTimeoutMs + client.parts.traits.requestTimeoutMs;
-    const answer = await client.attempt(() => client.call(coordinator, apis.joinGroup, 5, request, timeoutMs));
-    const error = this.#heed(answer?.errorCode);
-    if (error === 'MEMBER_ID_REQUIRED') this.#memberId = answer?.memberId ?? '';
-    if (answer === undefined || error !== 'NONE') return undefined;
-    const { memberId, generationId, leader, members } = answer;
+    const response = await client.attempt(() => client.call(coordinator, apis.joinGroup, 5, request, timeoutMs));
+    const error = this.#heed(response?.errorCode);
+    if (error === 'MEMBER_ID_REQUIRED') this.#memberId = response?.memberId ?? '';
+    if (response === undefined || error !== 'NONE') return undefined;
+    const { memberId, generationId, leader, members } = response;
     this.#memberId = memberId;
     return { coordinator, memberId, generationId, leader, members };
   }
@@ -81,9 +81,9 @@ export class GroupMember {
     const assignments = leader === memberId ? spread(client.partitions, members) : [];
     const request = { groupId, generationId, memberId, assignments };
     const timeoutMs = rebalanceTimeoutMs + client.parts.traits.requestTimeoutMs;
-    const answer = await client.attempt(() => client.call(coordinator, apis.syncGroup, 3, request, timeoutMs));
-    if (answer === undefined || this.#heed(answer.errorCode) !== 'NONE') return undefined;
-    const partitions = JSON.parse(Buffer.from(answer.assignment).toString() || '[]') as readonly string[];
+    const response = await client.attempt(() => client.call(coordinator, apis.syncGroup, 3, request, timeoutMs));
+    if (response === undefined || this.#heed(response.errorCode) !== 'NONE') return undefined;
+    const partitions = JSON.parse(Buffer.from(response.assignment).toString() || '[]') as readonly string[];
     const assignment: GroupAssignment = { group: groupId, member: memberId, generationId, partitions };
     observer.onAssigned(assignment);
     return partitions;
@@ -130,9 +130,9 @@ export class GroupMember {
     const { client } = this.#parts;
     const request = { groupId, topics: [{ name: topic, partitionIndexes: [partition] }], requireStable: true };
     const response = await client.attempt(() => client.call(coordinator, apis.offsetFetch, 7, request));
-    const answer = response?.topics[0]?.partitions[0];
-    if (response?.errorCode !== 0 || answer?.errorCode !== 0) return undefined;
-    return { offset: Math.max(0, answer.committedOffset), leaderEpoch: answer.committedLeaderEpoch };
+    const result = response?.topics[0]?.partitions[0];
+    if (response?.errorCode !== 0 || result?.errorCode !== 0) return undefined;
+    return { offset: Math.max(0, result.committedOffset), leaderEpoch: result.committedLeaderEpoch };
   }
 
   async #commit(
@@ -158,8 +158,8 @@ export class GroupMember {
   async #beat({ coordinator, memberId, generationId }: Membership): Promise<boolean> {
     const { client } = this.#parts;
     const request = { groupId, memberId, generationId };
-    const answer = await client.attempt(() => client.call(coordinator, apis.heartbeat, 3, request));
-    return this.#heed(answer?.errorCode) === 'NONE';
+    const response = await client.attempt(() => client.call(coordinator, apis.heartbeat, 3, request));
+    return this.#heed(response?.errorCode) === 'NONE';
   }
 
   async #leave(): Promise<void> {
@@ -173,8 +173,8 @@ export class GroupMember {
   async #findCoordinator(): Promise<number | undefined> {
     const { client } = this.#parts;
     const request = { key: groupId };
-    const answer = await client.attempt(() => client.call(client.anyBroker(), apis.findCoordinator, 2, request));
-    return answer?.errorCode === 0 ? answer.nodeId : undefined;
+    const response = await client.attempt(() => client.call(client.anyBroker(), apis.findCoordinator, 2, request));
+    return response?.errorCode === 0 ? response.nodeId : undefined;
   }
 
   /** Whoever is not known any more joins as somebody new. @returns the error's name */

@@ -2,7 +2,7 @@ import { type Api, apis, errorByCode, type RequestInputOf, type ResponseOf } fro
 import { delay, type Network, type SocketAddress, StreamBusError } from '@streambus/runtime';
 import type { KafkaClientTraits } from '../setup/broker-traits.ts';
 import type { SimulatedProcess } from '../world/simulated-process.ts';
-import { KafkaConnection, NoAnswer } from './kafka-connection.ts';
+import { KafkaConnection, NoResponse } from './kafka-connection.ts';
 
 /** What a client knows of a partition. */
 export interface KnownPartition {
@@ -45,7 +45,7 @@ export class KafkaClient {
     return this.#partitions.get(`${topic}-${partition}`);
   }
 
-  /** Asks one broker. @throws NoAnswer */
+  /** Asks one broker. @throws NoResponse */
   async call<A extends Api>(
     broker: number,
     api: A,
@@ -65,10 +65,10 @@ export class KafkaClient {
 
   /** Learns of all topics from any broker; harmless when that does not answer. */
   async refresh(): Promise<void> {
-    const answer = await this.attempt(() =>
+    const response = await this.attempt(() =>
       this.call(this.anyBroker(), apis.metadata, metadataVersion, { topics: null }),
     );
-    for (const { name, isInternal, partitions } of answer?.topics ?? []) {
+    for (const { name, isInternal, partitions } of response?.topics ?? []) {
       if (name === null || isInternal) continue;
       for (const { partitionIndex: partition, leaderId, leaderEpoch, isrNodes: isr } of partitions) {
         const known = this.partition(name, partition);
@@ -91,7 +91,7 @@ export class KafkaClient {
     try {
       return await ask();
     } catch (thrown) {
-      if (thrown instanceof NoAnswer) return undefined;
+      if (thrown instanceof NoResponse) return undefined;
       throw thrown;
     }
   }
@@ -117,11 +117,11 @@ export class KafkaClient {
   async #open(broker: number): Promise<KafkaConnection> {
     const { brokers, network, process, traits } = this.parts;
     const address = brokers.get(broker);
-    if (address === undefined) throw new NoAnswer(`there is no broker ${broker}`);
+    if (address === undefined) throw new NoResponse(`there is no broker ${broker}`);
     try {
       return await KafkaConnection.open(address, { network, clock: process.clock, timeoutMs: traits.requestTimeoutMs });
     } catch (thrown) {
-      if (thrown instanceof StreamBusError) throw new NoAnswer(thrown.message);
+      if (thrown instanceof StreamBusError) throw new NoResponse(thrown.message);
       throw thrown;
     }
   }

@@ -8,8 +8,8 @@ import {
 import { type Clock, type Network, NetworkError, type SocketAddress } from '@streambus/runtime';
 
 /** A request that may or may not have taken effect, or that was never sent. */
-export class NoAnswer extends Error {
-  override readonly name = 'NoAnswer';
+export class NoResponse extends Error {
+  override readonly name = 'NoResponse';
 }
 
 /** One connection of a Kafka client. */
@@ -33,7 +33,7 @@ export class KafkaConnection {
     return this.#client.isClosed;
   }
 
-  /** @throws NoAnswer; after a time-out the connection is closed, as clients do it */
+  /** @throws NoResponse; after a time-out the connection is closed, as clients do it */
   async call<A extends Api>(
     api: A,
     version: number,
@@ -43,7 +43,7 @@ export class KafkaConnection {
     try {
       return await this.#client.call(api, version, request, timeoutMs);
     } catch (thrown) {
-      throw thrown instanceof NetworkError ? new NoAnswer(thrown.message) : thrown;
+      throw thrown instanceof NetworkError ? new NoResponse(thrown.message) : thrown;
     }
   }
 

@@ -3,7 +3,7 @@ import type { KafkaClient, KnownPartition } from './kafka-client.ts';
 import type { KafkaObserver } from './kafka-observer.ts';
 
 /** What an offset keeper is made with. */
-export interface OffsetKeeperParts {
+export interface OffsetCommitterParts {
   readonly client: KafkaClient;
   /** Names the group too: nobody else commits in it. */
   readonly name: string;
@@ -11,11 +11,11 @@ export interface OffsetKeeperParts {
 }
 
 /** Commits offsets and reads them back, as a consumer does that assigns its partitions itself. */
-export class OffsetKeeper {
-  readonly #parts: OffsetKeeperParts;
+export class OffsetCommitter {
+  readonly #parts: OffsetCommitterParts;
   #coordinator: number | undefined;
 
-  constructor(parts: OffsetKeeperParts) {
+  constructor(parts: OffsetCommitterParts) {
     this.#parts = parts;
   }
 
@@ -46,12 +46,12 @@ export class OffsetKeeper {
     if (coordinator === undefined) return undefined;
     const request = { groupId: group, topics: [{ name: topic, partitionIndexes: [partition] }], requireStable: true };
     const response = await client.attempt(() => client.call(coordinator, apis.offsetFetch, 7, request));
-    const answer = response?.topics[0]?.partitions[0];
-    if (response?.errorCode !== 0 || answer?.errorCode !== 0) {
+    const result = response?.topics[0]?.partitions[0];
+    if (response?.errorCode !== 0 || result?.errorCode !== 0) {
       this.#coordinator = undefined;
       return undefined;
     }
-    const offset = answer.committedOffset;
+    const offset = result.committedOffset;
     observer.onCommit('read', { group, partition: `${topic}-${partition}`, offset });
     return offset;
   }
@@ -59,8 +59,8 @@ export class OffsetKeeper {
   async #find(): Promise<number | undefined> {
     const { client, name: key } = this.#parts;
     if (this.#coordinator !== undefined) return this.#coordinator;
-    const answer = await client.attempt(() => client.call(client.anyBroker(), apis.findCoordinator, 2, { key }));
-    if (answer?.errorCode === 0) this.#coordinator = answer.nodeId;
+    const response = await client.attempt(() => client.call(client.anyBroker(), apis.findCoordinator, 2, { key }));
+    if (response?.errorCode === 0) this.#coordinator = response.nodeId;
     return this.#coordinator;
   }
 }

@@ -14,7 +14,7 @@ export interface ProducerParts {
   /** Its records are due within this time. Default: at once. */
   readonly maxDelayMs?: number;
   /** Whether its records may be lost, so that a producer cannot go on there in its order. */
-  readonly isGivenUp: (partition: string) => boolean;
+  readonly isAbandoned: (partition: string) => boolean;
   /** Nothing new is begun. */
   readonly isStopped: () => boolean;
   readonly note: (text: () => string) => void;
@@ -92,8 +92,8 @@ export class Producer {
     const { client } = this.#parts;
     for (;;) {
       const request = { transactionalId: null, transactionTimeoutMs: 60_000 };
-      const answer = await client.attempt(() => client.call(client.anyBroker(), apis.initProducerId, 2, request));
-      if (answer?.errorCode === 0) return answer;
+      const response = await client.attempt(() => client.call(client.anyBroker(), apis.initProducerId, 2, request));
+      if (response?.errorCode === 0) return response;
       await client.backOff();
     }
   }
@@ -125,7 +125,7 @@ export class Producer {
         rest = rest.filter((_, at) => acknowledged[at] !== true);
         if (rest.length === 0) return;
       }
-      if (this.#parts.isGivenUp(`${topic}-${partition}`)) return;
+      if (this.#parts.isAbandoned(`${topic}-${partition}`)) return;
       if (!isIdempotent && (this.#parts.isStopped() || client.parts.process.random.below(3) === 0)) return;
       await client.backOff();
       await client.refresh();
@@ -166,10 +166,10 @@ export class Producer {
       topicData: [{ name: topic, partitionData: [{ index, records }] }],
     };
     const what = `${batch.values.length} records from ${batch.producer.name}:${batch.firstNumber} to ${batch.partition}`;
-    const answer = await client.attempt(() =>
+    const response = await client.attempt(() =>
       client.call(leader, apis.produce, produceVersion, request, 2 * timeoutMs),
     );
-    const appended = answer?.responses[0]?.partitionResponses[0];
+    const appended = response?.responses[0]?.partitionResponses[0];
     const error = appended === undefined ? 'no answer' : errorName(appended.errorCode);
     note(() => `${what} by broker ${leader}: ${error}${appended && ` at ${appended.baseOffset}`}`);
     if (appended === undefined || (error !== 'NONE' && error !== 'DUPLICATE_SEQUENCE_NUMBER')) return false;

@@ -3,7 +3,7 @@ import { delay } from '@streambus/runtime';
 import { endOffsetOf, hiddenOffsets, recordsIn, type SeenRecord } from '../records/seen-records.ts';
 import { errorName, type KafkaClient, type KnownPartition } from './kafka-client.ts';
 import type { Isolation, KafkaObserver, Sight } from './kafka-observer.ts';
-import { OffsetKeeper } from './offset-keeper.ts';
+import { OffsetCommitter } from './offset-keeper.ts';
 
 /** What a reader is made with. */
 export interface ReaderParts {
@@ -23,14 +23,14 @@ export interface Fetched {
   readonly endOffset: number;
 }
 
-interface Question {
+interface CallRequest {
   readonly fetchOffset: number;
   readonly isOfFollower: boolean;
   /** The longest time to wait for records. */
   readonly maxWaitMs: number;
 }
 
-type PartitionAnswer = FetchResponse['responses'][number]['partitions'][number];
+type PartitionResponse = FetchResponse['responses'][number]['partitions'][number];
 
 const fetchVersion = 11;
 const listOffsetsVersion = 5;
@@ -41,13 +41,13 @@ const maxFetches = 40;
 /** Reads one partition after the other, each from its beginning or from where it was committed. */
 export class Reader {
   readonly #parts: ReaderParts;
-  readonly #offsets: OffsetKeeper;
+  readonly #offsets: OffsetCommitter;
   /** How far this reader has been in each partition. */
   readonly #known = new Map<string, number>();
 
   constructor(parts: ReaderParts) {
     this.#parts = parts;
-    this.#offsets = new OffsetKeeper(parts);
+    this.#offsets = new OffsetCommitter(parts);
   }
 
   /** Resolves when it was stopped. */
@@ -109,19 +109,19 @@ export class Reader {
     const broker = replica ?? this.#choose(known, known.leader);
     const isOfFollower = broker !== known.leader;
     const maxWaitMs = replica === undefined ? Math.floor(client.parts.traits.requestTimeoutMs / 2) : 0;
-    const answer = await this.#ask(broker, known, { fetchOffset, isOfFollower, maxWaitMs });
-    if (answer === undefined) return undefined;
+    const response = await this.#ask(broker, known, { fetchOffset, isOfFollower, maxWaitMs });
+    if (response === undefined) return undefined;
     const label = `${topic}-${partition}`;
-    const error = errorName(answer.errorCode);
+    const error = errorName(response.errorCode);
     if (error === 'OFFSET_OUT_OF_RANGE' && !isOfFollower) {
       observer.onPositionRefused(name, label, fetchOffset, broker);
     }
     if (error !== 'NONE') return undefined;
-    const bytes = answer.records ?? new Uint8Array(0);
+    const bytes = response.records ?? new Uint8Array(0);
     const all = [...recordsIn(bytes)];
     const records = all.filter(({ offset }) => offset >= fetchOffset);
-    const hidden = hiddenOffsets(all, answer.abortedTransactions ?? []);
-    const { highWatermark, lastStableOffset } = answer;
+    const hidden = hiddenOffsets(all, response.abortedTransactions ?? []);
+    const { highWatermark, lastStableOffset } = response;
     const sight: Sight = {
       reader: name,
       partition: label,
@@ -152,8 +152,8 @@ export class Reader {
   async #ask(
     broker: number,
     { topic, partition, leaderEpoch }: KnownPartition,
-    { fetchOffset, isOfFollower, maxWaitMs }: Question,
-  ): Promise<PartitionAnswer | undefined> {
+    { fetchOffset, isOfFollower, maxWaitMs }: CallRequest,
+  ): Promise<PartitionResponse | undefined> {
     const { client, note, isolation = 'uncommitted' } = this.#parts;
     const { random } = client.parts.process;
     const partitionMaxBytes = 1 + random.below(random.below(2) === 0 ? 500 : 50_000);
@@ -169,13 +169,13 @@ export class Reader {
       rackId: isOfFollower ? 'near' : '',
     };
     const response = await client.attempt(() => client.call(broker, apis.fetch, fetchVersion, request));
-    const answer = response?.responses[0]?.partitions[0];
+    const result = response?.responses[0]?.partitions[0];
     note(() => {
-      const came = answer && `${answer.records?.length ?? 0} bytes below ${answer.highWatermark}`;
+      const came = result && `${result.records?.length ?? 0} bytes below ${result.highWatermark}`;
       const what = `${topic}-${partition} from ${fetchOffset} in epoch ${leaderEpoch} by broker ${broker}`;
-      return `${what}: ${answer === undefined ? 'no answer' : errorName(answer.errorCode)}, ${came}`;
+      return `${what}: ${result === undefined ? 'no answer' : errorName(result.errorCode)}, ${came}`;
     });
-    return answer;
+    return result;
   }
 
   async #askForEnd({ topic, partition }: KnownPartition): Promise<void> {
@@ -189,9 +189,9 @@ export class Reader {
     const isolationLevel = isolationLevels[isolation];
     const request = { replicaId: -1, isolationLevel, topics: [{ name: topic, partitions }] };
     const response = await client.attempt(() => client.call(leader, apis.listOffsets, listOffsetsVersion, request));
-    const answer = response?.topics[0]?.partitions[0];
-    if (answer?.errorCode !== 0) return;
-    observer.onLatestOffset(name, label, answer.offset, knownOffset);
-    this.#known.set(label, Math.max(knownOffset, answer.offset));
+    const result = response?.topics[0]?.partitions[0];
+    if (result?.errorCode !== 0) return;
+    observer.onLatestOffset(name, label, result.offset, knownOffset);
+    this.#known.set(label, Math.max(knownOffset, result.offset));
   }
 }

@@ -14,7 +14,7 @@ const compactedSoon = [
 ];
 
 /** Creates topics, lets them grow and moves them, asking any broker until one has done it. */
-export class TopicKeeper {
+export class TopicAdmin {
   readonly #client: KafkaClient;
   readonly #sizes = new Map<string, number>();
   readonly #isStopped: () => boolean;
@@ -46,8 +46,8 @@ export class TopicKeeper {
     if (isDelaying) configs.push({ name: 'streambus.delay.enable', value: 'true' });
     const topic = { name, numPartitions: partitions, replicationFactor, assignments: [], configs };
     await this.#until(['NONE', 'TOPIC_ALREADY_EXISTS'], async (broker, timeoutMs) => {
-      const answer = await this.#client.call(broker, apis.createTopics, 5, { topics: [topic], timeoutMs });
-      return answer.topics[0]?.errorCode;
+      const response = await this.#client.call(broker, apis.createTopics, 5, { topics: [topic], timeoutMs });
+      return response.topics[0]?.errorCode;
     });
   }
 
@@ -57,8 +57,8 @@ export class TopicKeeper {
     const resources = [{ resourceType: 2, resourceName: '__streambus_delays', configs }];
     await this.#until(['NONE'], async (broker) => {
       const request = { resources, validateOnly: false };
-      const answer = await this.#client.call(broker, apis.incrementalAlterConfigs, 1, request);
-      return answer.responses[0]?.errorCode;
+      const response = await this.#client.call(broker, apis.incrementalAlterConfigs, 1, request);
+      return response.responses[0]?.errorCode;
     });
   }
 
@@ -72,8 +72,8 @@ export class TopicKeeper {
     // Whoever repeats it finds that it has been done.
     await this.#until(['NONE', 'INVALID_PARTITIONS'], async (broker, timeoutMs) => {
       const request = { topics: [topic], timeoutMs, validateOnly: false };
-      const answer = await this.#client.call(broker, apis.createPartitions, 2, request);
-      return answer.results[0]?.errorCode;
+      const response = await this.#client.call(broker, apis.createPartitions, 2, request);
+      return response.results[0]?.errorCode;
     });
   }
 
@@ -109,8 +109,8 @@ export class TopicKeeper {
     const ends = ['NONE', 'ELECTION_NOT_NEEDED'];
     for (;;) {
       const request = { electionType: unclean, topicPartitions, timeoutMs: 1000 };
-      const answer = await client.attempt(() => client.call(client.anyBroker(), apis.electLeaders, 2, request));
-      const code = answer?.replicaElectionResults[0]?.partitionResult[0]?.errorCode;
+      const response = await client.attempt(() => client.call(client.anyBroker(), apis.electLeaders, 2, request));
+      const code = response?.replicaElectionResults[0]?.partitionResult[0]?.errorCode;
       if (code !== undefined && ends.includes(errorName(code))) return;
       await client.backOff();
     }

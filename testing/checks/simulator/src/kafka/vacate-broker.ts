@@ -6,8 +6,8 @@ import type { KafkaClient } from './kafka-client.ts';
 export async function vacateBroker(client: KafkaClient, brokerId: number): Promise<void> {
   for (;;) {
     const request = { action: 'vacate', brokerId: idForOutside(brokerId) };
-    const answer = await client.attempt(() => client.call(client.anyBroker(), manageBrokers, 0, request));
-    if (answer?.errorCode === 0) return;
+    const response = await client.attempt(() => client.call(client.anyBroker(), manageBrokers, 0, request));
+    if (response?.errorCode === 0) return;
     await client.backOff();
   }
 }

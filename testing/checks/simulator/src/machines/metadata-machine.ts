@@ -20,16 +20,16 @@ export class MetadataMachine implements StateMachine {
   }
 
   apply({ index, term, data }: AppliedEntry): Uint8Array {
-    const answer = this.#inner.apply({ data });
+    const result = this.#inner.apply({ data });
     const operation = operationIn(decodeMetadataCommand(data));
     this.#handlers.onApplied({
       index,
       term,
       operation,
-      answer: digestOf(answer),
+      answer: digestOf(result),
       digest: digestOfState(this.metadata.state),
     });
-    return answer;
+    return result;
   }
 
   snapshot(): StateMachineSnapshot {

@@ -41,13 +41,13 @@ export function decodeCommand(bytes: Uint8Array): RegisterCommand {
 }
 
 /** What the register held before. */
-export function encodeAnswer(before: number): Uint8Array {
+export function encodeResult(before: number): Uint8Array {
   const bytes = new Uint8Array(4);
   writeUint32(bytes, 0, before);
   return bytes;
 }
 
-export function decodeAnswer(bytes: Uint8Array): number {
+export function decodeResult(bytes: Uint8Array): number {
   return readUint32(bytes, 0);
 }
 

@@ -1,6 +1,6 @@
 import type { AppliedEntry, StateMachine, StateMachineRestore, StateMachineSnapshot } from '@streambus/raft-node';
 import { type MachineHandlers, mixed } from './machine.ts';
-import { decodeCommand, encodeAnswer, readUint32, writeUint32 } from './register-command.ts';
+import { decodeCommand, encodeResult, readUint32, writeUint32 } from './register-command.ts';
 
 /** How a machine goes about its snapshots. */
 export interface MachineTraits {
@@ -65,7 +65,7 @@ export class RegisterMachine implements StateMachine {
     const digest = mixed(mixed(mixed(this.#content.digest, index), operation), before);
     this.#content = { digest, appliedIndex: index, registers };
     this.#handlers.onApplied({ index, term, operation, answer: before, digest });
-    return encodeAnswer(before);
+    return encodeResult(before);
   }
 
   snapshot(): StateMachineSnapshot {

@@ -71,7 +71,7 @@ function knock(network: ConnectNetwork, attempt: ConnectAttempt, retryUs: number
   if (!there.cut) {
     world.at(there.arrivalUs(world.nowUs, handshakeBytes, random), () => {
       if (!to.up || handlers.isOver()) return false;
-      heard = answer(network, attempt, to, handlers);
+      heard = makeResponse(network, attempt, to, handlers);
       return false;
     });
   }
@@ -82,7 +82,7 @@ function knock(network: ConnectNetwork, attempt: ConnectAttempt, retryUs: number
 }
 
 /** @returns whether the answer is on its way */
-function answer(network: ConnectNetwork, attempt: ConnectAttempt, to: Machine, handlers: KnockHandlers): boolean {
+function makeResponse(network: ConnectNetwork, attempt: ConnectAttempt, to: Machine, handlers: KnockHandlers): boolean {
   const { world, random } = network;
   const { process, machine: from, address, port } = attempt;
   const back = network.link(to, from);

@@ -33,25 +33,25 @@ export class Application {
   async run(): Promise<void> {
     const { client, isStopped } = this.#parts;
     const { random, clock } = client.parts.process;
-    const answers = new Set<Promise<void>>();
+    const responses = new Set<Promise<void>>();
     while (!isStopped()) {
       await delay(clock, random.below(client.parts.traits.thinkMs) + 1);
       if (client.partitions.length === 0 || random.below(20) === 0) await client.refresh();
       for (let left = random.below(maxRounds); left > 0; left--) {
         const target = client.partitions[random.below(Math.max(1, client.partitions.length))];
         if (target === undefined) break;
-        const answer = this.#send(target).finally(() => answers.delete(answer));
-        answers.add(answer);
+        const response = this.#send(target).finally(() => responses.delete(response));
+        responses.add(response);
       }
       // Sometimes further records follow before the earlier ones are there.
-      if (random.below(3) > 0) await Promise.all(answers);
+      if (random.below(3) > 0) await Promise.all(responses);
     }
-    await Promise.all(answers);
+    await Promise.all(responses);
     await this.#cluster.close();
   }
 
   async #send({ topic, partition }: KnownPartition): Promise<void> {
-    const { client, observer, note, isGivenUp } = this.#parts;
+    const { client, observer, note, isAbandoned } = this.#parts;
     const { random } = client.parts.process;
     const label = `${topic}-${partition}`;
     const session = this.#sessionOf(label);
@@ -68,7 +68,7 @@ export class Application {
       const { code, outcome, message } = thrown as ClientError;
       note(() => `${value} is ${outcome}: ${code}: ${message}`);
       if (outcome === 'rejected') observer.onRefused(batch);
-      if (outcome === undefined || (this.#parts.patienceMs === Number.POSITIVE_INFINITY && !isGivenUp(label)))
+      if (outcome === undefined || (this.#parts.patienceMs === Number.POSITIVE_INFINITY && !isAbandoned(label)))
         throw thrown;
     }
   }

@@ -37,7 +37,7 @@ export class Baker {
   }
 
   async #work(cluster: ReturnType<typeof connectProgram>, topic: string): Promise<void> {
-    const { client, observer, note, isGivenUp } = this.#parts;
+    const { client, observer, note, isAbandoned } = this.#parts;
     const { random, clock } = client.parts.process;
     const { signal } = leaveWithin(maxStayMs, this.#parts);
     const handled = new HandledRecords((partition, from, to) => observer.onHandled(group, partition, from, to));
@@ -52,7 +52,7 @@ export class Baker {
       maxAheadBytes: 4096,
       onError() {},
       onMissing: ({ partition, reason, from, to }: { partition: number; reason: string; from: number; to: number }) => {
-        if (isGivenUp(`${topic}-${partition}`)) return;
+        if (isAbandoned(`${topic}-${partition}`)) return;
         throw new Error(`${this.#parts.name} misses ${from} to ${to} of ${topic}-${partition}, which were ${reason}`);
       },
     };

@@ -17,7 +17,7 @@ export interface ProgramParts {
   readonly name: string;
   readonly observer: KafkaObserver;
   /** Whether records of a partition may be lost. */
-  readonly isGivenUp: (partition: string) => boolean;
+  readonly isAbandoned: (partition: string) => boolean;
   readonly isStopped: () => boolean;
   readonly note: (text: () => string) => void;
 }

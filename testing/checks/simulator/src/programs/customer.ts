@@ -90,7 +90,7 @@ export class Customer {
   get #common(): { readonly onMissing: (missing: MissingPart) => void } {
     return {
       onMissing: ({ topic, partition, reason, from, to }) => {
-        if (this.#parts.isGivenUp(`${topic}-${partition}`)) return;
+        if (this.#parts.isAbandoned(`${topic}-${partition}`)) return;
         throw new Error(`${this.#parts.name} misses ${from} to ${to} of ${topic}-${partition}, which were ${reason}`);
       },
     };

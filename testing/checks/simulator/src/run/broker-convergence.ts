@@ -9,7 +9,7 @@ import type { Configuration } from '../setup/configuration.ts';
 import type { Trace } from '../setup/trace.ts';
 import type { KafkaWorkload } from '../workload/kafka-workload.ts';
 import type { World } from '../world/world.ts';
-import type { Judge } from './judge.ts';
+import type { Checker } from './judge.ts';
 import type { Operator } from './operator.ts';
 
 /** What is to converge. */
@@ -18,7 +18,7 @@ export interface BrokerConvergenceParts {
   readonly cluster: Cluster;
   readonly workload: KafkaWorkload;
   readonly configuration: Configuration;
-  readonly judge: Judge;
+  readonly checker: Checker;
   readonly trace: Trace;
   readonly operator: Operator;
 }
@@ -84,11 +84,11 @@ function electionsTakeUs({ brokers }: Configuration): number {
 
 /** Partitions without a whole replica wait for a person. No others do. */
 async function helpOffline(parts: BrokerConvergenceParts, limitUs: number): Promise<boolean> {
-  const { judge, operator } = parts;
-  const { needlesslyOffline } = judge.replicas;
+  const { checker, operator } = parts;
+  const { needlesslyOffline } = checker.replicas;
   const [label] = needlesslyOffline;
   if (label !== undefined) {
-    throw new Violation(name, `nobody leads ${label}, though brokers ${judge.replicas.of(label)} have everything`);
+    throw new Violation(name, `nobody leads ${label}, though brokers ${checker.replicas.of(label)} have everything`);
   }
   operator.electUnclean();
   return await runUntilConverged(parts, limitUs);
@@ -187,7 +187,7 @@ async function auditTransactions({ world, workload }: BrokerConvergenceParts): P
 }
 
 async function compareReplicas(parts: BrokerConvergenceParts): Promise<void> {
-  const { world, judge } = parts;
+  const { world, checker } = parts;
   const limitUs = world.nowUs + repairLimitUs;
   let found = await readReplicas(parts);
   while (found instanceof Error || (isWritten(found) && world.nowUs < limitUs)) {
@@ -196,7 +196,7 @@ async function compareReplicas(parts: BrokerConvergenceParts): Promise<void> {
     await world.run(readAgainAfterUs);
     found = whyNotConverged(parts) === undefined ? await readReplicas(parts) : found;
   }
-  for (const ofOne of found.values()) judge.brokers.onReplicas(ofOne);
+  for (const ofOne of found.values()) checker.brokers.onReplicas(ofOne);
 }
 
 /** Coordinators store that a transaction is complete a little later, and followers hear of the high watermark after that. */

@@ -1,7 +1,7 @@
 import { StreamBusError } from '@streambus/runtime';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { World } from '../world/world.ts';
-import type { Judge } from './judge.ts';
+import type { Checker } from './judge.ts';
 
 const everyUs = 250_000;
 
@@ -17,28 +17,28 @@ function isPassing(error: Error): boolean {
 export function lookAtBrokers(parts: {
   readonly world: World;
   readonly cluster: Cluster;
-  readonly judge: Judge;
+  readonly checker: Checker;
 }): void {
-  const { world, cluster, judge } = parts;
+  const { world, cluster, checker } = parts;
   world.after(everyUs, () => {
     for (const { watch, subject } of cluster.lives) {
       if (subject.type !== 'brokers' || subject.services === undefined) continue;
-      if (subject.sources !== undefined) judge.brokers.onQueues(watch, subject.sources.queues());
+      if (subject.sources !== undefined) checker.brokers.onQueues(watch, subject.sources.queues());
       const { partitions } = subject.services;
       /** The errors after which a partition accepts nothing until the broker is restarted. */
       const failed = new Set<Error>();
       for (const open of partitions.open()) {
         if (open.failure !== undefined) failed.add(open.failure);
         const { topic, partition, leaderEpoch, highWatermark, lastStableOffset } = open;
-        judge.replicas.noteHighWatermark(watch.id, `${topic}-${partition}`, highWatermark, world.nowUs);
+        checker.replicas.noteHighWatermark(watch.id, `${topic}-${partition}`, highWatermark, world.nowUs);
         if (leaderEpoch < 0) continue;
-        judge.brokers.onLeading(watch, `${topic}-${partition}`, leaderEpoch);
+        checker.brokers.onLeading(watch, `${topic}-${partition}`, leaderEpoch);
         const atMs = world.nowUs / 1000;
         const stable = { partition: `${topic}-${partition}`, lastStableOffset, highWatermark, atMs };
-        judge.brokers.onStableOffset(watch, { ...stable, healthyMs: atMs - judge.brokers.healedAtMs });
+        checker.brokers.onStableOffset(watch, { ...stable, healthyMs: atMs - checker.brokers.healedAtMs });
       }
       for (const { topic, partition, error } of partitions.impaired()) {
-        if (!isPassing(error)) judge.onImpaired(watch, `${topic}-${partition}: ${error.message}`, failed.has(error));
+        if (!isPassing(error)) checker.onImpaired(watch, `${topic}-${partition}: ${error.message}`, failed.has(error));
       }
     }
     lookAtBrokers(parts);

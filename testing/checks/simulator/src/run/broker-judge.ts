@@ -19,7 +19,7 @@ import type {
 import { type BrokerFigures, emptyBrokerFigures } from './broker-figures.ts';
 
 /** Hears what happens to whole brokers and to those who use them, counts it, and holds it against all that must be. */
-export class BrokerJudge implements KafkaObserver {
+export class BrokerChecker implements KafkaObserver {
   readonly figures: BrokerFigures = emptyBrokerFigures();
   /** When nothing went wrong any more. */
   healedAtMs = Number.POSITIVE_INFINITY;
@@ -70,7 +70,7 @@ export class BrokerJudge implements KafkaObserver {
     this.#usesTransactions = true;
     if (step === 'committed') this.figures.transactionsCommitted++;
     if (step === 'aborted') this.figures.transactionsAborted++;
-    if (this.#replicas.areTransactionsGivenUp) return;
+    if (this.#replicas.areTransactionsAbandoned) return;
     for (const invariant of this.#invariants) invariant.onTransaction?.(step, transaction);
   }
 
@@ -85,7 +85,7 @@ export class BrokerJudge implements KafkaObserver {
 
   onCommit(step: 'asked' | 'stored' | 'read', committed: CommittedOffset): void {
     if (step === 'stored') this.figures.offsetsCommitted++;
-    if (this.#replicas.areOffsetsGivenUp) return;
+    if (this.#replicas.areOffsetsAbandoned) return;
     for (const invariant of this.#holding(committed.partition)) invariant.onCommit?.(step, committed);
   }
 
@@ -121,7 +121,7 @@ export class BrokerJudge implements KafkaObserver {
   }
 
   onHandled(group: string, partition: string, fromOffset: number, endOffset: number): void {
-    if (this.#replicas.areOffsetsGivenUp) return;
+    if (this.#replicas.areOffsetsAbandoned) return;
     for (const invariant of this.#holding(partition)) invariant.onHandled?.(group, partition, fromOffset, endOffset);
   }
 
@@ -147,9 +147,9 @@ export class BrokerJudge implements KafkaObserver {
 
   /** Nobody promises anything of a partition, or of what groups have committed, after somebody had a replica elected that may lack records. */
   #holding(partition: string): readonly Invariant[] {
-    const { areTransactionsGivenUp } = this.#replicas;
-    const isGivenUp = areTransactionsGivenUp && this.#usesTransactions;
-    return isGivenUp || this.#replicas.isGivenUp(partition) ? [] : this.#invariants;
+    const { areTransactionsAbandoned } = this.#replicas;
+    const isAbandoned = areTransactionsAbandoned && this.#usesTransactions;
+    return isAbandoned || this.#replicas.isAbandoned(partition) ? [] : this.#invariants;
   }
 
   /** Counts what the metadata decides, once however many hear of it. */

@@ -5,7 +5,7 @@ import { Violation } from '../invariants/invariant.ts';
 import type { Configuration } from '../setup/configuration.ts';
 import type { Trace } from '../setup/trace.ts';
 import type { World } from '../world/world.ts';
-import type { Judge } from './judge.ts';
+import type { Checker } from './judge.ts';
 import { waitsForARemovedVoter } from './removed-voter.ts';
 
 /** What is to converge. */
@@ -14,7 +14,7 @@ export interface ConvergenceParts {
   readonly cluster: Cluster;
   readonly workload: Workload;
   readonly configuration: Configuration;
-  readonly judge: Judge;
+  readonly checker: Checker;
   readonly trace: Trace;
 }
 
@@ -108,15 +108,15 @@ function whyNotConverged({ cluster, workload }: ConvergenceParts): string | unde
 }
 
 async function demandService(parts: ConvergenceParts): Promise<void> {
-  const { world, cluster, configuration, judge } = parts;
-  const before = judge.figures.elections;
+  const { world, cluster, configuration, checker } = parts;
+  const before = checker.figures.elections;
   for (const life of membersOf(cluster)) {
-    const answer = await outcomeOf(world, life);
-    if (answer !== 'answered')
-      throw new Violation(name, `in a healthy cluster node ${life.watch.id} does not serve: ${answer}`);
+    const response = await outcomeOf(world, life);
+    if (response !== 'answered')
+      throw new Violation(name, `in a healthy cluster node ${life.watch.id} does not serve: ${response}`);
   }
   await world.run(5 * configuration.node.tickIntervalMs * configuration.node.electionTimeoutTicks * 1000);
-  const changes = judge.figures.elections - before;
+  const changes = checker.figures.elections - before;
   if (changes > 0)
     throw new Violation(name, `${changes} changes of leader in a healthy cluster that nothing happens to`);
   const why = whyNotConverged(parts);

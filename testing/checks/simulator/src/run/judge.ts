@@ -15,13 +15,13 @@ import type { AppliedCommand } from '../machines/machine.ts';
 import { emptyFigures, type Figures } from '../setup/figures.ts';
 import type { Trace } from '../setup/trace.ts';
 import type { World } from '../world/world.ts';
-import { BrokerJudge } from './broker-judge.ts';
+import { BrokerChecker } from './broker-judge.ts';
 
 /** Hears everything that happens, and holds it against all that must be. */
-export class Judge implements ClusterObserver, ClientObserver {
+export class Checker implements ClusterObserver, ClientObserver {
   readonly figures: Figures = emptyFigures();
   /** For what only whole brokers and their clients do. */
-  readonly brokers: BrokerJudge;
+  readonly brokers: BrokerChecker;
   readonly #world: World;
   readonly #trace: Trace;
   readonly #invariants: readonly Invariant[];
@@ -39,7 +39,7 @@ export class Judge implements ClusterObserver, ClientObserver {
       return invariant;
     });
     this.replicas = replicas;
-    this.brokers = new BrokerJudge(this.#invariants, replicas);
+    this.brokers = new BrokerChecker(this.#invariants, replicas);
   }
 
   /** Processes that end their work are started again, as whoever runs them does. */

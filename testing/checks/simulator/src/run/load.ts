@@ -10,7 +10,7 @@ import { awaitBrokerConvergence } from './broker-convergence.ts';
 import { lookAtBrokers } from './broker-gauges.ts';
 import { awaitConvergence, membersOf } from './convergence.ts';
 import { lookAtGauges } from './gauges.ts';
-import type { Judge } from './judge.ts';
+import type { Checker } from './judge.ts';
 import { Operator } from './operator.ts';
 
 /** What a load is made with. */
@@ -19,7 +19,7 @@ export interface LoadParts {
   readonly cluster: Cluster;
   readonly configuration: Configuration;
   readonly random: SeededRandom;
-  readonly judge: Judge;
+  readonly checker: Checker;
   readonly trace: Trace;
 }
 
@@ -47,9 +47,9 @@ export function createLoad(parts: LoadParts): Load {
 }
 
 function nodeLoad(parts: LoadParts): Load {
-  const { cluster, configuration, judge } = parts;
+  const { cluster, configuration, checker } = parts;
   const { subject, clients: traits } = configuration;
-  const workload = new Workload({ ...parts, subject, traits, observer: judge, figures: judge.figures });
+  const workload = new Workload({ ...parts, subject, traits, observer: checker, figures: checker.figures });
   return {
     kafka: undefined,
     start() {
@@ -63,13 +63,13 @@ function nodeLoad(parts: LoadParts): Load {
 }
 
 function brokerLoad(parts: LoadParts): Load {
-  const { cluster, configuration, judge } = parts;
-  const workload = new KafkaWorkload({ ...parts, traits: configuration.brokers, observer: judge.brokers });
+  const { cluster, configuration, checker } = parts;
+  const workload = new KafkaWorkload({ ...parts, traits: configuration.brokers, observer: checker.brokers });
   const operator = new Operator({
     ...parts,
     kafka: workload,
-    replicas: judge.replicas,
-    figures: judge.brokers.figures,
+    replicas: checker.replicas,
+    figures: checker.brokers.figures,
   });
   return {
     kafka: workload,

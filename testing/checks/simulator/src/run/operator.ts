@@ -18,7 +18,7 @@ export interface OperatorParts {
 }
 
 /** So long a broker may take to come back by itself. */
-const patienceUs = 3_000_000;
+const timeoutUs = 3_000_000;
 const looksEveryUs = 250_000;
 
 /** Does what the documentation says that a person has to do, and nothing else. */
@@ -49,7 +49,7 @@ export class Operator {
     }
     if (this.#missing?.id !== id) this.#missing = { id, sinceUs: world.nowUs };
     const canAsk = 2 * cluster.lives.length > cluster.members.length;
-    if (canAsk && world.nowUs - this.#missing.sinceUs >= patienceUs) this.#add(cluster.member(id));
+    if (canAsk && world.nowUs - this.#missing.sinceUs >= timeoutUs) this.#add(cluster.member(id));
   }
 
   /** Its data folder is lost for good: a new one takes its place. */
@@ -67,7 +67,7 @@ export class Operator {
   electUnclean(): void {
     const { kafka, replicas, trace, figures } = this.#parts;
     for (const label of replicas.offline) {
-      if (replicas.isGivenUp(label)) continue;
+      if (replicas.isAbandoned(label)) continue;
       replicas.giveUp(label);
       figures.uncleanElections++;
       trace.line('operator', `has any replica of ${label} elected`);

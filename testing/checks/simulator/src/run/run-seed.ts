@@ -10,7 +10,7 @@ import type { Figures } from '../setup/figures.ts';
 import { createTrace, noTrace } from '../setup/trace.ts';
 import { World } from '../world/world.ts';
 import type { BrokerFigures } from './broker-figures.ts';
-import { Judge } from './judge.ts';
+import { Checker } from './judge.ts';
 import { createLoad } from './load.ts';
 
 /** What became of a run. */
@@ -42,7 +42,7 @@ export interface RunOptions {
 }
 
 /** Short runs begin when there is something to lose. */
-const hasRecords = ({ brokers }: Judge): boolean => brokers.figures.acknowledgedByAll > 0;
+const hasRecords = ({ brokers }: Checker): boolean => brokers.figures.acknowledgedByAll > 0;
 const maxIdleUs = 5_000_000;
 
 /** Runs one cluster: breaks it, heals it, and demands that it converges. */
@@ -56,10 +56,10 @@ export async function runSeed(
   const trace = print === undefined ? noTrace : createTrace(world, messages, print);
   trace.line('run', () => JSON.stringify(configuration, (_key, value) => (value instanceof Set ? [...value] : value)));
   const random = createSeededRandom(seed);
-  const judge = new Judge(world, trace, new WholeReplicas(() => cluster));
-  const cluster = new Cluster({ configuration, world, random: random.fork(), trace, observer: judge });
+  const checker = new Checker(world, trace, new WholeReplicas(() => cluster));
+  const cluster = new Cluster({ configuration, world, random: random.fork(), trace, observer: checker });
   const nemesisRandom = random.fork();
-  const load = createLoad({ world, cluster, configuration, random: random.fork(), judge, trace });
+  const load = createLoad({ world, cluster, configuration, random: random.fork(), checker, trace });
   const nemesis = new Nemesis({
     world,
     cluster,
@@ -69,30 +69,30 @@ export async function runSeed(
     everyMs: configuration.faultEveryMs,
     outagePercent: configuration.outagePercent,
     firstVoters: configuration.size,
-    figures: judge.figures,
+    figures: checker.figures,
     kafka: load.kafka,
-    replicas: judge.replicas,
+    replicas: checker.replicas,
   });
   world.afterEvent = () => {
     cluster.look();
-    judge.assertNoViolation();
+    checker.assertNoViolation();
   };
-  judge.superviseWith(cluster, random.fork());
+  checker.superviseWith(cluster, random.fork());
   let convergedAfterMs: number | undefined = 0;
   let violation: RunReport['violation'];
   try {
     cluster.boot();
     load.start();
-    if (configuration.focus !== 'everything') await world.runUntil(() => hasRecords(judge), maxIdleUs);
+    if (configuration.focus !== 'everything') await world.runUntil(() => hasRecords(checker), maxIdleUs);
     nemesis.start();
     await world.run(configuration.breakMs * 1000);
     nemesis.heal();
     load.kafka?.calm();
-    judge.brokers.healedAtMs = world.nowUs / 1000;
+    checker.brokers.healedAtMs = world.nowUs / 1000;
     await world.run(configuration.calmMs * 1000);
     load.stop();
     convergedAfterMs = await load.converge();
-    judge.atEnd(convergedAfterMs === undefined ? [] : load.members());
+    checker.atEnd(convergedAfterMs === undefined ? [] : load.members());
   } catch (thrown) {
     const invariant = thrown instanceof Violation ? thrown.invariant : 'No Uncaught Error';
     const message = thrown instanceof Error ? (thrown.stack ?? thrown.message) : String(thrown);
@@ -109,8 +109,8 @@ export async function runSeed(
     digest: world.digest,
     events: world.events,
     virtualMs: world.nowUs / 1000,
-    figures: judge.figures,
-    brokerFigures: judge.brokers.figures,
+    figures: checker.figures,
+    brokerFigures: checker.brokers.figures,
     faults: nemesis.counts,
     convergedAfterMs: convergedAfterMs ?? 0,
     isStuck: convergedAfterMs === undefined,

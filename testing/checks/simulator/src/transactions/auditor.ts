@@ -1,6 +1,6 @@
 import type { KafkaClient, KnownPartition } from '../kafka/kafka-client.ts';
 import type { KafkaObserver } from '../kafka/kafka-observer.ts';
-import { OffsetKeeper } from '../kafka/offset-keeper.ts';
+import { OffsetCommitter } from '../kafka/offset-keeper.ts';
 import { Reader } from '../kafka/reader.ts';
 
 /** What an auditor is made with. */
@@ -42,7 +42,7 @@ export class Auditor {
   }
 
   async #askFor(target: KnownPartition, name: string): Promise<void> {
-    const offsets = new OffsetKeeper({ ...this.#parts, name });
+    const offsets = new OffsetCommitter({ ...this.#parts, name });
     while ((await offsets.fetchStable(target)) === undefined) await this.#tryAgain();
   }
 

@@ -27,12 +27,12 @@ export class CoordinatorCalls {
     const client = this.#client;
     for (;;) {
       const broker = await this.#find();
-      const answer = broker === undefined ? undefined : await client.attempt(() => call(broker));
-      if (answer?.error === 'NONE') return answer;
-      const failure = answer && failureOf(answer.error, request);
+      const response = broker === undefined ? undefined : await client.attempt(() => call(broker));
+      if (response?.error === 'NONE') return response;
+      const failure = response && failureOf(response.error, request);
       if (failure !== undefined) throw failure;
       // A coordinator that is busy with the previous transaction stays the one to ask.
-      if (answer?.error !== 'CONCURRENT_TRANSACTIONS') this.#broker = undefined;
+      if (response?.error !== 'CONCURRENT_TRANSACTIONS') this.#broker = undefined;
       await client.backOff();
     }
   }
@@ -40,8 +40,8 @@ export class CoordinatorCalls {
   async #find(): Promise<number | undefined> {
     const client = this.#client;
     if (this.#broker !== undefined) return this.#broker;
-    const answer = await client.attempt(() => client.call(client.anyBroker(), apis.findCoordinator, 2, this.#key));
-    if (answer?.errorCode === 0) this.#broker = answer.nodeId;
+    const response = await client.attempt(() => client.call(client.anyBroker(), apis.findCoordinator, 2, this.#key));
+    if (response?.errorCode === 0) this.#broker = response.nodeId;
     return this.#broker;
   }
 }

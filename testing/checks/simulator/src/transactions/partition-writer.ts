@@ -128,8 +128,8 @@ export class PartitionWriter {
       topicData: [{ name: topic, partitionData: [{ index, records }] }],
     };
     const version = produceVersions[generation];
-    const answer = await client.attempt(() => client.call(leader, apis.produce, version, request));
-    const appended = answer?.responses[0]?.partitionResponses[0];
+    const response = await client.attempt(() => client.call(leader, apis.produce, version, request));
+    const appended = response?.responses[0]?.partitionResponses[0];
     const error = appended === undefined ? 'no answer' : errorName(appended.errorCode);
     const what = `${values.length} records from ${batch.producer.name}:${batch.firstNumber} in epoch ${producerEpoch}`;
     note(() => `${what} by broker ${leader}: ${error}${appended && ` at ${appended.baseOffset}`}`);

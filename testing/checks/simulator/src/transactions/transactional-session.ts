@@ -42,12 +42,12 @@ export class TransactionalSession {
     const { client, transactionalId, generation, timeoutMs: transactionTimeoutMs, observer, note } = this.#parts;
     const { producerId, producerEpoch } = this.#identity;
     const request = { transactionalId, transactionTimeoutMs, producerId, producerEpoch };
-    const answer = await this.#coordinator.ask(async (broker) => {
-      const answer = await client.call(broker, apis.initProducerId, initVersions[generation], request);
-      return { error: errorName(answer.errorCode), given: identityIn(answer) };
+    const response = await this.#coordinator.ask(async (broker) => {
+      const response = await client.call(broker, apis.initProducerId, initVersions[generation], request);
+      return { error: errorName(response.errorCode), given: identityIn(response) };
     });
-    note(() => `initializes ${transactionalId}: ${answer.error}, ${JSON.stringify(answer.given)}`);
-    this.#continueAs({ transactionalId, ...answer.given });
+    note(() => `initializes ${transactionalId}: ${response.error}, ${JSON.stringify(response.given)}`);
+    this.#continueAs({ transactionalId, ...response.given });
     observer.onInitialized(this.#identity);
   }
 
@@ -127,8 +127,8 @@ export class TransactionalSession {
     let attempts = 0;
     const ask = async (broker: number) => {
       attempts++;
-      const answer = await client.call(broker, apis.endTxn, endVersions[generation], request);
-      return { error: errorName(answer.errorCode), given: identityIn(answer) };
+      const response = await client.call(broker, apis.endTxn, endVersions[generation], request);
+      return { error: errorName(response.errorCode), given: identityIn(response) };
     };
     try {
       const { given } = await this.#coordinator.ask(ask, 'end');
@@ -156,8 +156,8 @@ export class TransactionalSession {
     // Without an answer they may have been added.
     for (const target of missing) this.#added.add(labelOf(target));
     const { error } = await this.#coordinator.ask(async (broker) => {
-      const answer = await client.call(broker, apis.addPartitionsToTxn, 3, request);
-      const results = answer.resultsByTopicV3AndBelow.flatMap(({ resultsByPartition }) => resultsByPartition);
+      const response = await client.call(broker, apis.addPartitionsToTxn, 3, request);
+      const results = response.resultsByTopicV3AndBelow.flatMap(({ resultsByPartition }) => resultsByPartition);
       const failed = results.filter(({ partitionErrorCode }) => partitionErrorCode !== 0);
       const codes = failed.map(({ partitionErrorCode }) => errorName(partitionErrorCode));
       return { error: codes.find((code) => failureOf(code, 'other') !== undefined) ?? codes[0] ?? 'NONE' };

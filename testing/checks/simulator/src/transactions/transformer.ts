@@ -1,6 +1,6 @@
 import { delay } from '@streambus/runtime';
 import type { KnownPartition } from '../kafka/kafka-client.ts';
-import { OffsetKeeper } from '../kafka/offset-keeper.ts';
+import { OffsetCommitter } from '../kafka/offset-keeper.ts';
 import { Reader } from '../kafka/reader.ts';
 import { isCompacted } from '../records/keyed-records.ts';
 import type { SeenRecord } from '../records/seen-records.ts';
@@ -20,7 +20,7 @@ export class Transformer {
   readonly #parts: TransactionalParts;
   readonly #session: TransactionalSession;
   readonly #reader: Reader;
-  readonly #offsets: OffsetKeeper;
+  readonly #offsets: OffsetCommitter;
 
   constructor(parts: TransactionalParts) {
     this.#parts = parts;
@@ -28,7 +28,7 @@ export class Transformer {
     this.#reader = new Reader({ ...parts, isolation: 'committed' });
     // A process that was replaced may be told an older offset, which is of no use to it.
     const observer = { onCommit() {} };
-    this.#offsets = new OffsetKeeper({ ...parts, name: parts.transactionalId, observer });
+    this.#offsets = new OffsetCommitter({ ...parts, name: parts.transactionalId, observer });
   }
 
   /** Resolves when it was stopped. @throws ProducerEnded */

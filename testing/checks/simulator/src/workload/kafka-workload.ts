@@ -7,7 +7,7 @@ import type { KafkaClient, KnownPartition } from '../kafka/kafka-client.ts';
 import type { KafkaObserver } from '../kafka/kafka-observer.ts';
 import { Producer, type ProducerParts } from '../kafka/producer.ts';
 import { Reader, type ReaderParts } from '../kafka/reader.ts';
-import { TopicKeeper } from '../kafka/topic-keeper.ts';
+import { TopicAdmin } from '../kafka/topic-keeper.ts';
 import { vacateBroker } from '../kafka/vacate-broker.ts';
 import type { Machine } from '../network/socket.ts';
 import { Application } from '../programs/application.ts';
@@ -44,8 +44,8 @@ export class KafkaWorkload {
   readonly #parts: KafkaWorkloadParts;
   readonly #auditor: { readonly client: KafkaClient; readonly name: string };
   #operator: KafkaClient | undefined;
-  readonly #givenUp = new Set<string>();
-  readonly #topics: TopicKeeper;
+  readonly #abandoned = new Set<string>();
+  readonly #topics: TopicAdmin;
   readonly #topicsProcess: SimulatedProcess;
   #stopped = false;
   #calm = false;
@@ -56,7 +56,7 @@ export class KafkaWorkload {
     this.#auditor = { client: this.#processes.create('auditor'), name: 'auditor' };
     const client = this.#processes.create('admin');
     this.#topicsProcess = client.parts.process;
-    this.#topics = new TopicKeeper(client, this.isStopped);
+    this.#topics = new TopicAdmin(client, this.isStopped);
   }
 
   get machines(): readonly Machine[] {
@@ -73,7 +73,7 @@ export class KafkaWorkload {
     return this.#processes.failure;
   }
 
-  readonly #isGivenUp = (partition: string): boolean => this.#givenUp.has(partition);
+  readonly #isAbandoned = (partition: string): boolean => this.#abandoned.has(partition);
 
   readonly isStopped = (): boolean => this.#stopped;
 
@@ -87,10 +87,10 @@ export class KafkaWorkload {
     for (let at = 0; at < producers; at++) this.#startProducer(`p${at}`, true, 'all');
     for (let at = 0; at < plainProducers; at++) this.#startProducer(`q${at}`, false, at === 0 ? 'all' : 'leader');
     for (let at = 0; at < applications; at++) this.#startApplication(`a${at}`, at === 0);
-    const isGivenUp = this.#isGivenUp;
+    const isAbandoned = this.#isAbandoned;
     for (let at = 0; at < customers; at++)
-      this.#startReader(`b${at}`, (parts) => new Customer({ ...parts, isGivenUp }));
-    for (let at = 0; at < bakers; at++) this.#startReader(`d${at}`, (parts) => new Baker({ ...parts, isGivenUp }));
+      this.#startReader(`b${at}`, (parts) => new Customer({ ...parts, isAbandoned }));
+    for (let at = 0; at < bakers; at++) this.#startReader(`d${at}`, (parts) => new Baker({ ...parts, isAbandoned }));
     for (let at = 0; at < readers; at++) this.#startReader(`r${at}`, (parts) => new Reader(parts));
     for (let at = 0; at < groupMembers; at++) this.#startReader(`g${at}`, (parts) => new GroupMember(parts));
   }
@@ -112,7 +112,7 @@ export class KafkaWorkload {
   }
 
   /** Lets somebody change topics. */
-  change(how: (topics: TopicKeeper) => Promise<void>): void {
+  change(how: (topics: TopicAdmin) => Promise<void>): void {
     this.#processes.run(this.#topicsProcess, () => how(this.#topics));
   }
 
@@ -128,7 +128,7 @@ export class KafkaWorkload {
 
   /** Has any replica of a partition elected, whether or not it has everything. */
   electUnclean(label: string): void {
-    this.#givenUp.add(label);
+    this.#abandoned.add(label);
     this.change((topics) => topics.electUnclean(label));
   }
 
@@ -142,7 +142,7 @@ export class KafkaWorkload {
     const parts = { ...this.#auditor, isIdempotent: false, acks: 'all' as const, observer: this.#parts.observer };
     const producer = new Producer({
       ...parts,
-      isGivenUp: this.#isGivenUp,
+      isAbandoned: this.#isAbandoned,
       isStopped: this.isStopped,
       note: this.#noteOf(name),
     });
@@ -186,9 +186,9 @@ export class KafkaWorkload {
     for (let at = 0; at < traits.workers; at++) {
       this.#startReader(`w${at}`, (parts) => new ShareMember({ ...parts, ...common, instanceId: null }));
     }
-    const isGivenUp = this.#isGivenUp;
+    const isAbandoned = this.#isAbandoned;
     for (let at = 0; at < traits.mailers; at++)
-      this.#startReader(`m${at}`, (parts) => new Mailer({ ...parts, ...common, isGivenUp }));
+      this.#startReader(`m${at}`, (parts) => new Mailer({ ...parts, ...common, isAbandoned }));
   }
 
   #startTransactions({ committedReaders, producers, transformers, shippers, ...traits }: TransactionTraits): void {
@@ -226,8 +226,8 @@ export class KafkaWorkload {
     const client = this.#processes.create(name);
     const { observer, maxDelayMs } = others;
     const { isStopped } = this;
-    const isGivenUp = this.#isGivenUp;
-    const parts = { client, name, isIdempotent, acks, observer, isGivenUp, isStopped, note: this.#noteOf(name) };
+    const isAbandoned = this.#isAbandoned;
+    const parts = { client, name, isIdempotent, acks, observer, isAbandoned, isStopped, note: this.#noteOf(name) };
     const producer = new Producer(maxDelayMs === undefined ? parts : { ...parts, maxDelayMs });
     this.#processes.run(client.parts.process, () => producer.run());
   }
@@ -242,7 +242,7 @@ export class KafkaWorkload {
       name,
       patienceMs,
       observer,
-      isGivenUp: this.#isGivenUp,
+      isAbandoned: this.#isAbandoned,
       isStopped,
       note: this.#noteOf(name),
     };

@@ -76,9 +76,9 @@ export class ClientTelemetry {
         : push.metrics.length > telemetryMaxBytes
           ? 'TELEMETRY_TOO_LARGE'
           : undefined;
-    const answer = this.#instances.push(client, subscriptions(), { ...push, problem }, clock.monotonicMs());
-    if (typeof answer === 'string' || type === undefined) return typeof answer === 'string' ? answer : undefined;
-    return this.#take(client, answer, type, push.metrics);
+    const response = this.#instances.push(client, subscriptions(), { ...push, problem }, clock.monotonicMs());
+    if (typeof response === 'string' || type === undefined) return typeof response === 'string' ? response : undefined;
+    return this.#take(client, response, type, push.metrics);
   }
 
   /** All metrics, for the exposition. */

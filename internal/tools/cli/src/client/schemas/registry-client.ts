@@ -63,15 +63,15 @@ export class RegistryClient {
   /** @throws RefusedRequest; CliError if the registry cannot be reached */
   async ask<T>(method: string, path: string, body?: object): Promise<T> {
     const { status, text } = await this.#send(method, path, body === undefined ? undefined : JSON.stringify(body));
-    let answer: unknown;
+    let response: unknown;
     try {
-      answer = JSON.parse(text);
+      response = JSON.parse(text);
     } catch {
       const message = `${this.url}${path} is not a schema registry: it responded with status ${status} and no JSON`;
       throw new CliError('CLI_FAILED', message);
     }
-    if (status < 300) return answer as T;
-    const { error_code: code = status, message = `status ${status}` } = answer as {
+    if (status < 300) return response as T;
+    const { error_code: code = status, message = `status ${status}` } = response as {
       error_code?: number;
       message?: string;
     };
@@ -120,10 +120,10 @@ export class RegistryClient {
     const failures: string[] = [];
     for (const url of [...this.#urls]) {
       try {
-        const answer = await this.#sendTo(url, method, path, body);
+        const response = await this.#sendTo(url, method, path, body);
         // Later requests try the responding address first.
         this.#urls.sort((one, other) => Number(other === url) - Number(one === url));
-        return answer;
+        return response;
       } catch (thrown) {
         failures.push(`cannot reach ${url}: ${describeFailure(toError(thrown))}`);
         // Only a deletion is not idempotent: repeating it changes the response.

@@ -70,20 +70,20 @@ async function showOnScreen(
   onQuit: () => void,
 ): Promise<void> {
   let last: Update | undefined;
-  let answer: string | undefined;
+  let response: string | undefined;
   const draw = (): void => {
     if (last === undefined) return;
-    const { report, failure = answer } = last;
+    const { report, failure = response } = last;
     screen.draw((size) => layOut(report, failure, size));
   };
   const stopBalancing = async (): Promise<void> => {
     if (last === undefined || !isBalancing(last.report)) return;
     try {
       await switchBalancing(createTransport(connection, 'cannot stop balancing'), false);
-      answer = 'balancing was stopped by s; "streambus cluster balance --on" starts it again';
+      response = 'balancing was stopped by s; "streambus cluster balance --on" starts it again';
     } catch (thrown) {
       reportIfProgrammingError(thrown);
-      answer = toError(thrown).message;
+      response = toError(thrown).message;
     }
     draw();
   };

@@ -1,5 +1,5 @@
 import type { FaultClients } from '../../faults/fault-context.ts';
-import { TopicKeeper } from '../../kafka/topic-keeper.ts';
+import { TopicAdmin } from '../../kafka/topic-keeper.ts';
 import { readAndCheck, workInGroup } from '../clients/consumers.ts';
 import { addJobs, auditJobs, workOnJobs } from '../clients/jobs.ts';
 import { produce, produceImitations, produceInTransactions } from '../clients/producers.ts';
@@ -85,13 +85,13 @@ export class Cast {
   /** What the faults of a cluster need. */
   clientsFor(site: Site): FaultClients {
     const program = this.#create(`mover-${site.name}`);
-    const keeper = new TopicKeeper(program.protocol(site), () => this.#stage.isHealed);
+    const topicAdmin = new TopicAdmin(program.protocol(site), () => this.#stage.isHealed);
     return {
       machines: [...this.#stage.clients.values()],
       createTopic: () => {
         throw new Error('only the operator creates topics, so that the model knows them');
       },
-      change: (how) => void program.start(() => how(keeper)),
+      change: (how) => void program.start(() => how(topicAdmin)),
     };
   }
 

@@ -157,12 +157,12 @@ class OpenStore implements ObjectStore {
   }
 
   /** A folder is listed as a key that ends with a slash. */
-  #listed(prefix: string, inFolders: boolean, after: string, isLaterPage: boolean): readonly ListedObject[] {
+  #listed(prefix: string, inDirectories: boolean, after: string, isLaterPage: boolean): readonly ListedObject[] {
     const isPartial = this.#has('partial');
     const sizes = new Map<string, number>();
     for (const [key, { bytes }] of this.#visible()) {
       if (!key.startsWith(prefix) || key <= after || (isPartial && this.#store.random.below(3) === 0)) continue;
-      const end = inFolders ? key.indexOf('/', prefix.length) : -1;
+      const end = inDirectories ? key.indexOf('/', prefix.length) : -1;
       sizes.set(end < 0 ? key : key.slice(0, end + 1), bytes.length);
     }
     if (isLaterPage) sizes.delete(after);
