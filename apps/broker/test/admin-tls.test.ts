@@ -6,7 +6,7 @@ import type { TLSSocket } from 'node:tls';
 import { describe, expect, it } from 'vitest';
 import { type Cli, makeDirectory, runCli, startCli } from './cli-process.ts';
 import { hostOf } from './machine-processes.ts';
-import { waitOptions } from './patience.ts';
+import { waitOptions } from './wait-options.ts';
 
 const password = 'correct horse';
 

@@ -3,7 +3,7 @@ import { defer } from '@streambus/runtime';
 import { startCommand, useBroker } from '@streambus-testing/broker';
 import { expect, it, onTestFinished } from 'vitest';
 import type { Ended } from './cli-process.ts';
-import { waitOptions } from './patience.ts';
+import { waitOptions } from './wait-options.ts';
 
 const test = useBroker({ config: { authorizerClassName: 'StandardAuthorizer', allowEveryoneIfNoAclFound: true } });
 

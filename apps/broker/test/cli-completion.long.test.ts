@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { useBroker, useDirectory } from '@streambus-testing/broker';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { binary, freePort, runCli } from './cli-process.ts';
-import { waitOptions } from './patience.ts';
 import { hasTerminals, needsTerminal, startTerminal } from './terminal.ts';
+import { waitOptions } from './wait-options.ts';
 
 /** A group can have any name. */
 const strange = `night shift;$(touch "x")'`;

@@ -1,7 +1,7 @@
 import { type RunningCluster, startCluster } from 'streambus';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { type Ended, runCli } from './cli-process.ts';
-import { waitOptions } from './patience.ts';
+import { waitOptions } from './wait-options.ts';
 
 let cluster: RunningCluster;
 beforeAll(async () => {

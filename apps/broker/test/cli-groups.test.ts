@@ -5,7 +5,7 @@ import { startCommand, useBroker, useDirectory } from '@streambus-testing/broker
 import { ShareConsumer } from 'streambus';
 import { beforeAll, expect, it, vi } from 'vitest';
 import { type Ended, runBinary } from './cli-process.ts';
-import { waitOptions } from './patience.ts';
+import { waitOptions } from './wait-options.ts';
 
 const test = useBroker({ config: { autoCreateTopicsEnable: false } });
 const { run } = test;

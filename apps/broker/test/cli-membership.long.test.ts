@@ -4,7 +4,7 @@ import { connectClient, createTopic, fresh } from '@streambus-testing/broker';
 import { type RunningCluster, startCluster } from 'streambus';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { makeDirectory, runCli, startCli } from './cli-process.ts';
-import { waitOptions } from './patience.ts';
+import { waitOptions } from './wait-options.ts';
 
 let cluster: RunningCluster;
 

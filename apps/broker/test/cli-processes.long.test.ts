@@ -13,7 +13,7 @@ import {
   type TestMachine,
   untilHealthy,
 } from './machine-processes.ts';
-import { waitOptions } from './patience.ts';
+import { waitOptions } from './wait-options.ts';
 
 interface Status {
   readonly brokers: readonly {

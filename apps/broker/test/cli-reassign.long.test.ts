@@ -4,7 +4,7 @@ import { connect } from '@streambus/client';
 import { useCluster } from '@streambus-testing/broker';
 import { describe, expect, it, vi } from 'vitest';
 import { makeDirectory } from './cli-process.ts';
-import { waitOptions } from './patience.ts';
+import { waitOptions } from './wait-options.ts';
 
 const { broker, run } = useCluster(3);
 

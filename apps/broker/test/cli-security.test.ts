@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { connect } from '@streambus/client';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { type Cli, type CliOptions, freePort, makeDirectory, runCli, startCli } from './cli-process.ts';
-import { waitOptions } from './patience.ts';
 import { binaryCommand, hasTerminals, needsTerminal, startTerminal } from './terminal.ts';
+import { waitOptions } from './wait-options.ts';
 
 const directory = makeDirectory();
 const adminFile = join(directory.path, 'admin.txt');

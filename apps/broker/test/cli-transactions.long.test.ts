@@ -4,7 +4,7 @@ import { apis, encodeRecordBatch } from '@streambus/kafka';
 import { connectClient, type ProtocolClient } from '@streambus-testing/broker';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { type Cli, type Ended, makeDirectory, runCli, startCli } from './cli-process.ts';
-import { waitOptions } from './patience.ts';
+import { waitOptions } from './wait-options.ts';
 
 const id = 'billing-1';
 let directory: ReturnType<typeof makeDirectory>;

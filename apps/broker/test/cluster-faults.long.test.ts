@@ -2,7 +2,7 @@ import { apis } from '@streambus/kafka';
 import { connectClient, errorName, given, produce } from '@streambus-testing/broker';
 import { type RunningCluster, startCluster, type TestTopic } from 'streambus/testing';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
-import { waitOptions } from './patience.ts';
+import { waitOptions } from './wait-options.ts';
 
 let cluster: RunningCluster;
 let topic: TestTopic;

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
 import { makeDirectory } from './cli-process.ts';
 import { ask, hostOf, startMachine } from './machine-processes.ts';
-import { waitOptions } from './patience.ts';
+import { waitOptions } from './wait-options.ts';
 
 it('the console of a machine with several processes is served by one that is ready', async () => {
   using directory = makeDirectory();

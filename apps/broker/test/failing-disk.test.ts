@@ -9,7 +9,7 @@ import {
 } from '@streambus-testing/broker';
 import { describe, expect, it, vi } from 'vitest';
 import { Machines, toldOf } from './machines.ts';
-import { waitOptions } from './patience.ts';
+import { waitOptions } from './wait-options.ts';
 
 const topic = 'orders';
 const ids = [1, 2, 3];

@@ -6,7 +6,7 @@ import { connectClient, createTopic, given, produceValues, valuesFrom } from '@s
 import { describe, expect, it, vi } from 'vitest';
 import { runBroker } from '../src/broker/start.ts';
 import { Machines, toldOf } from './machines.ts';
-import { waitOptions } from './patience.ts';
+import { waitOptions } from './wait-options.ts';
 
 const topic = 'orders';
 const values = ['a', 'b', 'c'];

@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { expect, vi } from 'vitest';
 import { type Cli, runCli, startCli } from './cli-process.ts';
-import { waitOptions } from './patience.ts';
+import { waitOptions } from './wait-options.ts';
 
 /** A loopback address that no other process's test has, for each machine: all of them can use the same ports. */
 export function hostOf(machine: number): string {

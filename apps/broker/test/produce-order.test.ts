@@ -5,7 +5,7 @@ import { makeBrokerConfig } from '@streambus/settings';
 import { connectClient, createTopic, errorName, given } from '@streambus-testing/broker';
 import { expect, it, vi } from 'vitest';
 import { runBroker } from '../src/broker/start.ts';
-import { waitOptions } from './patience.ts';
+import { waitOptions } from './wait-options.ts';
 
 const topic = 'large';
 /** Together more than a log takes before the disk has written any of it. */

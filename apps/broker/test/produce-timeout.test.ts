@@ -6,7 +6,7 @@ import { connectClient, errorName, given, type ProtocolClient } from '@streambus
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { runBroker } from '../src/broker/start.ts';
 import { Machines, toldOf } from './machines.ts';
-import { waitOptions } from './patience.ts';
+import { waitOptions } from './wait-options.ts';
 
 const topic = 'slow';
 

@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { type Cli, freePort, startCli } from './cli-process.ts';
 import { listProcesses } from './machine-processes.ts';
-import { waitOptions } from './patience.ts';
+import { waitOptions } from './wait-options.ts';
 
 async function startDev(environment: Record<string, string> = {}) {
   const address = `127.0.0.1:${await freePort()}`;

@@ -2,7 +2,7 @@ import { apis } from '@streambus/kafka';
 import { connectClient, createTopic, fresh, given, produceValues, valuesFrom } from '@streambus-testing/broker';
 import { type RunningCluster, startCluster } from 'streambus';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { waitOptions } from './patience.ts';
+import { waitOptions } from './wait-options.ts';
 
 let cluster: RunningCluster;
 

@@ -1,7 +1,7 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { vi } from 'vitest';
 import { binary } from './cli-process.ts';
-import { waitOptions } from './patience.ts';
+import { waitOptions } from './wait-options.ts';
 
 /** A program in a terminal of its own. */
 export interface Terminal extends AsyncDisposable {

@@ -8,7 +8,7 @@ import { createNodeNetwork, createNodeTls, nodeClock } from '@streambus/runtime/
 import { createRecordingLogger } from '@streambus/runtime/testing';
 import { startBroker } from 'streambus';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { waitOptions } from './patience.ts';
+import { waitOptions } from './wait-options.ts';
 
 const validity = { notBefore: new Date(Date.now() - 60_000), notAfter: new Date(Date.now() + 90 * 24 * 3_600_000) };
 const ca = createCa({ name: 'Orders', validity });

@@ -4,7 +4,7 @@ import { makeBrokerConfig } from '@streambus/settings';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { type RunningBroker, runBroker } from '../src/broker/start.ts';
 import { type Cli, makeDirectory, startCli } from './cli-process.ts';
-import { waitOptions } from './patience.ts';
+import { waitOptions } from './wait-options.ts';
 
 /** Loopback addresses that no other test uses. */
 const network = `127.${103 + ((process.pid >>> 8) % 100)}.${process.pid & 0xff}`;

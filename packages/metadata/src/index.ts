@@ -5,8 +5,8 @@
  */
 
 export { idForOutside, idFromOutside, nodeZero, textForOutside } from './brokers/node-zero.ts';
-export type * from './commands/answers.ts';
 export type * from './commands/commands.ts';
+export type * from './commands/results.ts';
 export type * from './commands/security-commands.ts';
 export {
   isRefusalCode,

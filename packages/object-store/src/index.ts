@@ -4,7 +4,7 @@
  * @packageDocumentation
  */
 export type { Credentials } from './credentials/credentials.ts';
-export { type FolderStoreDependencies, openFolderStore } from './folder/folder-store.ts';
+export { type FolderStoreDependencies, openFolderStore } from './directory/folder-store.ts';
 export { createMemoryStore } from './memory/memory-store.ts';
 export { openObjectStore, parseLocation } from './opening/open-store.ts';
 export type { S3Options } from './s3/options.ts';

@@ -1,6 +1,6 @@
 import type { Connection, ConnectionHandlers, NetworkError, SendablePiece, SocketAddress } from '@streambus/runtime';
 import type { Principal } from '@streambus/security';
-import type { LoginService } from './login/login-service.ts';
+import type { LoginService } from './authentication/login-service.ts';
 
 /** A client that speaks HTTP on a listener for Kafka clients. */
 export interface HttpClient {

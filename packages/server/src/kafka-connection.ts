@@ -23,15 +23,15 @@ import {
   toError,
 } from '@streambus/runtime';
 import type { ClientQuotas, Principal } from '@streambus/security';
+import type { AuthenticationRefusal, Session } from './authentication/authentication-steps.ts';
+import { type AuthenticatingConnection, ConnectionAuthenticator } from './authentication/connection-authenticator.ts';
+import type { LoginService } from './authentication/login-service.ts';
+import { type Routes, type SessionConnection, SessionRoutes } from './authentication/session-routes.ts';
 import type { BufferedMemory, BufferHolder } from './buffered-memory.ts';
 import { RequestError } from './errors.ts';
 import { explainForeignProtocol } from './foreign-protocol.ts';
 import type { ClientSoftware, RequestContext } from './handler.ts';
 import { HandedConnection, isHttpRequest, type ServeHttp } from './http-client.ts';
-import { type AuthenticatingConnection, ConnectionAuthenticator } from './login/connection-login.ts';
-import type { LoginService } from './login/login-service.ts';
-import type { AuthenticationRefusal, Session } from './login/login-steps.ts';
-import { type Routes, type SessionConnection, SessionRoutes } from './login/session-routes.ts';
 import type { MemoryBudget } from './memory-budget.ts';
 import { createPending, type Pending } from './pending-request.ts';
 import { ConnectionQuotas } from './quotas/connection-quotas.ts';

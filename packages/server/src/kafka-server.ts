@@ -12,6 +12,7 @@ import {
   toError,
 } from '@streambus/runtime';
 import { anonymous, type ClientQuotas } from '@streambus/security';
+import { type Newcomer, type NewcomerRefusal, Newcomers } from './authentication/newcomers.ts';
 import { BufferedMemory } from './buffered-memory.ts';
 import {
   type ConnectionOptions,
@@ -19,7 +20,6 @@ import {
   KafkaConnection,
   type ListenerOptions,
 } from './kafka-connection.ts';
-import { type Newcomer, type NewcomerRefusal, Newcomers } from './login/newcomers.ts';
 import { MemoryBudget } from './memory-budget.ts';
 import type { RequestRouter } from './request-router.ts';
 import { RequestTurns } from './request-turns.ts';

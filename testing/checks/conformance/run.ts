@@ -2,7 +2,7 @@
 import { availableParallelism } from 'node:os';
 import { readExpectations } from './src/interactions/expectations.ts';
 import { describeBlock } from './src/interactions/report.ts';
-import { recordingsIn, runSeveral } from './src/interactions/run-folder.ts';
+import { recordingsIn, runSeveral } from './src/interactions/run-directory.ts';
 
 const [suite, ...paths] = process.argv.slice(2);
 if (suite !== 'kafka' || paths.length === 0) {

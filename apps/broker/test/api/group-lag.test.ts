@@ -1,7 +1,7 @@
 import { apis } from '@streambus/kafka';
 import { createTopic, fresh, given, produce, useCluster } from '@streambus-testing/broker';
 import { expect, it, vi } from 'vitest';
-import { waitOptions } from '../patience.ts';
+import { waitOptions } from '../wait-options.ts';
 
 const { ids, client, broker, leadersOf } = useCluster(3, { adminListen: { host: '127.0.0.1', port: 0 } });
 

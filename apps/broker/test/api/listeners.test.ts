@@ -4,7 +4,7 @@ import { type BrokerConfig, makeBrokerConfig } from '@streambus/settings';
 import { connectClient, given } from '@streambus-testing/broker';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { type RunningBroker, runBroker } from '../../src/broker/start.ts';
-import { waitOptions } from '../patience.ts';
+import { waitOptions } from '../wait-options.ts';
 
 const network = `127.${3 + ((process.pid >>> 8) % 250)}.${process.pid & 0xff}`;
 const ids = [1, 2, 3];

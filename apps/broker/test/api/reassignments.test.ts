@@ -1,7 +1,7 @@
 import { apis } from '@streambus/kafka';
 import { errorName, fresh, given, produce, servedVersions, useCluster, valuesFrom } from '@streambus-testing/broker';
 import { describe, expect, it, vi } from 'vitest';
-import { waitOptions } from '../patience.ts';
+import { waitOptions } from '../wait-options.ts';
 
 // Leaderships are given back by hand here.
 const { ids, client, broker, leadersOf } = useCluster(3, { autoLeaderRebalanceEnable: false });

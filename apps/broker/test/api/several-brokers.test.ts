@@ -11,7 +11,7 @@ import {
   valuesFrom,
 } from '@streambus-testing/broker';
 import { describe, expect, it, vi } from 'vitest';
-import { waitOptions } from '../patience.ts';
+import { waitOptions } from '../wait-options.ts';
 
 const { ids, client, broker, leadersOf } = useCluster(3);
 

@@ -11,7 +11,7 @@ import {
   useBroker,
 } from '@streambus-testing/broker';
 import { describe, expect, it, vi } from 'vitest';
-import { waitOptions } from '../patience.ts';
+import { waitOptions } from '../wait-options.ts';
 
 const test = useBroker(
   { config: { errorsDeadletterqueueAutoCreateTopicsEnable: true } },

@@ -14,7 +14,7 @@ import {
 } from '@streambus-testing/broker';
 import { startBroker } from 'streambus';
 import { afterAll, describe, expect, it, vi } from 'vitest';
-import { waitOptions } from '../patience.ts';
+import { waitOptions } from '../wait-options.ts';
 
 /** A member of a share group that reads one topic. */
 class Member {

@@ -13,7 +13,7 @@ import {
 } from '@streambus-testing/broker';
 import { startBroker } from 'streambus';
 import { afterAll, describe, expect, it, vi } from 'vitest';
-import { waitOptions } from '../patience.ts';
+import { waitOptions } from '../wait-options.ts';
 
 type Topology = NonNullable<StreamsGroupHeartbeatRequest['topology']>;
 type Setting = Topology['subtopologies'][number]['stateChangelogTopics'][number]['topicConfigs'][number];

@@ -10,7 +10,7 @@ import {
   useCluster,
 } from '@streambus-testing/broker';
 import { describe, expect, it, vi } from 'vitest';
-import { waitOptions } from '../patience.ts';
+import { waitOptions } from '../wait-options.ts';
 
 const { ids, client, leadersOf } = useCluster(
   3,

@@ -1,7 +1,7 @@
 import { apis } from '@streambus/kafka';
 import { createTopic, errorName, given, useCluster } from '@streambus-testing/broker';
 import { expect, it, vi } from 'vitest';
-import { waitOptions } from '../patience.ts';
+import { waitOptions } from '../wait-options.ts';
 
 const { client, startNext } = useCluster(3, {}, { presentCount: 2 });
 

@@ -13,7 +13,7 @@ export {
   createCa,
   type IssuedCertificate,
   openCa,
-} from './authority.ts';
+} from './ca.ts';
 export {
   loadCredentials,
   loadTrustStore,

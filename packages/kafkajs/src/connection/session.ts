@@ -15,8 +15,8 @@ import { KafkaJSNonRetriableError } from '../errors/errors.ts';
 import type { Emitter } from '../events/emitter.ts';
 import type { KafkaConfig, RetryOptions } from '../types/connection.ts';
 import type { Logger } from '../types/logger.ts';
+import { loginOf } from './authentication.ts';
 import { BootstrapRefresher, resolveBrokers } from './bootstrap.ts';
-import { loginOf } from './login.ts';
 import { observeRequests, type RequestEvents } from './observe-requests.ts';
 import { totalBackoff } from './retry-times.ts';
 

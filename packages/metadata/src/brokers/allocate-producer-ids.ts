@@ -1,5 +1,5 @@
-import type { AllocateProducerIdsResult } from '../commands/answers.ts';
 import type { AllocateProducerIdsCommand } from '../commands/commands.ts';
+import type { AllocateProducerIdsResult } from '../commands/results.ts';
 import { MetadataError } from '../errors/errors.ts';
 import type { Draft } from '../state/draft.ts';
 

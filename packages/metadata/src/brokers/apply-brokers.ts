@@ -1,4 +1,3 @@
-import type { BrokerStatusResult, PlainResult, RegisterBrokerResult } from '../commands/answers.ts';
 import type {
   DrainBrokerCommand,
   FenceBrokerCommand,
@@ -7,6 +6,7 @@ import type {
   UnregisterBrokerCommand,
   UpdateBrokerCommand,
 } from '../commands/commands.ts';
+import type { BrokerStatusResult, PlainResult, RegisterBrokerResult } from '../commands/results.ts';
 import { MetadataError, quoted } from '../errors/errors.ts';
 import { isLevel, metadataFeature, metadataLevel, supportsLevel } from '../features/metadata-level.ts';
 import { type ElectionRules, electionRules } from '../partitions/election-rules.ts';

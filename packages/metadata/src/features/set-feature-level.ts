@@ -1,5 +1,5 @@
-import type { PlainResult } from '../commands/answers.ts';
 import type { SetFeatureLevelCommand } from '../commands/commands.ts';
+import type { PlainResult } from '../commands/results.ts';
 import { MetadataError, quoted } from '../errors/errors.ts';
 import type { Draft } from '../state/draft.ts';
 import { type Partition, partitionEpoch } from '../state/state.ts';

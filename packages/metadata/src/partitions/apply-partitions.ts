@@ -1,4 +1,3 @@
-import type { ElectionOutcome, ElectLeadersResult, PartitionResult } from '../commands/answers.ts';
 import type {
   BeginReassignmentCommand,
   CancelReassignmentCommand,
@@ -10,6 +9,7 @@ import type {
   TopicPartition,
   UncleanElection,
 } from '../commands/commands.ts';
+import type { ElectionOutcome, ElectLeadersResult, PartitionResult } from '../commands/results.ts';
 import { MetadataError } from '../errors/errors.ts';
 import { metadataLevel, remoteStorageFromLevel } from '../features/metadata-level.ts';
 import { hasRemoteStorage } from '../settings/remote-storage.ts';

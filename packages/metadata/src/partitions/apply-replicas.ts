@@ -1,5 +1,5 @@
-import type { BrokerStatusResult, PlainResult } from '../commands/answers.ts';
 import type { ContinueWithoutCommand, LostPartition, ReportLostReplicasCommand } from '../commands/commands.ts';
+import type { BrokerStatusResult, PlainResult } from '../commands/results.ts';
 import { MetadataError } from '../errors/errors.ts';
 import { metadataLevel } from '../features/metadata-level.ts';
 import type { Draft } from '../state/draft.ts';

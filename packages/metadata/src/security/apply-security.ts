@@ -1,4 +1,4 @@
-import type { PlainResult } from '../commands/answers.ts';
+import type { PlainResult } from '../commands/results.ts';
 import type {
   ChangeAccessRulesCommand,
   ChangeScramCredentialsCommand,

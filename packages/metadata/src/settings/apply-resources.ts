@@ -1,5 +1,5 @@
-import type { PlainResult } from '../commands/answers.ts';
 import type { ConfigureResourceCommand } from '../commands/commands.ts';
+import type { PlainResult } from '../commands/results.ts';
 import { MetadataError } from '../errors/errors.ts';
 import { metadataLevel, mirrorsFromLevel } from '../features/metadata-level.ts';
 import type { Draft } from '../state/draft.ts';

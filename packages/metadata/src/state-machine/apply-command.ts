@@ -8,8 +8,8 @@ import {
   unregisterBroker,
   updateBroker,
 } from '../brokers/apply-brokers.ts';
-import type { BatchResult, CommandAnswer, Refusal, SingleResult } from '../commands/answers.ts';
 import type { BatchCommand, MetadataCommand, SingleCommand } from '../commands/commands.ts';
+import type { BatchResult, CommandAnswer, Refusal, SingleResult } from '../commands/results.ts';
 import { isRefusalCode, MetadataError } from '../errors/errors.ts';
 import { setFeatureLevel } from '../features/set-feature-level.ts';
 import {

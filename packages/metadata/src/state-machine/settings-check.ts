@@ -1,5 +1,5 @@
-import type { CommandAnswer, Refusal } from '../commands/answers.ts';
 import type { ConfigChange, MetadataCommand, SingleCommand } from '../commands/commands.ts';
+import type { CommandAnswer, Refusal } from '../commands/results.ts';
 import { isRefusalCode, MetadataError, quoted } from '../errors/errors.ts';
 import { metadataLevel } from '../features/metadata-level.ts';
 import { requireKnownResources, requireSecurity } from '../security/security-limits.ts';

@@ -6,8 +6,8 @@ import {
   silentLogger,
   toError,
 } from '@streambus/runtime';
-import type { CommandAnswer } from '../commands/answers.ts';
 import type { MetadataCommand } from '../commands/commands.ts';
+import type { CommandAnswer } from '../commands/results.ts';
 import { emptyState } from '../state/content.ts';
 import { diffStates, type MetadataDelta, StateComparison } from '../state/delta.ts';
 import type { MetadataState } from '../state/state.ts';

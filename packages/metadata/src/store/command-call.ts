@@ -1,5 +1,5 @@
-import type { CommandAnswer } from '../commands/answers.ts';
 import type { MetadataCommand } from '../commands/commands.ts';
+import type { CommandAnswer } from '../commands/results.ts';
 import type { PreparedCommand, Proposer } from './proposer.ts';
 import type { Attempt, Work } from './retrying-call.ts';
 

@@ -1,5 +1,5 @@
-import type { CommandAnswer } from '../commands/answers.ts';
 import type { MetadataCommand } from '../commands/commands.ts';
+import type { CommandAnswer } from '../commands/results.ts';
 
 /** How a call of a {@link Proposer} is aborted. */
 export interface ProposerCallOptions {

@@ -1,6 +1,6 @@
 import { assert, type Clock, type Logger, type Random, silentLogger, type Timer } from '@streambus/runtime';
-import type { CommandAnswer, ResultOf } from '../commands/answers.ts';
 import type { CommandKind, CommandOf, MetadataCommand } from '../commands/commands.ts';
+import type { CommandAnswer, ResultOf } from '../commands/results.ts';
 import { MetadataError } from '../errors/errors.ts';
 import { emptyState } from '../state/content.ts';
 import { diffStates, type MetadataDelta } from '../state/delta.ts';

@@ -1,6 +1,6 @@
 import { assert, type Clock, mapInTurns } from '@streambus/runtime';
-import type { Refusal, SingleResult } from '../commands/answers.ts';
 import type { SingleCommand } from '../commands/commands.ts';
+import type { Refusal, SingleResult } from '../commands/results.ts';
 import type { MetadataState } from '../state/state.ts';
 import { applyCommand } from '../state-machine/apply-command.ts';
 import type { CallOptions, MetadataStore } from './store.ts';

@@ -1,4 +1,4 @@
-import type { CommandAnswer } from '../commands/answers.ts';
+import type { CommandAnswer } from '../commands/results.ts';
 import type { MetadataStateMachine } from '../state-machine/state-machine.ts';
 import type { LeaderStatus, PreparedCommand, Proposer } from '../store/proposer.ts';
 

@@ -1,4 +1,3 @@
-import type { AddPartitionsResult, CreateTopicResult, DeleteTopicResult, PlainResult } from '../commands/answers.ts';
 import type {
   AddPartitionsCommand,
   ConfigureBrokerCommand,
@@ -7,6 +6,7 @@ import type {
   DeleteTopicCommand,
   PartitionPlacement,
 } from '../commands/commands.ts';
+import type { AddPartitionsResult, CreateTopicResult, DeleteTopicResult, PlainResult } from '../commands/results.ts';
 import { MetadataError, quoted } from '../errors/errors.ts';
 import { metadataLevel } from '../features/metadata-level.ts';
 import { allowCuts, endCuts, settleTopic } from '../partitions/elections.ts';

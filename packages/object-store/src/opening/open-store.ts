@@ -1,5 +1,5 @@
 import { isWindows } from '@streambus/runtime';
-import { openFolderStore } from '../folder/folder-store.ts';
+import { openFolderStore } from '../directory/folder-store.ts';
 import { parseEndpoint } from '../s3/endpoint.ts';
 import type { S3Options } from '../s3/options.ts';
 import { openS3Store, type S3Dependencies } from '../s3/s3-store.ts';

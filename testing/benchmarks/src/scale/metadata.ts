@@ -22,7 +22,7 @@ import {
   startControllerTasks,
 } from 'streambus/internal';
 import { printTable } from '../table.ts';
-import { medianTime, timeOf, usedHeap } from './processor-time.ts';
+import { medianTime, timeOf, usedHeap } from './cpu-time.ts';
 
 const partitionsOfTopic = 100;
 const replicationFactor = 3;

@@ -11,7 +11,7 @@ import {
 } from '@streambus/metadata';
 import { createAuthorizer } from 'streambus/internal';
 import { printTable } from '../table.ts';
-import { timeOfEach, usedHeap } from './processor-time.ts';
+import { timeOfEach, usedHeap } from './cpu-time.ts';
 
 const repetitions = 2000;
 

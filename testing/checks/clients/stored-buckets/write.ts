@@ -3,7 +3,7 @@
  *
  *     pnpm --filter @streambus-testing/clients stored-buckets version-2
  */
-import { writeBucket } from '../src/data-folders/stored-buckets.ts';
+import { writeBucket } from '../src/data-directories/stored-buckets.ts';
 
 const [name] = process.argv.slice(2);
 if (name === undefined) throw new Error('the name of a bucket is missing, such as version-2');

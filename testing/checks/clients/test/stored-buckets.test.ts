@@ -1,9 +1,9 @@
 import { makeTemporaryDirectory, runProgram } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
-import { type Contents, readContents } from '../src/data-folders/contents.ts';
-import { settingsFor } from '../src/data-folders/samples.ts';
-import { untilSettled } from '../src/data-folders/settled.ts';
-import { bucketSettings, listStoredBuckets, unpackBucket } from '../src/data-folders/stored-buckets.ts';
+import { type Contents, readContents } from '../src/data-directories/contents.ts';
+import { settingsFor } from '../src/data-directories/samples.ts';
+import { untilSettled } from '../src/data-directories/settled.ts';
+import { bucketSettings, listStoredBuckets, unpackBucket } from '../src/data-directories/stored-buckets.ts';
 import { binary, startStoredBrokers } from './support/stored-brokers.ts';
 
 async function contentsOf(dataDir: string, settings: readonly string[]): Promise<Contents> {

@@ -5,7 +5,7 @@ import { evaluate, parseBlockList } from '../src/interactions/expectations.ts';
 import { parseRelaxedJson } from '../src/interactions/json.ts';
 import { parseRecording } from '../src/interactions/recording.ts';
 import { batchesFromJson, batchesToJson } from '../src/interactions/records-json.ts';
-import { hasKeptUp } from '../src/interactions/run-folder.ts';
+import { hasKeptUp } from '../src/interactions/run-directory.ts';
 
 const show = { names: [], any: new Set<string>(), sorted: [] };
 

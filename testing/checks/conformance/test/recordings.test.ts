@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { missingSubject, readExpectations, recordingName } from '../src/interactions/expectations.ts';
 import { parseRecording } from '../src/interactions/recording.ts';
 import { describeBlock } from '../src/interactions/report.ts';
-import { recordingsIn, runAlone } from '../src/interactions/run-folder.ts';
+import { recordingsIn, runAlone } from '../src/interactions/run-directory.ts';
 
 const files = recordingsIn([join(import.meta.dirname, '../recordings/kafka')]);
 const expectations = readExpectations();

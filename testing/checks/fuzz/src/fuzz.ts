@@ -9,13 +9,13 @@ import {
 import type { AttackCounts } from './attack.ts';
 import type { AttackMessage, AttackRest, AttackWorkerData } from './attack-worker.ts';
 import { type BrokerLog, createBrokerLog } from './broker-log.ts';
+import { startCanary } from './canary.ts';
 import { makeTopics } from './cleaner.ts';
 import { collectGarbage, inspectorOptions } from './collect-garbage.ts';
 import { Dice } from './dice.ts';
 import { canaryTopic, compactedTopic, filledTopic, fuzzTopics } from './names.ts';
 import { permille } from './process-usage.ts';
 import { startWatch } from './watch.ts';
-import { startCanary } from './witness.ts';
 
 /** A run of the fuzzer. */
 export interface FuzzOptions {

@@ -3,7 +3,7 @@ import { createSeededRandom } from '@streambus/runtime/testing';
 import { expect, it, vi } from 'vitest';
 import { Cluster } from '../src/cluster/cluster.ts';
 import { WholeReplicas } from '../src/cluster/whole-replicas.ts';
-import { Checker } from '../src/run/judge.ts';
+import { Checker } from '../src/run/checker.ts';
 import { createLoad } from '../src/run/load.ts';
 import { configurationOf } from '../src/setup/draw-configuration.ts';
 import { noTrace } from '../src/setup/trace.ts';

@@ -5,4 +5,4 @@ export { uniqueLoopbackHost } from './loopback.ts';
 export { machineMs, ObservedProcess, sendEvent, type Timed } from './observed-process.ts';
 export { hasProgram, type ProgramOptions, type ProgramResult, runProgram } from './program.ts';
 export { type Api, type Remote, type RemoteOptions, serveCalls, startRemote } from './remote-process.ts';
-export { makeTemporaryDirectory, type TemporaryDirectory } from './temporary-folder.ts';
+export { makeTemporaryDirectory, type TemporaryDirectory } from './temporary-directory.ts';

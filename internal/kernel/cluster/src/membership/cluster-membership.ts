@@ -5,7 +5,7 @@ import type { SocketAddress } from '@streambus/runtime';
 import type { BrokerPorts } from '@streambus/settings';
 import { type BrokerConfig, formatPeerAddress, formatSocketAddress, type PeerAddress } from '@streambus/settings';
 import { type Asker, type Transport, TransportError } from '@streambus/transport';
-import type { DataDirectory, DirectoryIdentity, FoundCluster } from '../data-folder/data-folder.ts';
+import type { DataDirectory, DirectoryIdentity, FoundCluster } from '../data-directory/data-directory.ts';
 import type { WaitStatus } from '../diagnostics/wait-status.ts';
 import { clusterIdOf } from './cluster-id.ts';
 import { findCluster, requestAdmission } from './join-client.ts';

@@ -11,7 +11,7 @@ import {
 } from '@streambus/runtime';
 import type { BrokerPorts } from '@streambus/settings';
 import { formatSocketAddress } from '@streambus/settings';
-import type { DataDirectory, FoundCluster } from '../data-folder/data-folder.ts';
+import type { DataDirectory, FoundCluster } from '../data-directory/data-directory.ts';
 import type { WaitReason } from '../diagnostics/missing-leader.ts';
 import type { WaitStatus } from '../diagnostics/wait-status.ts';
 import type { JoinRequest, JoinResponse, SendJoinRequest } from './join-protocol.ts';

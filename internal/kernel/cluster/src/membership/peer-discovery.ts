@@ -12,7 +12,7 @@ import {
 } from '@streambus/runtime';
 import { formatSocketAddress, type PeerAddress } from '@streambus/settings';
 import type { Transport } from '@streambus/transport';
-import type { DataDirectory, DirectoryIdentity } from '../data-folder/data-folder.ts';
+import type { DataDirectory, DirectoryIdentity } from '../data-directory/data-directory.ts';
 import type { JoinResponse, SendJoinRequest } from './join-protocol.ts';
 import { memberAddresses } from './members.ts';
 

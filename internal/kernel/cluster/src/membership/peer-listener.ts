@@ -1,7 +1,7 @@
 import type { Broker, BrokerEndpoint } from '@streambus/metadata';
 import type { SocketAddress } from '@streambus/runtime';
 import { peerAdvertiseOf, peerListenOf } from '@streambus/settings';
-import type { DirectoryIdentity } from '../data-folder/data-folder.ts';
+import type { DirectoryIdentity } from '../data-directory/data-directory.ts';
 
 /**
  * Name under which every broker registers an address for clients. A broker with `listeners` registers these as well, by

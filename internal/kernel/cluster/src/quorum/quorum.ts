@@ -23,7 +23,7 @@ import {
   type PeerAddress,
 } from '@streambus/settings';
 import { type AnyChannel, createTransport, type Transport } from '@streambus/transport';
-import type { DataDirectory, DirectoryIdentity } from '../data-folder/data-folder.ts';
+import type { DataDirectory, DirectoryIdentity } from '../data-directory/data-directory.ts';
 import type { WaitStatus } from '../diagnostics/wait-status.ts';
 import { ClusterMembership, type ClusterMembershipOptions } from '../membership/cluster-membership.ts';
 import { endpointsOf, type PeerListener, peerListenerOf } from '../membership/peer-listener.ts';

@@ -6,12 +6,12 @@ import {
   type Topic,
 } from '@streambus/metadata';
 import { nameSome } from '@streambus/runtime';
+import { createRuleFilter, planRules } from '../acls/rule-copier.ts';
+import { describeOtherSource, needsAcceptance } from '../acls/source-marks.ts';
 import { copiedRulesKey, type MirrorDefinition, readDefinition } from '../definition/mirror-definition.ts';
 import { uncoveredPatterns } from '../definition/name-patterns.ts';
 import type { MirrorDependencies, Missing, ReportedPartition } from '../ports/dependencies.ts';
 import { unsharedLosses } from '../returning/find-returning.ts';
-import { createRuleFilter, planRules } from '../rights/rule-copier.ts';
-import { describeOtherSource, needsAcceptance } from '../rights/source-marks.ts';
 import type { SourceTopic } from '../source/source-cluster.ts';
 import { identityProblem } from '../topics/plan-topics.ts';
 import { keepingMore } from '../topics/retention.ts';

@@ -2,6 +2,8 @@ import { checkRemoteOption, mirrorActions, readMirrorSettings } from '@streambus
 import { type ErrorName, errorCode } from '@streambus/kafka';
 import { MetadataError, metadataLevel, mirrorsFromLevel, submitEach, type Topic } from '@streambus/metadata';
 import { nameSome } from '@streambus/runtime';
+import { adoptRules, keepRules } from '../acls/existing-rules.ts';
+import { isOtherSource, isSourceMark } from '../acls/source-marks.ts';
 import {
   changesOf,
   copiedRulesKey,
@@ -16,8 +18,6 @@ import {
 import { createTopicFilter } from '../definition/name-patterns.ts';
 import type { DescribedMirror, DescribedPartition, MirrorReport } from '../ports/dependencies.ts';
 import { returnCommands } from '../returning/begin-return.ts';
-import { adoptRules, keepRules } from '../rights/existing-rules.ts';
-import { isOtherSource, isSourceMark } from '../rights/source-marks.ts';
 import {
   describeUnmatchedNames,
   requireAbsent,

@@ -1,9 +1,9 @@
 import { isBeforeTruncation, type Topic } from '@streambus/metadata';
 import { SerialQueue } from '@streambus/runtime';
+import { copyRules } from '../acls/rule-copier.ts';
 import type { MirrorDefinition } from '../definition/mirror-definition.ts';
 import type { MirrorDependencies, MirrorReport } from '../ports/dependencies.ts';
 import { returnTopics } from '../returning/return-topics.ts';
-import { copyRules } from '../rights/rule-copier.ts';
 import type { SourceCluster } from '../source/source-cluster.ts';
 import { TopicCopier } from '../topics/topic-copier.ts';
 import { topicMarks } from '../topics/topic-marks.ts';

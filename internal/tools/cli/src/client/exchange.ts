@@ -18,8 +18,8 @@ import { nodeClock, secureClientConnection } from '@streambus/runtime/node';
 import { parseSocketAddress } from '@streambus/settings';
 import type { ClientSecurity } from '../security/client-security.ts';
 import { AccessError } from './access-error.ts';
+import { authenticate } from './authenticate.ts';
 import type { ClientConnection } from './connection.ts';
-import { authenticate } from './login.ts';
 import { describeTlsError, requiresCertificate } from './tls-error.ts';
 
 /** A request, and how long its response may take. */

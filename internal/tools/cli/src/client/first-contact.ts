@@ -6,10 +6,10 @@ import { isLoopback, parseSocketAddress } from '@streambus/settings';
 import { CliError } from '../base/errors.ts';
 import type { ClientSecurity } from '../security/client-security.ts';
 import { AccessError } from './access-error.ts';
+import { MechanismError } from './authenticate.ts';
 import { otherBroker } from './client-error.ts';
 import type { ClientConnection } from './connection.ts';
 import { withClient } from './exchange.ts';
-import { MechanismError } from './login.ts';
 
 /** A starting broker accepts connections, and responds when it is ready. */
 const responseTimeoutMs = 15_000;

@@ -6,7 +6,7 @@ import { didYouMean } from '@streambus/settings';
 import type { CliContext } from '../base/context.ts';
 import { CliError } from '../base/errors.ts';
 import { type ConnectionOptions, readConnection } from './connection.ts';
-import { describeMissingPermission } from './missing-right.ts';
+import { describeMissingPermission } from './missing-permission.ts';
 import { createTransport } from './transport.ts';
 
 /** A command on one queue. */

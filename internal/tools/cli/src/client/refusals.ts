@@ -1,7 +1,7 @@
 import { ClientError, kafkaErrorOf } from '@streambus/client/admin';
 import { CliError } from '../base/errors.ts';
 import { describeError } from './client-error.ts';
-import { describeMissingPermission, type RequiredPermission } from './missing-right.ts';
+import { describeMissingPermission, type RequiredPermission } from './missing-permission.ts';
 
 /** The broker's own message, or else the name of its error. */
 export function brokerMessage(error: Error): string {

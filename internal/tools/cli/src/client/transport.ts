@@ -9,7 +9,7 @@ import { describeError } from './client-error.ts';
 import type { ClientConnection } from './connection.ts';
 import { Endpoint } from './endpoint.ts';
 import { exchange } from './exchange.ts';
-import { describeMissingPermission, type RequiredPermission, userOf } from './missing-right.ts';
+import { describeMissingPermission, type RequiredPermission, userOf } from './missing-permission.ts';
 
 /** The transport of a command. It throws a `CliError` if there is no response, or if a whole request is refused. */
 export interface CommandTransport extends AdminTransport {

@@ -5,7 +5,7 @@ import { didYouMean } from '@streambus/settings';
 import { CliError } from '../base/errors.ts';
 import { isBrokerError, isOfMissingBroker, isUnknownTopic, silentLeader, toCliError } from './client-error.ts';
 import type { ClientConnection } from './connection.ts';
-import { describeMissingPermission, type RequiredPermission, userOf } from './missing-right.ts';
+import { describeMissingPermission, type RequiredPermission, userOf } from './missing-permission.ts';
 import { createTransport, findMissingController } from './transport.ts';
 
 /** Returns the number of partitions of each topic. @throws CliError for the first one that does not exist */

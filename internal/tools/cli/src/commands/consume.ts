@@ -12,7 +12,7 @@ import {
 } from '../client/connection.ts';
 import { requireBroker } from '../client/first-contact.ts';
 import { createGroupSource } from '../client/group-source.ts';
-import type { RequiredPermission } from '../client/missing-right.ts';
+import type { RequiredPermission } from '../client/missing-permission.ts';
 import { findTopic, openCluster } from '../client/open-cluster.ts';
 import type { StartDependencies } from '../client/partition-offsets.ts';
 import { createPartitionSource } from '../client/partition-source.ts';

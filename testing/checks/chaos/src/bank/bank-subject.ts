@@ -9,7 +9,7 @@ import { within } from '../processes/deadline.ts';
 import type { Subject, Verdict } from '../run/subject.ts';
 import { machineMs } from '../time/machine-time.ts';
 import { accountsTopic, bankTopics, journalTopic, ordersTopic, tellerGroup } from './bank-records.ts';
-import { checkBank } from './judge-bank.ts';
+import { checkBank } from './check-bank.ts';
 import type { OfficeFunctions } from './office-program.ts';
 import { Outages } from './outages.ts';
 import { Tellers } from './tellers.ts';

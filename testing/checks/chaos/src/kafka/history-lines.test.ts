@@ -2,8 +2,8 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { makeTemporaryDirectory } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
+import { checkHistories } from './check-histories.ts';
 import { formatLine, type HistoryLine, parseLine, readLines } from './history-lines.ts';
-import { checkHistories } from './judge-histories.ts';
 
 const partition = 'orders/0';
 const lines: readonly HistoryLine[] = [

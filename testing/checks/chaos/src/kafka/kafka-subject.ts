@@ -6,7 +6,7 @@ import type { Subject, Verdict } from '../run/subject.ts';
 import { machineMs } from '../time/machine-time.ts';
 import { BrokerCluster, type BrokerClusterOptions } from './broker-cluster.ts';
 import type { BrokerNode } from './broker-node.ts';
-import { checkHistories } from './judge-histories.ts';
+import { checkHistories } from './check-histories.ts';
 import { Load } from './load.ts';
 import type { ObserverFunctions } from './observer-program.ts';
 import { loadTopics } from './topics.ts';

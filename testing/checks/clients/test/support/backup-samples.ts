@@ -3,8 +3,8 @@ import { fileURLToPath } from 'node:url';
 import { type Cluster, connect, type JobState } from '@streambus/client';
 import { nodeClock } from '@streambus/runtime/node';
 import { expect, vi } from 'vitest';
-import { readContents } from '../../src/data-folders/contents.ts';
-import { tar } from '../../src/data-folders/samples.ts';
+import { readContents } from '../../src/data-directories/contents.ts';
+import { tar } from '../../src/data-directories/samples.ts';
 import { type StoredBrokers, startStoredBrokers, streambus } from './stored-brokers.ts';
 
 type Version = 'version-7' | 'version-8';
@@ -23,7 +23,7 @@ const clock = { ...nodeClock, wallTimeMs: () => Date.now() + shiftMs };
 
 /** @returns the location of the sample's backup */
 export async function unpackWithBackup(version: Version, directory: string): Promise<string> {
-  const archive = fileURLToPath(new URL(`../../data-folders/${version}/with-backup.tar.xz`, import.meta.url));
+  const archive = fileURLToPath(new URL(`../../data-directories/${version}/with-backup.tar.xz`, import.meta.url));
   await tar('-xJf', archive, '-C', directory);
   return `file:${directory}/three/backup`;
 }

@@ -1,9 +1,9 @@
 import { makeTemporaryDirectory } from '@streambus-testing/harness';
 import type { RunningBroker } from 'streambus/internal';
 import { expect, vi } from 'vitest';
-import { readContents } from '../../src/data-folders/contents.ts';
-import { type Sample, settingsFor, unpack } from '../../src/data-folders/samples.ts';
-import { untilSettled } from '../../src/data-folders/settled.ts';
+import { readContents } from '../../src/data-directories/contents.ts';
+import { type Sample, settingsFor, unpack } from '../../src/data-directories/samples.ts';
+import { untilSettled } from '../../src/data-directories/settled.ts';
 import { startStoredBrokers } from './stored-brokers.ts';
 
 /** One sample of each released format without backups. The long test opens the others. */

@@ -2,7 +2,7 @@ import { fileURLToPath } from 'node:url';
 import { freePort, runProgram } from '@streambus-testing/harness';
 import { assignmentsLayer, type RunningBroker, resolveConfig, runBroker, silentLogger } from 'streambus/internal';
 import { expect } from 'vitest';
-import type { Ports } from '../../src/data-folders/settled.ts';
+import type { Ports } from '../../src/data-directories/settled.ts';
 
 export const binary = fileURLToPath(new URL('../../../../../apps/broker/bin/streambus.js', import.meta.url));
 

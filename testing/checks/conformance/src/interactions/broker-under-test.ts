@@ -5,9 +5,9 @@ import { apis } from '@streambus/kafka';
 import { type Clock, silentLogger } from '@streambus/runtime';
 import { freePort } from '@streambus-testing/harness';
 import { assignmentsLayer, createLogLevels, type RunningBroker, resolveConfig, runBroker } from 'streambus/internal';
+import { saltPassword } from './authenticate.ts';
 import { Connection } from './connection.ts';
 import { valueAt } from './json.ts';
-import { saltPassword } from './login.ts';
 
 /** The settings of the broker that was recorded, as far as they differ from the defaults. */
 const settings = [

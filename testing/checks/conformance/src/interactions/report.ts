@@ -1,4 +1,4 @@
-import type { CheckedBlock } from './run-folder.ts';
+import type { CheckedBlock } from './run-directory.ts';
 
 /** A block in which something is to be told, a line each; none where it agrees or is not counted. */
 export function describeBlock({ block, differences, verdict }: CheckedBlock): string[] {

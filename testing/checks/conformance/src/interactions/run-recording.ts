@@ -1,10 +1,10 @@
 import { type Api, apis } from '@streambus/kafka';
 import { type Clock, delay } from '@streambus/runtime';
 import { differences, Names, shownResponse } from './agreement.ts';
+import { logIn } from './authenticate.ts';
 import { type Command, parseCommand, type Shown } from './command.ts';
 import { Connection } from './connection.ts';
 import { isObject, type Json, mapLeaves, parseRelaxedJson, textAt } from './json.ts';
-import { logIn } from './login.ts';
 import type { Block } from './recording.ts';
 
 type Send = Extract<Command, { readonly kind: 'send' }>;

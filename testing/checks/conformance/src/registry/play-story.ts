@@ -1,5 +1,5 @@
 import type { Registry } from '@streambus/registry';
-import { isRecorded } from './compare-answer.ts';
+import { isRecorded } from './compare-response.ts';
 import type { Story, StoryRequest } from './story.ts';
 
 /** Plays a story against an empty registry. @returns the requests that were answered otherwise than recorded */

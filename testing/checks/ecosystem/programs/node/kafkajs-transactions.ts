@@ -1,7 +1,7 @@
 /** Transactions of kafkajs. */
 import kafkajs, { type Producer, type Transaction } from 'kafkajs';
-import { bootstrap, topic } from './answer-commands.ts';
-import { mover, output, recordsFrom, serveTransactions } from './answer-transactions.ts';
+import { bootstrap, topic } from './serve-commands.ts';
+import { mover, output, recordsFrom, serveTransactions } from './serve-transactions.ts';
 
 const kafka = new kafkajs.Kafka({
   clientId: 'ecosystem',

@@ -1,6 +1,6 @@
 /** https://www.npmjs.com/package/kafkajs */
 import kafkajs from 'kafkajs';
-import { Arrivals, bootstrap, login, partitions, serveCommands, topic } from './answer-commands.ts';
+import { Arrivals, bootstrap, login, partitions, serveCommands, topic } from './serve-commands.ts';
 
 const kafka = new kafkajs.Kafka({
   clientId: 'ecosystem',

@@ -1,7 +1,7 @@
 /** Transactions of `@platformatic/kafka`. */
 import { Consumer, Producer, stringDeserializers, stringSerializers, type Transaction } from '@platformatic/kafka';
-import { bootstrap, topic } from './answer-commands.ts';
-import { mover, output, recordsFrom, serveTransactions } from './answer-transactions.ts';
+import { bootstrap, topic } from './serve-commands.ts';
+import { mover, output, recordsFrom, serveTransactions } from './serve-transactions.ts';
 
 const options = { clientId: 'ecosystem', bootstrapBrokers: bootstrap.split(',') };
 

@@ -9,7 +9,7 @@ import {
   stringDeserializers,
   stringSerializers,
 } from '@platformatic/kafka';
-import { Arrivals, bootstrap, login, partitions, serveCommands, topic } from './answer-commands.ts';
+import { Arrivals, bootstrap, login, partitions, serveCommands, topic } from './serve-commands.ts';
 
 const options = {
   clientId: 'ecosystem',

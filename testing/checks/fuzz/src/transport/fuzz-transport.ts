@@ -5,12 +5,12 @@ import { Dice } from '../dice.ts';
 import { permille } from '../process-usage.ts';
 import type { AttackCounts, AttackResult } from './attack.ts';
 import type { AttackMessage, AttackWorkerData } from './attack-worker.ts';
+import { Canary } from './canary.ts';
 import { compareReceived, findLeaks, findMissed, untilAlone, untilQuiet } from './findings.ts';
 import { allBadPeerIds, canaryIds, heldBytesBound, host, limits } from './plan.ts';
 import { type HandshakeTimes, overflowHandshakes, timeHandshakes } from './slow-handshakes.ts';
 import { startVictim, type Victim, type VictimSample } from './victim.ts';
 import { type VictimWatch, watchVictim } from './watch-victim.ts';
-import { Canary } from './witness.ts';
 
 /** A run of the transport's fuzzer. */
 export interface TransportFuzzOptions {

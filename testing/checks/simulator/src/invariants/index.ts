@@ -6,6 +6,7 @@ import { boundedQueues } from './bounded-queues.ts';
 import { commitsOwnTerm } from './commits-own-term.ts';
 import { committedEntriesStay } from './committed-entries-stay.ts';
 import { committedOffsets } from './committed-offsets.ts';
+import { correctResults } from './correct-results.ts';
 import { delayedRecords } from './delayed-records.ts';
 import { electionSafety } from './election-safety.ts';
 import { fencedProducers } from './fenced-producers.ts';
@@ -34,7 +35,6 @@ import { replicasAgree } from './replicas-agree.ts';
 import { singleVote } from './single-vote.ts';
 import { stableOffsetAdvances } from './stable-offset-advances.ts';
 import { stateMachineSafety } from './state-machine-safety.ts';
-import { correctResults } from './true-answers.ts';
 import { wholeTransactions } from './whole-transactions.ts';
 import { workQueue } from './work-queue.ts';
 

@@ -3,7 +3,7 @@ import { delay } from '@streambus/runtime';
 import { endOffsetOf, hiddenOffsets, recordsIn, type SeenRecord } from '../records/seen-records.ts';
 import { errorName, type KafkaClient, type KnownPartition } from './kafka-client.ts';
 import type { Isolation, KafkaObserver, Sight } from './kafka-observer.ts';
-import { OffsetCommitter } from './offset-keeper.ts';
+import { OffsetCommitter } from './offset-committer.ts';
 
 /** What a reader is made with. */
 export interface ReaderParts {

@@ -9,7 +9,7 @@ import type { Configuration } from '../setup/configuration.ts';
 import type { Trace } from '../setup/trace.ts';
 import type { KafkaWorkload } from '../workload/kafka-workload.ts';
 import type { World } from '../world/world.ts';
-import type { Checker } from './judge.ts';
+import type { Checker } from './checker.ts';
 import type { Operator } from './operator.ts';
 
 /** What is to converge. */

@@ -1,7 +1,7 @@
 import { StreamBusError } from '@streambus/runtime';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { World } from '../world/world.ts';
-import type { Checker } from './judge.ts';
+import type { Checker } from './checker.ts';
 
 const everyUs = 250_000;
 

@@ -5,7 +5,7 @@ import { Violation } from '../invariants/invariant.ts';
 import type { Configuration } from '../setup/configuration.ts';
 import type { Trace } from '../setup/trace.ts';
 import type { World } from '../world/world.ts';
-import type { Checker } from './judge.ts';
+import type { Checker } from './checker.ts';
 import { waitsForARemovedVoter } from './removed-voter.ts';
 
 /** What is to converge. */

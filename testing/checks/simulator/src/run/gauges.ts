@@ -1,7 +1,7 @@
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Configuration } from '../setup/configuration.ts';
 import type { World } from '../world/world.ts';
-import type { Checker } from './judge.ts';
+import type { Checker } from './checker.ts';
 
 /** What is looked at. */
 export interface GaugesParts {

@@ -8,9 +8,9 @@ import { KafkaWorkload } from '../workload/kafka-workload.ts';
 import type { World } from '../world/world.ts';
 import { awaitBrokerConvergence } from './broker-convergence.ts';
 import { lookAtBrokers } from './broker-gauges.ts';
+import type { Checker } from './checker.ts';
 import { awaitConvergence, membersOf } from './convergence.ts';
 import { lookAtGauges } from './gauges.ts';
-import type { Checker } from './judge.ts';
 import { Operator } from './operator.ts';
 
 /** What a load is made with. */

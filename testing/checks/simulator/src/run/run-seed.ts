@@ -10,7 +10,7 @@ import type { Figures } from '../setup/figures.ts';
 import { createTrace, noTrace } from '../setup/trace.ts';
 import { World } from '../world/world.ts';
 import type { BrokerFigures } from './broker-figures.ts';
-import { Checker } from './judge.ts';
+import { Checker } from './checker.ts';
 import { createLoad } from './load.ts';
 
 /** What became of a run. */

@@ -1,6 +1,6 @@
 import type { KafkaClient, KnownPartition } from '../kafka/kafka-client.ts';
 import type { KafkaObserver } from '../kafka/kafka-observer.ts';
-import { OffsetCommitter } from '../kafka/offset-keeper.ts';
+import { OffsetCommitter } from '../kafka/offset-committer.ts';
 import { Reader } from '../kafka/reader.ts';
 
 /** What an auditor is made with. */

@@ -1,6 +1,6 @@
 import { delay } from '@streambus/runtime';
 import type { KnownPartition } from '../kafka/kafka-client.ts';
-import { OffsetCommitter } from '../kafka/offset-keeper.ts';
+import { OffsetCommitter } from '../kafka/offset-committer.ts';
 import { Reader } from '../kafka/reader.ts';
 import { isCompacted } from '../records/keyed-records.ts';
 import type { SeenRecord } from '../records/seen-records.ts';

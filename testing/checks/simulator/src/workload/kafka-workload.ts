@@ -7,7 +7,7 @@ import type { KafkaClient, KnownPartition } from '../kafka/kafka-client.ts';
 import type { KafkaObserver } from '../kafka/kafka-observer.ts';
 import { Producer, type ProducerParts } from '../kafka/producer.ts';
 import { Reader, type ReaderParts } from '../kafka/reader.ts';
-import { TopicAdmin } from '../kafka/topic-keeper.ts';
+import { TopicAdmin } from '../kafka/topic-admin.ts';
 import { vacateBroker } from '../kafka/vacate-broker.ts';
 import type { Machine } from '../network/socket.ts';
 import { Application } from '../programs/application.ts';

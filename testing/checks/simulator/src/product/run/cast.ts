@@ -1,5 +1,5 @@
 import type { FaultClients } from '../../faults/fault-context.ts';
-import { TopicAdmin } from '../../kafka/topic-keeper.ts';
+import { TopicAdmin } from '../../kafka/topic-admin.ts';
 import { readAndCheck, workInGroup } from '../clients/consumers.ts';
 import { addJobs, auditJobs, workOnJobs } from '../clients/jobs.ts';
 import { produce, produceImitations, produceInTransactions } from '../clients/producers.ts';

@@ -30,7 +30,7 @@ import { connectClient, createTopic, given, type ProtocolClient, produceValues }
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Broker } from '../../src/broker/broker.ts';
 import { listServices } from '../../src/broker/services.ts';
-import { waitOptions } from '../patience.ts';
+import { waitOptions } from '../wait-options.ts';
 
 type Body = Readonly<Record<string, unknown>>;
 

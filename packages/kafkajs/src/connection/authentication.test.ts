@@ -3,7 +3,7 @@ import { nodeClock } from '@streambus/runtime/node';
 import { expect, it } from 'vitest';
 import { createLogger } from '../logging/create-logger.ts';
 import type { KafkaConfig, Mechanism } from '../types/connection.ts';
-import { loginOf } from './login.ts';
+import { loginOf } from './authentication.ts';
 
 const refusal = new ClientError('CLIENT_LOGIN', 'the broker refused authentication');
 

@@ -1,5 +1,5 @@
 import { createInterface } from 'node:readline';
-import { partitions, topic } from './answer-commands.ts';
+import { partitions, topic } from './serve-commands.ts';
 
 /** Where `move` writes to. */
 export const output = `${topic}-output`;

@@ -15,7 +15,7 @@ import type { AppliedCommand } from '../machines/machine.ts';
 import { emptyFigures, type Figures } from '../setup/figures.ts';
 import type { Trace } from '../setup/trace.ts';
 import type { World } from '../world/world.ts';
-import { BrokerChecker } from './broker-judge.ts';
+import { BrokerChecker } from './broker-checker.ts';
 
 /** Hears everything that happens, and holds it against all that must be. */
 export class Checker implements ClusterObserver, ClientObserver {

@@ -11,7 +11,7 @@ import { type Contents, readContents } from './contents.ts';
 import { fill, fillMore } from './fill.ts';
 import { type Ports, untilSettled } from './settled.ts';
 
-const samplesDirectory = fileURLToPath(new URL('../../data-folders', import.meta.url));
+const samplesDirectory = fileURLToPath(new URL('../../data-directories', import.meta.url));
 
 /** Data folders that an earlier version has written, and what is in them. */
 export interface Sample {

@@ -4,7 +4,7 @@ import { makeTemporaryDirectory } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
 import { formatLine, type HistoryLine } from '../kafka/history-lines.ts';
 import { formatChange, formatEntry, formatOrder } from './bank-records.ts';
-import { checkBank } from './judge-bank.ts';
+import { checkBank } from './check-bank.ts';
 
 const transfer = { from: 0, to: 4, amount: 10 };
 const order = { teller: 0, offset: 0 };

@@ -1,6 +1,6 @@
 import { createMemoryDisk, createSeededRandom } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
-import { openDataDirectory } from './data-folder.ts';
+import { openDataDirectory } from './data-directory.ts';
 
 it('syncs the names of directories that a killed process had just created', async () => {
   const disk = createMemoryDisk({ directories: ['/data'] });

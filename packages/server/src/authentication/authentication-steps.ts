@@ -1,8 +1,8 @@
 import { apiByKey, apis, decodeRequest, errorCode, isServed, type RequestHeader } from '@streambus/kafka';
 import type { Clock } from '@streambus/runtime';
 import type { Principal, SaslExchange, SaslStep } from '@streambus/security';
+import { type AuthenticationResponse, respondWith, silence } from './authentication-response.ts';
 import { errorResponse } from './error-response.ts';
-import { type AuthenticationResponse, respondWith, silence } from './login-response.ts';
 import type { LoginClient, LoginService } from './login-service.ts';
 
 /** An authenticated client. */

@@ -1,5 +1,5 @@
 import { assert, it } from 'vitest';
-import { listSamples } from '../src/data-folders/samples.ts';
+import { listSamples } from '../src/data-directories/samples.ts';
 import { expectToOpenWhole, quickSamples } from './support/plain-samples.ts';
 
 it.each(quickSamples)('%s opens whole, and again after its upgrade', async (name) => {

@@ -1,6 +1,6 @@
 import { createCa } from '@streambus/certificates';
 import { expect, it } from 'vitest';
-import { describeMissingPermission, userOf } from './missing-right.ts';
+import { describeMissingPermission, userOf } from './missing-permission.ts';
 
 it('names user, right and resource, and the command that grants it', () => {
   const permission = { operation: 'write', type: 'topic', name: 'orders' } as const;

@@ -1,14 +1,14 @@
 import { apis, decodeRequestHeader, type RequestHeader } from '@streambus/kafka';
 import { type Clock, delay, reportIfProgrammingError } from '@streambus/runtime';
-import type { AuthenticationResponse } from './login-response.ts';
-import type { LoginClient, LoginService } from './login-service.ts';
+import type { AuthenticationResponse } from './authentication-response.ts';
 import {
   type AuthenticationRefusal,
   type AuthenticationStep,
   AuthenticationSteps,
   reasonToRefuse,
   type Session,
-} from './login-steps.ts';
+} from './authentication-steps.ts';
+import type { LoginClient, LoginService } from './login-service.ts';
 import { ReceivedBytes } from './received-bytes.ts';
 
 /** A request that a client sent before it authenticated, for the metrics. */

@@ -1,5 +1,5 @@
 import { it } from 'vitest';
-import { listSamples } from '../src/data-folders/samples.ts';
+import { listSamples } from '../src/data-directories/samples.ts';
 import { expectToOpenWhole, quickSamples } from './support/plain-samples.ts';
 
 const others = listSamples().filter(({ name }) => !quickSamples.includes(name));

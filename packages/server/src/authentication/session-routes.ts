@@ -1,13 +1,13 @@
 import { apis, type RequestHeader } from '@streambus/kafka';
 import { type Clock, delay } from '@streambus/runtime';
-import { type AuthenticationResponse, silence } from './login-response.ts';
-import type { LoginClient, LoginService } from './login-service.ts';
+import { type AuthenticationResponse, silence } from './authentication-response.ts';
 import {
   type AuthenticationRefusal,
   type AuthenticationStep,
   AuthenticationSteps,
   type Session,
-} from './login-steps.ts';
+} from './authentication-steps.ts';
+import type { LoginClient, LoginService } from './login-service.ts';
 
 /** Routes the requests of a connection to their handlers. */
 export interface Routes<Context, Route, Usage> {

@@ -1,6 +1,6 @@
 import { apis } from '@streambus/kafka';
 import { expect, it } from 'vitest';
-import { noteOnNewUser, noteOnRules } from './logins.ts';
+import { noteOnNewUser, noteOnRules } from './authentication-methods.ts';
 import type { CommandTransport } from './transport.ts';
 
 const certificates = {

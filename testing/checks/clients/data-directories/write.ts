@@ -1,11 +1,11 @@
 /**
  * Writes the data folders of a version, and what users have stored in them:
  *
- *     pnpm --filter @streambus-testing/clients data-folders version-3
+ *     pnpm --filter @streambus-testing/clients data-directories version-3
  *
  * A path after the name is the `bin/streambus.js` of another version than this one.
  */
-import { writeSamples } from '../src/data-folders/samples.ts';
+import { writeSamples } from '../src/data-directories/samples.ts';
 
 const [name, binary] = process.argv.slice(2);
 if (name === undefined) throw new Error('the name of a folder is missing, such as version-2');
