@@ -20,7 +20,7 @@ async function prepare() {
 
 /**
  * For `npm install --global URL` npm first installs its temporary clone, as a link to it, and then unpacks the package through that link into the
- * clone, which it deletes. A folder in place of the link gets the package.
+ * clone, which it deletes. A directory in place of the link gets the package.
  */
 function makePlace() {
   const { npm_config_global: isGlobal, npm_config_global_prefix: prefix = '' } = process.env;

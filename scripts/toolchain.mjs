@@ -93,9 +93,9 @@ async function bundle(node = pinnedNode) {
 }
 
 /**
- * Its files without tests, and its folders, which change when a file is removed.
+ * Its files without tests, and its directories, which change when a file is removed.
  *
- * @param {string} folder
+ * @param {string} directory
  * @returns {readonly string[]}
  */
 function sourcesIn(directory) {
@@ -133,7 +133,7 @@ export async function install(...filter) {
   const args = ['--yes', packageManager, 'install', '--frozen-lockfile', '--loglevel=error', ...filter];
   // On Windows npx is a batch file, which only a shell runs.
   return step(windows ? `npx ${args.join(' ')}` : 'npx', windows ? [] : args, {
-    // pnpm asks before it removes a folder that another installer made; nobody is there to answer.
+    // pnpm asks before it removes a directory that another installer made; nobody is there to answer.
     env: { ...withoutInstallFlags(process.env), CI: 'true' },
     shell: windows,
   });

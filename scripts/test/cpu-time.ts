@@ -1,4 +1,4 @@
-// Where TEST_PROCESSOR_TIME names a file, every test file adds a line to it: the seconds of processor time that it took.
+// Where TEST_PROCESSOR_TIME names a file, every test file adds a line to it: the seconds of CPU time that it took.
 import { appendFileSync, readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { afterAll, expect } from 'vitest';

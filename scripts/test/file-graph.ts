@@ -5,12 +5,12 @@ import { join, posix } from 'node:path';
 export interface SourceTree {
   /** Every file, from the root. */
   readonly files: readonly string[];
-  /** The folders of the workspace's packages. */
+  /** The directories of the workspace's packages. */
   readonly packageDirectories: readonly string[];
   read(file: string): string;
 }
 
-/** The files that each file refers to; a folder is named with a slash at its end. */
+/** The files that each file refers to; a directory is named with a slash at its end. */
 export type FileGraph = ReadonlyMap<string, ReadonlySet<string>>;
 
 /** A string that may be a path or the name of a package. A name counts only after a keyword, because `streambus` has many meanings. */
@@ -60,7 +60,7 @@ function packageEntries(tree: SourceTree): ReadonlyMap<string, string> {
 }
 
 /**
- * The files that depend on one of `changed`, directly or not, and these themselves. A folder that a file refers to stands for its
+ * The files that depend on one of `changed`, directly or not, and these themselves. A directory that a file refers to stands for its
  * files, except for tests. The root does not count: who reads the whole repository depends on everything.
  */
 export function dependents(graph: FileGraph, changed: readonly string[]): ReadonlySet<string> {

@@ -6,7 +6,7 @@ interface CallFrame {
   readonly location: { readonly scriptId: string; readonly lineNumber: number };
 }
 
-/** What the inspector's protocol sends: answers have an id, events a method. */
+/** What the inspector's protocol sends: responses have an id, events a method. */
 interface Message {
   readonly id?: number;
   readonly method?: string;

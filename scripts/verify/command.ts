@@ -56,7 +56,7 @@ export function manifestOf(directory: string): Manifest {
   return JSON.parse(readFileSync(join(directory, 'package.json'), 'utf8')) as Manifest;
 }
 
-/** The folders of every workspace package. */
+/** The directories of every workspace package. */
 export function packageDirectories(): string[] {
   return workspaceDirectories(root).map((directory) => join(root, directory));
 }

@@ -22,7 +22,7 @@ export async function runExamples(project: string, node: string, examples: reado
   return [...problems, ...(await runClients(project, node, examples.filter(isClient)))];
 }
 
-/** Runs examples for a broker beside one that the same Node runs. They read for ever, and are done when they print a line. */
+/** Runs examples for a broker beside one that the same Node runs. They read forever, and are done when they print a line. */
 async function runClients(project: string, node: string, clients: readonly Example[]): Promise<string[]> {
   if (clients.length === 0) return [];
   const command = ['node_modules/streambus/bin/streambus.js', 'dev', '--kafka-listen', '127.0.0.1:0'];

@@ -86,7 +86,7 @@ describe('an admin listener with TLS', () => {
     expect(stderr).not.toContain('wrong"');
   });
 
-  it('of a machine with several processes lets one of them check the login, while they connect to each other with the certificate of the first', async () => {
+  it('of a machine with several processes lets one of them check the credentials, while they connect to each other with the certificate of the first', async () => {
     using directory = makeDirectory();
     const { cli, port } = await start(
       directory.path,

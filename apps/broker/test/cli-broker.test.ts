@@ -46,7 +46,7 @@ describe('start', () => {
     expect(await runCli(['topics', 'create', 'unharmed', '--bootstrap', bootstrap])).toMatchObject({ code: 0 });
   });
 
-  it('starts again on its folder after kill -9, with what was acknowledged and without topics on first use', async () => {
+  it('starts again on its directory after kill -9, with what was acknowledged and without topics on first use', async () => {
     using directory = makeDirectory();
     const first = await startBroker('start', '--data-dir', directory.path, '--auto-create-topics-enable');
     await runCli(['produce', 'orders', '--bootstrap', first.bootstrap], { input: 'one\ntwo\n' });

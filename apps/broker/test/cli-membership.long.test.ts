@@ -75,7 +75,7 @@ describe('cluster', () => {
     expect((await status()).controller).toBe(fifth);
   });
 
-  it('remove takes a broker out, also the controller, whose process ends and does not come back by itself', async () => {
+  it('remove takes a broker out, also the controller, whose process ends and does not rejoin automatically', async () => {
     const { controller: id } = await status();
     await using client = await connectClient(cluster.bootstrapOf(1));
     await createTopic(client, fresh('moved'), 5, {}, 3);
@@ -87,7 +87,7 @@ describe('cluster', () => {
     await expect(run('remove', String(id))).rejects.toThrow('there is no such broker');
   });
 
-  it('add has a new data folder take the place of one that is lost, and nothing else does', async () => {
+  it('add has a new data directory take the place of one that is lost, and nothing else does', async () => {
     await expect(run('add', '4')).rejects.toThrow('it is running, so its data directory is not lost');
     await expect(cluster.restart(4, { onNewDisk: true })).rejects.toThrow('node.id 4 is used by the broker at');
     await vi.waitFor(() => run('add', '4'), waitOptions);
@@ -97,7 +97,7 @@ describe('cluster', () => {
     await vi.waitFor(async () => expect((await status()).underReplicated).toBe(0), waitOptions);
   });
 
-  it('a data folder of another cluster does not join', async () => {
+  it('a data directory of another cluster does not join', async () => {
     using directory = makeDirectory();
     const other = ['start', '--node-id', '7', '--data-dir', directory.path, '--kafka-listen', '127.0.0.1:0'];
     await using alone = startCli([...other, '--admin-listen', 'none']);

@@ -341,7 +341,7 @@ describe('streambus schemas import', () => {
     expect(await run('--subject', ':.plain:', '--from', from, '--to', to)).toMatchObject({ code: 0 });
   });
 
-  it('explains addresses that are no registry', async () => {
+  it('explains addresses that are not a registry', async () => {
     expect(await run('--from', 'old-registry:8081')).toMatchObject({
       code: 2,
       stderr: expect.stringContaining('http://HOST:PORT'),

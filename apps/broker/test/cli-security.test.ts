@@ -44,7 +44,7 @@ async function as(user: string, password: string, args: string, options: CliOpti
 
 const asAdmin = (args: string, options?: CliOptions): Promise<string> => as('admin', 'admin-secret', args, options);
 
-it('adds a user, who can do what the access rules allow, until the user is removed', async () => {
+it('adds a user, who can do what the ACLs allow, until the user is removed', async () => {
   expect(await asAdmin('users add bob,1,2', { input: 'first\n' })).toBe('added user bob,1,2\n');
   expect(await asAdmin('users add bob,1,2', { input: 'pass "word"' })).toBe('changed the password of bob,1,2\n');
   const asBob = (args: string, options?: CliOptions): Promise<string> => as('bob,1,2', 'pass "word"', args, options);
@@ -112,7 +112,7 @@ it('refuses what would have no effect', async () => {
   ]);
 });
 
-it('says what is missing where a login or TLS is', async () => {
+it('says what is missing where authentication or TLS is', async () => {
   const run = async (args: string, environment: Readonly<Record<string, string>> = {}): Promise<string> =>
     (await runCli(`${args} --bootstrap ${bootstrap}`.split(' '), { environment })).stderr;
   const prefix = 'streambus: cannot list topics: ';

@@ -12,7 +12,7 @@ async function start(dataDir: string, logger = createRecordingLogger()): Promise
   return runBroker(makeBrokerConfig({ dataDir, kafkaListen, adminListen: undefined }), { logger });
 }
 
-it('starts whatever else lies in its data folder, and serves every partition but those that it is in the way of', async () => {
+it('starts whatever else lies in its data directory, and serves every partition but those that it is in the way of', async () => {
   const directory = await mkdtemp(join(tmpdir(), 'streambus-foreign-'));
   try {
     const ids = new Map<string, string>();

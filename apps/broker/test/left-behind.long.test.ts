@@ -23,7 +23,7 @@ it.each<[string, (pid: number) => unknown]>([
   ['SIGKILL', (pid) => process.kill(pid, 'SIGKILL')],
   ['Ctrl-C', (pid) => process.kill(-pid, 'SIGINT')],
   ['its own exit', () => undefined],
-])('no broker and no folder outlives a test process that is ended by %s', async (name, end) => {
+])('no broker and no directory outlives a test process that is ended by %s', async (name, end) => {
   using temporary = makeDirectory();
   const args = ['--conditions=@streambus/source', program, ...(name === 'its own exit' ? ['--exit'] : [])];
   const child = spawn(process.execPath, args, {

@@ -12,7 +12,7 @@ function resources(): string[] {
   return process.getActiveResourcesInfo().filter((name) => name !== 'PipeWrap' && name !== 'TTYWrap');
 }
 
-/** Open files below a folder, where the system tells. */
+/** Open files below a directory, where the system tells. */
 function openFiles(directory: string): string[] {
   if (process.platform !== 'linux') return [];
   return readdirSync('/proc/self/fd').flatMap((fd) => {

@@ -2,7 +2,7 @@ import { type Disk, readWholeFile, replaceFile } from '@streambus/runtime';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { Machines } from './machines.ts';
 
-/** The files under a folder, by path. */
+/** The files under a directory, by path. */
 async function filesIn(disk: Disk, directory: string): Promise<ReadonlyMap<string, Uint8Array>> {
   const files = new Map<string, Uint8Array>();
   for (const { name, kind } of await disk.list(directory)) {
@@ -49,7 +49,7 @@ it.each([
     },
     'an older copy',
   ],
-])('a broker whose raft folder %s does not vote, and names the way out', async (_, damage, why) => {
+])('a broker whose raft directory %s does not vote, and names the way out', async (_, damage, why) => {
   const disk = machines.diskOf(3);
   await damage(disk);
   const refusal = await machines.start(3).then(

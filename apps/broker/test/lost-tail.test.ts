@@ -59,7 +59,7 @@ describe('a copy that was in sync and comes back alone', () => {
     await expectBothInSync(machines, back, otherBroker);
   });
 
-  it('does not after a loss of power under flush.policy=os: whoever has more leads when it is back (KIP-966)', async () => {
+  it('does not after a loss of power under flush.policy=os: the replica with more records leads when it is back (KIP-966)', async () => {
     await using machines = new Machines({ flushPolicy: 'os' });
     const { first, otherBroker } = await comeBackAlone(machines, 'unsynced');
     const nobody = { leader: -1, isr: [] };

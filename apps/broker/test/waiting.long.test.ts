@@ -65,7 +65,7 @@ describe('a broker that waits for others says for whom and why, and stops at onc
   });
 });
 
-it('a broker that has lost its majority asks nobody to take over when it stops', async () => {
+it('a broker that has lost its majority does not transfer leadership when it stops', async () => {
   const logger = createRecordingLogger();
   const peers = [1, 2].map((id) => ({ id, address: { host: `${network}.2${id}`, port: 9093 } }));
   const kafkaListen = { host: '127.0.0.1', port: 0 };

@@ -59,7 +59,7 @@ it('returns to an earlier id that the brokers agree on', async () => {
   for (const id of [oldId, newId, oldId]) expect(await refresh(id, [id, id, undefined])).toBe(id);
 });
 
-it.each(['is opening', 'waits for metadata'])('closes a lane whose connection %s', async (stage) => {
+it.each(['is opening', 'waits for metadata'])('releases a reserved connection that %s', async (stage) => {
   const { clock, link, refresh } = await start();
   if (stage === 'is opening') await refresh(oldId, [oldId, oldId, oldId]);
   const connectionId = link.reserveConnection('fetch');

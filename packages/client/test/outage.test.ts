@@ -84,7 +84,7 @@ it('sends more records than fit into its memory, and takes none after one that i
   expect(taken).toBeLessThan(2000);
 });
 
-it('stays patient with what has begun before the first answer of a broker', async () => {
+it('keeps the longer timeout for what has begun before the first response of a broker', async () => {
   const { clock, broker, cluster } = await startFake({ timeoutMs: 60_000 });
   let later: Promise<unknown> | undefined;
   broker.override(apis.metadata, () => {

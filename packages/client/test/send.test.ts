@@ -7,7 +7,7 @@ import { FakeCluster } from './support/fake-cluster.ts';
 import { collectWarnings } from './support/real-cluster.ts';
 import { startFake } from './support/start-fake.ts';
 
-it('writes each record once and in order when answers are lost', async () => {
+it('writes each record once and in order when responses are lost', async () => {
   const { clock, broker, send, values } = await startFake();
   let left = 5;
   broker.override(apis.produce, () => (left-- > 0 && left % 2 === 0 ? 'drop' : undefined));
@@ -43,7 +43,7 @@ it('divides a batch that is too large for the broker, and fails only the record 
   expect(broker.partitions[0]?.map((value) => value[0])).toEqual(['a', 'b', 'd']);
 });
 
-it('says of a record without an answer that it may be written, and continues afterwards', async () => {
+it('says of a record without a response that it may be written, and continues afterwards', async () => {
   const { clock, broker, send } = await startFake({ timeoutMs: 2000 });
   await clock.until(send(0, 1));
   let isAway = true;

@@ -1,7 +1,7 @@
 import { decodeMessage, encodeMessage } from '@streambus/codec';
 import { createMessage, EntryType, logIndex, MessageType, nodeId, term } from '@streambus/raft';
 
-/** Nanoseconds of processor time per operation, the least of eleven rounds: what else runs on the machine hardly counts. */
+/** Nanoseconds of CPU time per operation, the least of eleven rounds: what else runs on the machine hardly counts. */
 function measure(name: string, work: () => unknown): void {
   const repetitions = 100_000;
   const rounds = Array.from({ length: 11 }, () => {

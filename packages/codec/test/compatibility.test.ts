@@ -44,7 +44,7 @@ describe('what the first version wrote', () => {
     }
   });
 
-  it('is read as the same answers, which are still written so', () => {
+  it('is read as the same responses, which are still written so', () => {
     for (const { hex, value } of written.answers) {
       const result = decodeMetadataAnswer(bytesOf(hex));
       expect(result).toEqual(value as unknown as CommandAnswer);

@@ -32,7 +32,7 @@ interface TestLog extends ReplicatedLog {
   abandoned: number;
   /** What the next preparations do, from the front. Then they succeed. */
   readonly preparations: 'fail'[];
-  /** What the next submissions do. `lose`: apply, and lose the answer. */
+  /** What the next submissions do. `lose`: apply, and lose the response. */
   readonly submissions: ('notLeader' | 'lose' | 'garbage')[];
   expireSessions(): void;
   setLeader(leader: number, term: number): void;
@@ -122,7 +122,7 @@ const command: MetadataCommand = {
 const { signal } = new AbortController();
 
 describe('proposing metadata to a replicated log', () => {
-  it('gives the answer of the state machine', async () => {
+  it('gives the response of the state machine', async () => {
     const proposer = createMetadataProposer(createTestLog());
     const proposals = await Promise.all([1, 2, 3].map(() => proposer.prepare(command, { signal })));
     const results = await Promise.all(proposals.map((proposal) => proposal.submit({ signal })));
@@ -142,7 +142,7 @@ describe('proposing metadata to a replicated log', () => {
     expect(log.opened.count).toBe(2);
   });
 
-  it('applies once what is submitted again after its answer was lost', async () => {
+  it('applies once what is submitted again after its response was lost', async () => {
     const log = createTestLog();
     log.submissions.push('lose');
     const proposal = await createMetadataProposer(log).prepare(command, { signal });
@@ -151,14 +151,14 @@ describe('proposing metadata to a replicated log', () => {
     expect(log.machine.state.version).toBe(1);
   });
 
-  it('counts an answer that cannot be read as one', async () => {
+  it('counts a response that cannot be read as one', async () => {
     const log = createTestLog();
     log.submissions.push('garbage');
     const proposal = await createMetadataProposer(log).prepare(command, { signal });
     await expect(proposal.submit({ signal })).rejects.toMatchObject({ code: 'CODEC_MALFORMED', outcome: 'unknown' });
   });
 
-  it('refuses at once what cannot be written, and abandons what is given up', async () => {
+  it('refuses at once what cannot be written, and abandons what is aborted', async () => {
     const log = createTestLog();
     const proposer = createMetadataProposer(log);
     const half: MetadataCommand = { kind: 'unregisterBroker', brokerId: 0.5 };

@@ -130,7 +130,7 @@ describe('a metadata state that is restored piece by piece', () => {
   });
 });
 
-describe('pieces that are no metadata state', () => {
+describe('pieces that are not a metadata state', () => {
   it('cut off at any byte are refused, or are a state of fewer topics where a piece ends; a refused one changes nothing', () => {
     const state = randomState(5, 100);
     const bytes = encodeMetadataState(state);

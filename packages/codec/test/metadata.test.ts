@@ -51,7 +51,7 @@ function randomSteps(seed: number, count: number): Step[] {
 
 const seeds = fc.integer({ min: 0, max: 2 ** 32 });
 
-describe('metadata commands and answers', () => {
+describe('metadata commands and results', () => {
   it('of every kind are read as they were written', () => {
     const kinds = new Set<string>();
     fc.assert(

@@ -295,7 +295,7 @@ describe('what cannot be', () => {
     expect(codeOf(() => decodeConfChangeV2(unhex('0803')))).toBe('CODEC_VALUE_INVALID');
   });
 
-  it('bytes that end early, nest too deep or are no message are refused', () => {
+  it('bytes that end early, nest too deep or are not a message are refused', () => {
     expect(codeOf(() => decodeEntry(unhex('2203 6162')))).toBe('CODEC_MALFORMED');
     expect(codeOf(() => decodeEntry(unhex('10')))).toBe('CODEC_MALFORMED');
     expect(codeOf(() => decodeEntry(unhex('0f')))).toBe('CODEC_MALFORMED');

@@ -171,12 +171,12 @@ export function joinRequest(request: Partial<JoinGroupRequest> = {}): JoinGroupR
   };
 }
 
-/** The answers to JoinGroup among the effects. */
+/** The responses to JoinGroup among the effects. */
 export function joinResponses(effects: readonly Effect[]): JoinGroupResponse[] {
   return effects.flatMap((effect) => (effect.type === 'answer' && effect.api === 'JoinGroup' ? [effect.response] : []));
 }
 
-/** What the effects are, in short: the api and error of answers, the keys' kinds of appends, the events of notices. */
+/** What the effects are, in short: the api and error of responses, the keys' kinds of appends, the events of notices. */
 export function summary(effects: readonly Effect[]): string[] {
   return effects.map((effect) => {
     if (effect.type === 'append') return effect.marker === undefined ? `append ${effect.records.length}` : 'marker';

@@ -93,7 +93,7 @@ it('offsets without a topic id, as earlier versions wrote them, end with the top
   expect((await successor(log, topics)).found).toBe(-1);
 });
 
-it('offsets of an open transaction for a deleted topic keep nobody waiting', async () => {
+it('offsets of an open transaction for a deleted topic block no request', async () => {
   const { coordinator, topics, until } = await readTopic();
   const partitions = [{ partitionIndex: 0, offset: 9, leaderEpoch: -1, metadata: null }];
   const request = commitRequest(9, {

@@ -71,7 +71,7 @@ export function committedOffset(coordinator: GroupCoordinator, groupId = 'group'
   return coordinator.fetchOffsets({ groupId, topics }).topics[0]?.partitions[0]?.offset;
 }
 
-/** The one error of a commit's answer. */
+/** The one error of a commit's response. */
 export function commitErrorOf(response: Awaited<ReturnType<GroupCoordinator['commitOffsets']>>): string | undefined {
   return response.topics[0]?.partitions[0]?.error;
 }

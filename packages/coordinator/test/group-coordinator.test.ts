@@ -191,7 +191,7 @@ describe('partitions', () => {
     await until(coordinator.close());
   });
 
-  it('that are given up answer who waits, and a load waits for what is still being appended', async () => {
+  it('that are unloaded respond to waiting calls, and a load waits for what is still being appended', async () => {
     const gate = defer<void>();
     const log = createMemoryOffsetsLog({ beforeAppend: () => gate.promise });
     const { coordinator, until, clock } = createDriverFixture({}, { log });

@@ -225,7 +225,7 @@ describe('bytes of requests', () => {
 });
 
 describe('bytes of whole response frames', () => {
-  it('ApiVersions of a version that nobody knows: version 0, UNSUPPORTED_VERSION, the row of ApiVersions', () => {
+  it('ApiVersions of an unknown version: version 0, UNSUPPORTED_VERSION, the row of ApiVersions', () => {
     const frame = Buffer.concat(encodeUnsupportedApiVersions(7, { apiKey: 18, minVersion: 0, maxVersion: 4 }));
     expect(frame.toString('hex')).toBe('00000010' + '00000007' + '0023' + '00000001' + '001200000004');
   });

@@ -74,7 +74,7 @@ describe('headers', () => {
     });
   });
 
-  it('are refused where they are cut off, or of an API that nobody knows', () => {
+  it('are refused where they are cut off, or of an unknown API', () => {
     const frame = Buffer.from('000c0004' + '00000005' + '00026d65' + '01' + '07' + '02' + 'abcd', 'hex');
     for (let length = 0; length < frame.length; length++) {
       expect(codeOf(() => decodeRequestHeader(frame.subarray(0, length)))).toBe('KAFKA_TRUNCATED');

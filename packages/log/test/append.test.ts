@@ -236,7 +236,7 @@ describe('append: a change of the policy while frames are on their way', () => {
   });
 
   it.each(['os', 'interval'] as const)(
-    'to %s: what was taken under acked still gets durable by itself',
+    'to %s: what was taken under acked still becomes durable automatically',
     async (kind) => {
       let release = (): void => {};
       const held = new Promise<void>((resolve) => {

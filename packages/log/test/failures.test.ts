@@ -110,7 +110,7 @@ describe('a full disk', () => {
 });
 
 describe('a disk that fails', () => {
-  it('at a sync: nobody knows what is durable, and nothing more is taken', async () => {
+  it('at a sync: durability is unknown, and further writes are refused', async () => {
     const { open, disk, clock } = createBench();
     const { log } = await open();
     appendFrames(log, 5);

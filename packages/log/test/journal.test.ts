@@ -42,7 +42,7 @@ it('has no files before the first write and after an orderly end, and is not use
   expect(await bench.journalFiles()).toEqual([]);
 });
 
-it('large writes are synced by themselves, between small ones', async () => {
+it('large writes are synced separately, between small ones', async () => {
   const bench = await new Bench().start();
   const log = await bench.open('a');
   for (let round = 0; round < 5; round++) {
@@ -152,7 +152,7 @@ it('keeps the entries of a log that could not sync its segment, and writes them 
   expect(await bench.offsets(await bench.open('other'))).toHaveLength(60);
 });
 
-it('frames that were removed do not return: after a truncation, a reset, a removal and a new log in the same folder', async () => {
+it('frames that were removed do not return: after a truncation, a reset, a removal and a new log in the same directory', async () => {
   const bench = await new Bench().start();
   const [cut, reset, removed, replaced] = [
     await bench.open('cut'),

@@ -212,7 +212,7 @@ describe('read: ahead', () => {
     expect(offsetsIn(await read(20, { endOffset: 23 }))).toEqual([20, 21, 22]);
   });
 
-  it('forgets frames that were cut off, that nobody asks for, and all when the log is closed', async () => {
+  it('forgets frames that were cut off, that are not requested, and all when the log is closed', async () => {
     const { log, clock, resources, read } = await openLong();
     await read(0);
     await read(10);
@@ -330,7 +330,7 @@ describe('read: indexes are never believed', () => {
 
   it('right ones are used as they are', async () => expectToRead(await closedLog(), 0));
 
-  it('missing ones are built anew', async () => {
+  it('missing ones are rebuilt', async () => {
     const bench = await closedLog();
     await bench.disk.remove(indexPath);
     await expectToRead(bench, 1);
@@ -339,7 +339,7 @@ describe('read: indexes are never believed', () => {
     await expectToRead(bench, 1);
   });
 
-  it('damaged ones are built anew, at every byte', async () => {
+  it('damaged ones are rebuilt, at every byte', async () => {
     const bench = await closedLog();
     const size = (await bench.disk.stat(indexPath))?.sizeBytes ?? 0;
     for (let position = 0; position < size; position += 3) {

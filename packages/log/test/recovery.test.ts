@@ -316,7 +316,7 @@ describe('recovery: what was durable stays, whatever the settings are now', () =
 
 describe('recovery: indexes, which are never synced, may have lost what came last', () => {
   it.each(['closed', 'killed'] as const)(
-    'their end is made anew, so that reads stay small, in a log that was %s',
+    'their end is rebuilt, so that reads stay small, in a log that was %s',
     async (how) => {
       let largestRead = 0;
       const { open, disk, clock } = createBench(1, {

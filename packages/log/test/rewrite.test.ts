@@ -13,7 +13,7 @@ async function tenFrames() {
   return { ...bench, log };
 }
 
-/** Writes the frames of a range anew, shorter. */
+/** Writes the frames of a range again, shorter. */
 async function shorten(log: Log, fromOffset: number, endOffset: number): Promise<boolean> {
   const rewrite = await log.rewrite({ fromOffset, endOffset });
   if (rewrite === undefined) throw new Error('no such segments');
@@ -24,7 +24,7 @@ async function shorten(log: Log, fromOffset: number, endOffset: number): Promise
 const segmentNames = async (disk: Parameters<typeof namesIn>[0]): Promise<string[]> =>
   (await namesIn(disk)).filter((name) => name.endsWith('.log')).map((name) => name.replace(/^0+(?=\d)/, ''));
 
-describe('writing segments anew', () => {
+describe('rewriting segments', () => {
   it('puts one in the place of several, and removes their files', async () => {
     const { log, clock, disk } = await tenFrames();
     const sizeBytes = log.sizeBytes;

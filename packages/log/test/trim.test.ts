@@ -155,7 +155,7 @@ describe('truncateSuffix', () => {
 });
 
 describe('reset', () => {
-  it('drops everything and begins anew, durably', async () => {
+  it('drops everything and restarts, durably', async () => {
     const { open, clock, disk } = createBench();
     const { log } = await open({ segmentBytes: 300 });
     appendFrames(log, 20);

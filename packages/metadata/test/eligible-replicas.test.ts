@@ -42,7 +42,7 @@ function who({ isr, eligibleReplicas, leader }: Partition): unknown {
 const three = run(liveBrokers(3), createTopic('t', 1, [[1, 2, 3]]), minInsync(2));
 
 describe('an ISR that falls below min.insync.replicas', () => {
-  it('makes eligible who left it then, and nobody who left it before', () => {
+  it('makes eligible the replicas that left it then, and none that left before', () => {
     const two = run(three, ...fence(3));
     expect(who(partitionOf(two, 't'))).toEqual({ isr: [1, 2], eligibleReplicas: [], leader: 1 });
     const one = run(two, ...fence(2));
@@ -72,7 +72,7 @@ describe('an ISR that falls below min.insync.replicas', () => {
     expect(partitionOf(back, 't').leaderEpoch).toBe(partitionOf(none, 't').leaderEpoch + 1);
   });
 
-  it('is whole again, with nobody eligible, when enough have caught up', () => {
+  it('is whole again, with no eligible replicas, when enough have caught up', () => {
     const one = run(three, withIsr(three, 't', [1]));
     const two = run(one, withIsr(one, 't', [1, 3]));
     expect(who(partitionOf(two, 't'))).toEqual({ isr: [1, 3], eligibleReplicas: [], leader: 1 });
@@ -106,14 +106,14 @@ describe('how many must be in sync', () => {
     expect(minInsyncReplicas(done, topicOf(done, 't'), partitionOf(done, 't'))).toBe(2);
   });
 
-  it('when it is lowered to what is in sync leaves nobody eligible: from then on the ISR alone acknowledges', () => {
+  it('when it is lowered to what is in sync leaves no replica eligible: from then on the ISR alone acknowledges', () => {
     const one = run(three, withIsr(three, 't', [1]));
     expect(partitionOf(run(one, minInsync(1)), 't').eligibleReplicas).toEqual([]);
     const dead = run(one, ...fence(1, 2, 3), minInsync(1));
     expect(who(partitionOf(dead, 't'))).toMatchObject({ isr: [], eligibleReplicas: [1, 2, 3] });
   });
 
-  it('when it is raised makes nobody eligible who had left before', () => {
+  it('when it is raised makes no replica eligible that had left before', () => {
     const state = run(liveBrokers(3), createTopic('t', 1, [[1, 2, 3]]));
     const one = run(state, withIsr(state, 't', [1]));
     expect(partitionOf(run(one, minInsync(3)), 't').eligibleReplicas).toEqual([]);
@@ -127,7 +127,7 @@ describe('a broker that comes back', () => {
     lacks: Pick<CommandOf<'registerBroker'>, 'previousIncarnation' | 'mayHaveLostTail'>,
   ): CommandOf<'registerBroker'> => ({ kind: 'registerBroker', ...identity(brokerId, 2), endpoints, ...lacks });
 
-  it('with the folder that it had stays eligible', () => {
+  it('with the directory that it had stays eligible', () => {
     const { incarnation } = identity(2);
     for (const lacks of [{}, { previousIncarnation: incarnation }, { mayHaveLostTail: false }]) {
       const back = run(dead, register(2, lacks), { kind: 'unfenceBroker', ...identity(2, 2) });
@@ -145,26 +145,26 @@ describe('a broker that comes back', () => {
     expect(partitionOf(run(back, ...unfence(1)), 't').leader).toBe(1);
   });
 
-  it('with less than it had is not eligible where somebody is in sync', () => {
+  it('with less than it had is not eligible where another replica is in sync', () => {
     const one = run(three, withIsr(three, 't', [1]), ...fence(2, 3));
     expect(partitionOf(one, 't').eligibleReplicas).toEqual([2, 3]);
     const back = run(one, register(3, { mayHaveLostTail: true }), register(2, { mayHaveLostTail: true }));
     expect(who(partitionOf(back, 't'))).toEqual({ isr: [1], eligibleReplicas: [], leader: 1 });
   });
 
-  it('with a new folder is not eligible, though it is the last one that was: nobody leads until somebody is named', () => {
+  it('with a new directory is not eligible, though it is the last one that was: there is no leader until one is named', () => {
     const gone = run(dead, register(2, { previousIncarnation: null }), register(1, { previousIncarnation: null }));
     const back = run(gone, { kind: 'unfenceBroker', ...identity(1, 2) }, ...unfence(3));
     expect(who(partitionOf(back, 't'))).toEqual({ isr: [], eligibleReplicas: [], leader: undefined });
   });
 
-  it('with less than it had stays eligible where it is the last one: it still has more than whoever fell behind before', () => {
+  it('with less than it had stays eligible where it is the last one: it still has more than the replicas that fell behind before', () => {
     const gone = run(dead, register(2, { mayHaveLostTail: true }), register(1, { mayHaveLostTail: true }));
     const back = run(gone, { kind: 'unfenceBroker', ...identity(1, 2) }, ...unfence(3));
     expect(who(partitionOf(back, 't'))).toEqual({ isr: [1], eligibleReplicas: [], leader: 1 });
   });
 
-  it('before anybody missed it leaves the ISR, and the others lead', () => {
+  it('before it was fenced leaves the ISR, and the others lead', () => {
     const back = run(three, register(1, { previousIncarnation: null }));
     expect(who(partitionOf(back, 't'))).toEqual({ isr: [2, 3], eligibleReplicas: [], leader: 2 });
   });
@@ -219,13 +219,13 @@ describe('a partition without a leader', () => {
     });
   });
 
-  it('takes nobody into its ISR, and nobody as its leader', () => {
+  it('accepts no ISR member and no leader', () => {
     expect(refusalOf(dead, withIsr(dead, 't', [1])).code).toBe('INELIGIBLE_REPLICA');
     const { isr: _, ...change } = withIsr(dead, 't', []);
     expect(refusalOf(dead, { ...change, leader: 1 }).code).toBe('ELECTION_NOT_POSSIBLE');
   });
 
-  it('gives up a reassignment, but not if nobody with everything would be left', () => {
+  it('cancels a reassignment, unless no complete replica would be left', () => {
     const state = run(liveBrokers(3), createTopic('t', 1, [[1]]));
     const begun = run(state, { kind: 'beginReassignment', ...where, targetReplicas: [2] });
     const both = run(begun, withIsr(begun, 't', [2]));

@@ -49,7 +49,7 @@ function refusalOf(state: MetadataState, command: MetadataCommand): unknown {
 
 const level4 = applied(emptyState(), { kind: 'setFeatureLevel', name: metadataFeature, level: latestMetadataLevel });
 
-it('a cluster of earlier brokers takes 20,000 access rules and users, and says at the next one what is full', () => {
+it('a cluster of earlier brokers takes 20,000 ACLs and users, and says at the next one what is full', () => {
   let state = applied(emptyState(), { kind: 'setFeatureLevel', name: metadataFeature, level: 11 });
   for (let from = 0; from < 20_000; from += maxSecurityChanges) {
     const some = numbers(from, maxSecurityChanges);
@@ -74,7 +74,7 @@ it('a cluster of earlier brokers takes 20,000 access rules and users, and says a
   applied(state, { kind: 'changeScramCredentials', set: [credential(20_000)], remove: [] });
 });
 
-it('a cluster takes 200,000 access rules', () => {
+it('a cluster takes 200,000 ACLs', () => {
   let state = level4;
   for (let from = 0; from < 200_000; from += 1000)
     state = applied(state, { kind: 'changeAccessRules', add: numbers(from, 1000).map(rule), remove: [] });

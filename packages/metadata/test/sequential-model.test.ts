@@ -46,7 +46,7 @@ function expectSame(found: unknown, wanted: unknown, after: MetadataCommand): vo
 }
 
 describe('the state machine beside a model that copies everything and is never clever', () => {
-  it('gives the same answers and the same states, whatever the commands', () => {
+  it('gives the same responses and the same states, whatever the commands', () => {
     const refused = new Set<string>();
     fc.assert(
       fc.property(seeds, (seed) => {

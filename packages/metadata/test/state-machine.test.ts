@@ -255,7 +255,7 @@ describe('changing a partition', () => {
     expect(partitionOf(grown, 't').isr).toEqual([1, 2, 3]);
   });
 
-  it('lets nobody into the ISR who is fenced, draining, restarted since, or of a leaderless partition', () => {
+  it('admits no broker to the ISR that is fenced, draining, restarted since, or of a leaderless partition', () => {
     const shrunk = run(before, withIsr(before, 't', [1, 3]));
     for (const kind of ['fenceBroker', 'drainBroker'] as const) {
       const state = run(shrunk, { kind, ...identity(2) });

@@ -31,7 +31,7 @@ class NodeFailure extends StreamBusError<NodeFailureCode> {
 }
 
 /**
- * What one submission does: `apply` answers; `notLeader` and `tooLarge` reject; `applyThenLose` applies and loses the answer; `forgotten`
+ * What one submission does: `apply` answers; `notLeader` and `tooLarge` reject; `applyThenLose` applies and loses the response; `forgotten`
  * cannot tell what became of earlier ones;
  * `hang` does nothing until it is aborted; `hangApplied` applies and then does so.
  */
@@ -50,7 +50,7 @@ interface ScriptedProposer extends Proposer {
   setLeader(status: LeaderStatus): void;
 }
 
-/** Sessions as raft-node keeps them: an identity is applied once, and its answer is remembered. */
+/** Sessions as raft-node keeps them: an identity is applied once, and its response is remembered. */
 function createScriptedProposer(machine: MetadataStateMachine, clock: ManualClock): ScriptedProposer {
   const listeners = new Set<(status: LeaderStatus) => void>();
   let status: LeaderStatus = { leaderId: 1, term: 1 };
@@ -180,7 +180,7 @@ describe('a command of the store', () => {
     expect(store.state.version).toBe(2);
   });
 
-  it('throws a refusal by its code, and gives it as an answer to submit', async () => {
+  it('throws a refusal by its code, and gives it as a response to submit', async () => {
     const { store } = bench();
     const error = await errorOf(store.deleteTopic({ name: 'absent' }));
     expect(error).toMatchObject({ code: 'UNKNOWN_TOPIC', outcome: 'rejected', retriable: false });
@@ -217,7 +217,7 @@ describe('a command whose attempts fail', () => {
     }
   });
 
-  it('is applied once though two answers were lost', async () => {
+  it('is applied once though two responses were lost', async () => {
     const { store, clock, proposer } = bench();
     proposer.script.push('applyThenLose', 'applyThenLose');
     const result = await clock.until(store.registerBroker(registration));
@@ -226,7 +226,7 @@ describe('a command whose attempts fail', () => {
     expect(proposer.submittedAtMs).toHaveLength(3);
   });
 
-  it('is tried again when an attempt gives no answer in its time', async () => {
+  it('is tried again when an attempt gives no response in its time', async () => {
     const { store, clock, proposer } = bench();
     proposer.script.push('hangApplied');
     await clock.until(store.registerBroker(registration));

@@ -42,7 +42,7 @@ function diskOfVictim(isLast: (operation: DiskOperation) => boolean, loss: DiskL
 }
 
 describe('a process that is killed while it creates an object', () => {
-  it.each(['none', 'unsynced'] as const)('leaves it whole or absent, and hinders nobody (loss: %s)', async (loss) => {
+  it.each(['none', 'unsynced'] as const)('leaves it whole or absent, and blocks nothing (loss: %s)', async (loss) => {
     let isOver = false;
     for (let after = 0; !isOver; after++) {
       let left = after;
@@ -81,7 +81,7 @@ it('does not mistake the backup copies of other programs for its temporary files
   expect(await disk.list('/backup')).toHaveLength(2);
 });
 
-describe('a folder on a file system without hard links', () => {
+describe('a directory on a file system without hard links', () => {
   it.each(objectStoreCompliance)('$name', async ({ run }) => {
     const disk = createMemoryDisk(directory);
     disk.renameNew = async () => false;

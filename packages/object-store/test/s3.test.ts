@@ -87,7 +87,7 @@ describe('signatures', () => {
 });
 
 describe('a store that fails for a while', () => {
-  it('is asked again when it is busy, cuts an answer or is silent', async () => {
+  it('is asked again when it is busy, cuts a response or is silent', async () => {
     const store = await open();
     first(
       failure(503, 'SlowDown'),
@@ -102,7 +102,7 @@ describe('a store that fails for a while', () => {
     expect(server.requests).toHaveLength(10);
   });
 
-  it('knows its own object when the answer to a write was lost', async () => {
+  it('knows its own object when the response to a write was lost', async () => {
     const store = await open();
     first('lost');
     await store.put('a', bytes, { ifAbsent: true });
@@ -115,7 +115,7 @@ describe('a store that fails for a while', () => {
     await expect(store.put('c', bytes, { ifAbsent: true })).rejects.toMatchObject({ code: 'STORE_CONDITION_FAILED' });
   });
 
-  it('is given up after some attempts, with the reason', async () => {
+  it('fails after some attempts, with the reason', async () => {
     const store = await open({ options: { maxAttempts: 3 } });
     server.fault = () => failure(503, 'SlowDown');
     await expect(store.put('a', bytes)).rejects.toMatchObject({
@@ -336,7 +336,7 @@ describe('locations', () => {
     environment: keys,
   };
 
-  it('name a folder or a bucket with its options', async () => {
+  it('name a directory or a bucket with its options', async () => {
     expect(openObjectStore('file:/b/', ports).location).toBe('file:/b');
     expect(openObjectStore('file:///b', ports).location).toBe('file:/b');
     const store = openObjectStore(`s3://bucket/main/?endpoint=${server.endpoint}&region=eu-1`, ports);

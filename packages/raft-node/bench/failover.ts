@@ -1,6 +1,6 @@
 /**
  * Three processes under load on this machine's disk: how long a first leader takes, and how long it takes from the loss of a leader to the
- * next answer.
+ * next response.
  *
  *     pnpm --filter @streambus/raft-node failover [--rounds 50] [--loss kill | freeze] [--clients 4]
  *
@@ -13,7 +13,7 @@ import { measureFirstLeader } from '../test/processes/first-leader.ts';
 import { ProcessCluster } from '../test/processes/process-cluster.ts';
 import { type Aim, conclude, summary } from './figures.ts';
 
-/** Two election time-outs of 10 ticks of 100 ms: what silence takes to be told from slowness. */
+/** Two election timeouts of 10 ticks of 100 ms: what silence takes to be told from slowness. */
 const twoElectionTimeoutsMs = 2000;
 const aims: Readonly<Record<LeaderLoss, Aim>> = {
   kill: { medianMs: 150, worstMs: 500 },

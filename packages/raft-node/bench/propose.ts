@@ -1,6 +1,6 @@
 /**
- * Proposals per second and their latency on a real folder with real syncs, beside the bare disk's own write and sync in the same run, and the time
- * from `start` to leader on an empty folder.
+ * Proposals per second and their latency on a real directory with real syncs, beside the bare disk's own write and sync in the same run, and the time
+ * from `start` to leader on an empty directory.
  *
  *     node --conditions=@streambus/source bench/propose.ts [--json]
  */

@@ -1,6 +1,6 @@
 /**
  * Three processes under load, whose event loops are blocked at random, about half of the time. No process is silent for as long as an
- * election time-out, so nobody has a cause to elect another leader.
+ * election timeout, so nobody has a cause to elect another leader.
  *
  *     pnpm --filter @streambus/raft-node stalls [--minutes 10] [--max-stall-ms 800] [--clients 4] [--seed 1]
  */

@@ -33,7 +33,7 @@ import { decodeLogRecord, encodeLogRecord } from './storage/log-record.ts';
 import { SnapshotFrameChecker, snapshotFrames } from './storage/snapshot-frames.ts';
 
 /**
- * The examples of docs/formats/raft.md: what the page says is what is written, and is read. Clusters that are being upgraded and data folders depend on
+ * The examples of docs/formats/raft.md: what the page says is what is written, and is read. Clusters that are being upgraded and data directories depend on
  * every byte.
  */
 const page = readFileSync(join(import.meta.dirname, '../../../docs/formats/raft.md'), 'utf8');

@@ -190,7 +190,7 @@ describe('a disk that fails', () => {
     ['DISK_IO', 'RAFT_NODE_STORAGE_FAILED'],
     ['DISK_FULL', 'RAFT_NODE_STORAGE_FULL'],
     ['DISK_DENIED', 'RAFT_NODE_STORAGE_FAILED'],
-  ] as const)('with %s at start is refused as %s, and leaves the folder free', async (diskCode, code) => {
+  ] as const)('with %s at start is refused as %s, and leaves the directory free', async (diskCode, code) => {
     const disk = createMemoryDisk();
     for (const operation of ['write', 'rename'] as const) {
       disk.failNext({ operation, code: diskCode });

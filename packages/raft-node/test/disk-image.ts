@@ -1,7 +1,7 @@
 import { type Disk, readWholeFile } from '@streambus/runtime';
 import { createMemoryDisk, type MemoryDisk } from '@streambus/runtime/testing';
 
-/** The files under a folder, by path. */
+/** The files under a directory, by path. */
 export type DiskImage = ReadonlyMap<string, Uint8Array>;
 
 export async function takeImage(disk: Disk, directory: string): Promise<DiskImage> {

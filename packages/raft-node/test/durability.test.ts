@@ -35,7 +35,7 @@ const windowSize = 20;
 
 /**
  * A client that proposes, and a node that dies again and again, each time between two operations of its disk. The client takes a lost
- * answer for unknown, and repeats what has a session.
+ * response for unknown, and repeats what has a session.
  */
 class Ordeal {
   readonly #random: SeededRandom;
@@ -88,7 +88,7 @@ class Ordeal {
     return journal;
   }
 
-  /** What was acknowledged is there once, where the answer said; what was rejected is not there; nothing else is. */
+  /** What was acknowledged is there once, where the response said; what was rejected is not there; nothing else is. */
   check(): void {
     const { entries } = (this.#life as Life).journal;
     expect(new Set(entries).size).toBe(entries.length);

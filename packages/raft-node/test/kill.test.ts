@@ -16,7 +16,7 @@ async function runAndKill(directory: string, first: number, acknowledged: number
   return [...child.lines];
 }
 
-/** What a node finds that starts on this folder. */
+/** What a node finds that starts on this directory. */
 async function journalIn(folder: string): Promise<readonly string[]> {
   const journal = createJournal();
   await using node = createRaftNode(

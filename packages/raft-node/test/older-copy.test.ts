@@ -4,7 +4,7 @@ import type { MemoryDisk } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import { createJournal, encode } from './journal.ts';
 
-/** Reads all files below a folder, by path. */
+/** Reads all files below a directory, by path. */
 async function filesBelow(disk: MemoryDisk, directory: string): Promise<ReadonlyMap<string, Uint8Array>> {
   const files = new Map<string, Uint8Array>();
   for (const { name, kind } of await disk.list(directory)) {

@@ -13,7 +13,7 @@ const entries = 100_000;
 const snapshotAfterEntries = 2 ** 31 - 1;
 const segmentBytes = 8 * 1024 * 1024;
 
-/** Starts on a folder, proposes something, and stops. @returns how many entries there were */
+/** Starts on a directory, proposes something, and stops. @returns how many entries there were */
 async function entriesAfterStart(folder: string): Promise<number> {
   const tally = createTally();
   await using node = createRaftNode(
@@ -61,7 +61,7 @@ describe(`${entries} entries that a killed process has left on a real disk`, () 
 
   afterAll(() => rm(root, { recursive: true }));
 
-  /** The folder as it was left, and a file of its log. */
+  /** The directory as it was left, and a file of its log. */
   async function copyWith(segment: number): Promise<{ copy: string; path: string; sizeBytes: number }> {
     const copy = join(root, `${copies++}`);
     await cp(folder, copy, { recursive: true });

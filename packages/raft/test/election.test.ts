@@ -233,7 +233,7 @@ describe('section 9.6: pre-vote', () => {
     expect(cluster.node(1).raft.term).toBe(1);
   });
 
-  it('a pre-vote is no vote: nothing is stored for it', () => {
+  it('a pre-vote is not a vote: nothing is stored for it', () => {
     const node = createMemoryCluster({ voters: 3, seed: 3 }).node(1);
     const asked = { type: MessageType.preVote, from: nodeId(2), term: term(1), index: logIndex(1), logTerm: term(1) };
     expect(exchange(node, asked)).toMatchObject([{ type: MessageType.preVoteResponse, term: 1, reject: false }]);
@@ -241,7 +241,7 @@ describe('section 9.6: pre-vote', () => {
     expect(node.storage.initialState().hardState).toMatchObject({ term: 0, vote: 0 });
   });
 
-  it('a late pre-vote response is no vote either', () => {
+  it('a late pre-vote response is not a vote either', () => {
     const node = createMemoryCluster({ voters: 3, seed: 3 }).node(1);
     const preVote = (from: number): Message =>
       createMessage({ type: MessageType.preVoteResponse, from: nodeId(from), term: term(1) });

@@ -47,7 +47,7 @@ describe('the asynchronous form', () => {
     stepOwn(node.processAppend());
     expect(node.storage.lastIndex()).toBe(3);
     stepOwn(node.processAppend());
-    // Storage holds term 2's entry now; were the first answer believed, the log would read term 1's from there.
+    // Storage holds term 2's entry now; were the first response believed, the log would read term 1's from there.
     expect(node.storage.lastIndex()).toBe(2);
     expect(node.log().map((entry) => entry.term)).toEqual([1, 1]);
     stepOwn(node.processAppend());

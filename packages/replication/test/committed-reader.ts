@@ -31,7 +31,7 @@ function committedMap(sent: readonly Sent[], endOffset: number): Map<string, str
   return map;
 }
 
-/** Builds the map of all keys as a consumer with `isolation.level=read_committed` does: from the aborted transactions in each answer, and the markers. */
+/** Builds the map of all keys as a consumer with `isolation.level=read_committed` does: from the aborted transactions in each response, and the markers. */
 export class CommittedReader {
   behindSinceMs: number;
   nextOffset = 0;

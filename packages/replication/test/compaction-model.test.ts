@@ -65,7 +65,7 @@ class Run {
     this.partition = partition;
   }
 
-  /** Does something that a crash may end anywhere, and then begins anew. */
+  /** Does something that a crash may end anywhere, and then begins again. */
   async attempt(work: () => Promise<unknown>): Promise<void> {
     try {
       await this.clock.until(work());

@@ -100,7 +100,7 @@ async function longAbsence(cluster: Cluster): Promise<void> {
   await cluster.clock.settle();
 }
 
-describe('replicas that compact their logs, each by itself', () => {
+describe('replicas that compact their logs, each independently', () => {
   it('a new follower gets the same log, without what is gone', async () => {
     const cluster = await new Cluster().open();
     for (let round = 0; round < 5; round++) await others(cluster);
@@ -115,7 +115,7 @@ describe('replicas that compact their logs, each by itself', () => {
     await cluster.close();
   });
 
-  it('whoever was away for longer than tombstones are kept does not bring back what they deleted', async () => {
+  it('a replica that was away for longer than tombstones are kept does not bring back what they deleted', async () => {
     const cluster = await new Cluster().open();
     await longAbsence(cluster);
     await cluster.reader().readAll(cluster.of(3));

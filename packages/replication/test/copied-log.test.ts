@@ -80,7 +80,7 @@ it.each([
   await partition.close();
 });
 
-it('refuses producers until the copy ends, and then forgets those of the other cluster', async () => {
+it('refuses producers until the copy ends, and then forgets those of the source cluster', async () => {
   const open = createDirectory();
   const mirrored = await open('old');
   const own = (): Uint8Array =>

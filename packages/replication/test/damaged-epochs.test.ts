@@ -23,7 +23,7 @@ async function flip(disk: MemoryDisk, batch: number, bit: number): Promise<void>
   await file.close();
 }
 
-/** What a broker keeps of a replica outside of its folder. */
+/** What a broker keeps of a replica outside of its directory. */
 function createMemory(): ReplicaMemory {
   let highWatermark: number | undefined;
   let epoch: ReplicaMemory['epoch'];

@@ -152,14 +152,14 @@ describe('a follower’s session (KIP-227)', () => {
     expect(told(await clock.until(second)).filter(([, bytes]) => bytes > 0)).toEqual([[0, 1, 0]]);
   });
 
-  it('answers with nothing when the time is over', async () => {
+  it('returns an empty response at the timeout', async () => {
     const { clock, ask } = await createBench(1);
     const { sessionId } = await clock.until(ask({}, from(0)));
     expect(told(await clock.until(ask({ sessionId, sessionEpoch: 1, maxWaitMs: 70 })))).toEqual([]);
     expect(clock.monotonicMs()).toBe(70);
   });
 
-  it('gives an answer again whose request comes again, as the first one was lost', async () => {
+  it('gives a response again whose request comes again, as the first one was lost', async () => {
     const { clock, leaders, ask } = await createBench(1);
     const { sessionId } = await clock.until(ask({}, from(0)));
     send(leaders[0] as Partition, ['x']);
@@ -227,7 +227,7 @@ describe('a follower’s session (KIP-227)', () => {
     expect(told(second).filter(([, bytes]) => bytes > 0)).toEqual([[1, 1, 0]]);
   });
 
-  it('has one request wait at a time: the next one, or nobody waiting, ends it', async () => {
+  it('has one request wait at a time: the next one ends it, or having no waiter', async () => {
     const { clock, ask, server } = await createBench(1);
     const { sessionId } = await clock.until(ask({}, from(0)));
     const waiting = ask({ sessionId, sessionEpoch: 1 });
@@ -259,7 +259,7 @@ describe('a fetcher and a follower server', () => {
           async fetch(request, aborted) {
             requests++;
             named.push(request.topics.reduce((sum, { partitions }) => sum + partitions.length, 0));
-            // Every seventh is lost on its way, every fifth answer on its way back, and once the leader was started anew.
+            // Every seventh is lost on its way, every fifth answer on its way back, and once the leader was started again.
             if (requests % 7 === 0) throw new Error('lost');
             if (requests === 60) server.forget(2);
             const response = receivedResponse(await server.answer(2, receivedRequest(request), aborted));

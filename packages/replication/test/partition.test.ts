@@ -133,7 +133,7 @@ describe('appending', () => {
     expect(partition.highWatermark).toBe(4);
   });
 
-  it('refuses what is no single, whole, right batch, and says why', async () => {
+  it('refuses anything but one complete, valid batch, and says why', async () => {
     await using partition = await open(
       createMemoryDisk({ directories: ['/data'] }),
       testSettings({ maxMessageBytes: 500 }),

@@ -239,7 +239,7 @@ describe('a record stream', () => {
     expect(follower.logStartOffset).toBe(1);
   });
 
-  it('a message that is no message ends it, and is reported to the caller', async () => {
+  it('a malformed message ends it, and is reported to the caller', async () => {
     const { clock, leader, server } = await createBench();
     expect(() => server.receive(2, new Uint8Array(3))).toThrow(RangeError);
     await clock.until(leader.whenAcknowledged(send(leader, ['a'])));

@@ -49,7 +49,7 @@ function fakePartition(partition: number, topic = 'orders'): FakePartition {
   };
 }
 
-/** A leader that has so many bytes of some partitions, and holds back an answer with nothing. */
+/** A leader that has so many bytes of some partitions, and holds back a response with nothing. */
 interface Bench {
   readonly clock: ManualClock;
   readonly throttle: ByteRate;
@@ -194,7 +194,7 @@ describe('a replica fetcher', () => {
     await clock.until(fetcher.stop());
   });
 
-  it('asks for a partition that is added without waiting for the answer under way', async () => {
+  it('asks for a partition that is added without waiting for the response under way', async () => {
     const { clock, fetcher, requests } = createBench({ waitMs: 500 });
     fetcher.add(fakePartition(0), { topicId });
     await clock.advance(100);
@@ -223,7 +223,7 @@ describe('a replica fetcher', () => {
     const bench = createBench({ waitMs: 500 }, { respondsAfterMs: 20, hasStreams: true });
     const { clock, fetcher, requests } = bench;
     const partitions = Array.from({ length: 1000 }, (_, index) => fakePartition(index));
-    // They are named in the answer, without records.
+    // They are named in the response, without records.
     for (const { partition } of partitions) bench.bytesOf.set(partition, 0);
     for (const partition of partitions.slice(0, 900)) fetcher.add(partition, { topicId });
     for (const partition of partitions.slice(900)) {
@@ -288,7 +288,7 @@ describe('a replica fetcher', () => {
     await bench.clock.until(bench.fetcher.stop());
   });
 
-  it('lets a partition that fails wait by itself, and asks for it again without waiting for the others', async () => {
+  it('lets a partition that fails back off alone, and asks for it again without waiting for the others', async () => {
     const { clock, fetcher, requests, bytesOf } = createBench();
     const [failing, other] = [fakePartition(0), fakePartition(1)];
     failing.fails = true;
@@ -339,7 +339,7 @@ describe('a replica fetcher', () => {
     await clock.until(fetcher.stop());
   });
 
-  it('keeps throttled partitions to their rate, and nobody else', async () => {
+  it('keeps throttled partitions to their rate, and no others', async () => {
     const { clock, fetcher, bytesOf, throttle } = createBench();
     const [throttled, free] = [fakePartition(0), fakePartition(1)];
     bytesOf.set(0, 1000);

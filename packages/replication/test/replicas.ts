@@ -71,7 +71,7 @@ export function createReplicas(): Replicas {
             ...(memory && { memory }),
           },
           {
-            // A broker shares them among its partitions, and locks the folder above them.
+            // A broker shares them among its partitions, and locks the directory above them.
             disk,
             resources: createLogResources({ disk, ...(journal && { journal }) }),
             clock,
@@ -99,7 +99,7 @@ export function followerRequest(fetch: FollowerFetch, brokerId: number): Paramet
   return { reader, ...rest, maxBytes: 10_000, minOneBatch: true };
 }
 
-/** An answer as the follower gets it. */
+/** A response as the follower gets it. */
 export function leaderResponse(response: PartitionFetchAnswer): LeaderAnswer {
   const { highWatermark, logStartOffset } = response;
   return {

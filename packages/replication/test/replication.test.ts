@@ -64,7 +64,7 @@ describe('a follower', () => {
     expect(follower.nextFetch()).toMatchObject({ fetchOffset: 1, lastFetchedEpoch: 1 });
   });
 
-  it('takes no answer twice, and none to what it asked in another epoch', async () => {
+  it('takes no response twice, and none to what it asked in another epoch', async () => {
     const { clock, leader, follower } = await pair();
     send(leader, ['a']);
     await clock.settle();
@@ -114,7 +114,7 @@ describe('a follower', () => {
     expect(leader.followers).toMatchObject([{ brokerId: 2, endOffset: 3 }]);
   });
 
-  it('begins anew where the leader has nothing of it any more, also inside of a batch', async () => {
+  it('begins again where the leader has nothing of it any more, also inside of a batch', async () => {
     const { clock, open, catchUp } = createReplicas();
     const [leader, follower] = [await open(1), await open(2)];
     leader.becomeLeader(registration({ isr: [1] }));

@@ -31,7 +31,7 @@ describe('buffered memory', () => {
     expect(memory.usedBytes).toBe(36);
   });
 
-  it('gives an answer a quarter of what is free, and less when answers are under way', () => {
+  it('gives a response a quarter of what is free, and less when responses are under way', () => {
     const memory = new BufferedMemory(1000, () => []);
     expect(memory.reserve(100)).toBe(100);
     expect(memory.reserve(10_000)).toBe(225);

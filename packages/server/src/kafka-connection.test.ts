@@ -26,7 +26,7 @@ interface TestClient {
   send<A extends Api>(api: A, version: number, correlationId: number, request: RequestInputOf<A>): void;
   sendBytes(bytes: Uint8Array): void;
   end(): void;
-  /** Correlation ids of the answers that have come, in order. */
+  /** Correlation ids of the responses that have come, in order. */
   answers(): Promise<number[]>;
   readonly frames: Buffer[];
   isClosed(): Promise<boolean>;
@@ -174,7 +174,7 @@ describe('requests of one connection', () => {
     expect(await client.answers()).toEqual([1, 2]);
   });
 
-  it('without an answer do not hold up the next', async () => {
+  it('without a response do not hold up the next', async () => {
     await using bench = await makeBench();
     const client = await bench.connect();
     client.send(apis.produce, 7, 1, produce(0));
@@ -253,7 +253,7 @@ describe('a request that only waits for more', () => {
 });
 
 describe('requests of all connections', () => {
-  it('share one bound of memory, and whoever waits for room gets it', async () => {
+  it('share one bound of memory, and a waiter gets memory that is freed', async () => {
     await using bench = await makeBench({ maxInflightBytes: 100 });
     const [one, other] = [await bench.connect(), await bench.connect()];
     one.send(apis.heartbeat, 3, 1, { ...heartbeat, memberId: 'm'.repeat(90) });
@@ -296,7 +296,7 @@ describe('what clients make the broker hold', () => {
     return bytes;
   };
 
-  it('is bounded: whoever holds most ends, the others go on', async () => {
+  it('is bounded: the largest holder is closed, the others continue', async () => {
     await using bench = await makeBench({ maxBufferedBytes: 10_000 });
     const [large, small, good] = [await bench.connect(), await bench.connect(), await bench.connect()];
     large.sendBytes(half(8000));
@@ -321,7 +321,7 @@ describe('what clients make the broker hold', () => {
   });
 });
 
-describe('what is no request', () => {
+describe('malformed requests', () => {
   it.each([
     ['a frame over the limit', Buffer.from([0x7f, 0xff, 0xff, 0xff])],
     ['a negative length', Buffer.from([0xff, 0xff, 0xff, 0xff])],
@@ -351,7 +351,7 @@ describe('connections', () => {
     expect(await (await bench.connect()).isClosed()).toBe(false);
   });
 
-  it('that are silent too long are ended; one that waits for its answer is not silent', async () => {
+  it('that are silent too long are ended; one that waits for its response is not silent', async () => {
     await using bench = await makeBench();
     const [silent, waiting] = [await bench.connect(), await bench.connect()];
     waiting.send(apis.heartbeat, 3, 1, heartbeat);
@@ -391,7 +391,7 @@ describe('onSent', () => {
 });
 
 describe('closing', () => {
-  it('answers what was begun, and cuts at the deadline what is not done', async () => {
+  it('completes requests in progress, and aborts unfinished ones at the deadline', async () => {
     const bench = await makeBench();
     const [answered, stuck] = [await bench.connect(), await bench.connect()];
     answered.send(apis.heartbeat, 3, 1, heartbeat);

@@ -45,7 +45,7 @@ async function startVictim(): Promise<Victim> {
   return { transport, logger, port, startedMs: performance.now(), [Symbol.asyncDispose]: () => transport.stop() };
 }
 
-/** Dials as a peer, and has the victim's answer. */
+/** Dials as a peer, and has the victim's response. */
 async function dialAs(nodeId: number, port: number, channelNames: readonly string[] = ['notes']): Promise<RawPeer> {
   const peer = await dialRaw(port);
   const response = peer.untilData();

@@ -52,7 +52,7 @@ function gaps({ attempts }: SimulatedNode): readonly number[] {
 
 const { minBackoffMs, maxBackoffMs } = quickOptions;
 
-/** Holds that waits are those of a backoff that began anew before the first of them. */
+/** Holds that waits are those of a backoff that began again before the first of them. */
 function expectBackoff(waits: readonly number[]): void {
   for (const [at, waitMs] of waits.entries()) {
     const stepMs = Math.min(minBackoffMs * 2 ** at, maxBackoffMs);

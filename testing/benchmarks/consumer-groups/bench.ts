@@ -129,7 +129,7 @@ for (const name of products) {
   }
   for (const [index, [step]] of steps.entries())
     rows.push([name, step, median(figures[index]?.elapsedMs ?? []), median(figures[index]?.processorMs ?? [])]);
-  // An idle broker takes processor time too.
+  // An idle broker takes CPU time too.
   const { pid } = contender;
   if (pid === 0) continue;
   process.kill(pid, 'SIGSTOP');

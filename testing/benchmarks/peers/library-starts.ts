@@ -1,7 +1,7 @@
 import { startBroker } from 'streambus';
 
 /**
- * Starts brokers in one process, one after the other, as the tests of an application do. Prints for each the elapsed and the processor time until a record
+ * Starts brokers in one process, one after the other, as the tests of an application do. Prints for each the elapsed and the CPU time until a record
  * is acknowledged, in milliseconds.
  *
  *   library-starts STARTS

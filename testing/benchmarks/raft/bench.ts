@@ -10,7 +10,7 @@ import {
 
 /**
  * Proposals of 128 bytes committed by clusters in memory, and raft messages as bytes: ours, and go.etcd.io/raft where Go is
- * there. Prints a table, then one line of JSON. `--ms N` is the processor time of each figure (default 1000); `--ours`
+ * there. Prints a table, then one line of JSON. `--ms N` is the CPU time of each figure (default 1000); `--ours`
  * leaves the peer out.
  */
 const argumentsGiven = process.argv.slice(2);

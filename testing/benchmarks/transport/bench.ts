@@ -11,7 +11,7 @@ import { printComparison, printHeartbeats, printMetricsCosts, type TransportRepo
 
 /**
  * Measures the transport between processes, beside bare sockets and gRPC-js in the same run, and prints tables and
- * where the JSON is. `--quick` is a look, no result. `--only` takes some of the parts. A folder in `STREAMBUS_BENCH_PROFILES` gets a
+ * where the JSON is. `--quick` is a look, no result. `--only` takes some of the parts. A directory in `STREAMBUS_BENCH_PROFILES` gets a
  * profile of each process.
  */
 const parts = ['round-trips', 'bulk', 'small', 'heartbeats', 'stalled', 'metrics'] as const;

@@ -1,4 +1,4 @@
-// pnpm conformance kafka FILE|FOLDER…: sends recorded requests to fresh brokers, and compares their answers with Apache Kafka's.
+// pnpm conformance kafka FILE|FOLDER…: sends recorded requests to fresh brokers, and compares their responses with Apache Kafka's.
 import { availableParallelism } from 'node:os';
 import { readExpectations } from './src/interactions/expectations.ts';
 import { describeBlock } from './src/interactions/report.ts';

@@ -106,7 +106,7 @@ describe('ApiVersions', () => {
     });
   });
 
-  it('lists the APIs of client telemetry while somebody subscribes to metrics of clients', async () => {
+  it('lists the APIs of client telemetry while there is a subscription to client metrics', async () => {
     const listed = async (): Promise<boolean> => {
       const { apiKeys } = await test.client.call(apis.apiVersions, 4, software);
       return apiKeys.some(({ apiKey }) => apiKey === apis.pushTelemetry.key);
@@ -179,7 +179,7 @@ describe('ApiVersions', () => {
   });
 
   it.each([6, 99, 32_767])(
-    'v%i, which nobody knows, is answered in the v0 body with the row of ApiVersions',
+    'v%i, which is unknown, is answered in the v0 body with the row of ApiVersions',
     async (version) => {
       const client = await test.connect();
       client.write(unknownVersion(version, Buffer.from([0, 2, 0x61, 2, 0x31, 0])));

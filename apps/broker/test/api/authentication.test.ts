@@ -67,7 +67,7 @@ describe('the first administrator', () => {
     }
   }
 
-  it.each(mechanisms)('logs in with %s, and with the right password only', async (mechanism) => {
+  it.each(mechanisms)('authenticates with %s, and with the correct password only', async (mechanism) => {
     expect(await topicsOf(mechanism, 'admin', 'päss wörd')).toEqual([]);
     await expect(topicsOf(mechanism, 'admin', 'pass word')).rejects.toThrow();
     await expect(topicsOf(mechanism, 'nobody', 'päss wörd')).rejects.toThrow();

@@ -34,7 +34,7 @@ describe('DescribeCluster', () => {
 });
 
 describe('DescribeLogDirs', () => {
-  it.each(servedVersions(apis.describeLogDirs))('v%i tells the folder and what is in it', async (version) => {
+  it.each(servedVersions(apis.describeLogDirs))('v%i tells the directory and what is in it', async (version) => {
     const [one, two] = [fresh('sized'), fresh('sized')];
     await createTopic(test.client, one, 2);
     await createTopic(test.client, two);
@@ -61,7 +61,7 @@ describe('DescribeLogDirs', () => {
 describe('InitProducerId', () => {
   const body = { transactionalId: null, transactionTimeoutMs: 1000 };
 
-  it.each(servedVersions(apis.initProducerId))('v%i gives ids that nobody else has, of epoch 0', async (version) => {
+  it.each(servedVersions(apis.initProducerId))('v%i gives unique ids, of epoch 0', async (version) => {
     const responses = await Promise.all(
       Array.from({ length: 20 }, () => test.client.call(apis.initProducerId, version, body)),
     );

@@ -51,7 +51,7 @@ describe.each(compressionTypes)('compression.type for %s', (wanted) => {
   });
 });
 
-describe('batches that are compressed anew', () => {
+describe('recompressed batches', () => {
   it.each([
     ['zstd', 'compression.zstd.level', '22', '1'],
     ['gzip', 'compression.gzip.level', '9', '1'],

@@ -147,7 +147,7 @@ describe('DescribeConfigs', () => {
     },
   );
 
-  it('tells what is not there, each resource by itself', async () => {
+  it('tells what is not there, per resource', async () => {
     const name = fresh('described');
     await createTopic(test.client, name);
     const asked = [
@@ -387,7 +387,7 @@ describe('settings of brokers', () => {
     );
   });
 
-  it('that nobody knows are kept, and their values not shown: they may be secrets', async () => {
+  it('that are unknown are kept, and their values not shown: they may be secrets', async () => {
     expect(await change('1', [['my.plugin.password', set, 'hunter2']], broker)).toBe('NONE');
     const { configs } = await describeOne({ ...broker, name: '1', keys: ['my.plugin.password'] });
     expect(configs).toMatchObject([
@@ -398,7 +398,7 @@ describe('settings of brokers', () => {
     expect((await describeOne({ ...broker, name: '1', keys: ['my.plugin.password'] })).configs).toEqual([]);
   });
 
-  it('that nobody knows are bounded in number and length', async () => {
+  it('that are unknown are bounded in number and length', async () => {
     const many = Array.from({ length: 1001 }, (_, index): Change => [`plugin.${index}`, set, '1']);
     expect(await change('', many, broker)).toBe('INVALID_REQUEST');
     expect(await change('', [['my.plugin', set, 'x'.repeat(10_000)]], broker)).toBe('INVALID_REQUEST');

@@ -112,7 +112,7 @@ describe('a fresh broker', () => {
     expect(errorName(errorCode)).toBe('NONE');
   });
 
-  it('tells whoever writes to a topic while it is deleted that there is no such leader or topic, and nothing else', async () => {
+  it('tells a producer that writes to a topic while it is deleted that there is no such leader or topic, and nothing else', async () => {
     const allowed = ['NONE', 'UNKNOWN_TOPIC_OR_PARTITION', 'NOT_LEADER_OR_FOLLOWER'];
     await using broker = await startBroker({ storage: 'temp' });
     await using client = await connectClient(broker.bootstrap);

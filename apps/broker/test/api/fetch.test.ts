@@ -30,7 +30,7 @@ interface Asked {
   }[];
 }
 
-/** One Fetch over several topics, as its answer is. */
+/** One Fetch over several topics, as its response is. */
 async function fetchAll(
   client: ProtocolClient,
   version: number,
@@ -111,7 +111,7 @@ describe('Fetch', () => {
     }
   });
 
-  it('holds the limits of a partition and of the whole answer, in whole batches', async () => {
+  it('holds the limits of a partition and of the whole response, in whole batches', async () => {
     const topic = fresh('limits');
     await createTopic(test.client, topic, 3);
     for (const partition of [0, 1, 2]) {
@@ -293,7 +293,7 @@ describe('Fetch: waiting', () => {
     });
     const part = 'x'.repeat(900);
     await produce(test.client, { topic, partition: 0 }, [{ value: part }]);
-    // An answer of the same connection order: the broker has seen the first record and chosen to wait on.
+    // A response of the same connection order: the broker has seen the first record and chosen to wait on.
     await fetchFrom(test.client, { topic, offset: 0 });
     expect(isOver).toBe(false);
     await produce(test.client, { topic, partition: 1 }, [{ value: part }]);
@@ -317,7 +317,7 @@ describe('Fetch: waiting', () => {
       const reader = await test.connect();
       const asked = [{ topic, topicId, partitions: [{ partition: 0 }] }];
       const waiting = fetchAll(reader, version, asked, { maxWaitMs: 60_000 });
-      // The fetch was read before: an answer of another kind on its connection would hurry it.
+      // The fetch was read before: a response of another kind on its connection would hurry it.
       await test.client.call(apis.metadata, 9, { topics: [] });
       await test.client.call(apis.deleteTopics, 6, { topics: [{ name: topic }], topicNames: [], timeoutMs: 5000 });
       const { responses } = await waiting;

@@ -165,7 +165,7 @@ describe('a group with one member', () => {
   });
 
   it.each(servedVersions(apis.leaveGroup))(
-    'LeaveGroup v%i tells a stranger: in the answer up to v2, for each member from v3',
+    'LeaveGroup v%i reports an unknown member: at the top level up to v2, per member from v3',
     async (version) => {
       const groupId = await newGroup();
       await enter(test.client, { groupId });

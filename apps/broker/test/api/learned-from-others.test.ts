@@ -93,7 +93,7 @@ describe('producing', () => {
     expect(errorName((await produce(test.client, { topic }, [{ value: 'x' }])).errorCode)).toBe('INVALID_RECORD');
   });
 
-  it('an idempotent producer goes on in its sequence after a pause; duplicates of the last five batches get the first answer', async () => {
+  it('an idempotent producer goes on in its sequence after a pause; duplicates of the last five batches get the first response', async () => {
     const topic = await topicWith();
     const { producerId } = await test.client.call(apis.initProducerId, 4, {
       transactionalId: null,

@@ -19,7 +19,7 @@ const root = mkdtempSync(join(tmpdir(), 'streambus-life-'));
 afterAll(() => rmSync(root, { recursive: true, force: true }));
 
 describe('closing', () => {
-  it('answers what was begun', async () => {
+  it('completes requests in progress', async () => {
     const broker = await startBroker({ storage: 'temp' });
     const directory = broker.dataDir ?? '';
     const [producer, reader] = [await connectClient(broker.bootstrap), await connectClient(broker.bootstrap)];
@@ -57,7 +57,7 @@ describe('closing', () => {
   });
 });
 
-describe('a folder', () => {
+describe('a directory', () => {
   it('belongs to one broker at a time; the second is told who is in the way', async () => {
     const dir = join(root, 'locked');
     await using broker = await startBroker({ storage: { dir } });

@@ -126,7 +126,7 @@ describe('ListOffsets', () => {
     },
   );
 
-  it('a partition that is asked for twice has one answer, an error, and the others have theirs', async () => {
+  it('a partition that is asked for twice has one response, an error, and the others have theirs', async () => {
     const topic = fresh('twice');
     await createTopic(test.client, topic, 2);
     const partitions = [0, 1, 0].map((partitionIndex) => ({ partitionIndex, timestamp: -1 }));

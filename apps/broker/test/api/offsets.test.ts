@@ -166,7 +166,7 @@ describe('OffsetCommit and OffsetFetch', () => {
     },
   );
 
-  it.each(servedVersions(apis.offsetCommit))('OffsetCommit v%i: each partition by itself', async (version) => {
+  it.each(servedVersions(apis.offsetCommit))('OffsetCommit v%i: each partition independently', async (version) => {
     const { groupId, topic } = await place();
     const partitions = [
       { index: 0, offset: 1 },
@@ -184,7 +184,7 @@ describe('OffsetCommit and OffsetFetch', () => {
   });
 
   it.each(servedVersions(apis.offsetCommit, 1))(
-    'OffsetCommit v%i: who is no member, or of another generation, commits nothing',
+    'OffsetCommit v%i: an unknown member, or one of another generation, commits nothing',
     async (version) => {
       const { groupId, topic } = await place();
       expect(await commit({ groupId, topic, version, generationIdOrMemberEpoch: 3, memberId: 'stranger' })).toEqual([

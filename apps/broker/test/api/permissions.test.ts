@@ -131,7 +131,7 @@ const variants: ReadonlyMap<Api, (name: string) => readonly Body[]> = new Map<Ap
   }),
 ]);
 
-/** The last versions that name topics. Later ones send ids, which a client without rights may tell apart. */
+/** The last versions that name topics. Later ones send ids, which a client without permissions may tell apart. */
 const versionsWithNames: ReadonlyMap<Api, number> = new Map<Api, number>([
   ...([
     [apis.produce, 12],
@@ -144,7 +144,7 @@ const versionsWithNames: ReadonlyMap<Api, number> = new Map<Api, number>([
   ] as const),
 ]);
 
-/** Versions that need other rights than the one that is sent otherwise. */
+/** Versions that need other permissions than the one that is sent otherwise. */
 const furtherVersions: ReadonlyMap<Api, readonly number[]> = new Map<Api, readonly number[]>([
   [apis.addPartitionsToTxn, [3]],
 ]);
@@ -197,7 +197,7 @@ async function joinShareGroup(client: ProtocolClient, groupId: string, topic: st
   expect(errorCode).toBe(0);
 }
 
-describe('the rights of APIs', () => {
+describe('the permissions of APIs', () => {
   let broker: Broker | undefined;
   let services: BrokerServices | undefined;
   let client: ProtocolClient | undefined;
@@ -290,7 +290,7 @@ describe('the rights of APIs', () => {
   });
 
   it.each(checked)(
-    'of $name are $rights: a client without them changes nothing and learns no names',
+    'of $name are $permissions: a client without them changes nothing and learns no names',
     async ({ api, permissions }) => {
       if (apiList.includes(api) && !served.has(api.key)) return;
       const { store } = given(services);

@@ -83,7 +83,7 @@ describe('the latest timestamp of a batch', () => {
     },
   );
 
-  it('of any record too far ahead refuses the batch, and the answer names that record', async () => {
+  it('of any record too far ahead refuses the batch, and the response names that record', async () => {
     const topic = fresh('ahead');
     await createTopic(test.client, topic);
     const timestamps = [Date.now(), Date.now() + 7_200_000, Date.now()];

@@ -69,7 +69,7 @@ describe('Produce', () => {
     });
     client.tell(apis.produce, version, body('a'));
     client.tell(apis.produce, version, body('b'));
-    // Whatever comes as an answer to one of them would have no call waiting for it, and fail what follows.
+    // Whatever comes as a response to one of them would have no call waiting for it, and fail what follows.
     expect(await produce(client, { topic, version, acks: 1 }, [{ value: 'c' }])).toMatchObject({
       errorCode: 0,
       baseOffset: 2,
@@ -92,7 +92,7 @@ describe('Produce', () => {
     ['a topic that is not there', {}],
     ['a transactional id', { transactionalId: 'nobody' }],
   ])(
-    'with acks=0 the client learns of %s by the end of its connection, once it has its earlier answers',
+    'with acks=0 the client learns of %s by the end of its connection, once it has its earlier responses',
     async (_, more) => {
       const topic = fresh('told-by-the-end');
       await createTopic(test.client, topic);
@@ -106,7 +106,7 @@ describe('Produce', () => {
     },
   );
 
-  it('answers several topics and partitions in the order of the request, each by itself', async () => {
+  it('answers several topics and partitions in the order of the request, each independently', async () => {
     const topic = fresh('several');
     await createTopic(test.client, topic, 2);
     const batch = (value: string): Uint8Array => encodeRecordBatch([{ value }], { timestamp: 1 });
@@ -139,7 +139,7 @@ describe('Produce', () => {
     expect(await valuesFrom(test.client, topic, 0, 0)).toEqual(['zero']);
   });
 
-  it.each([-2, 2, 100])('acks=%i is no acks', async (acks) => {
+  it.each([-2, 2, 100])('acks=%i is invalid', async (acks) => {
     const topic = fresh('acks');
     await createTopic(test.client, topic);
     const { errorCode } = await produce(test.client, { topic, acks }, one);
@@ -249,7 +249,7 @@ describe('idempotent Produce', () => {
   const producer = async (): Promise<number> => (await test.client.call(apis.initProducerId, 4, initBody)).producerId;
   const initBody = { transactionalId: null, transactionTimeoutMs: 1000 };
 
-  it('repeats the first answer for each of the last five batches, and stores nothing twice', async () => {
+  it('repeats the first response for each of the last five batches, and stores nothing twice', async () => {
     const topic = fresh('duplicates');
     await createTopic(test.client, topic);
     const producerId = await producer();
@@ -270,7 +270,7 @@ describe('idempotent Produce', () => {
   });
 
   it.each(servedVersions(apis.produce))(
-    'v%i: a request without a topic is no success in the versions of kafkajs, which would take its records for stored',
+    'v%i: a request without a topic is not a success in the versions of kafkajs, which would take its records for stored',
     async (version) => {
       const { responses } = await test.client.call(apis.produce, version, { acks: -1, timeoutMs: 1, topicData: [] });
       const partitions = responses.flatMap(({ partitionResponses }) => partitionResponses);

@@ -164,7 +164,7 @@ describe('ElectLeaders', () => {
 });
 
 describe('ListPartitionReassignments', () => {
-  it('lists what is on its way, until that is given up', async () => {
+  it('lists what is in progress, until that is cancelled', async () => {
     const topic = fresh('stuck');
     await createOn(topic, [[1], [2]]);
     const list = async (told: number, asked: { name: string; partitionIndexes: number[] }[] | null = null) =>

@@ -21,7 +21,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 const root = mkdtempSync(join(tmpdir(), 'streambus-restart-'));
 afterAll(() => rmSync(root, { recursive: true, force: true }));
 
-/** One life of a broker on a folder. */
+/** One life of a broker on a directory. */
 async function live<T>(
   dir: string,
   work: (client: ProtocolClient) => Promise<T>,
@@ -48,7 +48,7 @@ async function settingOf(
   return given(results[0]?.configs[0]).value;
 }
 
-describe('a broker that is closed and started again on its folder', () => {
+describe('a broker that is closed and started again on its directory', () => {
   it('has its cluster id, its topics with their ids, partitions and settings, and its own settings', async () => {
     const before = await live('topics', async (client) => {
       const topicId = await createTopic(client, 'kept', 3, { 'retention.ms': '777' });
@@ -234,7 +234,7 @@ describe('a broker that is closed and started again on its folder', () => {
     expect(seen).toEqual([...new Set(seen)].sort((one, other) => one - other));
   });
 
-  it('refuses a folder of another node or cluster, naming both', async () => {
+  it('refuses a directory of another node or cluster, naming both', async () => {
     await live('identity', async () => {});
     await expect(live('identity', async () => {}, { nodeId: 2 })).rejects.toThrow(/node\.id 1.*not 2/);
     await expect(live('identity', async () => {}, { clusterId: 'other' })).rejects.toThrow(/cluster\.id .*not other/);

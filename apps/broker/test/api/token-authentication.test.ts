@@ -49,7 +49,7 @@ async function shakeHands(mechanism: string): Promise<ProtocolClient> {
   return client;
 }
 
-/** As Kafka's Java client logs in with a delegation token (KIP-48). */
+/** As Kafka's Java client authenticates with a delegation token (KIP-48). */
 async function authenticateWithToken(client: ProtocolClient, tokenId: string, secret: Uint8Array) {
   const hmac = (key: Uint8Array, text: string): Buffer => createHmac('sha256', key).update(text).digest();
   const first = `n=${tokenId},r=abc,tokenauth=true`;
@@ -66,7 +66,7 @@ async function authenticateWithToken(client: ProtocolClient, tokenId: string, se
   return client.call(apis.saslAuthenticate, 2, { authBytes: Buffer.from(`${last},p=${proof}`) });
 }
 
-it('lets clients log in with a delegation token until it expires, and not make others with it', async () => {
+it('lets clients authenticate with a delegation token until it expires, and not make others with it', async () => {
   await using admin = await shakeHands('PLAIN');
   await admin.call(apis.saslAuthenticate, 2, { authBytes: Buffer.from('\0admin\0secret') });
   const wanted = { renewers: [], maxLifetimeMs: 60_000 };
@@ -86,7 +86,7 @@ it('lets clients log in with a delegation token until it expires, and not make o
   expect((await authenticateWithToken(late, tokenId, hmac)).errorCode).toBe(58);
 });
 
-it('lets clients log in with the token of an identity provider', async () => {
+it('lets clients authenticate with the token of an identity provider', async () => {
   const sign = (audience: string): Promise<string> =>
     new SignJWT({ sub: 'admin' })
       .setProtectedHeader({ alg: 'RS256', kid: 'key' })

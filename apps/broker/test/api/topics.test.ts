@@ -22,7 +22,7 @@ type Creatable = CreateTopicsRequestInput['topics'][number];
 
 const plain = { numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] };
 
-/** Creates topics; resolves with name, error and message of each, in the order of the answer. */
+/** Creates topics; resolves with name, error and message of each, in the order of the response. */
 async function create(
   version: number,
   topics: readonly (Partial<Creatable> & { name: string })[],
@@ -93,7 +93,7 @@ describe('CreateTopics', () => {
   );
 
   it.each(servedVersions(apis.createTopics))(
-    'v%i: each topic by itself, with the error that fits and a message that says why',
+    'v%i: each topic independently, with the error that fits and a message that says why',
     async (version) => {
       const [good, there, twice] = [fresh('good'), fresh('there'), fresh('twice')];
       await createTopic(test.client, there);
@@ -179,7 +179,7 @@ describe('CreateTopics', () => {
 });
 
 describe('DeleteTopics', () => {
-  it.each(servedVersions(apis.deleteTopics))('v%i deletes by name, each by itself', async (version) => {
+  it.each(servedVersions(apis.deleteTopics))('v%i deletes by name, each independently', async (version) => {
     const name = fresh('deleted');
     const topicId = await createTopic(test.client, name);
     const names = [name, 'nowhere', '__consumer_offsets'];
@@ -198,14 +198,14 @@ describe('DeleteTopics', () => {
     );
   });
 
-  it('with a time-out of 0 says of each topic whether there was one', async () => {
+  it('with a timeout of 0 says of each topic whether there was one', async () => {
     const topicNames = [fresh('hasty'), fresh('hasty')];
     await createTopic(test.client, given(topicNames[0]));
     const { responses } = await test.client.call(apis.deleteTopics, 4, { topicNames, timeoutMs: 0 });
     expect(responses.map((response) => errorName(response.errorCode))).toEqual(['NONE', 'UNKNOWN_TOPIC_OR_PARTITION']);
   });
 
-  it('v6 deletes by id; an id of nobody, or name and id at once, is refused', async () => {
+  it('v6 deletes by id; an unknown id, or name and id at once, is refused', async () => {
     const name = fresh('deleted');
     const topicId = await createTopic(test.client, name);
     const unknown = '11111111-1111-4111-8111-111111111111';
@@ -225,7 +225,7 @@ describe('DeleteTopics', () => {
     expect(await exists(name)).toBe(false);
   });
 
-  it('a topic that is named twice in one request stays, and has one answer', async () => {
+  it('a topic that is named twice in one request stays, and has one response', async () => {
     const name = fresh('twice');
     const topicId = await createTopic(test.client, name);
     const byName = { name, topicId: zeroId };

@@ -101,7 +101,7 @@ describe('a transaction over three brokers', () => {
     for (const [partition, leader] of leaders.entries()) {
       await vi.waitFor(async () => {
         const fetched = await readCommitted(client(leader), topic, partition);
-        // A marker is repeated when its answer is late, so that the offsets behind it vary.
+        // A marker is repeated when its response is late, so that the offsets behind it vary.
         const records = recordsIn(fetched.records).filter(({ value }) => /^[012]$/.test(value ?? ''));
         expect(records.map(({ value }) => value)).toEqual(['0', '1', '2']);
         expect(fetched).toMatchObject({

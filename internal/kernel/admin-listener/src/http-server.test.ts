@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { ConnectionStream } from './connection-stream.ts';
 import { type AdminEnvironment, createHttpServer } from './http-server.ts';
 
-it('an answer may take longer than a client may be silent', async () => {
+it('a response may take longer than a client may be silent', async () => {
   const clock = createManualClock();
   const begun = defer<void>();
   const work = defer<void>();

@@ -66,7 +66,7 @@ describe('a client that fails in a loop', () => {
 });
 
 describe('errors', () => {
-  it('that are answers to the client have a reason and no stack trace; faults of the broker keep it', () => {
+  it('that are responses to the client have a reason and no stack trace; faults of the broker keep it', () => {
     const { logger, lines } = setUp();
     const fault = new TypeError('undefined is no function');
     logger.child({ api: 'Produce' }).warn({ err: new KafkaError('KAFKA_TRUNCATED', 'it ends early') }, 'refused');

@@ -478,7 +478,7 @@ describe('old records', () => {
     },
   );
 
-  it('are decided anew when a later leader has replaced their marker', async () => {
+  it('are decided again when a later leader has replaced their marker', async () => {
     const bucket = new Bucket();
     await bucket.save(await bucket.save(0, [batch(['a'], of(7))]), [marker(7, true)]);
     const { records } = open(bucket);

@@ -103,7 +103,7 @@ describe('a transaction whose marker was not saved', () => {
       what: 'aborted before the commit of the next one',
       states: [state('PrepareAbort', 8000, version2(1)), state('PrepareCommit', 9000, version2(2))],
     },
-  ])('is no loss if it was $what', async ({ states }) => {
+  ])('is not a loss if it was $what', async ({ states }) => {
     expect((await restore(batchesOf('1:a'), states)).problems).toEqual([]);
   });
 
@@ -152,7 +152,7 @@ describe('a transaction whose records were compacted before their upload', () =>
     expect((await restore(stamped(compacted(), compacted(), gap()), states, [], rest)).problems).toEqual([]);
   });
 
-  it('is no loss if it was committed in time', async () => {
+  it('is not a loss if it was committed in time', async () => {
     expect((await restore(stamped(compacted(), commit(0, 2000), commit(0, 9000)), [])).problems).toEqual([]);
   });
 });

@@ -110,7 +110,7 @@ interface Moment {
 /** Brokers that save three partitions into one bucket, while leaders change, processes end and the bucket fails. */
 export class SimulatedCluster {
   readonly #random: SeededRandom;
-  /** In every other cluster the bucket is a folder, whose machine may lose its power. */
+  /** In every other cluster the bucket is a directory, whose machine may lose its power. */
   readonly #bucket: FailingBucket;
   readonly #disk: MemoryDisk | undefined;
   readonly #clock: Clock;

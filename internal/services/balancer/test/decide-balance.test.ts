@@ -77,7 +77,7 @@ describe('a broker that is away', () => {
     expect([1, 2, 3, 4].map((id) => cluster.loadOf(id))).toEqual([3, 3, 3, 3]);
   });
 
-  it('keeps its replicas where nobody can take them without sharing a rack', () => {
+  it('keeps its replicas where no broker can take them without sharing a rack', () => {
     const brokers = [1, 2, 3, 4].map((brokerId) => ({
       brokerId,
       rack: brokerId === 4 ? 'c' : ('ab'[brokerId % 2] ?? ''),

@@ -116,7 +116,7 @@ describe('large and difficult schemas', () => {
     }
   });
 
-  it('that are made to take long get a clear answer', async () => {
+  it('that are made to take long get a clear response', async () => {
     const { send, register } = await startTestRegistry();
     // Every option has to be compared with every other one.
     const choice = (depth: number): object =>

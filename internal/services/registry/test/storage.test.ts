@@ -64,7 +64,7 @@ describe('the records of _schemas', () => {
     ]);
   });
 
-  it('give the same answers after a restart, before and after compaction', async () => {
+  it('give the same responses after a restart, before and after compaction', async () => {
     const { log, register, send } = await startTestRegistry();
     const place = { type: 'record', name: 'acme.Place', fields: [] };
     await register('places', place);

@@ -10,7 +10,7 @@ import { callApi } from './console-client.ts';
 const { access, cluster, groups, records, topics } = apiRoutes;
 const listen = { host: '127.0.0.1', port: 0 };
 const open = useBroker({ config: { adminListen: listen } });
-/** Clients need no login on one listener, and have rights by their user. */
+/** Clients need no login on one listener, and have permissions by their user. */
 const mixed = useBroker({
   config: {
     adminListen: listen,
@@ -107,7 +107,7 @@ describe('a user of the console', () => {
     return cookie.split(';')[0] ?? '';
   }
 
-  it('sees and does what its rights allow', async () => {
+  it('sees and does what its permissions allow', async () => {
     const [own, other] = [fresh('own'), fresh('other')];
     for (const name of [own, other]) await createTopic(mixed.client, name);
     await callApi(mixed.broker, access.setPassword, { names: { user: 'alice' }, body: { password: 'secret' } });
@@ -179,7 +179,7 @@ describe('a user of the console', () => {
     expect(await statuses()).toEqual([401, 401]);
   });
 
-  it('is told that it may lack rights where it sees nothing', async () => {
+  it('is told that it may lack permissions where it sees nothing', async () => {
     await callApi(mixed.broker, access.setPassword, { names: { user: 'carl' }, body: { password: 'secret' } });
     const headers = { cookie: await logIn('carl', 'secret') };
     expect(await callApi(mixed.broker, topics.list, { headers })).toMatchObject({ total: 0, isRestricted: true });

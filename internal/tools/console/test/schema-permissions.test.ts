@@ -11,7 +11,7 @@ const headers = loginOf('alice');
 const schemaOf = (name: string): string =>
   JSON.stringify({ type: 'record', name, fields: [{ name: 'sum', type: 'int' }] });
 
-describe('rights on schemas, at each of three brokers', () => {
+describe('permissions on schemas, at each of three brokers', () => {
   const cluster = useCluster(3, {
     adminListen: listen,
     listeners: [

@@ -127,7 +127,7 @@ describe('a filter', () => {
     expect(isFound('time == 2026-07-01', '2026-06-30T22:00Z')).toBe(true);
   });
 
-  it('is nothing without an expression, and does not fail for bytes that are no text', () => {
+  it('is nothing without an expression, and does not fail for bytes that are not text', () => {
     expect(compileFilter('  ')).toBeUndefined();
     const binary = { ...record, value: Buffer.from([0x7b, 0xff, 0]), key: null };
     expect(compileFilter('value.a == 1 or key == x or key contains x')?.(binary)).toBe(false);

@@ -98,7 +98,7 @@ describe('failRequests', () => {
     expect(responses[0]?.partitionResponses[0]?.errorCode).toBe(errorCodes.MESSAGE_TOO_LARGE);
   });
 
-  it('closes the connection of a producer that wants no answers', async () => {
+  it('closes the connection of a producer that wants no responses', async () => {
     await broker.failRequests('Produce', 'NOT_LEADER_OR_FOLLOWER');
     client.tell(apis.produce, 9, {
       acks: 0,
@@ -146,8 +146,8 @@ describe('failRequests', () => {
   });
 });
 
-describe('slow and lost answers', () => {
-  it('delays the answer to a request that has taken effect', async () => {
+describe('slow and lost responses', () => {
+  it('delays the response to a request that has taken effect', async () => {
     const fault = await broker.delayAnswers('Produce', 60_000);
     let answered = '';
     const sending = send('a').then((result) => {
@@ -168,7 +168,7 @@ describe('slow and lost answers', () => {
       answered = result;
     });
     await failing.done;
-    // Longer than an answer on its way would take.
+    // Longer than a response on its way would take.
     for (let reads = 0; reads < 20; reads++) expect(await values()).toEqual([]);
     expect(answered).toBe('');
     await slow.clear();
@@ -176,13 +176,13 @@ describe('slow and lost answers', () => {
     expect(answered).toBe('MESSAGE_TOO_LARGE');
   });
 
-  it('keeps the order of requests whose answers are late', async () => {
+  it('keeps the order of requests whose responses are late', async () => {
     await broker.delayAnswers('Produce', 20);
     await Promise.all(['a', 'b', 'c'].map(send));
     expect(await values()).toEqual(['a', 'b', 'c']);
   });
 
-  it('closes the connection in place of an answer', async () => {
+  it('closes the connection in place of a response', async () => {
     await broker.loseAnswers('Produce');
     await expect(send('a')).rejects.toThrow('closed');
     expect(await values()).toEqual(['a']);
@@ -193,7 +193,7 @@ describe('slow and lost answers', () => {
     await client.ended;
   });
 
-  it('answers nobody while it is paused', async () => {
+  it('sends no responses while it is paused', async () => {
     await broker.pause();
     const sending = send('a');
     const sendingMore = connectClient(broker.bootstrap).then(async (other) => {

@@ -126,7 +126,7 @@ it('reads committed records alone, and counts those that a group has not process
   expect(await topic.lag(groupId)).toBe(0);
 });
 
-it('has the rights of a super user', async () => {
+it('has the permissions of a super user', async () => {
   await using secured = await startBroker({
     config: { authorizerClassName: 'StandardAuthorizer', superUsers: 'User:test' },
   });

@@ -34,7 +34,7 @@ it('stop with a timeout does not wait for a frozen broker, and reports what is u
   await expect.poll(() => errors).toMatchObject([{ code: 'SHARE_UNCONFIRMED', records: [{ offset: 0 }] }]);
 });
 
-it('causes no unhandled rejection if a retryLater that nobody awaits fails', async () => {
+it('causes no unhandled rejection if a retryLater that is not awaited fails', async () => {
   const consumer = await createConsumer(new Interceptor().on(apis.shareAcknowledge, () => 'drop'));
   let retried: Promise<void> | undefined;
   await consumer.run((record) => {

@@ -35,7 +35,7 @@ export class FakeCluster {
   /** The values of each partition. */
   readonly partitions: string[][];
   readonly requests: { readonly api: string; readonly version: number }[] = [];
-  /** Answers instead of the fake, by the name of the API. Returning undefined leaves the answer to it; `drop` closes the connection. */
+  /** Answers instead of the fake, by the name of the API. Returning undefined leaves the response to it; `drop` closes the connection. */
   readonly overrides = new Map<string, (request: unknown) => object | 'drop' | undefined>();
   #listener: Listener | undefined;
   readonly #sequences = new Map<string, number>();

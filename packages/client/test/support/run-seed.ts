@@ -88,7 +88,7 @@ export async function runSeed(seed: number): Promise<void> {
   await clock.advance(5000);
   const there = partitions.map((partition) => partition.values());
   sent.check(there);
-  // What was written without an answer reaches the other replicas too.
+  // What was written without a response reaches the other replicas too.
   for (const partition of partitions) partition.safeEnd = partition.end;
   for (let left = 300; read.flat().length < there.flat().length && left > 0; left--) await clock.advance(100);
   deepEqual(read, there, 'what was read');

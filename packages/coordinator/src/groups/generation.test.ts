@@ -14,7 +14,7 @@ function twoMembers(fixture: CoreFixture): [leader: string, follower: string] {
 const delayed = { initialRebalanceDelayMs: 500 };
 
 describe('SyncGroup', () => {
-  it('answers everybody when the leader’s assignment is durable, and not before', () => {
+  it('responds to all members when the leader’s assignment is durable, and not before', () => {
     const fixture = new CoreFixture(delayed);
     const [leader, follower] = twoMembers(fixture);
     expect(fixture.sync({ memberId: follower })).toEqual([]);
@@ -177,7 +177,7 @@ describe('LeaveGroup', () => {
     expect(next?.generationId).toBe(3);
   });
 
-  it('takes several at once, each with its own answer, also ids that were only given out', () => {
+  it('takes several at once, each with its own response, also ids that were only given out', () => {
     const fixture = new CoreFixture(delayed);
     const [leader, follower] = twoMembers(fixture);
     const pending = joinResponses(fixture.join())[0]?.memberId ?? '';
@@ -244,7 +244,7 @@ describe('DescribeGroups and ListGroups', () => {
 });
 
 describe('giving a partition up', () => {
-  it('answers everybody who waits with NOT_COORDINATOR, once', () => {
+  it('responds to all waiting members with NOT_COORDINATOR, once', () => {
     const fixture = new CoreFixture();
     const memberId = fixture.stableGroup();
     fixture.commit({ memberId, generationId: 1 });

@@ -154,7 +154,7 @@ describe('JoinGroup: rebalance', () => {
     expect(summary(fixture.advance(1))).toEqual(['JoinGroup NONE', 'JoinGroup NONE', 'JoinGroup NONE']);
   });
 
-  it('ends as soon as all have joined, with the members in the leader’s answer alone, by id', () => {
+  it('ends as soon as all have joined, with the members in the leader’s response alone, by id', () => {
     const fixture = new CoreFixture();
     const memberId = fixture.stableGroup();
     fixture.join({ apiVersion: 3 });

@@ -38,7 +38,7 @@ describe('static membership (KIP-345)', () => {
     expect(response?.members.map(({ memberId }) => memberId)).toEqual([response?.memberId]);
   });
 
-  it('whoever still uses the old id is fenced', () => {
+  it('a producer that still uses the old id is fenced', () => {
     const fixture = new CoreFixture();
     const oldId = fixture.stableGroup(instance);
     fixture.store(fixture.join(instance));

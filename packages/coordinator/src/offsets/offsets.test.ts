@@ -12,7 +12,7 @@ function subscription(...topics: string[]): Uint8Array {
 const subscribed = { protocols: [{ name: 'range', metadata: subscription('topic') }] };
 
 describe('OffsetCommit', () => {
-  it('answers, and is seen, when it is durable', () => {
+  it('responds, and becomes visible, when it is durable', () => {
     const fixture = new CoreFixture();
     const effects = fixture.commit();
     expect(summary(effects)).toEqual(['append 1']);
@@ -93,7 +93,7 @@ describe('OffsetCommit', () => {
     expect([0, 1, 2, 3].map((partition) => fixture.offset(partition))).toEqual([1, -1, 1, -1]);
   });
 
-  it('is refused when it would add to what is too much already, or nobody may wait', () => {
+  it('is refused when it would add to what is too much already, or waiting is not allowed', () => {
     const full = new CoreFixture({ maxHeldBytesPerPartition: 70 });
     expect(summary(full.store(full.commit({}, 1)))).toEqual(['OffsetCommit NONE']);
     expect(summary(full.commit({ groupId: 'other' }))).toEqual(['OffsetCommit COORDINATOR_NOT_AVAILABLE']);
@@ -145,7 +145,7 @@ describe('OffsetDelete', () => {
     expect(fixture.offset()).toBe(-1);
   });
 
-  it('refuses topics that members subscribe to, groups that are no consumers, and unknown ones', () => {
+  it('refuses topics that members subscribe to, groups that are not consumers, and unknown ones', () => {
     const fixture = new CoreFixture();
     expect(summary(run(fixture))).toEqual(['OffsetDelete GROUP_ID_NOT_FOUND']);
     fixture.stableGroup(subscribed);
@@ -206,7 +206,7 @@ describe('DeleteGroups', () => {
 });
 
 describe('topics that are deleted', () => {
-  it('take the offsets with them in every group, and the answer waits for all', () => {
+  it('take the offsets with them in every group, and the response waits for all', () => {
     const fixture = new CoreFixture();
     fixture.store(fixture.commit({ groupId: 'first' }));
     fixture.store(fixture.commit({ groupId: 'second' }));

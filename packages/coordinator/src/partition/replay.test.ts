@@ -52,7 +52,7 @@ describe('reading the log back', () => {
     expect(summary(effects)).toEqual(['rebalance: memberRejoined']);
   });
 
-  it('gives members a whole session anew', () => {
+  it('resets the session timeout of members', () => {
     const { log } = twoMembers();
     const core = reload(log, 5000);
     expect(core.advance({ monotonicMs: 14_999, wallTimeMs: 0 })).toEqual([]);

@@ -25,7 +25,7 @@ class MixedFixture extends ConsumerFixture {
     this.topics.set('orders', 4);
   }
 
-  /** Makes everything durable and gives the answers to the requests of an API. */
+  /** Makes everything durable and gives the responses to the requests of an API. */
   answers<Response>(api: string, effects: readonly Effect[]): Response[] {
     const all = [...effects, ...this.store(effects)];
     return all.flatMap((effect) =>
@@ -121,7 +121,7 @@ describe('a classic group', () => {
     expect(group.describe().groupState).toBe('Stable');
   });
 
-  it('is not converted if its members are no consumers, or the policy forbids it', () => {
+  it('is not converted if its members are not consumers, or the policy forbids it', () => {
     const connect = new MixedFixture();
     connect.joinClassic('', {}, { protocolType: 'connect' });
     expect(connect.join('new').error).toBe('GROUP_ID_NOT_FOUND');

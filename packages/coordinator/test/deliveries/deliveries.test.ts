@@ -164,7 +164,7 @@ describe('deliveries of a partition in a share group', () => {
     ]);
   });
 
-  it('are not taken back from a member that has them again after it has connected anew', () => {
+  it('are not taken back from a member that has them again after it has reconnected', () => {
     const deliveries = new Deliveries(unstarted, 0, () => settings);
     const lost = acquire(deliveries, 'a', { maxRecords: 1 });
     deliveries.releaseMember('a');

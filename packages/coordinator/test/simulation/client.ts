@@ -32,7 +32,7 @@ export interface ClientTraits {
 /**
  * A consumer as real ones are: it joins, syncs, beats and commits, and starts over where the protocol says so. Its requests
  * arrive in order, after some time; those of a lost connection may arrive later than those of the next one, and nobody hears
- * the answers.
+ * the responses.
  */
 export class Client {
   readonly traits: ClientTraits;
@@ -252,7 +252,7 @@ export class Client {
     });
   }
 
-  /** Requests of one connection arrive in order; an answer that comes after the client has moved on is dropped. */
+  /** Requests of one connection arrive in order; a response that comes after the client has moved on is dropped. */
   #send(input: Input, onResponse: (response: ResponseEffect) => void): void {
     const world = this.#world;
     const phase = this.#phase;

@@ -63,7 +63,7 @@ export class World {
     this.#planned.splice(index + 1, 0, planned);
   }
 
-  /** Gives a request to the core; its answer comes back at once or later. */
+  /** Gives a request to the core; its response comes back at once or later. */
   call(
     input: (core: PartitionCore, token: CallToken, moment: Moment) => Effect[],
     onResponse: (response: ResponseEffect) => void,

@@ -37,7 +37,7 @@ function assigned(members: readonly AssignorMember[], targets: ReadonlyMap<strin
 }
 
 describe('the assignor', () => {
-  it('spreads tasks with and without a state by themselves', () => {
+  it('spreads tasks with and without a state separately', () => {
     const subtopologies = [stateful('0', 4), { subtopologyId: '1', taskCount: 4, isStateful: false }];
     const targets = assignTasks([member('a'), member('b')], subtopologies, noStandby, 1);
     for (const { active } of targets.values())

@@ -1,7 +1,7 @@
 import { type Disk, readWholeFile } from '@streambus/runtime';
 import { directory } from './test-log.ts';
 
-/** The names in the log's folder. */
+/** The names in the log's directory. */
 export async function namesIn(disk: Disk): Promise<string[]> {
   return (await disk.list(directory)).map(({ name }) => name);
 }

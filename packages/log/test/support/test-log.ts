@@ -20,7 +20,7 @@ import {
   type MemoryDiskOptions,
 } from '@streambus/runtime/testing';
 
-/** A disk of memory, time by hand, and a folder for a log. */
+/** A disk of memory, time by hand, and a directory for a log. */
 export interface TestBench {
   readonly disk: MemoryDisk;
   readonly clock: ManualClock;

@@ -156,7 +156,7 @@ describe('placement beside what is there', () => {
     expect(placed.flat().sort()).toEqual([2, 3, 3]);
   });
 
-  it('puts single-partition topics on whoever carries least', () => {
+  it('puts single-partition topics on the least loaded member', () => {
     const brokers = [
       { brokerId: 1, rack: undefined, replicaCount: 5, preferredLeaderCount: 5 },
       { brokerId: 2, rack: undefined, replicaCount: 4, preferredLeaderCount: 4 },

@@ -91,7 +91,7 @@ describe('any sequence of commands', () => {
     );
   });
 
-  it('never changes a state that somebody holds', () => {
+  it('never mutates a state that a reader holds', () => {
     const texts: [MetadataState, string][] = [];
     randomSteps(7, 200, ({ state }) => texts.push([state, textOf(state)]));
     for (const [state, text] of texts) expect(textOf(state)).toBe(text);

@@ -197,7 +197,7 @@ describe('a restore', () => {
     expect(heard).toEqual([expect.objectContaining({ fromVersion: 1, version: after.version, brokersRemoved: [99] })]);
   });
 
-  it('that is given up, or broken, leaves the state as it was', () => {
+  it('that is aborted, or broken, leaves the state as it was', () => {
     const { content, topic } = sound();
     const machine = createMetadataStateMachine();
     const before = machine.state;

@@ -1,6 +1,6 @@
 import { levelOf, type Model, machineIn } from './model-state.ts';
 
-/** Chooses replicas by counting everything anew for every one of them. */
+/** Chooses replicas by counting everything again for every one of them. */
 export function place(
   model: Model,
   present: readonly number[][],

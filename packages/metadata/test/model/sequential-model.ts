@@ -10,7 +10,7 @@ import { settleAll, type Verdicts } from './model-elections.ts';
 import { plainSecurity } from './model-security.ts';
 import { emptyModel, type Model, type ModelPartition, partitionOf, Refused, topicOf } from './model-state.ts';
 
-/** An answer as the model gives it: refusals without their words. */
+/** A response as the model gives it: refusals without their words. */
 export type ModelResult = Record<string, unknown>;
 
 /** The metadata state machine once more, as dumb as can be: it copies everything, goes over everything, and remembers nothing. */
@@ -77,7 +77,7 @@ export function plainState(state: MetadataState): unknown {
   };
 }
 
-/** An answer as the model gives it. */
+/** A response as the model gives it. */
 export function plainResult(result: CommandAnswer): ModelResult {
   if (result.status === 'applied') return { ...result };
   const { code, commandIndex } = result.refusal;

@@ -11,7 +11,7 @@ class Sessions {
   applied = 0;
   /** What the next openings do, from the front: fail, or wait until the signal ends them. Then they succeed. */
   readonly openings: ('fail' | 'hang')[] = [];
-  /** What the next submissions do. `lose`: apply, and lose the answer. */
+  /** What the next submissions do. `lose`: apply, and lose the response. */
   readonly submissions: 'lose'[] = [];
   #live = new Set<Session>();
 

@@ -50,7 +50,7 @@ export async function restartFollower(cluster: ProcessCluster, clients: number):
   return cluster.leadership();
 }
 
-/** Starts a killed node with clients of its own, and waits until the first of these has an answer. */
+/** Starts a killed node with clients of its own, and waits until the first of these has a response. */
 async function revive(cluster: ProcessCluster, id: number, clients: number): Promise<void> {
   await cluster.node(id).kill();
   const node = await cluster.restart(id);

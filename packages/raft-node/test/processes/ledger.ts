@@ -34,7 +34,7 @@ export function ledgerEntry(client: string, number: number): Uint8Array {
   return encode(`${client} ${number}`);
 }
 
-/** Reads the answer to an entry. */
+/** Reads the response to an entry. */
 export function readPlace(result: Uint8Array): Place {
   const [index, term] = decode(result).split(' ').map(Number);
   return { index: index ?? 0, term: term ?? 0 };

@@ -10,7 +10,7 @@ export interface LoadListener {
   onAcknowledged(place: Place): void;
 }
 
-/** Clients that propose without end, each one entry at a time in a session of its own, and repeat what has no answer. */
+/** Clients that propose without end, each one entry at a time in a session of its own, and repeat what has no response. */
 export class Load {
   readonly #node: RaftNode;
   readonly #listener: LoadListener;
@@ -46,7 +46,7 @@ export class Load {
     });
   }
 
-  /** Resolves when every client has its last answer. */
+  /** Resolves when every client has its last response. */
   async end(): Promise<void> {
     this.#ending = true;
     await this.#ended;

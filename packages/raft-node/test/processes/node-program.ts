@@ -21,7 +21,7 @@ import { type Stall, type StallOptions, Stalls } from './stalls.ts';
 /** What a process's node is. */
 export interface ProcessNodeOptions {
   readonly nodeId: number;
-  /** A folder of its own. */
+  /** A directory of its own. */
   readonly folder: string;
   /** All members, this one too. */
   readonly peers: readonly Peer[];
@@ -47,7 +47,7 @@ export type ProcessEvent =
   | { readonly type: 'leader'; readonly leader: number; readonly term: number }
   | { readonly type: 'failed'; readonly code: string; readonly message: string }
   | { readonly type: 'storageFull'; readonly full: boolean }
-  /** The first entry of a term's leader for which a client here has its answer. */
+  /** The first entry of a term's leader for which a client here has its response. */
   | { readonly type: 'acknowledged'; readonly term: number }
   /** The last entry of each client here that was acknowledged. */
   | { readonly type: 'progress'; readonly acknowledged: Readonly<Record<string, number>> }

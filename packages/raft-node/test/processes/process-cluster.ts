@@ -23,7 +23,7 @@ export interface ProcessClusterOptions extends Pick<ProcessNodeOptions, 'raft' |
   readonly flags?: readonly string[];
 }
 
-/** Nodes in processes of their own, with folders on this machine's disk. */
+/** Nodes in processes of their own, with directories on this machine's disk. */
 export class ProcessCluster implements AsyncDisposable {
   readonly peers: readonly Peer[];
   readonly #options: ProcessClusterOptions;
@@ -39,7 +39,7 @@ export class ProcessCluster implements AsyncDisposable {
     this.peers = options.peers ?? [1, 2, 3].map((id) => ({ id, address: { host: uniqueLoopbackHost(), port: 7100 } }));
   }
 
-  /** Makes the processes and their folders; no node is started. */
+  /** Makes the processes and their directories; no node is started. */
   static async spawn(options: ProcessClusterOptions = {}): Promise<ProcessCluster> {
     const cluster = new ProcessCluster(await mkdtemp(join(tmpdir(), 'raft-node-processes-')), options);
     await Promise.all(cluster.peers.map(({ id }) => cluster.#spawn(id)));
@@ -82,7 +82,7 @@ export class ProcessCluster implements AsyncDisposable {
     return atMs;
   }
 
-  /** Starts a killed node on its folder. */
+  /** Starts a killed node on its directory. */
   async restart(id: number): Promise<NodeProcess> {
     const node = await this.#spawn(id);
     await this.#startNode(node);

@@ -4,7 +4,7 @@ import { createNodeDisk, nodeClock, nodeRandom } from '@streambus/runtime/node';
 import { createTally } from './tally.ts';
 
 /*
- * A process with one node on a folder, which takes a {@link RecoveryTask} as JSON. It writes and waits to be killed, or starts on what is there, and
+ * A process with one node on a directory, which takes a {@link RecoveryTask} as JSON. It writes and waits to be killed, or starts on what is there, and
  * tells how long that takes.
  */
 

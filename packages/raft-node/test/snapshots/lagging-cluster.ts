@@ -15,7 +15,7 @@ export function startCluster(bytes: number, options: TestClusterOptions = {}): P
   return startTestCluster(() => createBulkyJournal(bytes), { snapshotAfterEntries: 1000, ...options });
 }
 
-/** Proposes so many entries on a node, and waits for their answers. */
+/** Proposes so many entries on a node, and waits for their responses. */
 export async function propose(cluster: Cluster, id: number, name: string, count: number): Promise<void> {
   const { node } = cluster.member(id);
   await cluster.clock.until(

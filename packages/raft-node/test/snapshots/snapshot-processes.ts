@@ -15,7 +15,7 @@ interface SnapshotProcess extends Remote<SnapshotCommands> {
   until(accepts: (status: Status) => boolean): Promise<Status>;
 }
 
-/** Processes with nodes that reach each other, and folders for them. */
+/** Processes with nodes that reach each other, and directories for them. */
 export class SnapshotProcesses implements AsyncDisposable {
   readonly #directory: string;
   readonly #peers: readonly Peer[];
@@ -45,7 +45,7 @@ export class SnapshotProcesses implements AsyncDisposable {
     return found;
   }
 
-  /** Starts a node, on what its folder has. */
+  /** Starts a node, on what its directory has. */
   async start(id: number, options: Partial<SnapshotProgramOptions> = {}): Promise<SnapshotProcess> {
     const remote = startRemote<SnapshotCommands>(program, `node ${id}`);
     const node: SnapshotProcess = { ...remote, until: (accepts) => eventually(() => remote.call('status'), accepts) };

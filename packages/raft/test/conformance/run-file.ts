@@ -19,7 +19,7 @@ export interface FileResult {
   readonly difference: Difference | undefined;
 }
 
-/** Every data file below a folder, sorted. */
+/** Every data file below a directory, sorted. */
 export function dataFilesBelow(directory: string): readonly string[] {
   if (statSync(directory).isFile()) return [directory];
   const names = readdirSync(directory, { recursive: true, encoding: 'utf8' });

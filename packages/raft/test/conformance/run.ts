@@ -1,13 +1,13 @@
 import { relative, resolve } from 'node:path';
 import { dataFilesBelow, runDataFile } from './run-file.ts';
 
-/** Executes every data file below the folder given, prints a row per file, and fails if one of them differs. */
+/** Executes every data file below the directory given, prints a row per file, and fails if one of them differs. */
 function main(directory: string | undefined): number {
   if (directory === undefined) {
     process.stderr.write('usage: conformance FOLDER\n');
     return 2;
   }
-  // pnpm runs a package's script in that package; the folder was given where pnpm was called.
+  // pnpm runs a package's script in that package; the directory was given where pnpm was called.
   const root = resolve(process.env['INIT_CWD'] ?? process.cwd(), directory);
   const files = dataFilesBelow(root);
   let failed = 0;

@@ -5,7 +5,7 @@ import { FetchSession, type ResponseBuilder, type ServedPartition } from './fetc
 const request = { topics: [], forgottenTopicsData: [] };
 const topicId = '00000000-0000-4000-8000-000000000001';
 
-/** The high watermarks that an answer has. */
+/** The high watermarks that a response has. */
 function told({ responses }: ResponseBuilder): readonly unknown[] {
   return responses.flatMap(({ partitions }) => partitions.map(({ highWatermark }) => highWatermark));
 }

@@ -84,7 +84,7 @@ describe('a follower that is out of range', () => {
   const outOfRange = (logStartOffset: number): LeaderAnswer =>
     makeResponse({ errorCode: errorCodes.OFFSET_OUT_OF_RANGE, logStartOffset });
 
-  it('begins anew where the leader does, when that is past its own end', () => {
+  it('restarts at the leader’s start offset, when that is past its own end', () => {
     expect(followerStep(endsOf([1, 1]), outOfRange(7))).toEqual({ kind: 'restart', startOffset: 7 });
     expect(followerStep(endsOf([]), outOfRange(3))).toEqual({ kind: 'restart', startOffset: 3 });
   });

@@ -64,7 +64,7 @@ describe('the high watermark', () => {
     expect(fetched(state, 2, 110)).toEqual([raised(110)]);
   });
 
-  it('stands while fewer are in sync than must be, whoever has what (KIP-966)', () => {
+  it('stands while fewer are in sync than must be, whatever the replicas have (KIP-966)', () => {
     const state = leader({ isr: [1] });
     expect(state.advanced(110, 110, 1)).toEqual([]);
     const proposal = proposalIn(fetched(state, 2, 110));
@@ -108,7 +108,7 @@ describe('an eligible replica outside the ISR (KIP-966)', () => {
     expect(state.tick(3)).toEqual([awaited]);
   });
 
-  it('is not given up while no record waits for it', () => {
+  it('is not abandoned while no record waits for it', () => {
     const state = leader(eligible, { highWatermark: 100 });
     expect(state.advanced(100, 100, 1)).toEqual([]);
     expect(fetched(state, 2, 100)).toEqual([]);
@@ -140,7 +140,7 @@ describe('while a change of the ISR is under way (KIP-497)', () => {
     ]);
   });
 
-  it('a change of which nobody knows the outcome counts until the partition epoch moves', () => {
+  it('a change with an unknown outcome counts until the partition epoch moves', () => {
     const state = leader({ isr: [1, 2] });
     state.advanced(110, 110, 1);
     fetched(state, 2, 110);
@@ -153,7 +153,7 @@ describe('while a change of the ISR is under way (KIP-497)', () => {
     expect(state.update(registration({ partitionEpoch: 21, isr: [1, 2] }))).toEqual([raised(115)]);
   });
 
-  it('one that a later registration has ended keeps nobody out when its answer comes', () => {
+  it('one that a later registration has ended blocks no broker when its response comes', () => {
     const state = leader({ isr: [1] });
     state.advanced(110, 110, 1);
     const first = proposalIn(fetched(state, 2, 110, 1));
@@ -255,7 +255,7 @@ describe('entering the ISR', () => {
     state.advanced(110, 110, 1);
     view.set(3, { brokerEpoch: 10, incarnation: '3-a', isActive: false });
     expect(fetched(state, 3, 110)).toEqual([]);
-    // It was started anew, as the metadata knows; what its earlier process asked for comes late.
+    // It was started again, as the metadata knows; what its earlier process asked for comes late.
     view.set(3, { brokerEpoch: 30, incarnation: '3-b', isActive: true });
     expect(fetched(state, 3, 110)).toEqual([]);
     expect(fetched(state, 3, 80, 2, 30)).toEqual([]);
@@ -272,7 +272,7 @@ describe('entering the ISR', () => {
 });
 
 describe('leaving the ISR', () => {
-  it('is for who has not had everything for too long, though under steady load nobody ever has', () => {
+  it('is for followers that have not caught up for too long, though under steady load none is ever at the end', () => {
     const state = leader();
     state.advanced(200, 200, 1);
     fetched(state, 2, 150, 400);

@@ -232,7 +232,7 @@ const weighted = steps.flatMap(([weight, step]) => Array<Step>(weight).fill(step
 async function play(choices: readonly (readonly [step: number, choice: number])[]): Promise<void> {
   const run = new Run();
   await run.clock.until(run.open());
-  // The first record creates the folder.
+  // The first record creates the directory.
   run.append({ producerId: 0, epoch: 0, kind: 'plain' });
   await run.clock.until(run.log.flush());
   for (const [step, choice] of choices) {

@@ -3,7 +3,7 @@ import type { Partition, PartitionFetchAnswer } from '@streambus/replication';
 
 /**
  * Returns all values that a consumer with `isolation.level=read_committed` can read now. It filters aborted records
- * itself, by what each answer says.
+ * itself, by what each response says.
  */
 export async function committedValues(partition: Partition): Promise<string[]> {
   const reader = { kind: 'consumer', readsFromFollowers: true, isolation: 'committed' } as const;

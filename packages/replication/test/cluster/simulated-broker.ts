@@ -311,7 +311,7 @@ export class SimulatedBroker {
     life.fetcher.add(this.#followed(life.partition), { topicId });
   }
 
-  /** Both ways through the network, with a time-out. */
+  /** Both ways through the network, with a timeout. */
   #link(life: Life, leader: number): LeaderLink {
     const { clock, network } = this.#world;
     const stream = this.#streamOf(life, leader);

@@ -40,7 +40,7 @@ interface StoredRecord {
  * 3. The high watermark of one process never goes back.
  * 4. An idempotent producer's records are there once and in order.
  * 5. When all is well again, every replica is in sync and has the same bytes.
- * 6. Readers of committed records see a transaction whole, once and in order, or not at all. None holds them back for ever.
+ * 6. Readers of committed records see a transaction whole, once and in order, or not at all. None holds them back forever.
  */
 export class SimulatedCluster {
   readonly #clock: ManualClock = createManualClock();

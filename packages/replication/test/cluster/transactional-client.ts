@@ -110,7 +110,7 @@ export class TransactionalClient {
     );
     this.#wait(partition, result, () => {
       this.#isEnded = true;
-      // Without a raised epoch, a batch without an answer would leave the next sequence number unknown.
+      // Without a raised epoch, a batch without a response would leave the next sequence number unknown.
       this.#epoch++;
       this.#sequence = 0;
     });

@@ -38,7 +38,7 @@ describe('an error of another copy of the package', () => {
   });
 });
 
-it('values that are no errors are instances of none of the classes', () => {
+it('values that are not errors are instances of none of the classes', () => {
   const values = [undefined, null, 'text', 1, {}, Object.create(null), new Error('x'), { constructor: DiskError }];
   for (const value of values) expect(value instanceof DiskError).toBe(false);
 });

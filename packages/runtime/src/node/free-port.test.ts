@@ -4,7 +4,7 @@ import { Worker } from 'node:worker_threads';
 import { expect, it } from 'vitest';
 import { freePort } from './free-port.ts';
 
-it('free ports are none that was given out, that somebody has, or that outgoing connections get', async () => {
+it('free ports exclude allocated ports, ports in use and ephemeral ports', async () => {
   let first = await freePort();
   // Every twentieth port begins a part that another process may have.
   if ((first + 1) % 20 === 0) first = await freePort();

@@ -3,7 +3,7 @@ import type { Connection, Listener } from '../ports/network.ts';
 import { type Deferred, defer } from '../tools/waiting.ts';
 import { createNodeNetwork } from './node-network.ts';
 
-/** A resolver whose answers the test gives, one lookup after the other. */
+/** A resolver whose responses the test gives, one lookup after the other. */
 function createResolver() {
   const lookups: Deferred<readonly string[]>[] = [];
   const resolve = (): Promise<readonly string[]> => {
@@ -34,7 +34,7 @@ describe('connecting to a name', () => {
     return { ...resolver, connect, network, address };
   }
 
-  it('a lookup that outlasts its attempts goes on, and the next attempt has its answer', async () => {
+  it('a lookup that outlasts its attempts goes on, and the next attempt has its response', async () => {
     const { lookups, answer, connect } = await setUp();
     for (const _ of [1, 2, 3]) {
       await expect(connect(1)).rejects.toMatchObject({ code: 'NETWORK_TIMEOUT', retriable: true });
@@ -59,7 +59,7 @@ describe('connecting to a name', () => {
     expect(await found).toBe('127.0.0.1');
   });
 
-  it('goes to the last address where the resolver fails, and says so if nobody is there', async () => {
+  it('goes to the last address where the resolver fails, and reports it if nothing listens there', async () => {
     const { lookups, answer, connect, network, address } = await setUp();
     const first = connect();
     answer(0, '127.0.0.1');

@@ -14,7 +14,7 @@ function openFlagsOf(path: string): number[] {
       const [, flags = ''] = /^flags:\s+(\d+)$/m.exec(readFileSync(`/proc/self/fdinfo/${descriptor}`, 'utf8')) ?? [];
       return [Number.parseInt(flags, 8)];
     } catch {
-      // The descriptor by which the folder was read.
+      // The descriptor by which the directory was read.
       return [];
     }
   });
@@ -113,7 +113,7 @@ describe('a file opened past the cache of the system', () => {
   );
 });
 
-describe('a folder', () => {
+describe('a directory', () => {
   it.skipIf(process.platform !== 'linux')(
     'is refused where the file system takes no new name (needs Linux)',
     async () => {

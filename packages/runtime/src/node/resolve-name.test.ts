@@ -35,7 +35,7 @@ function nameIn(query: Buffer): string {
   return labels.join('.').toLowerCase();
 }
 
-/** RFC 1035, section 4: the question comes back, and the answers point to its name. */
+/** RFC 1035, section 4: the question comes back, and the responses point to its name. */
 function responseTo(query: Buffer, addresses: readonly string[] | undefined): Buffer {
   const questionEnd = query.indexOf(0, 12) + 5;
   const isIpv4 = query.readUInt16BE(questionEnd - 4) === 1;
@@ -77,7 +77,7 @@ describe('a name', () => {
     rmSync(directory, { recursive: true });
   });
 
-  it('is found in the hosts file, by DNS with its search list, or else by the system; one without an answer delays no other', async () => {
+  it('is found in the hosts file, by DNS with its search list, or else by the system; one without a response delays no other', async () => {
     dns.records.set('broker-1.pods.test', ['127.0.0.1', '127.0.0.2']);
     for (const name of ['a', 'b', 'c', 'd', 'e']) dns.records.set(`${name}.pods.test`, 'silent');
     const silent = ['a', 'b', 'c', 'd', 'e'].map((name) => resolve(name).catch(() => 'given up'));

@@ -22,7 +22,7 @@ it.each([1, 700])('writes %d files as single calls do', async (count) => {
   }
 });
 
-it('reads many folders as single calls do', async () => {
+it('reads many directories as single calls do', async () => {
   const root = mkdtempSync(join(tmpdir(), 'small-files-'));
   try {
     const directories = Array.from({ length: 5 }, (_, index) => join(root, `${index}`));

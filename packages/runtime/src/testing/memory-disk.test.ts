@@ -59,7 +59,7 @@ describe('a loss of power', () => {
     expect(await contentOf(disk, '/data/a')).toBe('onetwo');
   });
 
-  it('takes back a synced file whose name was not, and a folder whose parent was not', async () => {
+  it('takes back a synced file whose name was not, and a directory whose parent was not', async () => {
     const disk = createMemoryDisk();
     await disk.makeDirectory('/x/y');
     const file = await disk.open('/x/y/a', 'create');
@@ -70,7 +70,7 @@ describe('a loss of power', () => {
     expect(await disk.stat('/x')).toBeUndefined();
   });
 
-  it('brings back a removed file whose folder was not synced', async () => {
+  it('brings back a removed file whose directory was not synced', async () => {
     const { disk } = await diskWithFile('kept');
     await disk.remove('/data/a');
     disk.crash();
@@ -178,7 +178,7 @@ describe('a torn loss of power', () => {
     expect(outcomes).toContain('AB');
   });
 
-  it('keeps the first few changes of a folder; a rename within it wholly or not at all', async () => {
+  it('keeps the first few changes of a directory; a rename within it wholly or not at all', async () => {
     const outcomes = new Set<string>();
     for (let seed = 0; seed < 100; seed++) {
       const { disk } = await diskWithFile('x', seed);

@@ -64,7 +64,7 @@ describe('a cable that is out', () => {
     expect(heard).toEqual(['data 3']);
   });
 
-  it('a connect runs into its time-out, or succeeds when the cable is back in time', async () => {
+  it('a connect runs into its timeout, or succeeds when the cable is back in time', async () => {
     const clock = createManualClock();
     const network = createMemoryNetwork({ clock });
     const { address } = await network.listen({ host: '0.0.0.0', port: 9092 }, () => {});

@@ -33,7 +33,7 @@ function createWorld(): World {
 }
 
 describe('createMemoryTls', () => {
-  it('judges certificates by its clock: what is good today has expired tomorrow', async () => {
+  it('validates certificates by its clock: one that is valid today has expired tomorrow', async () => {
     const { clock, pair } = createWorld();
     const tls = createMemoryTls({ clock });
     const credentials = ca.issue({ notAfter: new Date(clock.wallTimeMs() + dayMs) });

@@ -29,7 +29,7 @@ describe('createSeededRandom', () => {
     expect(leftAgain.uint32()).toBe(left.uint32());
   });
 
-  it.each([-1, 1.5, 2 ** 53, Number.NaN])('%d is no seed', (seed) => {
+  it.each([-1, 1.5, 2 ** 53, Number.NaN])('%d is not a seed', (seed) => {
     expect(() => createSeededRandom(seed)).toThrow(InvariantError);
   });
 });

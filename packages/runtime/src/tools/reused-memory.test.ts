@@ -23,7 +23,7 @@ describe('memory that is used again', () => {
     expect(new Set(owners.map(({ buffer }) => buffer)).size).toBe(3);
   });
 
-  it('is taken from nobody who got it elsewhere', () => {
+  it('is not taken from a holder that got it elsewhere', () => {
     const own = new Uint8Array(mebibyte);
     returnMemory([own]);
     const taken = Array.from({ length: 40 }, () => takeMemory(mebibyte).buffer);

@@ -118,7 +118,7 @@ describe('values of Avro records', () => {
     );
   });
 
-  it('refuses bytes that are no such record, with the place', () => {
+  it('refuses bytes that are not such a record, with the place', () => {
     const schema = record([
       { name: 'id', type: 'string' },
       { name: 'tags', type: { type: 'array', items: 'boolean' } },

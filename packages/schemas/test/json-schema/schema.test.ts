@@ -102,7 +102,7 @@ describe('hostile JSON Schemas and documents', () => {
     ['a schema that applies itself', { $ref: '#' }, '1', 'none'],
     ['a choice that contains itself', { anyOf: [{ $ref: '#' }, { type: 'null' }] }, '1', 'levels of nested schemas'],
     ['deep nesting', {}, '['.repeat(100_000), 'levels of nested arrays and objects'],
-  ])('%s gets an answer', (_, schema, text, problem) => {
+  ])('%s gets a response', (_, schema, text, problem) => {
     const found = problemWith({ $schema: 'https://json-schema.org/draft/2020-12/schema', ...schema }, text);
     if (problem === 'none') expect(found).toMatch(/levels of nested schemas|none/);
     else expect(found).toContain(problem);

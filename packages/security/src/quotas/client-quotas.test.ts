@@ -136,7 +136,7 @@ describe('a client beyond its quota', () => {
     expect(client?.fetch(5000, 40_000)).toEqual({ waitMs: 3000, mustBeEmpty: false });
   });
 
-  it('waits at most one window for processor time, at each request', () => {
+  it('waits at most one window for CPU time, at each request', () => {
     const client = quotasOf([{ user: 'alice' }, { request_percentage: 1 }]).ofClient('alice', '');
     expect(client?.process(100, 0)).toBe(0);
     expect(client?.process(1000, 0)).toBe(1000);

@@ -114,7 +114,7 @@ it.each([
   ['any other request', [], apis.metadata],
   ['a second request for the versions', [apis.apiVersions], apis.apiVersions],
   ['a password without a handshake', [apis.apiVersions], apis.saslAuthenticate],
-])('closes the connection without an answer to %s', async (_case, before, api: Api) => {
+])('closes the connection without a response to %s', async (_case, before, api: Api) => {
   await using bench = await startServer();
   const client = await bench.connect();
   for (const earlier of before) expect(await client.call(earlier, 3, software)).toMatchObject({ errorCode: 0 });
@@ -150,7 +150,7 @@ it('exchanges messages without headers after a handshake of version 0, and reads
   expect(responses.map((frame) => frame.length > 0 && frame.readInt32BE(0))).toEqual([1, false, 7]);
 });
 
-it('ends the connection without an answer if a message without a header is refused', async () => {
+it('ends the connection without a response if a message without a header is refused', async () => {
   await using bench = await startServer();
   expect(await bench.exchange([...shakeHands, ...framed('\0alice\0guess')])).toHaveLength(2);
 });
@@ -160,7 +160,7 @@ async function logIn(client: TestClient, user: string): Promise<unknown> {
   return client.call(apis.saslAuthenticate, 2, plain(`\0${user}\0secret`));
 }
 
-it('refuses a second login where sessions do not end', async () => {
+it('refuses reauthentication where sessions do not end', async () => {
   await using bench = await startServer();
   const client = await bench.connect();
   expect(await logIn(client, 'alice')).toMatchObject({ errorCode: 0, sessionLifetimeMs: 0 });
@@ -180,7 +180,7 @@ it('lets a client prolong its session, and ends the connection after it', async 
   expect(await client.call(apis.metadata, 9, metadata)).toBe('closed');
 });
 
-it('lets nobody else take over a session', async () => {
+it('lets no other client take over a session', async () => {
   await using bench = await startServer(10_000);
   const client = await bench.connect();
   await logIn(client, 'alice');
@@ -189,7 +189,7 @@ it('lets nobody else take over a session', async () => {
   expect(await client.call(apis.metadata, 9, metadata)).toBe('closed');
 });
 
-it('answers other requests between handshake and password as before the login', async () => {
+it('answers other requests between handshake and password as before authentication', async () => {
   await using bench = await startServer(10_000);
   const client = await bench.connect();
   await logIn(client, 'alice');

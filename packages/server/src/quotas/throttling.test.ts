@@ -187,7 +187,7 @@ describe('a client beyond its quota', () => {
   });
 });
 
-describe('the processor time of requests', () => {
+describe('the CPU time of requests', () => {
   it('includes all turns of long work', async () => {
     const items = Array.from({ length: 640 }, (_, index) => index);
     const work = async (clock: ManualClock): Promise<void> => {
@@ -214,7 +214,7 @@ describe('the processor time of requests', () => {
 });
 
 describe('a connection beyond the quota of its address', () => {
-  it('is closed after a while without an answer', async () => {
+  it('is closed after a while without a response', async () => {
     await using test = await bench([[{ ip: '127.0.0.1' }, { connection_creation_rate: 1 }]]);
     for (let count = 0; count < 10; count++) await test.connect('app');
     const refused = await test.connect('app');

@@ -15,7 +15,7 @@ function watch(clock: Clock): { watch: IdleWatch; said: string[] } {
 }
 
 describe('a connection on which nothing comes', () => {
-  it('is idle at the time-out, to the millisecond, and is not watched afterwards', async () => {
+  it('is idle at the timeout, to the millisecond, and is not watched afterwards', async () => {
     const clock = createManualClock();
     const { said } = watch(clock);
     await clock.advance(349);

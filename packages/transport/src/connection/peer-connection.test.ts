@@ -274,7 +274,7 @@ describe('the life of a connection', () => {
     expect(peer.take()).toEqual([{ type: 'ping', value: 3 }]);
   });
 
-  it('is longer than any time-out when both only ping', async () => {
+  it('is longer than any timeout when both only ping', async () => {
     const { clock, downs, peer, traffic } = await createStarted();
     for (let second = 0; second < 100; second++) {
       await clock.advance(1000);
@@ -283,7 +283,7 @@ describe('the life of a connection', () => {
     expect([downs, traffic.roundTripMs.count]).toEqual([[], 100]);
   });
 
-  it('a peer with a shorter time-out is pinged three times in it', async () => {
+  it('a peer with a shorter timeout is pinged three times in it', async () => {
     const { clock, peer } = await createStarted({ hello: { idleTimeoutMs: 301 } });
     for (let time = 0; time < 3; time++) {
       await clock.advance(100);
@@ -291,7 +291,7 @@ describe('the life of a connection', () => {
     }
   });
 
-  it('a peer of which nothing comes is silent at the time-out', async () => {
+  it('a peer of which nothing comes is silent at the timeout', async () => {
     const { clock, downs, network } = await createStarted();
     await clock.advance(4999);
     expect(downs).toEqual([]);

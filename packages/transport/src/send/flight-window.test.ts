@@ -138,7 +138,7 @@ describe('how much may be under way', () => {
     expect(window.windowBytes).toBe(initialWindowBytes);
   });
 
-  it('is measured by the way as it was in the last ten seconds or so: a longer way is no delay for ever', () => {
+  it('is measured by the way as it was in the last ten seconds or so: a longer way is no delay forever', () => {
     const run = new Run().over({ roundTripMs: 1, bytesPerMs: mebibyte }, flood, 1000);
     run.over({ roundTripMs: 80, bytesPerMs: mebibyte }, flood, 5000);
     expect(run.window.windowBytes).toBe(minWindowBytes);

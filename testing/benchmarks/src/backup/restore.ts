@@ -11,7 +11,7 @@ const partitions = 12;
 const recordBytes = 10 * 1024;
 const recordsAtOnce = 3200;
 
-/** Fills a broker, and restores it from the folder to which it was saved. */
+/** Fills a broker, and restores it from the directory to which it was saved. */
 export async function printRestore(gigabytes: number): Promise<void> {
   await using directory = await makeTemporaryDirectory();
   await mkdir(`${directory.path}/backup`);

@@ -14,7 +14,7 @@ export interface FetchedTopic {
   readonly batchBytes: number;
 }
 
-/** Told how many bytes the last answer has without its length, gives the next request; undefined: it is the first. */
+/** Told how many bytes the last response has without its length, gives the next request; undefined: it is the first. */
 type Reader = (responseBytes: number | undefined) => Buffer;
 
 /** Reads from a broker with some connections, each going through all of it, for a while. @returns bytes per second */
@@ -48,7 +48,7 @@ export function runBareFetchLoad(port: number, topic: string, connections: numbe
   return runReaders(port, connections, windowMs, () => () => fetchFrame(topic, 0));
 }
 
-/** The bytes of an answer, without its length, that are no records. */
+/** The bytes of a response, without its length, that are no records. */
 export function fetchHeadBytes(topic: string): number {
   const partition = { partitionIndex: 0, errorCode: 0, highWatermark: 0, abortedTransactions: null, records: [] };
   const chunks = encodeResponse(apis.fetch, fetchVersion, 1, { responses: [{ topic, partitions: [partition] }] });
@@ -91,7 +91,7 @@ async function runReaders(
   return bytes / seconds;
 }
 
-/** Asks again with each answer. Answers are not assembled: only their lengths are read. */
+/** Asks again with each response. Responses are not assembled: only their lengths are read. */
 function readWith(socket: Socket, next: Reader, onError: (error: unknown) => void): void {
   const prefix = Buffer.alloc(4);
   let prefixBytes = 0;

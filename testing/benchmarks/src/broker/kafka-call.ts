@@ -93,7 +93,7 @@ export function produceFrame(topic: string, shape: Shape): Buffer {
   });
 }
 
-/** The answer to a Produce request, and where its records went. */
+/** The response to a Produce request, and where its records went. */
 export function producedAt(frame: Uint8Array): number {
   const { bodyStart } = decodeResponseHeader(apis.produce, produceVersion, frame);
   const { responses } = decodeResponse(apis.produce, produceVersion, frame, bodyStart);

@@ -10,7 +10,7 @@ export interface Shape {
   readonly name: string;
   readonly recordBytes: number;
   readonly recordsPerBatch: number;
-  /** Requests that one connection sends before it waits for an answer. */
+  /** Requests that one connection sends before it waits for a response. */
   readonly depth: number;
   /** Of the batches; their records are then text that compresses as JSON does. Default none. */
   readonly compression?: CompressionType;

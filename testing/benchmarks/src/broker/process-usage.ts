@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 
-/** Linux counts processor time in these, whatever the kernel's own clock is. */
+/** Linux counts CPU time in these, whatever the kernel's own clock is. */
 const tickMs = 10;
 
-/** The processor time that a process has used so far, its own and the system's for it; NaN where the system has no `/proc`. */
+/** The CPU time that a process has used so far, its own and the system's for it; NaN where the system has no `/proc`. */
 export function cpuTimeMs(pid: number): number {
   try {
     // The name, in parentheses, may hold anything; the fields that count come after it.

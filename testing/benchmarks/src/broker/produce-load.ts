@@ -23,11 +23,11 @@ export interface ProduceLoadResult {
   readonly requestsPerSecond: number;
   readonly p50Ms: number;
   readonly p99Ms: number;
-  /** Processor time of the server for one request. */
+  /** CPU time of the server for one request. */
   readonly processorUs: number;
   /** Every request that was sent, the window's and the others. */
   readonly requests: number;
-  /** The last answer of each connection, without its length. */
+  /** The last response of each connection, without its length. */
   readonly lastResponses: readonly Buffer[];
 }
 

@@ -15,13 +15,13 @@ export interface StartTimes {
   readonly maxMs: number;
   /** From the process's own first moment; the rest is the system's and the reader's of the line. */
   readonly reportedMedianMs: number;
-  /** Processor time until it is ready: other programs on the machine matter less for it. */
+  /** CPU time until it is ready: other programs on the machine matter less for it. */
   readonly processorMedianMs: number;
   /** Of Node with an empty server, started before each broker. */
   readonly bareMedianMs: number;
 }
 
-/** Times starts on new folders, and on one that has been used. */
+/** Times starts on new directories, and on one that has been used. */
 export async function measureStarts(starts: number): Promise<StartTimes[]> {
   // The first start of all fills the caches of the system and the compiler, and is nobody's.
   await startOnce();

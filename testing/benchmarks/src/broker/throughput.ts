@@ -27,7 +27,7 @@ export interface ProduceFigures {
   readonly recordsPerSecond: number;
   readonly p50Ms: number;
   readonly p99Ms: number;
-  /** Processor time of the server for one request. */
+  /** CPU time of the server for one request. */
   readonly processorUs: number;
 }
 

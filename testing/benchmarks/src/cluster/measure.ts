@@ -23,7 +23,7 @@ export interface ClusterFigures extends Shape {
   readonly tailRecordsPerSecond: number;
   /** What one gets that reads old records; NaN if it is not measured. */
   readonly readRecordsPerSecond: number;
-  /** Processor time for 1 GB of old records; undefined if they are not measured. */
+  /** CPU time for 1 GB of old records; undefined if they are not measured. */
   readonly readCost: { readonly readerMs: number; readonly brokersMs: number } | undefined;
   /** Each broker's, while records are produced at full speed. */
   readonly usage: readonly BrokerUsage[];

@@ -7,12 +7,12 @@ interface Summary {
   readonly produced: number;
   readonly tail: number;
   readonly read: number;
-  /** Processor time for 1 GB of old records. */
+  /** CPU time for 1 GB of old records. */
   readonly readerMs: number;
   readonly brokersMs: number;
   readonly p50Ms: number;
   readonly p99Ms: number;
-  /** Processor time of all brokers. */
+  /** CPU time of all brokers. */
   readonly microsecondsPerRecord: number;
   readonly mebibytesPerBroker: number;
 }

@@ -16,7 +16,7 @@ const operations = { all: 2, read: 3, idempotentWrite: 12 } as const;
 const allow = 3;
 
 /**
- * Creates a user who may do with topics and groups what the benchmark needs, and access rules for others.
+ * Creates a user who may do with topics and groups what the benchmark needs, and ACLs for others.
  *
  * @param administration - host:port of a listener without logins, whose clients may do everything
  * @param bootstrap - addresses of listeners with TLS and PLAIN. Apache Kafka needs the user in its configuration

@@ -4,7 +4,7 @@ import { runProgram } from '@streambus-testing/harness';
 
 /** A disk of this machine that allows few writes per second, as those of cloud machines. */
 export interface SlowDisk extends AsyncDisposable {
-  /** A folder on it. */
+  /** A directory on it. */
   readonly path: string;
 }
 

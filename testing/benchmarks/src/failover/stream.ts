@@ -23,9 +23,9 @@ export interface StreamOptions {
 
 /** An application that produces steadily through librdkafka with its default settings. */
 export interface Stream extends AsyncDisposable {
-  /** Every record that was answered, in the order of the answers. */
+  /** Every record that was answered, in the order of the responses. */
   readonly records: readonly StreamedRecord[];
-  /** Resolves with the first answer that satisfies the test, of those to come and those that there are. */
+  /** Resolves with the first response that satisfies the test, of those to come and those that there are. */
   first(what: string, test: (record: StreamedRecord) => boolean): Promise<StreamedRecord>;
   /** Gives the client one record for each of the first so many partitions, at once. */
   burst(partitions: number): void;

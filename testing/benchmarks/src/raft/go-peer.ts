@@ -14,7 +14,7 @@ export interface GoFigures {
 
 const source = fileURLToPath(new URL('../../peers/go-raft', import.meta.url));
 
-/** Builds the driver in a folder that is removed afterwards, and runs it; a string says why there are no figures. */
+/** Builds the driver in a directory that is removed afterwards, and runs it; a string says why there are no figures. */
 export function measureGo(milliseconds: number): GoFigures | string {
   if (spawnSync('go', ['version']).status !== 0) return 'Go is not on this machine: go.etcd.io/raft was not measured';
   const directory = mkdtempSync(join(tmpdir(), 'go-raft-'));

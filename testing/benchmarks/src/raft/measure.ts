@@ -3,7 +3,7 @@ import { decodeMessage, encodeMessage } from '@streambus/codec';
 import { createMessage, EntryType, logIndex, type Message, MessageType, nodeId, term } from '@streambus/raft';
 import { BenchCluster } from './cluster.ts';
 
-/** One size of cluster and batch. Times are processor time of the whole process, collecting garbage included. */
+/** One size of cluster and batch. Times are CPU time of the whole process, collecting garbage included. */
 export interface ClusterRow {
   readonly nodes: number;
   readonly batch: number;

@@ -7,7 +7,7 @@ import { type IdleFigures, measureIdle, whenIdle } from './process-figures.ts';
 
 /** Costs of connections that are open and silent. */
 interface ConnectionsFigures {
-  /** Until the last connection has its answer. */
+  /** Until the last connection has its response. */
   readonly connectedMs: number;
   readonly before: IdleFigures;
   readonly idle: IdleFigures;

@@ -3,7 +3,7 @@ import { runInNewContext } from 'node:vm';
 
 const repetitions = 9;
 
-/** The median processor time of some work, in milliseconds, without what other programs do. */
+/** The median CPU time of some work, in milliseconds, without what other programs do. */
 export function medianTime(work: () => void): number {
   const times = Array.from({ length: repetitions }, () => {
     const startedMs = cpuTimeMs();
@@ -13,14 +13,14 @@ export function medianTime(work: () => void): number {
   return times.sort((one, other) => one - other)[Math.floor(repetitions / 2)] ?? Number.NaN;
 }
 
-/** The processor time of work that is too short to be measured once, in microseconds. */
+/** The CPU time of work that is too short to be measured once, in microseconds. */
 export function timeOfEach(repeated: number, work: () => void): number {
   const startedMs = cpuTimeMs();
   for (let index = 0; index < repeated; index++) work();
   return ((cpuTimeMs() - startedMs) * 1000) / repeated;
 }
 
-/** The processor time of some work, in milliseconds. */
+/** The CPU time of some work, in milliseconds. */
 export async function timeOf(work: () => void | Promise<void>): Promise<number> {
   const startedMs = cpuTimeMs();
   await work();

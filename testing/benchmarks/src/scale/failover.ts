@@ -8,7 +8,7 @@ import { printTable } from '../table.ts';
 /** Costs of a topic with thousands of partitions. */
 interface ScaleFigures {
   readonly partitions: number;
-  /** From the one command to its answer: every partition can be used then. */
+  /** From the one command to its response: every partition can be used then. */
   readonly createdMs: number;
   /** For each idle partition, of the broker that grew most. */
   readonly residentBytesPerPartition: number;

@@ -13,7 +13,7 @@ import { restart, type StartFigures } from './restart.ts';
 /** Costs of groups that have committed an offset. */
 interface GroupsFigures {
   readonly committedMs: number;
-  /** Processor time of the broker for a commit. */
+  /** CPU time of the broker for a commit. */
   readonly commitProcessorUs: number;
   readonly before: IdleFigures;
   readonly idle: IdleFigures;

@@ -16,7 +16,7 @@ interface MembersFigures {
   readonly joinedMs: number;
   /** The same when one more member joins the complete group. */
   readonly rebalancedMs: number;
-  /** Processor time of the broker for that. */
+  /** CPU time of the broker for that. */
   readonly rebalanceProcessorMs: number;
   readonly before: IdleFigures;
   readonly idle: IdleFigures;

@@ -29,7 +29,7 @@ const replicationFactor = 3;
 /** Brokers that fail, one after the other. */
 const lostBrokers = 9;
 
-/** Measures the metadata of a cluster whose other brokers exist in it alone: processor time of each change on every broker, and memory. */
+/** Measures the metadata of a cluster whose other brokers exist in it alone: CPU time of each change on every broker, and memory. */
 export async function printMetadata(sizes: readonly number[], brokers: number): Promise<void> {
   const columns: (readonly Figure[])[] = [];
   for (const partitions of sizes) columns.push(await measure(partitions, brokers));

@@ -31,7 +31,7 @@ export async function whenIdle(cluster: BrokerProcesses, withinMs: number): Prom
   while (performance.now() < deadline && (await measureIdle(cluster)).processorShare > 0.1);
 }
 
-/** The processor time that all brokers have used since they were started. */
+/** The CPU time that all brokers have used since they were started. */
 export function cpuTimeMsOfAll({ ids, of }: BrokerProcesses): number {
   return ids.reduce((sum, id) => sum + cpuTimeMs(of(id).pid), 0);
 }

@@ -15,7 +15,7 @@ import { timeOfEach, usedHeap } from './cpu-time.ts';
 
 const repetitions = 2000;
 
-/** Measures the metadata of a cluster by its users, each with a password and an access rule: processor time on every broker, and memory. */
+/** Measures the metadata of a cluster by its users, each with a password and an access rule: CPU time on every broker, and memory. */
 export function printUsers(sizes: readonly number[]): void {
   const headings = ['users', 'bytes each', 'one more µs', 'first request of a user µs', 'snapshot MiB'];
   printTable('Users with a password and an access rule', headings, sizes.map(measureUsers));

@@ -70,7 +70,7 @@ export class EndLoad implements EndpointHandlers {
     }, 1);
   }
 
-  /** @returns the processor time of one reading, in microseconds */
+  /** @returns the CPU time of one reading, in microseconds */
   timeMetrics(reads: number): number {
     const endpoint = this.#attached();
     const before = process.threadCpuUsage();

@@ -13,7 +13,7 @@ export interface MetricsCost {
   readonly ratio: number;
   /** Of both sides. */
   readonly readsPerSecond: number;
-  /** Processor time of one reading. */
+  /** CPU time of one reading. */
   readonly oneReadUs: number;
 }
 

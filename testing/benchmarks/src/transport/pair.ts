@@ -44,7 +44,7 @@ export interface PairFigures {
   /** Of round trips. */
   readonly p50Us: number;
   readonly p99Us: number;
-  /** Seconds of processor time that a million messages or round trips take. */
+  /** Seconds of CPU time that a million messages or round trips take. */
   readonly diallerSecondsPerMillion: number;
   readonly listenerSecondsPerMillion: number;
   readonly diallerResidentBytes: number;

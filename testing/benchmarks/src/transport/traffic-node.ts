@@ -150,7 +150,7 @@ export class TrafficNode {
     return { atMs: performance.now(), heartbeats: samples };
   }
 
-  /** Asks for a peer's time, and takes the answer that came fastest: it can be wrong by half of its round trip at most. */
+  /** Asks for a peer's time, and takes the response that came fastest: it can be wrong by half of its round trip at most. */
   async checkClock(peer: number): Promise<ClockCheck> {
     let best: ClockCheck = { offsetMs: Number.NaN, halfRoundTripMs: Number.POSITIVE_INFINITY };
     for (let request = 0; request < clockRequestCount; request++) {

@@ -1,5 +1,5 @@
 /**
- * Writes the data folders of a version, and what users have stored in them:
+ * Writes the data directories of a version, and what users have stored in them:
  *
  *     pnpm --filter @streambus-testing/clients data-directories version-3
  *

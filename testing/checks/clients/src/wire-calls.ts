@@ -35,7 +35,7 @@ export interface ReadPartition {
   readonly records: readonly ReadRecord[];
 }
 
-/** An answer with an error in it. */
+/** A response with an error in it. */
 export class ProtocolError extends Error {
   /** Kafka's name of the error. */
   readonly code: string;

@@ -1,5 +1,5 @@
 /**
- * Writes the bucket of this version, the data folder of its broker, and what users have stored in them:
+ * Writes the bucket of this version, the data directory of its broker, and what users have stored in them:
  *
  *     pnpm --filter @streambus-testing/clients stored-buckets version-2
  */

@@ -127,7 +127,7 @@ it.each([
   expect(await backupDetail()).toBe('saves to s3://bucket/main');
 });
 
-it('credentials that expire, and a clock that is off, need nobody', async () => {
+it('credentials that expire, and a clock that is off, need no operator', async () => {
   respondWith(({ headers }) => {
     const [, ...parts] = /(....)(..)(..)T(..)(..)(..)/.exec(String(headers['x-amz-date'])) ?? [];
     const [year, month, day, hour, minute, second] = parts;

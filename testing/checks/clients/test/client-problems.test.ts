@@ -94,7 +94,7 @@ it.each([
   expect(setKeepAlive.mock.calls).toEqual(calls);
 });
 
-it('adds, lists and deletes access rules', async () => {
+it('adds, lists and deletes ACLs', async () => {
   await using cluster = connect(`${host}:${ports.login}`, { sasl: login });
   const { admin } = cluster;
   const rule: AccessRule = {

@@ -97,7 +97,7 @@ async function valuesIn(topic: string, count: number): Promise<readonly string[]
 
 type Listed = readonly { readonly id: string; readonly value: string }[];
 
-it('users delay, see, deliver and delete only what they have the rights for', async () => {
+it('users delay, see, deliver and delete only what they have the permissions for', async () => {
   await sendToAll('alice', 'jobs', 'later', 3_600_000);
   await expect(sendToAll('bob', 'jobs', 'not allowed', 10)).rejects.toMatchObject({ code: 'CLIENT_DENIED' });
   await expectRefused('alice', 'delayed', 'list', 'jobs');

@@ -74,7 +74,7 @@ describe('records that are due later', () => {
     }
   });
 
-  it('are refused with the reason if their time is no number, or too far away', async () => {
+  it('are refused with the reason if their time is not a number, or too far away', async () => {
     const topic = 'strict';
     const limited = { 'streambus.delay.enable': 'true', 'streambus.delay.max.ms': '60000' };
     await createTopic(broker.kafkaAddress.port, topic, 1, { configs: limited });

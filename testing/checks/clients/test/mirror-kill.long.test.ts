@@ -10,7 +10,7 @@ import { waitOptions } from './support/mirrored-clusters.ts';
 
 const partitionCount = 6;
 
-it('a mirror survives the loss of its brokers, and stops after the loss of the other cluster', async () => {
+it('a mirror survives the loss of its brokers, and stops after the loss of the source cluster', async () => {
   await using directory = await makeTemporaryDirectory();
   await using source = await startBrokerProcess({ dataDir: `${directory.path}/source` });
   await using target = await startBrokerProcesses({ dataDir: directory.path });

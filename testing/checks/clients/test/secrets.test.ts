@@ -46,7 +46,7 @@ async function logIn(port: number, message: string): Promise<{ readonly wire: Ka
   return { wire, answer: JSON.stringify(response) };
 }
 
-/** Uses what has to do with secrets once; returns the answers of the broker. */
+/** Uses what has to do with secrets once; returns the responses of the broker. */
 async function useEverything(port: number, adminPassword: string, secrets: Secrets): Promise<readonly unknown[]> {
   const responses: unknown[] = [];
   for (const message of [
@@ -93,7 +93,7 @@ async function useEverything(port: number, adminPassword: string, secrets: Secre
   ];
 }
 
-it('secrets appear in no log, answer, metric, process list and configuration', async () => {
+it('secrets appear in no log, response, metric, process list and configuration', async () => {
   const secrets = new Secrets();
   await using directory = await makeTemporaryDirectory();
   const at = (name: string): string => join(directory.path, name);

@@ -120,7 +120,7 @@ it('tells the last failure of a record from those before', async () => {
   expect(errors.map(({ code }) => code)).toEqual([...Array(4).fill('SHARE_HANDLER_FAILED'), 'SHARE_GIVEN_UP']);
 });
 
-it('tells that a record is given up after it was released too often, or rejected with an error', async () => {
+it('reports that a record is archived after it was released too often, or rejected with an error', async () => {
   const topic = await makeTopic(['busy', 'bad', 'done', 'last']);
   const { worker, errors } = makeWorker(topic);
   await worker.run(

@@ -10,7 +10,7 @@ import { hasKeptUp } from '../src/interactions/run-directory.ts';
 const show = { names: [], any: new Set<string>(), sorted: [] };
 
 describe('recordings', () => {
-  it('are blocks with a command, a body and an answer', () => {
+  it('are blocks with a command, a body and a response', () => {
     const text =
       '# About the file.\n\n# One.\na Metadata 1\n{topics: []}\n----\n{"topics": []}\n\n\nwait 5\n----\nok\n';
     expect(parseRecording(text)).toEqual([

@@ -12,7 +12,7 @@ const served = files.filter((file) => missingSubject(expectations, file) === und
 /** The long tests replay all of them. */
 const replayed = served.filter((_, index) => process.env['TEST_RECORDINGS'] === 'all' || index % 12 === 0);
 
-describe('answers are those of Apache Kafka 4.4', () => {
+describe('responses are those of Apache Kafka 4.4', () => {
   it.concurrent.each(replayed.map((file) => ({ file, name: recordingName(file) })))('$name', async ({ file }) => {
     const { blocks } = await runAlone(file, expectations);
     const wrong = blocks.filter(({ verdict }) => ['differs', 'agrees though listed'].includes(verdict.kind));

@@ -22,7 +22,7 @@ export interface Look {
 
 /** Starts Chromium. */
 export function startBrowser(executablePath: string): Promise<Browser> {
-  // The sandbox needs rights that containers do not give; it shows pages of our own brokers only.
+  // The sandbox needs permissions that containers do not give; it shows pages of our own brokers only.
   return chromium.launch({ executablePath, args: ['--no-sandbox', '--disable-dev-shm-usage'] });
 }
 

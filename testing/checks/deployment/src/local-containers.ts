@@ -13,7 +13,7 @@ interface Container {
   readonly host: string;
   readonly command: readonly string[];
   readonly environment?: Readonly<Record<string, string>>;
-  /** Mounted folders: paths in the container, and folders of the test. */
+  /** Mounted directories: paths in the container, and directories of the test. */
   readonly mounts: Readonly<Record<string, string>>;
   /** Ports of the machine that lead to it, such as `localhost:9092` to `broker-1:9094`. */
   readonly published?: Readonly<Record<string, string>>;
@@ -30,7 +30,7 @@ export interface Started extends AsyncDisposable {
 
 /**
  * Runs the commands of containers on this machine. They stay as they are written, but for addresses of the containers' network, which
- * become free ports on loopback, and mounted paths, which become folders of the test. `streambus` on their `PATH` translates
+ * become free ports on loopback, and mounted paths, which become directories of the test. `streambus` on their `PATH` translates
  * those that a script puts together.
  */
 export class LocalContainers {
@@ -63,7 +63,7 @@ export class LocalContainers {
     return `localhost:${port}`;
   }
 
-  /** Translates the text files of a folder, and leaves all else in them as it is. */
+  /** Translates the text files of a directory, and leaves all else in them as it is. */
   async translateFiles(directory: string, host: string): Promise<void> {
     for (const name of await readdir(directory)) {
       const path = join(directory, name);

@@ -16,7 +16,7 @@ export interface Prometheus extends AsyncDisposable {
   alerts(): Promise<readonly string[]>;
 }
 
-/** Starts Prometheus on a folder. Alerts fire without the delay that `rules` give them. */
+/** Starts Prometheus on a directory. Alerts fire without the delay that `rules` give them. */
 export async function startPrometheus(
   directory: string,
   targets: readonly string[],

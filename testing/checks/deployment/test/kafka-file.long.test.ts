@@ -54,7 +54,7 @@ it('three brokers start with the server.properties that they had in Apache Kafka
   for (const host of hosts) expect(output).toContain(containers.addressOf(`${host}:9092`));
 });
 
-it('a data folder of Apache Kafka stays as it is', async () => {
+it('a data directory of Apache Kafka stays as it is', async () => {
   await using temporary = await makeTemporaryDirectory();
   const containers = await LocalContainers.create(temporary.path, []);
   await writeFile(join(temporary.path, 'meta.properties'), 'version=0\nbroker.id=0\n');

@@ -6,7 +6,7 @@ import { javaLibraries } from './java.ts';
 
 /** How brokers of Apache Kafka are started. */
 export interface ApacheKafkaOptions {
-  /** Each broker has a folder in it; they stay when the processes end. */
+  /** Each broker has a directory in it; they stay when the processes end. */
   readonly directory: string;
   /** Default 3. */
   readonly count?: number;

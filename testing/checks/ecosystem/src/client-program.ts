@@ -21,7 +21,7 @@ export class ClientProgram implements AsyncDisposable {
     return this.#process.lines.filter(isResponse).length === this.#asked;
   }
 
-  /** Gives it a command; resolves with the words of its answer. @throws Error with the client's own */
+  /** Gives it a command; resolves with the words of its response. @throws Error with the client's own */
   async ask(...command: readonly (string | number)[]): Promise<readonly string[]> {
     const place = this.#asked++;
     const text = command.join(' ');

@@ -7,7 +7,7 @@ import { pythonCommand } from './python.ts';
 /** A client that has a program here. */
 export interface Client {
   readonly name: string;
-  /** Whether it can log in with a token that it is given. */
+  /** Whether it can authenticate with a token that it is given. */
   readonly hasTokens: boolean;
   /** Fetches what it needs, and resolves with how it is run. @throws MissingError where it cannot be run */
   prepare(): Promise<ClientCommand>;

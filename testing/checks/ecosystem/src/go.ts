@@ -30,7 +30,7 @@ export async function goTestCommand(file: string): Promise<ClientCommand> {
   return { command: binary, parameters: ['-test.v'] };
 }
 
-/** The folder of all their binaries. */
+/** The directory of all their binaries. */
 async function build(): Promise<string> {
   const files = (await readdir(programs, { recursive: true }))
     .filter((name) => /\.(go|mod|sum)$/.test(name))

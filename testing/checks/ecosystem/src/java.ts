@@ -32,7 +32,7 @@ export async function javaClassPath(program: string, pom: string, ...options: re
   return `${classes}:${libraries}/*`;
 }
 
-/** The folder of the jars that a pom of `programs/java` names. @throws MissingError */
+/** The directory of the jars that a pom of `programs/java` names. @throws MissingError */
 export function javaLibraries(pom: string, ...options: readonly string[]): Promise<string> {
   const fetching = lastFetch.then(() => fetchLibraries(pom, options));
   lastFetch = fetching.catch(() => {});

@@ -5,7 +5,7 @@ import type { ClientCommand } from './client-program.ts';
 
 const programs = fileURLToPath(new URL('../programs/python', import.meta.url));
 
-/** Folders of packages, by the file that names them. */
+/** Directories of packages, by the file that names them. */
 const packages = new Map<string, Promise<string>>();
 
 /** How a program of `programs/python` is run, with the packages that a file there names. @throws MissingError */

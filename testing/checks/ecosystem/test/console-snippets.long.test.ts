@@ -72,7 +72,7 @@ describe('the programs that the console shows', () => {
   });
 });
 
-describe('the programs that the console shows for a listener with TLS and logins', () => {
+describe('the programs that the console shows for a listener with TLS and SASL', () => {
   let broker: SecuredBroker;
 
   beforeAll(async () => {

@@ -66,7 +66,7 @@ describe('the programs of docs/clients.md', () => {
   });
 });
 
-describe('the programs of docs/clients.md that log in over TLS', () => {
+describe('the programs of docs/clients.md that authenticate over TLS', () => {
   let broker: SecuredBroker;
 
   beforeAll(async () => {

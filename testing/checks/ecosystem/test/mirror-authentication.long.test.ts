@@ -16,7 +16,7 @@ const waitOptions = { timeout: 90_000, interval: 300 };
 /** Characters that mean something to shells, properties files and login modules. */
 const difficult = `Käse "$1" \\ 'x';#=:!%`;
 
-/** Runs `streambus` in a folder; resolves with all that it prints. */
+/** Runs `streambus` in a directory; resolves with all that it prints. */
 async function streambusIn(directory: string, args: readonly string[], input = ''): Promise<string> {
   const inDirectory = ['-c', 'cd "$0" && exec "$@"', directory, process.execPath, ownBinary, ...args];
   const { stdout, stderr } = await runProgram('bash', inDirectory, { input });
@@ -39,7 +39,7 @@ async function writeCredentials(directory: string, password: string): Promise<st
   return 'old.properties';
 }
 
-it('a mirror logs in over TLS, gets another password, and copies rights, schemas and settings', async () => {
+it('a mirror authenticates over TLS, gets another password, and copies ACLs, schemas and settings', async () => {
   await using source = await startSecuredBroker();
   await using directory = await makeTemporaryDirectory();
   const settings = [
@@ -72,7 +72,7 @@ it('a mirror logs in over TLS, gets another password, and copies rights, schemas
   await expect.poll(() => here('acls', 'list', 'cook'), waitOptions).toContain('orders');
 
   await there('users add copier', 'second');
-  // A broker that starts now has to log in again.
+  // A broker that starts now has to authenticate again.
   await target.of(1).kill();
   await there('produce orders', 'd\ne\nf\n');
   await target.start(1);
@@ -92,7 +92,7 @@ it('a mirror logs in over TLS, gets another password, and copies rights, schemas
   expect(consumed.trim().split('\n').sort()).toEqual([...'abcdef']);
 }, 600_000);
 
-it('a mirror of Apache Kafka logs in over TLS, with the rights that the manual names', async (context) => {
+it('a mirror of Apache Kafka authenticates over TLS, with the permissions that the manual names', async (context) => {
   await using directory = await makeTemporaryDirectory();
   const at = (...names: readonly string[]): string => join(directory.path, ...names);
   const port = await freePort();

@@ -27,7 +27,7 @@ beforeAll(async () => {
 
 afterAll(() => broker?.[Symbol.asyncDispose]());
 
-/** Starts the program of a client that logs in as alice. */
+/** Starts the program of a client that authenticates as alice. */
 function logIn(command: ClientCommand, mechanism: string, topic: string): ClientProgram {
   const environment = {
     ...command.environment,
@@ -39,7 +39,7 @@ function logIn(command: ClientCommand, mechanism: string, topic: string): Client
   return new ClientProgram({ ...command, environment }, broker.bootstrap, topic);
 }
 
-describe('clients log in over TLS, work, and are refused what they may not do', () => {
+describe('clients authenticate over TLS, work, and are refused what they may not do', () => {
   it.concurrent.for(clients)('$name', { timeout: 600_000 }, async (client, context) => {
     const command = await client.prepare().catch((thrown) => skipMissing(context, thrown));
     for (const mechanism of mechanisms) {
@@ -57,7 +57,7 @@ describe('clients log in over TLS, work, and are refused what they may not do', 
 });
 
 describe('the command-line tools of Apache Kafka', () => {
-  it('manage users, access rules and quotas', { timeout: 600_000 }, async (context) => {
+  it('manage users, ACLs and quotas', { timeout: 600_000 }, async (context) => {
     const start = await KafkaTools.prepare().catch((thrown) => skipMissing(context, thrown));
     await using tools = start(broker.bootstrap);
     const config = join(broker.directory, 'admin.properties');

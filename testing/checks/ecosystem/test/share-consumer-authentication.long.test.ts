@@ -31,7 +31,7 @@ it.each<ShareLogin>([
   { mechanism: 'SCRAM-SHA-256', ...user },
   { mechanism: 'SCRAM-SHA-512', ...user },
   { mechanism: 'OAUTHBEARER', token: () => broker.tokenOf('alice') },
-])('a worker logs in over TLS with $mechanism and takes its records', async (sasl) => {
+])('a worker authenticates over TLS with $mechanism and takes its records', async (sasl) => {
   const found: string[] = [];
   const worker = workerOf(sasl);
   await worker.run(async (record) => {
@@ -41,7 +41,7 @@ it.each<ShareLogin>([
   expect(found).toEqual(['one', 'two']);
 });
 
-it('a worker is refused with a wrong password, and without a right to the topic', async () => {
+it('a worker is refused with a wrong password, and without a permission to the topic', async () => {
   const wrong = workerOf({ mechanism: 'SCRAM-SHA-256', ...user, password: 'wrong' });
   await expect(wrong.run(async () => {})).rejects.toMatchObject({ code: 'SHARE_ACCESS_DENIED' });
   const withoutPermission = workerOf({ mechanism: 'SCRAM-SHA-256', ...user }, 'secret');

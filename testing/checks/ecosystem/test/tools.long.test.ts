@@ -165,7 +165,7 @@ describe('the command-line tools of Apache Kafka', () => {
     expect((await partitionsOf('moved')).map(({ replicas }) => replicas)).toEqual(
       away.map(({ replicas }) => replicas.join(',')),
     );
-    // It names the folders too, which makes the tool ask each broker to keep its replica there.
+    // It names the directories too, which makes the tool ask each broker to keep its replica there.
     const saved = written.find((row) => row[0]?.startsWith('{'))?.join(' ') ?? '';
     expect(saved).toContain('"log_dirs":["/');
     const back = await writeJson('back', saved);

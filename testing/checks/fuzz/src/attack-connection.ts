@@ -1,6 +1,6 @@
 import { connect, type Socket } from 'node:net';
 
-/** One connection of the attack. It counts the answers that come, and looks into none. */
+/** One connection of the attack. It counts the responses that come, and looks into none. */
 export class AttackConnection {
   readonly #socket: Socket;
   #responses = 0;
@@ -48,7 +48,7 @@ export class AttackConnection {
     if (!this.#isClosed) this.#socket.write(bytes);
   }
 
-  /** Resolves when so many answers have come in all, when the connection is over, or when the time is. */
+  /** Resolves when so many responses have come in all, when the connection is over, or when the time is. */
   settle(responses: number, timeoutMs: number): Promise<void> {
     return new Promise((resolve) => {
       const look = (): void => {

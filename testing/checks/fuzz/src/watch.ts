@@ -19,7 +19,7 @@ export interface Watch {
    */
   readonly maxLoopMs: number | undefined;
   readonly failure: string | undefined;
-  /** Resolves when an answer takes so long that none may ever come. */
+  /** Resolves when a response takes so long that none may ever come. */
   readonly stalled: Promise<void>;
   stop(): Promise<void>;
 }
@@ -28,7 +28,7 @@ export interface Watch {
  * Watches a broker: its memory, and how long it takes to answer a heartbeat on a connection of its own, which is at least as
  * long as its event loop stands still.
  *
- * @param onSlow - told of an answer that took longer than 500 ms, and how much of that the event loop was on the processor
+ * @param onSlow - told of a response that took longer than 500 ms, and how much of that the event loop was on the processor
  */
 export async function startWatch(
   pid: number,

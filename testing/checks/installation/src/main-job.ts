@@ -61,7 +61,7 @@ export function startPythonClient(...args: readonly string[]): PythonClient {
   };
 }
 
-/** `startCluster` of the package that is installed in a folder. */
+/** `startCluster` of the package that is installed in a directory. */
 export function startClusterOf(directory: string): typeof startCluster {
   // By its path: the tests' own process would take the sources.
   return createRequire(join(directory, 'package.json'))(join(directory, 'node_modules', 'streambus')).startCluster;

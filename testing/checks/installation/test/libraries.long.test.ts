@@ -25,7 +25,7 @@ beforeAll(async () => {
 
 afterAll(() => temporary?.[Symbol.asyncDispose]());
 
-it('npm installs the packed library packages into an empty folder, and each can be imported', async () => {
+it('npm installs the packed library packages into an empty directory, and each can be imported', async () => {
   const imports = names.map((name) => `Object.keys(await import('${name}')).length > 0`);
   const output = await runIn(
     { directory },
@@ -37,7 +37,7 @@ it('npm installs the packed library packages into an empty folder, and each can 
   expect(output).toBe('true\n');
 });
 
-/** What a package does about an error depends on its class and code: a missing index is made again, a locked folder is refused. */
+/** What a package does about an error depends on its class and code: a missing index is made again, a locked directory is refused. */
 const withSecondCopy = `
 import assert from 'node:assert/strict';
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';

@@ -51,7 +51,7 @@ const test = `
   const refused = await startBroker({ config: { nodeId: -1 } }).catch((error) => error);
   if (!metrics.includes('streambus_') || !(refused instanceof ConfigError)) throw new Error(String(refused));`;
 
-describe('the packed file, installed by npm into an empty folder', () => {
+describe('the packed file, installed by npm into an empty directory', () => {
   it('brings the command', async () => {
     expect(await runIn({ directory }, command(), '--version')).toMatch(/^\d+\.\d+\.\d+\n$/);
     expect(await runIn({ directory }, command(), 'config')).toContain('kafka.listen');
@@ -74,7 +74,7 @@ describe('the packed file, installed by npm into an empty folder', () => {
       const [line] = await once(child.stdout.setEncoding('utf8'), 'data');
       const bootstrap = /kafka=(\S+)/.exec(line)?.[1] ?? '';
       const example = readmeExample('README.md', 'js', 'kitchen').replace('localhost:9092', bootstrap);
-      // It would read for ever.
+      // It would read forever.
       const ending = example.replace('console.log(', '((line) => process.stdout.write(line, () => process.exit()))(');
       await writeFile(join(directory, 'example.mjs'), ending);
       expect(await node('example.mjs')).toContain('orders[0]@0: two coffees');

@@ -2,9 +2,9 @@ import { type Api, createProtocolClient, type RequestInputOf, type ResponseOf, v
 import { createNodeNetwork, nodeClock } from '@streambus/runtime/node';
 import { parseSocketAddress } from '@streambus/settings';
 
-/** A client that knows the protocol and nothing else: what it sends is what it is told to, and it hides no answer. */
+/** A client that knows the protocol and nothing else: what it sends is what it is told to, and it hides no response. */
 export interface ProtocolClient extends AsyncDisposable {
-  /** Sends a request and resolves with its answer; rejects when the broker ends the connection first. */
+  /** Sends a request and resolves with its response; rejects when the broker ends the connection first. */
   call<A extends Api>(api: A, version: number, body: RequestInputOf<A>): Promise<ResponseOf<A>>;
   /** Sends a request that is not answered. */
   tell<A extends Api>(api: A, version: number, body: RequestInputOf<A>): void;

@@ -127,7 +127,7 @@ export async function namedFor(
   return { name, topicId: given(topics[0]).topicId };
 }
 
-/** Produces one batch to one partition; resolves with that partition's answer. */
+/** Produces one batch to one partition; resolves with that partition's response. */
 export async function produceBytes(
   client: ProtocolClient,
   { topic, partition = 0, version = 9, acks = -1 }: ProduceCall,
@@ -143,7 +143,7 @@ export async function produceBytes(
   return given(responses[0]?.partitionResponses[0]);
 }
 
-/** Produces records as one batch; resolves with that partition's answer. */
+/** Produces records as one batch; resolves with that partition's response. */
 export function produce(
   client: ProtocolClient,
   call: ProduceCall,
@@ -179,7 +179,7 @@ export interface FetchCall {
 
 export type FetchedPartition = FetchResponse['responses'][number]['partitions'][number];
 
-/** Fetches from one partition, up to version 12 by name; resolves with that partition's answer. */
+/** Fetches from one partition, up to version 12 by name; resolves with that partition's response. */
 export async function fetchFrom(client: ProtocolClient, call: FetchCall): Promise<FetchedPartition> {
   const { topic, partition = 0, version = 12, offset, currentLeaderEpoch = -1 } = call;
   const { maxWaitMs = 0, minBytes = 1, maxBytes = 1 << 20, partitionMaxBytes = 1 << 20 } = call;

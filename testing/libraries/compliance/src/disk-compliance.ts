@@ -1,7 +1,7 @@
 import { type DiskSubject, diskCompliance } from '@streambus/runtime/testing';
 import { describe, it } from 'vitest';
 
-/** A disk with an empty folder for the test alone. */
+/** A disk with an empty directory for the test alone. */
 export interface DiskUnderTest extends DiskSubject {
   dispose(): Promise<void>;
 }

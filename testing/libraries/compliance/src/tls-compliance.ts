@@ -359,7 +359,7 @@ export function describeTlsCompliance(name: string, makeTls: () => TlsUnderTest)
         const { self, other } = await secureWith('client', good);
         const peer = new Ear(self.connection);
         self.connection.end();
-        // The answer to another connection shows that time enough has passed.
+        // The response to another connection shows that time enough has passed.
         const canary = await secureWith('client', good);
         const canaryEar = new Ear(canary.other.connection);
         new Ear(canary.self.connection);

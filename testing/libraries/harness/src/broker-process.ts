@@ -2,7 +2,7 @@ import { type BrokerReady, type SpawnedBroker, spawnBroker } from './spawn-broke
 
 /** How a broker process is started. */
 export interface BrokerProcessOptions {
-  /** Its data folder; it stays when the process ends. */
+  /** Its data directory; it stays when the process ends. */
   readonly dataDir: string;
   /** `dev` has the developer's preset. Default `start`. */
   readonly command?: 'start' | 'dev';

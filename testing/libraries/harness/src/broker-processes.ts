@@ -4,7 +4,7 @@ import { type BrokerProcess, startBrokerProcess } from './broker-process.ts';
 
 /** How several brokers are started as one cluster. */
 export interface BrokerProcessesOptions {
-  /** Each has a folder of its own in it; they stay when the processes end. */
+  /** Each has a directory of its own in it; they stay when the processes end. */
   readonly dataDir: string;
   /** Default 3. */
   readonly count?: number;

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 const cacheDirectory = join(process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache'), 'streambus-tests');
 
 /**
- * Resolves with a folder that `fill` has filled for the same `inputs`, now or in an earlier run. A fill that fails leaves nothing
+ * Resolves with a directory that `fill` has filled for the same `inputs`, now or in an earlier run. A fill that fails leaves nothing
  * behind.
  */
 export async function cached(
@@ -21,7 +21,7 @@ export async function cached(
   const directory = join(cacheDirectory, `${name}-${hash.digest('hex').slice(0, 16)}`);
   if (existsSync(directory)) return directory;
   await mkdir(cacheDirectory, { recursive: true });
-  // Somebody else may fill the same folder meanwhile: the first to finish wins.
+  // Somebody else may fill the same directory meanwhile: the first to finish wins.
   const temporary = await mkdtemp(`${directory}.`);
   try {
     await fill(temporary);

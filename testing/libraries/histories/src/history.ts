@@ -6,7 +6,7 @@ export interface Operation<Input, Output> {
   /** When it was asked for, by a clock that all operations of the history share; any unit. */
   readonly calledAt: number;
   /**
-   * When the answer was there, by the same clock; undefined when none came. Then the operation may have taken effect at any time after its
+   * When the response was there, by the same clock; undefined when none came. Then the operation may have taken effect at any time after its
    * call, or never.
    */
   readonly returnedAt: number | undefined;

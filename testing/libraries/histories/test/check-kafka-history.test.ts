@@ -43,7 +43,7 @@ function kindsOf(history: Partial<KafkaHistory>): readonly AnomalyKind[] {
 const logOf = (...values: readonly string[]) => new Map([[partition, placed(...values)]]);
 
 describe('a history of Kafka clients without anomalies', () => {
-  it('has records of which nobody knows, there or not', () => {
+  it('has records with an unknown outcome, stored or not', () => {
     const events = [
       acknowledged('a:0', 0),
       acknowledged('a:2'),

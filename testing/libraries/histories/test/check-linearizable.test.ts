@@ -140,7 +140,7 @@ describe('a long search', () => {
   const manyAtATime = (count: number): RegisterOperation[] =>
     Array.from({ length: count }, (_, at) => write(at + 1, 0, 1000));
 
-  it('is given up, and says so', () => {
+  it('is abandoned, and reports it', () => {
     const operations = [...manyAtATime(24), read(99, 2000, 2001)];
     expect(checkLinearizable(registerModel, operations, { maxSteps: 10_000 }).verdict).toBe('undecided');
   });
@@ -152,7 +152,7 @@ describe('a long search', () => {
     );
   });
 
-  it('is quick where answers tell the order: 2,000 operations of 8 clients, an eighth of them without an answer', () => {
+  it('is quick where responses determine the order: 2,000 operations of 8 clients, an eighth of them without a response', () => {
     expect(verdict(registerHistory(2000, 8))).toBe('linearizable');
   });
 });

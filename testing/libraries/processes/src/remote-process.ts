@@ -20,7 +20,7 @@ interface Result {
 
 /** Answers what the process that started this one asks. With its end this one ends. */
 export function serveCalls<Functions extends Api<Functions>>(functions: Functions): void {
-  // With whoever asked gone there is nobody to hear that an answer cannot be sent.
+  // With whoever asked gone there is nobody to hear that a response cannot be sent.
   const send = (response: Result): void => void process.send?.(response, () => {});
   process.on('message', async ({ id, name, parameters }: Call) => {
     const asked = functions[name as keyof Functions];
@@ -63,7 +63,7 @@ export interface RemoteOptions {
 /**
  * Starts a program that calls {@link serveCalls}.
  *
- * @param name - what its errors begin with; where `STREAMBUS_BENCH_PROFILES` names a folder, the profile of its processor time is kept there under it
+ * @param name - what its errors begin with; where `STREAMBUS_BENCH_PROFILES` names a directory, the profile of its CPU time is kept there under it
  */
 export function startRemote<Functions extends Api<Functions>>(
   script: URL,

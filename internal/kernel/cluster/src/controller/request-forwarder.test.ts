@@ -69,7 +69,7 @@ describe('a request for the controller', () => {
     expect(handled).toEqual(['2 removes 4', '2 removes 5', '2 removes 9']);
   });
 
-  it('needs the right of its client, at the broker that it reaches and at the controller', async () => {
+  it('needs the permission of its client, at the broker that it reaches and at the controller', async () => {
     const { ask, asked, handled } = pair({ 1: 2, 2: 2 });
     expect(await ask(1, 4)).toMatchObject({ errorCode: 0 });
     expect(asked).toEqual([1, 2].map((broker) => `${broker}: User:alice smith from ::1, alter cluster`));

@@ -81,7 +81,7 @@ describe('the join server', () => {
     expect(await (await setUp(undefined, [])).ask({ type: 'members', nodeId: 4 })).toMatchObject({ type: 'later' });
   });
 
-  it('with TLS, answers only who has the certificate of the broker: clients have the same authority', async () => {
+  it('with TLS, responds only to peers with the certificate of the broker: clients have the same CA', async () => {
     const { ask, store } = await setUp({ use: 'required' } as PeerSecurity);
     const reason = 'this broker has a certificate for billing; allowed: node-4, streambus-broker';
     expect(await ask(join, 'billing')).toEqual({ type: 'refused', reason });
@@ -109,7 +109,7 @@ describe('the join server', () => {
     expect(store.state.brokers.get(2)?.endpoints).toEqual(endpoints(90));
   });
 
-  it('rejects another data folder with an id that is in use, with the steps to replace the broker', async () => {
+  it('rejects another data directory with an id that is in use, with the steps to replace the broker', async () => {
     const { ask, store } = await setUp();
     const response = await ask({ ...join, nodeId: 2 });
     expect(response).toMatchObject({ type: 'refused', reason: expect.stringContaining('streambus cluster add 2') });

@@ -13,7 +13,7 @@ const at = (id: number, host = 'noted'): PeerAddress => ({ id, address: { host, 
 const texts = (peers: readonly PeerAddress[]): string =>
   peers.map(({ id, address }) => `${id}@${address.host}`).join(' ');
 
-/** The directory of broker 1, whose folder knows 2 and 3. */
+/** The directory of broker 1, whose directory knows 2 and 3. */
 class Bench {
   readonly clock: ManualClock = createManualClock();
   readonly store;
@@ -92,7 +92,7 @@ describe('addresses of the other brokers', () => {
     expect([bench.asked, bench.set, bench.removals]).toEqual([['2@noted', '3@noted'], [], []]);
   });
 
-  it('are the registered ones, or else those from the configuration or the data folder', async () => {
+  it('are the registered ones, or else those from the configuration or the data directory', async () => {
     const bench = new Bench([at(3, 'configured')]);
     expect(texts(bench.directory.peers)).toBe('1@noted 2@noted 3@configured');
     await bench.register(2);

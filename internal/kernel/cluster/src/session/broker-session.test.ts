@@ -4,13 +4,13 @@ import { createManualClock, createSeededRandom, type ManualClock } from '@stream
 import { describe, expect, it } from 'vitest';
 import { BrokerSession } from './broker-session.ts';
 
-/** Brokers of a cluster whose metadata is one state machine, each with a data folder that remembers. */
+/** Brokers of a cluster whose metadata is one state machine, each with a data directory that remembers. */
 class Bench {
   readonly clock: ManualClock = createManualClock();
   readonly machine: MetadataStateMachine = createMetadataStateMachine();
   readonly folders = new Map<number, string[]>();
   readonly replaced: Error[] = [];
-  /** Called once, between the next change and its answer. */
+  /** Called once, between the next change and its response. */
   beforeResponse: (() => void) | undefined;
   readonly #random = createSeededRandom(7);
 
@@ -105,7 +105,7 @@ describe('a broker session', () => {
     expect(bench.status(1)).toBe('active');
   });
 
-  it('rejoins again after it was fenced before the answer to the first attempt', async () => {
+  it('rejoins again after it was fenced before the response to the first attempt', async () => {
     const bench = new Bench();
     const { incarnation } = await bench.running(1);
     const fence = () => bench.machine.apply({ kind: 'fenceBroker', brokerId: 1, incarnation });
@@ -157,7 +157,7 @@ describe('a broker session', () => {
     expect(bench.status(1)).toBe('active');
   });
 
-  it('a restarted broker stays eligible, because its folder has the acknowledged records', async () => {
+  it('a restarted broker stays eligible, because its directory has the acknowledged records', async () => {
     const bench = new Bench();
     await bench.running(1);
     bench.createTopic([1]);
@@ -165,7 +165,7 @@ describe('a broker session', () => {
     expect(bench.isr()).toEqual([1]);
   });
 
-  it('a broker with an empty folder does not stay eligible', async () => {
+  it('a broker with an empty directory does not stay eligible', async () => {
     const bench = new Bench();
     await bench.running(1);
     bench.createTopic([1]);

@@ -22,7 +22,7 @@ function createBench() {
   return { clock, controller, contact, respondToAll };
 }
 
-it('the contact lasts for a session after the last answered request, and returns with the next answer', async () => {
+it('the contact lasts for a session after the last answered request, and returns with the next response', async () => {
   const { clock, controller, contact, respondToAll } = createBench();
   await clock.advance(60_000);
   expect(contact.isLost).toBe(false);
@@ -41,7 +41,7 @@ it('the contact lasts for a session after the last answered request, and returns
   expect(controller.asked).toBe(asked);
 });
 
-it('an answer that arrives after a session does not prove that the contact lasted', async () => {
+it('a response that arrives after a session does not prove that the contact lasted', async () => {
   const { clock, controller, contact, respondToAll } = createBench();
   controller.isReachable = false;
   await clock.advance(10_000);

@@ -82,7 +82,7 @@ describe('replicas that lost records', () => {
     ]);
   });
 
-  it('count for the whole broker below metadata level 1, and it rejoins by itself', async () => {
+  it('count for the whole broker below metadata level 1, and it rejoins automatically', async () => {
     const { machine, store, session: own } = await cluster(0);
     const { epoch, incarnation } = own;
     await reportLostReplicas({ store, session: own, brokerId: 1 }, lost);

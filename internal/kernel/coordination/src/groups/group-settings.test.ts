@@ -14,7 +14,7 @@ function setUp(config = makeBrokerConfig({})) {
   return { change, settingsOf: createGroupSettings(config, store) };
 }
 
-it('are the defaults of the coordinator unless somebody changes them', () => {
+it('are the defaults of the coordinator unless they are overridden', () => {
   expect(setUp().settingsOf('any')).toEqual(defaultGroupSettings);
 });
 

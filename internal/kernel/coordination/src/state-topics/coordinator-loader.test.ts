@@ -42,7 +42,7 @@ class Bench {
 }
 
 describe('the groups that a broker leads', () => {
-  it('are loaded when it begins to lead, and given up when it no longer does', async () => {
+  it('are loaded when it begins to lead, and unloaded when it no longer does', async () => {
     const bench = new Bench();
     await bench.lead(0, 1, 3);
     await bench.lead(1, 2, 3);
@@ -51,7 +51,7 @@ describe('the groups that a broker leads', () => {
     expect(bench.told).toEqual(['load 0', 'unload 0']);
   });
 
-  it('are read anew when another may have led meanwhile', async () => {
+  it('are read again when another may have led meanwhile', async () => {
     const bench = new Bench();
     await bench.lead(0, 1, 3);
     await bench.lead(0, 1, 3);
@@ -89,7 +89,7 @@ describe('the groups that a broker leads', () => {
     expect(told).toEqual([]);
   });
 
-  it('that cannot be read are told of once, and tried again when somebody asks after a while', async () => {
+  it('that cannot be read are logged once, and retried on a later request', async () => {
     const bench = new Bench();
     bench.failures.set(0, new Error('a flipped bit'));
     await bench.lead(0, 1, 3);

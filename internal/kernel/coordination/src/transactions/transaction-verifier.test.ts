@@ -67,7 +67,7 @@ function setUp(coordinatorOf: Parameters<typeof createTransactionVerifier>[0]['c
   return { clock, connection, requests: peers.requests, ask };
 }
 
-describe('questions about transactions', () => {
+describe('queries about transactions', () => {
   it('share the next request while one is open', async () => {
     const { clock, requests, ask } = setUp();
     const responses = [ask('a', [0])];

@@ -17,7 +17,7 @@ it.each([
     return { settings: { listeners, sslClientAuth, ...stores }, isEnabled: isRequired, warns: isRequired };
   }),
 ] as const)(
-  'with $settings rights are needed: $isEnabled; nobody has any: $warns',
+  'with $settings permissions are needed: $isEnabled; no user has any: $warns',
   ({ settings, isEnabled, warns }) => {
     const config = makeBrokerConfig(settings);
     const store = { state: createMetadataStateMachine().state };

@@ -48,7 +48,7 @@ it('with a controller it waits for nothing', () => {
   });
 });
 
-it('it tells nothing without the right to describe the cluster', () => {
+it('it tells nothing without the permission to describe the cluster', () => {
   const authorizer = { ...openAuthorizer, allows: () => false };
   expect(ask({ quorum: quorumOf(0, []), authorizer })).toMatchObject({ errorCode: 31, waitsFor: '', brokers: [] });
 });

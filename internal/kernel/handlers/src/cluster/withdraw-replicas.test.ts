@@ -16,7 +16,7 @@ function machineOfThree() {
 
 const topicId = '00000000-0000-4000-8000-000000000001';
 
-it('a broker leaves in-sync replicas whoever else changes them meanwhile, and stays where it is the last', async () => {
+it('a broker leaves in-sync replicas despite concurrent changes, and stays where it is the last', async () => {
   const machine = machineOfThree();
   const replicas = [
     [1, 2, 3],

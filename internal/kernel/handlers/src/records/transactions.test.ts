@@ -207,7 +207,7 @@ describe('Produce in a transaction', () => {
     expect(first.logEndOffset).toBe(0);
   });
 
-  it('refuses two producers in one request, and takes plain batches without a question', async () => {
+  it('refuses two producers in one request, and accepts plain batches without verification', async () => {
     const { write, asked } = await createBroker();
     const two = await write([
       [0, 0],

@@ -47,7 +47,7 @@ const any = { resourceTypeFilter: 1, patternTypeFilter: 1, operation: 1, permiss
 const anyone = { resourceNameFilter: null, principalFilter: null, hostFilter: null };
 const readTopics = { resourceType: 2, resourcePatternType: 3, host: '*', operation: 3, permissionType: 3 };
 
-describe('access rules', () => {
+describe('ACLs', () => {
   it('are created, listed and deleted by the thousand', async () => {
     const { callAs, store } = await startCluster();
     const call = callAs('admin');

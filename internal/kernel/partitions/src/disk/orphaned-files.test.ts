@@ -92,7 +92,7 @@ it('keeps the lost records of a partition that was moved to other brokers', asyn
   expect(await filesIn(disk, directory)).toEqual(['0.lost/segment', '0.lost.2/segment']);
 });
 
-it('accepts a missing folder of a topic beside that of an earlier one', async () => {
+it('accepts a missing directory of a topic beside that of an earlier one', async () => {
   const disk = createMemoryDisk({ directories: [`${directories.topicsDirectory}/known`] });
   expect(await tidy(disk, createCluster([[2]]))).toEqual([]);
 });
@@ -107,7 +107,7 @@ it('removes partitions that were moved to other brokers, and keeps those without
   expect(await filesIn(disk, directory)).toEqual(['0/segment', '2/segment', '3/segment']);
 });
 
-it('ignores unknown files in every folder, and logs each once', async () => {
+it('ignores unknown files in every directory, and logs each once', async () => {
   const disk = createMemoryDisk({ directories: [directories.topicsDirectory] });
   const foreign = [
     'notes.txt',
@@ -139,7 +139,7 @@ it('ignores unknown files in every folder, and logs each once', async () => {
 });
 
 it.each(['list', 'rename', 'makeDirectory', 'remove'] as const)(
-  'continues with the other folders when %s is not permitted in one',
+  'continues with the other directories when %s is not permitted in one',
   async (operation) => {
     const disk = createMemoryDisk({ directories: [directories.topicsDirectory] });
     for (const topic of ['closed', 'open'])

@@ -3,7 +3,7 @@ import { createMemoryDisk } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { ReadAheadDisk } from './read-ahead.ts';
 
-/** A disk in memory that can read many folders at once, and has 30 of them. */
+/** A disk in memory that can read many directories at once, and has 30 of them. */
 async function createBench() {
   const memory = createMemoryDisk({ directories: ['/t'] });
   const disk: Disk = Object.assign(memory, {

@@ -275,7 +275,7 @@ describe('a replica that was moved away and back while its broker was down', () 
   });
 });
 
-it('a replica of a compacted topic is copied from the start when its data folder was replaced by an older copy', async () => {
+it('a replica of a compacted topic is copied from the start when its data directory was replaced by an older copy', async () => {
   const disk = createMemoryDisk({ directories: ['/data/topics'] });
   const machine = createCluster({ 'cleanup.policy': 'compact' });
   await fill(disk, machine);

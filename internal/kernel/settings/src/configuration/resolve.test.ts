@@ -70,7 +70,7 @@ function problemsOf(layers: readonly ConfigLayer[]): readonly string[] {
   throw new Error('the configuration was accepted');
 }
 
-it('finds the files that a configuration file names from its own folder', () => {
+it('finds the files that a configuration file names from its own directory', () => {
   const passwordFileOf = (path: string, value: string): string | undefined =>
     resolveConfig([fileLayer(path, JSON.stringify({ 'admin.password.file': value, 'data.dir': './data' }))]).config
       .adminPasswordFile;

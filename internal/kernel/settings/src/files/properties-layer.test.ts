@@ -206,7 +206,7 @@ replica.selector.class=org.apache.kafka.common.replica.RackAwareReplicaSelector`
     );
   });
 
-  it('asks for the first administrator where clients log in', () => {
+  it('asks for the first administrator where clients authenticate', () => {
     const lines =
       'listeners=TLS://127.0.0.1:9092\nlistener.security.protocol.map=TLS:SASL_SSL\nssl.keystore.location=a.p12';
     expect(notesOf(lines)['admin.user']).toContain('admin.password.file');

@@ -14,7 +14,7 @@ import {
 import type { StartBrokerOptions } from 'streambus';
 import { expect, it } from 'vitest';
 
-/** A broker in a folder of its own, and a client of it. */
+/** A broker in a directory of its own, and a client of it. */
 function start(dir: string, config: StartBrokerOptions['config'] = {}) {
   return startWithClient({ storage: { dir }, config: { offsetsTopicNumPartitions: 1, ...config } });
 }

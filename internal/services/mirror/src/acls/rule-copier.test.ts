@@ -24,7 +24,7 @@ const keyed = (...rules: readonly AccessRule[]) => new Map(rules.map((one) => [a
 
 const [alice, bob, carol] = ['User:alice', 'User:bob', 'User:carol'].map(rule) as [AccessRule, AccessRule, AccessRule];
 
-it('takes back a right that the other cluster takes back, and never one that was here before', () => {
+it('deletes an ACL that the source cluster deletes, and never one that existed before', () => {
   const first = planRules([alice, bob], keyed(bob, carol), new Set());
   expect(first).toMatchObject({ add: [alice], remove: [] });
   const second = planRules([alice, bob], keyed(alice, bob, carol), new Set(first.marks));
@@ -34,7 +34,7 @@ it('takes back a right that the other cluster takes back, and never one that was
   }
 });
 
-it('copies a right again only if the copy was interrupted, not if it was taken back here', () => {
+it('copies an ACL again only if the copy was interrupted, not if it was deleted on the target', () => {
   const first = planRules([alice], keyed(), new Set());
   const again = planRules([alice], keyed(), new Set(first.marks));
   expect(again).toMatchObject({ add: [alice] });
@@ -44,7 +44,7 @@ it('copies a right again only if the copy was interrupted, not if it was taken b
   expect(planRules([alice], keyed(), new Set(takenBack.marks))).toEqual(takenBack);
 });
 
-it('a right that is taken back disappears from two clusters that mirror each other, whichever looks first', () => {
+it('a deleted ACL disappears from two clusters that mirror each other, whichever looks first', () => {
   for (const order of ['first second', 'second first']) {
     const clusters = { first: new Map(keyed(alice)), second: new Map(keyed()) };
     const marks = { first: new Set<string>(), second: new Set<string>() };

@@ -9,7 +9,7 @@ import { PartitionCopy } from './partition-copy.ts';
 
 const mebibyte = 2 ** 20;
 const recordBytes = 1024;
-/** Every answer is a part of it; nothing here reads the records. */
+/** Every response is a part of it; nothing here reads the records. */
 const anyBytes = new Uint8Array(mebibyte);
 const offsets = { logEndOffset: 0, earliestOffset: 0, logStartOffset: 0, highWatermark: 0 };
 const emptyPartition = { topic: 't', ...offsets, producers: [], settings: {}, whenAcknowledged: async () => {} };
@@ -87,7 +87,7 @@ describe('the lag of a mirror', () => {
     expect(perSecond).toBeLessThan(1.1 * limit);
   });
 
-  it('ends, although the other cluster gets more than the limit', async () => {
+  it('ends, although the source cluster gets more than the limit', async () => {
     using copying = mirror({ backlog: 100, perSecond: 50 });
     expect(await copying.lagAfter(30)).toBeLessThan(2);
     expect(await copying.lagAfter(2)).toBeLessThan(2);

@@ -76,7 +76,7 @@ describe('the schema registry of three brokers', () => {
     expect(results[0]?.configs[0]?.value).toBe('compact');
   });
 
-  it('begins anew when its topic is deleted and comes back', async () => {
+  it('restarts when its topic is deleted and comes back', async () => {
     const subject = fresh('forgotten');
     for (const id of cluster.ids) {
       await ask(id, 'POST', `/subjects/${subject}/versions`, record('Forgotten', 'a'));

@@ -81,7 +81,7 @@ it('a broker that was down knows what was deleted and registered again meanwhile
     // Writes need two in-sync replicas, so the broker that was restarted last has to be one again.
     for (const id of cluster.ids) await expect.poll(async () => (await schemasPartition(id))?.isrNodes.length).toBe(3);
     await cluster.kill(down);
-    // A soft deletion keeps the numbers, and the other one begins anew.
+    // A soft deletion keeps the numbers, and the other one begins again.
     expect(await ask(first, 'DELETE', path)).toEqual([1, 2]);
     expect(await ask(second, 'GET', '/subjects')).not.toContain(subject);
     expect(await register(second, `Soft${down}`)).toBe(3);

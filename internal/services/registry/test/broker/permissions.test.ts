@@ -68,7 +68,7 @@ it('knows the users of the cluster', async () => {
   expect(logger.lines.map(({ message }) => message).join()).toContain('authentication failed: ');
 });
 
-it('lets users do with subjects what access rules say', async () => {
+it('lets users do with subjects what ACLs say', async () => {
   await cli('users add billing', 'password');
   const schema = { schema: '"string"' };
   for (const subject of ['orders-value', 'other-value'])

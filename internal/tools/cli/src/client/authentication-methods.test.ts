@@ -39,7 +39,7 @@ function transportOf(settings: Readonly<Record<string, string>>): CommandTranspo
   return { call } as unknown as CommandTransport;
 }
 
-it('access rules for a name that no certificate and no password has get a note', async () => {
+it('ACLs for a name that no certificate and no password has get a note', async () => {
   expect(await noteOnRules(transportOf(certificates), 'User:billing')).toContain('need the name "CN=billing"');
   for (const user of ['User:CN=billing', 'User:alice', 'User:*']) {
     expect(await noteOnRules(transportOf(certificates), user)).toBeUndefined();

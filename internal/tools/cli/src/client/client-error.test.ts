@@ -14,7 +14,7 @@ const connection = {
 const say = (error: unknown): string => toCliError(error, 'cannot do it', connection).message;
 
 describe('what a Kafka client throws, in one line', () => {
-  it('an answer of the broker, however deep: its name and what to do', () => {
+  it('a response of the broker, however deep: its name and what to do', () => {
     const answered = protocolError('cannot write', errorCodes.NOT_ENOUGH_REPLICAS);
     const wrapped = new AggregateError([new AggregateError([answered], 'response')], 'failed');
     expect(say(wrapped)).toBe(
@@ -22,12 +22,12 @@ describe('what a Kafka client throws, in one line', () => {
     );
   });
 
-  it('an answer without advice: what the broker said', () => {
+  it('a response without advice: what the broker said', () => {
     const answered = protocolError('cannot change it', errorCodes.INVALID_CONFIG, 'retention.ms is\nsoon');
     expect(say(answered)).toBe('cannot do it: INVALID_CONFIG: retention.ms is soon');
   });
 
-  it('nobody there: where it was looked for, and how to start one', () => {
+  it('no broker: where it was looked for, and how to start one', () => {
     const refused = Object.assign(new Error('connect ECONNREFUSED'), { code: 'ECONNREFUSED' });
     expect(say(new Error('outer', { cause: refused }))).toBe(
       'cannot do it: no Kafka broker responds at a:1,b:2 (connect ECONNREFUSED); start one with "streambus dev", or name another with --bootstrap',

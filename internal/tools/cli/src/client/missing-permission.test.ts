@@ -16,7 +16,7 @@ it('names user, right and resource, and the command that grants it', () => {
   );
 });
 
-it('knows the user of a login, of a certificate, and of neither', () => {
+it('knows the user of SASL authentication, of a certificate, and of neither', () => {
   const { certificate } = createCa({
     name: 'billing',
     validity: { notBefore: new Date(0), notAfter: new Date(1) },

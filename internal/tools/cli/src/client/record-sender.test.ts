@@ -44,7 +44,7 @@ it('spreads records without a key, and puts the others where their key belongs',
   expect([stored[0]?.includes('6'), sent()]).toEqual([true, 6]);
 });
 
-it('names the first line that failed, when the others have their answers', async () => {
+it('names the first line that failed, when the others have their responses', async () => {
   const { sender, stored, sent } = setUp();
   const bad = { value: Buffer.from('bad') };
   await Promise.all([record(1), record(2, bad), record(3, bad), record(4)].map(sender.add));

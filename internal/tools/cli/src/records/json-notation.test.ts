@@ -17,7 +17,7 @@ const record: ConsumedRecord = {
 };
 
 describe('a record as a line of JSON', () => {
-  it('shows everything, bytes that are no text in base64, repeated headers in order', () => {
+  it('shows everything, bytes that are not text in base64, repeated headers in order', () => {
     expect(JSON.parse(formatJsonLine(record).toString())).toEqual({
       topic: 'orders',
       partition: 3,

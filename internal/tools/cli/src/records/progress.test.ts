@@ -23,7 +23,7 @@ describe('progress', () => {
     expect(clock.pendingTimers).toBe(0);
   });
 
-  it('is not shown where nobody watches', async () => {
+  it('is not shown without a terminal', async () => {
     const { clock, shown, context } = setUp(false);
     const progress = createProgress(context, 'sent', true);
     progress.add(1, 1);

@@ -79,7 +79,7 @@ it('gets a token from a file, or for the id and the secret of a client', async (
   }
 });
 
-it('needs no file for a login', async () => {
+it('needs no file for authentication', async () => {
   const environment = { STREAMBUS_USER: 'alice', STREAMBUS_PASSWORD: 'a b ' };
   expect(await read({}, {}, environment)).toMatchObject({ credentials: { user: 'alice', password: 'a b ' } });
   expect(await read({}, {})).toEqual({ bootstrap: undefined, tls: undefined });

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import type { ConsoleApp } from './environment.ts';
 import { respondWithError } from './respond-with-error.ts';
 
-it('logs an unexpected error, but no request that the browser has given up', async () => {
+it('logs an unexpected error, but no request that the browser has aborted', async () => {
   const logger = createRecordingLogger();
   const app: ConsoleApp = new Hono();
   app.onError((thrown, context) => respondWithError(context, thrown, logger));

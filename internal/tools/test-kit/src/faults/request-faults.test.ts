@@ -37,7 +37,7 @@ function setUp() {
 const turn = (): Promise<void> => new Promise((resolve) => nodeClock.nextTurn(resolve));
 
 describe('a paused broker', () => {
-  it('carries out what has arrived when it is resumed, also for a client that has given up', async () => {
+  it('carries out what has arrived when it is resumed, also for a client that has disconnected', async () => {
     const { events, work, connection, faults, send } = setUp();
     faults.pause();
     const response = send();

@@ -78,7 +78,7 @@ it('assigns ranges as Kafka does, to the members that read the topic', () => {
   ]);
 });
 
-it('deals partitions in turn across topics for roundrobin, whoever owned them', () => {
+it('deals partitions in turn across topics for roundrobin, regardless of previous owners', () => {
   const both = ['orders', 'parcels'];
   const members = [
     { ...member('b', partitionsOf('orders', 3)), topics: both },

@@ -40,7 +40,7 @@ it.each(seeds)(
       if (random.below(2) === 0) continue;
       const [request] = underWay.splice(random.below(Math.max(1, underWay.length)), 1);
       if (request === undefined) continue;
-      // Connecting takes time, in which other partitions get their answers.
+      // Connecting takes time, in which other partitions get their responses.
       for (const batch of request.batches) expect(batchProducerId(core.encode(batch, undefined))).not.toBe(-1);
       core.endRequest(request.broker);
       for (const batch of request.batches) core.handleResponse(batch, drawResponse(), nowMs);

@@ -251,7 +251,7 @@ describe('simple', () => {
     );
   });
 
-  it('balances each topic by itself if subscriptions differ', () => {
+  it('balances each topic independently if subscriptions differ', () => {
     fc.assert(
       fc.property(cases(false), (group) => {
         const { second } = assignTwice(shareAssignor, group);

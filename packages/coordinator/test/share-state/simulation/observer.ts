@@ -30,7 +30,7 @@ export class Observer {
   }
 
   hasRead(leaderEpoch: number, state: ShareState): void {
-    // The answers to two leaders may arrive in any order.
+    // The responses to two leaders may arrive in any order.
     if (leaderEpoch < this.#leaderEpoch) return;
     const found = viewOf(state);
     const possible = [this.#view, ...(this.#open === undefined ? [] : [changed(this.#view, this.#open)])];

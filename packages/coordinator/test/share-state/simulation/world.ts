@@ -49,7 +49,7 @@ export class World {
     return new Promise((resolve) => this.clock.setTimer(durationMs, resolve));
   }
 
-  /** Undefined if the answer is lost. */
+  /** Undefined if the response is lost. */
   async call(request: ShareStateRequest): Promise<ShareStateOutcome | undefined> {
     // A request may arrive long after it was sent.
     await this.sleep(this.random.below(this.fault(50) ? 2000 : 5));

@@ -12,7 +12,7 @@ import { type DrivenClient, openClient } from '../driven-client.ts';
  */
 const [name = '', mode = '', bootstrap = '', topic = '', number = '', duration = ''] = process.argv.slice(2);
 const durationMs = Number(duration);
-/** Records that have no answer at a time: 20,000, as with librdkafka. */
+/** Records that have no response at a time: 20,000, as with librdkafka. */
 const perCall = 1000;
 const callsUnderWay = 20;
 const recordsPerSecond = 1000;

@@ -5,7 +5,7 @@ import { openClient } from '../../clients/driven-client.ts';
  * node drive.ts CLIENT BOOTSTRAP TOPIC PARTITIONS
  *
  * Sends a batch of ten records every 100 ms, whatever became of earlier ones, and reads them. Prints `ready`, `given NUMBER`, `acknowledged NUMBER`, `failed
- * NUMBER REASON`, `read NUMBER` and `error REASON`; on a line of its stdin, it stops to send and prints `sent` when each record has its answer.
+ * NUMBER REASON`, `read NUMBER` and `error REASON`; on a line of its stdin, it stops to send and prints `sent` when each record has its response.
  */
 const [name = '', bootstrap = '', topic = '', partitions = ''] = process.argv.slice(2);
 const intervalMs = 100;

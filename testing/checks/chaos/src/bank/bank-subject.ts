@@ -31,9 +31,9 @@ export interface BankSubjectOptions extends BrokerClusterOptions {
   readonly writesBesideTransaction?: boolean;
 }
 
-/** Far beyond what it may take on a busy machine: time-outs of clients and transactions, backoff, elections. */
+/** Far beyond what it may take on a busy machine: timeouts of clients and transactions, backoff, elections. */
 const limitMs = 90_000;
-/** Added to the time-out of transactions for the longest wait of consumers: time for elections and for noticing the time-out. */
+/** Added to the timeout of transactions for the longest wait of consumers: time for elections and for noticing the timeout. */
 const standstillAllowanceMs = 30_000;
 const sortedTransactions = new URL('./kafkajs-aborted-transactions.ts', import.meta.url);
 const tellerSource = new URL('./librdkafka-teller.c', import.meta.url);

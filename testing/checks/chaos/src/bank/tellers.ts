@@ -126,7 +126,7 @@ export class Tellers implements Victims, AsyncDisposable {
     const where = { environment: { NODE_NO_WARNINGS: '1', ...access }, ...(namespace !== undefined && { namespace }) };
     const program = new URL('./kafkajs-teller-program.ts', import.meta.url);
     const remote = startRemote<TellerFunctions>(program, `teller ${teller}`, where);
-    // One that is killed first has no answer.
+    // One that is killed first has no response.
     remote.call('begin', { ...options, seed: seed + this.lives, writesBesideTransaction }).catch(() => {});
     return remote;
   }

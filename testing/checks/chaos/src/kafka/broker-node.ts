@@ -1,7 +1,7 @@
 import { type SpawnBrokerOptions, type SpawnedBroker, spawnBroker } from '@streambus-testing/harness';
 import type { NodeProcess } from '../processes/node-life.ts';
 
-/** The process of a broker, which begins only when the last one of its folder is gone. */
+/** The process of a broker, which begins only when the last one of its directory is gone. */
 export class BrokerNode implements NodeProcess {
   readonly #ended = Promise.withResolvers<number | NodeJS.Signals>();
   #broker: SpawnedBroker | undefined;

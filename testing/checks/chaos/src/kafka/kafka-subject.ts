@@ -16,7 +16,7 @@ export interface KafkaSubjectOptions extends BrokerClusterOptions {
   readonly seed: number;
 }
 
-/** Far beyond what it may take on a busy machine: time-outs of clients, sessions of groups, backoff, elections. */
+/** Far beyond what it may take on a busy machine: timeouts of clients, sessions of groups, backoff, elections. */
 const limitMs = 90_000;
 const promise =
   'nothing acknowledged lost, doubled or out of order; nothing read that vanished, nothing skipped, nothing unseen; every broker serving';
@@ -102,7 +102,7 @@ export class KafkaSubject implements Subject {
     await this.#brokers[Symbol.asyncDispose]();
   }
 
-  /** Its own deadline comes first; this one is for an observer that waits for a client that waits for ever. */
+  /** Its own deadline comes first; this one is for an observer that waits for a client that waits forever. */
   #observe<Name extends 'awaitReplicas' | 'awaitGroups' | 'readAll'>(
     what: Name,
     options: Parameters<ObserverFunctions[Name]>[0],

@@ -39,7 +39,7 @@ export interface LibrdkafkaPlace {
   readonly historyPath: string;
 }
 
-/** Builds a program into a folder. @returns its path; undefined where there is no compiler, or no librdkafka to build with */
+/** Builds a program into a directory. @returns its path; undefined where there is no compiler, or no librdkafka to build with */
 export async function buildWithLibrdkafka(directory: string, source: URL = clientSource): Promise<string | undefined> {
   const program = join(directory, basename(source.pathname, '.c'));
   const sourcePath = fileURLToPath(source);

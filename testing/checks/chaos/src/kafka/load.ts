@@ -95,7 +95,7 @@ export class Load implements AsyncDisposable {
     });
   }
 
-  /** Resolves when everything that was sent has an answer. @throws Error when something has none by then, or a producer has given up */
+  /** Resolves when everything that was sent has a response. @throws Error when something has none by then, or a producer has given up */
   async endProducers(limitMs: number): Promise<void> {
     const own = this.#librdkafka.filter(({ role }) => role.does === 'produce');
     await within(

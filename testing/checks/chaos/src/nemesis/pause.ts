@@ -1,6 +1,6 @@
 import type { FaultKind } from './fault.ts';
 
-/** Processes stop and go on: some within an election time-out, so that a leader finds itself deposed without having noticed. */
+/** Processes stop and go on: some within an election timeout, so that a leader finds itself deposed without having noticed. */
 export const pause: FaultKind = {
   name: 'pause',
   hitsTheStruck: false,

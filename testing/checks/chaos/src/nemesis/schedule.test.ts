@@ -72,7 +72,7 @@ describe('a schedule', () => {
     );
   });
 
-  it('takes every fault back by the end of its phase, and none is for nobody', () => {
+  it('takes every fault back by the end of its phase, and each has a target', () => {
     fc.assert(
       fc.property(anySchedule, ({ durationMs, schedule }) => {
         expect(schedule.phases.at(-1)?.toMs).toBe(durationMs);

@@ -92,7 +92,7 @@ export class ProcessCluster<Process extends NodeProcess> implements Victims, Asy
     this.lives++;
     this.#present.set(node, life);
     life.start(async (process) => {
-      // Two processes of one node there are never: the folder is locked, and the address taken.
+      // Two processes of one node there are never: the directory is locked, and the address taken.
       await before?.process.ended;
       await this.#options.start(process, node, this.#peers);
     });

@@ -13,7 +13,7 @@ export interface ChaosOptions {
   readonly kind: NemesisKind;
   readonly seed: number;
   readonly durationMs: number;
-  /** Whether the folder stays in any case. Default: only if something does not hold. */
+  /** Whether the directory stays in any case. Default: only if something does not hold. */
   readonly keep?: boolean;
   /** Makes what the nemesis is let loose on. @param directory - empty, for all that it writes */
   readonly createSubject: (directory: string) => Subject;
@@ -49,7 +49,7 @@ export async function runChaos({
   const beganMs = machineMs();
   const { journal, counts, maxDelayMs } = await injectFaults(schedule, subject.victims);
   const { acknowledgedMs, findings, ...verdict } = await subject.evaluate();
-  // Its processes write to the folder until they end.
+  // Its processes write to the directory until they end.
   await running.disposeAsync();
   const idle = [
     ...(journal.length > 1 ? [] : ['no fault was injected']),

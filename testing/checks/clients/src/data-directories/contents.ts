@@ -5,7 +5,7 @@ import { type WireConnection, withWireConnection } from '../wire-connection.ts';
 import { readShareGroups, type ShareGroupContents } from './groups.ts';
 import { readSecurity, type SecurityContents } from './security.ts';
 
-/** Everything that users have stored in a cluster, short enough to be kept beside its data folders. */
+/** Everything that users have stored in a cluster, short enough to be kept beside its data directories. */
 export interface Contents {
   readonly topics: Readonly<Record<string, TopicContents>>;
   /** By group, then by `TOPIC-PARTITION`: the offset, and its metadata in brackets. */

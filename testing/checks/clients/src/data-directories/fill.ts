@@ -16,7 +16,7 @@ import type { Ports } from './settled.ts';
 const compression = createCompression();
 const keep = { 'retention.ms': '-1' };
 
-/** Stores something of every kind that a data folder can have; README.md beside the folders lists it. */
+/** Stores something of every kind that a data directory can have; README.md beside the directories lists it. */
 export async function fill(ports: Ports): Promise<void> {
   const [port = 0] = ports.values();
   const create = (name: string, partitions: number, configs: Readonly<Record<string, string>>): Promise<void> =>

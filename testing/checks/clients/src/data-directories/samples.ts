@@ -13,7 +13,7 @@ import { type Ports, untilSettled } from './settled.ts';
 
 const samplesDirectory = fileURLToPath(new URL('../../data-directories', import.meta.url));
 
-/** Data folders that an earlier version has written, and what is in them. */
+/** Data directories that an earlier version has written, and what is in them. */
 export interface Sample {
   /** Such as `version-1/one-broker`. */
   readonly name: string;
@@ -39,7 +39,7 @@ export function listSamples(): readonly Sample[] {
     }));
 }
 
-/** Unpacks a sample into a folder: `broker-1` and, of a cluster, `broker-2` and `broker-3`. */
+/** Unpacks a sample into a directory: `broker-1` and, of a cluster, `broker-2` and `broker-3`. */
 export async function unpack({ name }: Pick<Sample, 'name'>, directory: string): Promise<void> {
   await tar('-xzf', join(samplesDirectory, `${name}.tar.gz`), '-C', directory);
 }
@@ -50,10 +50,10 @@ export async function tar(...parameters: readonly string[]): Promise<void> {
   if (code !== 0) throw new Error(`tar ${parameters.join(' ')} failed: ${stderr}`);
 }
 
-/** So that clients without a login read and change access rules. */
+/** So that clients without a login read and change ACLs. */
 const security = ['authorizer.class.name=StandardAuthorizer', 'super.users=User:ANONYMOUS'];
 
-/** Starts a broker for each folder. @param binary - the `bin/streambus.js` of another version than this one */
+/** Starts a broker for each directory. @param binary - the `bin/streambus.js` of another version than this one */
 export async function startOn(directory: string, count: number, binary?: string): Promise<BrokerProcesses> {
   return startBrokerProcesses({
     dataDir: directory,

@@ -1,7 +1,7 @@
 import { apis } from '@streambus/kafka';
 import { type WireConnection, withWireConnection } from '../wire-connection.ts';
 
-/** Access rules, users and quotas, each as a line. */
+/** ACLs, users and quotas, each as a line. */
 export interface SecurityContents {
   readonly accessRules: readonly string[];
   readonly users: readonly string[];
@@ -19,14 +19,14 @@ const anyRule = {
   permissionType: anyCode,
 };
 
-/** Whether the broker has quotas, which came with access rules and users. */
+/** Whether the broker has quotas, which came with ACLs and users. */
 async function hasSecurity(connection: WireConnection): Promise<boolean> {
   const software = { clientSoftwareName: 'streambus', clientSoftwareVersion: '1' };
   const { apiKeys } = await connection.call(apis.apiVersions, 3, software);
   return apiKeys.some(({ apiKey }) => apiKey === apis.alterClientQuotas.key);
 }
 
-/** Reads them; undefined if there are none, as in the folders of earlier versions. */
+/** Reads them; undefined if there are none, as in the directories of earlier versions. */
 export async function readSecurity(port: number): Promise<SecurityContents | undefined> {
   return withWireConnection(port, async (connection) => {
     if (!(await hasSecurity(connection))) return undefined;

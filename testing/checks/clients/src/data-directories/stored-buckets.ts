@@ -13,7 +13,7 @@ import { untilSettled } from './settled.ts';
 const bucketsDirectory = fileURLToPath(new URL('../../stored-buckets', import.meta.url));
 const earliestLocal = -4;
 
-/** A folder `bucket` to which an earlier version has saved, the data folder `broker-1` of its broker, and what is in both. */
+/** A directory `bucket` to which an earlier version has saved, the data directory `broker-1` of its broker, and what is in both. */
 export interface StoredBucket {
   /** Such as `version-1`. */
   readonly name: string;
@@ -34,7 +34,7 @@ export function unpackBucket({ name }: StoredBucket, directory: string): Promise
   return tar('-xzf', join(bucketsDirectory, `${name}.tar.gz`), '-C', directory);
 }
 
-/** What the broker needs to read its old records from the bucket in a folder, on a slow machine too. */
+/** What the broker needs to read its old records from the bucket in a directory, on a slow machine too. */
 export function bucketSettings(directory: string): readonly string[] {
   const remote = ['remote.log.storage.system.enable=true', 'remote.fetch.max.wait.ms=60000'];
   return [...settingsFor(directory), `backup.location=file:${directory}/bucket`, ...remote];

@@ -72,7 +72,7 @@ export class ClusterMembers {
       try {
         await unregisterBroker(portOf(this.#cluster, asked), id);
       } catch (thrown) {
-        // An answer that was lost may have been yes.
+        // A response that was lost may have been yes.
         if (!(thrown instanceof ProtocolError && thrown.message.includes('there is no such broker'))) throw thrown;
       }
     }, waitOptions);

@@ -16,7 +16,7 @@ interface Named {
 export class Names {
   readonly #named = new Map<string, Named>();
 
-  /** Notes values of an answer. */
+  /** Notes values of a response. */
   note(names: Shown['names'], response: Json): void {
     for (const { name, path } of names) {
       const value = valueAt(response, path) ?? null;
@@ -24,7 +24,7 @@ export class Names {
     }
   }
 
-  /** The value for `$NAME` and `now` in a request. @throws Error for a name that no answer had */
+  /** The value for `$NAME` and `now` in a request. @throws Error for a name that no response had */
   resolve(leaf: Json): Json {
     if (typeof leaf !== 'string') return leaf;
     if (/^now([+-]\d+)?$/.test(leaf)) return Date.now() + Number(leaf.slice(3) || 0);
@@ -45,7 +45,7 @@ export class Names {
   }
 }
 
-/** An answer in the form in which recordings have it. */
+/** A response in the form in which recordings have it. */
 export function shownResponse(response: Json, { any, sorted }: Shown, names: Names): Json {
   const shown = normalized(response, '', any, names);
   return sorted.reduce(withSortedList, shown);
@@ -81,7 +81,7 @@ function byText(one: Json, other: Json): number {
 
 const mostDifferences = 12;
 
-/** Where two answers differ, a line each; none where they agree. */
+/** Where two responses differ, a line each; none where they agree. */
 export function differences(expected: Json, got: Json): string[] {
   const found: string[] = [];
   compare(expected, got, '', found);

@@ -21,7 +21,7 @@ const settings = [
   'log.level=warn',
 ];
 
-/** The recorded broker's settings for logins and access rules. Clients that do not log in may do everything. */
+/** The recorded broker's settings for logins and ACLs. Clients that do not log in may do everything. */
 const securitySettings = (saslPort: number): readonly string[] => [
   `listeners=PLAINTEXT://127.0.0.1:0,SASL://127.0.0.1:${saslPort}`,
   'listener.security.protocol.map=PLAINTEXT:PLAINTEXT,SASL:SASL_PLAINTEXT',
@@ -43,11 +43,11 @@ export interface BrokerUnderTest extends AsyncDisposable {
 
 /** Which features a recording needs from its broker. */
 export interface BrokerNeeds {
-  /** A listener with SASL, and access rules. */
+  /** A listener with SASL, and ACLs. */
   readonly security: boolean;
   /** A key for delegation tokens. */
   readonly tokenKey: boolean;
-  /** The users that log in with PLAIN. */
+  /** The users that authenticate with PLAIN. */
   readonly plainUsers: boolean;
 }
 

@@ -16,15 +16,15 @@ export type Command =
       readonly api: string;
       readonly version: number;
       readonly clientId: string;
-      /** Goes on without the answer. */
+      /** Goes on without the response. */
       readonly isLater: boolean;
-      /** Asks again until the answer has this value. */
+      /** Asks again until the response has this value. */
       readonly until: { readonly path: string; readonly value: string } | undefined;
     } & Shown);
 
-/** How an answer is shown. */
+/** How a response is shown. */
 export interface Shown {
-  /** Values of the answer that later blocks name. */
+  /** Values of the response that later blocks name. */
   readonly names: readonly { readonly name: string; readonly path: string }[];
   /** Fields whose value does not matter. */
   readonly any: ReadonlySet<string>;

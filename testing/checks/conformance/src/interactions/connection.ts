@@ -15,10 +15,10 @@ const versionPlace = 6;
 
 const timeoutMs = 30_000;
 
-/** How an exchange ended that has no answer. */
+/** How an exchange ended that has no response. */
 export type NoResponse = 'closed' | 'no answer within 30 s';
 
-/** One connection of a recording: requests go out at once, answers are taken in order. */
+/** One connection of a recording: requests go out at once, responses are taken in order. */
 export class Connection {
   readonly #socket: Socket;
   readonly #owed: { readonly api: Api; readonly version: number }[] = [];
@@ -42,7 +42,7 @@ export class Connection {
     });
   }
 
-  /** Sends a request; its answer is owed from then on, unless none is to come. */
+  /** Sends a request; its response is owed from then on, unless none is to come. */
   async send(api: Api, version: number, body: Json, clientId: string, hasResponse: boolean): Promise<void> {
     const request = await requestFromJson(api, body);
     this.#lastCorrelationId += 1;

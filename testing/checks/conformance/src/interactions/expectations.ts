@@ -55,7 +55,7 @@ export function missingSubject({ notServed }: Expectations, file: string): strin
   return undefined;
 }
 
-/** What lists call a recording: its folder and its name, wherever it lies. */
+/** What lists call a recording: its directory and its name, wherever it lies. */
 export function recordingName(file: string): string {
   return `${basename(dirname(file))}/${basename(file)}`;
 }

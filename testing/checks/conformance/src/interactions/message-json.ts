@@ -37,7 +37,7 @@ async function leafFromJson(type: string, value: Json): Promise<unknown> {
   return type === 'uuid' ? uuidFromText(String(value)) : value;
 }
 
-/** An answer in its JSON form, with the fields that its version has. */
+/** A response in its JSON form, with the fields that its version has. */
 export async function responseToJson(api: Api, version: number, response: Message): Promise<Json> {
   return structToJson(api.response, version, response);
 }

@@ -8,7 +8,7 @@ export interface Block {
   readonly line: number;
 }
 
-/** Reads a recording: blocks parted by empty lines, each with comments, a command, its body, a line `----` and the answer. */
+/** Reads a recording: blocks parted by empty lines, each with comments, a command, its body, a line `----` and the response. */
 export function parseRecording(text: string): Block[] {
   const lines = text.split(/\r?\n/);
   const blocks: Block[] = [];

@@ -14,7 +14,7 @@ const untilTimeoutMs = 20_000;
 const differingTimeoutMs = 1000;
 /**
  * Kafka answered each block in a few milliseconds. Groups wait for a second between assignments: when the blocks between two waits take
- * longer than this, they may meet other states than Kafka's did, and their answers say nothing.
+ * longer than this, they may meet other states than Kafka's did, and their responses say nothing.
  */
 const comparableMs = 200;
 const maxRuns = 6;
@@ -30,7 +30,7 @@ export interface RecordingResult {
   readonly blocks: readonly CheckedBlock[];
 }
 
-/** The recordings in files and folders, in the order of their names. */
+/** The recordings in files and directories, in the order of their names. */
 export function recordingsIn(paths: readonly string[]): string[] {
   return paths.flatMap((path) => {
     if (!statSync(path).isDirectory()) return [path];
@@ -83,7 +83,7 @@ async function runOnce(file: string, expectations: Expectations, clock: Clock): 
   return { file, blocks: results.map((result) => ({ ...result, verdict: evaluate(expectations, file, result) })) };
 }
 
-/** Recordings in this folder were sent to the listener with SASL, where they log in byte by byte. */
+/** Recordings in this directory were sent to the listener with SASL, where they log in byte by byte. */
 function isForSaslListener(file: string): boolean {
   return basename(dirname(file)) === 'sasl-listener';
 }

@@ -15,7 +15,7 @@ const apisByName = new Map<string, Api>(Object.values(apis).map((api) => [api.na
 /** The broker that answers. */
 export interface Target {
   readonly host: string;
-  /** The port for connections that do not log in. */
+  /** The port for connections that do not authenticate. */
   readonly port: number;
   /** The port of the listener with SASL. */
   readonly saslPort: number;
@@ -28,12 +28,12 @@ export interface Target {
 /** What a block came to. */
 export interface BlockResult {
   readonly block: Block;
-  /** Where the answer differs, a line each; none where it agrees. */
+  /** Where the response differs, a line each; none where it agrees. */
   readonly differences: readonly string[];
   readonly tookMs: number;
 }
 
-/** Sends the requests of one recording to a broker, and compares the answers. */
+/** Sends the requests of one recording to a broker, and compares the responses. */
 export async function runRecording(blocks: readonly Block[], target: Target): Promise<BlockResult[]> {
   const run = new Run(target);
   const results: BlockResult[] = [];

@@ -4,7 +4,7 @@ import type { StoryRequest } from './story.ts';
 /** Fields that depend on the version of Confluent's registry. */
 const optional = new Set(['guid', 'ts', 'createTs', 'deleted', 'confluent:version']);
 
-/** Whether an answer says what was recorded. `*` stands for anything but null. */
+/** Whether a response says what was recorded. `*` stands for anything but null. */
 export function isRecorded(request: StoryRequest, expected: unknown, actual: unknown): boolean {
   const isSchema = /\/schema(\?|$)/.test(request.path);
   if (isSchema && typeof actual !== 'object') return isSame(request, expected, actual, 'schema');

@@ -1,4 +1,4 @@
-/** A request of a recorded story, with the answer of Confluent's registry. */
+/** A request of a recorded story, with the response of Confluent's registry. */
 export interface StoryRequest {
   readonly line: number;
   readonly method: string;
@@ -9,11 +9,11 @@ export interface StoryRequest {
   readonly isRaw: boolean;
   readonly contentType: string;
   readonly accept: string;
-  /** Whether lists of the answer may have another order, and further elements. */
+  /** Whether lists of the response may have another order, and further elements. */
   readonly isUnordered: boolean;
   readonly mayHaveMore: boolean;
   readonly answer: StoryResponse;
-  /** Fields of the answer to remember, by name. */
+  /** Fields of the response to remember, by name. */
   readonly lets: ReadonlyMap<string, string>;
 }
 
@@ -51,7 +51,7 @@ export function parseStory(content: string): Story {
 function parseRequest(line: number, command: string, lines: readonly string[]): StoryRequest {
   const [method = '', path = '', ...words] = command.split(' ');
   const after = (word: string): string | undefined => words[words.indexOf(word) + 1 || words.length];
-  // A part with a name is the answer of another registry.
+  // A part with a name is the response of another registry.
   const [body = '', response = ''] = lines.join('\n').split(/^----.*$\n?/m);
   const lets = words.flatMap((word, index) => (word === 'let' ? [(words[index + 1] ?? '').split('=')] : []));
   return {

@@ -2,7 +2,7 @@
  * Serializers of Node with a schema registry: `node registry-clients.ts CLIENT URL,URL SUBJECT`.
  *
  * `write FORMAT NUMBER` registers a schema of its own, and answers with a record in base64. `read FORMAT RECORD` reads one without knowing its schema, and answers with
- * its number. `find FORMAT SCHEMA` writes a person with a registered schema, given in base64, and `mask FORMAT SCHEMA` with the rules of the latest version. The packages are in the folder that REGISTRY_PACKAGES names.
+ * its number. `find FORMAT SCHEMA` writes a person with a registered schema, given in base64, and `mask FORMAT SCHEMA` with the rules of the latest version. The packages are in the directory that REGISTRY_PACKAGES names.
  */
 import { createRequire } from 'node:module';
 import { createInterface } from 'node:readline';

@@ -7,7 +7,7 @@ export const partitions: readonly number[] = [0, 1, 2];
 /** Where a program works: `node PROGRAM BOOTSTRAP TOPIC`. The group's id is the topic's name. */
 export const [bootstrap = '', topic = '']: readonly string[] = process.argv.slice(2);
 
-/** How it logs in over TLS, if it does. */
+/** How it authenticates over TLS, if it does. */
 export interface Login {
   readonly mechanism: string;
   readonly user: string;

@@ -9,7 +9,7 @@ import {
   startBrokerProcess,
 } from '@streambus-testing/harness';
 
-/** A broker with TLS, logins and access rules. Its administrator is `admin` with the password `admin-secret`. */
+/** A broker with TLS, logins and ACLs. Its administrator is `admin` with the password `admin-secret`. */
 export interface SecuredBroker extends AsyncDisposable {
   readonly bootstrap: string;
   /** The admin listener: `http://host:port`. */
@@ -18,7 +18,7 @@ export interface SecuredBroker extends AsyncDisposable {
   readonly authority: string;
   /** A token of the identity provider for a user. */
   tokenOf(user: string): string;
-  /** A folder for files of the test. */
+  /** A directory for files of the test. */
   readonly directory: string;
   /** Runs `streambus` as the administrator, with `input` on stdin; resolves with its stdout. */
   administrate(args: readonly string[], input?: string): Promise<string>;

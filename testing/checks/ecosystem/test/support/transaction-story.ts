@@ -105,7 +105,7 @@ export class TransactionStory implements AsyncDisposable {
 
   /**
    * The committed values of each partition, up to the last so many that end a topic. They are read in another process, as kafkajs can keep its process busy
-   * for ever when a consumer is closed.
+   * forever when a consumer is closed.
    */
   async #read(topics: readonly string[], times = 1): Promise<ReadonlyMap<string, readonly number[]>> {
     const group = `${this.#topic}-reader-${times}`;

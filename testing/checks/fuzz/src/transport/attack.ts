@@ -38,7 +38,7 @@ export interface AttackOptions {
   readonly port: number;
   readonly bytes: number;
   readonly seed: number;
-  /** Whether some connections wait for the victim's time-outs. */
+  /** Whether some connections wait for the victim's timeouts. */
   readonly isPatient: boolean;
   readonly dialled: readonly DialledPeer[];
   onCounts(counts: AttackCounts): void;

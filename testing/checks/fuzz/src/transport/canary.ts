@@ -13,7 +13,7 @@ const keptProblems = 10;
 /** A peer that asks the victim all the time, and must never notice anything. */
 export class Canary {
   readonly nodeId: number;
-  /** From a question until its answer, of those that came while {@link isTimed}. */
+  /** From a question until its response, of those that came while {@link isTimed}. */
   readonly delaysMs: number[] = [];
   isTimed = false;
   readonly problems: string[] = [];
@@ -63,7 +63,7 @@ export class Canary {
     this.#timer = setInterval(() => this.#ask(), intervalMs);
   }
 
-  /** Asks no more; resolves when every answer has come, or too much time has passed. */
+  /** Asks no more; resolves when every response has come, or too much time has passed. */
   async end(): Promise<void> {
     clearInterval(this.#timer);
     const deadline = performance.now() + responsesTimeoutMs;

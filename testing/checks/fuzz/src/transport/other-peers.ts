@@ -165,7 +165,7 @@ export class DialledPeer {
       if (this.#arrived.length === 0) await this.#untilArrived();
     }
     const socket = this.#arrived.shift();
-    // The victim does not wait for ever, and will be back.
+    // The victim does not wait forever, and will be back.
     if (socket?.isEnded) {
       stage.close(socket);
       return undefined;

@@ -6,7 +6,7 @@ import { loopback } from './stage.ts';
 import type { Victim } from './victim.ts';
 import { encodeHello, magic } from './wire-bytes.ts';
 
-/** How long good handshakes took: from before connect until the answer. */
+/** How long good handshakes took: from before connect until the response. */
 export interface HandshakeTimes {
   readonly alone: readonly number[];
   /** While a hundred others dripped. */

@@ -2,7 +2,7 @@ import type { Dice } from '../dice.ts';
 import { limits } from './plan.ts';
 import { RawSocket } from './raw-socket.ts';
 
-/** How much later than its limits say the victim may end a connection: a busy machine is slow, and for ever is longer. */
+/** How much later than its limits say the victim may end a connection: a busy machine is slow, and forever is longer. */
 const slackMs = 20_000;
 
 /** By when the victim has ended a connection that is no peer's yet, or on which nothing comes. */
@@ -42,7 +42,7 @@ export class Stage {
     return this.counts.bytes >= this.#budgetBytes;
   }
 
-  /** Whether there is time to wait for the victim's time-outs: others are still at it meanwhile. */
+  /** Whether there is time to wait for the victim's timeouts: others are still at it meanwhile. */
   get isPatient(): boolean {
     return this.#isPatient && this.counts.bytes < this.#budgetBytes / 2;
   }

@@ -2,7 +2,7 @@ import { StreamBusError } from '@streambus/runtime';
 import type { SimulatedProcess } from '../world/simulated-process.ts';
 import type { World } from '../world/world.ts';
 
-/** How an attempt ended: with an answer, certainly without effect, or nobody knows. */
+/** How an attempt ended: with a response, certainly without effect, or nobody knows. */
 export type AttemptEnd<Value> =
   | { readonly type: 'answered'; readonly value: Value }
   | { readonly type: 'rejected' | 'unknown'; readonly why: string };
@@ -19,7 +19,7 @@ export interface AttemptParts<Value> {
   readonly onEnd: (end: AttemptEnd<Value>) => void;
 }
 
-/** Calls a node, as a client of its process does: the call waits while the process is held, and no answer comes from a dead one. */
+/** Calls a node, as a client of its process does: the call waits while the process is held, and no response comes from a dead one. */
 export function attempt<Value>({ world, process, deadlineMs, call, onCalled, onEnd }: AttemptParts<Value>): void {
   const abort = new AbortController();
   let called = false;

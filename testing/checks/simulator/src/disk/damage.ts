@@ -1,20 +1,20 @@
 import { parentDirectory, readWholeFile } from '@streambus/runtime';
 import type { MemoryDisk } from '@streambus/runtime/testing';
 
-/** A file or an empty folder below a path, as it is copied. */
+/** A file or an empty directory below a path, as it is copied. */
 export interface CopiedEntry {
   readonly path: string;
-  /** Undefined for a folder. */
+  /** Undefined for a directory. */
   readonly content: Uint8Array | undefined;
 }
 
-/** Names in a folder; none where there is no such folder. */
+/** Names in a directory; none where there is no such directory. */
 export async function namesIn(disk: MemoryDisk, directory: string): Promise<readonly string[]> {
   if ((await disk.stat(directory)) === undefined) return [];
   return (await disk.list(directory)).map(({ name }) => name);
 }
 
-/** Removes a file or a folder so that no crash brings it back. */
+/** Removes a file or a directory so that no crash brings it back. */
 export async function removeForGood(disk: MemoryDisk, path: string): Promise<void> {
   await disk.remove(path);
   await disk.syncDirectory(parentDirectory(path));
@@ -51,7 +51,7 @@ export async function byteAt(disk: MemoryDisk, path: string, position: number): 
   return count === 0 ? undefined : byte[0];
 }
 
-/** Everything below a folder, folders before what they contain. */
+/** Everything below a directory, directories before what they contain. */
 export async function copyOf(disk: MemoryDisk, directory: string): Promise<readonly CopiedEntry[]> {
   if ((await disk.stat(directory)) === undefined) return [];
   const entries: CopiedEntry[] = [];
@@ -63,7 +63,7 @@ export async function copyOf(disk: MemoryDisk, directory: string): Promise<reado
   return entries;
 }
 
-/** Puts a copy in the place of what is in a folder now. */
+/** Puts a copy in the place of what is in a directory now. */
 export async function restore(disk: MemoryDisk, directory: string, copy: readonly CopiedEntry[]): Promise<void> {
   for (const name of await namesIn(disk, directory)) await disk.remove(`${directory}/${name}`);
   await disk.syncDirectory(directory);

@@ -32,7 +32,7 @@ interface Strike {
 
 /**
  * A machine's disk. Each operation takes effect at a moment between call and answer, whatever becomes of the process that asked for it; the
- * answer is one more input of that process.
+ * response is one more input of that process.
  */
 export class SimulatedDisk {
   readonly memory: MemoryDisk;

@@ -76,7 +76,7 @@ export const clientCutOff: Fault = (context) => {
   });
 };
 
-/** A client's connections with a broker are reset: answers are lost. */
+/** A client's connections with a broker are reset: responses are lost. */
 export const clientReset: Fault = (context) => {
   const [client, member] = anyClientAndBroker(context);
   if (context.cluster.network.reset(client, member.machine) === 0) return;

@@ -11,7 +11,7 @@ export const diskStall: Fault = (context) => {
   member.blemishes.stalls++;
   member.disk.stall();
   context.undoAfter(durationUs, () => {
-    // A disk is not stalled any more when its machine has begun anew.
+    // A disk is not stalled any more when its machine has begun again.
     if (member.process === process) member.disk.resume();
   });
 };

@@ -26,7 +26,7 @@ const strikesAfterUs = 1000;
 /** Between two looks whether a copy is old enough. */
 const retriesAfterUs = 300_000;
 
-/** Folders of partitions are gone when a broker starts again. */
+/** Directories of partitions are gone when a broker starts again. */
 export const partitionLost: Fault = (context) => damageAtRest(context, 'partition lost', loseDirectory);
 
 /** Segments are gone when a broker starts again. */
@@ -137,7 +137,7 @@ export const diskReplaced: Fault = (context) => {
   });
 };
 
-/** A broker has its data folder as it was some time ago: long enough for all others to know of something that happened since. */
+/** A broker has its data directory as it was some time ago: long enough for all others to know of something that happened since. */
 export const diskRestored: Fault = (context) => {
   const member = context.anyAlive();
   if (member === undefined) return;
@@ -229,7 +229,7 @@ interface LossAtRest {
 
 /**
  * Ends a broker and takes its part of the metadata, or all that it has, before it starts again. Whoever has lost the metadata may have to begin with an empty data
- * folder, so neither happens while it has the only whole replica of a partition.
+ * directory, so neither happens while it has the only whole replica of a partition.
  */
 function loseAtRest(
   { context, kind, member, loss }: LossAtRest,

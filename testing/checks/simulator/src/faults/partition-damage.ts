@@ -30,7 +30,7 @@ export type PartitionDamage = (
   canTell: CanTell,
 ) => Promise<Done | undefined>;
 
-/** Its folder is gone. */
+/** Its directory is gone. */
 export const loseDirectory: PartitionDamage = async (disk, directory) => {
   await removeForGood(disk, directory);
   return {
@@ -122,10 +122,10 @@ export async function damageReplicas(
   return done;
 }
 
-/** Folder of all partitions of a broker. */
+/** Directory of all partitions of a broker. */
 export const topicsDirectory = '/data/topics';
 
-/** The replicas that have a folder on a disk. */
+/** The replicas that have a directory on a disk. */
 export async function storedReplicas(disk: MemoryDisk): Promise<readonly StoredReplica[]> {
   const found: StoredReplica[] = [];
   for (const topic of await namesIn(disk, topicsDirectory)) {

@@ -52,7 +52,7 @@ export class ConsumerMember {
   #life = 0;
   #epoch = 0;
   #coordinator: number | undefined;
-  /** A heartbeat without an answer is followed by one that names everything. */
+  /** A heartbeat without a response is followed by one that names everything. */
   #isKnown = false;
   #heldUntilMs = 0;
   #joins = 0;
@@ -92,7 +92,7 @@ export class ConsumerMember {
     }
   }
 
-  /** @returns whether there was an answer that helps */
+  /** @returns whether there was a response that helps */
   async #beat(): Promise<boolean> {
     const { client, instanceId, nowMs, traits } = this.#parts;
     if (!this.#isKnown || client.parts.process.random.below(metadataEveryHeartbeats) === 0) {

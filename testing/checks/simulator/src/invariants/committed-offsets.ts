@@ -3,7 +3,7 @@ import type { CreateInvariant } from './invariant.ts';
 /** A group reads back what it has committed last, or what it has asked for and heard nothing of. */
 export const committedOffsets: CreateInvariant = (violated) => {
   const stored = new Map<string, number>();
-  /** Asked for without an answer: each may take effect once, any time. */
+  /** Asked for without a response: each may take effect once, any time. */
   const open = new Map<string, Set<number>>();
   /** Their offsets are known only as lower bounds. "Inputs Are Counted Once" checks that they pass no record. */
   const passingGaps = new Set<string>();

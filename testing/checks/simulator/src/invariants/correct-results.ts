@@ -1,7 +1,7 @@
 import type { ClientOperation } from '../clients/client-operation.ts';
 import type { CreateInvariant } from './invariant.ts';
 
-/** What a node said of an operation is so: an answer is that of the state machine, and what was rejected is never applied. */
+/** What a node said of an operation is so: a response is that of the state machine, and what was rejected is never applied. */
 export const correctResults: CreateInvariant = (violated) => {
   const results = new Map<number, number>();
   const rejected = new Set<number>();

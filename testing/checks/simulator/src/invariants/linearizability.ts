@@ -11,7 +11,7 @@ import type { CreateInvariant } from './invariant.ts';
 
 type RegisterOperation = Operation<RegisterInput, RegisterOutput> & { readonly key: number };
 
-/** What all clients of registers saw can be explained by operations that took effect one after the other, each between its call and its answer. */
+/** What all clients of registers saw can be explained by operations that took effect one after the other, each between its call and its response. */
 export const linearizability: CreateInvariant = (violated) => {
   const operations: ClientOperation[] = [];
   const applied = new Map<number, number>();

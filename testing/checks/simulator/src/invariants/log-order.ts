@@ -1,7 +1,7 @@
 import type { ClientOperation } from '../clients/client-operation.ts';
 import type { CreateInvariant } from './invariant.ts';
 
-/** What was answered before something else was asked for has its place in the log before that. With the answers being those of the log, and
+/** What was answered before something else was asked for has its place in the log before that. With the responses being those of the log, and
  * reads behind barriers, this is linearizability of whatever state machine, since its order is known.
  */
 export const logOrder: CreateInvariant = (violated) => {

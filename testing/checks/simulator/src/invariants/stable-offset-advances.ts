@@ -1,9 +1,9 @@
 import type { CreateInvariant } from './invariant.ts';
 
-/** The longest time-out of a transaction, and what a healthy cluster needs to find it and to write its markers. */
+/** The longest timeout of a transaction, and what a healthy cluster needs to find it and to write its markers. */
 const limitMs = 12_000;
 
-/** In a healthy cluster no transaction holds consumers up for longer than its time-out. */
+/** In a healthy cluster no transaction holds consumers up for longer than its timeout. */
 export const stableOffsetAdvances: CreateInvariant = (violated) => {
   const waiting = new Map<string, { readonly offset: number; readonly sinceMs: number }>();
   return {

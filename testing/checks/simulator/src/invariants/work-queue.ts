@@ -5,14 +5,14 @@ interface RecordState {
   deliveredAtMs: number;
   /** The partition's lost fetches at the time of the last delivery. */
   lostFetches: number;
-  /** An acceptance without an answer may have been stored. */
+  /** An acceptance without a response may have been stored. */
   end: 'none' | 'perhaps' | 'accepted';
 }
 
 interface QueueState {
   /** By offset. */
   readonly records: Map<number, RecordState>;
-  /** Fetches without an answer. Each may have delivered any record once more. */
+  /** Fetches without a response. Each may have delivered any record once more. */
   lostFetches: number;
 }
 

@@ -72,7 +72,7 @@ export class GroupMember {
     return { coordinator, memberId, generationId, leader, members };
   }
 
-  /** @returns its share; undefined where the group has to be joined anew */
+  /** @returns its share; undefined where the group has to be joined again */
   async #sync(
     joined: Membership & Pick<JoinGroupResponse, 'leader' | 'members'>,
   ): Promise<readonly string[] | undefined> {

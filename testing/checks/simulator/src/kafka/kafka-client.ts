@@ -86,7 +86,7 @@ export class KafkaClient {
     await delay(clock, 20 + random.below(maxBackoffMs));
   }
 
-  /** @returns undefined where there was no answer */
+  /** @returns undefined where there was no response */
   async attempt<T>(ask: () => Promise<T>): Promise<T | undefined> {
     try {
       return await ask();

@@ -33,7 +33,7 @@ export class KafkaConnection {
     return this.#client.isClosed;
   }
 
-  /** @throws NoResponse; after a time-out the connection is closed, as clients do it */
+  /** @throws NoResponse; after a timeout the connection is closed, as clients do it */
   async call<A extends Api>(
     api: A,
     version: number,

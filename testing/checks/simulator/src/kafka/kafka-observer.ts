@@ -135,14 +135,14 @@ export interface KafkaObserver {
   /** They are acknowledged. */
   onKept(batch: SentBatch): void;
   onRead(sight: Sight): void;
-  /** A process has got the right to use a transactional id, which all others have lost. */
+  /** A process has got the permission to use a transactional id, which all others have lost. */
   onInitialized(identity: TransactionalIdentity): void;
   onTransaction(step: TransactionStep, transaction: Transaction): void;
   /** A leader says that a reader's position, which it came to by reading, does not exist. */
   onPositionRefused(reader: string, partition: string, offset: number, broker: number): void;
   /** The end of a partition as a leader says it, and the farthest that this reader knew of when it asked. */
   onLatestOffset(reader: string, partition: string, offset: number, knownOffset: number): void;
-  /** A commit leaves, an answer says that it is stored, or it is read back. */
+  /** A commit leaves, a response says that it is stored, or it is read back. */
   onCommit(step: 'asked' | 'stored' | 'read', committed: CommittedOffset): void;
   /** A new member is about to ask for its share. */
   onJoining(group: string, member: string): void;
@@ -154,7 +154,7 @@ export interface KafkaObserver {
   onSettled(group: string, partitions: readonly string[], atMs: number): void;
   /** A member of a share group was given records. */
   onDelivered(delivery: Delivery): void;
-  /** A member's fetch had no answer. It may have delivered records of the partition. */
+  /** A member's fetch had no response. It may have delivered records of the partition. */
   onFetchLost(group: string, partition: string): void;
   /** It has accepted some. */
   onAccepted(acceptance: Acceptance): void;

@@ -33,13 +33,13 @@ export class OffsetCommitter {
     else this.#coordinator = undefined;
   }
 
-  /** @returns undefined where there is none, or no answer */
+  /** @returns undefined where there is none, or no response */
   async fetch(target: KnownPartition): Promise<number | undefined> {
     const offset = await this.fetchStable(target);
     return offset === undefined || offset < 0 ? undefined : offset;
   }
 
-  /** @returns -1 where none is committed; undefined where there is no answer, or a transaction is about to change it */
+  /** @returns -1 where none is committed; undefined where there is no response, or a transaction is about to change it */
   async fetchStable({ topic, partition }: KnownPartition): Promise<number | undefined> {
     const { client, name: group, observer } = this.#parts;
     const coordinator = await this.#find();

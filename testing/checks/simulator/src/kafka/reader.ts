@@ -86,7 +86,7 @@ export class Reader {
     }
   }
 
-  /** Asks once. @returns where to go on; undefined when there was no answer that helps */
+  /** Asks once. @returns where to go on; undefined when there was no response that helps */
   async readFrom(target: KnownPartition, fetchOffset: number): Promise<number | undefined> {
     return (await this.fetchFrom(target, fetchOffset))?.endOffset;
   }
@@ -95,7 +95,7 @@ export class Reader {
    * Asks once.
    *
    * @param replica - the broker to ask, which answers at once. Default: the leader, or sometimes a follower
-   * @returns undefined when there was no answer that helps
+   * @returns undefined when there was no response that helps
    */
   async fetchFrom(
     { topic, partition }: KnownPartition,

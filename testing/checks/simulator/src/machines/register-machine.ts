@@ -37,7 +37,7 @@ export function createRegisterMachine(traits: MachineTraits, handlers: MachineHa
 
 /**
  * Registers by key. It keeps a digest of all that it has applied, in its snapshots too, so that two of them that have applied something else
- * once differ for ever.
+ * once differ forever.
  */
 export class RegisterMachine implements StateMachine {
   readonly #traits: MachineTraits;

@@ -26,7 +26,7 @@ export interface ConnectAttempt extends ConnectOptions {
 const handshakeBytes = 60;
 const firstRetryUs = 1_000_000;
 
-/** Connects as TCP does: a first packet that is sent again while nobody answers, and an answer, or a refusal by a machine that nobody listens on. */
+/** Connects as TCP does: a first packet that is sent again while nobody answers, and a response, or a refusal by a machine that nobody listens on. */
 export function connect(network: ConnectNetwork, attempt: ConnectAttempt): Promise<Connection> {
   const { process, address, timeoutMs, signal } = attempt;
   return new Promise((resolve, reject) => {
@@ -81,7 +81,7 @@ function knock(network: ConnectNetwork, attempt: ConnectAttempt, retryUs: number
   });
 }
 
-/** @returns whether the answer is on its way */
+/** @returns whether the response is on its way */
 function makeResponse(network: ConnectNetwork, attempt: ConnectAttempt, to: Machine, handlers: KnockHandlers): boolean {
   const { world, random } = network;
   const { process, machine: from, address, port } = attempt;

@@ -29,7 +29,7 @@ export class Application {
     this.#cluster = connectProgram(parts, { timeoutMs: parts.patienceMs, maxBatchBytes: 4096 });
   }
 
-  /** Resolves when it was stopped and every record has its answer. */
+  /** Resolves when it was stopped and every record has its response. */
   async run(): Promise<void> {
     const { client, isStopped } = this.#parts;
     const { random, clock } = client.parts.process;

@@ -94,7 +94,7 @@ async function helpOffline(parts: BrokerConvergenceParts, limitUs: number): Prom
   return await runUntilConverged(parts, limitUs);
 }
 
-/** What may have to run into its time-out once or twice, one after the other. */
+/** What may have to run into its timeout once or twice, one after the other. */
 function convergenceLimitMs({ brokers }: Configuration): number {
   const { brokerSessionTimeoutMs = 3000, replicaLagTimeMaxMs = 30_000 } = brokers.config;
   return 10_000 + 3 * brokerSessionTimeoutMs + 2 * replicaLagTimeMaxMs + 5 * brokers.clients.requestTimeoutMs;

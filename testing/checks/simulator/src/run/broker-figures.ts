@@ -24,7 +24,7 @@ export interface BrokerFigures {
   isrGrowths: number;
   /** Replicas of which, in the end, compaction had removed something. */
   compactedReplicas: number;
-  /** Brokers that an operator has given a new data folder. */
+  /** Brokers that an operator has given a new data directory. */
   brokersAdded: number;
   /** Partitions of which an operator had a replica elected that may lack records. */
   uncleanElections: number;

@@ -59,7 +59,7 @@ export async function awaitConvergence(parts: ConvergenceParts): Promise<number 
   return tookMs;
 }
 
-/** Everything that may have to run into its time-out once, and some elections on top. */
+/** Everything that may have to run into its timeout once, and some elections on top. */
 function convergenceLimitMs({ node, transport, clients }: Configuration): number {
   const electionTimeoutMs = node.tickIntervalMs * node.electionTimeoutTicks;
   const { idleTimeoutMs, connectTimeoutMs, maxBackoffMs } = transport;

@@ -52,7 +52,7 @@ export class Operator {
     if (canAsk && world.nowUs - this.#missing.sinceUs >= timeoutUs) this.#add(cluster.member(id));
   }
 
-  /** Its data folder is lost for good: a new one takes its place. */
+  /** Its data directory is lost for good: a new one takes its place. */
   #add(member: Member): void {
     const { kafka, trace, figures } = this.#parts;
     this.#missing = { id: member.id, sinceUs: Number.POSITIVE_INFINITY };

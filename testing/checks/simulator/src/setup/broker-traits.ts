@@ -29,9 +29,9 @@ export interface KafkaClientTraits {
   readonly readers: number;
   /** Of one consumer group. */
   readonly groupMembers: number;
-  /** Between an answer and the next request, at most. */
+  /** Between a response and the next request, at most. */
   readonly thinkMs: number;
-  /** A request without an answer for so long is given up, with its connection. */
+  /** A request without a response for so long is given up, with its connection. */
   readonly requestTimeoutMs: number;
   /** Batches of one producer under way at a time. */
   readonly maxInflight: number;

@@ -29,7 +29,7 @@ export interface ClientTraits {
   readonly clients: number;
   /** Of a hundred clients so many have a session. */
   readonly sessionPercent: number;
-  /** Between an answer and the next operation, at most. */
+  /** Between a response and the next operation, at most. */
   readonly thinkMs: number;
   readonly deadlineMs: number;
   /** Of a hundred operations so many read behind a barrier. */

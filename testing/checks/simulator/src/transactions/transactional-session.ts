@@ -116,7 +116,7 @@ export class TransactionalSession {
     this.#transaction = undefined;
     this.#parts.observer.onTransaction('aborted', transaction);
     await this.#end(transaction, false);
-    // A batch without an answer may still be on its way. In a later epoch it cannot become part of the next transaction.
+    // A batch without a response may still be on its way. In a later epoch it cannot become part of the next transaction.
     if (this.#parts.generation === 'explicit' && this.#writer.isUncertain) await this.initialize();
   }
 
@@ -153,7 +153,7 @@ export class TransactionalSession {
       v3AndBelowProducerEpoch: producerEpoch,
       v3AndBelowTopics: missing.map(({ topic: name, partition }) => ({ name, partitions: [partition] })),
     };
-    // Without an answer they may have been added.
+    // Without a response they may have been added.
     for (const target of missing) this.#added.add(labelOf(target));
     const { error } = await this.#coordinator.ask(async (broker) => {
       const response = await client.call(broker, apis.addPartitionsToTxn, 3, request);

@@ -47,7 +47,7 @@ export class Transformer {
     }
   }
 
-  /** Handles some records of one partition. @returns false when there was no answer that helps */
+  /** Handles some records of one partition. @returns false when there was no response that helps */
   async #transform(source: KnownPartition): Promise<boolean> {
     const committed = await this.#offsets.fetchStable(source);
     if (committed === undefined) return false;

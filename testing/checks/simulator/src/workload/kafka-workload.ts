@@ -116,7 +116,7 @@ export class KafkaWorkload {
     this.#processes.run(this.#topicsProcess, () => how(this.#topics));
   }
 
-  /** Says that a broker's data folder is lost for good, again and again until that is taken. */
+  /** Says that a broker's data directory is lost for good, again and again until that is taken. */
   vacate(broker: number, done: () => void): void {
     this.#operator ??= this.#processes.create('operator');
     const client = this.#operator;

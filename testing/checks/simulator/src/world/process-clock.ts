@@ -14,7 +14,7 @@ export type Wake = 'timer' | 'input' | 'turn';
 export interface ClockTraits {
   /** Local microseconds for each million of real ones; a million is right. */
   readonly rate: number;
-  /** What the wall clock shows at the beginning of the run, in milliseconds since 1970. */
+  /** What the wall clock shows at the beginning of the run, as Unix time in milliseconds. */
   readonly wallStartMs: number;
 }
 

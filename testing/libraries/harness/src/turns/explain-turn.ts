@@ -2,7 +2,7 @@ import type { Profiler } from 'node:inspector';
 
 /** A turn of the event loop, and what ran in it. */
 export interface LongTurn {
-  /** Processor time. */
+  /** CPU time. */
   readonly ms: number;
   /** The calls that took at least a fifth of it, each with its callers, the longest first. */
   readonly causes: readonly string[];

@@ -6,7 +6,7 @@ import { type CpuProfile, explainTurn, type LongTurn } from './explain-turn.ts';
  * Finds long turns of a Node process's event loop. Start any program with it: `node --import .../trace-turns.ts PROGRAM`.
  * At SIGUSR2 and at its end the process writes the turns since the last time to stderr, as a line `long turns: JSON`.
  *
- * A turn is one round of the event loop: pending I/O, timers and immediates all wait for its end. Its length is processor
+ * A turn is one round of the event loop: pending I/O, timers and immediates all wait for its end. Its length is CPU
  * time, so that other work of the machine does not count.
  */
 const longTurnMs = Number(process.env['LONG_TURN_MS'] ?? 10);

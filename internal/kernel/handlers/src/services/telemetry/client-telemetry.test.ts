@@ -135,7 +135,7 @@ describe('what clients push', () => {
     ]);
   });
 
-  it('that is no metrics is refused and logged, and hurts nobody', async () => {
+  it('that is not metrics is refused and logged, and has no other effect', async () => {
     const { telemetry, warnings } = setUp({ all: { metrics: '*' } });
     expect(await pushed(telemetry, client('a'), Uint8Array.of(10, 200))).toBe('INVALID_RECORD');
     expect(warnings).toMatchObject([{ client: '10.0.0.1', clientId: 'a' }]);
@@ -184,7 +184,7 @@ describe('subscriptions', () => {
     expect(telemetry.ask(client('a'))).not.toEqual(before);
   });
 
-  it('with a pattern that never ends match nobody, and cost the broker one moment', () => {
+  it('with a pattern that never ends match nothing, and cost the broker little time', () => {
     const { telemetry, warnings } = setUp({ a: { metrics: 'one.', match: 'client_id=(a+)+' } });
     for (let index = 0; index < 50; index += 1) {
       expect(telemetry.ask(client(`${'a'.repeat(60)}${index}`))).toMatchObject({ metrics: [] });

@@ -20,7 +20,7 @@ describe('the lag of a group', () => {
     expect(trendOf([...grew, ...rested])).toBeCloseTo(0);
   });
 
-  it('begins anew when the offsets of the group were reset', () => {
+  it('restarts when the offsets of the group were reset', () => {
     const samples = (fromMs: number, part: Partial<LagSample>): readonly LagSample[] =>
       [0, 1000, 2000].map((timeMs) => ({ read: 500, isIdle: true, lag: 100, ...part, timeMs: fromMs + timeMs }));
     const before = samples(0, {});

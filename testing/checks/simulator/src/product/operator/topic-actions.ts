@@ -40,7 +40,7 @@ export async function createTopic(program: Program, kind: TopicKind, earlier?: T
   const strays = earlier === undefined ? [] : unacknowledgedIn(earlier);
   let hasLostRequest = false;
   while (!site.metadata?.topics.has(name)) {
-    // A lost broker can get a replica until it is fenced. With only two replicas, the other one would be too few for ever.
+    // A lost broker can get a replica until it is fenced. With only two replicas, the other one would be too few forever.
     const replicationFactor = Math.min(3, site.cluster.members.length);
     const settings = {
       ...settingsOfKinds[kind],

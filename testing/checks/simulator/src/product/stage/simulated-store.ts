@@ -156,7 +156,7 @@ class OpenStore implements ObjectStore {
     for (const reject of this.#waiting) reject(unreachable('the store is closed'));
   }
 
-  /** A folder is listed as a key that ends with a slash. */
+  /** A directory is listed as a key that ends with a slash. */
   #listed(prefix: string, inDirectories: boolean, after: string, isLaterPage: boolean): readonly ListedObject[] {
     const isPartial = this.#has('partial');
     const sizes = new Map<string, number>();
