@@ -55,7 +55,7 @@ function project(name: string, directories: readonly string[]): TestProjectInlin
         'packages/runtime/test/file-system.ts',
         'packages/runtime/test/fresh-memory.ts',
         'packages/runtime/test/programming-errors.ts',
-        ...(process.env['TEST_PROCESSOR_TIME'] === undefined ? [] : ['scripts/test/cpu-time.ts']),
+        ...(process.env['TEST_CPU_TIME'] === undefined ? [] : ['scripts/test/cpu-time.ts']),
       ].map((file) => join(repositoryRoot, file)),
       // These only end tests that hang; a busy machine may take long.
       testTimeout: 300_000,

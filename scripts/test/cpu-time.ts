@@ -1,4 +1,4 @@
-// Where TEST_PROCESSOR_TIME names a file, every test file adds a line to it: the seconds of CPU time that it took.
+// Where TEST_CPU_TIME names a file, every test file adds a line to it: the seconds of CPU time that it took.
 import { appendFileSync, readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { afterAll, expect } from 'vitest';
@@ -24,5 +24,5 @@ afterAll(() => {
   counted.countedSeconds = now;
   const [own, children] = [now[0] - before[0], now[1] - before[1]].map((seconds) => seconds.toFixed(1));
   const file = relative(repositoryRoot, expect.getState().testPath ?? '');
-  appendFileSync(process.env['TEST_PROCESSOR_TIME'] ?? '', `${own} ${children} ${file}\n`);
+  appendFileSync(process.env['TEST_CPU_TIME'] ?? '', `${own} ${children} ${file}\n`);
 });
