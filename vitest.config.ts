@@ -86,7 +86,7 @@ function maxWorkers(): number {
   const most = Math.ceil(1.5 * availableParallelism());
   if (process.env['TURBO_HASH'] === undefined) return most;
   // Turbo tests several packages at once, each in its own directory. A further worker pays off only with many files.
-  return Math.min(most, Math.ceil(globSync('{src,test}/**/*.test.ts', { exclude: set.exclude }).length / 20) || 1);
+  return Math.min(most, Math.ceil(globSync('{src,test}/**/*.test.ts', { exclude: set.exclude }).length / 35) || 1);
 }
 
 export default defineConfig({

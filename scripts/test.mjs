@@ -12,7 +12,7 @@ if (set === 'ordinary' && args.length === 0 && !onHost) {
   exitLike(await run(process.execPath, [join('scripts', 'check.mjs'), 'test']));
 } else {
   selectTests(set);
-  const notReady = await prepare();
+  const notReady = await (set === 'ordinary' ? prepare(['bundle']) : prepare());
   if (notReady !== undefined) console.log(closingLine({ passed: 0, failed: 0, skipped: 0 }, false));
   const [node, env] = onHost ? [process.execPath, process.env] : [pinnedNode, toolchainEnvironment()];
   exitLike(notReady ?? (await run(node, [join('scripts', 'test', 'run.ts'), ...args], { env })));

@@ -45,14 +45,15 @@ export function toolchainEnvironment() {
  * Installs what is missing and builds what has changed. Resolves with how the step that failed ended, or undefined when all
  * is ready.
  *
+ * @param {readonly string[]} tasks - turbo's
  * @returns {Promise<Ending | undefined>}
  */
-export async function prepare() {
+export async function prepare(tasks = ['build', 'bundle']) {
   const failure = await install();
   if (failure !== undefined) return failure;
   /** @type {Buffer[]} */
   const output = [];
-  const ending = await run(pinnedNode, [turbo, 'run', 'build'], { stdio: ['ignore', 'pipe', 'pipe'] }, (child) => {
+  const ending = await run(pinnedNode, [turbo, 'run', ...tasks], { stdio: ['ignore', 'pipe', 'pipe'] }, (child) => {
     for (const stream of [child.stdout, child.stderr]) stream?.on('data', (chunk) => output.push(chunk));
   });
   if (ending.code === 0) return undefined;
