@@ -149,7 +149,7 @@ async function bundleTypes(): Promise<readonly OutputChunk[]> {
     external: (id) => !isAbsolute(id) && !/^\.|^@streambus\//.test(id),
     resolve: { conditionNames: ['@streambus/source'] },
     checks,
-    plugins: [dts({ dtsOnly: true, generator: 'oxc', tsconfig: false })],
+    plugins: [typesFromSource(), dts({ dtsOnly: true, generator: 'oxc', tsconfig: false })],
   });
   const { output } = await bundle.generate({
     format: 'es',
@@ -157,6 +157,22 @@ async function bundleTypes(): Promise<readonly OutputChunk[]> {
     chunkFileNames: 'common.d.cts',
   });
   return output.filter((each) => each.type === 'chunk');
+}
+
+/** Otherwise the declarations would come from a package's `dist` if it has one, which may be outdated or half written. */
+function typesFromSource(): Plugin {
+  return {
+    name: 'types-from-source',
+    resolveId: {
+      order: 'pre',
+      filter: { id: /^@streambus\// },
+      async handler(name, importer) {
+        if (!importer?.endsWith('.d.ts')) return null;
+        const source = await this.resolve(name, importer.replace(/\.d\.ts$/, '.ts'));
+        return source && this.resolve(source.id, importer);
+      },
+    },
+  };
 }
 
 /** Rolldown takes what it cannot find for something that users have, and goes on. */
