@@ -8,7 +8,7 @@
  *
  * @packageDocumentation
  */
-export { assert, assertNever, assertSafeCount, InvariantError } from './base/assert.ts';
+export { assert, assertNever, assertSafeCount, InvariantError, requireBytes } from './base/assert.ts';
 export type { Brand } from './base/brand.ts';
 export { type Outcome, StreamBusError, type StreamBusErrorOptions, toError } from './base/errors.ts';
 export { manualPage } from './base/manual.ts';

@@ -1,5 +1,6 @@
+import { runInNewContext } from 'node:vm';
 import { describe, expect, it } from 'vitest';
-import { assert, assertNever, assertSafeCount, InvariantError } from './assert.ts';
+import { assert, assertNever, assertSafeCount, InvariantError, requireBytes } from './assert.ts';
 
 describe('assert', () => {
   it('true: nothing happens, and the message is not built', () => {
@@ -39,4 +40,18 @@ describe('assertSafeCount', () => {
       );
     },
   );
+});
+
+describe('requireBytes', () => {
+  it('accepts a Uint8Array of any realm, and a Buffer', () => {
+    for (const bytes of [new Uint8Array(1), Buffer.alloc(1), runInNewContext('new Uint8Array(1)')])
+      expect(() => requireBytes(bytes, 'the data')).not.toThrow();
+  });
+
+  it('names the argument and its type', () => {
+    expect(() => requireBytes('text', 'the data')).toThrow(
+      'the data is of type String; it must be a Uint8Array or a Buffer: encode it with Buffer.from',
+    );
+    expect(() => requireBytes(new DataView(new ArrayBuffer(1)), 'the data')).toThrow('the data is of type DataView');
+  });
 });

@@ -43,3 +43,15 @@ export function assertSafeCount(value: number, what: string): void {
     () => `${what} is ${value}; it must be an integer from 0 to 2^53-1`,
   );
 }
+
+/**
+ * Checks an argument that must be a `Uint8Array`, also of another realm. Copying a string or an `ArrayBuffer` in its place would give zeros.
+ *
+ * @throws TypeError
+ */
+export function requireBytes(value: unknown, what: string): asserts value is Uint8Array {
+  if (ArrayBuffer.isView(value) && (value as Uint8Array)[Symbol.toStringTag] === 'Uint8Array') return;
+  const type = Object.prototype.toString.call(value).slice('[object '.length, -1);
+  const hint = typeof value === 'string' ? ': encode it with Buffer.from' : '';
+  throw new TypeError(`${what} is of type ${type}; it must be a Uint8Array or a Buffer${hint}`);
+}
