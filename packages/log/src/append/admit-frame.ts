@@ -1,4 +1,4 @@
-import { assert } from '@streambus/runtime';
+import { assert, requireBytes } from '@streambus/runtime';
 import { LogError } from '../context/errors.ts';
 import type { LogContext } from '../context/log-context.ts';
 import type { AppendFrame } from '../frames/append-frame.ts';
@@ -18,7 +18,10 @@ const header = createFrameHeader();
 export function admitFrame(context: LogContext, state: LogState, frame: AppendFrame): number {
   const { firstOffset, nextOffset, chunks } = frame;
   let sizeBytes = 0;
-  for (const chunk of chunks) sizeBytes += chunk.length;
+  for (const chunk of chunks) {
+    requireBytes(chunk, 'a chunk of the frame');
+    sizeBytes += chunk.length;
+  }
   requireCapacity(context, state, sizeBytes);
   requireStamped(context, frame, sizeBytes);
   const { endOffset } = state;

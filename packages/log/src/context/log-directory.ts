@@ -1,4 +1,5 @@
 import { type Disk, makeDurableDirectory } from '@streambus/runtime';
+import { parseSegmentFileName } from '../segment/segment.ts';
 import { LogError } from './errors.ts';
 import { syncName } from './sync-name.ts';
 
@@ -55,7 +56,7 @@ export class LogDirectory {
     const isNew = !this.#isThere && (await makeDurableDirectory(this.#disk, this.#path));
     const found = isNew ? [] : await this.#disk.list(this.#path);
     // A concurrent call may have created the first segment.
-    if (!this.hasHadSegments && found.some(({ name }) => name.endsWith('.log'))) {
+    if (!this.hasHadSegments && found.some(({ name }) => parseSegmentFileName(name) !== undefined)) {
       throw new LogError('LOG_DISK', `files appeared in ${this.#path} after its log was opened; open it again`);
     }
     this.#wasMade ||= !this.#isThere;

@@ -1,4 +1,4 @@
-import { assert, assertSafeCount } from '@streambus/runtime';
+import { assert, assertSafeCount, requireBytes } from '@streambus/runtime';
 import { crc32c } from '@streambus/runtime/crc32c';
 import type { AppendFrame, UnnumberedFrame } from './append-frame.ts';
 import { readInt64, readUint32, writeInt64, writeUint32 } from './big-endian.ts';
@@ -59,6 +59,7 @@ export function encodeChecksummedFrame(frame: ChecksummedFrame): AppendFrame {
     Number.isSafeInteger(timestampMs) && timestampMs >= -1,
     () => `timestampMs is ${timestampMs}; it must be -1 or later`,
   );
+  for (const chunk of payload) requireBytes(chunk, 'a piece of the payload');
   const sizeBytes = payload.reduce((total, chunk) => total + chunk.length, headerBytes);
   assert(sizeBytes <= maxSizeBytes, () => `a frame of ${sizeBytes} bytes; at most ${maxSizeBytes} are allowed`);
   const header = new Uint8Array(headerBytes);

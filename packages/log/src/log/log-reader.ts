@@ -157,7 +157,7 @@ export class LogReader {
 
   #checked(request: ReadRequest): SegmentReadRequest {
     this.#requireOpen();
-    const { fromOffset, maxBytes, minOneFrame = true, verify = false } = request;
+    const { fromOffset, maxBytes, minOneFrame = true, verify = true } = request;
     const { startOffset, endOffset, writtenEndOffset } = this.#state;
     assertSafeCount(fromOffset, 'fromOffset');
     assertSafeCount(maxBytes, 'maxBytes');

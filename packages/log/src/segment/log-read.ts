@@ -15,7 +15,7 @@ export interface ReadRequest {
   readonly minOneFrame?: boolean;
   /**
    * Checks the checksums of frames that are read from disk, and rejects with `LOG_DAMAGED` if one is wrong. Default
-   * false.
+   * true.
    */
   readonly verify?: boolean;
   /**

@@ -9,7 +9,7 @@ import { deletedSuffix, type Segment, type SegmentSummary } from '../segment/seg
 import { findCut, type SegmentCut } from '../segment/segment-reader.ts';
 import type { LogState } from '../state/log-state.ts';
 import type { RetainOptions } from './retention.ts';
-import { countRemovable, isExpired } from './retention.ts';
+import { checkRetainOptions, countRemovable, isExpired } from './retention.ts';
 
 export interface LogTruncatorDependencies {
   readonly checkpoints: CheckpointWriter;
@@ -43,6 +43,7 @@ export class LogTruncator {
 
   retain(options: RetainOptions): Promise<number> {
     return this.turn.run(async () => {
+      checkRetainOptions(options);
       this.#requireOpen();
       await this.#parts.writer.turn.run(() => this.#sealExpired(options));
       const { segments, durableEndOffset, startOffset } = this.#state;

@@ -1,3 +1,4 @@
+import { LogError } from '../context/errors.ts';
 import type { SegmentSummary } from '../segment/segment.ts';
 
 export interface RetainOptions {
@@ -14,6 +15,19 @@ export interface RetainOptions {
    * Keeps segments that end after this offset, for example the high watermark. Default {@link Log.durableEndOffset}.
    */
   readonly belowOffset?: number;
+}
+
+/** @throws LogError `LOG_INVALID_OPTION`, because a limit of -1 or `null` would remove everything */
+export function checkRetainOptions(options: RetainOptions): void {
+  const refuse = (key: keyof RetainOptions, allowed: string): never => {
+    throw new LogError('LOG_INVALID_OPTION', `${key} is ${String(options[key])}; it must be ${allowed}`);
+  };
+  if (!Number.isFinite(options.nowMs)) refuse('nowMs', 'a Unix time in milliseconds');
+  for (const key of ['retentionMs', 'retentionBytes', 'belowOffset'] as const) {
+    const value = options[key];
+    if (value !== undefined && !(typeof value === 'number' && value >= 0))
+      refuse(key, 'a number from 0, or undefined for no limit');
+  }
 }
 
 /** Whether all frames of a segment are older than the retention time. */

@@ -1,0 +1,54 @@
+import type { RetainOptions } from '@streambus/log';
+import { describe, expect, it } from 'vitest';
+import { appendFrames, createBench, directory, frame } from './support/test-log.ts';
+
+describe('retain', () => {
+  const limits = ['retentionMs', 'retentionBytes', 'belowOffset'];
+  const cases = limits.flatMap((key) => [-1, null, Number.NaN, '5'].map((value) => [key, value] as const));
+
+  it.each([...cases, ['nowMs', undefined] as const])('refuses %s: %j, and removes nothing', async (key, value) => {
+    const bench = createBench();
+    const { log } = await bench.open({ segmentBytes: 1024 });
+    appendFrames(log, 10, 400);
+    await bench.clock.until(log.flush());
+    const options = { nowMs: bench.clock.wallTimeMs() + 1000, [key]: value } as RetainOptions;
+    await expect(bench.clock.until(log.retain(options))).rejects.toMatchObject({
+      code: 'LOG_INVALID_OPTION',
+      message: expect.stringContaining(`${key} is ${value};`),
+    });
+    expect(log.startOffset).toBe(0);
+  });
+});
+
+it.each(['text', new ArrayBuffer(4), [1, 2], new Uint16Array(2), null])('append refuses %j as bytes', async (value) => {
+  const { log } = await createBench().open();
+  const piece = value as unknown as Uint8Array;
+  expect(() => log.append({ payload: [piece] })).toThrow(/must be a Uint8Array/);
+  expect(() => log.append({ ...frame(0), chunks: [...frame(0).chunks, piece] })).toThrow(/must be a Uint8Array/);
+  expect(log.endOffset).toBe(0);
+});
+
+it('a file that ends with .log and is not a segment does not disturb a new log', async () => {
+  const bench = createBench();
+  await bench.disk.makeDirectory(directory);
+  await (await bench.disk.open(`${directory}/app.log`, 'create')).close();
+  const { log } = await bench.open();
+  appendFrames(log, 1);
+  await bench.clock.until(log.flush());
+  expect(log.durableEndOffset).toBe(1);
+});
+
+it('read and follow refuse a frame that has changed on the disk', async () => {
+  const bench = createBench();
+  const { log: written } = await bench.open();
+  appendFrames(written, 3);
+  await bench.clock.until(written.close());
+  const file = await bench.disk.open(`${directory}/${'0'.repeat(20)}.log`, 'write');
+  await file.write([Uint8Array.of(0)], 40);
+  await file.close();
+  const { log } = await bench.open();
+  const damaged = { code: 'LOG_DAMAGED' };
+  await expect(bench.clock.until(log.read({ fromOffset: 0, maxBytes: 1000 }))).rejects.toMatchObject(damaged);
+  await expect(bench.clock.until(log.follow(0).next())).rejects.toMatchObject(damaged);
+  expect((await bench.clock.until(log.read({ fromOffset: 0, maxBytes: 1000, verify: false }))).nextOffset).toBe(3);
+});
