@@ -94,6 +94,10 @@ class SocketTransport implements Transport {
     this.#acceptor = this.#createAcceptor();
   }
 
+  get maxMessageBytes(): number {
+    return this.#options.maxMessageBytes;
+  }
+
   get address(): SocketAddress | undefined {
     return this.#acceptor.address;
   }

@@ -73,6 +73,8 @@ export type MessageHandler<Message> = (from: NodeId, message: Message) => void;
  */
 export interface Transport extends Startable, AsyncDisposable {
   readonly nodeId: NodeId;
+  /** The value of {@link TransportOptions.maxMessageBytes}. */
+  readonly maxMessageBytes?: number;
   /** The address that is bound; undefined without the option `listen`, and before {@link start}. */
   readonly address: SocketAddress | undefined;
   /**
@@ -82,11 +84,14 @@ export interface Transport extends Startable, AsyncDisposable {
    * @throws TransportError `TRANSPORT_LISTEN`, after which it may be started again; `TRANSPORT_STATE`
    */
   start(): Promise<void>;
-  /** Tells every peer that this node stops, and closes everything within a second. It may be called more than once. */
+  /**
+   * Sends the queued messages of connected peers, tells them that this node stops, and closes everything. What is not
+   * sent within a second is lost. It may be called more than once.
+   */
   stop(): Promise<void>;
   /**
    * Encodes a message and queues it for a peer, or drops it by the channel's rules. It never blocks. It throws only for
-   * errors in the program: a channel that was not given at construction, or a codec that throws.
+   * errors in the program: a channel that was not given at construction, or a codec that throws or returns no bytes.
    */
   send<Message>(to: NodeId, channel: Channel<Message>, message: Message): SendResult;
   /**

@@ -143,14 +143,18 @@ export class PeerConnection implements FrameSink {
   }
 
   /**
-   * Closes the connection and tells the peer the reason; resolves when it is closed. There are no more callbacks.
+   * Closes the connection and tells the peer the reason; resolves when it is closed. A node that stops first sends what
+   * is queued. There are no more callbacks.
    *
    * @param reason - from the peer's point of view
    */
   async close(reason: PeerDownReason): Promise<void> {
     if (this.#closed) return;
     this.#shut();
-    const { link, links } = this.#dependencies;
+    const { clock, link, links, outbox } = this.#dependencies;
+    // No later message has to overtake these, so the flight window does not apply.
+    const all = Number.POSITIVE_INFINITY;
+    if (reason === 'local-stop') outbox.fill(this.#batch, all, all, clock.monotonicMs());
     this.#batch.header(frameKind.goodbye, 0, goodbyeBytes);
     this.#batch.append(Uint8Array.of(peerDownReasons.indexOf(reason) + 1));
     this.#dependencies.traffic.sentBytes += this.#batch.bytes;

@@ -124,7 +124,7 @@ export class RemotePeer {
   }
 
   /**
-   * Closes the connection and drops all messages; resolves when all is closed.
+   * Closes the connection and drops the messages that it does not send; resolves when all is closed.
    * @param reason - from the view of the peer
    */
   async stop(reason: 'removed' | 'local-stop'): Promise<void> {

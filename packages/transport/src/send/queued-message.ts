@@ -1,3 +1,4 @@
+import { requireBytes } from '@streambus/runtime';
 import type { Codec } from '../api/channel.ts';
 import type { WriteBatch } from './write-batch.ts';
 
@@ -11,9 +12,17 @@ interface ChunkedMessage {
 
 /** Encodes a message, without joining its pieces if the codec has several. */
 export function encodeMessage<Message>(codec: Codec<Message>, message: Message): QueuedMessage {
-  if (codec.encodeChunks === undefined) return codec.encode(message);
+  if (codec.encodeChunks === undefined) return encodeWhole(codec, message);
   const chunks = codec.encodeChunks(message);
+  for (const chunk of chunks) requireBytes(chunk, 'a piece of the encoded message');
   return { chunks, length: chunks.reduce((sum, { length }) => sum + length, 0) };
+}
+
+/** Encodes a message in one piece. @throws TypeError if the codec does not return bytes */
+export function encodeWhole<Message>(codec: Codec<Message>, message: Message): Uint8Array {
+  const bytes = codec.encode(message);
+  requireBytes(bytes, 'the encoded message');
+  return bytes;
 }
 
 /** Appends the bytes from `from` to `to` of a message. */

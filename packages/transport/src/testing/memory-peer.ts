@@ -153,6 +153,7 @@ export class MemoryPeer implements LinkOwner {
 
   /** Stops it permanently. The peer receives `goodbye` as the reason. */
   stop(goodbye: PeerDownReason, localReason: PeerDownReason): void {
+    if (localReason === 'local-stop') this.#sendQueued(Number.POSITIVE_INFINITY);
     this.#deactivate();
     this.#disconnect(goodbye, localReason);
   }
@@ -357,7 +358,7 @@ export class MemoryPeer implements LinkOwner {
   }
 
   /** Sends as much as the window allows. Even `urgent` is bounded, because the receiving process may be frozen. */
-  #pump(): void {
+  #sendQueued(windowBytes: number): void {
     const connected = this.#connected;
     if (connected === undefined || this.frozen) return;
     const { end, maxMessageBytes } = connected;
@@ -369,6 +370,11 @@ export class MemoryPeer implements LinkOwner {
       this.#sentBytes += bytes.length;
       end.send(channel.channel.name, bytes);
     }
+  }
+
+  #pump(): void {
+    if (this.#connected === undefined || this.frozen) return;
+    this.#sendQueued(windowBytes);
     if (this.#outbox.isEmpty) this.#reportedLosses.clear();
     for (const [name, channel] of this.#outbox.channels) {
       if (channel.takeRoom()) this.#host.tell((listener) => listener.onRoom?.(this.id, name));

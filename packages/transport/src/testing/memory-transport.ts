@@ -6,6 +6,7 @@ import type { NodeId, Peer, TransportOptions } from '../api/options.ts';
 import { type ConnectFailure, type ReceiveDropCause, type RefusalReason, refusalReasons } from '../api/reasons.ts';
 import { type ResolvedOptions, resolveOptions, resolvePeers } from '../api/resolve-options.ts';
 import type { MessageHandler, PeerUp, SendResult, Transport, TransportListener } from '../api/transport.ts';
+import { encodeWhole } from '../send/queued-message.ts';
 import { countsOf } from '../tools/counts.ts';
 import { type MemoryHello, MemoryPeer, type MemoryPeerHost } from './memory-peer.ts';
 
@@ -55,6 +56,10 @@ export class MemoryTransport implements Transport, MemoryPeerHost {
     this.#channels = new Map(options.channels.map((channel) => [channel.name, channel]));
   }
 
+  get maxMessageBytes(): number {
+    return this.options.maxMessageBytes;
+  }
+
   get nodeId(): NodeId {
     return this.options.nodeId;
   }
@@ -94,7 +99,7 @@ export class MemoryTransport implements Transport, MemoryPeerHost {
     const peer = this.#peers.get(to);
     if (this.#state !== 'running') return this.#countDrop('stopped');
     if (peer === undefined) return this.#countDrop('unknown-peer');
-    return peer.send(channel.name, channel.codec.encode(message));
+    return peer.send(channel.name, encodeWhole(channel.codec, message));
   }
 
   receive<Message>(channel: Channel<Message>, handler: MessageHandler<Message>): void {

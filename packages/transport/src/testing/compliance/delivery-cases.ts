@@ -33,6 +33,24 @@ export const deliveryCases: readonly TransportComplianceCase[] = [
     await network.untilReceived(high, text, 1);
   }),
 
+  defineCase('SendReceive: a string in place of bytes throws, and nothing is sent', async (network) => {
+    const [low, high] = await network.pair([bytes]);
+    let thrown: unknown;
+    try {
+      low.transport.send(2, bytes, 'text' as unknown as Uint8Array);
+    } catch (error) {
+      thrown = error;
+    }
+    check(thrown instanceof TypeError, 'send throws a TypeError');
+    low.transport.send(2, bytes, Uint8Array.of(1));
+    await network.untilReceived(high, bytes, 1);
+    checkEqual(
+      high.messages(bytes).map(({ length }) => length),
+      [1],
+      'the lengths that arrive',
+    );
+  }),
+
   defineCase('SendReceive: an empty message', async (network) => {
     const [low, high] = await network.pair([bytes]);
     low.transport.send(2, bytes, new Uint8Array(0));

@@ -75,6 +75,17 @@ export const lifeCases: readonly TransportComplianceCase[] = [
     checkEqual(low.transport.send(2, text, 'too late'), 'stopped', 'send after the listener stopped its node');
   }),
 
+  defineCase('Stop: sends what is queued, also beyond the flight window', async (network) => {
+    const bytes = bytesChannel('bytes');
+    const [low, high] = await network.pair([text, bytes]);
+    for (let count = 0; count < 4; count++) low.transport.send(2, bytes, new Uint8Array(128 * 1024));
+    low.transport.send(2, text, 'goodbye');
+    await low.transport.stop();
+    await network.untilHeard(high, 'down 1 stopped');
+    checkEqual(high.messages(text), ['goodbye'], 'the text that arrives');
+    checkEqual(high.messages(bytes).length, 4, 'the large messages that arrive');
+  }),
+
   defineCase('Stop: await using stops it', async (network) => {
     const [low, high] = await network.pair([text]);
     await low.transport[Symbol.asyncDispose]();
