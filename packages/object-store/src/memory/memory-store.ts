@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { requireBytes } from '@streambus/runtime';
 import { checkKey } from '../store/check-key.ts';
 import { ObjectStoreError } from '../store/errors.ts';
 import { pagesOf } from '../store/list-pages.ts';
@@ -14,9 +15,10 @@ export function createMemoryStore(): ObjectStore {
   });
   const put = (key: string, body: Uint8Array, condition?: WriteCondition): ObjectFacts => {
     checkKey(key);
+    requireBytes(body, 'the body');
     const found = objects.get(key);
     if (condition !== undefined && !isMet(condition, found && factsOf(found))) throw conditionFailed(key, 'memory');
-    objects.set(key, body.slice());
+    objects.set(key, new Uint8Array(body));
     return factsOf(body);
   };
   return {

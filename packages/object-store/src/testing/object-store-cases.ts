@@ -44,6 +44,14 @@ export const objectStoreCompliance: readonly ComplianceCase<ObjectStoreSubject>[
     requireEqual((await store.get('empty')).bytes.length, 0);
   }),
 
+  storeCase('put and get: share no memory with the caller', async (store) => {
+    const body = Buffer.from('kept');
+    await store.put('buffer', body);
+    body.fill(0);
+    (await store.get('buffer')).bytes.fill(0);
+    requireEqual(textOf((await store.get('buffer')).bytes), 'kept');
+  }),
+
   storeCase('get: a range, also beyond the end', async (store) => {
     await store.put('digits', bytes('0123456789'));
     const ranges = [
