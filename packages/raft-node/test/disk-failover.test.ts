@@ -163,10 +163,9 @@ describe('nodes of which most have full disks', () => {
       const members = [leader, ...others];
       const { term } = leader.node.status();
       for (const { disk } of members.slice(0, count)) disk.setCapacity(disk.usedBytes + 10);
-      let responseCount = 0;
-      const underWay = leader.node.propose(encode('under way')).finally(() => responseCount++);
+      const underWay = leader.node.propose(encode('under way')).catch((error: unknown) => error);
       await cluster.clock.advance(60_000);
-      expect(responseCount).toBe(0);
+      expect(await underWay).toMatchObject({ code: 'RAFT_NODE_LOST', outcome: 'unknown' });
       for (const { node, machine } of members) {
         expect(machine.entries).toEqual(['before']);
         // The heir's, who was told to campaign.
@@ -177,13 +176,11 @@ describe('nodes of which most have full disks', () => {
       const fromMs = cluster.clock.monotonicMs();
       await cluster.leader();
       expect(cluster.clock.monotonicMs() - fromMs).toBeLessThan(5_000);
-      const outcome = await cluster.clock.until(underWay.then(decode, ({ code }: { code: string }) => code));
-      expect(['2', 'RAFT_NODE_LOST']).toContain(outcome);
       for (const { node } of members) await cluster.clock.until(node.propose(encode('after')));
       const [first] = members as [Member];
       await cluster.clock.until(Promise.all(members.map(({ node }) => node.readBarrier())));
       for (const { machine } of members) expect(machine.entries).toEqual(first.machine.entries);
-      expect(first.machine.entries.filter((entry) => entry === 'under way').length).toBe(outcome === '2' ? 1 : 0);
+      expect(first.machine.entries.filter((entry) => entry === 'under way').length).toBeLessThanOrEqual(1);
     },
   );
 });

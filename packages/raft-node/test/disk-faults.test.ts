@@ -171,7 +171,7 @@ describe('a disk that fails', () => {
       const failed = { code: 'RAFT_NODE_STORAGE_FAILED', outcome: 'unknown' };
       await expect(clock.until(node.propose(encode('one')))).rejects.toMatchObject(failed);
       expect(node.status()).toMatchObject({ phase: 'failed', failure: failed });
-      expect(events.map(({ type }) => type)).toEqual(['failed']);
+      expect(events.map(({ type }) => type)).toEqual(['role', 'leader', 'failed']);
       await expect(node.propose(encode('two'))).rejects.toMatchObject({ ...failed, outcome: 'rejected' });
       await expect(node.readBarrier()).rejects.toMatchObject({ code: 'RAFT_NODE_STORAGE_FAILED' });
       await clock.until(node.stop());

@@ -44,3 +44,16 @@ it('the wait is bounded, and ends with the signal; either way the proposal is in
   await cluster.clock.until(node.readBarrier());
   expect(cluster.member(3).machine.entries).toEqual([]);
 });
+
+it('a proposal in the log of a leader that has lost its quorum ends with an unknown outcome', async () => {
+  await using cluster = await startTestCluster(createJournal);
+  const leader = await cluster.leader();
+  const { node } = cluster.member(leader);
+  for (const id of [1, 2, 3]) if (id !== leader) await cluster.kill(id);
+  await expect(cluster.clock.until(node.propose(encode('lonely')))).rejects.toMatchObject({
+    code: 'RAFT_NODE_LOST',
+    outcome: 'unknown',
+    retriable: true,
+  });
+  expect(node.status()).toMatchObject({ queuedProposals: 0, queuedProposalBytes: 0 });
+});

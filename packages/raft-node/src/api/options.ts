@@ -41,13 +41,13 @@ export interface RaftNodeOptions {
   readonly electionTimeoutTicks?: number;
   /** Ticks between two heartbeats of a leader; less than `electionTimeoutTicks`. Default 1. */
   readonly heartbeatTimeoutTicks?: number;
-  /** Largest proposal in bytes. Default 1 MiB. */
+  /** Largest proposal in bytes. It must also fit into the transport's `maxMessageBytes`. Default 1 MiB. */
   readonly maxProposalBytes?: number;
   /** Bytes of pending proposals. Further proposals are refused at once, but one is always accepted. Default 32 MiB. */
   readonly maxQueuedProposalBytes?: number;
   /**
    * How long a proposal waits while no leader is known or reachable, in milliseconds. After that it is refused with
-   * `RAFT_NODE_NOT_LEADER`. With 0 it is refused at once. Default: three election timeouts.
+   * `RAFT_NODE_NOT_LEADER`, or fails with `RAFT_NODE_LOST` if it is already in a log. With 0 it is refused at once. Default: three election timeouts.
    */
   readonly maxLeaderWaitMs?: number;
   /** Readers waiting in `readBarrier`. Further readers are refused at once. Default 100,000. */

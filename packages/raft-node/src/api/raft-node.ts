@@ -134,6 +134,7 @@ export interface RaftNode extends Startable, AsyncDisposable {
    * is checked after each change of the leader, the membership and the applied index, and at each tick.
    *
    * @throws RaftNodeError `RAFT_NODE_STOPPED`, `RAFT_NODE_ABORTED`, and the failure of a node that fails meanwhile
+   * @throws the error of a condition that throws
    */
   waitFor(
     condition: (status: RaftNodeStatus) => boolean,

@@ -46,9 +46,8 @@ export interface StateMachine {
    */
   apply(entry: AppliedEntry): Uint8Array;
   /**
-   * The state as of this call. With several pieces, later ones may be read after further entries were applied or
-   * another state was restored, and must still show the earlier state. A state that is changed in place is therefore
-   * given in one piece.
+   * The state as of this call. A single `Uint8Array` is copied at once. The pieces of an iterable are not: they may be
+   * read after further entries were applied or another state was restored, and must still show the earlier state.
    */
   snapshot(): StateMachineSnapshot;
   /**

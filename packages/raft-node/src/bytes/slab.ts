@@ -19,3 +19,10 @@ export function allocate(length: number): Uint8Array {
   used += length;
   return slab.subarray(used - length, used);
 }
+
+/** Copies received data that go into the log. A view would keep the socket's whole buffer in memory until the next snapshot. */
+export function copyOf(data: Uint8Array): Uint8Array {
+  const copy = allocate(data.length);
+  copy.set(data);
+  return copy;
+}

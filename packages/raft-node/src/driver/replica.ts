@@ -77,7 +77,10 @@ export class Replica implements RaftNode {
     this.#dependencies = dependencies;
     this.#logger = (dependencies.logger ?? silentLogger).child({ nodeId: settings.nodeId });
     this.#machine = new SessionedStateMachine(dependencies.stateMachine);
-    this.#proposals = new PendingProposals(settings, dependencies.clock);
+    this.#proposals = new PendingProposals(
+      { ...settings, maxMessageBytes: dependencies.network?.transport.maxMessageBytes },
+      dependencies.clock,
+    );
     const { network } = dependencies;
     this.#network = network && new PeerNetwork({ ...network, self: nodeId(settings.nodeId), logger: this.#logger });
   }
@@ -214,6 +217,7 @@ export class Replica implements RaftNode {
       phase: this.#phase,
       failure: this.#failure,
       ...coreStatus(running?.raft.status()),
+      ...((this.#phase === 'failed' || this.#phase === 'stopped') && withoutRole),
       applied: running?.loop.applied ?? logIndex(0),
       members: running?.loop.members ?? emptyConfState,
       snapshotIndex: logIndex(running?.storage.snapshotIndex ?? 0),
@@ -434,6 +438,9 @@ export class Replica implements RaftNode {
     running.loop.end();
     running.stopTicker();
     this.#endWaits(running, error.code, error);
+    const { role, leader, term } = coreStatus(running.raft.status());
+    if (role !== withoutRole.role) this.#emit({ type: 'role', role: withoutRole.role, term });
+    if (leader !== withoutRole.leader) this.#emit({ type: 'leader', leader: withoutRole.leader, term });
     this.#emit({ type: 'failed', error });
   }
 
@@ -455,6 +462,9 @@ export class Replica implements RaftNode {
     for (const listener of [...this.#listeners]) listener(event);
   }
 }
+
+/** A node that has failed or stopped takes no part in the cluster, whatever its core was last. */
+const withoutRole = { role: 'follower', leader: noNode, progress: new Map() } as const;
 
 function coreStatus(status: Status | undefined) {
   return {

@@ -8,7 +8,7 @@ import { StreamBusError, type StreamBusErrorOptions } from '@streambus/runtime';
  *   retriable.
  * - `RAFT_NODE_QUEUE_FULL`: `maxQueuedProposalBytes`, `maxWaitingReads` or `maxLogBytes` is reached. Rejected,
  *   retriable.
- * - `RAFT_NODE_TOO_LARGE`: a proposal is larger than `maxProposalBytes`. Rejected.
+ * - `RAFT_NODE_TOO_LARGE`: a proposal is larger than `maxProposalBytes`, or than the transport can send. Rejected.
  * - `RAFT_NODE_STOPPED`: the node is not running, or was stopped. Rejected if the proposal had not been sent to a log,
  *   unknown otherwise.
  * - `RAFT_NODE_ABORTED`: the caller's signal ended the wait. Rejected or unknown in the same way; `cause` is the

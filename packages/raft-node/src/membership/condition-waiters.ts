@@ -1,4 +1,4 @@
-import { type Deferred, defer } from '@streambus/runtime';
+import { type Deferred, defer, toError } from '@streambus/runtime';
 import { RaftNodeError } from '../errors/errors.ts';
 
 export interface Condition {
@@ -35,13 +35,13 @@ export class ConditionWaiters {
 
   /** Checks all conditions. Call this after a change. */
   look(): void {
-    for (const { condition, met } of this.#waiters) if (condition.isMet()) met.resolve();
+    for (const waiter of this.#waiters) check(waiter);
   }
 
   onTick(): void {
     for (const waiter of this.#waiters) {
       waiter.ticks++;
-      if (waiter.condition.isMet()) waiter.met.resolve();
+      check(waiter);
       const { limit } = waiter.condition;
       if (limit !== undefined && waiter.ticks > limit.ticks) waiter.met.reject(limit.error());
     }
@@ -49,6 +49,15 @@ export class ConditionWaiters {
 
   endAll(error: RaftNodeError): void {
     for (const { met } of this.#waiters) met.reject(error);
+  }
+}
+
+/** A condition may be the user's code. If it throws, only its own wait fails. */
+function check({ condition, met }: Waiter): void {
+  try {
+    if (condition.isMet()) met.resolve();
+  } catch (thrown) {
+    met.reject(toError(thrown));
   }
 }
 

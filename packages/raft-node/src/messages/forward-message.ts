@@ -1,6 +1,7 @@
 import { decodeConfChangeV2, encodeConfChangeV2 } from '@streambus/codec';
 import { type ConfChangeV2, type LogIndex, logIndex } from '@streambus/raft';
 import { uvarintBytes, writeUvarint } from '@streambus/runtime';
+import { copyOf } from '../bytes/slab.ts';
 import { VarintReader } from '../bytes/varint.ts';
 import { type RaftNodeErrorCode, raftNodeErrorCodes } from '../errors/errors.ts';
 
@@ -57,7 +58,7 @@ export function encodeForward(message: ForwardMessage): Uint8Array {
   }
 }
 
-/** Decodes a message. Its data are views of `bytes`. @throws Error when the bytes are invalid */
+/** Decodes a message. @throws Error when the bytes are invalid */
 export function decodeForward(bytes: Uint8Array): ForwardMessage {
   const reader = new VarintReader(bytes, 1);
   const message = read(bytes[0], reader);
@@ -75,7 +76,8 @@ function read(type: number | undefined, reader: VarintReader): ForwardMessage {
       return { type: 'settled', index: logIndex(batch) };
     case types.propose: {
       const data: Uint8Array[] = [];
-      for (let left = reader.varint(); left > 0 && !reader.broken; left--) data.push(reader.take(reader.varint()));
+      for (let left = reader.varint(); left > 0 && !reader.broken; left--)
+        data.push(copyOf(reader.take(reader.varint())));
       return { type: 'propose', batch, data };
     }
     case types.change:

@@ -9,11 +9,12 @@ import {
   jsonCodec,
   type Transport,
 } from '@streambus/transport';
+import { copyOf } from '../bytes/slab.ts';
 import { decodeForward, encodeForward, type ForwardMessage } from './forward-message.ts';
 import type { Introduction } from './introduction.ts';
 
 /** The part of a transport that a node uses. */
-export type RaftTransport = Pick<Transport, 'send' | 'receive' | 'subscribe' | 'connectedPeers'>;
+export type RaftTransport = Pick<Transport, 'send' | 'receive' | 'subscribe' | 'connectedPeers' | 'maxMessageBytes'>;
 
 export interface RaftChannels {
   /** Identity of a node, before anything else. */
@@ -30,7 +31,7 @@ export interface RaftChannels {
   readonly all: readonly AnyChannel[];
 }
 
-const messageCodec: Codec<Message> = { encode: encodeMessage, decode: decodeMessage };
+const messageCodec: Codec<Message> = { encode: encodeMessage, decode: decodeWithCopies };
 const forwardCodec: Codec<ForwardMessage> = { encode: encodeForward, decode: decodeForward };
 
 /**
@@ -83,6 +84,12 @@ export function createRaftChannels(group = 'raft'): RaftChannels {
     snapshot,
     all: [introduction, urgent, append, forward, snapshot],
   };
+}
+
+function decodeWithCopies(bytes: Uint8Array): Message {
+  const message = decodeMessage(bytes);
+  if (message.entries.length === 0) return message;
+  return { ...message, entries: message.entries.map((entry) => ({ ...entry, data: copyOf(entry.data) })) };
 }
 
 /** The channel of a message of the core. */

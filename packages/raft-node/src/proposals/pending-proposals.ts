@@ -23,7 +23,12 @@ const maxBytesPerTurn = 4 * 1024 * 1024;
 export interface ProposalLimits {
   readonly maxProposalBytes: number;
   readonly maxQueuedProposalBytes: number;
+  /** The transport's limit, if there is a transport. */
+  readonly maxMessageBytes?: number | undefined;
 }
+
+/** More than the fields of a message around one entry. */
+const messageOverheadBytes = 256;
 
 /** One proposal of this node, from `propose` to the moment at which its entry is applied. */
 export interface PendingProposal {
@@ -138,6 +143,12 @@ export class PendingProposals {
     const end = this.#arrived.findIndex(({ proposedMs }) => proposedMs > sinceMs);
     const overdue = this.#arrived.splice(0, end < 0 ? this.#arrived.length : end);
     for (const proposal of overdue) this.#reject(proposal, error());
+  }
+
+  /** Rejects the proposals that are in a log, because nothing tells this node whether they will be committed. */
+  abandonPlaced(error: () => RaftNodeError): void {
+    for (const proposal of this.#placed.values()) this.#reject(proposal, error());
+    this.#placed.clear();
   }
 
   /** The proposal has become this entry of the leader's log. */
@@ -272,9 +283,14 @@ export class PendingProposals {
   }
 
   #requireCapacity(encodedBytes: number, ownBytes: number): void {
-    const { maxProposalBytes, maxQueuedProposalBytes } = this.#limits;
+    const { maxProposalBytes, maxQueuedProposalBytes, maxMessageBytes } = this.#limits;
     if (ownBytes > maxProposalBytes) {
       const message = `a proposal of ${ownBytes} bytes; maxProposalBytes is ${maxProposalBytes}`;
+      throw new RaftNodeError('RAFT_NODE_TOO_LARGE', message);
+    }
+    // An entry that cannot be sent would block all later ones.
+    if (maxMessageBytes !== undefined && encodedBytes + messageOverheadBytes > maxMessageBytes) {
+      const message = `a proposal of ${ownBytes} bytes does not fit into a message; the transport's maxMessageBytes is ${maxMessageBytes}`;
       throw new RaftNodeError('RAFT_NODE_TOO_LARGE', message);
     }
     if (this.#bytes > 0 && this.#bytes + encodedBytes > maxQueuedProposalBytes) {

@@ -1,4 +1,5 @@
 import { emptyBytes, logIndex, type NodeId, noNode, type Raft } from '@streambus/raft';
+import type { Clock } from '@streambus/runtime';
 import { RaftNodeError } from '../errors/errors.ts';
 import type { ForwardMessage, ForwardRequest, ForwardResponse } from '../messages/forward-message.ts';
 import type { PeerNetwork } from '../peers/peer-network.ts';
@@ -8,6 +9,7 @@ import type { PendingProposal, PendingProposals } from './pending-proposals.ts';
 
 export interface ProposalRouterDependencies {
   readonly raft: Raft;
+  readonly clock: Clock;
   readonly proposals: PendingProposals;
   readonly network: PeerNetwork | undefined;
   /** The timeout after which forwarded proposals or their response count as lost. */
@@ -24,6 +26,8 @@ export class ProposalRouter {
   readonly #appends: LeaderAppender;
   readonly #sender: ForwardSender;
   readonly #receiver: ForwardReceiver;
+  /** The time of the first tick in a row without a reachable leader. */
+  #leaderlessSinceMs: number | undefined;
 
   constructor(parts: ProposalRouterDependencies) {
     const { raft, proposals, network, responseTimeoutTicks, refusal } = parts;
@@ -74,6 +78,7 @@ export class ProposalRouter {
   /** @returns whether proposals have waited for a leader that is reachable now */
   onTick(): boolean {
     this.#sender.onTick();
+    this.#abandonWithoutLeader();
     if (!this.#parts.proposals.hasArrived) return false;
     if (this.#reachesLeader()) return true;
     this.#refuseOverdue();
@@ -83,6 +88,17 @@ export class ProposalRouter {
   #reachesLeader(): boolean {
     const { raft, network } = this.#parts;
     return raft.role === 'leader' || (raft.leader !== noNode && network?.isConnected(raft.leader) === true);
+  }
+
+  #abandonWithoutLeader(): void {
+    const { clock, proposals, maxLeaderWaitMs } = this.#parts;
+    const nowMs = clock.monotonicMs();
+    this.#leaderlessSinceMs = this.#reachesLeader() ? undefined : (this.#leaderlessSinceMs ?? nowMs);
+    if (this.#leaderlessSinceMs === undefined || nowMs - this.#leaderlessSinceMs <= maxLeaderWaitMs) return;
+    proposals.abandonPlaced(() => {
+      const message = `the leader was lost, and no other is known after ${maxLeaderWaitMs} ms (maxLeaderWaitMs); the proposal may still be committed`;
+      return new RaftNodeError('RAFT_NODE_LOST', message, { outcome: 'unknown', retriable: true });
+    });
   }
 
   #refuseOverdue(): void {

@@ -1,5 +1,5 @@
 import type { LogIndex } from '@streambus/raft';
-import { toError } from '@streambus/runtime';
+import { requireBytes, toError } from '@streambus/runtime';
 import type { Session, SessionId, SessionProposal, SessionStamp } from '../api/session.ts';
 import { RaftNodeError } from '../errors/errors.ts';
 
@@ -43,6 +43,7 @@ export class ClientSession implements Session {
   }
 
   prepare(data: Uint8Array): SessionProposal {
+    requireBytes(data, 'the proposal');
     const { maxOutstanding } = this.#parts;
     const sequence = this.#nextSequence;
     if (sequence - this.#firstOutstanding >= maxOutstanding) {

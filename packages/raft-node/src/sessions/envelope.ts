@@ -1,4 +1,4 @@
-import { assert, uvarintBytes, writeUvarint } from '@streambus/runtime';
+import { assert, requireBytes, uvarintBytes, writeUvarint } from '@streambus/runtime';
 import type { SessionId, SessionStamp } from '../api/session.ts';
 import { allocate } from '../bytes/slab.ts';
 import { VarintReader } from '../bytes/varint.ts';
@@ -21,6 +21,7 @@ export type Envelope =
 
 /** Encodes a proposal without a session. The data are copied. */
 export function encodePlain(data: Uint8Array): Uint8Array {
+  requireBytes(data, 'the proposal');
   const bytes = allocate(1 + data.length);
   bytes[0] = kinds.plain;
   bytes.set(data, 1);
@@ -29,6 +30,7 @@ export function encodePlain(data: Uint8Array): Uint8Array {
 
 /** Encodes a proposal of a session. The data are copied. */
 export function encodeStamped(stamp: SessionStamp, data: Uint8Array): Uint8Array {
+  requireBytes(data, 'the proposal');
   return encode(kinds.stamped, [stamp.id, stamp.sequence, stamp.firstOutstanding], data);
 }
 

@@ -1,4 +1,5 @@
 import type { Entry } from '@streambus/raft';
+import { requireBytes } from '@streambus/runtime';
 import type { StateMachine, StateMachineRestore, StateMachineSnapshot } from '../api/state-machine.ts';
 import { joined } from '../bytes/joined.ts';
 import { decodeEnvelope } from './envelope.ts';
@@ -45,7 +46,7 @@ export class SessionedStateMachine {
 
   /** Captures the present state. The state machine's pieces can be read later. */
   snapshot(): SessionedSnapshot {
-    return { sessions: this.#sessions.encode(), state: this.#stateMachine.snapshot() };
+    return { sessions: this.#sessions.encode(), state: capture(this.#stateMachine.snapshot()) };
   }
 
   /** Starts to replace both parts. The change takes effect when the restore is finished. */
@@ -64,4 +65,12 @@ export class SessionedStateMachine {
 function restoreInOnePiece(stateMachine: StateMachine): StateMachineRestore {
   const pieces: Uint8Array[] = [];
   return { add: (piece) => pieces.push(piece), finish: () => stateMachine.restore(joined(pieces)) };
+}
+
+/** A single piece is copied, because it is written while later entries are applied. */
+function capture(state: StateMachineSnapshot): StateMachineSnapshot {
+  if (typeof state === 'object' && state !== null && Symbol.iterator in state && !ArrayBuffer.isView(state))
+    return state;
+  requireBytes(state, 'the snapshot of the state machine');
+  return new Uint8Array(state);
 }

@@ -107,7 +107,8 @@ export function wiped(directory: string, what: string): RaftNodeError {
 async function replay(log: Log, base: SnapshotMetadata): Promise<ReplayedLog> {
   const replaying = new LogReplay(base);
   for (let fromOffset = log.startOffset; fromOffset < log.endOffset; ) {
-    const { chunks, nextOffset } = await log.read({ fromOffset, maxBytes: readBytes });
+    // Opening the log has verified all frames.
+    const { chunks, nextOffset } = await log.read({ fromOffset, maxBytes: readBytes, verify: false });
     for (const { firstOffset, bytes } of framesIn(checksummedFrames, chunks)) {
       const record = decodeLogRecord(checksummedFramePayload(bytes));
       if (record === undefined) throw damaged(log, firstOffset, 'has a record that this version cannot read');
