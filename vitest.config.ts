@@ -76,7 +76,12 @@ function projects(): TestProjectInlineConfiguration[] {
     directory,
     name: JSON.parse(readFileSync(join(repositoryRoot, directory, 'package.json'), 'utf8')).name as string,
   }));
-  // Each project takes time to set up. Patterns and unknown names are left to vitest.
+  const unknown = named?.find((name) => /^[^!*]+$/.test(`${name}`) && !packages.some((one) => one.name === name));
+  if (unknown !== undefined) {
+    console.error(`--project is ${unknown}; it must be the name in a package.json, such as @streambus/log`);
+    process.exit(1);
+  }
+  // Each project takes time to set up. Patterns are left to vitest.
   const chosen = packages.filter(({ name }) => named?.includes(name));
   return (chosen.length === named?.length ? chosen : packages).map(({ name, directory }) => project(name, [directory]));
 }

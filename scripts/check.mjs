@@ -27,5 +27,6 @@ const args = [turbo, 'run', '--continue=dependencies-successful', '--log-order=g
 const ending =
   (await install()) ??
   (await run(pinnedNode, [...args, ...process.argv.slice(2)], { stdio: ['ignore', 'pipe', 'pipe'] }, print));
+if (lines.some((line) => /^Failed:.*#lint\b/.test(line))) console.log('npm run fix repairs format and imports.');
 if (process.argv.includes('test')) console.log(closingLine(sumCounts(lines), ending.code === 0));
 exitLike(ending);

@@ -47,8 +47,9 @@ export default class SummaryReporter extends DefaultReporter {
     errors: readonly SerializedError[],
     reason: TestRunEndReason,
   ): void {
-    super.onTestRunEnd(modules, errors, reason);
-    if (modules.length === 0) this.log('npm test runs *.test.ts, and npm run test:long runs *.long.test.ts.');
+    // Without files, vitest would list the patterns of all packages.
+    if (modules.length > 0 || errors.length > 0) super.onTestRunEnd(modules, errors, reason);
+    else this.log('No test file matches. npm test runs *.test.ts, and npm run test:long runs *.long.test.ts.');
     // With a filter by name, all other tests count as skipped.
     if (this.ctx.config.testNamePattern === undefined) {
       for (const module of modules) {

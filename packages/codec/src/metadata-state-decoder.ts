@@ -28,7 +28,7 @@ const formatWithFencedIsr = 1;
  * the level refuse the state.
  */
 const formatsOfLevels = [2, 3, 4, 5, 6, 7, 7, 7, 8, 9, 10, 11, 12, 13, 14] as const;
-const latestFormat = 14;
+const latestFormat = Math.max(...formatsOfLevels);
 
 /**
  * The format to write at a metadata level, which all brokers of the cluster can read. All older formats can be read

@@ -22,6 +22,7 @@ for (let level = 0; level <= latestMetadataLevel; level++) {
   const commands = commandsAt(level).map((command) => Buffer.from(encodeMetadataCommand(command)).toString('base64'));
   const recording: Recording = { commands, digests: digestsOf(commands) };
   writeFileSync(recordingFile(level), gzipSync(JSON.stringify(recording)));
+  console.log(`Recorded level ${level}.`);
 }
 
 function commandsAt(level: number): MetadataCommand[] {

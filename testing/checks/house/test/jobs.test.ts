@@ -54,7 +54,12 @@ describe('every test file belongs to a job', () => {
   it('vitest finds each', () => {
     const args = [join(root, 'node_modules', 'vitest', 'vitest.mjs'), 'list', '--filesOnly', '--json'];
     const listed: { file: string }[] = JSON.parse(output(process.execPath, args, { TEST_SET: 'all' }));
-    expect(listed.map(({ file }) => relative(root, file)).sort()).toEqual(tests.toSorted());
+    const found = new Set(listed.map(({ file }) => relative(root, file)));
+    const advice = 'a test is a file NAME.test.ts below src or test of a package';
+    expect(
+      tests.filter((file) => !found.has(file)),
+      advice,
+    ).toEqual([]);
   });
 
   it('npm test runs the package of each ordinary file', () => {

@@ -11,7 +11,6 @@ export const userList = z.object({
 export type UserList = z.infer<typeof userList>;
 
 export const newPassword = z.strictObject({ password: z.string().min(1).max(1000) });
-export type NewPassword = z.infer<typeof newPassword>;
 
 /** Also describes the parameters that identify an ACL. */
 export const accessRule = z.strictObject({

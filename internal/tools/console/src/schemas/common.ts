@@ -24,4 +24,3 @@ export const session = z.object({
 export type Session = z.infer<typeof session>;
 
 export const login = z.object({ user: z.string().min(1), password: z.string().min(1) });
-export type Login = z.infer<typeof login>;
