@@ -50,6 +50,15 @@ describe('the end of a leader epoch (KIP-101, KIP-320)', () => {
   });
 });
 
+it.each(['close', 'destroy'] as const)('a leader no longer has a leader epoch once %s is called', async (end) => {
+  const partition = await open();
+  partition.becomeLeader(soleReplica(1, 4));
+  const ended = partition[end]();
+  expect(partition.leaderEpoch).toBe(-1);
+  await ended;
+  expect(partition.leaderEpoch).toBe(-1);
+});
+
 describe('who waits for the high watermark', () => {
   it('hears that the partition is destroyed, also when it began to wait behind that', async () => {
     const partition = await open();

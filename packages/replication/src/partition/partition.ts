@@ -192,7 +192,7 @@ export interface Partition extends AsyncDisposable {
   /** The offset after the last record. */
   readonly logEndOffset: number;
   readonly role: ReplicaRole;
-  /** The leader epoch of this replica, -1 if it is not the leader. */
+  /** The leader epoch of this replica, -1 if it is not the leader or is closed. */
   readonly leaderEpoch: number;
   readonly sizeBytes: number;
   readonly segmentCount: number;

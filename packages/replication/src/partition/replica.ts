@@ -195,7 +195,8 @@ export class Replica implements Partition {
   }
 
   get leaderEpoch(): number {
-    return this.#role.leaderState?.leaderEpoch ?? -1;
+    // Services hold on to a partition for as long as its epoch stays the same.
+    return this.#gate.isClosed ? -1 : (this.#role.leaderState?.leaderEpoch ?? -1);
   }
 
   get sizeBytes(): number {
