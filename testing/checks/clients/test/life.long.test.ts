@@ -12,7 +12,7 @@ it('SIGTERM under load: exit 0, nothing acknowledged is lost, and the next start
   const port = await freePort();
   const place = { port, topic: 'orders', partitionCount: 3 };
   // A broker that waited for these clients to disconnect would outlast the test.
-  const shutdownTimeoutMs = 7_200_000;
+  const shutdownTimeoutMs = 3_600_000;
   const start = (): Promise<BrokerProcess> =>
     startBrokerProcess({
       dataDir,
