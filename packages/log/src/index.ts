@@ -8,6 +8,7 @@
 export { LogError, type LogErrorCode, type LogErrorOptions, logErrorCodes } from './context/errors.ts';
 export type { LogCounters } from './context/log-counters.ts';
 export type { LogOptions, LogSettings, SyncPolicy } from './context/log-options.ts';
+export { parseSegmentFileName, type SegmentName } from './context/segment-name.ts';
 export type { AppendFrame, UnnumberedFrame } from './frames/append-frame.ts';
 export {
   type ChecksummedFrame,
@@ -39,5 +40,5 @@ export {
 } from './resources/log-resources.ts';
 export type { LogRewrite, RewriteRange } from './rewrite/log-rewrite.ts';
 export type { LogRead, ReadRequest, StoredFrames, TimestampedFrame } from './segment/log-read.ts';
-export { parseSegmentFileName, type SegmentName, type SegmentSummary } from './segment/segment.ts';
+export type { SegmentSummary } from './segment/segment.ts';
 export type { RetainOptions } from './truncation/retention.ts';

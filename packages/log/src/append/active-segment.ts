@@ -1,8 +1,9 @@
 import type { DiskFile } from '@streambus/runtime';
 import type { LogContext } from '../context/log-context.ts';
+import { segmentFileName } from '../context/segment-name.ts';
 import type { CheckpointWriter } from '../recovery/checkpoint-writer.ts';
 import type { FileLease } from '../resources/file-pool.ts';
-import { Segment, segmentFileName } from '../segment/segment.ts';
+import { Segment } from '../segment/segment.ts';
 import { SegmentIndex } from '../segment/segment-index.ts';
 import type { LogState } from '../state/log-state.ts';
 import type { TailFrame } from '../state/log-tail.ts';

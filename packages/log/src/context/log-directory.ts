@@ -1,6 +1,6 @@
 import { type Disk, makeDurableDirectory } from '@streambus/runtime';
-import { parseSegmentFileName } from '../segment/segment.ts';
 import { LogError } from './errors.ts';
+import { parseSegmentFileName } from './segment-name.ts';
 import { syncName } from './sync-name.ts';
 
 /** The directory of a log. It is created with its first file, because most of a broker's logs may stay empty. */

@@ -2,15 +2,9 @@ import type { DiskFile } from '@streambus/runtime';
 import { LogError } from '../context/errors.ts';
 import type { LogContext } from '../context/log-context.ts';
 import type { ResolvedOptions } from '../context/log-options.ts';
+import { deletedSuffix, parseSegmentFileName, type SegmentName, segmentFileName } from '../context/segment-name.ts';
 import { replacementSuffix } from '../segment/cut-file.ts';
-import {
-  deletedSuffix,
-  parseSegmentFileName,
-  Segment,
-  type SegmentName,
-  type SegmentSummary,
-  segmentFileName,
-} from '../segment/segment.ts';
+import { Segment, type SegmentSummary } from '../segment/segment.ts';
 import { damagedAt, SegmentIndex } from '../segment/segment-index.ts';
 import {
   type Checkpoint,

@@ -1,9 +1,9 @@
 import { type Disk, type DiskFile, readWholeFile } from '@streambus/runtime';
 import { LogError } from '../context/errors.ts';
+import { deletedSuffix, segmentFileName } from '../context/segment-name.ts';
 import { parseJournalFileName } from '../journal/journal-files.ts';
 import type { JournalEntry } from '../journal/journal-format.ts';
 import { neededGroups } from '../journal/needed-groups.ts';
-import { deletedSuffix, segmentFileName } from '../segment/segment.ts';
 import { type Checkpoint, checkpointFileName, loadCheckpoint } from './checkpoint.ts';
 
 /** An entry with its place in the journal. */
