@@ -83,7 +83,7 @@ export class KafkaSubject implements Subject {
     const figures = {
       ...checked.figures,
       processes: this.victims.lives,
-      clients: this.#load.hasLibrdkafka ? 'kafkajs and librdkafka' : 'kafkajs; librdkafka cannot be built here',
+      clients: this.#load.hasLibrdkafka ? 'kafkajs and librdkafka' : 'kafkajs, without librdkafka',
       ...(!this.#load.hasNewerGroup && { 'newer groups': 'none: the newest librdkafka cannot be had here' }),
     };
     return {
