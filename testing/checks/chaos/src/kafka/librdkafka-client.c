@@ -72,6 +72,9 @@ static void send_some(rd_kafka_t *client, const char *topic, int32_t partition, 
 static int produce(const char *bootstrap) {
   rd_kafka_conf_t *conf = rd_kafka_conf_new();
   set(conf, "enable.idempotence", "true");
+  // Before 2.3.0, librdkafka counts a request that a disconnection interrupted as stored. If it was not, the correct
+  // OUT_OF_ORDER_SEQUENCE_NUMBER for the request behind it ends the producer (librdkafka#4438).
+  if (rd_kafka_version() < 0x02030000) set(conf, "max.in.flight.requests.per.connection", "1");
   rd_kafka_conf_set_dr_msg_cb(conf, on_delivery);
   rd_kafka_conf_set_error_cb(conf, on_error);
   rd_kafka_t *client = create(RD_KAFKA_PRODUCER, conf, bootstrap);

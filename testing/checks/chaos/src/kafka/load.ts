@@ -74,8 +74,7 @@ export class Load implements AsyncDisposable {
 
   async begin(): Promise<void> {
     const { seed, directory, bootstrap, topics } = this.#options;
-    const isKafkajsOnly = process.env['TEST_CHAOS_CLIENTS'] === 'kafkajs';
-    const program = isKafkajsOnly ? undefined : await buildWithLibrdkafka(directory);
+    const program = await buildWithLibrdkafka(directory);
     const historyPath = this.#historyPath('kafkajs');
     const counts = { producers: 2, members: 2 } as const;
     await this.#kafkajs.call('begin', { bootstrap, topics, seed, historyPath, group: kafkajsGroup, ...counts });
