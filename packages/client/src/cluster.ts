@@ -1,26 +1,26 @@
 import type { Admin } from './admin/admin.ts';
 import { createAdmin } from './admin/create-admin.ts';
-import type { Abandoned } from './closing/close-error.ts';
-import type { CloseOptions, Deadline } from './closing/deadline.ts';
 import { ClusterLink } from './cluster/cluster-link.ts';
 import { ping } from './cluster/ping.ts';
 import type { ClientPorts } from './connection/ports.ts';
-import { type Consuming, consumingOf } from './consuming.ts';
+import { type Consuming, consumingOf } from './consumer/consuming.ts';
+import { Readings } from './consumer/readings.ts';
 import { closeWithin } from './handlers/consumer-handle.ts';
-import { readOptions } from './options/check-options.ts';
-import type { ConnectOptions } from './options/connect-options.ts';
-import { parseBrokers } from './options/parse-brokers.ts';
-import type { ProcessingTransaction } from './processing/processing-transactions.ts';
+import type { ProcessingTransaction } from './handlers/transactions/processing-transactions.ts';
 import { Producer } from './producer/producer.ts';
 import type { Sending, SendOptions } from './producer/sending.ts';
 import { TopicSender } from './producer/topic-sender.ts';
+import { type TransactionOptions, Transactions } from './producer/transactions/transactions.ts';
 import type { Queue, QueueOptions } from './queues/queue.ts';
 import { Queues } from './queues/queues.ts';
-import { Readings } from './readings.ts';
 import type { OutgoingRecord } from './records/outgoing-record.ts';
-import type { AnyCodec } from './topics/codec.ts';
-import type { Topic } from './topics/topic.ts';
-import { type TransactionOptions, Transactions } from './transactions/transactions.ts';
+import type { AnyCodec } from './records/topics/codec.ts';
+import type { Topic } from './records/topics/topic.ts';
+import type { Abandoned } from './support/closing/close-error.ts';
+import type { CloseOptions, Deadline } from './support/closing/deadline.ts';
+import { readOptions } from './support/options/check-options.ts';
+import type { ConnectOptions } from './support/options/connect-options.ts';
+import { parseBrokers } from './support/options/parse-brokers.ts';
 
 /** A cluster that speaks the Kafka protocol. Connections are opened when they are needed. */
 export interface Cluster extends Consuming, Sending, AsyncDisposable {

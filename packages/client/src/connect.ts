@@ -1,6 +1,6 @@
 import { type Cluster, createCluster } from './cluster.ts';
 import { nodePorts } from './connection/node-ports.ts';
-import type { ConnectOptions } from './options/connect-options.ts';
+import type { ConnectOptions } from './support/options/connect-options.ts';
 
 /**
  * Connects to a cluster. Returns at once: the first call opens a connection.

@@ -22,24 +22,24 @@ export type { PlannedOffset } from './admin/operations/reset.ts';
 export type { PasswordOptions, UserSummary } from './admin/operations/users.ts';
 export type { TopicRef } from './admin/topic-name.ts';
 export type { TopicOptions, TopicSummary } from './admin/topics.ts';
-export { type Abandoned, CloseError, type GroupPartition } from './closing/close-error.ts';
-export type { CloseOptions } from './closing/deadline.ts';
 export type { PingOptions } from './cluster/ping.ts';
 export { type Cluster, createCluster } from './cluster.ts';
 export { connect } from './connect.ts';
 export type { ClientPorts } from './connection/ports.ts';
-export {
-  ClientError,
-  type ClientErrorCode,
-  type ClientErrorOptions,
-  clientErrorCodes,
-} from './errors/client-error.ts';
-export { NonRetryableError, RetryAfter } from './errors/handler-errors.ts';
-export type { MissingRecords } from './fetching/core/partition-fetch.ts';
-export type { Assign, AssignableMember } from './groups/core/assignors.ts';
-export type { PartitionSelector } from './groups/core/paused-partitions.ts';
-export type { GroupReadOptions } from './groups/group-options.ts';
-export type { BatchOptions, RunOptions } from './groups/run-options.ts';
+export type { MissingRecords } from './consumer/fetch/core/partition-fetch.ts';
+export type { Assign, AssignableMember } from './consumer/group/core/assignors.ts';
+export type { PartitionSelector } from './consumer/group/core/paused-partitions.ts';
+export type { GroupReadOptions } from './consumer/group/group-options.ts';
+export type { BatchOptions, RunOptions } from './consumer/group/run-options.ts';
+export type { MissingPart, ReadFrom, ReadLimits, ReadOptions } from './consumer/read/read-options.ts';
+export type { ReceivedHeaders, ReceivedRecord, RecordFrom, RecordOf } from './consumer/read/received-record.ts';
+export type { Reading } from './consumer/readings.ts';
+export { ShareConsumer, type ShareRunOptions } from './consumer/share/share-consumer.ts';
+export { ShareError, type ShareErrorCode, shareErrorCodes } from './consumer/share/share-error.ts';
+export type { ShareConsumerOptions, ShareLogin } from './consumer/share/share-options.ts';
+export type { RetryOptions, ShareRecord, ShareRecordHeader } from './consumer/share/share-record.ts';
+export type { WorkOptions } from './consumer/share/work-options.ts';
+export type { Table, TableChange, TableKey, TableOptions } from './consumer/table.ts';
 export type { Attempt } from './handlers/attempt.ts';
 export type {
   ConsumerHandle,
@@ -50,11 +50,12 @@ export type {
   WorkHandle,
 } from './handlers/consumer-handle.ts';
 export type { RetryPolicy } from './handlers/handler-options.ts';
-export type { ConnectOptions, Login, LoginExchange, TlsOptions } from './options/connect-options.ts';
-export type { OpenTelemetryApi } from './options/open-telemetry-api.ts';
-export type { ProcessingTransaction } from './processing/processing-transactions.ts';
-export type { TransactionalRunOptions } from './processing/transactional-run.ts';
+export type { ProcessingTransaction } from './handlers/transactions/processing-transactions.ts';
+export type { TransactionalRunOptions } from './handlers/transactions/transactional-run.ts';
 export type { SendOptions } from './producer/sending.ts';
+export type { GroupMember, GroupOffset } from './producer/transactions/commit-offsets.ts';
+export type { Transaction } from './producer/transactions/transactional-producer.ts';
+export type { TransactionOptions } from './producer/transactions/transactions.ts';
 export type {
   AddedJob,
   AddOptions,
@@ -75,25 +76,36 @@ export type {
   RateLimit,
   ScheduleTiming,
 } from './queues/queue.ts';
-export type { MissingPart, ReadFrom, ReadLimits, ReadOptions } from './reading/read-options.ts';
-export type { ReceivedHeaders, ReceivedRecord, RecordFrom, RecordOf } from './reading/received-record.ts';
-export type { Reading } from './readings.ts';
 export type { DeliveryOptions } from './records/delivery-options.ts';
 export type { OutgoingHeaders } from './records/outgoing-headers.ts';
 export type { Content, OutgoingRecord, SentRecord } from './records/outgoing-record.ts';
 export type { TopicPartition } from './records/topic-partition.ts';
-export { ShareConsumer, type ShareRunOptions } from './share/share-consumer.ts';
-export { ShareError, type ShareErrorCode, shareErrorCodes } from './share/share-error.ts';
-export type { ShareConsumerOptions, ShareLogin } from './share/share-options.ts';
-export type { RetryOptions, ShareRecord, ShareRecordHeader } from './share/share-record.ts';
-export type { WorkOptions } from './share/work-options.ts';
-export type { Table, TableChange, TableKey, TableOptions } from './tables/table.ts';
-export type { ConnectionEvent, ProcessEvent, RequestEvent, SendAllEvent, SendEvent } from './telemetry/channels.ts';
-export type { AnyCodec, Codec, CodecContext, InputOf, OutputOf } from './topics/codec.ts';
-export { bytes, json, nullable, raw, text } from './topics/codecs.ts';
-export type { StandardIssue, StandardResult, StandardSchema } from './topics/standard-schema.ts';
-export type { TopicSelector } from './topics/subscription.ts';
-export { type ChoosePartition, type RecordFor, type Topic, type TopicDefinition, topic } from './topics/topic.ts';
-export type { GroupMember, GroupOffset } from './transactions/commit-offsets.ts';
-export type { Transaction } from './transactions/transactional-producer.ts';
-export type { TransactionOptions } from './transactions/transactions.ts';
+export type { AnyCodec, Codec, CodecContext, InputOf, OutputOf } from './records/topics/codec.ts';
+export { bytes, json, nullable, raw, text } from './records/topics/codecs.ts';
+export type { StandardIssue, StandardResult, StandardSchema } from './records/topics/standard-schema.ts';
+export type { TopicSelector } from './records/topics/subscription.ts';
+export {
+  type ChoosePartition,
+  type RecordFor,
+  type Topic,
+  type TopicDefinition,
+  topic,
+} from './records/topics/topic.ts';
+export { type Abandoned, CloseError, type GroupPartition } from './support/closing/close-error.ts';
+export type { CloseOptions } from './support/closing/deadline.ts';
+export {
+  ClientError,
+  type ClientErrorCode,
+  type ClientErrorOptions,
+  clientErrorCodes,
+} from './support/errors/client-error.ts';
+export { NonRetryableError, RetryAfter } from './support/errors/handler-errors.ts';
+export type { ConnectOptions, Login, LoginExchange, TlsOptions } from './support/options/connect-options.ts';
+export type { OpenTelemetryApi } from './support/options/open-telemetry-api.ts';
+export type {
+  ConnectionEvent,
+  ProcessEvent,
+  RequestEvent,
+  SendAllEvent,
+  SendEvent,
+} from './support/telemetry/channels.ts';

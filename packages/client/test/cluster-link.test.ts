@@ -2,7 +2,7 @@ import { type SocketAddress, silentLogger } from '@streambus/runtime';
 import { createManualClock, createMemoryNetwork, createSeededRandom } from '@streambus/runtime/testing';
 import { expect, it, onTestFinished } from 'vitest';
 import { ClusterLink } from '../src/cluster/cluster-link.ts';
-import { readOptions } from '../src/options/check-options.ts';
+import { readOptions } from '../src/support/options/check-options.ts';
 import { FakeCluster } from './support/fake-cluster.ts';
 
 const [oldId, newId] = ['11111111-2222-3333-4444-555555555555', '99999999-2222-3333-4444-555555555555'];

@@ -1,7 +1,7 @@
 import { type Api, apis } from '@streambus/kafka';
 import { describe, expect, it } from 'vitest';
 import { type Admin, type ClientError, type Cluster, type ReceivedRecord, text, topic } from '../src/index.ts';
-import { readOptions } from '../src/options/check-options.ts';
+import { readOptions } from '../src/support/options/check-options.ts';
 import { Interceptor } from './support/intercept.ts';
 import { collect, numbered, unique, useRealCluster } from './support/real-cluster.ts';
 

@@ -1,7 +1,7 @@
 import { isObject } from '@streambus/runtime';
-import { ClientError } from '../errors/client-error.ts';
-import { show } from '../options/option-rules.ts';
-import { warnOnce } from '../options/warn-once.ts';
+import { ClientError } from '../support/errors/client-error.ts';
+import { show } from '../support/options/option-rules.ts';
+import { warnOnce } from '../support/options/warn-once.ts';
 import type { Admin } from './admin.ts';
 import { type TopicRef, topicName } from './topic-name.ts';
 

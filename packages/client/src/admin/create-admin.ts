@@ -1,5 +1,5 @@
 import type { ClusterLink } from '../cluster/cluster-link.ts';
-import { ClientError } from '../errors/client-error.ts';
+import { ClientError } from '../support/errors/client-error.ts';
 import { addAccessRules, deleteAccessRules, listAccessRules } from './access-rules.ts';
 import type { Admin } from './admin.ts';
 import { withArgumentChecks } from './check-arguments.ts';

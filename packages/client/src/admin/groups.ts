@@ -1,7 +1,7 @@
 import { errorCodes } from '@streambus/kafka';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
-import { ClientError } from '../errors/client-error.ts';
-import { protocolError } from '../errors/protocol-error.ts';
+import { ClientError } from '../support/errors/client-error.ts';
+import { protocolError } from '../support/errors/protocol-error.ts';
 import type { PartitionOffset, Position } from './offsets.ts';
 import { describeGroup, describeIfType } from './operations/describe-groups.ts';
 import { commitOffsets, fetchGroupOffsets } from './operations/group-offsets.ts';

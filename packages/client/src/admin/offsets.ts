@@ -1,6 +1,6 @@
 import type { ClusterLink } from '../cluster/cluster-link.ts';
-import { ClientError } from '../errors/client-error.ts';
 import type { TopicPartition } from '../records/topic-partition.ts';
+import { ClientError } from '../support/errors/client-error.ts';
 import {
   deleteRecords as deleteAtLeaders,
   type ListOffsetsOptions,

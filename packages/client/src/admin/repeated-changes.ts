@@ -3,7 +3,7 @@
  * group or user that was seen to exist, so that a misspelled name stays an error.
  */
 import type { ClusterLink } from '../cluster/cluster-link.ts';
-import { ClientError } from '../errors/client-error.ts';
+import { ClientError } from '../support/errors/client-error.ts';
 import { describeGroup } from './operations/describe-groups.ts';
 import { deleteGroup } from './operations/groups.ts';
 import { kafkaErrorOf } from './operations/results.ts';

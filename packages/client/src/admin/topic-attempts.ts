@@ -2,7 +2,7 @@
  * Attempts to create, delete or grow topics, for `withRetries`. After a lost response, a retry may be refused because
  * the first attempt has taken effect. That counts as a success only where the metadata confirms it.
  */
-import { ClientError } from '../errors/client-error.ts';
+import { ClientError } from '../support/errors/client-error.ts';
 import { describeConfigs } from './operations/configs.ts';
 import { type ClusterMetadata, readMetadata, type TopicMetadata } from './operations/metadata.ts';
 import { type Errors, kafkaErrorOf } from './operations/results.ts';

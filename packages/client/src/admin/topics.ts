@@ -1,5 +1,5 @@
 import type { ClusterLink } from '../cluster/cluster-link.ts';
-import { checkTopicName } from '../topics/topic.ts';
+import { checkTopicName } from '../records/topics/topic.ts';
 import { type ConfigChanges, toEntries } from './configs.ts';
 import { readMetadata } from './operations/metadata.ts';
 import { throwIfAny } from './operations/results.ts';

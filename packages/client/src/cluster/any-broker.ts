@@ -1,6 +1,6 @@
 import { type Clock, formatAddress, type SocketAddress } from '@streambus/runtime';
 import type { BrokerConnection } from '../connection/broker-connection.ts';
-import { ClientError } from '../errors/client-error.ts';
+import { ClientError } from '../support/errors/client-error.ts';
 
 /** The next address is tried when the current one has not responded for this long. */
 const headStartMs = 300;

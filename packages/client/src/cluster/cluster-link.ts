@@ -2,11 +2,11 @@ import { type Api, apis, errorCodes, type RequestInputOf, type ResponseOf } from
 import { delay, reportIfProgrammingError, type SocketAddress } from '@streambus/runtime';
 import type { BrokerConnection, CallLimits, RequestFor } from '../connection/broker-connection.ts';
 import type { ClientPorts } from '../connection/ports.ts';
-import { ClientError } from '../errors/client-error.ts';
-import { protocolError } from '../errors/protocol-error.ts';
-import { withinDeadline } from '../options/callbacks.ts';
-import type { ClientSettings } from '../options/connect-options.ts';
-import { Telemetry } from '../telemetry/telemetry.ts';
+import { ClientError } from '../support/errors/client-error.ts';
+import { protocolError } from '../support/errors/protocol-error.ts';
+import { withinDeadline } from '../support/options/callbacks.ts';
+import type { ClientSettings } from '../support/options/connect-options.ts';
+import { Telemetry } from '../support/telemetry/telemetry.ts';
 import { connectToAny } from './any-broker.ts';
 import { ClusterView, type TopicView } from './cluster-view.ts';
 import { type ConnectionId, Connections, closedError } from './connections.ts';

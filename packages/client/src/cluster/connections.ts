@@ -1,8 +1,8 @@
 import { formatAddress, type SocketAddress } from '@streambus/runtime';
 import { BrokerConnection } from '../connection/broker-connection.ts';
 import type { ClientPorts } from '../connection/ports.ts';
-import { ClientError } from '../errors/client-error.ts';
-import type { ClientSettings } from '../options/connect-options.ts';
+import { ClientError } from '../support/errors/client-error.ts';
+import type { ClientSettings } from '../support/options/connect-options.ts';
 
 /**
  * Selects one of the connections to a broker. A broker handles each connection's requests in order, so readers and

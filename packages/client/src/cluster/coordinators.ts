@@ -1,6 +1,6 @@
 import { type Api, apis, errorCodes, type FindCoordinatorResponse } from '@streambus/kafka';
 import type { SocketAddress } from '@streambus/runtime';
-import { protocolError } from '../errors/protocol-error.ts';
+import { protocolError } from '../support/errors/protocol-error.ts';
 
 export type CoordinatorType = 'group' | 'transaction' | 'share';
 

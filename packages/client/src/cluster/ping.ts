@@ -1,8 +1,8 @@
 import { apis } from '@streambus/kafka';
-import { ClientError } from '../errors/client-error.ts';
-import { withinDeadline } from '../options/callbacks.ts';
-import { timeoutRule } from '../options/check-options.ts';
-import { checkOptions, signalRule } from '../options/option-rules.ts';
+import { ClientError } from '../support/errors/client-error.ts';
+import { withinDeadline } from '../support/options/callbacks.ts';
+import { timeoutRule } from '../support/options/check-options.ts';
+import { checkOptions, signalRule } from '../support/options/option-rules.ts';
 import type { ClusterLink } from './cluster-link.ts';
 
 export interface PingOptions {

@@ -1,6 +1,6 @@
 import { errorCodes } from '@streambus/kafka';
 import { backoffMs, type Clock, delay, type Random } from '@streambus/runtime';
-import { ClientError } from '../errors/client-error.ts';
+import { ClientError } from '../support/errors/client-error.ts';
 
 /** The backoff between attempts. A failover takes a few attempts. */
 export const retryBounds = { minMs: 50, maxMs: 1000 } as const;

@@ -1,8 +1,8 @@
 import { apis, errorCodes, type ProtocolClient } from '@streambus/kafka';
 import { type Clock, type Random, randomUuid, StreamBusError, toError } from '@streambus/runtime';
-import { ClientError } from '../errors/client-error.ts';
-import { withinDeadline } from '../options/callbacks.ts';
-import type { Login } from '../options/connect-options.ts';
+import { ClientError } from '../support/errors/client-error.ts';
+import { withinDeadline } from '../support/options/callbacks.ts';
+import type { Login } from '../support/options/connect-options.ts';
 
 /** After version 0 of the handshake, SASL messages are sent without SaslAuthenticate. */
 const handshakeVersion = 1;

@@ -2,8 +2,8 @@ import { apis, decodeRequestHeader, encodeResponse, errorCodes } from '@streambu
 import { type Connection, type ConnectionHandlers, silentLogger } from '@streambus/runtime';
 import { createManualClock, createSeededRandom } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
-import { readOptions } from '../options/check-options.ts';
-import type { ClientSettings } from '../options/connect-options.ts';
+import { readOptions } from '../support/options/check-options.ts';
+import type { ClientSettings } from '../support/options/connect-options.ts';
 import { BrokerConnection } from './broker-connection.ts';
 
 const requestTimeoutMs = 30_000;

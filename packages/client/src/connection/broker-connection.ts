@@ -18,10 +18,15 @@ import {
   TlsError,
   toError,
 } from '@streambus/runtime';
-import { ClientError } from '../errors/client-error.ts';
-import type { ClientSettings } from '../options/connect-options.ts';
-import { onAbort } from '../options/on-abort.ts';
-import { type ConnectionEvent, connectionChannel, type RequestEvent, requestChannel } from '../telemetry/channels.ts';
+import { ClientError } from '../support/errors/client-error.ts';
+import type { ClientSettings } from '../support/options/connect-options.ts';
+import { onAbort } from '../support/options/on-abort.ts';
+import {
+  type ConnectionEvent,
+  connectionChannel,
+  type RequestEvent,
+  requestChannel,
+} from '../support/telemetry/channels.ts';
 import { authenticate } from './authenticate.ts';
 import { type ForeignProtocol, watchFirstBytes } from './first-bytes.ts';
 import type { ClientPorts } from './ports.ts';

@@ -1,5 +1,5 @@
 import type { Clock, Connection, Logger, Random, SocketAddress } from '@streambus/runtime';
-import type { Signal } from '../options/node-types.ts';
+import type { Signal } from '../support/options/node-types.ts';
 
 /** Fields of a Produce response that a `SentRecord` does not have. */
 export interface ProducedBatch {

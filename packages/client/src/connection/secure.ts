@@ -1,7 +1,7 @@
 import { type Connection, TlsError, toError } from '@streambus/runtime';
 import { type ClientTlsOptions, secureClientConnection } from '@streambus/runtime/node';
-import { ClientError } from '../errors/client-error.ts';
-import type { TlsOptions } from '../options/connect-options.ts';
+import { ClientError } from '../support/errors/client-error.ts';
+import type { TlsOptions } from '../support/options/connect-options.ts';
 
 /**
  * Secures a connection to a broker whose certificate is for `host`.

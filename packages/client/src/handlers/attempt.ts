@@ -1,5 +1,5 @@
-import { ClientError } from '../errors/client-error.ts';
 import type { TopicPartition } from '../records/topic-partition.ts';
+import { ClientError } from '../support/errors/client-error.ts';
 
 /** The context that a handler receives with its record or batch. */
 export interface Attempt {

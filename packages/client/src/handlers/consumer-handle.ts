@@ -1,9 +1,9 @@
-import { type Abandoned, toCloseError } from '../closing/close-error.ts';
-import { isCalledByWork } from '../closing/current-work.ts';
-import { type CloseOptions, Deadline } from '../closing/deadline.ts';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
-import type { PartitionSelector } from '../groups/core/paused-partitions.ts';
+import type { PartitionSelector } from '../consumer/group/core/paused-partitions.ts';
 import type { TopicPartition } from '../records/topic-partition.ts';
+import { type Abandoned, toCloseError } from '../support/closing/close-error.ts';
+import { isCalledByWork } from '../support/closing/current-work.ts';
+import { type CloseOptions, Deadline } from '../support/closing/deadline.ts';
 import { warn } from './warn.ts';
 
 /**

@@ -1,10 +1,10 @@
-import { ClientError } from '../errors/client-error.ts';
-import { messageOf } from '../options/callbacks.ts';
-import type { DecodedRecord } from '../reading/received-record.ts';
+import type { DecodedRecord } from '../consumer/read/received-record.ts';
 import type { OutgoingRecord } from '../records/outgoing-record.ts';
-import type { AnyCodec } from '../topics/codec.ts';
-import { raw } from '../topics/codecs.ts';
-import type { Topic } from '../topics/topic.ts';
+import type { AnyCodec } from '../records/topics/codec.ts';
+import { raw } from '../records/topics/codecs.ts';
+import type { Topic } from '../records/topics/topic.ts';
+import { ClientError } from '../support/errors/client-error.ts';
+import { messageOf } from '../support/options/callbacks.ts';
 
 /** Sends a record through the client, or in a transaction. */
 export type SendRecord = (topic: Topic, record: OutgoingRecord) => Promise<unknown>;

@@ -1,9 +1,9 @@
-import { ClientError } from '../errors/client-error.ts';
-import { type OptionRule, show } from '../options/option-rules.ts';
-import { warnOnce } from '../options/warn-once.ts';
-import type { AnyCodec } from '../topics/codec.ts';
-import { isTopic, toTopic } from '../topics/subscription.ts';
-import type { Topic } from '../topics/topic.ts';
+import type { AnyCodec } from '../records/topics/codec.ts';
+import { isTopic, toTopic } from '../records/topics/subscription.ts';
+import type { Topic } from '../records/topics/topic.ts';
+import { ClientError } from '../support/errors/client-error.ts';
+import { type OptionRule, show } from '../support/options/option-rules.ts';
+import { warnOnce } from '../support/options/warn-once.ts';
 
 /** What happens to a record whose handler threw. */
 export interface RetryPolicy {

@@ -1,7 +1,7 @@
-import { callHandler } from '../closing/current-work.ts';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
-import { isThenable } from '../options/callbacks.ts';
-import type { ReceivedRecord } from '../reading/received-record.ts';
+import type { ReceivedRecord } from '../consumer/read/received-record.ts';
+import { callHandler } from '../support/closing/current-work.ts';
+import { isThenable } from '../support/options/callbacks.ts';
 
 /** One call of an application's handler. */
 export interface Invocation {

@@ -1,7 +1,7 @@
 import { backoffMs } from '@streambus/runtime';
-import { ClientError } from '../errors/client-error.ts';
-import { NonRetryableError } from '../errors/handler-errors.ts';
-import { maxTimerMs } from '../timers/max-timer.ts';
+import { ClientError } from '../support/errors/client-error.ts';
+import { NonRetryableError } from '../support/errors/handler-errors.ts';
+import { maxTimerMs } from '../support/max-timer.ts';
 import type { RetryPolicy } from './handler-options.ts';
 
 const maxRetryDelayMs = 5 * 60_000;

@@ -1,4 +1,4 @@
-import { messageOf } from '../options/callbacks.ts';
+import { messageOf } from '../support/options/callbacks.ts';
 
 /** Emits a process warning, which Node.js prints. */
 export function warn(thrown: unknown): void {

@@ -1,7 +1,7 @@
 import { type CompressionCodec, type CompressionType, createCompression } from '@streambus/kafka';
 import { type Clock, inputError, toError } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
-import { ClientError } from '../errors/client-error.ts';
+import { ClientError } from '../support/errors/client-error.ts';
 import type { Batch } from './core/batch.ts';
 
 /** Compressing a smaller batch takes less time than handing it to a thread. */

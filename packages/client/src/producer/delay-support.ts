@@ -1,7 +1,7 @@
 import { apis } from '@streambus/kafka';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
-import { asNeverSent, ClientError } from '../errors/client-error.ts';
-import { protocolError } from '../errors/protocol-error.ts';
+import { asNeverSent, ClientError } from '../support/errors/client-error.ts';
+import { protocolError } from '../support/errors/protocol-error.ts';
 
 const setting = 'streambus.delay.enable';
 const topicResource = 2;

@@ -1,6 +1,6 @@
 import type { RecordInput } from '@streambus/kafka';
 import { copyBytes } from '../records/outgoing-record.ts';
-import type { ChoosePartition } from '../topics/topic.ts';
+import type { ChoosePartition } from '../records/topics/topic.ts';
 import type { BatchCodec } from './compress.ts';
 import { recordOverheadBytes } from './core/batch.ts';
 import type { Receipt } from './receipt.ts';

@@ -1,6 +1,6 @@
 import { apis } from '@streambus/kafka';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
-import { protocolError } from '../errors/protocol-error.ts';
+import { protocolError } from '../support/errors/protocol-error.ts';
 import type { ProducerIdentity } from './core/partition-queue.ts';
 
 /** Gets a producer id, with which brokers deduplicate retried batches. @throws ClientError */

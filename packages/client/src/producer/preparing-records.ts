@@ -1,7 +1,7 @@
 import type { Clock, Timer } from '@streambus/runtime';
-import { type ClientError, toClientError } from '../errors/client-error.ts';
 import type { OutgoingRecord } from '../records/outgoing-record.ts';
-import type { ChoosePartition } from '../topics/topic.ts';
+import type { ChoosePartition } from '../records/topics/topic.ts';
+import { type ClientError, toClientError } from '../support/errors/client-error.ts';
 import type { Receipt } from './receipt.ts';
 
 /** A record that waits for its codec, for a check of its topic, or for earlier records that do. */

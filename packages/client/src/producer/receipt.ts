@@ -1,5 +1,5 @@
-import type { ClientError } from '../errors/client-error.ts';
 import type { SentRecord } from '../records/outgoing-record.ts';
+import type { ClientError } from '../support/errors/client-error.ts';
 
 /** Receives the result of a record. The records of one `sendAll` share a receipt. */
 export interface Receipt {

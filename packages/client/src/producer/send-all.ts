@@ -1,8 +1,8 @@
 import { errorCodes } from '@streambus/kafka';
 import { type Clock, nextTurn, untilAborted } from '@streambus/runtime';
-import { ClientError } from '../errors/client-error.ts';
-import { isThenable } from '../options/callbacks.ts';
-import { onAbort } from '../options/on-abort.ts';
+import { ClientError } from '../support/errors/client-error.ts';
+import { isThenable } from '../support/options/callbacks.ts';
+import { onAbort } from '../support/options/on-abort.ts';
 import type { Receipt } from './receipt.ts';
 
 export interface SendAllDependencies<Item> {

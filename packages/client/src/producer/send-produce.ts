@@ -1,7 +1,7 @@
 import { apis, type ProduceRequestInput, type ProduceResponse } from '@streambus/kafka';
 import { reportIfProgrammingError, toError } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
-import { ClientError } from '../errors/client-error.ts';
+import { ClientError } from '../support/errors/client-error.ts';
 import type { Batch } from './core/batch.ts';
 import type { BatchResult, ProduceAction } from './core/producer-core.ts';
 import type { DelaySupport } from './delay-support.ts';

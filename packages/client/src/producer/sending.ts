@@ -1,7 +1,7 @@
 import type { PingOptions } from '../cluster/ping.ts';
 import type { OutgoingRecord, SentRecord } from '../records/outgoing-record.ts';
-import type { AnyCodec } from '../topics/codec.ts';
-import type { RecordFor, Topic } from '../topics/topic.ts';
+import type { AnyCodec } from '../records/topics/codec.ts';
+import type { RecordFor, Topic } from '../records/topics/topic.ts';
 
 export interface SendOptions {
   /**

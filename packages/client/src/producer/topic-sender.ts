@@ -1,9 +1,6 @@
 import { isObject } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { closedError } from '../cluster/connections.ts';
-import { ClientError, toClientError } from '../errors/client-error.ts';
-import { onAbort } from '../options/on-abort.ts';
-import { checkOptions, show, signalRule } from '../options/option-rules.ts';
 import { deliveryHeaders, deliveryOptionOf } from '../records/delivery-options.ts';
 import {
   checkFields,
@@ -12,10 +9,13 @@ import {
   type OutgoingRecord,
   type SentRecord,
 } from '../records/outgoing-record.ts';
-import type { Inject } from '../telemetry/open-telemetry.ts';
-import type { AnyCodec } from '../topics/codec.ts';
-import { encodeRecord } from '../topics/encode-record.ts';
-import { checkTopicName, copyTopic, type Topic } from '../topics/topic.ts';
+import type { AnyCodec } from '../records/topics/codec.ts';
+import { encodeRecord } from '../records/topics/encode-record.ts';
+import { checkTopicName, copyTopic, type Topic } from '../records/topics/topic.ts';
+import { ClientError, toClientError } from '../support/errors/client-error.ts';
+import { onAbort } from '../support/options/on-abort.ts';
+import { checkOptions, show, signalRule } from '../support/options/option-rules.ts';
+import type { Inject } from '../support/telemetry/open-telemetry.ts';
 import { recordOverheadBytes } from './core/batch.ts';
 import { bufferFull } from './core/producer-core.ts';
 import { PreparingRecords } from './preparing-records.ts';

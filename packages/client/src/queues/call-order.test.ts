@@ -1,6 +1,6 @@
 import { defer } from '@streambus/runtime';
 import { expect, it, vi } from 'vitest';
-import { ClientError } from '../errors/client-error.ts';
+import { ClientError } from '../support/errors/client-error.ts';
 import { CallOrder } from './call-order.ts';
 
 it('runs calls of one kind together, and holds an add until they have ended', async () => {

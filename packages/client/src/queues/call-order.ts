@@ -1,4 +1,4 @@
-import { asNeverSent, ClientError } from '../errors/client-error.ts';
+import { asNeverSent, ClientError } from '../support/errors/client-error.ts';
 
 export type CallKind = 'add' | 'get' | 'cancel' | 'promote' | 'schedule' | 'unschedule';
 

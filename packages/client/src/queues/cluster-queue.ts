@@ -16,12 +16,12 @@ import { deleteSchedule, listSchedules, upsertSchedule } from '../admin/operatio
 import type { AdminTransport } from '../admin/operations/transport.ts';
 import { withRetries } from '../admin/with-retries.ts';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
-import { ClientError, isTopicMissing } from '../errors/client-error.ts';
+import { ShareConsumption } from '../consumer/share/share-consumption.ts';
 import type { Consumption, WorkHandle } from '../handlers/consumer-handle.ts';
-import { show } from '../options/option-rules.ts';
 import type { OutgoingRecord } from '../records/outgoing-record.ts';
-import { ShareConsumption } from '../share/share-consumption.ts';
-import type { StandardSchema } from '../topics/standard-schema.ts';
+import type { StandardSchema } from '../records/topics/standard-schema.ts';
+import { ClientError, isTopicMissing } from '../support/errors/client-error.ts';
+import { show } from '../support/options/option-rules.ts';
 import type { CallKind, CallOrder } from './call-order.ts';
 import { JobData, parseLeniently } from './job-data.ts';
 import { defaultAttempts, headersOf, scheduleOf } from './job-headers.ts';

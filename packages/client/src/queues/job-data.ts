@@ -1,7 +1,7 @@
 import type { ClusterLink } from '../cluster/cluster-link.ts';
-import { ClientError } from '../errors/client-error.ts';
-import { isThenable, messageOf } from '../options/callbacks.ts';
-import { describeIssues, type StandardResult, type StandardSchema } from '../topics/standard-schema.ts';
+import { describeIssues, type StandardResult, type StandardSchema } from '../records/topics/standard-schema.ts';
+import { ClientError } from '../support/errors/client-error.ts';
+import { isThenable, messageOf } from '../support/options/callbacks.ts';
 
 type Validation = StandardResult<unknown> | Promise<StandardResult<unknown>>;
 

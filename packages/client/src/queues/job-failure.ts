@@ -1,6 +1,6 @@
 import { inspect, types } from 'node:util';
 import { isObject } from '@streambus/runtime';
-import { messageOf } from '../options/callbacks.ts';
+import { messageOf } from '../support/options/callbacks.ts';
 
 /** The broker keeps no more of a failure. */
 const maxBytes = 8192;

@@ -1,6 +1,6 @@
 import { jobHeaders, type RecordHeader } from '@streambus/kafka';
 import { backoffMs } from '@streambus/runtime';
-import type { ShareRecord } from '../share/share-record.ts';
+import type { ShareRecord } from '../consumer/share/share-record.ts';
 import type { AddOptions, JobRetryOptions } from './queue.ts';
 import { attemptsLimit, longestBackoffMs } from './queue-options.ts';
 

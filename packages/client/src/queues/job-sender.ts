@@ -1,7 +1,7 @@
 import { jobRef } from '@streambus/kafka';
 import { fallbackTo } from '@streambus/runtime';
-import { ClientError, isTopicMissing } from '../errors/client-error.ts';
 import type { OutgoingRecord, SentRecord } from '../records/outgoing-record.ts';
+import { ClientError, isTopicMissing } from '../support/errors/client-error.ts';
 import type { AddedJob } from './queue.ts';
 
 export interface JobSenderDependencies {

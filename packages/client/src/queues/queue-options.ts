@@ -1,7 +1,7 @@
 import { isObject } from '@streambus/runtime';
-import { invalid } from '../errors/client-error.ts';
 import { countRule, functionRule, millisecondsRule } from '../handlers/handler-options.ts';
-import { checkOptions, hasMethods, type OptionRule, show, signalRule } from '../options/option-rules.ts';
+import { invalid } from '../support/errors/client-error.ts';
+import { checkOptions, hasMethods, type OptionRule, show, signalRule } from '../support/options/option-rules.ts';
 import type {
   AddOptions,
   BackoffOptions,

@@ -1,6 +1,6 @@
 import type { Attempt } from '../handlers/attempt.ts';
 import type { WorkHandle } from '../handlers/consumer-handle.ts';
-import type { StandardSchema } from '../topics/standard-schema.ts';
+import type { StandardSchema } from '../records/topics/standard-schema.ts';
 
 /** An exponential backoff: it doubles after each failed attempt. For a fixed one, set both to the same value. */
 export interface BackoffOptions {

@@ -1,10 +1,10 @@
 import { ensureQueue } from '../admin/operations/queues.ts';
 import { withRetries } from '../admin/with-retries.ts';
-import type { Deadline } from '../closing/deadline.ts';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
-import { asNeverSent, ClientError } from '../errors/client-error.ts';
 import type { OutgoingRecord, SentRecord } from '../records/outgoing-record.ts';
-import { checkTopicName } from '../topics/topic.ts';
+import { checkTopicName } from '../records/topics/topic.ts';
+import type { Deadline } from '../support/closing/deadline.ts';
+import { asNeverSent, ClientError } from '../support/errors/client-error.ts';
 import { CallOrder } from './call-order.ts';
 import { ClusterQueue, type ConsumerStarter } from './cluster-queue.ts';
 import { JobSender } from './job-sender.ts';

@@ -1,7 +1,7 @@
 import type { RecordHeaderInput } from '@streambus/kafka';
 import { isObject } from '@streambus/runtime';
-import { ClientError } from '../errors/client-error.ts';
-import { checkOptions, type OptionRule, show } from '../options/option-rules.ts';
+import { ClientError } from '../support/errors/client-error.ts';
+import { checkOptions, type OptionRule, show } from '../support/options/option-rules.ts';
 
 /** Options of a record that need a StreamBus topic with `streambus.delay.enable=true`. */
 export interface DeliveryOptions {

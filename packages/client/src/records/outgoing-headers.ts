@@ -1,8 +1,8 @@
 import type { RecordHeaderInput } from '@streambus/kafka';
 import { isObject } from '@streambus/runtime';
-import { invalid } from '../errors/client-error.ts';
-import { isThenable } from '../options/callbacks.ts';
-import { show } from '../options/option-rules.ts';
+import { invalid } from '../support/errors/client-error.ts';
+import { isThenable } from '../support/options/callbacks.ts';
+import { show } from '../support/options/option-rules.ts';
 
 /** A header whose value is `undefined` is omitted. */
 type HeaderValue = string | Uint8Array | null | undefined;

@@ -1,8 +1,8 @@
 import { isBytes, type RecordInput } from '@streambus/kafka';
 import { isObject } from '@streambus/runtime';
-import { ClientError } from '../errors/client-error.ts';
-import { copyFields, show } from '../options/option-rules.ts';
-import { warnOnce } from '../options/warn-once.ts';
+import { ClientError } from '../support/errors/client-error.ts';
+import { copyFields, show } from '../support/options/option-rules.ts';
+import { warnOnce } from '../support/options/warn-once.ts';
 import { type DeliveryOptions, deliveryHeaders, deliveryOptionOf } from './delivery-options.ts';
 import { listHeaders, type OutgoingHeaders } from './outgoing-headers.ts';
 

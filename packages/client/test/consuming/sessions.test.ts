@@ -4,8 +4,8 @@ import { expect, it, onTestFinished } from 'vitest';
 import { ClusterLink } from '../../src/cluster/cluster-link.ts';
 import { nodePorts } from '../../src/connection/node-ports.ts';
 import type { Assign } from '../../src/index.ts';
-import { readOptions } from '../../src/options/check-options.ts';
-import { parseBrokers } from '../../src/options/parse-brokers.ts';
+import { readOptions } from '../../src/support/options/check-options.ts';
+import { parseBrokers } from '../../src/support/options/parse-brokers.ts';
 import { Interceptor } from '../support/intercept.ts';
 import { collectWarnings, createSkippingClock, numbered, unique, useRealCluster } from '../support/real-cluster.ts';
 

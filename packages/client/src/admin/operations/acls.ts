@@ -1,6 +1,6 @@
 import { apis } from '@streambus/kafka';
 import type { AccessRule as Acl, Operation, ResourceType } from '@streambus/security';
-import { ClientError } from '../../errors/client-error.ts';
+import { ClientError } from '../../support/errors/client-error.ts';
 import { requireSuccess } from './results.ts';
 import type { AdminTransport } from './transport.ts';
 

@@ -1,6 +1,6 @@
 import { apis, type DescribeConfigsResponse, errorCodes } from '@streambus/kafka';
 import type { Target } from '../../cluster/cluster-link.ts';
-import { protocolError } from '../../errors/protocol-error.ts';
+import { protocolError } from '../../support/errors/protocol-error.ts';
 import { type Errors, inBatches, indexBy, ResultCollector, type Results, valueAt } from './results.ts';
 import type { AdminTransport, ChangeOptions } from './transport.ts';
 

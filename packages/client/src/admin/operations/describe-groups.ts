@@ -1,8 +1,8 @@
 import { apis, consumerProtocolAssignment, decodeMessage } from '@streambus/kafka';
 import { rethrowProgrammingError } from '@streambus/runtime';
 import type { Target } from '../../cluster/cluster-link.ts';
-import { ClientError } from '../../errors/client-error.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
+import { ClientError } from '../../support/errors/client-error.ts';
 import { callCoordinators, coordinatorOf, type GroupRef, type ListedGroup } from './groups.ts';
 import { indexBy, ResultCollector, type Results, type Status, valueAt } from './results.ts';
 import type { AdminTransport } from './transport.ts';

@@ -1,6 +1,6 @@
 import { type Api, apis, encodeRecordBatch, errorCodes } from '@streambus/kafka';
 import { describe, expect, it } from 'vitest';
-import { ClientError } from '../../errors/client-error.ts';
+import { ClientError } from '../../support/errors/client-error.ts';
 import { commitOffsets, fetchOffsets } from './group-offsets.ts';
 import { listGroups } from './groups.ts';
 import { readMetadata } from './metadata.ts';

@@ -1,7 +1,7 @@
 import { apis } from '@streambus/kafka';
-import type { ClientError } from '../../errors/client-error.ts';
 import { byTopic } from '../../records/by-topic.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
+import type { ClientError } from '../../support/errors/client-error.ts';
 import { callCoordinators, coordinatorOf, type GroupRef } from './groups.ts';
 import { comparePartitions, indexPartitions, partitionName } from './partitions.ts';
 import {

@@ -1,6 +1,6 @@
 import { apis, errorCodes, offsetsTopicName } from '@streambus/kafka';
 import type { Target } from '../../cluster/cluster-link.ts';
-import { protocolError } from '../../errors/protocol-error.ts';
+import { protocolError } from '../../support/errors/protocol-error.ts';
 import { readMetadata } from './metadata.ts';
 import { type Errors, inBatches, ResultCollector, requireSuccess } from './results.ts';
 import type { AdminTransport } from './transport.ts';

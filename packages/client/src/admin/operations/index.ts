@@ -7,9 +7,9 @@
 export type { Target } from '../../cluster/cluster-link.ts';
 export type { CallLimits, RequestFor } from '../../connection/broker-connection.ts';
 export { type OfferedVersions, offeredVersions } from '../../connection/versions.ts';
-export { ClientError } from '../../errors/client-error.ts';
 export { byTopic } from '../../records/by-topic.ts';
 export type { TopicPartition } from '../../records/topic-partition.ts';
+export { ClientError } from '../../support/errors/client-error.ts';
 export { deleteGroupWithRetries } from '../repeated-changes.ts';
 export { creationAttempt, deletionAttempt, growthAttempt, type TopicAttempt } from '../topic-attempts.ts';
 export { withRetries } from '../with-retries.ts';

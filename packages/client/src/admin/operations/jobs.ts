@@ -8,7 +8,7 @@ import {
   type QueueAction,
   type RecordHeader,
 } from '@streambus/kafka';
-import { ClientError, invalid } from '../../errors/client-error.ts';
+import { ClientError, invalid } from '../../support/errors/client-error.ts';
 import type { PartitionMetadata, TopicMetadata } from './metadata.ts';
 import { callQueue, findQueue, type QueueResponse } from './queues.ts';
 import type { AdminTransport } from './transport.ts';

@@ -13,7 +13,7 @@ import {
   decodeRecords,
   errorCodes,
 } from '@streambus/kafka';
-import { protocolError } from '../../errors/protocol-error.ts';
+import { protocolError } from '../../support/errors/protocol-error.ts';
 import { isRemoteOffset } from './offsets.ts';
 import { type LedPartition, partitionName } from './partitions.ts';
 import { requireSuccess } from './results.ts';

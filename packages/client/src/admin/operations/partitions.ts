@@ -1,6 +1,6 @@
 import { errorCodes } from '@streambus/kafka';
-import { protocolError } from '../../errors/protocol-error.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
+import { protocolError } from '../../support/errors/protocol-error.ts';
 import { ResultCollector, type Results, type Status } from './results.ts';
 
 export interface LedPartition extends TopicPartition {

@@ -9,8 +9,8 @@ import {
   type RequestInputOf,
   type ResponseOf,
 } from '@streambus/kafka';
-import { ClientError } from '../../errors/client-error.ts';
-import { protocolError } from '../../errors/protocol-error.ts';
+import { ClientError } from '../../support/errors/client-error.ts';
+import { protocolError } from '../../support/errors/protocol-error.ts';
 import { alterConfigs, describeConfig } from './configs.ts';
 import { type PartitionMetadata, readMetadata, type TopicMetadata } from './metadata.ts';
 import { kafkaErrorOf, requireSuccess, throwIfAny, valueAt } from './results.ts';

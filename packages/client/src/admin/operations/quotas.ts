@@ -1,5 +1,5 @@
 import { apis, errorCodes } from '@streambus/kafka';
-import { protocolError } from '../../errors/protocol-error.ts';
+import { protocolError } from '../../support/errors/protocol-error.ts';
 import { requireSuccess } from './results.ts';
 import type { AdminTransport } from './transport.ts';
 

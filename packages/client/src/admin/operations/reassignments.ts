@@ -1,7 +1,7 @@
 import { apis } from '@streambus/kafka';
-import { ClientError } from '../../errors/client-error.ts';
 import { byTopic } from '../../records/by-topic.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
+import { ClientError } from '../../support/errors/client-error.ts';
 import { indexPartitions, partitionName } from './partitions.ts';
 import { type Errors, inBatches, omittedError, ResultCollector, type Results, requireSuccess } from './results.ts';
 import { type AdminTransport, type ChangeOptions, defaultTimeoutMs } from './transport.ts';

@@ -1,7 +1,7 @@
 import { errorCodes } from '@streambus/kafka';
-import { ClientError } from '../../errors/client-error.ts';
-import { protocolError } from '../../errors/protocol-error.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
+import { ClientError } from '../../support/errors/client-error.ts';
+import { protocolError } from '../../support/errors/protocol-error.ts';
 import { fetchGroupOffsets, fetchOffsets } from './group-offsets.ts';
 import type { GroupRef } from './groups.ts';
 import { findLastOffset, timestampAt } from './last-records.ts';

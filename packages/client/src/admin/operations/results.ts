@@ -1,7 +1,7 @@
 import { errorCodes } from '@streambus/kafka';
 import { rethrowProgrammingError, toError } from '@streambus/runtime';
-import { ClientError } from '../../errors/client-error.ts';
-import { protocolError } from '../../errors/protocol-error.ts';
+import { ClientError } from '../../support/errors/client-error.ts';
+import { protocolError } from '../../support/errors/protocol-error.ts';
 
 /** The items of an operation that failed: a `ClientError` with the broker's error, or the error of the transport. */
 export type Errors<Key> = ReadonlyMap<Key, Error>;

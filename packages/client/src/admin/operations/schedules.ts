@@ -5,7 +5,7 @@ import {
   type ScheduleAction,
   scheduleActions,
 } from '@streambus/kafka';
-import { ClientError } from '../../errors/client-error.ts';
+import { ClientError } from '../../support/errors/client-error.ts';
 import { kafkaErrorOf, omittedError, requireSuccess } from './results.ts';
 import type { AdminTransport } from './transport.ts';
 

@@ -1,5 +1,5 @@
 import { apis } from '@streambus/kafka';
-import { ClientError } from '../../errors/client-error.ts';
+import { ClientError } from '../../support/errors/client-error.ts';
 import { type Errors, indexBy, ResultCollector, type Results, type Status } from './results.ts';
 import { type AdminTransport, type ChangeOptions, defaultTimeoutMs } from './transport.ts';
 

@@ -1,8 +1,8 @@
 import { apis, errorCodes } from '@streambus/kafka';
 import type { Random } from '@streambus/runtime';
 import type { ScramMechanism } from '@streambus/security';
-import { ClientError } from '../../errors/client-error.ts';
-import { protocolError } from '../../errors/protocol-error.ts';
+import { ClientError } from '../../support/errors/client-error.ts';
+import { protocolError } from '../../support/errors/protocol-error.ts';
 import { requireSuccess } from './results.ts';
 import type { AdminTransport } from './transport.ts';
 

@@ -6,8 +6,8 @@ import {
   type RecordInput,
   stampProducer,
 } from '@streambus/kafka';
-import type { ClientError } from '../../errors/client-error.ts';
 import { isDeliveryHeader } from '../../records/delivery-options.ts';
+import type { ClientError } from '../../support/errors/client-error.ts';
 
 /** The memory that a record needs in addition to its bytes: its promise and the caller's callbacks. */
 export const recordOverheadBytes = 256;

@@ -1,10 +1,10 @@
 import { partitionOfKey } from '@streambus/kafka';
 import { type Random, toError } from '@streambus/runtime';
 import type { TopicView } from '../../cluster/cluster-view.ts';
-import { ClientError } from '../../errors/client-error.ts';
-import { isThenable } from '../../options/callbacks.ts';
-import { show } from '../../options/option-rules.ts';
-import type { ChoosePartition } from '../../topics/topic.ts';
+import type { ChoosePartition } from '../../records/topics/topic.ts';
+import { ClientError } from '../../support/errors/client-error.ts';
+import { isThenable } from '../../support/options/callbacks.ts';
+import { show } from '../../support/options/option-rules.ts';
 
 /** The backlog of each partition. */
 export interface QueuedRecords {

@@ -1,7 +1,7 @@
 import { batchProducerId, errorCodes } from '@streambus/kafka';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
-import { ClientError } from '../../errors/client-error.ts';
+import { ClientError } from '../../support/errors/client-error.ts';
 import type { Batch } from './batch.ts';
 import { type BatchResult, type ProduceAction, ProducerCore } from './producer-core.ts';
 

@@ -1,9 +1,9 @@
 import { type CompressionCodec, errorCodes, type RecordInput } from '@streambus/kafka';
 import { backoffMs, type Random } from '@streambus/runtime';
 import { retryBounds } from '../../cluster/retry-deadline.ts';
-import { asNeverSent, ClientError } from '../../errors/client-error.ts';
-import { protocolError } from '../../errors/protocol-error.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
+import { asNeverSent, ClientError } from '../../support/errors/client-error.ts';
+import { protocolError } from '../../support/errors/protocol-error.ts';
 import { Batch, recordOverheadBytes } from './batch.ts';
 import { classifyError, mayBeWritten } from './classify-error.ts';
 import { PartitionQueue, type ProducerIdentity } from './partition-queue.ts';

@@ -1,0 +1,136 @@
+import type { Attempt } from '../handlers/attempt.ts';
+import type { ConsumerHandle, WorkHandle } from '../handlers/consumer-handle.ts';
+import type { TransactionalRunOptions } from '../handlers/transactions/transactional-run.ts';
+import type { Transaction } from '../producer/transactions/transactional-producer.ts';
+import type { AnyCodec, OutputOf } from '../records/topics/codec.ts';
+import type { TopicSelector } from '../records/topics/subscription.ts';
+import type { Topic } from '../records/topics/topic.ts';
+import type { GroupReadOptions } from './group/group-options.ts';
+import type { BatchOptions, RunOptions } from './group/run-options.ts';
+import type { ReadOptions } from './read/read-options.ts';
+import type { ReceivedRecord, RecordFrom, RecordOf } from './read/received-record.ts';
+import type { Reading, Readings } from './readings.ts';
+import type { WorkOptions } from './share/work-options.ts';
+import type { Table, TableOptions } from './table.ts';
+
+/** The methods of a client that read records. */
+export interface Consuming {
+  /**
+   * Reads a topic, the partitions in turn and each in its order. Leaving the loop ends the reading.
+   *
+   * ```ts
+   * for await (const order of cluster.read(orders)) console.log(order.value);
+   * ```
+   *
+   * With a `group`, the members of that group share the partitions, and a record counts as processed when the loop asks
+   * for the next one.
+   *
+   * @throws ClientError `CLIENT_INVALID` at once; others in the loop
+   */
+  read<Key extends AnyCodec, Value extends AnyCodec>(
+    topic: Topic<Key, Value>,
+    options?: ReadOptions | GroupReadOptions,
+  ): Reading<RecordOf<Key, Value>>;
+  /** Reads raw bytes from a topic given by name. */
+  read(topic: string, options?: ReadOptions | GroupReadOptions): Reading<ReceivedRecord>;
+  /** Reads several topics, or those that match a pattern, as a member of a group. */
+  read<Selector extends TopicSelector>(
+    topics: Selector | readonly Selector[],
+    options: GroupReadOptions,
+  ): Reading<RecordFrom<Selector>>;
+  /**
+   * Calls a handler for each record, as a member of a group, until it is closed or `signal` is aborted. If the handler
+   * throws, the record is retried with backoff. Records with the same key keep their order.
+   *
+   * ```ts
+   * await cluster.run(orders, { group: 'bakery', concurrency: 10 }, async (order) => bake(order.value));
+   * ```
+   *
+   * @param topics - a topic, a pattern, or an array of them. Names and patterns give raw bytes
+   * @returns a promise that rejects with a `ClientError` when reading cannot continue, and is also a handle
+   */
+  run<Key extends AnyCodec, Value extends AnyCodec>(
+    topic: Topic<Key, Value>,
+    options: RunOptions,
+    handler: (record: RecordOf<Key, Value>, attempt: Attempt) => unknown,
+  ): ConsumerHandle;
+  run<Selector extends TopicSelector>(
+    topics: Selector | readonly Selector[],
+    options: RunOptions,
+    handler: (record: RecordFrom<Selector>, attempt: Attempt) => unknown,
+  ): ConsumerHandle;
+  /**
+   * Like {@link run}, with many records for each call of the handler. They are committed after it has returned. The
+   * records of a partition keep their order, within a batch and across batches.
+   *
+   * ```ts
+   * await cluster.runBatches(orders, { group: 'warehouse', maxWaitMs: 200 }, (records) => db.insert(records));
+   * ```
+   */
+  runBatches<Selector extends TopicSelector>(
+    topics: Selector | readonly Selector[],
+    options: BatchOptions,
+    handler: (records: RecordFrom<Selector>[], attempt: Attempt) => unknown,
+  ): ConsumerHandle;
+  /**
+   * Like {@link run}, and writes the handler's results exactly once: the records that it sends and the offset of the
+   * input record are committed in one transaction. If the handler throws, the records of the transaction are
+   * redelivered.
+   *
+   * ```ts
+   * await cluster.runInTransactions('shipping-1', orders, { group: 'shipping' }, (order, transaction) =>
+   *   transaction.send(parcels, { key: order.key, value: pack(order.value) }),
+   * );
+   * ```
+   *
+   * @param id - the transactional id, as for `transaction`
+   */
+  runInTransactions<Key extends AnyCodec, Value extends AnyCodec>(
+    id: string,
+    topic: Topic<Key, Value>,
+    options: TransactionalRunOptions,
+    handler: (record: RecordOf<Key, Value>, transaction: Transaction, attempt: Attempt) => unknown,
+  ): ConsumerHandle;
+  runInTransactions<Selector extends TopicSelector>(
+    id: string,
+    topics: Selector | readonly Selector[],
+    options: TransactionalRunOptions,
+    handler: (record: RecordFrom<Selector>, transaction: Transaction, attempt: Attempt) => unknown,
+  ): ConsumerHandle;
+  /**
+   * Like {@link run}, in a share group (KIP-932): each record is given to one worker, whatever its partition, and in no
+   * particular order.
+   *
+   * ```ts
+   * await cluster.work(mails, { group: 'mailers', concurrency: 10 }, (mail, { signal }) => send(mail.value, signal));
+   * ```
+   */
+  work<Selector extends string | Topic<AnyCodec, AnyCodec>>(
+    topics: Selector | readonly Selector[],
+    options: WorkOptions,
+    handler: (record: RecordFrom<Selector>, attempt: Attempt) => unknown,
+  ): WorkHandle;
+  /**
+   * Loads the latest value of each key of a topic, usually a compacted one. Resolves when it has read to the end; the
+   * table then stays current until it or the client is closed.
+   *
+   * @throws ClientError
+   */
+  table<Key extends AnyCodec, Value extends AnyCodec>(
+    topic: Topic<Key, Value>,
+    options?: TableOptions,
+  ): Promise<Table<NonNullable<OutputOf<Key>>, NonNullable<OutputOf<Value>>>>;
+  table(topic: string, options?: TableOptions): Promise<Table<Buffer, Buffer>>;
+}
+
+/** Readers are untyped internally. The signatures above derive the record types from each topic's codecs. */
+export function consumingOf(readings: Readings): Consuming {
+  return {
+    read: readings.read.bind(readings),
+    run: readings.run.bind(readings),
+    runBatches: readings.runBatches.bind(readings),
+    runInTransactions: readings.runInTransactions.bind(readings),
+    work: readings.work.bind(readings),
+    table: readings.table.bind(readings),
+  } as Consuming;
+}

@@ -1,0 +1,250 @@
+import { Backoff, type Deferred, defer, delay, reportIfProgrammingError, type Timer } from '@streambus/runtime';
+import type { ClusterLink } from '../../cluster/cluster-link.ts';
+import { type ConnectionId, closedError } from '../../cluster/connections.ts';
+import { retryBounds } from '../../cluster/retry-deadline.ts';
+import { watchBroker } from '../../cluster/watch-broker.ts';
+import type { TopicPartition } from '../../records/topic-partition.ts';
+import { ClientError } from '../../support/errors/client-error.ts';
+import { type FetchAction, FetchCore, type FetchLimits, type PositionAction } from './core/fetch-core.ts';
+import { FetchSession } from './core/fetch-session.ts';
+import { edges, type FetchedBatch, PartitionFetch, type StartAt } from './core/partition-fetch.ts';
+import { findEpochEnds, findOffsets } from './find-positions.ts';
+import { type FetchDependencies, sendFetch } from './send-fetch.ts';
+
+export interface FetcherOptions extends FetchLimits {
+  /** The rack of this client, for reading from the closest replica. */
+  readonly rack: string;
+}
+
+/** Prefetches partitions by executing the plans of a {@link FetchCore}. */
+export class Fetcher {
+  readonly #link: ClusterLink;
+  readonly #core: FetchCore;
+  readonly #parts: FetchDependencies;
+  readonly #connectionId: ConnectionId;
+  readonly #sessions = new Map<number, FetchSession>();
+  #waiting: Deferred<void> | undefined;
+  #timer: Timer | undefined;
+  #hasJustTaken = false;
+  #isScheduled = false;
+  #isRefreshing = false;
+  readonly #refreshBackoff: Backoff;
+  #isClosed = false;
+
+  constructor(link: ClusterLink, { rack, ...limits }: FetcherOptions) {
+    this.#link = link;
+    this.#core = new FetchCore(link.view, link.ports.random, limits);
+    this.#connectionId = link.reserveConnection('fetch');
+    this.#refreshBackoff = new Backoff(retryBounds, link.ports.random);
+    this.#parts = {
+      link,
+      connectionId: this.#connectionId,
+      isolationLevel: limits.isCommittedOnly ? 1 : 0,
+      rackId: rack,
+    };
+  }
+
+  /** Starts reading a partition. The link must already know its topic. */
+  add(partition: TopicPartition, start: StartAt): PartitionFetch {
+    const added = new PartitionFetch(partition, start);
+    this.#core.add(added);
+    this.#schedule();
+    return added;
+  }
+
+  /** Stops reading a partition and drops its prefetched records. */
+  delete(partition: PartitionFetch): void {
+    this.#core.delete(partition);
+  }
+
+  /** Stops delivering the records of a partition until it is resumed. */
+  pause(partition: PartitionFetch): void {
+    partition.isPaused = true;
+  }
+
+  resume(partition: PartitionFetch): void {
+    partition.isPaused = false;
+    this.wake();
+    this.#schedule();
+  }
+
+  /**
+   * Takes the next batch, if there is one.
+   *
+   * @param mayTake - selects the partitions to take from
+   * @throws ClientError when reading cannot continue and all earlier batches have been taken
+   */
+  take(mayTake?: (partition: PartitionFetch) => boolean): FetchedBatch | undefined {
+    const batch = this.#core.take(mayTake);
+    const isCollecting = this.#hasJustTaken;
+    this.#hasJustTaken = batch !== undefined;
+    if (batch !== undefined) this.#schedule();
+    // A caller that collects batches until there is none must be able to deliver them before it fails.
+    else if (this.#core.failure !== undefined && !isCollecting) throw this.#core.failure;
+    return batch;
+  }
+
+  /** Resolves when {@link take} may return a different result. */
+  async arrival(): Promise<void> {
+    if (this.#isClosed || this.#core.failure !== undefined) return;
+    this.#waiting ??= defer<void>();
+    await this.#waiting.promise;
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#timer?.cancel();
+    this.#link.releaseConnection(this.#connectionId);
+    this.wake();
+  }
+
+  /** Lets {@link arrival} resolve. */
+  wake(): void {
+    this.#waiting?.resolve();
+    this.#waiting = undefined;
+  }
+
+  #schedule(): void {
+    if (this.#isScheduled || this.#isClosed) return;
+    this.#isScheduled = true;
+    this.#link.ports.clock.nextTurn(() => {
+      this.#isScheduled = false;
+      if (!this.#isClosed) this.#run();
+    });
+  }
+
+  #run(): void {
+    const { clock } = this.#link.ports;
+    const plan = this.#core.plan(clock.monotonicMs());
+    for (const action of plan.fetches) void this.#fetch(action);
+    for (const action of plan.positions) void this.#position(action);
+    if (this.#core.failure !== undefined) this.wake();
+    if (plan.needsMetadata) void this.#refresh();
+    this.#timer?.cancel();
+    this.#timer = undefined;
+    if (plan.wakeAtMs === Number.POSITIVE_INFINITY) return;
+    this.#timer = clock.setTimer(Math.max(1, plan.wakeAtMs - clock.monotonicMs()), () => this.#schedule());
+  }
+
+  async #fetch(action: FetchAction): Promise<void> {
+    const session = this.#sessions.get(action.broker) ?? new FetchSession();
+    this.#sessions.set(action.broker, session);
+    // A leader that is cut off from its controller was replaced without knowing it, and responds without an error.
+    this.#link.keepFresh();
+    const { broker, partitions } = action;
+    const led = partitions.filter(({ closest }) => closest === undefined);
+    const endWatch = watchBroker(this.#link, { broker, connectionId: this.#connectionId, led });
+    const responses = await sendFetch(this.#parts, action, session);
+    endWatch();
+    if (responses instanceof ClientError) this.#log(responses, 'records cannot be fetched; retrying');
+    if (this.#isClosed) return;
+    this.#core.handleFetchResponse(action, responses, this.#link.ports.clock.monotonicMs());
+    // The next request leaves before the application gets these records, so that the broker works meanwhile.
+    this.#run();
+    this.wake();
+  }
+
+  async #position({ broker, step, partitions }: PositionAction): Promise<void> {
+    const { clock } = this.#link.ports;
+    try {
+      if (step === 'locate') await this.#locate(broker, partitions);
+      else if (step === 'validate') await this.#validate(broker, partitions);
+      else await this.#limit(broker, partitions);
+    } catch (thrown) {
+      if (!(thrown instanceof ClientError)) throw thrown;
+      for (const partition of partitions) this.#core.refuse(partition, thrown, clock.monotonicMs());
+    }
+    for (const partition of partitions) partition.isBusy = false;
+    this.wake();
+    this.#schedule();
+  }
+
+  async #locate(broker: number, partitions: readonly PartitionFetch[]): Promise<void> {
+    // If no record is at or after the timestamp, reading starts at the end. The end is read first, so that a record
+    // that arrives between the two requests is not skipped.
+    const timed = partitions.filter(({ timestamp = edges.end }) => timestamp >= 0);
+    const ends = timed.length === 0 ? [] : await this.#find(broker, timed, () => edges.end);
+    const found = await this.#find(broker, partitions, (partition) => partition.timestamp ?? edges.end);
+    for (const [at, partition] of partitions.entries()) {
+      const response = isAbsent(found[at]) ? (ends[timed.indexOf(partition)] ?? found[at]) : found[at];
+      this.#handlePositionResult(partition, response, ({ offset, leaderEpoch }) =>
+        this.#core.locate(partition, offset, leaderEpoch),
+      );
+    }
+  }
+
+  async #validate(broker: number, partitions: readonly PartitionFetch[]): Promise<void> {
+    const queries = partitions.map(({ topic, partition, leaderEpoch, offsetEpoch }) => ({
+      topic,
+      partition,
+      leaderEpoch,
+      epoch: offsetEpoch,
+    }));
+    const found = await findEpochEnds(this.#link, broker, queries);
+    for (const [at, partition] of partitions.entries())
+      this.#handlePositionResult(partition, found[at], ({ offset, leaderEpoch }) =>
+        this.#core.validate(partition, offset, leaderEpoch),
+      );
+  }
+
+  async #limit(broker: number, partitions: readonly PartitionFetch[]): Promise<void> {
+    const beginnings = await this.#find(broker, partitions, () => edges.beginning);
+    const ends = await this.#find(broker, partitions, () => edges.end);
+    for (const [at, partition] of partitions.entries())
+      this.#handlePositionResult(partition, beginnings[at], (beginning) =>
+        this.#handlePositionResult(partition, ends[at], (end) =>
+          this.#core.limit(partition, beginning.offset, end.offset, this.#link.ports.clock.monotonicMs()),
+        ),
+      );
+  }
+
+  #find(
+    broker: number,
+    partitions: readonly PartitionFetch[],
+    timestampOf: (partition: PartitionFetch) => number,
+  ): ReturnType<typeof findOffsets> {
+    const queries = partitions.map((partition) => ({
+      topic: partition.topic,
+      partition: partition.partition,
+      leaderEpoch: partition.leaderEpoch,
+      timestamp: timestampOf(partition),
+    }));
+    return findOffsets(this.#link, broker, queries, this.#parts.isolationLevel);
+  }
+
+  #handlePositionResult<T>(
+    partition: PartitionFetch,
+    response: T | ClientError | undefined,
+    accept: (response: T) => void,
+  ): void {
+    if (response instanceof ClientError) this.#core.refuse(partition, response, this.#link.ports.clock.monotonicMs());
+    else if (response !== undefined) accept(response);
+  }
+
+  async #refresh(): Promise<void> {
+    if (this.#isRefreshing) return;
+    this.#isRefreshing = true;
+    try {
+      // The link forgets a topic when this client deletes it.
+      await this.#link.follow(this.#core.topics, false);
+      this.#refreshBackoff.reset();
+    } catch (thrown) {
+      reportIfProgrammingError(thrown);
+      if (this.#link.isClosed) this.#core.fail(closedError());
+      this.#log(thrown, 'no broker responds; retrying');
+      await delay(this.#link.ports.clock, this.#refreshBackoff.next());
+    } finally {
+      this.#isRefreshing = false;
+      this.wake();
+      this.#schedule();
+    }
+  }
+
+  #log(err: unknown, message: string): void {
+    if (!this.#isClosed) this.#link.ports.logger.debug({ err }, message);
+  }
+}
+
+function isAbsent(response: { readonly offset: number } | ClientError | undefined): boolean {
+  return response !== undefined && !(response instanceof ClientError) && response.offset < 0;
+}

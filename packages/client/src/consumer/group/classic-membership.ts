@@ -1,0 +1,330 @@
+import { errorCodes, type JoinGroupResponse } from '@streambus/kafka';
+import { Backoff, reportIfProgrammingError } from '@streambus/runtime';
+import type { ClusterLink } from '../../cluster/cluster-link.ts';
+import type { ConnectionId } from '../../cluster/connections.ts';
+import { retryBounds } from '../../cluster/retry-deadline.ts';
+import type { TopicPartition } from '../../records/topic-partition.ts';
+import { ClientError } from '../../support/errors/client-error.ts';
+import { ClassicProtocol } from './classic-protocol.ts';
+import {
+  type Assign,
+  assignByTopic,
+  assignRange,
+  assignRoundRobin,
+  assignSticky,
+  partitionName,
+  withoutMoving,
+} from './core/assignors.ts';
+import { decodeAssignment, encodeAssignment, encodeSubscription, readMembers } from './core/consumer-protocol.ts';
+import {
+  type MemberIdentity,
+  type MemberSettings,
+  type Membership,
+  type PartitionOwner,
+  sessionTimeoutMs,
+  watchSession,
+} from './membership.ts';
+import { Pause } from './pause.ts';
+
+/** A partition assignment strategy. */
+interface Strategy {
+  /** Assignors by protocol name. All members must have one in common, which the group leader uses. */
+  readonly assignors: ReadonlyMap<string, Assign>;
+  /** Whether members keep their partitions while they rejoin (KIP-429). */
+  readonly isCooperative: boolean;
+}
+
+/** What a group leader has assigned, to notice new partitions. */
+interface GrowthCheck {
+  /** The topics of all members. */
+  readonly topics: readonly string[];
+  readonly partitionCount: number;
+  readonly intervalMs: number;
+  checkedAtMs: number;
+}
+
+const cooperative: Strategy = { assignors: new Map([['cooperative-sticky', assignSticky]]), isCooperative: true };
+/** Assignors for the eager rebalance protocol. The last one is kafkajs's. */
+const eager: Strategy = {
+  assignors: new Map([
+    ['range', assignRange],
+    ['roundrobin', assignRoundRobin],
+    ['RoundRobinAssigner', assignRoundRobin],
+  ]),
+  isCooperative: false,
+};
+
+const heartbeatMs = 3000;
+/** How often the group leader checks for new partitions. */
+const growthMs = 60_000;
+/** The interval while a topic is missing, which may be so new that not every broker knows it yet. */
+const missingTopicMs = 5000;
+
+/** Errors which mean that the member has lost its partitions. */
+const lostErrors: ReadonlySet<number> = new Set([errorCodes.UNKNOWN_MEMBER_ID, errorCodes.ILLEGAL_GENERATION]);
+
+/**
+ * Membership with the classic protocol, in which a member computes the assignment. Brokers before Kafka 4 have no
+ * other.
+ */
+export class ClassicMembership implements Membership {
+  readonly #link: ClusterLink;
+  readonly #protocol: ClassicProtocol;
+  readonly #settings: MemberSettings;
+  readonly #owner: PartitionOwner;
+  readonly #pause: Pause;
+  readonly #backoff: Backoff;
+  #strategy: Strategy;
+  /** Whether the strategy has changed since the member last joined. */
+  #hasSwitched = false;
+  #owned: readonly TopicPartition[] = [];
+  /** Set on the group leader. */
+  #led: GrowthCheck | undefined;
+  /** The leader's member id in the last JoinGroup response. */
+  #leaderId = '';
+  /** Set until a static member has checked the assignment that it may have inherited from its previous process. */
+  #mayHaveInherited: boolean;
+  /** When the coordinator last confirmed the membership. */
+  #confirmedAtMs = 0;
+  #mustJoin = true;
+  #isLeaving = false;
+
+  constructor(link: ClusterLink, connectionId: ConnectionId, settings: MemberSettings, owner: PartitionOwner) {
+    this.#link = link;
+    const { groupId, instanceId, rebalanceTimeoutMs, assign } = settings;
+    this.#protocol = new ClassicProtocol(link, connectionId, {
+      groupId,
+      instanceId,
+      sessionTimeoutMs,
+      rebalanceTimeoutMs,
+    });
+    this.#settings = settings;
+    this.#owner = owner;
+    this.#mayHaveInherited = instanceId !== null;
+    this.#pause = new Pause(link.ports.clock);
+    this.#backoff = new Backoff(retryBounds, link.ports.random);
+    this.#strategy =
+      assign === undefined
+        ? cooperative
+        : { assignors: new Map([['own', assignByTopic(assign)]]), isCooperative: true };
+  }
+
+  get identity(): MemberIdentity {
+    return this.#protocol.identity;
+  }
+
+  async run(): Promise<void> {
+    while (!this.#isLeaving) {
+      try {
+        if (this.#mustJoin) await this.#rebalance();
+        else await this.#beat();
+        this.#backoff.reset();
+        if (!this.#mustJoin) await this.#pause.wait(heartbeatMs);
+      } catch (thrown) {
+        reportIfProgrammingError(thrown);
+        if (this.#isLeaving) return;
+        await this.#pause.wait(this.#recover(thrown));
+      }
+    }
+  }
+
+  poke(): void {
+    this.#pause.poke();
+  }
+
+  resubscribe(): void {
+    this.#mustJoin = true;
+    this.#pause.poke();
+  }
+
+  async leave(): Promise<void> {
+    this.#isLeaving = true;
+    this.#pause.poke();
+    await this.#protocol.leave();
+  }
+
+  /** @returns the backoff before the next attempt @throws ClientError if the error is not retriable */
+  #recover(thrown: unknown): number {
+    if (!(thrown instanceof ClientError) || this.#link.isClosed) throw thrown;
+    const code = thrown.kafkaError === undefined ? 0 : errorCodes[thrown.kafkaError];
+    if (code === errorCodes.REBALANCE_IN_PROGRESS) {
+      this.#confirm();
+      this.#mustJoin = true;
+      return 0;
+    }
+    if (lostErrors.has(code)) {
+      if (code === errorCodes.UNKNOWN_MEMBER_ID) this.#protocol.forgetMember();
+      this.#lose();
+      return this.#backoff.next();
+    }
+    if (code === errorCodes.INCONSISTENT_GROUP_PROTOCOL && this.#settings.assign === undefined && !this.#hasSwitched) {
+      // The other members support only the other rebalance protocol.
+      this.#strategy = this.#strategy === cooperative ? eager : cooperative;
+      this.#hasSwitched = true;
+      return 0;
+    }
+    if (!thrown.retriable) throw thrown;
+    this.#link.ports.logger.debug({ err: thrown }, 'the group coordinator does not respond; retrying');
+    this.#owner.onContact(thrown);
+    this.#link.forgetCoordinator('group', this.#settings.groupId);
+    const silentMs = this.#link.ports.clock.monotonicMs() - this.#confirmedAtMs;
+    if (silentMs >= sessionTimeoutMs && this.identity.generation >= 0) this.#lose();
+    return this.#backoff.next();
+  }
+
+  #confirm(): void {
+    this.#confirmedAtMs = this.#link.ports.clock.monotonicMs();
+    this.#owner.onContact();
+  }
+
+  async #beat(): Promise<void> {
+    await this.#heartbeat();
+    if (this.#mayHaveInherited && (await this.#isInheritanceOutdated())) this.#mustJoin = true;
+    this.#mayHaveInherited = false;
+    await this.#checkGrowth();
+  }
+
+  async #heartbeat(): Promise<void> {
+    const expiresAtMs = this.#confirmedAtMs + sessionTimeoutMs;
+    await watchSession(this.#link.ports.clock, expiresAtMs, this.#protocol.heartbeat(), () => this.#lose());
+    this.#confirm();
+  }
+
+  /**
+   * A static member that restarts gets its previous assignment without a rebalance, even if its topics or their
+   * partitions have changed meanwhile.
+   */
+  async #isInheritanceOutdated(): Promise<boolean> {
+    const { topics } = this.#settings;
+    if (this.#owned.some(({ topic }) => !topics.includes(topic))) return true;
+    const group = await this.#protocol.describe().catch((thrown: unknown) => {
+      if (!(thrown instanceof ClientError) || thrown.retriable) throw thrown;
+    });
+    if (group === undefined) return true;
+    // A rebalance that has begun uses the new subscription.
+    if (group.groupState !== 'Stable') return false;
+    const { members } = group;
+    // Before KIP-814, a restarted leader is told that its previous member id leads.
+    if (!members.some(({ memberId }) => memberId === this.#leaderId))
+      await this.#watchTopics(readMembers(members.map((member) => ({ ...member, metadata: member.memberMetadata }))));
+    const assigned = new Set(
+      members.flatMap(({ memberAssignment }) => decodeAssignment(memberAssignment)).map(partitionName),
+    );
+    const partitions = await this.#loadPartitions(this.#led?.topics ?? topics);
+    return partitions.some((partition) => !assigned.has(partitionName(partition)));
+  }
+
+  async #rebalance(): Promise<void> {
+    if (!this.#strategy.isCooperative) await this.#revokeAll();
+    const { topics, rack } = this.#settings;
+    const owned = this.#strategy.isCooperative ? this.#owned : [];
+    const metadata = encodeSubscription({ topics, owned, generation: this.identity.generation, rack });
+    const { joined, assignment } = await this.#protocol.rebalance({
+      protocols: Array.from(this.#strategy.assignors.keys(), (name) => ({ name, metadata })),
+      assign: (response) => this.#computeAssignment(response),
+    });
+    this.#confirm();
+    this.#hasSwitched = false;
+    this.#leaderId = joined.leader;
+    if (joined.leader !== joined.memberId) this.#led = undefined;
+    // A static leader that has restarted assigns nothing, but must still notice new partitions (KIP-814).
+    else if (joined.skipAssignment) await this.#watchTopics(readMembers(joined.members));
+    const assigned = decodeAssignment(assignment);
+    this.#mustJoin = topics !== this.#settings.topics;
+    await this.#accept(assigned);
+    if (this.#mayHaveInherited) this.#pause.poke();
+  }
+
+  /** Computes the assignment as the group leader. */
+  async #computeAssignment({
+    members: joined,
+    protocolName,
+  }: Pick<JoinGroupResponse, 'members' | 'protocolName'>): Promise<
+    readonly { readonly memberId: string; readonly assignment: Uint8Array }[]
+  > {
+    const members = readMembers(joined);
+    const partitions = await this.#watchTopics(members);
+    const { assignors, isCooperative } = this.#strategy;
+    const assign = assignors.get(protocolName ?? '') ?? assignSticky;
+    const wanted = assign(members, partitions);
+    const assigned = isCooperative ? withoutMoving(members, wanted) : wanted;
+    return members.map(({ id }) => ({ memberId: id, assignment: encodeAssignment(assigned.get(id) ?? []) }));
+  }
+
+  /** Starts the leader's checks for new partitions. @returns the current partitions of the members' topics */
+  async #watchTopics(members: readonly { readonly topics: readonly string[] }[]): Promise<readonly TopicPartition[]> {
+    const topics = [...new Set(members.flatMap((member) => member.topics))];
+    const partitions = await this.#loadPartitions(topics);
+    const intervalMs = topics.every((topic) => this.#link.view.topic(topic)) ? growthMs : missingTopicMs;
+    this.#led = {
+      topics,
+      partitionCount: partitions.length,
+      intervalMs,
+      checkedAtMs: this.#link.ports.clock.monotonicMs(),
+    };
+    return partitions;
+  }
+
+  async #accept(assigned: readonly TopicPartition[]): Promise<void> {
+    const before = this.#owned;
+    const names = new Set(assigned.map(partitionName));
+    const known = new Set(before.map(partitionName));
+    const moving = before.filter((partition) => !names.has(partitionName(partition)));
+    this.#owned = assigned;
+    this.#owner.assign(assigned.filter((partition) => !known.has(partitionName(partition))));
+    if (moving.length === 0) return;
+    await this.#whileBeating(this.#owner.revoke(moving));
+    // The next generation assigns the revoked partitions to other members.
+    this.#mustJoin = true;
+  }
+
+  async #revokeAll(): Promise<void> {
+    const moving = this.#owned;
+    if (moving.length === 0) return;
+    await this.#whileBeating(this.#owner.revoke(moving));
+    this.#owned = [];
+  }
+
+  /** Keeps sending heartbeats while a handler is busy. @throws ClientError if the group does not accept this member */
+  async #whileBeating(work: Promise<void>): Promise<void> {
+    let isOver = false;
+    const end = work.finally(() => {
+      isOver = true;
+      this.#pause.poke();
+    });
+    for (let waitMs = heartbeatMs; !isOver; ) {
+      await this.#pause.wait(waitMs);
+      if (isOver) break;
+      waitMs = await this.#heartbeat().then(
+        () => heartbeatMs,
+        // A rebalance needs no backoff, but the member cannot join it yet.
+        (thrown: unknown) => this.#recover(thrown) || heartbeatMs,
+      );
+    }
+    await end;
+  }
+
+  /** A topic that does not exist has no partitions: the mistake of one member must not stop the others. */
+  async #loadPartitions(topics: readonly string[]): Promise<readonly TopicPartition[]> {
+    await this.#link.follow(topics, false);
+    return topics.flatMap((topic) =>
+      (this.#link.view.topic(topic)?.partitions ?? []).map(({ index }) => ({ topic, partition: index })),
+    );
+  }
+
+  async #checkGrowth(): Promise<void> {
+    const led = this.#led;
+    if (led === undefined) return;
+    const nowMs = this.#link.ports.clock.monotonicMs();
+    if (nowMs - led.checkedAtMs < led.intervalMs) return;
+    led.checkedAtMs = nowMs;
+    if ((await this.#loadPartitions(led.topics)).length !== led.partitionCount) this.#mustJoin = true;
+  }
+
+  #lose(): void {
+    this.#owned = [];
+    this.#protocol.forgetGeneration();
+    this.#mustJoin = true;
+    this.#owner.loseAll();
+  }
+}

@@ -1,0 +1,106 @@
+import { delay } from '@streambus/runtime';
+import { fetchGroupOffsets } from '../../admin/operations/group-offsets.ts';
+import type { ClusterLink } from '../../cluster/cluster-link.ts';
+import { edges, type StartAt } from '../fetch/core/partition-fetch.ts';
+import { findEnds } from '../read/find-ends.ts';
+import { startAt } from '../read/read-options.ts';
+import { commitPositions, fetchPositions, isOutdated } from './group-offsets.ts';
+import type { GroupReadOptions } from './group-options.ts';
+import type { MemberIdentity } from './membership.ts';
+
+/**
+ * How long the owner of the first partition may take to commit the group's initial offsets before another member does.
+ */
+const initialCommitTimeoutMs = 5000;
+const pollIntervalMs = 100;
+
+/**
+ * Finds the positions at which members resume or start.
+ *
+ * A group that starts at the end commits the end offsets of all partitions at once. A partition without a committed
+ * offset must then have been added later, and is read from its beginning. Records that arrive while no member runs are
+ * not skipped.
+ */
+export class GroupBeginning {
+  readonly #link: ClusterLink;
+  readonly #topic: string;
+  readonly #options: GroupReadOptions;
+  /** The end and the offsets of `from` do not apply to a topic that is recreated later. */
+  readonly #topicId: string | undefined;
+  #sinceMs: number | undefined;
+
+  constructor(link: ClusterLink, topic: string, options: GroupReadOptions) {
+    this.#link = link;
+    this.#topic = topic;
+    this.#options = options;
+    this.#topicId = link.view.topic(topic)?.id;
+  }
+
+  /** @returns undefined if the group has only just started, so that the caller must ask again @throws ClientError */
+  async find(member: MemberIdentity, partitions: readonly number[]): Promise<ReadonlyMap<number, StartAt> | undefined> {
+    const { from } = this.#options;
+    let committed = await this.#fetch(member, partitions);
+    const begin = (start: (partition: number) => StartAt): ReadonlyMap<number, StartAt> =>
+      new Map(partitions.map((partition) => [partition, committed.get(partition) ?? start(partition)]));
+    if (!(from instanceof Date) && isOutdated(this.#link.view, this.#topic, this.#topicId))
+      return begin(() => ({ timestamp: edges.beginning }));
+    if (from !== 'end' || committed.size === partitions.length) return begin((partition) => startAt(from, partition));
+    const { id, partitions: all } = await this.#link.topic(this.#topic);
+    const isSameTopic = this.#topicId === undefined || this.#topicId === id;
+    const indexes = all.map(({ index }) => index);
+    // Another member may have committed the ends since the first lookup.
+    if (committed.size === 0) committed = await this.#fetch(member, indexes);
+    if (!isSameTopic || committed.size > 0) return begin(() => ({ timestamp: edges.beginning }));
+    await this.#commitOrWait(member, indexes, partitions.includes(0));
+    return undefined;
+  }
+
+  /**
+   * For a member without partitions of the topic: makes the group start at the end, unless another member does.
+   *
+   * @returns whether the group's start is fixed; if not, the caller must ask again
+   * @throws ClientError
+   */
+  async fixStart(member: MemberIdentity): Promise<boolean> {
+    const { from, group } = this.#options;
+    if (from !== 'end') return true;
+    const { id, name: topic, partitions: all } = await this.#link.topic(this.#topic);
+    if (this.#topicId !== undefined && this.#topicId !== id) return true;
+    const indexes = all.map(({ index }) => index);
+    // Any offset suffices, and those of a busy transactional group are rarely all stable.
+    const query = { group, member, partitions: indexes.map((partition) => ({ topic, partition })) };
+    if ((await fetchGroupOffsets(this.#link, query, { requireStable: false })).length > 0) return true;
+    await this.#commitOrWait(member, indexes, false);
+    return false;
+  }
+
+  async #commitOrWait(member: MemberIdentity, partitions: readonly number[], ownsFirst: boolean): Promise<void> {
+    const { clock } = this.#link.ports;
+    this.#sinceMs ??= clock.monotonicMs();
+    if (ownsFirst || clock.monotonicMs() - this.#sinceMs >= initialCommitTimeoutMs)
+      await this.#commitEnds(member, partitions);
+    else await delay(clock, pollIntervalMs);
+  }
+
+  #fetch(member: MemberIdentity, partitions: readonly number[]): ReturnType<typeof fetchPositions> {
+    return fetchPositions(this.#link, this.#options.group, member, this.#topic, partitions);
+  }
+
+  /**
+   * Several members may do this at once, and the last commit wins. It skips nothing, because each member commits only
+   * ends that it had looked up before any offset of the group existed.
+   */
+  async #commitEnds(member: MemberIdentity, partitions: readonly number[]): Promise<void> {
+    const { group, instanceId = null, uncommitted = false } = this.#options;
+    // A partition that stays leaderless for longer is read from its beginning once it has a leader.
+    const ends = await findEnds(this.#link, this.#topic, partitions, uncommitted ? 0 : 1, initialCommitTimeoutMs);
+    if ((await this.#fetch(member, partitions)).size > 0) return;
+    const positions = Array.from(ends, ([partition, offset]) => ({
+      topic: this.#topic,
+      partition,
+      next: { offset, leaderEpoch: -1, topicId: this.#topicId },
+    }));
+    const refused = await commitPositions(this.#link, group, instanceId, member, positions);
+    for (const error of refused.values()) throw error;
+  }
+}

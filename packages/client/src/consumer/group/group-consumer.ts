@@ -1,0 +1,501 @@
+import { assert, defer, fallbackTo, type Timer, toError } from '@streambus/runtime';
+import type { ClusterLink } from '../../cluster/cluster-link.ts';
+import { closedError } from '../../cluster/connections.ts';
+import type { Closable } from '../../handlers/consumer-handle.ts';
+import type { GroupMember } from '../../producer/transactions/commit-offsets.ts';
+import type { TopicPartition } from '../../records/topic-partition.ts';
+import type { AnyCodec } from '../../records/topics/codec.ts';
+import { Subscription } from '../../records/topics/subscription.ts';
+import type { Topic } from '../../records/topics/topic.ts';
+import type { Abandoned } from '../../support/closing/close-error.ts';
+import { Deadline } from '../../support/closing/deadline.ts';
+import { ClientError } from '../../support/errors/client-error.ts';
+import { edges, type FetchedBatch, type StartAt } from '../fetch/core/partition-fetch.ts';
+import { Fetcher } from '../fetch/fetcher.ts';
+import { CallbackTimeouts } from '../read/callback-timeouts.ts';
+import { findEnds } from '../read/find-ends.ts';
+import { reportMissing } from '../read/missing-records.ts';
+import { defaultAheadBytes } from '../read/read-options.ts';
+import type { DecodedRecord, LimitCodec } from '../read/received-record.ts';
+import { type PartitionFilter, RecordReader } from '../read/record-reader.ts';
+import { CommitLoop } from './commit-loop.ts';
+import type { ProgressPosition } from './core/partition-progress.ts';
+import { isOutdated } from './group-offsets.ts';
+import type { GroupConsumerOptions } from './group-options.ts';
+import { GroupShutdown } from './group-shutdown.ts';
+import { GroupWork, type OnWorkEnd } from './group-work.ts';
+import type { HeldPartition } from './held-partition.ts';
+import { HeldPartitions } from './held-partitions.ts';
+import { PartitionPositions } from './partition-positions.ts';
+import { Rebalancing } from './rebalancing.ts';
+import { SharedMember, type Subscriber } from './shared-member.ts';
+import { loadTopics, watchTopics } from './topic-discovery.ts';
+
+/** A revocation waits for the check of a seek, so a partition without a leader must not delay it for long. */
+const seekCheckMs = 5000;
+/** The first assignment is often empty, so a consumer without partitions counts as ready only after this time. */
+const emptyAssignmentMs = 1000;
+
+/** Consecutive records of one partition. `work` stands for all of them. */
+export interface TakenRun {
+  readonly records: DecodedRecord[];
+  readonly work: GroupWork;
+  /** The size of their keys and values. */
+  readonly bytes: number;
+}
+
+/** Reads topics in a group. */
+export class GroupConsumer implements Subscriber, Closable {
+  readonly options: GroupConsumerOptions;
+  readonly partitions: HeldPartitions;
+  /** Called when work in progress may have become obsolete, lost or resumed. It must not start handlers itself. */
+  onChange: () => void = () => {};
+  /** Called before a seek. It returns true if the worker has taken the seek over. */
+  defersSeek: (held: HeldPartition, start: StartAt) => boolean = () => false;
+  /** The latest error of a handler, a hook or the consumer itself. */
+  lastError: unknown;
+  /** The latest failure of the reader in {@link take}, including an error that `onMissing` has thrown. */
+  readFailure: { readonly thrown: unknown } | undefined;
+  /** The partitions that the latest {@link rewind} has restarted. */
+  rewound: ReadonlySet<HeldPartition> = new Set();
+  readonly #link: ClusterLink;
+  readonly #subscription: Subscription;
+  readonly #fetcher: Fetcher;
+  readonly #reader: RecordReader;
+  readonly #commits: CommitLoop;
+  readonly #rebalancing: Rebalancing;
+  readonly #codecTimeouts: CallbackTimeouts;
+  readonly #shutdown: GroupShutdown;
+  readonly #stop = new AbortController();
+  readonly #ready = defer<void>();
+  readonly #stopped = defer<void>();
+  #positions: PartitionPositions | undefined;
+  #member: SharedMember | undefined;
+  #readyTimer: Timer | undefined;
+  #hasAssignment = false;
+  #isOver = false;
+  #state: 'joining' | 'running' | 'closing' | 'closed' = 'joining';
+  #failure: unknown;
+  #closing: Promise<Partial<Abandoned>> | undefined;
+
+  constructor(link: ClusterLink, topics: Subscription | Topic<AnyCodec, AnyCodec>, options: GroupConsumerOptions) {
+    const subscription = topics instanceof Subscription ? topics : new Subscription(topics);
+    this.#link = link;
+    this.#subscription = subscription;
+    this.options = options;
+    this.#ready.promise.catch(() => {});
+    this.#codecTimeouts = new CallbackTimeouts(link.ports.clock);
+    this.#fetcher = new Fetcher(link, {
+      maxAheadBytes: options.maxAheadBytes ?? defaultAheadBytes,
+      isCommittedOnly: options.uncommitted !== true,
+      checkCrcs: options.checkCrcs,
+      rack: options.rack ?? '',
+      isRequired: (topic) => subscription.isRequired(topic),
+    });
+    this.partitions = new HeldPartitions(this.#fetcher);
+    this.#reader = new RecordReader({
+      fetcher: this.#fetcher,
+      clock: link.ports.clock,
+      topicOf: (name) => subscription.topic(name),
+      isOver: () => this.isOver,
+      onEnd: (batch) => this.#finishBatch(batch),
+    });
+    this.#commits = new CommitLoop({
+      link,
+      groupId: options.group,
+      instanceId: options.instanceId ?? null,
+      membership: () => this.#member?.membership,
+      held: () => this.partitions,
+      onFailure: (error) => this.fail(error),
+    });
+    this.#rebalancing = new Rebalancing({
+      link,
+      options,
+      partitions: this.partitions,
+      commit: (partitions) => this.#commit(partitions),
+      onChange: () => this.notifyChange(),
+      onHookError: (thrown) => {
+        this.lastError = thrown;
+      },
+    });
+    this.#shutdown = new GroupShutdown({
+      clock: link.ports.clock,
+      options,
+      partitions: this.partitions,
+      rebalancing: this.#rebalancing,
+      codecTimeouts: this.#codecTimeouts,
+      onChange: () => this.notifyChange(),
+    });
+  }
+
+  /** Begins to join the group. @throws ClientError if a topic does not exist, or no broker responds */
+  async start(): Promise<void> {
+    const link = this.#link;
+    const subscription = this.#subscription;
+    if (this.isOver) return;
+    try {
+      await Promise.race([loadTopics(link, subscription), this.#stopped.promise]);
+    } catch (thrown) {
+      // A startup failure is not reported once the consumer is being closed.
+      if (!this.isOver) throw thrown;
+    }
+    if (this.isOver) return;
+    this.#positions = new PartitionPositions({
+      link,
+      subscription,
+      options: this.options,
+      membership: () => this.#member?.membership,
+      onFound: (held, start) => this.#startReading(held, start),
+    });
+    const member = SharedMember.add(link, this);
+    this.#member = member;
+    member.update();
+    if (subscription.hasPatterns) void watchTopics(link, subscription, this.#stop.signal, () => member.update());
+  }
+
+  /** Resolves when the consumer has joined, and knows where to start in its first partitions. */
+  get ready(): Promise<void> {
+    return this.#ready.promise;
+  }
+
+  get drained(): Promise<void> {
+    return this.#shutdown.drained;
+  }
+
+  /** Whether it is closed together with its client, and so waits for all of the client's handlers. */
+  get closesWithClient(): boolean {
+    return this.#shutdown.flushed !== undefined;
+  }
+
+  /** Aborted when no further record is taken. */
+  get signal(): AbortSignal {
+    return this.#stop.signal;
+  }
+
+  get state(): 'joining' | 'running' | 'closing' | 'closed' {
+    return this.#state;
+  }
+
+  get topics(): readonly string[] {
+    return this.#subscription.names;
+  }
+
+  get hasFailed(): boolean {
+    return this.#failure !== undefined;
+  }
+
+  /** Whether no further record is taken. */
+  get isOver(): boolean {
+    return this.#isOver;
+  }
+
+  /** Set while the group coordinator is unreachable. */
+  get contactError(): ClientError | undefined {
+    return this.#member?.contactError;
+  }
+
+  /**
+   * The offset of the next record by partition, for a consumer of one topic. Undefined before the first assignment, and
+   * while the reader is interrupted, when it may hold a batch that its partition no longer knows.
+   */
+  get positions(): ReadonlyMap<number, number | undefined> | undefined {
+    if (!this.#hasAssignment || this.isInterrupted) return undefined;
+    return new Map(Array.from(this.partitions, ({ partition, nextOffset }) => [partition, nextOffset]));
+  }
+
+  /** The member's identity, for transactional offset commits. */
+  get member(): GroupMember {
+    const { group, instanceId = null } = this.options;
+    return { groupId: group, instanceId, ...this.#member?.membership?.identity };
+  }
+
+  /** Whether records may be available right after {@link wait}, although none could be taken. */
+  get isInterrupted(): boolean {
+    return this.#reader.isInterrupted;
+  }
+
+  /** Call it before a handler starts for records that were taken earlier. @returns true if it must {@link wait} first */
+  yieldIfDue(): boolean {
+    return this.#reader.yieldIfDue();
+  }
+
+  /** Pass it to `decode` of a record. */
+  readonly limitCodec: LimitCodec = (result) =>
+    this.#codecTimeouts.limit('the codec', this.#link.settings.requestTimeoutMs, result);
+
+  /** Resolves when no further record is taken. @throws what has made the consumer fail */
+  async stopped(): Promise<void> {
+    await this.#stopped.promise;
+    if (this.#failure !== undefined) throw this.#failure;
+  }
+
+  /** Whether the consumer fails when this topic is deleted. A match of a pattern is not required. */
+  isRequired(topic: string): boolean {
+    return this.#subscription.isRequired(topic);
+  }
+
+  refuseReady(thrown: unknown): void {
+    this.#ready.reject(toError(thrown));
+  }
+
+  /** Returns the next record, not yet decoded, if there is one now. @throws ClientError when it cannot continue */
+  take(): GroupWork | undefined {
+    if (this.#failure !== undefined) throw this.#failure;
+    try {
+      const taken = this.#reader.take();
+      return taken && this.#begin(taken.record, taken.batch);
+    } catch (thrown) {
+      this.readFailure = { thrown };
+      throw thrown;
+    }
+  }
+
+  /** Like {@link take}, for several records of one fetched batch. */
+  takeRun(maxRecords: number, filter?: PartitionFilter): TakenRun | undefined {
+    if (this.#failure !== undefined) throw this.#failure;
+    const taken = this.#reader.take(filter);
+    if (taken === undefined) return undefined;
+    const records = [taken.record];
+    this.#reader.takeRest(records, maxRecords);
+    let bytes = 0;
+    for (const record of records) bytes += record.bytes;
+    return { records, work: this.#begin(records.at(-1) ?? taken.record, taken.batch), bytes };
+  }
+
+  /** Resolves when there may be something to take or to do. Call it in the turn in which nothing could be taken. */
+  wait(): Promise<void> {
+    return this.isOver ? Promise.resolve() : this.#reader.wait();
+  }
+
+  /** Ends every {@link wait}. */
+  wake(): void {
+    this.#fetcher.wake();
+  }
+
+  /**
+   * Returns the next record, not yet decoded.
+   *
+   * @param mayWait - false to return undefined when nothing was prefetched
+   * @returns undefined when the consumer was closed
+   * @throws ClientError when it cannot continue
+   */
+  next(mayWait = true): GroupWork | undefined | Promise<GroupWork | undefined> {
+    return this.take() ?? this.#waitForNext(mayWait);
+  }
+
+  /** Continues a partition at another position. @throws ClientError `CLIENT_INVALID` if it is not assigned */
+  seek(partition: TopicPartition, start: StartAt): void {
+    const held = this.partitions.get(partition);
+    if (held === undefined || held.isMoving) {
+      const name = `partition ${partition.partition} of ${partition.topic}`;
+      throw new ClientError('CLIENT_INVALID', `cannot seek in ${name}, which is not assigned to this consumer`);
+    }
+    // A commit before the group's first start is recorded would make its other partitions start at their beginning.
+    const mustWait = this.options.from === 'end' && this.#state === 'joining' && !held.hasStarted;
+    if (mustWait) held.deferredSeek = start;
+    else if (this.defersSeek(held, start)) this.notifyChange();
+    else this.#seek(held, start);
+  }
+
+  #startReading(held: HeldPartition, start: StartAt): void {
+    if (isOutdated(this.#link.view, held.topic, held.fallback?.topicId)) held.fallback = undefined;
+    if (held.deferredSeek === undefined) this.partitions.startReading(held, held.resolve(start));
+    else this.#seek(held, held.deferredSeek);
+    // A seek may be waiting for records that turn out to be committed.
+    if (this.options.isTransactional) this.notifyChange();
+  }
+
+  #seek(held: HeldPartition, start: StartAt): void {
+    const knownEnd = Math.max(held.source?.endOffset ?? 0, 0);
+    held.deferredSeek = undefined;
+    held.fallback = undefined;
+    held.sought = start;
+    held.soughtTopicId = this.#link.view.topic(held.topic)?.id;
+    held.seekCheck = undefined;
+    this.#restart([held]);
+    if (!('offset' in start)) return;
+    const position = { offset: start.offset, leaderEpoch: -1, topicId: held.soughtTopicId };
+    if (start.offset <= knownEnd) this.#pass(held, position);
+    else held.seekCheck = this.#passIfExists(held, position);
+  }
+
+  /** Continues at `origin` instead of the target of a seek, or at the committed offset if it is undefined. */
+  undoSeek(held: HeldPartition, origin: StartAt | undefined): void {
+    held.sought = origin;
+    held.soughtTopicId = this.#link.view.topic(held.topic)?.id;
+    this.#restart([held]);
+  }
+
+  /**
+   * Returns to the committed offsets in the partitions that an aborted transaction has used. The others keep their
+   * prefetched records, or repeated aborts would starve them.
+   */
+  rewind(used: ReadonlySet<HeldPartition>): void {
+    // A failed read may have dropped a batch of any partition.
+    const kept = [...this.partitions].filter(
+      (held) => !held.isMoving && (used.has(held) || this.readFailure !== undefined),
+    );
+    for (const held of kept) {
+      // The target of a seek in a deleted topic would skip records of its successor.
+      if (held.sought !== undefined && isOutdated(this.#link.view, held.topic, held.soughtTopicId))
+        held.sought = { timestamp: edges.beginning };
+      else held.pinStart();
+    }
+    this.rewound = new Set(kept);
+    this.#restart(kept);
+  }
+
+  /** Makes a {@link close} that has begun report these partitions as uncommitted. */
+  noteFailedCommit(partitions: Iterable<HeldPartition>): void {
+    this.#shutdown.noteUncommitted(partitions);
+  }
+
+  /** Stops taking records, waits for those in progress, commits, and leaves the group. */
+  close(shared?: Deadline, flushed?: Promise<void>): Promise<Partial<Abandoned>> {
+    if (shared === undefined && this.#closing !== undefined) return this.#closing;
+    const deadline = shared ?? Deadline.of(this.#link);
+    this.#shutdown.addDeadline(deadline);
+    this.#shutdown.flushed ??= flushed;
+    this.#closing ??= this.#close().finally(() => shared ?? deadline.cancel());
+    return this.#closing;
+  }
+
+  assign(partitions: readonly TopicPartition[]): void {
+    if (this.isOver) return;
+    this.#hasAssignment = true;
+    const added = partitions.map((partition) => this.partitions.add(partition));
+    if (added.length === 0) {
+      this.#readyTimer ??= this.#link.ports.clock.setTimer(emptyAssignmentMs, () => {
+        if ([...this.partitions].length === 0) void this.#becomeReady();
+      });
+    } else void Promise.all([this.#rebalancing.open(added), this.#locate(added)]).then(() => this.#becomeReady());
+  }
+
+  revoke(partitions: readonly TopicPartition[]): Promise<void> {
+    return this.#rebalancing.revoke(partitions.flatMap((partition) => this.partitions.get(partition) ?? []));
+  }
+
+  loseAll(): void {
+    const lost = [...this.partitions];
+    if (this.#state === 'closing' && !this.options.isTransactional)
+      this.#shutdown.noteUncommitted(lost.filter(({ hasChanges }) => hasChanges));
+    this.#rebalancing.lose(lost);
+  }
+
+  fail(thrown: unknown): void {
+    if (!this.isOver) this.#failure = thrown;
+    this.lastError = thrown;
+    this.refuseReady(thrown);
+    this.#stopTaking();
+    this.loseAll();
+  }
+
+  /** Tells the worker to look at its records again. */
+  notifyChange(): void {
+    this.onChange();
+    this.wake();
+  }
+
+  async #waitForNext(mayWait: boolean): Promise<GroupWork | undefined> {
+    while (!this.isOver && (mayWait || this.isInterrupted)) {
+      await this.wait();
+      const work = this.take();
+      if (work !== undefined) return work;
+    }
+    return undefined;
+  }
+
+  #begin(record: DecodedRecord, batch: FetchedBatch): GroupWork {
+    const held = this.partitions.of(batch.source);
+    assert(held !== undefined, 'the reader returns records of held partitions only');
+    held.firstOffset ??= batch.fromOffset;
+    const work = new GroupWork(record, batch, held, this.#onWorkEnd);
+    this.partitions.applyLimits(held);
+    return work;
+  }
+
+  readonly #onWorkEnd: OnWorkEnd = (held, isProcessed) => {
+    this.partitions.applyLimits(held);
+    if (isProcessed && !this.options.isTransactional) this.#commits.schedule();
+  };
+
+  #finishBatch(batch: FetchedBatch): void {
+    reportMissing(batch, this.options);
+    const held = this.partitions.of(batch.source);
+    if (held === undefined) return;
+    const { nextOffset: offset, leaderEpoch, topicId, missing } = batch;
+    const position = { offset, leaderEpoch, topicId };
+    if (missing?.reason === 'replaced' && this.options.isTransactional) held.fallBack(missing.to, position);
+    this.#pass(held, position);
+  }
+
+  #pass(held: HeldPartition, position: ProgressPosition): void {
+    held.progress.pass(position);
+    if (!this.options.isTransactional) this.#commits.schedule();
+  }
+
+  /** Committing an offset beyond the end would make the group skip the records that are written up to it. */
+  async #passIfExists(held: HeldPartition, position: ProgressPosition): Promise<void> {
+    const { topic, partition, progress } = held;
+    const ends = await findEnds(this.#link, topic, [partition], 0, seekCheckMs).catch(fallbackTo(undefined));
+    if (held.progress !== progress || progress.last !== undefined || position.offset > (ends?.get(partition) ?? -1))
+      return;
+    this.#pass(held, position);
+    this.wake();
+  }
+
+  #restart(partitions: readonly HeldPartition[]): void {
+    for (const held of partitions) {
+      this.partitions.stopReading(held);
+      held.reset();
+      if (held.sought !== undefined) this.partitions.startReading(held, held.sought);
+    }
+    this.notifyChange();
+    void this.#locate(partitions);
+  }
+
+  async #locate(partitions: readonly HeldPartition[]): Promise<void> {
+    await this.#positions?.find(partitions).catch((thrown) => this.fail(thrown));
+  }
+
+  async #becomeReady(): Promise<void> {
+    // The partitions of a topic may be assigned later, or to a member that has not found their end yet.
+    const isUnread = (topic: string): boolean =>
+      this.#state === 'joining' &&
+      !this.isOver &&
+      ![...this.partitions].some((held) => held.topic === topic && held.source !== undefined);
+    await this.#positions?.fixStart(isUnread).catch((thrown) => this.fail(thrown));
+    if (this.isOver) return;
+    this.#state = 'running';
+    this.#ready.resolve();
+  }
+
+  async #commit(partitions: readonly HeldPartition[]): Promise<void> {
+    if (this.options.isTransactional) return;
+    for (const { seekCheck, isLost } of partitions) if (seekCheck !== undefined && !isLost) await seekCheck;
+    if (!partitions.some(({ hasChanges }) => hasChanges)) return;
+    if (this.#shutdown.flushed !== undefined) await this.#shutdown.flushed;
+    await this.#commits.flush(partitions);
+  }
+
+  #stopTaking(): void {
+    this.#isOver = true;
+    this.#stop.abort();
+    this.#stopped.resolve();
+    this.#readyTimer?.cancel();
+  }
+
+  async #close(): Promise<Partial<Abandoned>> {
+    this.#state = 'closing';
+    this.#stopTaking();
+    this.#ready.reject(closedError());
+    this.#fetcher.close();
+    await this.#shutdown.release(this.hasFailed);
+    this.loseAll();
+    this.#commits.stop();
+    this.#codecTimeouts.expire();
+    await this.#member?.remove(this, this.#shutdown.due);
+    this.#state = 'closed';
+    return this.#shutdown.abandoned;
+  }
+}

@@ -1,0 +1,64 @@
+import { functionRule } from '../../handlers/handler-options.ts';
+import type { TopicPartition } from '../../records/topic-partition.ts';
+import { acceptOptions, type OptionRule } from '../../support/options/option-rules.ts';
+import { fromRule, limitRules, type ReadFrom, type ReadLimits } from '../read/read-options.ts';
+import type { Assign } from './core/assignors.ts';
+
+/** Options of all calls that read as a group member. */
+export interface GroupReadOptions extends ReadLimits {
+  /** The consumer group. Its members share the partitions, and resume at its committed offsets. */
+  readonly group: string;
+  /** The start position in a partition without a committed offset. Default `beginning`. */
+  readonly from?: ReadFrom | undefined;
+  /**
+   * A static member id (`group.instance.id`). It stays the same across restarts, so the process keeps its partitions.
+   */
+  readonly instanceId?: string | undefined;
+  /** A custom assignor. All members must use the same one. Default: the coordinator assigns the partitions. */
+  readonly assign?: Assign | undefined;
+  /**
+   * How long the work on a record may take when its partition moves to another member, in milliseconds. Default
+   * 300,000.
+   */
+  readonly rebalanceTimeoutMs?: number | undefined;
+  /** Called when this consumer gets partitions. Their records are delivered once it has finished, so it can `seek`. */
+  readonly onAssigned?: ((partitions: readonly TopicPartition[]) => unknown) | undefined;
+  /**
+   * Called when partitions are taken away, also by `close`: after their handlers have finished, and before the last
+   * commit. With `isLost`, another member may have them already, and nothing more is committed.
+   */
+  readonly onRevoked?:
+    | ((partitions: readonly TopicPartition[], context: { readonly isLost: boolean }) => unknown)
+    | undefined;
+}
+
+/** Options of a `GroupConsumer` that applications do not set. */
+export interface GroupConsumerOptions extends GroupReadOptions {
+  /** Always uses the classic protocol, so that the group is never migrated to KIP-848. Default false. */
+  readonly isClassic?: boolean;
+  /** Offsets are committed only by transactions. Default false. */
+  readonly isTransactional?: boolean;
+}
+
+export const defaultRebalanceTimeoutMs = 300_000;
+
+const isText = (value: unknown): boolean => typeof value === 'string' && value !== '';
+
+export const groupRules: { readonly [Name in keyof GroupReadOptions]-?: OptionRule } = {
+  ...limitRules,
+  group: { allowed: 'a non-empty string', isAllowed: isText },
+  from: fromRule,
+  instanceId: { allowed: 'a non-empty string', isAllowed: isText },
+  assign: functionRule,
+  onAssigned: functionRule,
+  onRevoked: functionRule,
+  rebalanceTimeoutMs: {
+    allowed: 'a number of milliseconds from 1 to 2147483647',
+    isAllowed: (value) => typeof value === 'number' && value >= 1 && value < 2 ** 31,
+  },
+};
+
+/** @returns a copy @throws ClientError `CLIENT_INVALID` that names every problem */
+export function acceptGroupOptions(method: string, options: GroupReadOptions): GroupReadOptions {
+  return acceptOptions(method, options, groupRules, ['group']);
+}

@@ -1,0 +1,173 @@
+import { type Deferred, defer } from '@streambus/runtime';
+import type { TopicPartition } from '../../records/topic-partition.ts';
+import { edges, type PartitionFetch, type StartAt } from '../fetch/core/partition-fetch.ts';
+import { PartitionProgress, type ProgressPosition, type WorkStep } from './core/partition-progress.ts';
+
+/** Where reading continued instead of a start without a record: an offset beyond the end, or a timestamp. */
+interface Fallback extends ProgressPosition {
+  readonly requested: StartAt;
+}
+
+/** A partition that a consumer owns, from assignment to revocation. */
+export class HeldPartition implements TopicPartition {
+  readonly topic: string;
+  readonly partition: number;
+  /** Counts the partitions of a consumer in the order of their assignment. */
+  readonly ordinal: number;
+  /** Replaced when reading restarts at another offset. */
+  progress: PartitionProgress = new PartitionProgress();
+  /** Undefined until the committed offset is known. */
+  source: PartitionFetch | undefined;
+  /** Whether reading has begun. Unlike `source`, it stays set when an abort restarts the reading. */
+  hasStarted = false;
+  /** The offset of the first record that was taken from `source`. */
+  firstOffset: number | undefined;
+  /** The target of a seek, until a transaction has committed a later position. */
+  sought: StartAt | undefined;
+  /** The target of a seek that waits until the group's start is fixed. */
+  deferredSeek: StartAt | undefined;
+  /** The id of the topic that `sought` refers to. */
+  soughtTopicId: string | undefined;
+  /** Resolves when the offset of the last seek was compared with the end of the partition. */
+  seekCheck: Promise<void> | undefined;
+  committed: ProgressPosition | undefined;
+  /** Kept until a transaction commits. After an abort, the same start would lead to a later end and skip records. */
+  fallback: Fallback | undefined;
+  /** The number of consecutive commits for which the coordinator did not know the partition. */
+  unknownCount = 0;
+  /** Whether `onAssigned` has not finished yet. */
+  isStarting = true;
+  /** Whether the application has paused the partition. */
+  isPaused = false;
+  /** Whether no more records are taken because earlier ones wait, for example for a retry. */
+  isThrottled = false;
+  /** Whether the partition is being revoked, so that no more of its records should start. */
+  isMoving = false;
+  /** Whether another member may already own the partition. */
+  isLost = false;
+  /** Whether the records in progress are no longer waited for. Earlier ones are still committed, unless it is lost. */
+  isAbandoned = false;
+  /** Set when the revocation begins. */
+  released: Promise<void> | undefined;
+  /** The end before reading restarted. A fetch session omits a partition until it changes (KIP-227). */
+  #earlierEnd = -1;
+  #inProgress = 0;
+  #idle: Deferred<void> | undefined;
+  #ended: Deferred<void> | undefined;
+
+  constructor({ topic, partition }: TopicPartition, ordinal: number) {
+    this.topic = topic;
+    this.partition = partition;
+    this.ordinal = ordinal;
+  }
+
+  /** The offset of the first record that has not been processed; undefined while it is unknown. */
+  get offset(): number | undefined {
+    const { source } = this;
+    const fetched = source?.step === 'locate' ? undefined : (source?.nextBatch?.fromOffset ?? source?.offset);
+    return this.progress.position?.offset ?? this.firstOffset ?? fetched;
+  }
+
+  /**
+   * The offset of the next record to process. Undefined while it is unknown, records are in progress, or the partition
+   * is being revoked.
+   */
+  get nextOffset(): number | undefined {
+    if (this.isMoving || this.progress.size > 0 || this.source?.step !== 'fetch') return undefined;
+    return this.source.nextBatch?.fromOffset ?? this.progress.position?.offset ?? this.source.offset;
+  }
+
+  /** The end of the partition according to the last fetch; -1 while it is unknown. */
+  get endOffset(): number {
+    const end = this.source?.endOffset ?? -1;
+    return end < 0 ? this.#earlierEnd : end;
+  }
+
+  /** Whether a new lookup of the group's position is certain to lead to the records that are being read. */
+  get followsCommitted(): boolean {
+    const startsAtTimestamp = this.committed === undefined && (this.source?.timestamp ?? edges.end) >= 0;
+    return this.sought === undefined && this.fallback === undefined && !startsAtTimestamp;
+  }
+
+  get hasChanges(): boolean {
+    const { position } = this.progress;
+    return !this.isLost && position !== undefined && position !== this.committed;
+  }
+
+  get isBusy(): boolean {
+    return this.#inProgress > 0;
+  }
+
+  begin(offset: number, leaderEpoch: number, topicId: string | undefined): WorkStep {
+    this.#inProgress++;
+    return this.progress.begin(offset, leaderEpoch, topicId);
+  }
+
+  /** @param isProcessed - false if the record has to be read again */
+  end(step: WorkStep, isProcessed: boolean): void {
+    if (isProcessed && !this.isAbandoned) this.progress.finish(step);
+    this.#inProgress--;
+    if (this.#inProgress > 0) return;
+    this.#idle?.resolve();
+    this.#ended?.resolve();
+  }
+
+  /** Keeps the offset that was found for a seek or a start timestamp. A second lookup of the end would skip records. */
+  pinStart(): void {
+    const { locatedOffset: offset, timestamp = edges.end, topicId } = this.source ?? {};
+    if (this.sought !== undefined) this.sought = offset === undefined ? this.resolve(this.sought) : { offset };
+    else if (offset !== undefined && timestamp >= 0 && this.committed === undefined)
+      this.fallback = { requested: { timestamp }, offset, leaderEpoch: -1, topicId };
+  }
+
+  /** Notes that the log no longer reaches `offset`, and that reading continues at an earlier position. */
+  fallBack(offset: number, position: ProgressPosition): void {
+    const { fallback } = this;
+    if (fallback === undefined || fallback.topicId !== position.topicId || position.offset < fallback.offset)
+      this.fallback = { ...position, requested: fallback?.requested ?? { offset } };
+  }
+
+  /** The position that `start` has led to before, if that was a {@link fallback}. */
+  resolve(start: StartAt): StartAt {
+    if (this.fallback === undefined) return start;
+    const { requested, offset, leaderEpoch } = this.fallback;
+    const isSame =
+      'offset' in start
+        ? 'offset' in requested && requested.offset === start.offset
+        : 'timestamp' in requested && requested.timestamp === start.timestamp;
+    return isSame ? { offset, leaderEpoch } : start;
+  }
+
+  /** Forgets the position. Records in progress still delay a revocation, but no longer move the position. */
+  reset(): void {
+    this.#earlierEnd = this.endOffset;
+    this.progress = new PartitionProgress();
+    this.source = undefined;
+    this.firstOffset = undefined;
+  }
+
+  abandon(): void {
+    this.isMoving = true;
+    this.isAbandoned = true;
+    this.#idle?.resolve();
+  }
+
+  lose(): void {
+    this.isLost = true;
+    this.abandon();
+  }
+
+  /** Resolves when no record is in progress, or they are abandoned. */
+  async idle(): Promise<void> {
+    if (this.#inProgress === 0 || this.isAbandoned) return;
+    this.#idle ??= defer<void>();
+    await this.#idle.promise;
+  }
+
+  /** Like {@link idle}, but also waits for abandoned records. Call it only after reading has stopped for good. */
+  async ended(): Promise<void> {
+    if (this.#inProgress === 0) return;
+    this.#ended ??= defer<void>();
+    await this.#ended.promise;
+  }
+}

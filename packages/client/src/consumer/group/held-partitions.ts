@@ -1,0 +1,92 @@
+import type { TopicPartition } from '../../records/topic-partition.ts';
+import type { PartitionFetch, StartAt } from '../fetch/core/partition-fetch.ts';
+import type { Fetcher } from '../fetch/fetcher.ts';
+import { partitionName } from './core/assignors.ts';
+import { type PartitionSelector, PausedPartitions } from './core/paused-partitions.ts';
+import { HeldPartition } from './held-partition.ts';
+
+/** Above this limit, a partition is paused until its oldest unfinished record is finished. */
+const maxUnfinishedRecords = 10_000;
+
+/** The partitions of a consumer. It keeps the fetcher reading exactly those that may deliver records. */
+export class HeldPartitions implements Iterable<HeldPartition> {
+  readonly #fetcher: Fetcher;
+  readonly #byName = new Map<string, HeldPartition>();
+  readonly #bySource = new Map<PartitionFetch, HeldPartition>();
+  readonly #lostButBusy = new Set<HeldPartition>();
+  readonly #paused = new PausedPartitions();
+  #assignedCount = 0;
+
+  constructor(fetcher: Fetcher) {
+    this.#fetcher = fetcher;
+  }
+
+  [Symbol.iterator](): Iterator<HeldPartition> {
+    return this.#byName.values();
+  }
+
+  /** The partitions that are no longer held, but whose handlers are still running. */
+  get lostButBusy(): readonly HeldPartition[] {
+    return [...this.#lostButBusy].filter(({ isBusy }) => isBusy);
+  }
+
+  get(partition: TopicPartition): HeldPartition | undefined {
+    return this.#byName.get(partitionName(partition));
+  }
+
+  of(source: PartitionFetch): HeldPartition | undefined {
+    return this.#bySource.get(source);
+  }
+
+  add(partition: TopicPartition): HeldPartition {
+    const held = new HeldPartition(partition, this.#assignedCount++);
+    held.isPaused = this.#paused.has(held);
+    this.#byName.set(partitionName(held), held);
+    return held;
+  }
+
+  delete(held: HeldPartition): void {
+    if (this.get(held) === held) this.#byName.delete(partitionName(held));
+    if (!held.isBusy) return;
+    this.#lostButBusy.add(held);
+    void held.ended().then(() => this.#lostButBusy.delete(held));
+  }
+
+  startReading(held: HeldPartition, start: StartAt): void {
+    held.source = this.#fetcher.add(held, start);
+    held.hasStarted = true;
+    this.#bySource.set(held.source, held);
+    this.applyLimits(held);
+  }
+
+  stopReading({ source }: HeldPartition): void {
+    if (source === undefined) return;
+    this.#bySource.delete(source);
+    this.#fetcher.delete(source);
+  }
+
+  /** @param selectors - undefined for all partitions, including future ones */
+  setPaused(selectors: readonly PartitionSelector[] | undefined, isPaused: boolean): void {
+    this.#paused.set(selectors, isPaused);
+    for (const held of this) {
+      held.isPaused = this.#paused.has(held);
+      this.applyLimits(held);
+    }
+  }
+
+  /** Stops or continues taking records of a partition whose earlier records wait. */
+  throttle(held: HeldPartition, isThrottled: boolean): void {
+    held.isThrottled = isThrottled;
+    this.applyLimits(held);
+  }
+
+  /** Call it after any change of a reason to pause the partition. */
+  applyLimits(held: HeldPartition): void {
+    const { source } = held;
+    const mustPause =
+      held.isStarting || held.isPaused || held.isThrottled || held.progress.size >= maxUnfinishedRecords;
+    if (source === undefined || source.isPaused === mustPause) return;
+    if (mustPause) this.#fetcher.pause(source);
+    else this.#fetcher.resume(source);
+  }
+}

@@ -1,0 +1,128 @@
+import { type Clock, defer } from '@streambus/runtime';
+import type { ClusterLink } from '../../cluster/cluster-link.ts';
+import { awaitEach } from '../../handlers/invoke-handler.ts';
+import { warn } from '../../handlers/warn.ts';
+import type { TopicPartition } from '../../records/topic-partition.ts';
+import { callHandler } from '../../support/closing/current-work.ts';
+import { callSafely, messageOf } from '../../support/options/callbacks.ts';
+import { CallbackTimeouts } from '../read/callback-timeouts.ts';
+import { defaultRebalanceTimeoutMs, type GroupReadOptions } from './group-options.ts';
+import type { HeldPartition } from './held-partition.ts';
+import type { HeldPartitions } from './held-partitions.ts';
+
+export interface RebalancingDependencies {
+  readonly link: ClusterLink;
+  readonly options: GroupReadOptions;
+  readonly partitions: HeldPartitions;
+  /** Resolves when the processed offsets of these partitions are committed, or the partitions are lost. */
+  commit(partitions: readonly HeldPartition[]): Promise<void>;
+  /** Called when partitions have begun to move, or were lost. */
+  onChange(): void;
+  onHookError(thrown: unknown): void;
+}
+
+/** The steps by which a consumer takes over and hands over partitions, with the application's hooks between them. */
+export class Rebalancing {
+  readonly #dependencies: RebalancingDependencies;
+  readonly #clock: Clock;
+  readonly #timeoutMs: number;
+  readonly #timeouts: CallbackTimeouts;
+  /** Hooks run one at a time, in the order of their events. */
+  #lastHook: Promise<void> = Promise.resolve();
+  #isExpired = false;
+
+  constructor(dependencies: RebalancingDependencies) {
+    this.#dependencies = dependencies;
+    this.#clock = dependencies.link.ports.clock;
+    this.#timeoutMs = dependencies.options.rebalanceTimeoutMs ?? defaultRebalanceTimeoutMs;
+    this.#timeouts = new CallbackTimeouts(this.#clock);
+  }
+
+  /** Calls `onAssigned`, then lets the partitions deliver records. */
+  async open(added: readonly HeldPartition[]): Promise<void> {
+    const { options, partitions } = this.#dependencies;
+    const { onAssigned } = options;
+    if (onAssigned !== undefined && added.length > 0)
+      await this.#callHook('onAssigned', () => onAssigned(plain(added)));
+    for (const held of added) {
+      held.isStarting = false;
+      partitions.applyLimits(held);
+    }
+  }
+
+  /** Stops reading, waits for the handlers, calls `onRevoked` and commits. Each partition does so only once. */
+  async release(moving: readonly HeldPartition[]): Promise<void> {
+    const fresh = moving.filter(({ released }) => released === undefined);
+    const { promise, resolve } = defer<void>();
+    for (const held of fresh) held.released = promise;
+    if (fresh.length > 0) await this.#release(fresh).finally(resolve);
+    await Promise.all(moving.map(({ released }) => released));
+  }
+
+  /** Gives up partitions at once, without a commit. */
+  lose(lost: readonly HeldPartition[]): void {
+    const { partitions, onChange } = this.#dependencies;
+    for (const held of lost) {
+      held.lose();
+      partitions.delete(held);
+    }
+    void this.release(lost);
+    onChange();
+  }
+
+  /** Resolves when no hook is running. */
+  hooksDone(): Promise<void> {
+    return this.#lastHook;
+  }
+
+  /** Stops waiting for hooks. @returns whether one was running */
+  expire(): boolean {
+    this.#isExpired = true;
+    return this.#timeouts.expire();
+  }
+
+  async #release(moving: readonly HeldPartition[]): Promise<void> {
+    const { options, partitions, commit, onChange } = this.#dependencies;
+    for (const held of moving) {
+      held.isMoving = true;
+      partitions.stopReading(held);
+    }
+    onChange();
+    await Promise.all(moving.map((held) => held.idle()));
+    const { onRevoked } = options;
+    if (onRevoked !== undefined) {
+      for (const [isLost, own] of Map.groupBy(moving, (held) => held.isLost))
+        await this.#callHook('onRevoked', () => onRevoked(plain(own), { isLost }));
+    }
+    await commit(moving);
+    for (const held of moving) {
+      held.lose();
+      partitions.delete(held);
+    }
+  }
+
+  /** Like {@link release}, but handlers that take longer than the group waits lose their partitions. */
+  async revoke(moving: readonly HeldPartition[]): Promise<void> {
+    const timer = this.#clock.setTimer(this.#timeoutMs, () => this.lose(moving.filter(({ isBusy }) => isBusy)));
+    await this.release(moving).finally(() => timer.cancel());
+  }
+
+  #callHook(name: string, hook: () => unknown): Promise<void> {
+    const { link, onHookError } = this.#dependencies;
+    const call = (): Promise<unknown> => callHandler(link, () => awaitEach(hook()));
+    this.#lastHook = this.#lastHook
+      .then(async () => {
+        if (this.#isExpired) void callSafely(name, call);
+        else await this.#timeouts.limit('the hook', this.#timeoutMs, call());
+      })
+      .catch((thrown: unknown) => {
+        warn(new Error(`${name} failed: ${messageOf(thrown)}`, { cause: thrown }));
+        onHookError(thrown);
+      });
+    return this.#lastHook;
+  }
+}
+
+function plain(partitions: readonly HeldPartition[]): readonly TopicPartition[] {
+  return partitions.map(({ topic, partition }) => ({ topic, partition }));
+}

@@ -1,0 +1,66 @@
+import {
+  countRule,
+  functionRule,
+  type RetryPolicy,
+  retryRules,
+  warnOfIgnoredAttempts,
+} from '../../handlers/handler-options.ts';
+import { maxTimerMs } from '../../support/max-timer.ts';
+import { acceptOptions, type OptionRule } from '../../support/options/option-rules.ts';
+import type { ReceivedRecord } from '../read/received-record.ts';
+import { type GroupReadOptions, groupRules } from './group-options.ts';
+
+/**
+ * Options of `run`. Without `deadLetterTopic`, a record is retried until it succeeds, and later records with its key
+ * wait.
+ */
+export interface RunOptions extends GroupReadOptions, RetryPolicy {
+  /**
+   * The number of records processed concurrently. Records with the same key run sequentially and in order. Default 1.
+   */
+  readonly concurrency?: number | undefined;
+  /** Receives the errors of handlers. Default: they are emitted as process warnings, which Node.js prints. */
+  readonly onError?: ((error: unknown, record: ReceivedRecord<unknown, unknown>) => void) | undefined;
+}
+
+/** Options of `runBatches`. */
+export interface BatchOptions extends GroupReadOptions, RetryPolicy {
+  /** The largest number of records in a batch. Default 500. */
+  readonly maxRecords?: number | undefined;
+  /** How long the first record of a batch waits for more, in milliseconds. Default 0: a batch has what was fetched. */
+  readonly maxWaitMs?: number | undefined;
+  /** The number of batches processed concurrently. They have different partitions. Default 1. */
+  readonly concurrency?: number | undefined;
+  /** Receives the errors of handlers. Default: they are emitted as process warnings, which Node.js prints. */
+  readonly onError?: ((error: unknown, records: readonly ReceivedRecord<unknown, unknown>[]) => void) | undefined;
+}
+
+const runRules: { readonly [Name in keyof RunOptions]-?: OptionRule } = {
+  ...groupRules,
+  ...retryRules,
+  concurrency: countRule,
+  onError: functionRule,
+};
+
+const batchRules: { readonly [Name in keyof BatchOptions]-?: OptionRule } = {
+  ...runRules,
+  maxRecords: countRule,
+  maxWaitMs: {
+    allowed: `a number of milliseconds from 0 to ${maxTimerMs}`,
+    isAllowed: (value) => typeof value === 'number' && value >= 0 && value <= maxTimerMs,
+  },
+};
+
+/** @returns a copy @throws ClientError `CLIENT_INVALID` that names every problem */
+export function acceptRunOptions(options: RunOptions): RunOptions {
+  const own = acceptOptions('run', options, runRules, ['group']);
+  warnOfIgnoredAttempts('run', own);
+  return own;
+}
+
+/** @returns a copy @throws ClientError `CLIENT_INVALID` that names every problem */
+export function acceptBatchOptions(options: BatchOptions): BatchOptions {
+  const own = acceptOptions('runBatches', options, batchRules, ['group']);
+  warnOfIgnoredAttempts('runBatches', own);
+  return own;
+}

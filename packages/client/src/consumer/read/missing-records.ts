@@ -1,0 +1,26 @@
+import type { TopicPartition } from '../../records/topic-partition.ts';
+import { ClientError } from '../../support/errors/client-error.ts';
+import { callSafely } from '../../support/options/callbacks.ts';
+import type { FetchedBatch } from '../fetch/core/partition-fetch.ts';
+import type { ReadLimits } from './read-options.ts';
+
+/** Reports missing records to `onMissing`. @throws ClientError `CLIENT_RECORDS_MISSING` if that option is not set */
+export function reportMissing(
+  { source, missing }: Pick<FetchedBatch, 'missing'> & { readonly source: TopicPartition },
+  { onMissing }: Pick<ReadLimits, 'onMissing'>,
+): void {
+  if (missing === undefined) return;
+  const { topic, partition } = source;
+  if (onMissing !== undefined) {
+    const result: unknown = onMissing({ topic, partition, ...missing });
+    callSafely('onMissing', () => result);
+    return;
+  }
+  const { reason, from, to } = missing;
+  const why = {
+    deleted: 'were deleted before they were read',
+    replaced: `do not exist: either the requested offset ${to} is beyond the end, or the topic was created again, or a replica without them became the leader`,
+  }[reason];
+  const message = `the records from offset ${from} to ${to - 1} of partition ${partition} of ${topic} ${why}; set onMissing to skip them`;
+  throw new ClientError('CLIENT_RECORDS_MISSING', message);
+}

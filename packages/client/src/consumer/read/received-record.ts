@@ -1,0 +1,200 @@
+import type { RecordHeader } from '@streambus/kafka';
+import type { AnyCodec, OutputOf } from '../../records/topics/codec.ts';
+import { raw } from '../../records/topics/codecs.ts';
+import type { TopicSelector } from '../../records/topics/subscription.ts';
+import type { Topic } from '../../records/topics/topic.ts';
+import { ClientError } from '../../support/errors/client-error.ts';
+import { isMarkedRetriable, isThenable, messageOf } from '../../support/options/callbacks.ts';
+
+/** Headers by their name; an array where a name is repeated. They can be sent again as they are. */
+export type ReceivedHeaders = Readonly<Record<string, Buffer | null | readonly (Buffer | null)[]>>;
+
+/** A record that was read. All fields but `encoded` are own properties, so it can be spread, logged and serialized. */
+export interface ReceivedRecord<Key = Buffer | null, Value = Buffer | null> {
+  readonly topic: string;
+  readonly partition: number;
+  readonly offset: number;
+  /** Unix time in milliseconds; -1 for none. */
+  readonly timestamp: number;
+  /** @throws ClientError `CLIENT_SCHEMA` on each access if the key does not match the topic's codec */
+  readonly key: Key;
+  /** @throws ClientError `CLIENT_SCHEMA` on each access if the value does not match the topic's codec */
+  readonly value: Value;
+  readonly headers: ReceivedHeaders;
+  /** The first header with this name as a string. */
+  header(name: string): string | undefined;
+  /** The raw bytes of the key and the value. */
+  readonly encoded: EncodedParts;
+}
+
+/** Key and value of a record as bytes. */
+export interface EncodedParts {
+  readonly key: Buffer | null;
+  readonly value: Buffer | null;
+}
+
+/** A record of a topic with codecs, as it is read. */
+export type RecordOf<Key extends AnyCodec, Value extends AnyCodec> = ReceivedRecord<OutputOf<Key>, OutputOf<Value>>;
+
+/** The record type of one topic selector, or the union for several. Names and patterns give raw bytes. */
+export type RecordFrom<Selector extends TopicSelector> =
+  Selector extends Topic<infer Key, infer Value> ? RecordOf<Key, Value> : ReceivedRecord;
+
+/** Limits how long an asynchronous codec may take. */
+export type LimitCodec = (result: PromiseLike<unknown>) => Promise<unknown>;
+
+type Part = 'key' | 'value';
+
+const noHeaders: ReceivedHeaders = Object.freeze(Object.create(null));
+
+/** A record of a batch. Its key and value are raw bytes until {@link decode} is called. */
+export class DecodedRecord implements ReceivedRecord<unknown, unknown> {
+  readonly topic: string;
+  readonly partition: number;
+  readonly offset: number;
+  readonly timestamp: number;
+  key: unknown;
+  value: unknown;
+  readonly headers: ReceivedHeaders;
+  readonly #codecs: Topic<AnyCodec, AnyCodec>;
+  readonly #key: Buffer | null;
+  readonly #value: Buffer | null;
+  readonly #headers: readonly RecordHeader[];
+  #isDecoded: boolean;
+  /** The decoding errors of the key and the value. */
+  #errors: Map<Part, ClientError> | undefined;
+
+  constructor(
+    topic: Topic<AnyCodec, AnyCodec>,
+    partition: number,
+    offset: number,
+    timestamp: number,
+    key: Buffer | null,
+    value: Buffer | null,
+    headers: readonly RecordHeader[],
+  ) {
+    this.topic = topic.name;
+    this.partition = partition;
+    this.offset = offset;
+    this.timestamp = timestamp;
+    this.key = key;
+    this.value = value;
+    this.headers = headers.length === 0 ? noHeaders : byName(headers);
+    this.#codecs = topic;
+    this.#key = key;
+    this.#value = value;
+    this.#headers = headers;
+    this.#isDecoded = topic.key === raw && topic.value === raw;
+  }
+
+  get encoded(): EncodedParts {
+    return { key: this.#key, value: this.#value };
+  }
+
+  /** The length of key and value. */
+  get bytes(): number {
+    return (this.#key?.length ?? 0) + (this.#value?.length ?? 0);
+  }
+
+  header(name: string): string | undefined {
+    return this.#headers.find(({ key }) => key === name)?.value?.toString();
+  }
+
+  /** The record as it was fetched, not yet decoded. A retry needs one, because a handler may have changed this one. */
+  copy(): DecodedRecord {
+    const { partition, offset, timestamp } = this;
+    return new DecodedRecord(this.#codecs, partition, offset, timestamp, this.#key, this.#value, this.#headers);
+  }
+
+  /** The error that reading this part throws, if any. */
+  errorOf(part: Part): ClientError | undefined {
+    return this.#errors?.get(part);
+  }
+
+  /** Call it before the record is passed to `onError`, so that serializing it there never throws. */
+  markReported(): void {
+    if (this.#errors !== undefined) Object.defineProperty(this, 'toJSON', { value: () => this.#validFields() });
+  }
+
+  /** All headers in their order. */
+  listHeaders(): readonly RecordHeader[] {
+    return this.#headers;
+  }
+
+  /**
+   * Decodes the key and the value, unless they are already decoded. A further call repeats a failed decoding, because
+   * a codec may have failed only while its registry was unreachable. Never throws: errors surface when the key or
+   * value is read.
+   * @returns a promise only if a codec is asynchronous
+   */
+  decode(limit: LimitCodec): Promise<unknown> | undefined {
+    if (this.#isDecoded) return undefined;
+    this.#isDecoded = true;
+    const key = this.#decode('key', this.#key, limit);
+    const value = this.#decode('value', this.#value, limit);
+    return key === undefined || value === undefined ? (key ?? value) : Promise.all([key, value]);
+  }
+
+  #decode(part: Part, bytes: Buffer | null, limit: LimitCodec): Promise<void> | undefined {
+    try {
+      const result: unknown = this.#codecs[part].decode(bytes, { topic: this.topic, part });
+      if (isThenable(result))
+        return limit(result).then(
+          (decoded) => this.#accept(part, decoded),
+          (thrown) => this.#refuse(part, thrown),
+        );
+      this.#accept(part, result);
+    } catch (thrown) {
+      this.#refuse(part, thrown);
+    }
+    return undefined;
+  }
+
+  #accept(part: Part, value: unknown): void {
+    if (this.#errors?.delete(part)) Object.defineProperty(this, part, { value, writable: true });
+    else this[part] = value;
+  }
+
+  #refuse(part: Part, cause: unknown): void {
+    const place = `the record at offset ${this.offset} of partition ${this.partition} of ${this.topic}`;
+    const error = new ClientError('CLIENT_SCHEMA', `the ${part} of ${place} is not valid: ${messageOf(cause)}`, {
+      cause,
+      retriable: isMarkedRetriable(cause),
+    });
+    this.#isDecoded = false;
+    this.#errors ??= new Map();
+    this.#errors.set(part, error);
+    const get = (): never => {
+      throw error;
+    };
+    Object.defineProperty(this, part, { get });
+    Object.defineProperty(this, 'toJSON', { value: () => this.#serialize(), configurable: true });
+  }
+
+  /**
+   * Invalid records are the ones that get logged, so their refused parts are omitted. A part that may be decoded later
+   * throws instead: a handler that stored the record without it would succeed, and the record would be committed.
+   */
+  #serialize(): object {
+    for (const error of this.#errors?.values() ?? []) if (error.retriable) throw error;
+    return this.#validFields();
+  }
+
+  #validFields(): object {
+    const { topic, partition, offset, timestamp, headers } = this;
+    const valid = (part: Part): unknown => (this.#errors?.has(part) ? undefined : this[part]);
+    return { topic, partition, offset, timestamp, key: valid('key'), value: valid('value'), headers };
+  }
+}
+
+function byName(list: readonly RecordHeader[]): ReceivedHeaders {
+  const headers: Record<string, Buffer | null | (Buffer | null)[]> = Object.create(null);
+  for (const { key, value } of list) {
+    const earlier = headers[key];
+    const bytes = value as Buffer | null;
+    if (earlier === undefined) headers[key] = bytes;
+    else if (Array.isArray(earlier)) earlier.push(bytes);
+    else headers[key] = [earlier, bytes];
+  }
+  return headers;
+}

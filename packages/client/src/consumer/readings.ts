@@ -1,0 +1,245 @@
+import type { ClusterLink } from '../cluster/cluster-link.ts';
+import { closedError } from '../cluster/connections.ts';
+import {
+  type Closable,
+  type ConsumerHandle,
+  type Consumption,
+  failedHandle,
+  startConsumption,
+} from '../handlers/consumer-handle.ts';
+import type { SendRecord } from '../handlers/dead-letter.ts';
+import { checkHandler } from '../handlers/handler-options.ts';
+import { ProcessingTransactions } from '../handlers/transactions/processing-transactions.ts';
+import { acceptTransactionalRun, type TransactionalRunOptions } from '../handlers/transactions/transactional-run.ts';
+import { type TransactionalHandler, TransactionalWorker } from '../handlers/transactions/transactional-worker.ts';
+import { checkTransactionalId, type Transactions } from '../producer/transactions/transactions.ts';
+import type { AnyCodec } from '../records/topics/codec.ts';
+import { Subscription, type TopicSelector, toTopic } from '../records/topics/subscription.ts';
+import type { Topic } from '../records/topics/topic.ts';
+import type { Abandoned } from '../support/closing/close-error.ts';
+import { isCalledByWork } from '../support/closing/current-work.ts';
+import type { Deadline } from '../support/closing/deadline.ts';
+import { ClientError } from '../support/errors/client-error.ts';
+import { type BatchHandler, BatchWorker } from './group/batch-worker.ts';
+import { GroupConsumer } from './group/group-consumer.ts';
+import { GroupConsumption } from './group/group-consumption.ts';
+import { acceptGroupOptions, type GroupReadOptions } from './group/group-options.ts';
+import { GroupReading } from './group/group-reading.ts';
+import { GroupWorker, type Handler } from './group/group-worker.ts';
+import { acceptBatchOptions, acceptRunOptions, type BatchOptions, type RunOptions } from './group/run-options.ts';
+import { PartitionReading } from './read/partition-reading.ts';
+import { acceptReadOptions, type ReadOptions } from './read/read-options.ts';
+import type { RecordOf } from './read/received-record.ts';
+import { RecordIterator, type RecordSource } from './read/record-iterator.ts';
+import { consumeRecords } from './share/record-processor.ts';
+import { acceptWorkOptions, type WorkOptions } from './share/work-options.ts';
+import { type Table, type TableOptions, TopicTable } from './table.ts';
+
+/** Records to iterate over, once. */
+export interface Reading<Item> extends AsyncIterable<Item>, AsyncDisposable {
+  /**
+   * Ends the loop. When called inside it, the current record counts as processed once the loop asks for the next one.
+   */
+  close(): Promise<void>;
+}
+
+type Topics = TopicSelector | readonly TopicSelector[];
+
+/** All consumers of one client. */
+export class Readings {
+  readonly processing: ProcessingTransactions;
+  readonly #link: ClusterLink;
+  readonly #transactions: Transactions;
+  readonly #send: SendRecord;
+  readonly #open = new Set<Closable>();
+  /** Closes each table and each read without a group that a handler may still need while the client closes. */
+  readonly #readers = new Set<() => void>();
+  #isClosed = false;
+  #areReadersClosed = false;
+
+  /** @param send - sends dead letters */
+  constructor(link: ClusterLink, transactions: Transactions, send: SendRecord) {
+    this.#link = link;
+    this.#transactions = transactions;
+    this.#send = send;
+    this.processing = new ProcessingTransactions(link, transactions, (consumer) => this.#register(consumer));
+  }
+
+  read(topics: Topics, given: ReadOptions | GroupReadOptions = {}): Reading<RecordOf<AnyCodec, AnyCodec>> {
+    if (given?.group !== undefined) {
+      this.#requireOpen();
+      const options = acceptGroupOptions('read', given);
+      const consumer = new GroupConsumer(this.#link, new Subscription(topics), options);
+      return this.#iterate(new GroupReading(this.#link, consumer), consumer, true, () => this.#register(consumer));
+    }
+    this.#requireReadable();
+    const options = acceptReadOptions(given);
+    if (Array.isArray(topics) || topics instanceof RegExp)
+      throw new ClientError('CLIENT_INVALID', 'read without a group takes one topic, not an array or a pattern');
+    const reading = new PartitionReading(this.#link, toTopic(topics as string), options);
+    const closable = closesAtOnce(reading);
+    const isEndless = options.until !== 'end';
+    // An endless loop ends at once, unless a handler contains it: the handler would return as if it had done its work.
+    return this.#iterate(reading, closable, isEndless, () =>
+      !isEndless || isCalledByWork(this.#link)
+        ? this.#registerReader(() => reading.interrupt())
+        : this.#register(closable),
+    );
+  }
+
+  run(topics: Topics, given: RunOptions, handler: Handler): ConsumerHandle {
+    return this.start('run', given, handler, (link) => {
+      const options = acceptRunOptions(given);
+      const consumer = new GroupConsumer(link, new Subscription(topics, options.deadLetterTopic), options);
+      return new GroupConsumption(consumer, new GroupWorker({ link, consumer, options, handler, send: this.#send }));
+    });
+  }
+
+  runBatches(topics: Topics, given: BatchOptions, handler: BatchHandler): ConsumerHandle {
+    return this.start('runBatches', given, handler, (link) => {
+      const options = acceptBatchOptions(given);
+      const consumer = new GroupConsumer(link, new Subscription(topics, options.deadLetterTopic), options);
+      return new GroupConsumption(consumer, new BatchWorker({ link, consumer, options, handler, send: this.#send }));
+    });
+  }
+
+  runInTransactions(
+    id: string,
+    topics: Topics,
+    given: TransactionalRunOptions,
+    handler: TransactionalHandler,
+  ): ConsumerHandle {
+    return this.start('runInTransactions', given, handler, (link) => {
+      checkTransactionalId(id);
+      const options = acceptTransactionalRun(given);
+      const subscription = new Subscription(topics, options.deadLetterTopic);
+      const consumer = new GroupConsumer(link, subscription, { ...options, isTransactional: true });
+      const worker = new TransactionalWorker({
+        link,
+        consumer,
+        options,
+        handler,
+        retainId: () => this.#transactions.retain(id),
+        transact: (work) => this.processing.transact(id, work, { timeoutMs: options.timeoutMs }),
+      });
+      return new GroupConsumption(consumer, worker);
+    });
+  }
+
+  work(topics: Topics, given: WorkOptions, handler: Handler): ConsumerHandle {
+    return this.start('work', given, handler, (link) => {
+      const options = acceptWorkOptions(given);
+      const subscription = new Subscription(topics, options.deadLetterTopic);
+      return consumeRecords({ link, subscription, options, handler, send: this.#send });
+    });
+  }
+
+  async table(topic: string | Topic<AnyCodec, AnyCodec>, options: TableOptions = {}): Promise<Table<unknown, unknown>> {
+    this.#requireReadable();
+    const table = new TopicTable(this.#link, toTopic(topic), options);
+    void table.ended.then(this.#registerReader(() => void table.close()));
+    await table.loaded;
+    return table;
+  }
+
+  /**
+   * Stops all consumers at once. When their handlers have finished, it calls `flush`, and then they commit and leave.
+   *
+   * @param flush - ends transactions and sends buffered records, within the deadline
+   */
+  async close(deadline: Deadline, flush: () => Promise<Partial<Abandoned>>): Promise<readonly Partial<Abandoned>[]> {
+    this.#isClosed = true;
+    this.processing.close();
+    const open = [...this.#open];
+    const flushing = Promise.all(open.map(({ drained }) => drained)).then(flush);
+    const flushed = flushing.then(
+      () => {},
+      () => {},
+    );
+    return await Promise.all([flushing, ...open.map((consumer) => consumer.close(deadline, flushed))]);
+  }
+
+  /** Ends tables and the remaining reads without a group. Call it when handlers and transactions have ended. */
+  closeReaders(): void {
+    this.#areReadersClosed = true;
+    for (const close of this.#readers) close();
+  }
+
+  /** Code that `close` waits for can still read. */
+  #requireReadable(): void {
+    if (this.#areReadersClosed || !isCalledByWork(this.#link)) this.#requireOpen();
+  }
+
+  /** @returns a function to call when it has ended @throws ClientError `CLIENT_CLOSED` */
+  #registerReader(close: () => void): () => void {
+    this.#requireReadable();
+    this.#readers.add(close);
+    return () => void this.#readers.delete(close);
+  }
+
+  #requireOpen(): void {
+    if (this.#isClosed) throw closedError();
+  }
+
+  /** @returns a function to call when it has ended @throws ClientError `CLIENT_CLOSED` */
+  #register(closable: Closable): () => void {
+    this.#requireOpen();
+    this.#open.add(closable);
+    return () => void this.#open.delete(closable);
+  }
+
+  /** Starts a consumer that the client closes. Errors of `create` reject the handle. */
+  start(
+    method: string,
+    options: { readonly signal?: AbortSignal | undefined },
+    handler: unknown,
+    create: (link: ClusterLink) => Consumption,
+  ): ConsumerHandle {
+    try {
+      const consumption = create(this.#link);
+      checkHandler(method, handler);
+      const onEnd = this.#register(consumption);
+      return startConsumption(consumption, { link: this.#link, signal: options.signal, onEnd });
+    } catch (thrown) {
+      return failedHandle(thrown);
+    }
+  }
+
+  #iterate(
+    source: RecordSource,
+    closable: Closable,
+    isEndless: boolean,
+    register: () => () => void,
+  ): Reading<RecordOf<AnyCodec, AnyCodec>> {
+    let isUsed = false;
+    const close = async (): Promise<void> => {
+      const closing = closable.close();
+      // Awaiting the close from inside the loop would deadlock.
+      if (!isCalledByWork(this.#link)) await closing;
+    };
+    const iterate = (): RecordIterator => {
+      if (isUsed) throw new ClientError('CLIENT_INVALID', 'these records were read before; call read again');
+      isUsed = true;
+      const onEnd = register();
+      const tracked: RecordSource = {
+        begin: () => source.begin(),
+        enter: () => source.enter?.(),
+        next: () => source.next(),
+        end: () => source.end().finally(onEnd),
+      };
+      return new RecordIterator(tracked, isEndless);
+    };
+    return { [Symbol.asyncIterator]: iterate, close, [Symbol.asyncDispose]: close };
+  }
+}
+
+/** A reader without a group has nothing to wait for or to commit. */
+function closesAtOnce(reader: { close(): unknown }): Closable {
+  return {
+    drained: Promise.resolve(),
+    close: async () => {
+      reader.close();
+      return {};
+    },
+  };
+}

@@ -1,0 +1,389 @@
+import { type Compression, createCompression } from '@streambus/kafka';
+import {
+  Backoff,
+  delay,
+  formatAddress,
+  randomUuid,
+  reportIfProgrammingError,
+  type SocketAddress,
+  toError,
+} from '@streambus/runtime';
+import type { ClusterLink } from '../../cluster/cluster-link.ts';
+import type { BrokerConnection } from '../../connection/broker-connection.ts';
+import type { Delivery, SharedPartition } from './delivery.ts';
+import type { ErrorReports } from './error-reports.ts';
+import {
+  findDifference,
+  type GroupLimits,
+  type PreparedGroup,
+  prepareGroup,
+  prepareQueue,
+  type QueueMembership,
+  type StartSetting,
+} from './group-settings.ts';
+import { LeaderLink } from './leader-link.ts';
+import { type Assignment, Membership } from './membership.ts';
+import type { Demand, RecordStore } from './record-store.ts';
+import type { RecordTaker } from './record-taker.ts';
+import { ShareError } from './share-error.ts';
+import { ShareLink } from './share-link.ts';
+
+export interface GroupReaderOptions {
+  readonly cluster: ClusterLink;
+  readonly groupId: string;
+  readonly topics: readonly string[];
+  /** Undefined for a queue. */
+  readonly start: StartSetting | undefined;
+  readonly queue?: QueueMembership;
+  readonly checkCrcs: boolean | undefined;
+  /** If undefined, prefetches only from brokers that can release records without counting a delivery. */
+  readonly prefetch: boolean | undefined;
+  readonly store: RecordStore;
+  readonly reports: ErrorReports;
+  /** Called with each assignment that has partitions, once the group's start in them is fixed. */
+  onAssigned(): void;
+  /** Called with the fetched records, to add them to the store. */
+  onDeliveries(deliveries: readonly Delivery[]): void;
+  /** Called when records in progress have lost their locks. */
+  onLost(deliveries: readonly Delivery[], error: ShareError): void;
+  /** The broker has not confirmed that a record was processed. */
+  onUnacknowledged(delivery: Delivery, error: ShareError): void;
+  /** The consumer cannot continue. */
+  onFatal(error: Error): void;
+}
+
+const refreshBounds = { minMs: 50, maxMs: 5000 };
+
+/** Fetches a share group member's records into a store, following assignment and leader changes. */
+export class GroupReader implements RecordTaker {
+  readonly #options: GroupReaderOptions;
+  readonly #memberId: string;
+  readonly #link: ShareLink;
+  readonly #membership: Membership;
+  readonly #compression: Compression = createCompression();
+  readonly #stop = new AbortController();
+  /** By the address of the leader, the least recently fetched first. */
+  readonly #leaders = new Map<string, LeaderLink>();
+  /** Every partition that was ever assigned, by topic id and index, because sessions compare them by identity. */
+  readonly #partitions = new Map<string, SharedPartition>();
+  #assignment: Assignment = new Map();
+  #assigned: readonly SharedPartition[] = [];
+  #refreshing: Promise<void> | undefined;
+  /** Whether something changed since the last metadata request was sent. */
+  #isStale = true;
+  /** The version of the metadata by which the partitions were last passed to their leaders. */
+  #connectedVersion = 0;
+  /**
+   * A new group that begins at the end skips the records that arrive before its first fetch, so that fetch is sent even
+   * if no records are wanted.
+   */
+  #isFixingStart = false;
+  /** The partitions that were fetched since the member last joined. */
+  readonly #fetched = new Set<SharedPartition>();
+  /** Undefined for a queue. */
+  #group: PreparedGroup | undefined;
+  #isOffering = false;
+  #maxReleaseDelayMs = 0;
+
+  constructor(options: GroupReaderOptions) {
+    const { cluster, groupId, topics, reports } = options;
+    this.#options = options;
+    this.#memberId = randomUuid(cluster.ports.random);
+    this.#link = new ShareLink(cluster, groupId, () => reports.reached());
+    this.#membership = new Membership({
+      groupId,
+      memberId: this.#memberId,
+      topics,
+      link: this.#link,
+      onAssignment: (assignment) => this.#follow(assignment),
+      beforeRejoin: () => {
+        this.#fetched.clear();
+        return this.#restoreSettings();
+      },
+      onFailure: (error) => reports.failed(error),
+    });
+  }
+
+  get maxReleaseDelayMs(): number {
+    return this.#maxReleaseDelayMs;
+  }
+
+  get partitions(): readonly SharedPartition[] {
+    return this.#assigned;
+  }
+
+  get contactError(): ShareError | undefined {
+    return this.#membership.contactError;
+  }
+
+  /** Reads until {@link end}. */
+  async run(): Promise<void> {
+    const { groupId, start, queue, reports, onFatal } = this.#options;
+    const { signal } = this.#stop;
+    try {
+      if (queue !== undefined) await prepareQueue(this.#link, queue, { reports, signal });
+      if (start !== undefined) {
+        const group = await prepareGroup(this.#link, groupId, { start, reports, signal });
+        this.onLimits(group);
+        this.#group = group;
+        this.#isFixingStart = !group.startsAtOldest;
+      }
+      this.refresh();
+      await this.#membership.run();
+    } catch (thrown) {
+      reportIfProgrammingError(thrown);
+      onFatal(toError(thrown));
+    }
+  }
+
+  /**
+   * Sends all acknowledgements, gives back the other records, and leaves the group.
+   *
+   * @param due - ends the wait for the brokers
+   */
+  async end(due: Promise<void>): Promise<void> {
+    this.#stop.abort();
+    const leave = async (): Promise<void> => {
+      await Promise.all(Array.from(this.#leaders.values(), (leader) => leader.end()));
+      await this.#membership.leave();
+    };
+    await Promise.race([leave(), due]);
+    await this.#link.closeSessions();
+  }
+
+  /** Asks the leaders for records if some are wanted. */
+  poke(): void {
+    for (const leader of this.#leaders.values()) leader.poke();
+  }
+
+  /**
+   * Leaders that have waited longer go first. Otherwise, with fewer workers than brokers, one leader would get every
+   * request.
+   */
+  reserve(address: string): Demand | undefined {
+    if (!this.#isOffering) this.#offerBefore(address);
+    const demand = this.#options.store.reserve(Math.max(this.#leaders.size, 1), this.#mayPrefetch());
+    const leader = this.#leaders.get(address);
+    if (demand !== undefined && leader !== undefined) {
+      this.#leaders.delete(address);
+      this.#leaders.set(address, leader);
+    }
+    return demand;
+  }
+
+  /**
+   * Prefetch only if all leaders allow it. Otherwise some would keep the store full, and starve a leader whose records
+   * cannot be prefetched.
+   */
+  #mayPrefetch(): boolean {
+    const { prefetch } = this.#options;
+    if (prefetch === false) return false;
+    for (const leader of this.#leaders.values()) if (!leader.allowsPrefetch(prefetch === true)) return false;
+    return true;
+  }
+
+  #offerBefore(address: string): void {
+    this.#isOffering = true;
+    for (const [other, leader] of [...this.#leaders]) {
+      if (other === address) break;
+      leader.fetch();
+    }
+    this.#isOffering = false;
+  }
+
+  /** Ends the waits of open fetches. */
+  hurry(): void {
+    for (const leader of this.#leaders.values()) leader.hurry();
+  }
+
+  onLimits({ maxDeliveries, maxReleaseDelayMs }: GroupLimits): void {
+    this.#options.reports.maxDeliveries = maxDeliveries;
+    this.#maxReleaseDelayMs = maxReleaseDelayMs;
+  }
+
+  /** Apache Kafka ignores an empty fetch, so a leader that will get its turn for an ordinary one waits for that. */
+  needsEmptyFetch(partitions: ReadonlySet<SharedPartition>): boolean {
+    return this.#isFixingStart && this.#lacksStart(partitions) && !this.#options.store.hasReserved;
+  }
+
+  #lacksStart(partitions: Iterable<SharedPartition>): boolean {
+    return [...partitions].some((partition) => !this.#fetched.has(partition));
+  }
+
+  onFetched(partitions: ReadonlySet<SharedPartition>): void {
+    for (const partition of partitions) this.#fetched.add(partition);
+    if (this.#isFixingStart) this.#announce();
+    // A leader that is cut off from its controller was replaced without knowing it, and responds without an error.
+    this.#options.cluster.keepFresh();
+    if (this.#link.view.version !== this.#connectedVersion) this.#connect();
+  }
+
+  unreserve(count: number): void {
+    this.#options.store.unreserve(count);
+    this.poke();
+  }
+
+  onDeliveries(deliveries: readonly Delivery[]): void {
+    this.#options.onDeliveries(deliveries);
+  }
+
+  onLost(deliveries: readonly Delivery[], error: ShareError): void {
+    this.#options.onLost(this.#options.store.remove(deliveries), error);
+    this.refresh();
+  }
+
+  onUnacknowledged(delivery: Delivery, error: ShareError): void {
+    this.#options.onUnacknowledged(delivery, error);
+  }
+
+  onRemoved(from: SharedPartition, count: number): void {
+    this.#options.reports.removed(from, count);
+  }
+
+  onFailure(error: ShareError): void {
+    this.#options.reports.failed(error);
+    this.refresh();
+  }
+
+  /** Fetches the metadata until each assigned partition has a leader. */
+  refresh(): void {
+    this.#isStale = true;
+    this.#refreshing ??= this.#refresh()
+      .catch((thrown: unknown) => this.#options.onFatal(toError(thrown)))
+      .finally(() => {
+        this.#refreshing = undefined;
+      });
+  }
+
+  async #refresh(): Promise<void> {
+    const { clock, random } = this.#link.ports;
+    const { signal } = this.#stop;
+    const { queue, reports } = this.#options;
+    const backoff = new Backoff(refreshBounds, random);
+    while (this.#isStale && !signal.aborted) {
+      this.#isStale = false;
+      try {
+        await this.#link.load(this.#options.topics);
+      } catch (thrown) {
+        if (!(thrown instanceof ShareError) || !thrown.retriable) throw thrown;
+        this.#isStale = true;
+        if (!signal.aborted) reports.failed(thrown);
+      }
+      // An ordinary topic may have got the name of a deleted queue.
+      if (queue !== undefined) await prepareQueue(this.#link, queue, { reports, signal });
+      this.#connect();
+      await delay(clock, backoff.next(), signal).catch(() => {});
+    }
+  }
+
+  /** The cluster may have lost the group with its settings. A new group would start at the end, and skip records. */
+  async #restoreSettings(mayReplace = false): Promise<void> {
+    const { groupId, start, reports } = this.#options;
+    if (start === undefined) return;
+    // What an operator has set since the start stays.
+    const missing = { ...start, oldest: start.oldest === 'never' ? 'never' : 'unless-set' } as const;
+    const { signal } = this.#stop;
+    this.#group = await prepareGroup(this.#link, groupId, { start: mayReplace ? start : missing, reports, signal });
+  }
+
+  /**
+   * The first fetch fixes the start of a partition for good, with the settings that its leader has at that moment. A
+   * leader that is elected after that fetch has them, because brokers apply metadata changes in order.
+   *
+   * @throws ShareError, which is retriable if the leader lags
+   */
+  async #confirmSettings(leader: BrokerConnection, partitions: ReadonlySet<SharedPartition>): Promise<void> {
+    const { groupId } = this.#options;
+    const group = this.#group;
+    if (group === undefined || !this.#lacksStart(partitions)) return;
+    const name = await findDifference(leader, groupId, group.settings);
+    if (name === undefined) return;
+    // The leader may be right: an operator may have changed or deleted the setting since.
+    await this.#restoreSettings(group.hasReplacedStart);
+    const message = `${leader.address} does not have the current ${name} of the group ${groupId} yet`;
+    throw new ShareError('SHARE_UNREACHABLE', message);
+  }
+
+  #follow(assignment: Assignment): void {
+    this.#assignment = assignment;
+    this.#connect();
+    this.#announce();
+  }
+
+  #announce(): void {
+    if (this.#assignment.size === 0) return;
+    // The metadata may lack an assigned topic.
+    const isKnown = this.#assigned.length === [...this.#assignment.values()].flat().length;
+    if (this.#isFixingStart && (!isKnown || this.#lacksStart(this.#assigned))) return;
+    this.#isFixingStart = false;
+    this.#options.onAssigned();
+  }
+
+  /** Passes each assigned partition to the link to its leader. */
+  #connect(): void {
+    if (this.#stop.signal.aborted) return;
+    const byLeader = new Map<string, { readonly address: SocketAddress; readonly partitions: Set<SharedPartition> }>();
+    const { view } = this.#link;
+    this.#connectedVersion = view.version;
+    this.#assigned = this.#findPartitions();
+    for (const partition of this.#assigned) {
+      const leader = view.leaderOf(partition.topic, partition.partition);
+      const address = leader && view.brokers.get(leader.id);
+      if (address === undefined) {
+        this.#isStale = true;
+        continue;
+      }
+      const key = formatAddress(address);
+      const group = byLeader.get(key) ?? { address, partitions: new Set() };
+      byLeader.set(key, group);
+      group.partitions.add(partition);
+    }
+    for (const [key, leader] of this.#leaders) if (!byLeader.has(key)) leader.assign(new Set());
+    for (const [key, { address, partitions: led }] of byLeader) {
+      const leader = this.#leaders.get(key) ?? this.#open(address);
+      this.#leaders.set(key, leader);
+      leader.assign(led);
+      leader.start();
+    }
+    if (this.#isStale) this.refresh();
+  }
+
+  /**
+   * Returns the assigned partitions whose topics the metadata has: a broker that has just started may not know them
+   * yet.
+   */
+  #findPartitions(): readonly SharedPartition[] {
+    const found: SharedPartition[] = [];
+    for (const [topicId, indexes] of this.#assignment) {
+      const topic = this.#link.view.nameOf(topicId);
+      if (topic === undefined) {
+        this.#isStale = true;
+        continue;
+      }
+      for (const partition of indexes) {
+        const key = `${topicId} ${partition}`;
+        const known = this.#partitions.get(key) ?? { topicId, topic, partition };
+        this.#partitions.set(key, known);
+        found.push(known);
+      }
+    }
+    return found;
+  }
+
+  #open(address: SocketAddress): LeaderLink {
+    const { groupId, checkCrcs, onFatal } = this.#options;
+    return new LeaderLink({
+      checkCrcs,
+      groupId,
+      memberId: this.#memberId,
+      maxAttempts: this.#options.queue?.maxAttempts,
+      address,
+      link: this.#link,
+      compression: this.#compression,
+      taker: this,
+      confirm: (connection, partitions) => this.#confirmSettings(connection, partitions),
+      onIdle: () => this.#leaders.delete(formatAddress(address)),
+      onFatal,
+    });
+  }
+}

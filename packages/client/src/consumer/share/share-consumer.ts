@@ -1,0 +1,183 @@
+import { defer } from '@streambus/runtime';
+import { ClusterLink } from '../../cluster/cluster-link.ts';
+import { nodePorts } from '../../connection/node-ports.ts';
+import type { ClientPorts } from '../../connection/ports.ts';
+import { awaitEach } from '../../handlers/invoke-handler.ts';
+import { retryBackoffMs } from '../../handlers/retry-policy.ts';
+import { warn } from '../../handlers/warn.ts';
+import { callSafely } from '../../support/options/callbacks.ts';
+import { readOptions } from '../../support/options/check-options.ts';
+import type { ConnectOptions } from '../../support/options/connect-options.ts';
+import type { Signal } from '../../support/options/node-types.ts';
+import { parseBrokers } from '../../support/options/parse-brokers.ts';
+import type { Delivery } from './delivery.ts';
+import { ShareError } from './share-error.ts';
+import { checkShareOptions, type ShareConsumerOptions } from './share-options.ts';
+import type { ShareRecord } from './share-record.ts';
+import { ShareWorker } from './share-worker.ts';
+
+export interface ShareRunOptions {
+  /** How many records are processed at the same time. Default 1. */
+  readonly concurrency?: number;
+  /** Stops the consumer when it is aborted, as {@link ShareConsumer.stop} does. */
+  readonly signal?: Signal;
+}
+
+/** How long brokers have to confirm the last acknowledgements after the timeout of `stop`. */
+const leaveMs = 2000;
+
+/**
+ * A worker of a share group (KIP-932): a topic as a work queue. Each record is given to one worker of the group, and is
+ * delivered again to any of them unless it is accepted.
+ *
+ * ```ts
+ * const mails = new ShareConsumer({ brokers: ['localhost:9092'], groupId: 'mailers', topics: ['mails'], fromBeginning: true });
+ * await mails.run(async (mail) => {
+ *   await send(mail.json()); // If this throws, the mail is delivered again.
+ * }, { concurrency: 10 });
+ * ```
+ *
+ * Or one record after the other: each is accepted when the loop asks for the next one.
+ *
+ * ```ts
+ * for await (const mail of mails) await send(mail.json());
+ * ```
+ *
+ * A record is locked for its worker as long as that processes it.
+ */
+export class ShareConsumer implements AsyncIterable<ShareRecord>, AsyncDisposable {
+  readonly #retryDelayMs: number;
+  readonly #link: ClusterLink;
+  readonly #worker: ShareWorker;
+  readonly #due = defer<void>();
+  #isStarted = false;
+  #stopped: Promise<void> | undefined;
+
+  /**
+   * @param ports - for simulations; default: the clock and the network of this machine
+   * @throws ClientError `CLIENT_INVALID` that names every problem
+   */
+  constructor(options: ShareConsumerOptions, ports?: ClientPorts) {
+    checkShareOptions(options);
+    const { retryDelayMs = 1000, onError = warn } = options;
+    const { clientId, tls, sasl, requestTimeoutMs } = options as ConnectOptions;
+    const client = readOptions({ clientId, tls, sasl, requestTimeoutMs } as ConnectOptions);
+    this.#link = new ClusterLink(parseBrokers(options.brokers), client, ports ?? nodePorts(client.tls));
+    this.#retryDelayMs = retryDelayMs;
+    this.#worker = new ShareWorker({
+      link: this.#link,
+      groupId: options.groupId,
+      topics: options.topics,
+      start: { oldest: options.fromBeginning ? 'always' : 'never', alternative: 'leave out fromBeginning' },
+      checkCrcs: options.checkCrcs,
+      prefetch: options.prefetch,
+      // Deferred, so that the callback cannot interfere with the code that reports.
+      onError: (error) => queueMicrotask(() => callSafely('onError', () => onError(error))),
+    });
+  }
+
+  /**
+   * Calls the handler for each record until the consumer is stopped. A record is accepted when the handler has
+   * returned, and delivered again when it throws.
+   *
+   * @throws ShareError `SHARE_ACCESS_DENIED`, `SHARE_UNSUPPORTED`, `SHARE_GROUP_REFUSED`, `SHARE_STOPPED`; RangeError
+   * for an invalid concurrency
+   */
+  async run(handler: (record: ShareRecord) => unknown, options: ShareRunOptions = {}): Promise<void> {
+    const { concurrency = 1, signal } = options;
+    if (!Number.isInteger(concurrency) || concurrency < 1)
+      throw new RangeError(`concurrency is ${concurrency}; allowed: an integer of 1 or more`);
+    this.#start();
+    const stop = (): void => void this.stop();
+    signal?.addEventListener('abort', stop, { once: true });
+    if (signal?.aborted) stop();
+    await this.#worker.runLoops(concurrency, (record) => this.#process(record, handler));
+    signal?.removeEventListener('abort', stop);
+    await this.stop();
+    if (this.#worker.failure !== undefined) throw this.#worker.failure;
+  }
+
+  /**
+   * Iterates over the records until the consumer is stopped. A record is accepted when the loop asks for the next one.
+   * Leaving the loop stops the consumer, and releases the current record unless it was accepted before.
+   *
+   * @throws ShareError as {@link run}
+   */
+  async *[Symbol.asyncIterator](): AsyncGenerator<ShareRecord, void, void> {
+    this.#start();
+    const loop = defer<void>();
+    this.#worker.track(loop.promise);
+    try {
+      for (let record = await this.#worker.next(); record !== undefined; record = await this.#worker.next()) {
+        let isProcessed = false;
+        try {
+          yield record;
+          isProcessed = true;
+        } finally {
+          this.#worker.finish(record, isProcessed);
+          if (!record.isSettled) void (isProcessed ? record.accept() : record.release());
+          this.#worker.reports.finished(record);
+        }
+      }
+    } finally {
+      loop.resolve();
+      await this.stop();
+    }
+    if (this.#worker.failure !== undefined) throw this.#worker.failure;
+  }
+
+  /**
+   * Stops taking records, waits for those in progress, and leaves the group. Do not await it inside a handler or the
+   * loop, because it waits for them to finish.
+   *
+   * @param options - `timeoutMs`: records that are still in progress after this time are released, and their `signal`
+   * is aborted. Brokers have 2 seconds more to respond. Default: none
+   */
+  stop(options: { readonly timeoutMs?: number } = {}): Promise<void> {
+    this.#stopped ??= this.#shutDown();
+    if (options.timeoutMs !== undefined) {
+      const { clock } = this.#link.ports;
+      let timer = clock.setTimer(options.timeoutMs, () => {
+        this.#worker.abandon();
+        timer = clock.setTimer(leaveMs, () => this.#due.resolve());
+      });
+      void this.#stopped.finally(() => timer.cancel());
+    }
+    return this.#stopped;
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.stop();
+  }
+
+  #start(): void {
+    if (this.#isStarted || this.#stopped !== undefined) {
+      const why = this.#stopped === undefined ? 'is in use already' : 'was stopped';
+      throw new ShareError('SHARE_STOPPED', `the consumer ${why}; create another one`);
+    }
+    this.#isStarted = true;
+    this.#worker.start();
+  }
+
+  async #process(record: Delivery, handler: (record: ShareRecord) => unknown): Promise<void> {
+    const worker = this.#worker;
+    try {
+      await awaitEach(handler(record));
+      worker.finish(record, true);
+      if (!record.isSettled) void record.accept();
+      worker.reports.finished(record);
+    } catch (thrown) {
+      worker.finish(record, false);
+      worker.reports.handlerFailed(record, thrown);
+      // Without a backoff, a handler that fails at once would use up all deliveries within a second.
+      const delayMs = retryBackoffMs({ retryDelayMs: this.#retryDelayMs }, record.deliveryCount);
+      if (!record.isSettled) void worker.retry(record, delayMs);
+    }
+  }
+
+  async #shutDown(): Promise<void> {
+    await this.#worker.drain();
+    await this.#worker.leave(this.#due.promise);
+    this.#link.close();
+  }
+}

@@ -1,0 +1,279 @@
+import { delay, type Timer } from '@streambus/runtime';
+import type { ClusterLink } from '../../cluster/cluster-link.ts';
+import type { GroupConsumer } from '../../consumer/group/group-consumer.ts';
+import type { GroupWork } from '../../consumer/group/group-work.ts';
+import type { HeldPartition } from '../../consumer/group/held-partition.ts';
+import type { DecodedRecord, RecordOf } from '../../consumer/read/received-record.ts';
+import type { Transaction } from '../../producer/transactions/transactional-producer.ts';
+import type { AnyCodec } from '../../records/topics/codec.ts';
+import { ClientError } from '../../support/errors/client-error.ts';
+import { RetryAfter } from '../../support/errors/handler-errors.ts';
+import { callSafely } from '../../support/options/callbacks.ts';
+import { type Attempt, abandonedError, CurrentAttempt } from '../attempt.ts';
+import { asRawTopic, isTooLarge, omissions, toDeadLetter } from '../dead-letter.ts';
+import { invokeHandler } from '../invoke-handler.ts';
+import { countFailure, type FailureCounts, retryBackoffMs } from '../retry-policy.ts';
+import { warn } from '../warn.ts';
+import { DeferredSeeks, type RecordPlace } from './deferred-seeks.ts';
+import { maxTransactionRecords, type TransactionInputs } from './transaction-inputs.ts';
+import type { TransactionalRunOptions } from './transactional-run.ts';
+
+/** Processes a record of a group in a transaction. */
+export type TransactionalHandler = (
+  record: RecordOf<AnyCodec, AnyCodec>,
+  transaction: Transaction,
+  attempt: Attempt,
+) => unknown;
+
+export interface TransactionalWorkerDependencies {
+  readonly link: ClusterLink;
+  readonly consumer: GroupConsumer;
+  readonly options: TransactionalRunOptions;
+  readonly handler: TransactionalHandler;
+  /** Keeps the transactional id initialized until the returned function is called. */
+  retainId(): () => void;
+  /** Runs one transaction. */
+  transact(work: (transaction: Transaction, inputs: TransactionInputs) => Promise<unknown>): Promise<unknown>;
+}
+
+/** The retry state of a record whose handler threw. It outlives the aborted transactions. */
+interface Retry extends FailureCounts, RecordPlace {
+  attempts: number;
+  /** Set when the next transaction writes a dead letter instead of calling the handler. */
+  final: { readonly cause: unknown } | undefined;
+  /** An index of `omissions`. */
+  omission: number;
+}
+
+/** Processes records in one transaction after the other. A failing record delays only its own partition. */
+export class TransactionalWorker {
+  readonly #dependencies: TransactionalWorkerDependencies;
+  /** By {@link GroupWork.id}. */
+  readonly #retries = new WeakMap<HeldPartition, Map<string, Retry>>();
+  /** The partitions that wait for the retry of a record. */
+  readonly #backoffs = new Map<HeldPartition, { readonly retry: Retry; readonly timer: Timer }>();
+  readonly #seeks: DeferredSeeks;
+  /** The transactions whose handlers have all succeeded. */
+  readonly #completed = new WeakSet<Transaction>();
+  /** The retried records in the current transaction. */
+  #retried: GroupWork[] = [];
+  /** The record that the current transaction is processing, or on which it failed. */
+  #current: { readonly work: GroupWork; readonly attempt: CurrentAttempt } | undefined;
+  /** The record whose handler made each failed call of the current transaction. The handler may not have awaited it. */
+  #failedCalls = new Map<unknown, GroupWork>();
+  /** The partitions with records that the current transaction has processed. */
+  readonly #processed = new Set<HeldPartition>();
+  /** Shrinks when handlers fail. Otherwise, occasional failures would abort almost every transaction. */
+  #maxRecords = maxTransactionRecords;
+  /** Set if the current transaction found nothing to do. Resolves when there may be something. */
+  #arrival: Promise<void> | undefined;
+  #hasStarted = false;
+
+  constructor(dependencies: TransactionalWorkerDependencies) {
+    this.#dependencies = dependencies;
+    this.#seeks = new DeferredSeeks(dependencies.link, dependencies.consumer);
+    dependencies.consumer.onChange = () => {
+      this.#seeks.update();
+      const held = this.#current?.work.held;
+      if (held?.isAbandoned) this.#current?.attempt.abort(abandonedError(held));
+      for (const [waiting, { retry }] of this.#backoffs)
+        if (this.#seeks.maySkip(waiting, retry)) this.#endBackoff(waiting);
+      this.#forgetSkipped();
+    };
+    dependencies.consumer.defersSeek = (held, start) => this.#seeks.defer(held, start);
+    dependencies.consumer.signal.addEventListener('abort', () => {
+      for (const { timer } of this.#backoffs.values()) timer.cancel();
+    });
+  }
+
+  /** Resolves when the consumer takes no more records. @throws ClientError when it cannot continue */
+  run(): Promise<void> {
+    const release = this.#dependencies.retainId();
+    return this.#run().finally(release);
+  }
+
+  async #run(): Promise<void> {
+    const { link, consumer, options, transact } = this.#dependencies;
+    for (let failures = 0; !consumer.isOver; ) {
+      this.#processed.clear();
+      try {
+        await transact((transaction, inputs) => this.#fill(transaction, inputs));
+        // Waiting inside the transaction would block every other transaction of its id.
+        if (this.#arrival !== undefined) {
+          await this.#arrival;
+          continue;
+        }
+        for (const { held, id } of this.#retried) this.#retries.get(held)?.delete(id);
+        this.#seeks.commit();
+        failures = 0;
+        this.#maxRecords = Math.min(this.#maxRecords * 2, maxTransactionRecords);
+      } catch (thrown) {
+        const failed = this.#failedCalls.get(thrown) ?? this.#current?.work;
+        this.#current = undefined;
+        if (this.#reportAtClose(thrown, failed !== undefined)) return;
+        // The reader does not recover, even from an error that is marked as retriable.
+        if (consumer.readFailure !== undefined) throw consumer.readFailure.thrown;
+        if (isFatal(thrown, failed !== undefined)) throw thrown;
+        this.#seeks.abort(failed);
+        if (failed !== undefined) {
+          this.#handleFailure(failed, thrown);
+          this.#forgetSkipped();
+        } else if (!consumer.isOver) {
+          this.#report(thrown);
+          await delay(link.ports.clock, retryBackoffMs(options, ++failures), consumer.signal).catch(() => {});
+        }
+      }
+    }
+  }
+
+  /**
+   * Once `close` has begun, a failed transaction is not repeated, and an error no longer reaches the handle.
+   *
+   * @returns whether the error was reported
+   */
+  #reportAtClose(thrown: unknown, isFromHandler: boolean): boolean {
+    const { consumer } = this.#dependencies;
+    const hasFailed = isFromHandler ? isFatal(thrown, true) : this.#processed.size > 0;
+    if (consumer.state !== 'closing' || !hasFailed) return false;
+    consumer.noteFailedCommit(this.#processed);
+    this.#report(thrown);
+    return true;
+  }
+
+  async #fill(transaction: Transaction, inputs: TransactionInputs): Promise<void> {
+    const { consumer } = this.#dependencies;
+    this.#retried = [];
+    this.#failedCalls = new Map();
+    this.#current = undefined;
+    this.#arrival = undefined;
+    // Join only after acquiring the transactional id, which aborts any transaction left open by the previous process.
+    if (!this.#hasStarted) await consumer.start();
+    this.#hasStarted = true;
+    await inputs.process(transaction, consumer, (work) => this.#handle(work, transaction), {
+      commitsGaps: true,
+      maxRecords: this.#maxRecords,
+      onIdle: () => {
+        this.#arrival = consumer.wait();
+      },
+    });
+    this.#completed.add(transaction);
+  }
+
+  async #handle(work: GroupWork, transaction: Transaction): Promise<void> {
+    const { link, handler, options } = this.#dependencies;
+    const { group, deadLetterTopic } = options;
+    const { record, held } = work;
+    const retry = this.#retries.get(held)?.get(work.id);
+    if (retry !== undefined) this.#retried.push(work);
+    if (!this.#seeks.begin(work)) {
+      this.#processed.add(held);
+      return;
+    }
+    const attempt = new CurrentAttempt((retry?.attempts ?? 0) + 1);
+    this.#current = { work, attempt };
+    // The partition may have been lost while the record was being decoded.
+    if (held.isAbandoned) throw abandonedError(held);
+    if (retry?.final === undefined) {
+      const invocation = { method: 'runInTransactions', group, records: [record], attempt: attempt.attempt } as const;
+      const own = this.#attributeTo(work, transaction);
+      await invokeHandler(link, invocation, () => handler(record, own, attempt));
+    } else if (deadLetterTopic !== undefined) {
+      const failed = { record, group, attempts: retry.attempts, cause: retry.final.cause };
+      await transaction.send(asRawTopic(deadLetterTopic), toDeadLetter(failed, omissions[retry.omission]));
+    }
+    this.#processed.add(held);
+    this.#current = undefined;
+    this.#seeks.finish(work);
+  }
+
+  #attributeTo(work: GroupWork, transaction: Transaction): Transaction {
+    const failedCalls = this.#failedCalls;
+    const watch = <T>(result: Promise<T>): Promise<T> => {
+      const isLate = this.#completed.has(transaction);
+      result.catch((thrown) => {
+        // No abort can report this failure, and the record counts as processed.
+        if (isLate) this.#report(lateCallError(thrown), work.record);
+        if (!failedCalls.has(thrown)) failedCalls.set(thrown, work);
+      });
+      return result;
+    };
+    return {
+      send: (...call: Parameters<Transaction['send']>) => watch(transaction.send(...call)),
+      commitOffsets: (group, offsets) => watch(transaction.commitOffsets(group, offsets)),
+    } as Transaction;
+  }
+
+  #handleFailure({ held, record, id }: GroupWork, thrown: unknown): void {
+    const { options } = this.#dependencies;
+    if (held.isAbandoned) return;
+    this.#maxRecords = Math.ceil(this.#maxRecords / 4);
+    const retries = this.#retries.get(held) ?? new Map<string, Retry>();
+    const { offset, timestamp } = record;
+    const retry = retries.get(id) ?? {
+      offset,
+      timestamp,
+      attempts: 0,
+      failures: 0,
+      outages: 0,
+      final: undefined,
+      omission: 0,
+    };
+    this.#retries.set(held, retries.set(id, retry));
+    if (retry.final === undefined) retry.attempts++;
+    else if (isTooLarge(thrown) && retry.omission < omissions.length - 1) {
+      retry.omission++;
+      return;
+    }
+    if (thrown instanceof RetryAfter) {
+      this.#postpone(held, retry, thrown.delayMs);
+      return;
+    }
+    this.#report(thrown, record);
+    const isFinal = countFailure(options, thrown, retry);
+    if (retry.final === undefined && isFinal) retry.final = { cause: thrown };
+    else this.#postpone(held, retry, retryBackoffMs(options, retry.failures + retry.outages));
+  }
+
+  /** Otherwise, a later seek back to a record that has failed for good would pass it without calling the handler. */
+  #forgetSkipped(): void {
+    for (const held of this.#dependencies.consumer.partitions) {
+      const retries = this.#retries.get(held);
+      if (retries === undefined) continue;
+      for (const [id, retry] of retries) if (this.#seeks.maySkip(held, retry)) retries.delete(id);
+    }
+  }
+
+  #postpone(held: HeldPartition, retry: Retry, delayMs: number): void {
+    const { link, consumer } = this.#dependencies;
+    if (consumer.isOver || this.#seeks.maySkip(held, retry)) return;
+    consumer.partitions.throttle(held, true);
+    this.#backoffs.set(held, { retry, timer: link.ports.clock.setTimer(delayMs, () => this.#endBackoff(held)) });
+  }
+
+  #endBackoff(held: HeldPartition): void {
+    this.#backoffs.get(held)?.timer.cancel();
+    this.#backoffs.delete(held);
+    this.#dependencies.consumer.partitions.throttle(held, false);
+  }
+
+  #report(thrown: unknown, record?: DecodedRecord): void {
+    const { consumer, options } = this.#dependencies;
+    const { onError = warn } = options;
+    consumer.lastError = thrown;
+    record?.markReported();
+    callSafely('onError', () => (record === undefined ? onError(thrown) : onError(thrown, record)));
+  }
+}
+
+function lateCallError(cause: unknown): ClientError {
+  const message = 'a handler used its transaction after it had returned, and the call has no effect; await that work';
+  return new ClientError('CLIENT_INVALID', message, { cause });
+}
+
+/** Whatever a handler throws is retried, unless another process has taken over the transactional id. */
+function isFatal(thrown: unknown, isFromHandler: boolean): boolean {
+  if (!(thrown instanceof ClientError)) return false;
+  if (isFromHandler) return thrown.code === 'CLIENT_FENCED';
+  // TRANSACTION_ABORTABLE ends only the transaction (KIP-890).
+  return !thrown.retriable && thrown.kafkaError !== 'TRANSACTION_ABORTABLE';
+}

@@ -1,0 +1,146 @@
+import { apis, errorCodes } from '@streambus/kafka';
+import type { ClusterLink, Target } from '../../cluster/cluster-link.ts';
+import { byTopic } from '../../records/by-topic.ts';
+import type { TopicPartition } from '../../records/topic-partition.ts';
+import { ClientError } from '../../support/errors/client-error.ts';
+import type { ProducerIdentity } from '../core/partition-queue.ts';
+import { requireAllResults, requireSuccess, UnknownCommitError } from './transaction-errors.ts';
+
+/**
+ * From this level of `transaction.version` on, brokers add partitions and groups implicitly, and each transaction has
+ * its own epoch.
+ */
+const implicitLevel = 2;
+/** Later versions of AddPartitionsToTxn are for brokers. */
+const lastClientVersion = 3;
+/** Later versions of EndTxn change the epoch. */
+const lastExplicitEnd = 4;
+
+/** The requests of a transactional producer to its coordinator. Each is retried until it gets a response. */
+export class TransactionCoordinator {
+  readonly transactionalId: string;
+  readonly #link: ClusterLink;
+  readonly timeoutMs: number;
+  #isImplicit = false;
+
+  constructor(link: ClusterLink, transactionalId: string, timeoutMs: number) {
+    this.#link = link;
+    this.transactionalId = transactionalId;
+    this.timeoutMs = timeoutMs;
+  }
+
+  /** Whether brokers add partitions and groups to the transaction implicitly (KIP-890). */
+  get isImplicit(): boolean {
+    return this.#isImplicit;
+  }
+
+  get #target(): Target {
+    return { coordinator: 'transaction', key: this.transactionalId };
+  }
+
+  /**
+   * Gets an id and an epoch, which ends the transactions of earlier producers with this transactional id.
+   *
+   * @param current - keeps a producer that was replaced from taking the id back (KIP-360)
+   */
+  initialize(current: ProducerIdentity = { producerId: -1, producerEpoch: -1 }): Promise<ProducerIdentity> {
+    const { transactionalId } = this;
+    return this.#retry('initialize the transactional id', async (what) => {
+      const connection = await this.#link.connect(this.#target);
+      this.#isImplicit = connection.levelOf('transaction.version') >= implicitLevel;
+      const request = { transactionalId, transactionTimeoutMs: this.timeoutMs, ...current };
+      const { errorCode, producerId, producerEpoch } = await this.#link.call(
+        this.#target,
+        apis.initProducerId,
+        request,
+      );
+      requireSuccess(what, transactionalId, errorCode);
+      return { producerId, producerEpoch };
+    });
+  }
+
+  addPartitions(producer: ProducerIdentity, partitions: readonly TopicPartition[]): Promise<void> {
+    const { transactionalId } = this;
+    const request = {
+      v3AndBelowTransactionalId: transactionalId,
+      v3AndBelowProducerId: producer.producerId,
+      v3AndBelowProducerEpoch: producer.producerEpoch,
+      v3AndBelowTopics: byTopic(partitions, ({ partition }) => partition),
+    };
+    return this.#retry('add partitions to the transaction of', async (what) => {
+      const limits = { maxVersion: lastClientVersion };
+      const response = await this.#link.call(this.#target, apis.addPartitionsToTxn, request, limits);
+      const codes = response.resultsByTopicV3AndBelow.flatMap(({ resultsByPartition }) =>
+        resultsByPartition.map(({ partitionErrorCode }) => partitionErrorCode),
+      );
+      // If one partition is refused, the others have this code, which does not say why.
+      const causes = codes.filter((code) => code !== errorCodes.OPERATION_NOT_ATTEMPTED);
+      for (const code of [...causes, ...codes]) requireSuccess(what, transactionalId, code);
+      requireAllResults(what, codes.length, partitions);
+    });
+  }
+
+  addGroup(producer: ProducerIdentity, groupId: string, signal: AbortSignal): Promise<void> {
+    const request = { transactionalId: this.transactionalId, ...producer, groupId };
+    const attempt = async (what: string): Promise<void> => {
+      const { errorCode } = await this.#link.call(this.#target, apis.addOffsetsToTxn, request);
+      requireSuccess(what, this.transactionalId, errorCode);
+    };
+    return this.#retry('add a group to the transaction of', attempt, signal);
+  }
+
+  /**
+   * @returns the id and epoch of the next transaction
+   * @throws ClientError; an {@link UnknownCommitError} if the transaction may be committed
+   */
+  async end(producer: ProducerIdentity, committed: boolean): Promise<ProducerIdentity> {
+    const request = { transactionalId: this.transactionalId, ...producer, committed };
+    let mayBeCommitted = false;
+    const attempt = async (what: string): Promise<ProducerIdentity> => {
+      const limits = this.#isImplicit ? {} : { maxVersion: lastExplicitEnd };
+      const response = await this.#link.call(this.#target, apis.endTxn, request, limits);
+      requireSuccess(what, this.transactionalId, response.errorCode);
+      if (response.producerId < 0) return producer;
+      return { producerId: response.producerId, producerEpoch: response.producerEpoch };
+    };
+    try {
+      return await this.#retry(committed ? 'commit the transaction of' : 'abort the transaction of', (what) =>
+        attempt(what).catch((thrown: unknown) => {
+          mayBeCommitted ||= committed && mayHaveTakenEffect(thrown);
+          throw thrown;
+        }),
+      );
+    } catch (thrown) {
+      // The refusal of a retry says nothing about the earlier attempt.
+      throw mayBeCommitted && thrown instanceof ClientError
+        ? new UnknownCommitError(thrown, this.transactionalId)
+        : thrown;
+    }
+  }
+
+  #retry<T>(what: string, attempt: (what: string) => Promise<T>, signal?: AbortSignal): Promise<T> {
+    const text = `${what} ${this.transactionalId}`;
+    const explained = (): Promise<T> => attempt(text).catch((thrown) => Promise.reject(this.#explain(thrown)));
+    return this.#link.retry(text, explained, {
+      signal,
+      onRetry: ({ kafkaError }) => {
+        // CONCURRENT_TRANSACTIONS means that the coordinator is the right one but is still ending the last transaction.
+        if (kafkaError !== 'CONCURRENT_TRANSACTIONS') this.#link.forgetCoordinator('transaction', this.transactionalId);
+      },
+    });
+  }
+
+  /** Before `transaction.version` 2, a coordinator also fences a producer whose transaction has timed out. */
+  #explain(thrown: unknown): unknown {
+    if (this.#isImplicit || !(thrown instanceof ClientError) || thrown.kafkaError !== 'PRODUCER_FENCED') return thrown;
+    const message = `${thrown.message}. On this cluster, the cause can also be a transaction that took longer than ${this.timeoutMs} ms (timeoutMs); only a new client can use the id again`;
+    return new ClientError(thrown.code, message, { kafkaCode: errorCodes.PRODUCER_FENCED });
+  }
+}
+
+/** A coordinator also returns these two errors when it has written its decision, but could not confirm that in time. */
+function mayHaveTakenEffect(thrown: unknown): boolean {
+  if (!(thrown instanceof ClientError)) return false;
+  const { outcome, kafkaError } = thrown;
+  return outcome === 'unknown' || kafkaError === 'NOT_COORDINATOR' || kafkaError === 'COORDINATOR_NOT_AVAILABLE';
+}

@@ -1,0 +1,254 @@
+import { SerialQueue } from '@streambus/runtime';
+import type { ClusterLink } from '../../cluster/cluster-link.ts';
+import type { OutgoingRecord, SentRecord } from '../../records/outgoing-record.ts';
+import type { TopicPartition } from '../../records/topic-partition.ts';
+import type { AnyCodec } from '../../records/topics/codec.ts';
+import type { RecordFor, Topic } from '../../records/topics/topic.ts';
+import { callHandler, isCalledByWork } from '../../support/closing/current-work.ts';
+import { ClientError } from '../../support/errors/client-error.ts';
+import { copyFields } from '../../support/options/option-rules.ts';
+import type { BatchCodec } from '../compress.ts';
+import type { ProducerIdentity } from '../core/partition-queue.ts';
+import { Producer, type ProducerTransaction } from '../producer.ts';
+import { checkMisplacedDelay, TopicSender } from '../topic-sender.ts';
+import { checkGroupOffsets, commitOffsets, type GroupMember, type GroupOffset } from './commit-offsets.ts';
+import { TransactionCoordinator } from './transaction-coordinator.ts';
+import { isStale } from './transaction-errors.ts';
+
+/** An open transaction. Consumers that read committed records see all of it, or nothing. */
+export interface Transaction {
+  /** Sends a record as a part of the transaction. If it fails, the transaction cannot be committed. */
+  send<Key extends AnyCodec, Value extends AnyCodec>(
+    topic: Topic<Key, Value>,
+    record: RecordFor<Key, Value>,
+  ): Promise<SentRecord>;
+  send(topic: string, record: OutgoingRecord): Promise<SentRecord>;
+  /**
+   * Commits a group's offsets with the transaction, so that the input counts as consumed only if the results are
+   * written. Calls take effect in order, even if they are not awaited.
+   */
+  commitOffsets(group: string | GroupMember, offsets: readonly GroupOffset[]): Promise<void>;
+}
+
+const memberFields: readonly (keyof GroupMember)[] = ['groupId', 'memberId', 'generation', 'instanceId'];
+const offsetFields: readonly (keyof GroupOffset)[] = [
+  'topic',
+  'partition',
+  'offset',
+  'leaderEpoch',
+  'metadata',
+  'topicId',
+];
+
+/** Runs the transactions of one transactional id, one after the other. */
+export class TransactionalProducer {
+  readonly #link: ClusterLink;
+  readonly #coordinator: TransactionCoordinator;
+  readonly #producer: Producer;
+  readonly #sender: TopicSender;
+  readonly #turns = new SerialQueue();
+  #identity: ProducerIdentity | undefined;
+  /** Whether the coordinator must issue a new epoch before the next transaction. */
+  #needsEpoch = true;
+  /** Whether the coordinator knows of the transaction. */
+  #hasBegun = false;
+  #isAbandoned = false;
+  /** Set while the application's work runs. */
+  #interrupt: ((reason: ClientError) => void) | undefined;
+
+  constructor(link: ClusterLink, transactionalId: string, timeoutMs: number) {
+    this.#link = link;
+    const coordinator = new TransactionCoordinator(link, transactionalId, timeoutMs);
+    this.#coordinator = coordinator;
+    const transaction: ProducerTransaction = {
+      transactionalId,
+      get isImplicit() {
+        return coordinator.isImplicit;
+      },
+      register: (partitions: readonly TopicPartition[]) => coordinator.addPartitions(this.#current, partitions),
+    };
+    this.#producer = new Producer(link, transaction);
+    this.#sender = new TopicSender(link, this.#producer);
+  }
+
+  /** Overrides the client's compression codec for subsequent records. */
+  compressWith(codec: BatchCodec | undefined): void {
+    this.#producer.compressWith(codec);
+  }
+
+  /** Commits when `work` resolves, and aborts when it rejects or a record could not be sent. */
+  run<T>(work: (transaction: Transaction) => Promise<T>): Promise<T> {
+    return isCalledByWork(this) ? this.#runNested(work) : this.#turns.run(() => this.#run(work));
+  }
+
+  async close(): Promise<void> {
+    await this.#turns.idle();
+    await this.#producer.close();
+  }
+
+  /** Aborts the transaction without waiting for its work, and starts no other. @returns whether work was running */
+  abandon(): boolean {
+    this.#isAbandoned = true;
+    this.#interrupt?.(abandonedError());
+    return this.#interrupt !== undefined;
+  }
+
+  /** The outer transaction may be awaiting this one, so the wait for its end is limited. */
+  #runNested<T>(work: (transaction: Transaction) => Promise<T>): Promise<T> {
+    const { transactionalId, timeoutMs } = this.#coordinator;
+    const { ports, settings } = this.#link;
+    return new Promise<T>((resolve, reject) => {
+      let isLate = false;
+      const timer = ports.clock.setTimer(Math.min(timeoutMs, settings.timeoutMs), () => {
+        isLate = true;
+        const message = `a transaction of ${transactionalId} was started inside another one with that id, which has not ended; use the outer transaction, or another id`;
+        reject(new ClientError('CLIENT_TIMEOUT', message));
+      });
+      void this.#turns.run(async () => {
+        timer.cancel();
+        if (!isLate) await this.#run(work).then(resolve, reject);
+      });
+    });
+  }
+
+  #callWork<T>(work: () => Promise<T>): Promise<T> {
+    return new Promise<T>((resolve, reject) => {
+      if (this.#isAbandoned) throw abandonedError();
+      this.#interrupt = reject;
+      callHandler(this.#link, () => callHandler(this, work)).then(resolve, reject);
+    }).finally(() => {
+      this.#interrupt = undefined;
+    });
+  }
+
+  get #current(): ProducerIdentity {
+    return this.#identity ?? { producerId: -1, producerEpoch: -1 };
+  }
+
+  async #run<T>(work: (transaction: Transaction) => Promise<T>): Promise<T> {
+    await this.#prepare();
+    const pending = new Set<Promise<unknown>>();
+    const aborted = new AbortController();
+    let failure: unknown;
+    let isOpen = true;
+    let lastCommit = Promise.resolve();
+    /** Tracks calls that the application may not await. A failure of one aborts the transaction. */
+    const track = <R>(begin: () => Promise<R>): Promise<R> => {
+      if (!isOpen) return Promise.reject(new ClientError('CLIENT_ABORTED', 'the transaction is over'));
+      this.#hasBegun = true;
+      const result = begin();
+      pending.add(result);
+      result.catch((thrown) => {
+        failure ??= thrown;
+      });
+      return result;
+    };
+    const transaction: Transaction = {
+      send: (topic: string | Topic<AnyCodec, AnyCodec>, record: OutgoingRecord, options?: unknown) =>
+        track(async () => {
+          checkMisplacedDelay('send', options);
+          return await this.#sender.send(topic, record);
+        }),
+      commitOffsets: (group, offsets) => {
+        // Without offsets, Kafka 4 would begin no transaction, and then refuse to commit it.
+        if (isOpen && offsets?.length === 0) return Promise.resolve();
+        const member = typeof group === 'string' ? { groupId: group } : group;
+        return track(async () => {
+          checkGroupOffsets(member, offsets);
+          const ownMember = copyFields(member, memberFields);
+          const own = offsets.map((offset) => copyFields(offset, offsetFields));
+          // A retry of an earlier call would otherwise overwrite these offsets. If that call fails, so does this one.
+          lastCommit = lastCommit.then(() => this.#commitOffsets(ownMember, own, aborted.signal));
+          await lastCommit;
+        });
+      },
+    };
+    let result: T;
+    try {
+      result = await this.#callWork(() => work(transaction));
+      isOpen = false;
+      await Promise.allSettled(pending);
+      if (failure !== undefined) throw failure;
+    } catch (thrown) {
+      isOpen = false;
+      const error = new ClientError('CLIENT_ABORTED', 'the transaction was aborted', { cause: thrown });
+      aborted.abort(error);
+      await this.#sender.abandon(error);
+      // Before Kafka 4, transactions share an epoch, so offsets that arrive late would be committed with the next one.
+      await Promise.allSettled(pending);
+      throw await this.#abort(thrown);
+    }
+    await this.#commit();
+    return result;
+  }
+
+  async #commitOffsets(member: GroupMember, offsets: readonly GroupOffset[], signal: AbortSignal): Promise<void> {
+    try {
+      await commitOffsets(this.#link, this.#coordinator, this.#current, member, offsets, signal);
+    } catch (thrown) {
+      // An attempt without a response may still arrive.
+      this.#needsEpoch ||= !this.#coordinator.isImplicit;
+      throw thrown;
+    }
+  }
+
+  async #commit(): Promise<void> {
+    try {
+      await this.#end(true);
+    } catch (thrown) {
+      const isOutOfReach =
+        thrown instanceof ClientError && (thrown.outcome === 'unknown' || thrown.code === 'CLIENT_FENCED');
+      // After any other refusal the transaction is still open, and would hold back readers until its timeout.
+      throw isOutOfReach ? thrown : await this.#abort(thrown);
+    }
+  }
+
+  async #prepare(): Promise<void> {
+    if (this.#needsEpoch) await this.#renewEpoch();
+    this.#hasBegun = false;
+    this.#producer.beginTransaction();
+  }
+
+  async #renewEpoch(): Promise<void> {
+    this.#identity = await this.#coordinator.initialize(this.#identity);
+    this.#producer.identify(this.#identity);
+    this.#needsEpoch = false;
+  }
+
+  async #end(committed: boolean): Promise<void> {
+    if (!this.#hasBegun) return;
+    try {
+      this.#identity = await this.#coordinator.end(this.#current, committed);
+      this.#producer.identify(this.#identity);
+    } catch (thrown) {
+      this.#needsEpoch = true;
+      throw thrown;
+    }
+  }
+
+  /** @returns the error for the application */
+  async #abort(reason: unknown): Promise<unknown> {
+    // A batch that may still arrive must not become part of the next transaction.
+    const isEnded = isStale(reason);
+    this.#needsEpoch ||= this.#producer.isUncertain || isEnded;
+    try {
+      // Only a request for the next epoch tells whether the producer was fenced or the transaction timed out.
+      if (isEnded) await this.#renewEpoch();
+      else await this.#end(false);
+    } catch (thrown) {
+      if (isEnded && thrown instanceof ClientError && thrown.code === 'CLIENT_FENCED') return thrown;
+      // The coordinator aborts it when this producer begins the next one, or after its timeout.
+      this.#link.ports.logger.warn({ err: thrown }, 'a transaction could not be aborted at once');
+    }
+    return isEnded ? tookTooLong(this.#coordinator, reason) : reason;
+  }
+}
+
+function abandonedError(): ClientError {
+  return new ClientError('CLIENT_CLOSED', 'the transaction was aborted, because the deadline of close has passed');
+}
+
+function tookTooLong({ transactionalId, timeoutMs }: TransactionCoordinator, cause: unknown): ClientError {
+  const message = `the cluster has aborted the transaction of ${transactionalId}; it may take ${timeoutMs} ms (timeoutMs)`;
+  return new ClientError('CLIENT_ABORTED', message, { cause, retriable: true });
+}

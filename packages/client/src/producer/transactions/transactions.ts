@@ -1,0 +1,105 @@
+import type { ClusterLink } from '../../cluster/cluster-link.ts';
+import { closedError } from '../../cluster/connections.ts';
+import type { Deadline } from '../../support/closing/deadline.ts';
+import { ClientError } from '../../support/errors/client-error.ts';
+import { timeoutRule } from '../../support/options/check-options.ts';
+import { checkOptions } from '../../support/options/option-rules.ts';
+import { type Transaction, TransactionalProducer } from './transactional-producer.ts';
+
+export interface TransactionOptions {
+  /**
+   * The transaction timeout, after which the cluster aborts the transaction, in milliseconds. The first transaction of
+   * an id sets it. Default 60,000.
+   */
+  readonly timeoutMs?: number | undefined;
+}
+
+/** Above this limit, the least recently used id is evicted, and is initialized again on its next use. */
+const maxTransactionalIds = 100;
+
+/** The transactional ids of one client. */
+export class Transactions {
+  readonly #link: ClusterLink;
+  readonly #producers = new Map<string, TransactionalProducer>();
+  readonly #running = new Map<TransactionalProducer, number>();
+  readonly #retained = new Set<{ readonly id: string }>();
+  /** The ids of the transactions that any call of {@link close} has abandoned. */
+  readonly #abandoned = new Set<string>();
+  #isClosed = false;
+
+  constructor(link: ClusterLink) {
+    this.#link = link;
+  }
+
+  async run<T>(
+    id: string,
+    work: (transaction: Transaction) => Promise<T>,
+    options: TransactionOptions = {},
+  ): Promise<T> {
+    checkTransactionalId(id);
+    if (this.#isClosed) throw closedError();
+    checkOptions('transaction', options, { timeoutMs: timeoutRule });
+    const producer = this.#producers.get(id) ?? new TransactionalProducer(this.#link, id, options.timeoutMs ?? 60_000);
+    // Reinserting keeps the map in least-recently-used order.
+    this.#producers.delete(id);
+    this.#producers.set(id, producer);
+    this.#running.set(producer, (this.#running.get(producer) ?? 0) + 1);
+    this.#forgetIdle();
+    try {
+      return await producer.run(work);
+    } finally {
+      const left = (this.#running.get(producer) ?? 1) - 1;
+      if (left > 0) this.#running.set(producer, left);
+      else this.#running.delete(producer);
+    }
+  }
+
+  /**
+   * Keeps an id from being evicted between transactions. Initializing it again would fence a process that has taken it
+   * over.
+   *
+   * @returns a function that undoes this
+   */
+  retain(id: string): () => void {
+    const entry = { id };
+    this.#retained.add(entry);
+    return () => void this.#retained.delete(entry);
+  }
+
+  /**
+   * Waits for the transactions that have begun, and aborts those whose work takes too long.
+   *
+   * @returns the ids of the transactions that did not end in time
+   */
+  async close(deadline: Deadline): Promise<readonly string[]> {
+    this.#isClosed = true;
+    const abandoned = this.#abandoned;
+    const running = (): [string, TransactionalProducer][] =>
+      [...this.#producers].filter(([, each]) => this.#running.has(each));
+    void deadline.handlersDue.then(() => {
+      for (const [id, producer] of running()) if (producer.abandon()) abandoned.add(id);
+    });
+    const closed = Promise.all(Array.from(this.#producers.values(), (producer) => producer.close()));
+    const isLate = await Promise.race([closed.then(() => false), deadline.due.then(() => true)]);
+    if (isLate) for (const [id] of running()) abandoned.add(id);
+    return [...abandoned];
+  }
+
+  #forgetIdle(): void {
+    for (const [id, producer] of this.#producers) {
+      if (this.#producers.size <= maxTransactionalIds) return;
+      if (this.#running.has(producer) || [...this.#retained].some((entry) => entry.id === id)) continue;
+      this.#producers.delete(id);
+      void producer.close();
+    }
+  }
+}
+
+/** @throws ClientError `CLIENT_INVALID` */
+export function checkTransactionalId(id: unknown): void {
+  if (typeof id === 'string' && id !== '') return;
+  throw new ClientError(
+    'CLIENT_INVALID',
+    `the transactional id is ${JSON.stringify(id)}; it must be a non-empty string`,
+  );
+}
