@@ -5,11 +5,12 @@
  * @packageDocumentation
  */
 
+export type { Logger } from '@streambus/runtime';
 export { LogError, type LogErrorCode, type LogErrorOptions, logErrorCodes } from './context/errors.ts';
 export type { LogCounters } from './context/log-counters.ts';
 export type { LogOptions, LogSettings, SyncPolicy } from './context/log-options.ts';
 export { parseSegmentFileName, type SegmentName } from './context/segment-name.ts';
-export type { AppendFrame, UnnumberedFrame } from './frames/append-frame.ts';
+export type { AppendedFrame, AppendFrame, UnnumberedFrame } from './frames/append-frame.ts';
 export {
   type ChecksummedFrame,
   checksummedFramePayload,

@@ -6,7 +6,6 @@ import {
   type Logger,
   reportIfProgrammingError,
   type SocketAddress,
-  silentLogger,
   type TlsCertificate,
   type TlsCredentials,
   type TlsPeer,
@@ -14,19 +13,13 @@ import {
 } from '@streambus/runtime';
 import type { AnyChannel, Channel } from './api/channel.ts';
 import { listedNames } from './api/channel-places.ts';
+import { type ResolvedDependencies, resolveDependencies, type TransportDependencies } from './api/dependencies.ts';
 import { TransportError } from './api/errors.ts';
 import type { TransportMetrics } from './api/metrics.ts';
 import type { NodeId, Peer, TransportOptions } from './api/options.ts';
 import type { AnswerQuestion, Asker } from './api/question.ts';
 import { type ResolvedOptions, resolveOptions, resolvePeers } from './api/resolve-options.ts';
-import type {
-  MessageHandler,
-  PeerUp,
-  SendResult,
-  Transport,
-  TransportDependencies,
-  TransportListener,
-} from './api/transport.ts';
+import type { MessageHandler, PeerUp, SendResult, Transport, TransportListener } from './api/transport.ts';
 import { OpenLinks } from './connection/open-links.ts';
 import type { HandlerTable } from './connection/receivers.ts';
 import { Acceptor, type Admission } from './handshake/acceptor.ts';
@@ -46,14 +39,14 @@ import { type Hello, maxBodyBytes, protocolVersion, type Refusal } from './wire/
  *
  * @throws TransportError `TRANSPORT_INVALID_OPTION`, `TRANSPORT_PLAINTEXT_REFUSED`, `TRANSPORT_CREDENTIALS`
  */
-export function createTransport(options: TransportOptions, dependencies: TransportDependencies): Transport {
-  return new SocketTransport(options, dependencies);
+export function createTransport(options: TransportOptions, dependencies: TransportDependencies = {}): Transport {
+  return new SocketTransport(options, resolveDependencies(dependencies));
 }
 
 class SocketTransport implements Transport {
   readonly nodeId: NodeId;
   readonly #options: ResolvedOptions;
-  readonly #dependencies: TransportDependencies;
+  readonly #dependencies: ResolvedDependencies;
   readonly #clock: Clock;
   readonly #logger: Logger;
   readonly #links: OpenLinks;
@@ -78,12 +71,12 @@ class SocketTransport implements Transport {
   #wantedPeers: ReadonlyMap<NodeId, SocketAddress> = new Map();
   #stopping: Promise<void> | undefined;
 
-  constructor(options: TransportOptions, dependencies: TransportDependencies) {
+  constructor(options: TransportOptions, dependencies: ResolvedDependencies) {
     this.#options = resolveOptions(options);
     this.#dependencies = dependencies;
     this.nodeId = this.#options.nodeId;
     this.#clock = dependencies.clock;
-    this.#logger = (dependencies.logger ?? silentLogger).child({ component: 'transport', node: this.nodeId });
+    this.#logger = dependencies.logger.child({ component: 'transport', node: this.nodeId });
     this.#instance = dependencies.random.bytes(8);
     this.#links = new OpenLinks(this.#clock);
     this.#tlsFailures = new LogLimit(this.#clock);

@@ -4,6 +4,7 @@
  *
  * @packageDocumentation
  */
+export type { Logger, SocketAddress, TlsCredentials } from '@streambus/runtime';
 export {
   type AnyChannel,
   bytesCodec,
@@ -15,6 +16,7 @@ export {
   jsonCodec,
   type WhenFull,
 } from './api/channel.ts';
+export type { TransportDependencies } from './api/dependencies.ts';
 export { TransportError, type TransportErrorCode, transportErrorCodes } from './api/errors.ts';
 export type { BreakerState, ChannelMetrics, PeerFailure, PeerMetrics, TransportMetrics } from './api/metrics.ts';
 export type { NodeId, Peer, TransportOptions, TransportTlsOptions } from './api/options.ts';
@@ -36,7 +38,6 @@ export type {
   PeerUp,
   SendResult,
   Transport,
-  TransportDependencies,
   TransportListener,
 } from './api/transport.ts';
 export { createTransport } from './create-transport.ts';

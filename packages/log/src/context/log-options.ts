@@ -1,3 +1,4 @@
+import { checksummedFrames } from '../frames/checksummed-frames.ts';
 import type { FrameFormat } from '../frames/frame-format.ts';
 import { LogError } from './errors.ts';
 
@@ -49,9 +50,11 @@ export interface LogOptions extends LogSettings {
    * The directory of the log, created if it is missing. Each log needs its own directory. Other files in it are
    * ignored.
    */
-  readonly folder: string;
-  /** The format of the frames. */
-  readonly format: FrameFormat;
+  readonly directory?: string;
+  /** @deprecated Use {@link directory}. */
+  readonly folder?: string;
+  /** The format of the frames. Default {@link checksummedFrames}. */
+  readonly format?: FrameFormat;
   /** The first offset of a new log. Default 0. */
   readonly initialOffset?: number;
   /**
@@ -129,12 +132,27 @@ export interface ResolvedOptions {
 
 /** Validates options and applies the defaults. @throws LogError `LOG_INVALID_OPTION` */
 export function resolveOptions(options: LogOptions, sharesResources: boolean): ResolvedOptions {
-  const { folder, format, initialOffset = 0, offsets = 'dense', verify = 'tail', isNew = false } = options;
+  const folder = directoryOf(options);
+  const { format = checksummedFrames, initialOffset = 0, offsets = 'dense', verify = 'tail', isNew = false } = options;
   const { lock = !sharesResources, readOnly = false } = options;
-  if (folder === '') throw new LogError('LOG_INVALID_OPTION', 'folder is empty; it must be a path');
   requireInteger('initialOffset', initialOffset, 0, Number.MAX_SAFE_INTEGER);
   const settings = resolveSettings(defaults, options);
   return { folder, format, initialOffset, offsets, verify, isNew, lock: lock && !readOnly, readOnly, settings };
+}
+
+/** The value of the option `directory`, or of its older name. @throws LogError `LOG_INVALID_OPTION` */
+export function directoryOf({ folder, directory = folder }: Pick<LogOptions, 'directory' | 'folder'>): string {
+  if (typeof directory !== 'string' || directory === '') {
+    throw new LogError(
+      'LOG_INVALID_OPTION',
+      `directory is ${directory === '' ? 'empty' : directory}; it must be a path`,
+    );
+  }
+  if (folder === undefined || folder === directory) return directory;
+  throw new LogError(
+    'LOG_INVALID_OPTION',
+    `directory is ${directory}, but its alias folder is ${folder}; give only one`,
+  );
 }
 
 /** Validates changed settings and merges them into the current ones. @throws LogError `LOG_INVALID_OPTION` */

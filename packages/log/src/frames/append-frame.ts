@@ -19,3 +19,6 @@ export interface AppendFrame {
   /** The latest timestamp in the frame, -1 without one. */
   readonly maxTimestampMs: number;
 }
+
+/** The offsets that an appended frame has taken. */
+export type AppendedFrame = Pick<AppendFrame, 'firstOffset' | 'nextOffset'>;

@@ -2,7 +2,7 @@ import type { Clock, Disk, Logger } from '@streambus/runtime';
 import type { LogError } from '../context/errors.ts';
 import type { LogCounters } from '../context/log-counters.ts';
 import type { LogSettings } from '../context/log-options.ts';
-import type { AppendFrame, UnnumberedFrame } from '../frames/append-frame.ts';
+import type { AppendedFrame, AppendFrame, UnnumberedFrame } from '../frames/append-frame.ts';
 import type { FrameFormat } from '../frames/frame-format.ts';
 import type { FrameView } from '../frames/frames-in.ts';
 import type { RecoveryReport } from '../recovery/recovery-report.ts';
@@ -14,8 +14,10 @@ import type { RetainOptions } from '../truncation/retention.ts';
 import type { FollowOptions } from './follow-log.ts';
 
 export interface LogDependencies {
-  readonly disk: Disk;
-  readonly clock: Clock;
+  /** Default: the disk of `resources`, or Node's. */
+  readonly disk?: Disk;
+  /** Default: Node's. */
+  readonly clock?: Clock;
   /** Default: no log output. */
   readonly logger?: Logger;
   /** Open files and memory that are shared with other logs. Default: resources of its own. */
@@ -54,6 +56,8 @@ export interface LogObserver {
  * 3. After a crash all durable frames are there in order, or opening the log fails with `LOG_DAMAGED`.
  */
 export interface Log extends AsyncDisposable {
+  readonly directory: string;
+  /** @deprecated Use {@link directory}. */
   readonly folder: string;
   readonly format: FrameFormat;
   /** The first offset that can be read; it may lie inside a frame. */
@@ -90,11 +94,12 @@ export interface Log extends AsyncDisposable {
    * Queues a frame. It is written together with all other queued frames.
    *
    * @param frame - a payload, which begins at {@link endOffset} and is encoded by the log's format; or an encoded frame
+   * @returns the offsets of the frame. `whenDurable(nextOffset)` resolves when it is durable
    * @throws LogError when the frame was not queued: `LOG_WRONG_OFFSET`, `LOG_QUEUE_FULL`, `LOG_FRAME_TOO_LARGE`,
    * `LOG_BUSY`, `LOG_FAILED`, `LOG_CLOSED`; `LOG_INVALID_OPTION` when the format encodes no payloads
    * @throws InvariantError when the offsets of an encoded frame differ from its header
    */
-  append(frame: AppendFrame | UnnumberedFrame): void;
+  append(frame: AppendFrame | UnnumberedFrame): AppendedFrame;
   /**
    * Starts to write the queue now instead of at the end of this turn of the event loop. Useful when no more frames
    * will follow.

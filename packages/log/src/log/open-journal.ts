@@ -1,5 +1,8 @@
 import { type Clock, type Disk, type Logger, type Random, silentLogger } from '@streambus/runtime';
+import { nodeClock, nodeRandom } from '@streambus/runtime/node';
+import { defaultDisk } from '../context/default-disk.ts';
 import { LogError } from '../context/errors.ts';
+import { directoryOf } from '../context/log-options.ts';
 import type { Journal } from '../journal/journal.ts';
 import { LogJournal } from '../journal/log-journal.ts';
 import { MissingLogs } from '../recovery/missing-logs.ts';
@@ -7,7 +10,9 @@ import { type JournalRecovery, restoreJournal } from '../recovery/restore-journa
 
 export interface JournalOptions {
   /** The directory of the journal. It exists only while the journal has entries. */
-  readonly folder: string;
+  readonly directory?: string;
+  /** @deprecated Use {@link directory}. */
+  readonly folder?: string;
   /** The directory that contains the directories of all logs, at any depth. */
   readonly root: string;
   /** Maximum size of each of the two files in bytes, at least 64 KiB. Default 32 MiB. */
@@ -36,10 +41,11 @@ export interface JournalOptions {
   readonly expectsLog?: (name: string) => boolean;
 }
 
+/** The defaults are Node's; a simulation passes its own. */
 export interface JournalDependencies {
-  readonly disk: Disk;
-  readonly clock: Clock;
-  readonly random: Random;
+  readonly disk?: Disk;
+  readonly clock?: Clock;
+  readonly random?: Random;
   /** Default: no log output. */
   readonly logger?: Logger;
 }
@@ -62,8 +68,12 @@ const defaultMaxWriteBytes = 8 * kibibyte;
  *
  * @throws LogError `LOG_INVALID_OPTION`, `LOG_DISK` with `strict`; DiskError if the disk is full
  */
-export async function openJournal(options: JournalOptions, dependencies: JournalDependencies): Promise<OpenedJournal> {
-  const { folder, root, fileBytes = defaultFileBytes, maxWriteBytes = defaultMaxWriteBytes } = options;
+export async function openJournal(
+  options: JournalOptions,
+  dependencies: JournalDependencies = {},
+): Promise<OpenedJournal> {
+  const folder = directoryOf(options);
+  const { root, fileBytes = defaultFileBytes, maxWriteBytes = defaultMaxWriteBytes } = options;
   if (!Number.isSafeInteger(fileBytes) || fileBytes < minFileBytes || fileBytes >= 2 ** 31) {
     const message = `fileBytes is ${fileBytes}; it must be an integer from ${minFileBytes} to 2^31-1`;
     throw new LogError('LOG_INVALID_OPTION', message);
@@ -73,7 +83,8 @@ export async function openJournal(options: JournalOptions, dependencies: Journal
     const message = `segmentWriteDelayMs is ${segmentWriteDelayMs}; it must be an integer from 0`;
     throw new LogError('LOG_INVALID_OPTION', message);
   }
-  const ports = { logger: silentLogger, ...dependencies };
+  const { disk = defaultDisk(), clock = nodeClock, random = nodeRandom, logger = silentLogger } = dependencies;
+  const ports = { disk, clock, random, logger };
   const { expectsLog = () => false } = options;
   const missing = new MissingLogs({ folder, root, expectsLog }, ports);
   const recovery = await restoreJournal({ folder, root, strict: options.strict === true }, { ...ports, missing });

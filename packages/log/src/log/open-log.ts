@@ -1,4 +1,6 @@
 import { assert, type Disk, DiskError, type DiskFile, type DiskLock, silentLogger } from '@streambus/runtime';
+import { nodeClock } from '@streambus/runtime/node';
+import { defaultDisk } from '../context/default-disk.ts';
 import { LogError, toLogError } from '../context/errors.ts';
 import type { LogContext } from '../context/log-context.ts';
 import { createCounters } from '../context/log-counters.ts';
@@ -24,17 +26,18 @@ const maxReadOnlyAttempts = 5;
  * @throws LogError `LOG_DAMAGED` with the file and the byte, and no segment changed; `LOG_LOCKED`;
  * `LOG_INVALID_OPTION`; `LOG_FULL`, `LOG_TOO_MANY_FILES`, `LOG_DISK`
  */
-export async function openLog(options: LogOptions, dependencies: LogDependencies): Promise<OpenedLog> {
-  const resolved = resolveOptions(options, dependencies.resources !== undefined);
+export async function openLog(options: LogOptions, dependencies: LogDependencies = {}): Promise<OpenedLog> {
+  const { resources } = dependencies;
+  const resolved = resolveOptions(options, resources !== undefined);
+  const disk = dependencies.disk ?? (resources instanceof SharedResources ? resources.disk : defaultDisk());
   try {
-    return await (resolved.readOnly ? openToRead(resolved, dependencies) : openToWrite(resolved, dependencies));
+    return await (resolved.readOnly ? openToRead : openToWrite)(resolved, dependencies, disk);
   } catch (error) {
-    throw toLogError(error, `the log in ${options.folder} cannot be opened`);
+    throw toLogError(error, `the log in ${resolved.folder} cannot be opened`);
   }
 }
 
-async function openToWrite(options: ResolvedOptions, dependencies: LogDependencies): Promise<OpenedLog> {
-  const { disk } = dependencies;
+async function openToWrite(options: ResolvedOptions, dependencies: LogDependencies, disk: Disk): Promise<OpenedLog> {
   const directory = new LogDirectory(disk, options.folder);
   const lock = options.lock ? await lockDirectory(directory, disk, options.folder) : undefined;
   try {
@@ -58,8 +61,8 @@ async function lockDirectory(directory: LogDirectory, disk: Disk, path: string):
   return disk.lock(`${path}/lock`);
 }
 
-async function openToRead(options: ResolvedOptions, dependencies: LogDependencies): Promise<OpenedLog> {
-  const disk = readOnlyDisk(dependencies.disk);
+async function openToRead(options: ResolvedOptions, dependencies: LogDependencies, writable: Disk): Promise<OpenedLog> {
+  const disk = readOnlyDisk(writable);
   for (let attempt = 1; ; attempt++) {
     const directory = new LogDirectory(disk, options.folder);
     // Recovery logs what it truncates, but here nothing is truncated on disk.
@@ -86,7 +89,7 @@ function createContext(
   own: Pick<LogContext, 'disk' | 'directory' | 'lock'>,
 ): LogContext {
   const { folder, format, offsets, settings } = options;
-  const { clock, logger = silentLogger } = dependencies;
+  const { clock = nodeClock, logger = silentLogger } = dependencies;
   const resources: LogResources = dependencies.resources ?? createLogResources({ disk: own.disk }, ownResources);
   assert(resources instanceof SharedResources, 'resources must come from createLogResources');
   const isOneOfMany = dependencies.resources !== undefined;
@@ -109,7 +112,7 @@ function createContext(
  * A log opened with `readOnly`: it contains the frames that were there when it was opened, and rejects every change.
  */
 class ReadOnlyLog extends SegmentedLog {
-  override append(): void {
+  override append(): never {
     throw this.#refusal();
   }
 

@@ -6,7 +6,7 @@ import type { LogContext } from '../context/log-context.ts';
 import type { LogCounters } from '../context/log-counters.ts';
 import type { LogSettings } from '../context/log-options.ts';
 import { resolveSettings } from '../context/log-options.ts';
-import type { AppendFrame, UnnumberedFrame } from '../frames/append-frame.ts';
+import type { AppendedFrame, AppendFrame, UnnumberedFrame } from '../frames/append-frame.ts';
 import type { FrameFormat } from '../frames/frame-format.ts';
 import type { FrameView } from '../frames/frames-in.ts';
 import { CheckpointWriter } from '../recovery/checkpoint-writer.ts';
@@ -108,6 +108,10 @@ export class SegmentedLog implements Log {
     for (const mark of marks) await this.#context.disk.remove(mark);
   }
 
+  get directory(): string {
+    return this.#context.folder;
+  }
+
   get folder(): string {
     return this.#context.folder;
   }
@@ -168,9 +172,11 @@ export class SegmentedLog implements Log {
     this.#note = text;
   }
 
-  append(frame: AppendFrame | UnnumberedFrame): void {
+  append(frame: AppendFrame | UnnumberedFrame): AppendedFrame {
     this.#note = undefined;
-    this.#writer.append('chunks' in frame ? frame : this.#encoded(frame));
+    const encoded = 'chunks' in frame ? frame : this.#encoded(frame);
+    this.#writer.append(encoded);
+    return { firstOffset: encoded.firstOffset, nextOffset: encoded.nextOffset };
   }
 
   #encoded(frame: UnnumberedFrame): AppendFrame {

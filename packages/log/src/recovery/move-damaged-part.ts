@@ -1,5 +1,6 @@
 import { type Disk, DiskError, makeDurableDirectory, parentDirectory, replaceFile } from '@streambus/runtime';
 import { LogError } from '../context/errors.ts';
+import { directoryOf } from '../context/log-options.ts';
 import { type Checkpoint, checkpointFileName, encodeCheckpoint, loadCheckpoint } from './checkpoint.ts';
 
 /** The file and the position where the damage of a log starts: {@link LogError.file} and {@link LogError.position}. */
@@ -9,7 +10,10 @@ export interface LogDamage {
 }
 
 export interface MoveDamagedPartOptions {
-  readonly folder: string;
+  /** The directory of the log. */
+  readonly directory?: string;
+  /** @deprecated Use {@link directory}. */
+  readonly folder?: string;
   readonly damage: LogDamage;
   /** The directory that receives the files. It is created if it is missing; existing files in it are kept. */
   readonly to: string;
@@ -25,10 +29,10 @@ const copiedBytes = 1024 * 1024;
  *
  * @throws DiskError
  */
-export async function moveDamagedPart(
-  disk: Disk,
-  { folder, damage: { file, position }, to }: MoveDamagedPartOptions,
-): Promise<void> {
+export async function moveDamagedPart(disk: Disk, options: MoveDamagedPartOptions): Promise<void> {
+  const folder = directoryOf(options);
+  const { damage, to } = options;
+  const { file, position } = damage;
   if ((await disk.stat(folder)) === undefined) return;
   if (!(await makeDurableDirectory(disk, to))) await disk.syncDirectory(parentDirectory(to));
   const damagedName = file?.startsWith(`${folder}/`) ? file.slice(folder.length + 1) : undefined;

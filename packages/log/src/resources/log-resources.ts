@@ -1,4 +1,5 @@
 import { assert, type Clock, type Disk } from '@streambus/runtime';
+import { defaultDisk } from '../context/default-disk.ts';
 import type { Journal } from '../journal/journal.ts';
 import { LogJournal } from '../journal/log-journal.ts';
 import { BlockPool } from './block-pool.ts';
@@ -43,14 +44,15 @@ export interface LogResources {
 const mebibyte = 1024 * 1024;
 
 export interface LogResourcesDependencies {
-  readonly disk: Disk;
+  /** Default: Node's. */
+  readonly disk?: Disk;
   /** Makes small writes of all logs durable together. Default: each log syncs its own. */
   readonly journal?: Journal;
 }
 
 /** Creates resources for many logs on the same disk. They hold no files or memory once the logs are closed. */
 export function createLogResources(
-  { disk, journal }: LogResourcesDependencies,
+  { disk = defaultDisk(), journal }: LogResourcesDependencies = {},
   options: LogResourcesOptions = {},
 ): LogResources {
   assert(journal === undefined || journal instanceof LogJournal, 'a journal must come from openJournal');
@@ -58,6 +60,7 @@ export function createLogResources(
 }
 
 export class SharedResources implements LogResources {
+  readonly disk: Disk;
   readonly files: FilePool;
   readonly tails: MemoryBudget;
   readonly blocks: BlockPool = new BlockPool();
@@ -87,6 +90,7 @@ export class SharedResources implements LogResources {
     })) {
       assert(Number.isSafeInteger(value) && value >= 0, () => `${name} is ${value}; it must be an integer from 0`);
     }
+    this.disk = disk;
     this.journal = journal;
     this.dueWrites = new DueWrites(journal);
     this.files = new FilePool(disk, maxOpenFiles);

@@ -1,18 +1,8 @@
-import type { Clock, Logger, Network, Random, SocketAddress, Startable, Tls, TlsCredentials } from '@streambus/runtime';
+import type { SocketAddress, Startable, TlsCredentials } from '@streambus/runtime';
 import type { Channel } from './channel.ts';
 import type { PeerFailure, TransportMetrics } from './metrics.ts';
 import type { NodeId, Peer } from './options.ts';
 import type { PeerDownReason, SendDropCause } from './reasons.ts';
-
-export interface TransportDependencies {
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly network: Network;
-  /** Required with the option `tls`. */
-  readonly tls?: Tls;
-  /** Default: silent. */
-  readonly logger?: Logger;
-}
 
 /** Result of {@link Transport.send}: `queued`, or why the message was dropped. A queued message may still be lost. */
 export type SendResult = 'queued' | SendDropCause;

@@ -1,4 +1,5 @@
-import type { Clock, Network, SocketAddress, Tls, TlsCredentials } from '@streambus/runtime';
+import type { SocketAddress, TlsCredentials } from '@streambus/runtime';
+import { resolveDependencies, type TransportDependencies } from '../api/dependencies.ts';
 import { TransportError } from '../api/errors.ts';
 import type { ConnectFailure } from '../api/reasons.ts';
 import { assertPlaintextAllowed } from '../api/resolve-options.ts';
@@ -26,12 +27,7 @@ export interface AskOptions {
   readonly signal?: AbortSignal;
 }
 
-export interface AskDependencies {
-  readonly clock: Clock;
-  readonly network: Network;
-  /** Required with `credentials`. */
-  readonly tls?: Tls;
-}
+export interface AskDependencies extends Pick<TransportDependencies, 'clock' | 'network' | 'tls'> {}
 
 const defaultTimeoutMs = 5_000;
 
@@ -45,19 +41,20 @@ const passing: readonly ConnectFailure[] = ['refused', 'unreachable', 'lost', 't
  * @throws TransportError `TRANSPORT_UNANSWERED`, `TRANSPORT_INVALID_OPTION`, `TRANSPORT_PLAINTEXT_REFUSED`; the
  * signal's reason
  */
-export async function ask(options: AskOptions, dependencies: AskDependencies): Promise<Uint8Array> {
+export async function ask(options: AskOptions, dependencies: AskDependencies = {}): Promise<Uint8Array> {
+  const { clock, network, tls } = resolveDependencies(dependencies);
   const { address, question, timeoutMs = defaultTimeoutMs, signal = new AbortController().signal } = options;
   signal.throwIfAborted();
   if (question.length > maxBodyBytes) {
     const message = `the request has ${question.length} bytes; at most ${maxBodyBytes} are allowed`;
     throw new TransportError('TRANSPORT_INVALID_OPTION', message);
   }
-  const security = securityOf(options, dependencies);
-  const links = new OpenLinks(dependencies.clock);
+  const security = securityOf(options, tls);
+  const links = new OpenLinks(clock);
   const reaching = { address, connectTimeoutMs: timeoutMs, handshakeTimeoutMs: timeoutMs, signal };
   const result = await preferTls<Uint8Array | FailedAttempt>(
     reaching,
-    { ...dependencies, security, links },
+    { clock, network, security, links },
     {
       attempt: (chosen) => reach(reaching, chosen, (secured) => converse(secured, question)),
       failureOf: (response) => (response instanceof Uint8Array ? {} : response),
@@ -94,7 +91,7 @@ function failed({ reason, detail }: Refusal): FailedAttempt {
 
 function securityOf(
   { address, credentials, use, plaintext = 'loopback-only' }: AskOptions,
-  { tls }: AskDependencies,
+  tls: AskDependencies['tls'],
 ): LinkSecurity | undefined {
   const isOptional = use === 'preferred';
   if (credentials === undefined || isOptional) {
