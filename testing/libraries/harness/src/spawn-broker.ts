@@ -1,7 +1,5 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { forwardProgrammingErrors } from '@streambus/runtime/testing';
 
@@ -9,7 +7,7 @@ import { forwardProgrammingErrors } from '@streambus/runtime/testing';
 export const ownBinary: string = fileURLToPath(new URL('../../../../apps/broker/bin/streambus.js', import.meta.url));
 const bundle = fileURLToPath(new URL('../../../../apps/broker/dist/bundle/main.cjs', import.meta.url));
 /** Spares every process from the sources but the first to compile them. */
-const compileCache = join(tmpdir(), 'streambus-compile-cache');
+const compileCache = fileURLToPath(new URL('../../../../node_modules/.cache/node', import.meta.url));
 const source = fileURLToPath(new URL('../../../../apps/broker/src/cli/main.ts', import.meta.url));
 
 /** How a broker is spawned. */
