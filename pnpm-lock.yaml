@@ -1220,13 +1220,13 @@ importers:
       '@streambus-testing/certificates':
         specifier: workspace:*
         version: link:../../testing/libraries/certificates
+      koffi:
+        specifier: ^3.3.4
+        version: 3.3.4
     optionalDependencies:
       '@node-rs/crc32':
         specifier: 1.10.7
         version: 1.10.7
-      koffi:
-        specifier: ^3.3.4
-        version: 3.3.4
 
   packages/schemas:
     dependencies:
@@ -9046,7 +9046,6 @@ snapshots:
       '@koromix/koffi-win32-arm64': 3.3.4
       '@koromix/koffi-win32-ia32': 3.3.4
       '@koromix/koffi-win32-x64': 3.3.4
-    optional: true
 
   launch-editor@2.14.2:
     dependencies:

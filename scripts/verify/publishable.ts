@@ -41,8 +41,8 @@ function tarballName({ name, version }: Manifest): string {
 async function lookAt({ tarball, manifest }: PackedPackage): Promise<string[]> {
   const results = [
     await tool('publint', 'run', tarball, '--strict'),
-    // attw opens only what has entries to import.
-    await tool('attw', tarball, '--profile', 'esm-only', '--no-emoji', '--no-color'),
+    // Every supported version of Node can require an ES module.
+    await tool('attw', tarball, '--ignore-rules', 'cjs-resolves-to-esm', '--no-emoji', '--no-color'),
   ];
   return results.flatMap(({ ok, output }) => (ok ? [] : [`${manifest.name}:\n${output}`]));
 }

@@ -112,15 +112,17 @@ function makeCertificates(project: string): Promise<CommandResult> {
   return run(join(binDirectory, 'node'), args, join(root, 'packages', 'transport'));
 }
 
-/** Every entry can be imported by plain Node, and exports something. */
+/** Every entry can be required and imported by plain Node, and exports something. */
 function importEntries(project: string, node: string, { manifest }: PackedPackage): Promise<CommandResult> {
   const modules = Object.keys(manifest.publishConfig?.exports ?? {}).filter((entry) => entry !== './package.json');
   const specifiers = modules.map((entry) => manifest.name + entry.slice(1));
   const script = `
+    const require = process.getBuiltinModule('node:module').createRequire(import.meta.url);
     for (const specifier of ${JSON.stringify(specifiers)}) {
-      const names = Object.keys(await import(specifier));
-      if (names.length === 0) throw new Error(specifier + ' exports nothing');
-    }`;
+      for (const exports of [require(specifier), await import(specifier)])
+        if (Object.keys(exports).length === 0) throw new Error(specifier + ' exports nothing');
+    }
+    require('${manifest.name}/package.json');`;
   return run(node, ['--input-type=module', '-e', script], project);
 }
 

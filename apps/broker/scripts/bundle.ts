@@ -26,7 +26,6 @@ import { groupStartModules } from './start-chunks.ts';
 const packageDirectory = fileURLToPath(new URL('..', import.meta.url));
 const bundleDirectory = join(packageDirectory, 'dist', 'bundle');
 const pageName = 'console-page';
-const licenseName = 'LICENSE.txt';
 const noticesName = 'THIRD-PARTY-NOTICES.txt';
 /** Files of an earlier bundle that a process may be starting from this very moment are left alone. */
 const keepMs = 10 * 60 * 1000;
@@ -57,9 +56,7 @@ const chunks = [...(await bundleTypes()), ...(await bundleCode())];
 for (const chunk of chunks.toSorted((a, b) => Number(a.isEntry) - Number(b.isEntry)))
   replace(chunk.fileName, chunk.code);
 replace(noticesName, collectNotices(chunks));
-// `npm pack`, which builds the image and the tarball of the manual, does not add the repository's license.
-replace(licenseName, readFileSync(join(packageDirectory, '..', '..', 'LICENSE'), 'utf8'));
-removeLeftovers(new Set([licenseName, noticesName, pageName, ...chunks.map((chunk) => chunk.fileName)]));
+removeLeftovers(new Set([noticesName, pageName, ...chunks.map((chunk) => chunk.fileName)]));
 
 /** Files of the console's page have a hash in their names, so that those of an earlier bundle can stay. */
 async function buildPage(): Promise<void> {

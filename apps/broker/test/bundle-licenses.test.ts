@@ -3,7 +3,6 @@ import { expect, it } from 'vitest';
 
 const read = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8');
 
-it('the bundle contains its license and those of its libraries', () => {
-  expect(read('../dist/bundle/LICENSE.txt')).toBe(read('../../../LICENSE'));
+it('the bundle contains the licenses of its libraries', () => {
   expect(read('../dist/bundle/THIRD-PARTY-NOTICES.txt')).toContain('MIT');
 });

@@ -34,8 +34,8 @@ function checkRoot({ packages, rootManifest }: Repository): Violation[] {
     .flatMap(({ directory, manifest }) => {
       const wanted = JSON.parse(
         JSON.stringify({ ...manifest, exports: manifest.publishConfig?.exports }).replaceAll(
-          ':"./',
-          `:"./${directory}/`,
+          /(?<=[:[]"\.\/)(?!package\.json)/g,
+          `${directory}/`,
         ),
       ) as Manifest;
       const same = [
@@ -44,6 +44,7 @@ function checkRoot({ packages, rootManifest }: Repository): Violation[] {
         'bin',
         'main',
         'types',
+        'typesVersions',
         'exports',
         'dependencies',
         'optionalDependencies',
@@ -82,10 +83,19 @@ function checkManifest({ directory, manifest }: WorkspacePackage): Violation[] {
     [manifest.files?.includes('dist') === true || isBundled(manifest), 'files does not include "dist"'],
     [manifest.publishConfig?.access === 'public', 'publishConfig.access is not "public"'],
     [manifest.exports?.['.'] !== undefined, 'exports has no "."'],
+    [manifest.exports?.['./package.json'] !== undefined, 'exports has no "./package.json", which tools read'],
+    [
+      manifest.scripts?.['prepack']?.startsWith('node ../../scripts/prepack.mjs') === true,
+      'prepack does not run scripts/prepack.mjs, which adds the license',
+    ],
+    [
+      manifest.bin !== undefined || !('koffi' in { ...manifest.dependencies, ...manifest.optionalDependencies }),
+      'a library must not install koffi, which is large and has an install script',
+    ],
   ];
   return [
     ...wanted.flatMap(([fulfilled, message]) => (fulfilled ? [] : [violation(where, message)])),
-    ...checkExports(manifest).map((message) => violation(where, message)),
+    ...[...checkExports(manifest), ...checkLegacyEntries(manifest)].map((message) => violation(where, message)),
   ];
 }
 
@@ -168,6 +178,19 @@ function checkExports({ exports = {}, publishConfig }: Manifest): string[] {
       ? []
       : [`publishConfig.exports["${entry}"] is not exports["${entry}"] without its source condition`];
   });
+}
+
+/** With `"module": "commonjs"`, TypeScript 5 ignores `exports`, so other fields repeat its entries. */
+function checkLegacyEntries(manifest: Manifest): string[] {
+  const { '.': first, ...others } = manifest.publishConfig?.exports ?? {};
+  if (typeof first !== 'object') return [];
+  const subpaths = Object.entries(others).flatMap(([entry, conditions]) =>
+    typeof conditions === 'string' ? [] : [[entry.slice('./'.length), [conditions['types']]]],
+  );
+  const typesVersions = subpaths.length === 0 ? undefined : { '*': Object.fromEntries(subpaths) };
+  return Object.entries({ main: first['default'], types: first['types'], typesVersions })
+    .filter(([key, wanted]) => JSON.stringify(manifest[key as keyof Manifest]) !== JSON.stringify(wanted))
+    .map(([key, wanted]) => `${key} is not ${JSON.stringify(wanted)}, which CommonJS projects need`);
 }
 
 function checkReadme({ directory, readme, files }: WorkspacePackage): Violation[] {

@@ -19,6 +19,7 @@ export interface Manifest {
   readonly bin?: Readonly<Record<string, string>>;
   readonly main?: string;
   readonly types?: string;
+  readonly typesVersions?: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>>;
   readonly files?: readonly string[];
   readonly scripts?: Readonly<Record<string, string>>;
   readonly dependencies?: Readonly<Record<string, string>>;
@@ -28,7 +29,7 @@ export interface Manifest {
   readonly exports?: Readonly<Record<string, string | Readonly<Record<string, string>>>>;
   readonly publishConfig?: {
     readonly access?: string;
-    readonly exports?: Readonly<Record<string, Readonly<Record<string, string>>>>;
+    readonly exports?: Manifest['exports'];
   };
 }
 

@@ -61,13 +61,20 @@ function smallPackage(name: string, change: PackageChange): WorkspacePackage {
       homepage: 'https://sample.example',
       bugs: 'https://sample.example/bugs',
       files: ['dist'],
+      main: './dist/index.js',
+      types: './dist/index.d.ts',
+      scripts: { prepack: 'node ../../scripts/prepack.mjs' },
       dependencies: isGround ? {} : { '@sample/ground': '^1.0.0' },
       exports: {
+        './package.json': './package.json',
         '.': { '@streambus/source': './src/index.ts', types: './dist/index.d.ts', default: './dist/index.js' },
       },
       publishConfig: {
         access: 'public',
-        exports: { '.': { types: './dist/index.d.ts', default: './dist/index.js' } },
+        exports: {
+          './package.json': './package.json',
+          '.': { types: './dist/index.d.ts', default: './dist/index.js' },
+        },
       },
       ...change.manifest,
     },

@@ -7,7 +7,7 @@ import { checkLayers } from '../src/layer-rules.ts';
 import type { PackageLayer } from '../src/layers.ts';
 import { checkLinks } from '../src/link-rules.ts';
 import { checkPackages } from '../src/package-rules.ts';
-import { describeViolations } from '../src/repository.ts';
+import { describeViolations, type Manifest } from '../src/repository.ts';
 import { checkSizes, maxFileLines } from '../src/size-rules.ts';
 import { smallLayers, smallRepository } from './fixture.ts';
 
@@ -303,7 +303,10 @@ describe('honesty, planted', () => {
 describe('packages, planted', () => {
   const packagesOf = (change: Parameters<typeof smallRepository>[0]): string[] =>
     describeViolations(checkPackages(smallRepository(change)));
-  const published = { '.': { types: './dist/index.d.ts', default: './dist/index.js' } };
+  const published = {
+    './package.json': './package.json',
+    '.': { types: './dist/index.d.ts', default: './dist/index.js' },
+  };
 
   it('a package without README, without example, without a test that runs it', () => {
     expect(packagesOf({ right: { readme: undefined } })).toHaveLength(1);
@@ -319,8 +322,8 @@ describe('packages, planted', () => {
 
   it('exports in another order, and exports that are published otherwise', () => {
     const reordered = { types: './d.ts', default: './d.js', '@streambus/source': './s.ts' };
-    expect(packagesOf({ right: { manifest: { exports: { '.': reordered } } } })).toHaveLength(1);
-    const leaked = { '.': { ...published['.'], '@streambus/source': './src/index.ts' } };
+    expect(packagesOf({ right: { manifest: { exports: { ...published, '.': reordered } } } })).toHaveLength(1);
+    const leaked = { ...published, '.': { ...published['.'], '@streambus/source': './src/index.ts' } };
     expect(packagesOf({ right: { manifest: { publishConfig: { access: 'public', exports: leaked } } } })).toHaveLength(
       1,
     );
@@ -328,12 +331,23 @@ describe('packages, planted', () => {
 
   it("an entry for the repository's own tests that is published", () => {
     const own = { './internal': { '@streambus/source': './src/internal.ts' } };
-    const source = { '.': { '@streambus/source': './src/index.ts', ...published['.'] } };
+    const source = { ...published, '.': { '@streambus/source': './src/index.ts', ...published['.'] } };
     const exports = { ...source, ...own };
-    const withPublished = (entries: Readonly<Record<string, Readonly<Record<string, string>>>>): string[] =>
+    const withPublished = (entries: NonNullable<Manifest['exports']>): string[] =>
       packagesOf({ right: { manifest: { exports, publishConfig: { access: 'public', exports: entries } } } });
     expect(withPublished(published)).toEqual([]);
-    expect(withPublished({ ...published, './internal': { default: './dist/internal.js' } })).toHaveLength(1);
+    expect(withPublished({ ...published, './internal': { default: './dist/internal.js' } })).toContain(
+      'packages/right/package.json: publishConfig.exports has "./internal", which is not to be published [packages]',
+    );
+  });
+
+  it.each<[Partial<Manifest>, string]>([
+    [{ main: './index.js' }, 'main is not "./dist/index.js"'],
+    [{ typesVersions: { '*': {} } }, 'typesVersions is not'],
+    [{ scripts: {} }, 'adds the license'],
+    [{ optionalDependencies: { koffi: '^3' } }, 'must not install koffi'],
+  ])('a published package with %j', (manifest, message) => {
+    expect(packagesOf({ right: { manifest } })).toEqual([expect.stringContaining(message)]);
   });
 
   it('a published package that names another as npm cannot read it, or in a version that is not there', () => {

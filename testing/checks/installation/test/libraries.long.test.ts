@@ -1,14 +1,13 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import { writeFile } from 'node:fs/promises';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { makeTemporaryDirectory, type TemporaryDirectory } from '@streambus-testing/harness';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { install, packLibraries, root, runIn } from '../src/index.ts';
 
-const names = readdirSync(join(root, 'packages'))
-  .map((directory) => JSON.parse(readFileSync(join(root, 'packages', directory, 'package.json'), 'utf8')))
-  .filter((manifest) => manifest.private !== true)
-  .map((manifest) => manifest.name);
+const libraries = readdirSync(join(root, 'packages')).map((name) => join(root, 'packages', name));
+const manifests = libraries.map((path) => JSON.parse(readFileSync(join(path, 'package.json'), 'utf8')));
+const names = manifests.map((manifest) => manifest.name);
 
 let temporary: TemporaryDirectory;
 /** A user's project, in which the packed files are installed, and `@streambus/runtime` a second time under another name. */
@@ -20,7 +19,7 @@ beforeAll(async () => {
   const files = await packLibraries(directory, names);
   expect(files).toHaveLength(names.length);
   const runtime = files.find((file) => file.includes('streambus-runtime-'));
-  await install(directory, ...files, `second-runtime@file:${runtime}`);
+  await install(directory, ...files, `second-runtime@file:${runtime}`, 'typescript@5', '@types/node@24');
 });
 
 afterAll(() => temporary?.[Symbol.asyncDispose]());
@@ -35,6 +34,30 @@ it('npm installs the packed library packages into an empty directory, and each c
     `console.log(${imports.join(' && ')})`,
   );
   expect(output).toBe('true\n');
+});
+
+it('no library installs koffi', () => {
+  expect(existsSync(join(directory, 'node_modules', 'koffi'))).toBe(false);
+});
+
+it('TypeScript 5 compiles imports of every entry to CommonJS, and Node runs them', async () => {
+  const entries = manifests.flatMap(({ name, publishConfig }) =>
+    Object.keys(publishConfig.exports).map((entry) => name + entry.slice(1)),
+  );
+  const imports = entries.map((entry, index) => `import * as entry${index} from '${entry}';\n`);
+  const counts = entries.map((_, index) => `Object.keys(entry${index}).length`);
+  await writeFile(join(directory, 'commonjs.ts'), `${imports.join('')}console.log(Math.min(${counts}) > 0);`);
+  const flags = ['--module', 'commonjs', '--target', 'es2022', '--strict', '--skipLibCheck', '--resolveJsonModule'];
+  await runIn({ directory }, process.execPath, 'node_modules/typescript/bin/tsc', ...flags, 'commonjs.ts');
+  expect(await runIn({ directory }, process.execPath, 'commonjs.js')).toBe('true\n');
+});
+
+it('npm pack adds the license to every package', async () => {
+  const packages = [...libraries, join(root, 'apps', 'broker')];
+  // An earlier run has left its copies.
+  for (const path of packages) await rm(join(path, 'LICENSE'), { force: true });
+  const output = await runIn({ directory: root }, 'npm', 'pack', '--dry-run', '--loglevel=notice', ...packages);
+  expect(output.match(/^npm notice [\d.]+ ?kB LICENSE$/gm)).toHaveLength(packages.length);
 });
 
 /** What a package does about an error depends on its class and code: a missing index is made again, a locked directory is refused. */
