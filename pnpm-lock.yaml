@@ -1051,6 +1051,9 @@ importers:
       rolldown-plugin-dts:
         specifier: ^0.31.0
         version: 0.31.0(rolldown@1.5.1)(typescript@7.0.2)
+      zod:
+        specifier: ^4.6.7
+        version: 4.6.7
 
   packages/codec:
     dependencies:
@@ -1123,6 +1126,10 @@ importers:
         version: 2.2.4(patch_hash=4c47d16cfae266309294a47d7a9ea95f834efe9176f0ccd59daffbfe95412064)
 
   packages/log:
+    dependencies:
+      zod:
+        specifier: ^4.6.7
+        version: 4.6.7
     devDependencies:
       '@streambus/runtime':
         specifier: workspace:^
@@ -1148,6 +1155,9 @@ importers:
       '@smithy/core':
         specifier: ^3.43.3
         version: 3.43.3
+      zod:
+        specifier: ^4.6.7
+        version: 4.6.7
     devDependencies:
       '@streambus/runtime':
         specifier: workspace:^
@@ -1170,6 +1180,9 @@ importers:
       pg:
         specifier: ^8.23.1
         version: 8.23.1
+      zod:
+        specifier: ^4.6.7
+        version: 4.6.7
 
   packages/raft:
     devDependencies:
@@ -1191,6 +1204,9 @@ importers:
       '@streambus/transport':
         specifier: ^0.1.0
         version: link:../transport
+      zod:
+        specifier: ^4.6.7
+        version: 4.6.7
     devDependencies:
       '@streambus-testing/namespaces':
         specifier: workspace:*
@@ -1264,12 +1280,19 @@ importers:
       '@streambus/security':
         specifier: ^0.1.0
         version: link:../security
+      zod:
+        specifier: ^4.6.7
+        version: 4.6.7
     devDependencies:
       '@streambus/runtime':
         specifier: workspace:^
         version: link:../runtime
 
   packages/transport:
+    dependencies:
+      zod:
+        specifier: ^4.6.7
+        version: 4.6.7
     devDependencies:
       '@streambus-testing/certificates':
         specifier: workspace:*

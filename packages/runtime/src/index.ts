@@ -8,6 +8,15 @@
  *
  * @packageDocumentation
  */
+export { checkArgument, checkFields } from './arguments/check-argument.ts';
+export {
+  defineOptions,
+  type OptionDescription,
+  type OptionsReader,
+  type WithDefaults,
+} from './arguments/define-options.ts';
+export { is, type Rule, showValue } from './arguments/rules.ts';
+export { warnOnce } from './arguments/unknown-keys.ts';
 export { assert, assertNever, assertSafeCount, InvariantError, requireBytes } from './base/assert.ts';
 export type { Brand } from './base/brand.ts';
 export { type Outcome, StreamBusError, type StreamBusErrorOptions, toError } from './base/errors.ts';

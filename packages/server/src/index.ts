@@ -6,11 +6,11 @@
 
 export { errorResponse } from './authentication/error-response.ts';
 export type { LoginClient, LoginService } from './authentication/login-service.ts';
-export { defaultServerOptions } from './default-options.ts';
 export type { Answer, AnyHandler, ClientSoftware, Handler, RequestContext } from './handler.ts';
 export type { HttpClient, ServeHttp } from './http-client.ts';
 export type { ConnectionOptions, IdentifiedConnection } from './kafka-connection.ts';
-export { KafkaServer, type KafkaServerDependencies, type KafkaServerOptions } from './kafka-server.ts';
+export { KafkaServer, type KafkaServerDependencies } from './kafka-server.ts';
 export type { RequestQuotas } from './quotas/request-quotas.ts';
 export { RequestRouter } from './request-router.ts';
 export { createServerMetrics, type ServerMetrics } from './server-metrics.ts';
+export { defaultServerOptions, type KafkaServerOptions } from './server-options.ts';

@@ -3,9 +3,10 @@ import { type Deferred, defer, silentLogger } from '@streambus/runtime';
 import { createManualClock, createMemoryNetwork, type ManualClock } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import type { Handler, RequestContext } from './handler.ts';
-import { KafkaServer, type KafkaServerOptions } from './kafka-server.ts';
+import { KafkaServer } from './kafka-server.ts';
 import { RequestRouter } from './request-router.ts';
 import { createServerMetrics } from './server-metrics.ts';
+import type { KafkaServerOptions } from './server-options.ts';
 
 interface Call {
   readonly name: string;

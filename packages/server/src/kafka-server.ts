@@ -24,22 +24,8 @@ import { MemoryBudget } from './memory-budget.ts';
 import type { RequestRouter } from './request-router.ts';
 import { RequestTurns } from './request-turns.ts';
 import type { ServerMetrics } from './server-metrics.ts';
+import { type KafkaServerOptions, readServerOptions, type ServerSettings } from './server-options.ts';
 import { explainTlsFailure } from './tls-failure.ts';
-
-/** Limits of a server and its connections. */
-export interface KafkaServerOptions extends ConnectionOptions {
-  readonly maxConnections: number;
-  readonly maxConnectionsPerIp: number;
-  readonly maxIdleMs: number;
-  /** The limit on connections that have not completed their TLS handshake or authentication. Default 1,000. */
-  readonly maxLogins?: number;
-  /** The timeout for the TLS handshake and authentication, excluding the server's own time. Default 10 seconds. */
-  readonly maxLoginMs?: number;
-  /** Limit for the total size of in-flight requests. */
-  readonly maxInflightBytes: number;
-  /** Limit for the total size of incomplete requests and unread responses. */
-  readonly maxBufferedBytes: number;
-}
 
 export interface KafkaServerDependencies {
   readonly network: Network;
@@ -54,9 +40,6 @@ export interface KafkaServerDependencies {
 
 /** Closing a connection costs Node about 20 µs of event-loop time, mostly after the call returns. */
 const closedPerTurn = 100;
-
-const defaultMaxLogins = 1_000;
-const defaultMaxLoginMs = 10_000;
 
 /** Interval of the search for idle connections. */
 const idleCheckIntervalMs = 10_000;
@@ -103,7 +86,9 @@ class ServerNewcomer implements Newcomer {
  * `bind` takes a port and `open` starts to respond; connections that arrive in between wait.
  */
 export class KafkaServer {
-  readonly #options: KafkaServerOptions;
+  readonly #options: ServerSettings;
+  /** The caller's object, whose limits on connections may be getters. */
+  readonly #given: Partial<KafkaServerOptions> | undefined;
   readonly #dependencies: KafkaServerDependencies;
   readonly #connections = new Set<KafkaConnection>();
   /** Connections whose TLS handshake is not complete. */
@@ -123,13 +108,14 @@ export class KafkaServer {
   #onEmpty: (() => void) | undefined;
   #stopping = false;
 
-  constructor(options: KafkaServerOptions, dependencies: KafkaServerDependencies) {
+  constructor(given: Partial<KafkaServerOptions> | undefined, dependencies: KafkaServerDependencies) {
+    const options = readServerOptions(given, dependencies.logger);
+    this.#given = given;
     this.#options = options;
     this.#dependencies = dependencies;
     this.#turns = new RequestTurns(dependencies.clock);
     this.#closing = new PacedCalls(dependencies.clock, closedPerTurn);
-    const { maxLogins = defaultMaxLogins, maxLoginMs = defaultMaxLoginMs } = options;
-    this.#newcomers = new Newcomers({ maxLogins, maxLoginMs }, dependencies.clock, this.#closing);
+    this.#newcomers = new Newcomers(options, dependencies.clock, this.#closing);
     this.#budget = new MemoryBudget(options.maxInflightBytes);
     this.#buffered = new BufferedMemory(options.maxBufferedBytes, () => this.#connections);
   }
@@ -160,7 +146,7 @@ export class KafkaServer {
    * @throws NetworkError
    */
   async bind(address: SocketAddress, own: Partial<ListenerOptions> = {}): Promise<SocketAddress> {
-    const options = { ...this.#options, ...own };
+    const options = { advertised: undefined, ...this.#options, ...own };
     const listener = await this.#dependencies.network.listen(address, (socket) => this.#accept(socket, options));
     this.#listeners.push(listener);
     return listener.address;
@@ -178,7 +164,7 @@ export class KafkaServer {
     }
     const newcomer = new ServerNewcomer(client.connection, this.#dependencies);
     this.#connectionsPerIp.set(newcomer.host, (this.#connectionsPerIp.get(newcomer.host) ?? 0) + 1);
-    this.#start(client, newcomer, { ...this.#options, ...own });
+    this.#start(client, newcomer, { advertised: undefined, ...this.#options, ...own });
   }
 
   /** Starts to respond, beginning with the connections that wait. */
@@ -327,8 +313,10 @@ export class KafkaServer {
 
   #exceeded(perIp: number): 'stopping' | 'max_connections' | 'max_connections_per_ip' | undefined {
     if (this.#stopping) return 'stopping';
-    if (this.connectionCount + this.#delayed.size >= this.#options.maxConnections) return 'max_connections';
-    return perIp >= this.#options.maxConnectionsPerIp ? 'max_connections_per_ip' : undefined;
+    const { maxConnections = this.#options.maxConnections, maxConnectionsPerIp = this.#options.maxConnectionsPerIp } =
+      this.#given ?? {};
+    if (this.connectionCount + this.#delayed.size >= maxConnections) return 'max_connections';
+    return perIp >= maxConnectionsPerIp ? 'max_connections_per_ip' : undefined;
   }
 
   #forget(connection: KafkaConnection, host: string): void {

@@ -8,12 +8,12 @@ import {
   type RecordingLogger,
 } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
-import { defaultServerOptions } from './default-options.ts';
 import type { Handler } from './handler.ts';
 import type { IdentifiedConnection } from './kafka-connection.ts';
 import { KafkaServer } from './kafka-server.ts';
 import { RequestRouter } from './request-router.ts';
 import { createServerMetrics } from './server-metrics.ts';
+import { defaultServerOptions } from './server-options.ts';
 
 const echoPrincipal = {
   api: apis.metadata,

@@ -11,11 +11,11 @@ import { silentLogger } from '@streambus/runtime';
 import { createManualClock, createMemoryNetwork, type ManualClock } from '@streambus/runtime/testing';
 import { createPlainExchange } from '@streambus/security';
 import { expect, it } from 'vitest';
-import { defaultServerOptions } from '../default-options.ts';
 import type { Handler } from '../handler.ts';
 import { KafkaServer } from '../kafka-server.ts';
 import { RequestRouter } from '../request-router.ts';
 import { createServerMetrics } from '../server-metrics.ts';
+import { defaultServerOptions } from '../server-options.ts';
 import type { LoginService } from './login-service.ts';
 
 const login: LoginService = {

@@ -8,11 +8,11 @@ import {
 } from '@streambus/runtime/testing';
 import { ClientQuotas, type QuotaEntity, type QuotaName } from '@streambus/security';
 import { describe, expect, it } from 'vitest';
-import { defaultServerOptions } from '../default-options.ts';
 import type { Handler } from '../handler.ts';
 import { KafkaServer } from '../kafka-server.ts';
 import { RequestRouter } from '../request-router.ts';
 import { createServerMetrics } from '../server-metrics.ts';
+import { defaultServerOptions } from '../server-options.ts';
 
 interface Client {
   send<A extends Api>(api: A, version: number, request: RequestInputOf<A>): void;

@@ -1,0 +1,33 @@
+import type { Logger } from '../ports/logger.ts';
+import { is, type Rule, showValue } from './rules.ts';
+import { warnOfUnknownKeys } from './unknown-keys.ts';
+
+/**
+ * Checks one argument. On a hot path, create the rule once.
+ *
+ * @throws TypeError that names the argument, its value and what is allowed
+ */
+export function checkArgument(name: string, value: unknown, rule: Rule): void {
+  if (!rule[0](value)) throw new TypeError(`${name} is ${showValue(value, name)}; it must be ${rule[1]}`);
+}
+
+/**
+ * Checks an object without zod, and warns of keys that look misspelled.
+ *
+ * @param what - the call, such as `createNodeDisk`
+ * @throws TypeError
+ */
+export function checkFields<Options extends object>(
+  what: string,
+  options: Options,
+  rules: { readonly [Name in keyof Options]-?: Rule },
+  logger?: Pick<Logger, 'warn'>,
+): void {
+  if (!is.object[0](options))
+    throw new TypeError(`the options of ${what} are ${showValue(options, 'secret')}; they must be an object`);
+  warnOfUnknownKeys(options, Object.keys(rules), { what, logger, isOpen: true });
+  for (const [name, rule] of Object.entries<Rule>(rules)) {
+    const value: unknown = Reflect.get(options, name);
+    if (!rule[0](value)) throw new TypeError(`${name} of ${what} is ${showValue(value, name)}; it must be ${rule[1]}`);
+  }
+}

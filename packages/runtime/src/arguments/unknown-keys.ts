@@ -1,0 +1,48 @@
+import type { Logger } from '../ports/logger.ts';
+import { is } from './rules.ts';
+
+/** Above this many different messages, earlier ones may be repeated. */
+const maxRemembered = 1000;
+const emitted = new Set<string>();
+
+/** Emits a process warning, once per message, so that a call in a loop does not flood the log. */
+export function warnOnce(message: string): void {
+  if (emitted.has(message)) return;
+  if (emitted.size >= maxRemembered) emitted.clear();
+  emitted.add(message);
+  process.emitWarning(message, 'StreamBusWarning');
+}
+
+interface Place {
+  /** The call. */
+  readonly what: string;
+  /** The path of a nested object, with its final dot. */
+  readonly prefix?: string;
+  /** Not checked yet. */
+  readonly logger: unknown;
+  /** Callers may pass a wider object, such as all their ports, so only a key that resembles a known one is a mistake. */
+  readonly isOpen: boolean;
+}
+
+export function warnOfUnknownKeys(options: object, known: readonly string[], place: Place): void {
+  const { what, prefix = '', logger, isOpen } = place;
+  for (const key of Object.keys(options)) {
+    if (known.includes(key) || Reflect.get(options, key) === undefined) continue;
+    const meant = known.find((name) => resembles(key, name) && Reflect.get(options, name) === undefined);
+    if (isOpen && meant === undefined) continue;
+    const hint = meant === undefined ? `its options are ${known.join(', ')}` : `did you mean ${prefix}${meant}?`;
+    const message = `${what} has no option ${prefix}${key}, and ignores it; ${hint}`;
+    if (is.logger[0](logger)) (logger as Logger).warn({}, message);
+    else warnOnce(message);
+  }
+}
+
+/** Whether two names differ only in case, or in at most two adjacent letters. */
+function resembles(given: string, known: string): boolean {
+  const [a, b] = [given.toLowerCase(), known.toLowerCase()];
+  const shorter = Math.min(a.length, b.length);
+  let same = 0;
+  while (same < shorter && a[same] === b[same]) same++;
+  for (let end = 1; same < shorter && a.at(-end) === b.at(-end); end++) same++;
+  return Math.max(a.length, b.length) - same <= Math.min(2, same - 1);
+}

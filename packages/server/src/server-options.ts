@@ -1,0 +1,64 @@
+import { defineOptions, is, type OptionsReader, type SocketAddress, type WithDefaults } from '@streambus/runtime';
+import * as z from 'zod/mini';
+import type { LoginService } from './authentication/login-service.ts';
+import type { ServeHttp } from './http-client.ts';
+import type { ConnectionOptions, ListenerOptions } from './kafka-connection.ts';
+
+/** Limits of a server and its connections. */
+export interface KafkaServerOptions extends ConnectionOptions {
+  /** Read for each new connection, so that a getter can change it. */
+  readonly maxConnections: number;
+  /** Read for each new connection, so that a getter can change it. */
+  readonly maxConnectionsPerIp: number;
+  readonly maxIdleMs: number;
+  /** The limit on connections that have not completed their TLS handshake or authentication. Default 1,000. */
+  readonly maxLogins?: number;
+  /** The timeout for the TLS handshake and authentication, excluding the server's own time. Default 10 seconds. */
+  readonly maxLoginMs?: number;
+  /** Limit for the total size of in-flight requests. */
+  readonly maxInflightBytes: number;
+  /** Limit for the total size of incomplete requests and unread responses. */
+  readonly maxBufferedBytes: number;
+}
+
+export type ServerSettings = WithDefaults<KafkaServerOptions, 'advertised' | 'secure' | 'login' | 'serveHttp'>;
+
+const mebibyte = 1024 * 1024;
+
+/** Limits for a server with some hundred clients and requests of up to 100 MiB. */
+export const defaultServerOptions: KafkaServerOptions = {
+  maxFrameBytes: 100 * mebibyte,
+  maxInflightRequests: 100,
+  advertised: undefined,
+  maxConnections: 10_000,
+  maxConnectionsPerIp: 10_000,
+  maxIdleMs: 600_000,
+  maxInflightBytes: 256 * mebibyte,
+  maxBufferedBytes: 256 * mebibyte,
+};
+
+export const readServerOptions: OptionsReader<Partial<KafkaServerOptions>, ServerSettings> = defineOptions(
+  'KafkaServer',
+  () => {
+    const limit = (min: number, fallback: number) =>
+      z._default(z.union([z.int().check(z.gte(min)), z.literal(Number.POSITIVE_INFINITY)]), fallback);
+    const defaults = defaultServerOptions;
+    return z.object({
+      listener: z._default(z.string().check(z.minLength(1)), 'PLAINTEXT'),
+      advertised: z.optional(z.custom<SocketAddress>(...is.address)),
+      secure: z.optional(z.custom<ListenerOptions['secure']>(...is.function)),
+      login: z.optional(z.custom<LoginService>(...is.object)),
+      serveHttp: z.optional(z.custom<ServeHttp>(...is.function)),
+      maxConnections: limit(0, defaults.maxConnections),
+      maxConnectionsPerIp: limit(0, defaults.maxConnectionsPerIp),
+      maxIdleMs: limit(1, defaults.maxIdleMs),
+      maxFrameBytes: z._default(z.int().check(z.gte(1)), defaults.maxFrameBytes),
+      maxInflightRequests: limit(1, defaults.maxInflightRequests),
+      maxInflightBytes: limit(1, defaults.maxInflightBytes),
+      maxBufferedBytes: limit(1, defaults.maxBufferedBytes),
+      maxLogins: limit(1, 1000),
+      maxLoginMs: limit(1, 10_000),
+      maxLoginFrameBytes: z._default(z.int().check(z.gte(1)), 64 * 1024),
+    });
+  },
+);
