@@ -35,7 +35,7 @@ describe.each([
     });
     expect(found).toEqual(hashes);
     expect(base64(encodeMetadataState(machine.state))).toBe(state);
-    // Sessions keep answers in snapshots, the texts of refusals included.
+    // Sessions keep results in snapshots, the messages of refusals included.
     expect(hash.digest('hex').slice(0, 16)).toBe(answers);
   });
 });

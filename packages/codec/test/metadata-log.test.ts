@@ -12,7 +12,7 @@ const endpoints = [{ listener: 'PLAINTEXT', host: 'localhost', port: 9092 }];
 const register = encodeMetadataCommand({ kind: 'registerBroker', brokerId: 1, incarnation: 'a', endpoints });
 
 describe('a metadata state machine in bytes', () => {
-  it('applies commands and answers them', () => {
+  it('applies commands and returns their results', () => {
     const machine = createMetadataStateMachine();
     const log = createMetadataLogStateMachine(machine);
     expect(decodeMetadataAnswer(log.apply({ data: register }))).toEqual({

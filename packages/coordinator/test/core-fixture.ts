@@ -173,7 +173,9 @@ export function joinRequest(request: Partial<JoinGroupRequest> = {}): JoinGroupR
 
 /** The responses to JoinGroup among the effects. */
 export function joinResponses(effects: readonly Effect[]): JoinGroupResponse[] {
-  return effects.flatMap((effect) => (effect.type === 'answer' && effect.api === 'JoinGroup' ? [effect.response] : []));
+  return effects.flatMap((effect) =>
+    effect.type === 'respond' && effect.api === 'JoinGroup' ? [effect.response] : [],
+  );
 }
 
 /** What the effects are, in short: the api and error of responses, the keys' kinds of appends, the events of notices. */

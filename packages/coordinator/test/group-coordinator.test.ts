@@ -58,7 +58,7 @@ describe('a member of a group', () => {
   });
 });
 
-it('answers the members of a large group in several turns of the event loop', async () => {
+it('responds to the members of a large group in several turns of the event loop', async () => {
   const { coordinator, until, clock } = createDriverFixture({ initialRebalanceDelayMs: 3000 });
   await until(coordinator.load(0));
   const perTurn = new Map<number, number>();
@@ -99,7 +99,7 @@ describe('commits', () => {
     await until(coordinator.close());
   });
 
-  it('that cannot be stored are answered so, and change nothing', async () => {
+  it('that cannot be stored get an error, and change nothing', async () => {
     let failure: Error | undefined;
     const log = createMemoryOffsetsLog({
       beforeAppend: () => {
@@ -120,7 +120,7 @@ describe('commits', () => {
     await until(coordinator.close());
   });
 
-  it('that take too long are answered so', async () => {
+  it('that take too long get an error', async () => {
     const gate = defer<void>();
     const log = createMemoryOffsetsLog({ beforeAppend: () => gate.promise });
     const { coordinator, until, clock } = createDriverFixture({ appendTimeoutMs: 700 }, { log });
@@ -135,7 +135,7 @@ describe('commits', () => {
 });
 
 describe('partitions', () => {
-  it('that are not owned, or still load, are answered so', async () => {
+  it('that are not owned, or still load, get an error', async () => {
     const gate = defer<void>();
     const memory = createMemoryOffsetsLog();
     const offsetsLog = {
@@ -265,7 +265,7 @@ it('a coordinator counts the partitions of an existing log, whatever its option 
   await Promise.all([counted, alike].map(({ coordinator, until }) => until(coordinator.close())));
 });
 
-it('a coordinator that has lost its partition does not answer with old offsets', async () => {
+it('a coordinator that has lost its partition does not return old offsets', async () => {
   const log = createMemoryOffsetsLog();
   let leads = true;
   const offsetsLog = { append: log.append.bind(log), load: log.load.bind(log), isLeader: () => leads };

@@ -7,12 +7,12 @@ import { StreamsFixture, shownTasks, responsesOf as streamsResponsesOf } from '.
 const options = { assignedPerTurn: 1 };
 const joining = { memberEpoch: 0, topicPartitions: [], rebalanceTimeoutMs: 30_000, subscribedTopicNames: ['orders'] };
 
-/** Lets time pass until a call is answered; all records are durable at once. */
+/** Lets time pass until a call gets its response; all records are durable at once. */
 function nextResponse(fixture: ConsumerFixture | StreamsFixture) {
   for (;;) {
     fixture.nowMs = Math.max(fixture.nowMs, fixture.core.nextDeadlineMs);
     const effects = fixture.core.advance(fixture.moment);
-    const responses = [...effects, ...fixture.store(effects)].filter(({ type }) => type === 'answer');
+    const responses = [...effects, ...fixture.store(effects)].filter(({ type }) => type === 'respond');
     if (responses.length > 0) return responses;
   }
 }

@@ -144,7 +144,7 @@ const requests: [name: string, hex: string, check: (hex: string) => void][] = [
     '020274000000020000000000010000',
   ),
   request(
-    'AlterPartitionReassignments v0, one moved and one given up',
+    'AlterPartitionReassignments v0, one moved and one cancelled',
     apis.alterPartitionReassignments,
     0,
     {

@@ -31,7 +31,7 @@ class NodeFailure extends StreamBusError<NodeFailureCode> {
 }
 
 /**
- * What one submission does: `apply` answers; `notLeader` and `tooLarge` reject; `applyThenLose` applies and loses the response; `forgotten`
+ * What one submission does: `apply` resolves; `notLeader` and `tooLarge` reject; `applyThenLose` applies and loses the response; `forgotten`
  * cannot tell what became of earlier ones;
  * `hang` does nothing until it is aborted; `hangApplied` applies and then does so.
  */
@@ -336,7 +336,7 @@ describe('what is in flight', () => {
     expect(store.inflightCount).toBe(0);
   });
 
-  it('may be thousands of calls at once: all are answered, in their order', async () => {
+  it('may be thousands of calls at once: all resolve, in their order', async () => {
     const { store, clock } = bench({ maxInflightCommands: 256, maxQueuedCommands: 2_000 });
     const count = 2_256;
     const calls = Array.from({ length: count }, (_, brokerId) => store.registerBroker({ ...registration, brokerId }));

@@ -259,7 +259,7 @@ describe('a fetcher and a follower server', () => {
           async fetch(request, aborted) {
             requests++;
             named.push(request.topics.reduce((sum, { partitions }) => sum + partitions.length, 0));
-            // Every seventh is lost on its way, every fifth answer on its way back, and once the leader was started again.
+            // Every seventh is lost on its way, every fifth response on its way back, and once the leader was started again.
             if (requests % 7 === 0) throw new Error('lost');
             if (requests === 60) server.forget(2);
             const response = receivedResponse(await server.answer(2, receivedRequest(request), aborted));

@@ -17,7 +17,7 @@ const rtt = 1;
 
 /** A follower that takes whatever comes. */
 interface FakePartition extends FollowedPartition {
-  readonly taken: { readonly fetch: FollowerFetch; readonly answer: LeaderAnswer }[];
+  readonly taken: { readonly fetch: FollowerFetch; readonly response: LeaderAnswer }[];
   offset: number;
   isReady: boolean;
   fails: boolean;
@@ -39,12 +39,14 @@ function fakePartition(partition: number, topic = 'orders'): FakePartition {
       return { currentLeaderEpoch: 3, fetchOffset: this.offset, lastFetchedEpoch: -1, logStartOffset: 0 };
     },
     whenFetchable: () => Promise.resolve(),
-    async takeAnswer(fetch, answer) {
-      this.taken.push({ fetch, answer });
+    async takeAnswer(fetch, response) {
+      this.taken.push({ fetch, response });
       await this.disk;
       if (this.fails) return { kind: 'failed', message: 'planted' };
-      this.offset += answer.records?.length ?? 0;
-      return answer.records === null ? { kind: 'unchanged' } : { kind: 'appended', sizeBytes: answer.records.length };
+      this.offset += response.records?.length ?? 0;
+      return response.records === null
+        ? { kind: 'unchanged' }
+        : { kind: 'appended', sizeBytes: response.records.length };
     },
   };
 }
@@ -63,7 +65,7 @@ interface Bench {
   mostUnderWay: number;
 }
 
-/** @param leader - how long it takes to answer, and whether it has sessions and can stream records */
+/** @param leader - how long it takes to respond, and whether it has sessions and can stream records */
 function createBench(
   options: Partial<ReplicaFetcherOptions> = {},
   { respondsAfterMs = rtt, hasStreams = false, exemptsNewRecords = false } = {},
@@ -219,7 +221,7 @@ describe('a replica fetcher', () => {
     await clock.until(fetcher.stop());
   });
 
-  it('adds 200 partitions per request after a change of leader, and lets the leader answer each', async () => {
+  it('adds 200 partitions per request after a change of leader, and lets the leader respond to each', async () => {
     const bench = createBench({ waitMs: 500 }, { respondsAfterMs: 20, hasStreams: true });
     const { clock, fetcher, requests } = bench;
     const partitions = Array.from({ length: 1000 }, (_, index) => fakePartition(index));
@@ -240,7 +242,7 @@ describe('a replica fetcher', () => {
     await clock.until(fetcher.stop());
   });
 
-  it('asks a leader without streams for all partitions at once as soon as it has answered', async () => {
+  it('asks a leader without streams for all partitions at once as soon as it has responded', async () => {
     const { clock, fetcher, requests } = createBench();
     for (let index = 0; index < 1000; index++) fetcher.add(fakePartition(index), { topicId });
     await clock.advance(10);

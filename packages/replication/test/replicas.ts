@@ -20,7 +20,7 @@ import { testSettings } from './settings.ts';
 export interface Replicas {
   readonly clock: ManualClock;
   open(brokerId: number, options?: OpenReplicaOptions): Promise<Partition>;
-  /** Lets a follower ask once, and take what it is answered. */
+  /** Lets a follower fetch once and apply the response. */
   replicate(leader: Partition, follower: Partition, brokerId: number): Promise<FollowerOutcome>;
   /** Lets a follower ask until it has everything and the leader knows. */
   catchUp(leader: Partition, follower: Partition, brokerId: number): Promise<void>;

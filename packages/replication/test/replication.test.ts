@@ -320,7 +320,7 @@ describe('an acknowledgement', () => {
 });
 
 describe('the ISR', () => {
-  it('is changed by the owner, who is asked and answers', async () => {
+  it('is changed by the owner, which gets a proposal and reports the outcome', async () => {
     const proposals: IsrProposal[] = [];
     const replicas = createReplicas();
     const { clock, open, catchUp } = replicas;

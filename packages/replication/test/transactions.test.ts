@@ -152,7 +152,7 @@ describe('the transactions of a replica', () => {
       expect(await fetchCommitted(clock, partition, 0)).toMatchObject({ abortedTransactions: aborted });
     }
     expect([...follower.producers]).toEqual([...leader.producers]);
-    // The follower becomes the leader, and the producer continues its transaction without a question.
+    // The follower becomes the leader, and the producer continues its transaction without another verification.
     leader.becomeFollower({ leader: 2, leaderEpoch: 2 });
     follower.becomeLeader(registration({ leaderEpoch: 2 }));
     expect(follower.verifyTransaction(8, 0)).toBeUndefined();

@@ -7,7 +7,7 @@ import { describe, expect, it } from 'vitest';
 
 const program = fileURLToPath(new URL('./handed-connections-child.ts', import.meta.url));
 
-/** A process that answers each connection with its id and what it was sent. */
+/** A process that responds on each connection with its id and what it was sent. */
 async function startChild(): Promise<ChildProcess> {
   const child = fork(program, { execArgv: ['--conditions=@streambus/source'] });
   await once(child, 'message');

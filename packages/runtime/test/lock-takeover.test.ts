@@ -10,7 +10,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 const newPidNamespace = ['unshare', '--pid', '--fork', '--mount-proc', '--kill-child'];
 const hasNamespaces = spawnSync('unshare', [...newPidNamespace.slice(1), 'true']).status === 0;
 
-/** What a file system without hard links answers, such as exFAT. */
+/** What a file system without hard links returns, such as exFAT. */
 const withoutLinks = `
   import fs from 'node:fs';
   import { syncBuiltinESMExports } from 'node:module';

@@ -11,10 +11,10 @@ import type { KafkaServerOptions } from './server-options.ts';
 interface Call {
   readonly name: string;
   readonly request: object;
-  readonly answer: Deferred<object | undefined>;
+  readonly response: Deferred<object | undefined>;
 }
 
-/** A server whose handlers answer when the test says so. */
+/** A server whose handlers respond when the test says so. */
 interface Bench extends AsyncDisposable {
   readonly clock: ManualClock;
   readonly server: KafkaServer;
@@ -28,7 +28,7 @@ interface TestClient {
   sendBytes(bytes: Uint8Array): void;
   end(): void;
   /** Correlation ids of the responses that have come, in order. */
-  answers(): Promise<number[]>;
+  responses(): Promise<number[]>;
   readonly frames: Buffer[];
   isClosed(): Promise<boolean>;
 }
@@ -56,9 +56,9 @@ async function makeBench(
       api,
       pipelined,
       handle(request: object) {
-        const answer = defer<object | undefined>();
-        calls.push({ name: api.name, request, answer });
-        return answer.promise;
+        const response = defer<object | undefined>();
+        calls.push({ name: api.name, request, response });
+        return response.promise;
       },
     }) as unknown as Handler;
   const metrics = createServerMetrics();
@@ -113,7 +113,7 @@ function testClient(
       connection.write([bytes]);
     },
     end: () => connection.end(),
-    async answers() {
+    async responses() {
       await clock.settle();
       return frames.map((frame) => frame.readInt32BE(0));
     },
@@ -129,7 +129,7 @@ const heartbeat = { groupId: 'g', generationId: 1, memberId: 'm' };
 const produce = (acks: number) => ({ acks, timeoutMs: 1000, topicData: [] });
 
 describe('requests of one connection', () => {
-  it('are answered in order, each starting when the one before it is answered', async () => {
+  it('get responses in order, each starting after the response to the one before', async () => {
     await using bench = await makeBench();
     const client = await bench.connect();
     client.send(apis.metadata, 4, 1, { topics: null });
@@ -137,26 +137,26 @@ describe('requests of one connection', () => {
     client.send(apis.metadata, 4, 3, { topics: null });
     await bench.clock.settle();
     expect(bench.calls.map(({ name }) => name)).toEqual(['Metadata']);
-    bench.calls[0]?.answer.resolve({ brokers: [], topics: [] });
-    expect(await client.answers()).toEqual([1]);
+    bench.calls[0]?.response.resolve({ brokers: [], topics: [] });
+    expect(await client.responses()).toEqual([1]);
     expect(bench.calls.map(({ name }) => name)).toEqual(['Metadata', 'Heartbeat']);
-    bench.calls[1]?.answer.resolve({ errorCode: 0 });
+    bench.calls[1]?.response.resolve({ errorCode: 0 });
     await bench.clock.settle();
-    bench.calls[2]?.answer.resolve({ brokers: [], topics: [] });
-    expect(await client.answers()).toEqual([1, 2, 3]);
+    bench.calls[2]?.response.resolve({ brokers: [], topics: [] });
+    expect(await client.responses()).toEqual([1, 2, 3]);
   });
 
-  it('start behind others of a pipelined API, and are still answered in order', async () => {
+  it('start behind others of a pipelined API, and still get responses in order', async () => {
     await using bench = await makeBench();
     const client = await bench.connect();
     for (const id of [1, 2]) client.send(apis.produce, 7, id, produce(-1));
     client.send(apis.heartbeat, 3, 3, heartbeat);
     await bench.clock.settle();
     expect(bench.calls.map(({ name }) => name)).toEqual(['Produce', 'Produce']);
-    bench.calls[1]?.answer.resolve({ responses: [] });
-    expect(await client.answers()).toEqual([]);
-    bench.calls[0]?.answer.resolve({ responses: [] });
-    expect(await client.answers()).toEqual([1, 2]);
+    bench.calls[1]?.response.resolve({ responses: [] });
+    expect(await client.responses()).toEqual([]);
+    bench.calls[0]?.response.resolve({ responses: [] });
+    expect(await client.responses()).toEqual([1, 2]);
     expect(bench.calls.at(2)?.name).toBe('Heartbeat');
   });
 
@@ -171,8 +171,8 @@ describe('requests of one connection', () => {
       { topicData: [{ name: 'large' }] },
       { topicData: [] },
     ]);
-    for (const { answer } of bench.calls) answer.resolve({ responses: [] });
-    expect(await client.answers()).toEqual([1, 2]);
+    for (const { response } of bench.calls) response.resolve({ responses: [] });
+    expect(await client.responses()).toEqual([1, 2]);
   });
 
   it('without a response do not hold up the next', async () => {
@@ -181,9 +181,9 @@ describe('requests of one connection', () => {
     client.send(apis.produce, 7, 1, produce(0));
     client.send(apis.produce, 7, 2, produce(-1));
     await bench.clock.settle();
-    bench.calls[0]?.answer.resolve(undefined);
-    bench.calls[1]?.answer.resolve({ responses: [] });
-    expect(await client.answers()).toEqual([2]);
+    bench.calls[0]?.response.resolve(undefined);
+    bench.calls[1]?.response.resolve({ responses: [] });
+    expect(await client.responses()).toEqual([2]);
   });
 
   it('wait unread past the bound, and go on when there is room', async () => {
@@ -192,23 +192,23 @@ describe('requests of one connection', () => {
     for (let id = 1; id <= 5; id++) client.send(apis.produce, 7, id, produce(-1));
     await bench.clock.settle();
     expect(bench.calls).toHaveLength(3);
-    bench.calls[0]?.answer.resolve({ responses: [] });
+    bench.calls[0]?.response.resolve({ responses: [] });
     await bench.clock.settle();
     expect(bench.calls).toHaveLength(4);
-    for (const call of bench.calls) call.answer.resolve({ responses: [] });
+    for (const call of bench.calls) call.response.resolve({ responses: [] });
     await bench.clock.settle();
-    bench.calls[4]?.answer.resolve({ responses: [] });
-    expect(await client.answers()).toEqual([1, 2, 3, 4, 5]);
+    bench.calls[4]?.response.resolve({ responses: [] });
+    expect(await client.responses()).toEqual([1, 2, 3, 4, 5]);
   });
 
-  it('are answered though the client has said that it sends no more', async () => {
+  it('get responses though the client has said that it sends no more', async () => {
     await using bench = await makeBench();
     const client = await bench.connect();
     client.send(apis.heartbeat, 3, 1, heartbeat);
     client.end();
     await bench.clock.settle();
-    bench.calls[0]?.answer.resolve({ errorCode: 0 });
-    expect(await client.answers()).toEqual([1]);
+    bench.calls[0]?.response.resolve({ errorCode: 0 });
+    expect(await client.responses()).toEqual([1]);
     expect(await client.isClosed()).toBe(true);
   });
 });
@@ -235,9 +235,9 @@ describe('a request that only waits for more', () => {
       client.send(apis.fetch, 11, 1, fetch);
       if (!together) await bench.clock.settle();
       client.send(apis.heartbeat, 3, 2, heartbeat);
-      expect(await client.answers()).toEqual([1]);
-      bench.calls.at(-1)?.answer.resolve({ errorCode: 0 });
-      expect(await client.answers()).toEqual([1, 2]);
+      expect(await client.responses()).toEqual([1]);
+      bench.calls.at(-1)?.response.resolve({ errorCode: 0 });
+      expect(await client.responses()).toEqual([1, 2]);
     }
     expect(hurried).toHaveLength(2);
   });
@@ -248,7 +248,7 @@ describe('a request that only waits for more', () => {
     const client = await bench.connect();
     client.send(apis.fetch, 11, 1, fetch);
     client.send(apis.fetch, 11, 2, fetch);
-    expect(await client.answers()).toEqual([]);
+    expect(await client.responses()).toEqual([]);
     expect(hurried).toEqual([]);
   });
 });
@@ -262,15 +262,15 @@ describe('requests of all connections', () => {
     other.send(apis.heartbeat, 3, 1, heartbeat);
     await bench.clock.settle();
     expect(bench.calls).toHaveLength(1);
-    bench.calls[0]?.answer.resolve({ errorCode: 0 });
+    bench.calls[0]?.response.resolve({ errorCode: 0 });
     await bench.clock.settle();
     expect(bench.calls).toHaveLength(2);
-    bench.calls[1]?.answer.resolve({ errorCode: 0 });
-    expect(await other.answers()).toEqual([1]);
+    bench.calls[1]?.response.resolve({ errorCode: 0 });
+    expect(await other.responses()).toEqual([1]);
     expect(bench.server.inflightBytes).toBe(0);
   });
 
-  it('take turns: one client is answered between the requests of another', async () => {
+  it('take turns: one client is served between the requests of another', async () => {
     const responses: string[] = [];
     const leaving = {
       api: apis.leaveGroup,
@@ -284,9 +284,9 @@ describe('requests of all connections', () => {
     const [busy, other] = [await bench.connect(), await bench.connect()];
     for (let id = 0; id < 50; id++) busy.send(apis.leaveGroup, 0, id, { groupId: 'busy', memberId: 'm' });
     other.send(apis.leaveGroup, 0, 1, { groupId: 'other', memberId: 'm' });
-    expect(await busy.answers()).toEqual(Array.from({ length: 50 }, (_, id) => id));
+    expect(await busy.responses()).toEqual(Array.from({ length: 50 }, (_, id) => id));
     expect(responses.indexOf('other')).toBeLessThan(25);
-    expect(await other.answers()).toEqual([1]);
+    expect(await other.responses()).toEqual([1]);
   });
 });
 
@@ -306,19 +306,19 @@ describe('what clients make the broker hold', () => {
     expect([await large.isClosed(), await small.isClosed()]).toEqual([true, false]);
     good.send(apis.heartbeat, 3, 1, heartbeat);
     await bench.clock.settle();
-    bench.calls[0]?.answer.resolve({ errorCode: 0 });
-    expect(await good.answers()).toEqual([1]);
+    bench.calls[0]?.response.resolve({ errorCode: 0 });
+    expect(await good.responses()).toEqual([1]);
   });
 
-  it('is nothing after whole requests that were answered, however many', async () => {
+  it('is nothing after whole requests that got responses, however many', async () => {
     await using bench = await makeBench({ maxBufferedBytes: 1000 });
     const client = await bench.connect();
     for (let id = 1; id <= 100; id++) {
       client.send(apis.heartbeat, 3, id, { ...heartbeat, memberId: 'm'.repeat(200) });
       await bench.clock.settle();
-      bench.calls[id - 1]?.answer.resolve({ errorCode: 0 });
+      bench.calls[id - 1]?.response.resolve({ errorCode: 0 });
     }
-    expect(await client.answers()).toHaveLength(100);
+    expect(await client.responses()).toHaveLength(100);
   });
 });
 
@@ -336,8 +336,8 @@ describe('malformed requests', () => {
     expect(await bad.isClosed()).toBe(true);
     good.send(apis.heartbeat, 3, 9, heartbeat);
     await bench.clock.settle();
-    bench.calls[0]?.answer.resolve({ errorCode: 0 });
-    expect(await good.answers()).toEqual([9]);
+    bench.calls[0]?.response.resolve({ errorCode: 0 });
+    expect(await good.responses()).toEqual([9]);
   });
 });
 
@@ -359,8 +359,8 @@ describe('connections', () => {
     await bench.clock.advance(75_000);
     expect(await silent.isClosed()).toBe(true);
     expect(await waiting.isClosed()).toBe(false);
-    bench.calls[0]?.answer.resolve({ errorCode: 0 });
-    expect(await waiting.answers()).toEqual([1]);
+    bench.calls[0]?.response.resolve({ errorCode: 0 });
+    expect(await waiting.responses()).toEqual([1]);
   });
 });
 
@@ -386,7 +386,7 @@ describe('onSent', () => {
     await bench.clock.settle();
     expect(told).toEqual([]);
     responses[0]?.resolve({ errorCode: 0 });
-    expect(await client.answers()).toEqual([1, 2]);
+    expect(await client.responses()).toEqual([1, 2]);
     expect(told).toEqual([0, 1]);
   });
 });
@@ -394,14 +394,14 @@ describe('onSent', () => {
 describe('closing', () => {
   it('completes requests in progress, and aborts unfinished ones at the deadline', async () => {
     const bench = await makeBench();
-    const [answered, stuck] = [await bench.connect(), await bench.connect()];
-    answered.send(apis.heartbeat, 3, 1, heartbeat);
+    const [served, stuck] = [await bench.connect(), await bench.connect()];
+    served.send(apis.heartbeat, 3, 1, heartbeat);
     stuck.send(apis.heartbeat, 3, 1, heartbeat);
     await bench.clock.settle();
     const closed = bench.server.close(500);
-    bench.calls[0]?.answer.resolve({ errorCode: 0 });
-    expect(await answered.answers()).toEqual([1]);
-    expect(await answered.isClosed()).toBe(true);
+    bench.calls[0]?.response.resolve({ errorCode: 0 });
+    expect(await served.responses()).toEqual([1]);
+    expect(await served.isClosed()).toBe(true);
     expect(await stuck.isClosed()).toBe(false);
     await bench.clock.advance(500);
     await bench.clock.until(closed);

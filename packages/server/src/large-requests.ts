@@ -36,7 +36,7 @@ export class LargeRequests {
    * @param steps - decodes the request, and ends with it
    * @param signal - aborted when the client has disconnected; the promise then rejects
    */
-  async answer<Request, Result>(
+  async handle<Request, Result>(
     steps: Generator<void, Request>,
     signal: AbortSignal,
     handle: (request: Request) => Result | Promise<Result>,

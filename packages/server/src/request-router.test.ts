@@ -39,7 +39,7 @@ it('encodes a long response to a short request in many turns of the event loop',
 });
 
 it.each([
-  ['answers ApiVersions with the APIs of its handlers', [], [3, 18]],
+  ['responds to ApiVersions with the APIs of its handlers', [], [3, 18]],
   [
     'leaves ApiVersions to a handler for it',
     [{ api: apis.apiVersions, handle: () => ({ errorCode: 0, apiKeys: [] }) }],

@@ -120,7 +120,7 @@ export class RequestRouter {
     const { api } = handler;
     onReading(true);
     const steps = decodeRequestInSteps(api, header.apiVersion, frame, header.bodyStart, { maxElements });
-    return this.#largeRequests.answer(steps, context.signal, async (request) => {
+    return this.#largeRequests.handle(steps, context.signal, async (request) => {
       const response = handler.handle(request, context);
       onReading(false);
       return this.#encode(api, header, await response, usage);
@@ -134,7 +134,7 @@ export class RequestRouter {
     handled: ResponseInputOf<Api> | undefined,
     usage: RequestUsage | undefined,
   ): EncodedResponse | Promise<EncodedResponse> {
-    const response = usage === undefined ? handled : usage.answer(api, handled);
+    const response = usage === undefined ? handled : usage.charge(api, handled);
     if (response === undefined) return silence;
     const { apiVersion, correlationId } = header;
     if (hasMoreElements(response, maxElementsWrittenAtOnce)) {

@@ -96,7 +96,7 @@ export function createServerMetrics(): ServerMetrics {
 }
 
 function createRequestMetrics(): { meter(api: string): RequestMeter; readonly families: readonly MetricFamily[] } {
-  const answered = createMeters(['api', 'error'], createCounter);
+  const requests = createMeters(['api', 'error'], createCounter);
   const duration = createMeters(['api'], () => createHistogram(requestDurationBoundsMs));
   const requestBytes = createMeters(['api'], createCounter);
   const responseBytes = createMeters(['api'], createCounter);
@@ -112,7 +112,7 @@ function createRequestMetrics(): { meter(api: string): RequestMeter; readonly fa
         answered(error, durationMs, bytesIn, bytesOut) {
           let counter = errors.get(error);
           if (counter === undefined) {
-            counter = answered.with(api, error);
+            counter = requests.with(api, error);
             errors.set(error, counter);
           }
           counter.add();
@@ -128,7 +128,7 @@ function createRequestMetrics(): { meter(api: string): RequestMeter; readonly fa
         name: 'streambus_requests_total',
         help: 'Requests answered, by API and error code.',
         labels: ['api', 'error'],
-        source: answered,
+        source: requests,
       }),
       declareMetric({
         type: 'histogram',

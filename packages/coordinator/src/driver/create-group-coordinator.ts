@@ -242,7 +242,7 @@ class DrivenGroupCoordinator implements GroupCoordinator {
       logger: this.#logger,
       log: offsetsLog,
       surroundings: { topics, settingsOf },
-      answers: this.#responses,
+      responses: this.#responses,
       onDeadlineMs: (deadlineMs) => this.#timer.notAfter(deadlineMs),
     });
   }

@@ -12,7 +12,7 @@ export class OpenCalls<Response> {
   readonly #calls = new Map<CallToken, OpenCall<Response>>();
   readonly #deliveries: PacedCalls;
 
-  /** @param deliveries - settles the promises of answered calls */
+  /** @param deliveries - settles the promises of calls that have a response */
   constructor(deliveries: PacedCalls) {
     this.#deliveries = deliveries;
   }

@@ -22,7 +22,7 @@ export interface PartitionDriverDependencies extends StatePartitionDependencies 
   readonly options: ResolvedGroupCoordinatorOptions;
   readonly random: Random;
   readonly surroundings: Surroundings;
-  readonly answers: PendingResponses;
+  readonly responses: PendingResponses;
 }
 
 /** Runs the groups of one partition of the offsets topic. */
@@ -93,8 +93,8 @@ export class PartitionDriver extends StatePartition<PartitionCore, Effect> {
 
   protected execute(effect: Effect): void {
     switch (effect.type) {
-      case 'answer':
-        this.#dependencies.answers.deliver(effect);
+      case 'respond':
+        this.#dependencies.responses.deliver(effect);
         return;
       case 'append':
         this.append(effect);

@@ -15,7 +15,7 @@ export function handleDeleteGroup(turn: Turn, groupId: string, token: CallToken)
   const group = turn.state.groups.get(groupId);
   const error = checkDeleteGroup(turn.state, group, groupId);
   if (error !== 'NONE' || group === undefined) {
-    turn.effects.push({ type: 'answer', api: 'DeleteGroup', token, response: { groupId, error } });
+    turn.effects.push({ type: 'respond', api: 'DeleteGroup', token, response: { groupId, error } });
     return;
   }
   deleteGroup(turn, group, 'request', token);
@@ -50,7 +50,7 @@ export function deleteGroup(turn: Turn, group: Group, cause: 'request' | 'expiry
   }
   turn.state.groups.delete(groupId);
   if (token === undefined) return;
-  turn.effects.push({ type: 'answer', api: 'DeleteGroup', token, response: { groupId, error: 'NONE' } });
+  turn.effects.push({ type: 'respond', api: 'DeleteGroup', token, response: { groupId, error: 'NONE' } });
 }
 
 /** Completes a deletion that is durable. */

@@ -31,13 +31,13 @@ describe('SyncGroup', () => {
     const responses = fixture.store(effects);
     expect(responses).toHaveLength(2);
     expect(responses).toContainEqual({
-      type: 'answer',
+      type: 'respond',
       api: 'SyncGroup',
       token: followerToken,
       response: { ...response, assignment: bytes('2,3') },
     });
     expect(responses).toContainEqual({
-      type: 'answer',
+      type: 'respond',
       api: 'SyncGroup',
       token: fixture.lastToken,
       response: { ...response, assignment: bytes('0,1') },
@@ -45,7 +45,7 @@ describe('SyncGroup', () => {
     expect(fixture.state).toBe('Stable');
   });
 
-  it('answers at once in a Stable group', () => {
+  it('responds at once in a Stable group', () => {
     const fixture = new CoreFixture();
     const memberId = fixture.stableGroup();
     expect(fixture.sync({ memberId })).toMatchObject([
@@ -196,7 +196,7 @@ describe('LeaveGroup', () => {
     expect(summary(fixture.leave(memberId))).toEqual(['JoinGroup NONE', 'LeaveGroup NONE']);
   });
 
-  it('of an unknown group answers for each member', () => {
+  it('of an unknown group returns an error for each member', () => {
     expect(new CoreFixture().leave('x')).toMatchObject([
       { response: { error: 'NONE', members: [{ memberId: 'x', error: 'UNKNOWN_MEMBER_ID' }] } },
     ]);

@@ -8,7 +8,7 @@ import { keepAlive } from '../state/sessions.ts';
 import { expireMember, maybeCompleteRebalance, prepareRebalance } from './rebalance.ts';
 
 export function handleHeartbeat(turn: Turn, request: HeartbeatRequest, token: CallToken): void {
-  turn.effects.push({ type: 'answer', api: 'Heartbeat', token, response: { error: heartbeat(turn, request) } });
+  turn.effects.push({ type: 'respond', api: 'Heartbeat', token, response: { error: heartbeat(turn, request) } });
 }
 
 function heartbeat(turn: Turn, request: HeartbeatRequest): GroupErrorName {

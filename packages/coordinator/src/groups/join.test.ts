@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { bytes, CoreFixture, type joinRequest, joinResponses, summary } from '../../test/core-fixture.ts';
 
-/** The one answer of these effects. */
+/** The one response of these effects. */
 function joined(effects: ReturnType<CoreFixture['join']>): ReturnType<typeof joinResponses>[number] {
   const [response] = joinResponses(effects);
-  if (response === undefined) throw new Error(`no JoinGroup is answered: ${summary(effects).join()}`);
+  if (response === undefined) throw new Error(`no JoinGroup response: ${summary(effects).join()}`);
   return response;
 }
 
@@ -40,7 +40,7 @@ describe('JoinGroup: a new dynamic member', () => {
         reason: '',
       },
       {
-        type: 'answer',
+        type: 'respond',
         api: 'JoinGroup',
         token: fixture.lastToken,
         response: {

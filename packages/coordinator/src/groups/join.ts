@@ -76,7 +76,7 @@ function groupToJoin(join: Join): Group | undefined {
 
 function refuse(join: Join, error: Parameters<typeof joinError>[1], memberId = join.request.memberId): undefined {
   const response = joinError(memberId, error);
-  join.turn.effects.push({ type: 'answer', api: 'JoinGroup', token: join.token, response });
+  join.turn.effects.push({ type: 'respond', api: 'JoinGroup', token: join.token, response });
 }
 
 /** Only new members can create a group. */
@@ -195,7 +195,7 @@ function rejoin(join: Join, group: Group, member: Member): void {
   const goesOn = unchanged && (group.state === 'CompletingRebalance' || (group.state === 'Stable' && !isLeader));
   if (goesOn) {
     const response = joinedResponse(group, member.memberId, { withMembers: isLeader });
-    turn.effects.push({ type: 'answer', api: 'JoinGroup', token, response });
+    turn.effects.push({ type: 'respond', api: 'JoinGroup', token, response });
     if (member.syncToken === undefined) renewSession(turn, member);
     return;
   }

@@ -9,7 +9,7 @@ import { removePendingMember } from './join.ts';
 import { extractMember, joinError, respondToJoin, respondToSync, syncError } from './members.ts';
 
 export function handleLeave(turn: Turn, request: LeaveGroupRequest, token: CallToken): void {
-  turn.effects.push({ type: 'answer', api: 'LeaveGroup', token, response: leave(turn, request) });
+  turn.effects.push({ type: 'respond', api: 'LeaveGroup', token, response: leave(turn, request) });
 }
 
 function leave(turn: Turn, request: LeaveGroupRequest): LeaveGroupResponse {

@@ -72,7 +72,7 @@ export function insertMember(state: PartitionState, group: Group, member: Member
   hold(state, group, protocolBytes(member.protocols) + member.assignment.length);
 }
 
-/** Removes the member from the group. Its waiting calls must have been answered. */
+/** Removes the member from the group. Its waiting calls must already have their responses. */
 export function extractMember(state: PartitionState, group: Group, member: Member): void {
   assert(!member.hasJoined && member.syncToken === undefined, () => `member ${member.memberId} has a waiting call`);
   assert(group.members.delete(member.memberId), () => `group ${group.groupId} has no member ${member.memberId}`);
@@ -153,7 +153,7 @@ export function respondToJoin(turn: Turn, group: Group, member: Member, response
   member.hasJoined = false;
   group.joinedMembers--;
   const token = takeJoinToken(turn.state, member);
-  if (token !== undefined) turn.effects.push({ type: 'answer', api: 'JoinGroup', token, response });
+  if (token !== undefined) turn.effects.push({ type: 'respond', api: 'JoinGroup', token, response });
 }
 
 /**
@@ -173,7 +173,7 @@ export function respondToSync(turn: Turn, member: Member, response: SyncGroupRes
   if (token === undefined) return;
   member.syncToken = undefined;
   turn.state.waiters.delete(token);
-  turn.effects.push({ type: 'answer', api: 'SyncGroup', token, response });
+  turn.effects.push({ type: 'respond', api: 'SyncGroup', token, response });
 }
 
 /** The response to a failed JoinGroup. */

@@ -15,7 +15,7 @@ export function handleSync(turn: Turn, request: SyncGroupRequest, token: CallTok
   const error = checkSync(turn, group, request);
   if (error !== 'NONE' || group === undefined || member === undefined) {
     const response = syncError(error === 'NONE' ? 'UNKNOWN_MEMBER_ID' : error);
-    turn.effects.push({ type: 'answer', api: 'SyncGroup', token, response });
+    turn.effects.push({ type: 'respond', api: 'SyncGroup', token, response });
     return;
   }
   markSynced(turn, group, member);

@@ -28,23 +28,23 @@ export function appendChange(
   turn: Turn,
   group: Group,
   records: readonly OffsetsRecord[],
-  answer: ChangeResponse | undefined,
+  response: ChangeResponse | undefined,
 ): void {
   countMembers(turn.state, group);
   if (mustWait(turn, group)) {
     for (const { key } of records) appendLater(group, key);
-    if (answer !== undefined) turn.effects.push(answer.failed('COORDINATOR_NOT_AVAILABLE'));
+    if (response !== undefined) turn.effects.push(response.failed('COORDINATOR_NOT_AVAILABLE'));
     return;
   }
   const all = group.unwritten.size === 0 ? records : withUnwritten(group, records);
   if (all.length === 0 && group.pendingChanges === 0) {
-    if (answer !== undefined) turn.effects.push(answer.stored);
+    if (response !== undefined) turn.effects.push(response.stored);
     return;
   }
   group.pendingChanges++;
   const classicMetadata = group.managed === undefined ? classicMetadataIn(all) : null;
   const failedBefore = group.failedChanges;
-  append(turn, all, { kind: 'managed', group, records: all, classicMetadata, answer, failedBefore }, answer?.token);
+  append(turn, all, { kind: 'managed', group, records: all, classicMetadata, response, failedBefore }, response?.token);
 }
 
 /** Backs off after a failed append: finding a large group's missing records is slow, and members keep retrying. */

@@ -69,7 +69,7 @@ function offsetsOf(group: Group | undefined, transaction: OffsetsTransaction | u
 }
 
 function respond(turn: Turn, token: CallToken, response: OffsetCommitResponse): void {
-  turn.effects.push({ type: 'answer', api: 'OffsetCommit', token, response });
+  turn.effects.push({ type: 'respond', api: 'OffsetCommit', token, response });
 }
 
 /** Undefined for a group that this commit creates. */

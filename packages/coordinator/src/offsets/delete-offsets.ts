@@ -40,7 +40,7 @@ export function handleOffsetDelete(turn: Turn, request: OffsetDeleteRequest, tok
   const group = turn.state.groups.get(request.groupId);
   const error = checkOffsetDelete(turn.state, group, request);
   if (error !== 'NONE' || group === undefined) {
-    turn.effects.push({ type: 'answer', api: 'OffsetDelete', token, response: { error, topics: [] } });
+    turn.effects.push({ type: 'respond', api: 'OffsetDelete', token, response: { error, topics: [] } });
     return;
   }
   const { keys, response } = deletableOffsets(group, request);
@@ -48,7 +48,7 @@ export function handleOffsetDelete(turn: Turn, request: OffsetDeleteRequest, tok
     deleteOffsets(turn, group, keys, { cause: 'request', response }, token);
     return;
   }
-  turn.effects.push({ type: 'answer', api: 'OffsetDelete', token, response });
+  turn.effects.push({ type: 'respond', api: 'OffsetDelete', token, response });
 }
 
 function checkOffsetDelete(
@@ -122,7 +122,7 @@ export function handleForgetTopics(turn: Turn, topics: readonly string[], token:
     deleteOffsets(turn, group, keys, { cause: 'topicDeleted', call });
   }
   if (call.remainingAppends > 0) turn.state.waiters.set(token, { kind: 'forgetTopics', call });
-  else turn.effects.push({ type: 'answer', api: 'ForgetTopics', token, response: 'done' });
+  else turn.effects.push({ type: 'respond', api: 'ForgetTopics', token, response: 'done' });
 }
 
 /** Counts one completed deletion for the call that waits for several. */
@@ -131,5 +131,5 @@ export function onTopicsForgotten(turn: Turn, call: ForgetTopicsCall): void {
   const { token } = call;
   if (call.remainingAppends > 0 || token === undefined) return;
   turn.state.waiters.delete(token);
-  turn.effects.push({ type: 'answer', api: 'ForgetTopics', token, response: 'done' });
+  turn.effects.push({ type: 'respond', api: 'ForgetTopics', token, response: 'done' });
 }

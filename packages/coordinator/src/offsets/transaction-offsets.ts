@@ -39,5 +39,5 @@ export function handleEndTransaction(turn: Turn, marker: OffsetsMarker, token: C
     append(turn, [], { kind: 'transactionEnded', group: undefined, marker }, token);
     return;
   }
-  turn.effects.push({ type: 'answer', api: 'EndTransaction', token, response: 'COORDINATOR_NOT_AVAILABLE' });
+  turn.effects.push({ type: 'respond', api: 'EndTransaction', token, response: 'COORDINATOR_NOT_AVAILABLE' });
 }

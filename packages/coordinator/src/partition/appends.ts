@@ -125,20 +125,20 @@ function onMetadataStored(
 function respondStored(turn: Turn, continuation: Continuation, token: CallToken): void {
   const { effects } = turn;
   if (continuation.kind === 'commit') {
-    effects.push({ type: 'answer', api: 'OffsetCommit', token, response: continuation.response });
+    effects.push({ type: 'respond', api: 'OffsetCommit', token, response: continuation.response });
   } else if (continuation.kind === 'offsetsDeleted' && continuation.reason.cause === 'request') {
-    effects.push({ type: 'answer', api: 'OffsetDelete', token, response: continuation.reason.response });
+    effects.push({ type: 'respond', api: 'OffsetDelete', token, response: continuation.reason.response });
   } else if (continuation.kind === 'groupDeleted') {
     const response = { groupId: continuation.group.groupId, error: 'NONE' as const };
-    effects.push({ type: 'answer', api: 'DeleteGroup', token, response });
+    effects.push({ type: 'respond', api: 'DeleteGroup', token, response });
   } else if (continuation.kind === 'transactionEnded') {
-    effects.push({ type: 'answer', api: 'EndTransaction', token, response: 'NONE' });
-  } else if (continuation.kind === 'managed' && continuation.answer !== undefined) {
-    const { answer, group, failedBefore } = continuation;
+    effects.push({ type: 'respond', api: 'EndTransaction', token, response: 'NONE' });
+  } else if (continuation.kind === 'managed' && continuation.response !== undefined) {
+    const { response, group, failedBefore } = continuation;
     // The response reflects earlier changes too, so it is invalid if one of them is missing from the log.
     const isComplete = group.failedChanges === failedBefore;
-    if (isComplete) answer.onStored?.(turn.moment.monotonicMs);
-    effects.push(isComplete ? answer.stored : answer.failed('COORDINATOR_NOT_AVAILABLE'));
+    if (isComplete) response.onStored?.(turn.moment.monotonicMs);
+    effects.push(isComplete ? response.stored : response.failed('COORDINATOR_NOT_AVAILABLE'));
   }
 }
 
@@ -149,20 +149,20 @@ export function respondFailed(turn: Turn, pending: PendingAppend, error: AppendF
   if (token === undefined) return;
   const { effects } = turn;
   if (continuation.kind === 'commit') {
-    effects.push({ type: 'answer', api: 'OffsetCommit', token, response: commitError(continuation.request, error) });
+    effects.push({ type: 'respond', api: 'OffsetCommit', token, response: commitError(continuation.request, error) });
   } else if (continuation.kind === 'offsetsDeleted') {
-    effects.push({ type: 'answer', api: 'OffsetDelete', token, response: { error, topics: [] } });
+    effects.push({ type: 'respond', api: 'OffsetDelete', token, response: { error, topics: [] } });
   } else if (continuation.kind === 'groupDeleted') {
     effects.push({
-      type: 'answer',
+      type: 'respond',
       api: 'DeleteGroup',
       token,
       response: { groupId: continuation.group.groupId, error },
     });
   } else if (continuation.kind === 'transactionEnded') {
-    effects.push({ type: 'answer', api: 'EndTransaction', token, response: markerError(error) });
-  } else if (continuation.kind === 'managed' && continuation.answer !== undefined) {
-    effects.push(continuation.answer.failed(error));
+    effects.push({ type: 'respond', api: 'EndTransaction', token, response: markerError(error) });
+  } else if (continuation.kind === 'managed' && continuation.response !== undefined) {
+    effects.push(continuation.response.failed(error));
   }
 }
 

@@ -64,7 +64,7 @@ export function refuseEverybody(turn: Turn): void {
       case 'forgetTopics':
         waiter.call.token = undefined;
         turn.state.waiters.delete(token);
-        turn.effects.push({ type: 'answer', api: 'ForgetTopics', token, response: 'done' });
+        turn.effects.push({ type: 'respond', api: 'ForgetTopics', token, response: 'done' });
         break;
       case 'target':
         turn.state.waiters.delete(token);

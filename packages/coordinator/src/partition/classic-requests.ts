@@ -49,7 +49,7 @@ export function heartbeat(turn: Turn, request: HeartbeatRequest, token: CallToke
     return;
   }
   const error = heartbeatOfClassicMember(turn, found.consumers, request);
-  turn.effects.push({ type: 'answer', api: 'Heartbeat', token, response: { error } });
+  turn.effects.push({ type: 'respond', api: 'Heartbeat', token, response: { error } });
 }
 
 export function leaveGroup(turn: Turn, request: LeaveGroupRequest, token: CallToken): void {

@@ -30,51 +30,56 @@ export interface Moment {
 /** The response to a call. Every token gets exactly one. */
 export type ResponseEffect =
   | {
-      readonly type: 'answer';
+      readonly type: 'respond';
       readonly api: 'JoinGroup';
       readonly token: CallToken;
       readonly response: JoinGroupResponse;
     }
   | {
-      readonly type: 'answer';
+      readonly type: 'respond';
       readonly api: 'SyncGroup';
       readonly token: CallToken;
       readonly response: SyncGroupResponse;
     }
   | {
-      readonly type: 'answer';
+      readonly type: 'respond';
       readonly api: 'Heartbeat';
       readonly token: CallToken;
       readonly response: HeartbeatResponse;
     }
   | {
-      readonly type: 'answer';
+      readonly type: 'respond';
       readonly api: 'LeaveGroup';
       readonly token: CallToken;
       readonly response: LeaveGroupResponse;
     }
   | {
-      readonly type: 'answer';
+      readonly type: 'respond';
       readonly api: 'OffsetCommit';
       readonly token: CallToken;
       readonly response: OffsetCommitResponse;
     }
   | {
-      readonly type: 'answer';
+      readonly type: 'respond';
       readonly api: 'OffsetDelete';
       readonly token: CallToken;
       readonly response: OffsetDeleteResponse;
     }
-  | { readonly type: 'answer'; readonly api: 'DeleteGroup'; readonly token: CallToken; readonly response: DeletedGroup }
   | {
-      readonly type: 'answer';
+      readonly type: 'respond';
+      readonly api: 'DeleteGroup';
+      readonly token: CallToken;
+      readonly response: DeletedGroup;
+    }
+  | {
+      readonly type: 'respond';
       readonly api: 'EndTransaction';
       readonly token: CallToken;
       readonly response: ErrorName;
     }
-  | { readonly type: 'answer'; readonly api: 'ForgetTopics'; readonly token: CallToken; readonly response: 'done' }
+  | { readonly type: 'respond'; readonly api: 'ForgetTopics'; readonly token: CallToken; readonly response: 'done' }
   /** To a call for a managed group, whose API knows the type of the response. */
-  | { readonly type: 'answer'; readonly api: 'managed'; readonly token: CallToken; readonly response: object };
+  | { readonly type: 'respond'; readonly api: 'managed'; readonly token: CallToken; readonly response: object };
 
 /** Records to append atomically, or a marker. The driver reports the result under the same id. */
 export interface AppendEffect {

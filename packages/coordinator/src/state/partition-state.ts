@@ -197,7 +197,7 @@ function transactionPart(continuation: Continuation): Pick<AppendEffect, 'transa
   return { transaction: continuation.transaction };
 }
 
-/** Detaches the waiting call from an append, so that it can be answered. */
+/** Detaches the waiting call from an append, so that it can get its response. */
 export function takeAppendToken(state: PartitionState, pending: PendingAppend): CallToken | undefined {
   const { token } = pending;
   if (token !== undefined) state.waiters.delete(token);

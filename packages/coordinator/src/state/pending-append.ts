@@ -25,7 +25,7 @@ export interface ManagedContinuation {
   readonly records: readonly OffsetsRecord[];
   /** The stored generation of a group that returns to the classic protocol. */
   readonly classicMetadata: Uint8Array | null;
-  readonly answer:
+  readonly response:
     | {
         readonly stored: ResponseEffect;
         failed(error: GroupErrorName): ResponseEffect;
@@ -76,8 +76,8 @@ export type Continuation =
 export interface PendingAppend {
   readonly appendId: AppendId;
   readonly continuation: Continuation;
-  /** The call that waits for the append; undefined after it was answered or cancelled. */
+  /** The call that waits for the append; undefined after its response or cancellation. */
   token: CallToken | undefined;
-  /** When the call is answered with a timeout. */
+  /** When the call times out. */
   readonly timeout: Deadline<DeadlineEvent>;
 }

@@ -26,21 +26,21 @@ class MixedFixture extends ConsumerFixture {
   }
 
   /** Makes everything durable and gives the responses to the requests of an API. */
-  answers<Response>(api: string, effects: readonly Effect[]): Response[] {
+  responses<Response>(api: string, effects: readonly Effect[]): Response[] {
     const all = [...effects, ...this.store(effects)];
     return all.flatMap((effect) =>
-      effect.type === 'answer' && effect.api === api ? [effect.response as Response] : [],
+      effect.type === 'respond' && effect.api === api ? [effect.response as Response] : [],
     );
   }
 
   joinClassic(memberId = '', owned: Owned = {}, request: Partial<JoinGroupRequest> = {}): JoinGroupResponse {
     const protocols = [{ name: 'range', metadata: subscription(owned) }];
     const complete = joinRequest({ memberId, protocols, apiVersion: 3, ...request });
-    const [response] = this.answers<JoinGroupResponse>(
+    const [response] = this.responses<JoinGroupResponse>(
       'JoinGroup',
       this.core.join(complete, this.token(), this.moment),
     );
-    if (response === undefined) throw new Error('JoinGroup was not answered');
+    if (response === undefined) throw new Error('JoinGroup got no response');
     return response;
   }
 
@@ -52,8 +52,11 @@ class MixedFixture extends ConsumerFixture {
     });
     const identity = { groupId: 'group', memberId, generationId, groupInstanceId: null };
     const request = { ...identity, protocolType: 'consumer', protocolName: 'range', assignments };
-    const [response] = this.answers<SyncGroupResponse>('SyncGroup', this.core.sync(request, this.token(), this.moment));
-    if (response?.error !== 'NONE') return response?.error ?? 'not answered';
+    const [response] = this.responses<SyncGroupResponse>(
+      'SyncGroup',
+      this.core.sync(request, this.token(), this.moment),
+    );
+    if (response?.error !== 'NONE') return response?.error ?? 'no response';
     const { assignedPartitions } = decodeMessage(consumerProtocolAssignment, 1, response.assignment, 2);
     return Object.fromEntries(assignedPartitions.map(({ topic, partitions }) => [topic, partitions]));
   }
@@ -61,15 +64,15 @@ class MixedFixture extends ConsumerFixture {
   beat(memberId: string, generationId: number): string {
     const request = { groupId: 'group', memberId, generationId, groupInstanceId: null };
     return (
-      this.answers<{ error: string }>('Heartbeat', this.core.heartbeat(request, this.token(), this.moment))[0]?.error ??
-      ''
+      this.responses<{ error: string }>('Heartbeat', this.core.heartbeat(request, this.token(), this.moment))[0]
+        ?.error ?? ''
     );
   }
 
   leave(...memberIds: readonly string[]): readonly string[] {
     const members = memberIds.map((memberId) => ({ memberId, groupInstanceId: null }));
     const effects = this.core.leave({ groupId: 'group', members }, this.token(), this.moment);
-    const [response] = this.answers<{ members: { error: string }[] }>('LeaveGroup', effects);
+    const [response] = this.responses<{ members: { error: string }[] }>('LeaveGroup', effects);
     return response?.members.map(({ error }) => error) ?? [];
   }
 
@@ -153,7 +156,7 @@ describe('a classic group', () => {
     expect(group.join('new').error).toBe(error);
   });
 
-  it('answers the calls that wait for a rebalance when it is converted', () => {
+  it('responds to the calls that wait for a rebalance when it is converted', () => {
     const group = new MixedFixture();
     const old = group.classicGroup();
     // A second member joins, for which the first one has to join again.
@@ -162,9 +165,9 @@ describe('a classic group', () => {
       group.token(),
       group.moment,
     );
-    expect(group.answers('JoinGroup', waiting)).toEqual([]);
+    expect(group.responses('JoinGroup', waiting)).toEqual([]);
     const effects = group.send({ subscribedTopicNames: ['orders'], topicPartitions: [], rebalanceTimeoutMs: 1 });
-    expect(group.answers('JoinGroup', effects)).toMatchObject([{ error: 'REBALANCE_IN_PROGRESS' }]);
+    expect(group.responses('JoinGroup', effects)).toMatchObject([{ error: 'REBALANCE_IN_PROGRESS' }]);
     expect(group.owners[old]).toEqual([0, 1, 2, 3]);
   });
 });

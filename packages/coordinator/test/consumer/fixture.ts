@@ -42,7 +42,7 @@ export class ConsumerFixture extends ManagedFixture {
   ): ConsumerGroupHeartbeatResponse {
     const effects = this.send({ memberId, memberEpoch, ...request });
     const [response] = responsesOf([...effects, ...this.store(effects)]);
-    if (response === undefined) throw new Error('the heartbeat was not answered');
+    if (response === undefined) throw new Error('the heartbeat got no response');
     return response;
   }
 
@@ -84,6 +84,6 @@ export class ConsumerFixture extends ManagedFixture {
 /** The responses to heartbeats among the effects. */
 export function responsesOf(effects: readonly Effect[]): ConsumerGroupHeartbeatResponse[] {
   return effects.flatMap((effect) =>
-    effect.type === 'answer' && effect.api === 'managed' ? [effect.response as ConsumerGroupHeartbeatResponse] : [],
+    effect.type === 'respond' && effect.api === 'managed' ? [effect.response as ConsumerGroupHeartbeatResponse] : [],
   );
 }

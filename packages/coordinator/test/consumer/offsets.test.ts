@@ -22,7 +22,7 @@ function commit(
   };
   const effects = group.core.commit(complete, group.token(), group.moment);
   return [...effects, ...group.store(effects)].flatMap((effect) =>
-    effect.type === 'answer' && effect.api === 'OffsetCommit'
+    effect.type === 'respond' && effect.api === 'OffsetCommit'
       ? effect.response.topics.flatMap((topic) => topic.partitions.map(({ error }) => error))
       : [],
   );
@@ -94,7 +94,7 @@ describe('offsets of a consumer group', () => {
     const errorOf = (topic: string): string | undefined => {
       const request = { groupId: 'group', topics: [{ name: topic, partitionIndexes: [0] }] };
       const effects = group.core.deleteOffsets(request, group.token(), group.moment);
-      const [response] = [...effects, ...group.store(effects)].filter((effect) => effect.type === 'answer');
+      const [response] = [...effects, ...group.store(effects)].filter((effect) => effect.type === 'respond');
       return response?.api === 'OffsetDelete' ? response.response.topics[0]?.partitions[0]?.error : undefined;
     };
     expect(errorOf('orders')).toBe('GROUP_SUBSCRIBED_TO_TOPIC');

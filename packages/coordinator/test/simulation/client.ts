@@ -13,7 +13,7 @@ const decoder = new TextDecoder();
 
 type Input = (core: PartitionCore, token: CallToken, moment: Moment) => Effect[];
 
-/** What a leader gives to a member: readable, so that the observer can judge it. */
+/** What a leader gives to a member: readable, so that the observer can check it. */
 export interface Assignment {
   readonly generationId: number;
   readonly partitions: readonly number[];
@@ -42,7 +42,7 @@ export class Client {
   memberId = '';
   generationId = -1;
   assignment: Assignment | undefined;
-  /** Grows whenever the client begins something new: answers to what it did before do not interest it. */
+  /** Grows whenever the client begins something new: it ignores responses to earlier requests. */
   #phase = 0;
   #arrivalMs = 0;
   readonly #openTokens = new Set<CallToken>();

@@ -28,7 +28,7 @@ export class Observer {
     return memberId.startsWith('static-') ? memberId.slice(0, -uuidLength) : memberId;
   }
 
-  /** As the coordinator answers: generations grow, and each has one leader. */
+  /** Checks the coordinator's responses: generations grow, and each has one leader. */
   onResponse(_client: Client, response: ResponseEffect): void {
     if (response.api !== 'JoinGroup' || response.response.error !== 'NONE') return;
     const { generationId, leader } = response.response;

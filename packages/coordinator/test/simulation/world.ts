@@ -96,7 +96,7 @@ export class World {
   #carryOut(effects: readonly Effect[]): void {
     for (const effect of effects) {
       if (effect.type === 'append') this.#appends.push(effect);
-      if (effect.type === 'answer') this.#respond(effect);
+      if (effect.type === 'respond') this.#respond(effect);
     }
     this.onProgress();
     if (this.#appends.length > 0 && !this.#isAppending) this.#appendLater();
@@ -104,7 +104,10 @@ export class World {
 
   #respond(effect: ResponseEffect): void {
     const onResponse = this.#responses.get(effect.token);
-    assert(onResponse !== undefined, () => `call ${effect.token} (${effect.api}) is answered twice, or after its end`);
+    assert(
+      onResponse !== undefined,
+      () => `call ${effect.token} (${effect.api}) gets two responses, or one after its end`,
+    );
     this.#responses.delete(effect.token);
     onResponse(effect);
   }

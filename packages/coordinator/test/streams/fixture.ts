@@ -96,7 +96,7 @@ export class StreamsFixture extends ManagedFixture {
   ): StreamsGroupHeartbeatResponse {
     const effects = this.send({ memberId, memberEpoch, ...request });
     const [response] = responsesOf([...effects, ...this.store(effects)]);
-    if (response === undefined) throw new Error('the heartbeat was not answered');
+    if (response === undefined) throw new Error('the heartbeat got no response');
     return response;
   }
 
@@ -133,7 +133,7 @@ export class StreamsFixture extends ManagedFixture {
     const request = { groupId: 'group', memberId, topologyEpoch: this.topology.epoch, topologyDescription };
     const token = this.token();
     const [effect] = this.core.handle((turn) => handleDescriptionUpdate(turn, request, token), this.moment);
-    return effect?.type === 'answer' ? (effect.response as UpdatedTopologyDescription) : undefined;
+    return effect?.type === 'respond' ? (effect.response as UpdatedTopologyDescription) : undefined;
   }
 
   describe(groupId = 'group'): DescribedStreamsGroup {
@@ -144,6 +144,6 @@ export class StreamsFixture extends ManagedFixture {
 /** The responses to heartbeats among the effects. */
 export function responsesOf(effects: readonly Effect[]): StreamsGroupHeartbeatResponse[] {
   return effects.flatMap((effect) =>
-    effect.type === 'answer' && effect.api === 'managed' ? [effect.response as StreamsGroupHeartbeatResponse] : [],
+    effect.type === 'respond' && effect.api === 'managed' ? [effect.response as StreamsGroupHeartbeatResponse] : [],
   );
 }

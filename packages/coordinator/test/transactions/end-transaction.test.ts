@@ -69,7 +69,7 @@ it.each([
   [1, 'INVALID_PRODUCER_EPOCH'],
   [2, 'PRODUCER_FENCED'],
   [5, 'PRODUCER_FENCED'],
-])('version %i answers a wrong epoch with %s', async (apiVersion, error) => {
+])('version %i rejects a wrong epoch with %s', async (apiVersion, error) => {
   const { init, add, end, coordinator } = await createFixture();
   await init();
   const producer = await init();

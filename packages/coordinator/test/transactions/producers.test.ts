@@ -74,7 +74,7 @@ describe('InitProducerId', () => {
     expect(coordinator.describe(transactionalId).error).toBe('TRANSACTIONAL_ID_NOT_FOUND');
   });
 
-  it('answers COORDINATOR_NOT_AVAILABLE if there is no producer id', async () => {
+  it('returns COORDINATOR_NOT_AVAILABLE if there is no producer id', async () => {
     const allocate = (): Promise<number> => Promise.reject(new Error('no majority'));
     const { init } = await createFixture({}, { producerIds: { allocate } });
     expect(await init()).toMatchObject({ error: 'COORDINATOR_NOT_AVAILABLE' });

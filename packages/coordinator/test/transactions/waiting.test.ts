@@ -92,7 +92,7 @@ describe('a log that cannot be written', () => {
     expect(coordinator.statistics().failedAppends).toBeGreaterThan(1);
   });
 
-  it('answers NOT_COORDINATOR if another broker is the leader', async () => {
+  it('returns NOT_COORDINATOR if another broker is the leader', async () => {
     const refusal = Object.assign(new Error('not the leader'), { code: 'COORDINATOR_NOT_LEADER' });
     const log = createMemoryOffsetsLog({ beforeAppend: () => Promise.reject(refusal) });
     const { init } = await createFixture({}, { log });
@@ -101,7 +101,7 @@ describe('a log that cannot be written', () => {
 });
 
 describe('a partition that is unloaded', () => {
-  it('answers waiting calls and writes no more markers', async () => {
+  it('responds to waiting calls and writes no more markers', async () => {
     const signals: AbortSignal[] = [];
     const fixture = await createFixture(
       {},
@@ -154,7 +154,7 @@ it('many transactions share an append', async () => {
   expect(log.appendCount - before).toBe(1);
 });
 
-it('a cancelled call is not answered; what it asked for happens', async () => {
+it('a cancelled call gets no response; what it asked for happens', async () => {
   const fixture = await createFixture();
   const { init, add, coordinator, clock, markers } = fixture;
   const producer = await init();

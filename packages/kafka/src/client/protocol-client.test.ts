@@ -5,7 +5,7 @@ import { encodeResponse } from '../codec/messages.ts';
 import { createFrameCutter } from '../frames/frame-cutter.ts';
 import { createProtocolClient, type ProtocolClientOptions } from './protocol-client.ts';
 
-/** A client, and a broker that answers ApiVersions 0 with one API for each correlation id of `respondWith`. */
+/** A client, and a broker that responds to ApiVersions 0 with one API for each correlation id of `respondWith`. */
 async function connect(respondWith: (id: number) => readonly number[], options: Partial<ProtocolClientOptions> = {}) {
   const clock = createManualClock();
   const network = createMemoryNetwork({ clock });

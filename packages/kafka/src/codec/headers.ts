@@ -48,7 +48,7 @@ export interface ResponseHeader {
  * only by ControlledShutdown, which this package does not have.)
  *
  * Versions above the known ones use the header of the highest one, so that an ApiVersions request with an unknown
- * version can be answered (KIP-511).
+ * version can get a response (KIP-511).
  */
 export function requestHeaderVersion(api: Api, version: number): 1 | 2 {
   return version >= versionBounds(api.flexible).min ? 2 : 1;

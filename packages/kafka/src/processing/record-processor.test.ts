@@ -111,7 +111,7 @@ describe('threads', () => {
     expect(await outcome(() => threaded.inspect(bomb))).toBe('KAFKA_BATCH_TOO_LARGE');
   });
 
-  it('take no more than they may hold, and all that was taken is answered', async () => {
+  it('take no more than they may hold, and all that was taken gets a result', async () => {
     await using stack = new AsyncDisposableStack();
     const narrow = createThreadedRecordProcessor({ clock: nodeClock }, { threads: 1, maxQueuedBytes: 100_000 });
     stack.defer(() => narrow.close());

@@ -338,7 +338,7 @@ function explained(error: unknown, call: PersistentCall, waitReason: string): un
 /** Asserts that the result is for this kind of command. */
 function resultOf<Kind extends CommandKind>(command: CommandOf<Kind>, result: CommandAnswer): CommandAnswer<Kind> {
   const kind = result.status === 'applied' ? result.result.kind : command.kind;
-  assert(kind === command.kind, () => `a ${command.kind} is answered as a ${kind}`);
+  assert(kind === command.kind, () => `a ${command.kind} has the result of a ${kind}`);
   return result as CommandAnswer<Kind>;
 }
 

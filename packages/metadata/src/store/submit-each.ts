@@ -79,7 +79,7 @@ export async function answersToEach(
   }
   return commands.map((command) => {
     const result = results.get(command);
-    assert(result !== undefined, () => `the ${command.kind} that was submitted has an answer`);
+    assert(result !== undefined, () => `the ${command.kind} that was submitted has a result`);
     return result;
   });
 }

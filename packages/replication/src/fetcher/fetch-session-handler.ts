@@ -47,7 +47,7 @@ export class FetchSessionHandler {
   }
 
   /** Called when the request has a response. */
-  answered(sessionId: number): void {
+  onResponse(sessionId: number): void {
     const request = this.#request;
     if (request === undefined) return;
     if (sessionId === 0) {

@@ -298,7 +298,7 @@ class Fetcher implements ReplicaFetcher {
     if (response.errorCode !== 0) return this.#refused(response.errorCode, request);
     this.#backoff.reset();
     this.#maxAdded = this.#link.stream?.isAvailable === true ? maxAdded : Number.POSITIVE_INFINITY;
-    this.#session.answered(response.sessionId);
+    this.#session.onResponse(response.sessionId);
     this.#schedule.settle(plan);
     await this.#takeAll(response);
     for (const { slot } of plan.fetches) if (slot.standing === 'settled') this.#startStream(slot);

@@ -55,7 +55,7 @@ interface CatchUpItem {
   readonly entry: Entry;
   /** The fetch that these records were read for. They are discarded if it has changed. */
   readonly asked: RequestedPartition;
-  readonly answer: ResponsePartition;
+  readonly response: ResponsePartition;
 }
 
 /** A background read that does not delay responses. */
@@ -105,7 +105,7 @@ export class FetchSession {
   /** Partitions with new records where the follower is not in sync. */
   readonly #behind = new Set<Entry>();
   #catchUp: CatchUp | undefined;
-  /** Maximum number of bytes for partitions that catch up in the next response; see {@link answered}. */
+  /** Maximum number of bytes for partitions that catch up in the next response; see {@link onResponseSent}. */
   #catchUpBytes = maxCatchUpBytes;
   /** When the last response with such partitions was sent. */
   #caughtUpAtMs: number | undefined;
@@ -135,7 +135,7 @@ export class FetchSession {
    * Adapts the catch-up limit when a response is sent: it is halved if the follower was slow to fetch again, and
    * doubled otherwise. A busy broker or connection may need hundreds of milliseconds where an idle one needs two.
    */
-  answered(responses: ResponseBuilder, nowMs: number): void {
+  onResponseSent(responses: ResponseBuilder, nowMs: number): void {
     this.#caughtUpAtMs = responses.catchUpBytes > 0 ? nowMs : undefined;
   }
 
@@ -246,10 +246,10 @@ export class FetchSession {
         if (sizeBytes > 0 && sizeBytes >= maxBytes) break;
         this.#behind.delete(entry);
         const { asked } = entry;
-        const answer = await this.#responseOf(entry, maxBytes - sizeBytes, sizeBytes === 0);
-        if (answer === undefined) continue;
-        items.push({ entry, asked, answer });
-        sizeBytes += sizeOf(answer);
+        const response = await this.#responseOf(entry, maxBytes - sizeBytes, sizeBytes === 0);
+        if (response === undefined) continue;
+        items.push({ entry, asked, response });
+        sizeBytes += sizeOf(response);
       }
     };
     const end = (failure?: unknown): void => {
@@ -268,15 +268,15 @@ export class FetchSession {
       for (const { entry } of items) this.#changed.add(entry);
       throw failure;
     }
-    for (const { entry, asked, answer } of items) {
+    for (const { entry, asked, response } of items) {
       const { found } = entry;
       const isAsked =
         entry.asked === asked && this.#entries.get(keyOf(entry.topicId, entry.topic, asked.partition)) === entry;
       if (!isAsked || typeof found === 'string') continue;
       this.#inLastResponse.add(entry);
       // The offsets may have changed since the read.
-      responses.add(entry, this.#agrees(entry) ? { ...answer, ...endsOf(found) } : answer);
-      responses.catchUpBytes += sizeOf(answer);
+      responses.add(entry, this.#agrees(entry) ? { ...response, ...endsOf(found) } : response);
+      responses.catchUpBytes += sizeOf(response);
     }
   }
 

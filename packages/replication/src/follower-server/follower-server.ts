@@ -212,7 +212,7 @@ class Server implements FollowerServer {
         const remainingMs = deadlineMs - this.#clock.monotonicMs();
         if (!responses.isEmpty || session.hasUrgentEnds || minBytes <= 0 || remainingMs <= 0 || !isLast()) {
           session.addEnds(responses);
-          session.answered(responses, this.#clock.monotonicMs());
+          session.onResponseSent(responses, this.#clock.monotonicMs());
           this.#count(session.follower.brokerId, responses.sizeBytes);
           // -1: the follower wants no session, and each request contains all partitions.
           if (sessionEpoch === -1) session.end();

@@ -65,7 +65,7 @@ export class IsrState {
   }
 
   /** Applies the response to a proposal, which may arrive late. @returns whether anything changed */
-  answered(proposal: IsrProposal, response: IsrAnswer): boolean {
+  onResponse(proposal: IsrProposal, response: IsrAnswer): boolean {
     if (proposal.leaderEpoch !== this.#registration.leaderEpoch) return false;
     if (response.kind === 'accepted') {
       const { partitionEpoch, isr } = response;

@@ -70,7 +70,7 @@ describe('the high watermark', () => {
     const proposal = proposalIn(fetched(state, 2, 110));
     expect(state.highWatermark).toBe(90);
     expect(state.isEnoughInSync).toBe(false);
-    expect(state.answered(proposal, { kind: 'accepted', partitionEpoch: 21, isr: [1, 2] }, 2)).toEqual([raised(110)]);
+    expect(state.onResponse(proposal, { kind: 'accepted', partitionEpoch: 21, isr: [1, 2] }, 2)).toEqual([raised(110)]);
   });
 
   it('of a sole replica follows its own disk', () => {
@@ -124,7 +124,7 @@ describe('while a change of the ISR is under way (KIP-497)', () => {
     const proposal = proposalIn(fetched(state, 3, 110));
     state.advanced(115, 115, 1);
     expect(fetched(state, 2, 115)).toEqual([]);
-    expect(state.answered(proposal, { kind: 'rejected' }, 2)).toEqual([raised(115)]);
+    expect(state.onResponse(proposal, { kind: 'rejected' }, 2)).toEqual([raised(115)]);
   });
 
   it('who is about to leave is waited for, until the change has happened', () => {
@@ -135,7 +135,7 @@ describe('while a change of the ISR is under way (KIP-497)', () => {
     const proposal = proposalIn(state.tick(1601));
     expect(proposal).toMatchObject({ leaving: [3], entering: [], partitionEpoch: 20, leaderEpoch: 5 });
     expect(fetched(state, 2, 110, 1602)).toEqual([]);
-    expect(state.answered(proposal, { kind: 'accepted', partitionEpoch: 21, isr: [1, 2] }, 1603)).toEqual([
+    expect(state.onResponse(proposal, { kind: 'accepted', partitionEpoch: 21, isr: [1, 2] }, 1603)).toEqual([
       raised(110),
     ]);
   });
@@ -145,11 +145,11 @@ describe('while a change of the ISR is under way (KIP-497)', () => {
     state.advanced(110, 110, 1);
     fetched(state, 2, 110);
     const lost = proposalIn(fetched(state, 3, 110));
-    expect(state.answered(lost, { kind: 'unknown' }, 2)).toEqual([]);
+    expect(state.onResponse(lost, { kind: 'unknown' }, 2)).toEqual([]);
     state.advanced(115, 115, 1);
     expect(fetched(state, 2, 115, 3)).toEqual([]);
     const again = proposalIn(state.tick(200));
-    expect(state.answered(again, { kind: 'rejected' }, 201)).toEqual([]);
+    expect(state.onResponse(again, { kind: 'rejected' }, 201)).toEqual([]);
     expect(state.update(registration({ partitionEpoch: 21, isr: [1, 2] }))).toEqual([raised(115)]);
   });
 
@@ -161,7 +161,7 @@ describe('while a change of the ISR is under way (KIP-497)', () => {
     state.update(registration({ isr: [1], partitionEpoch: 21 }));
     const both = proposalIn(state.tick(3));
     expect(both.entering).toEqual([2, 3]);
-    state.answered(first, { kind: 'rejected' }, 4);
+    state.onResponse(first, { kind: 'rejected' }, 4);
     state.update(registration({ isr: [1], partitionEpoch: 22 }));
     expect(proposalIn(state.tick(5)).entering).toEqual([2, 3]);
   });
@@ -171,7 +171,7 @@ describe('while a change of the ISR is under way (KIP-497)', () => {
     state.advanced(110, 110, 1);
     const proposal = proposalIn(fetched(state, 2, 110, 1));
     expect(fetched(state, 3, 110, 2)).toEqual([]);
-    state.answered(proposal, { kind: 'rejected' }, 3);
+    state.onResponse(proposal, { kind: 'rejected' }, 3);
     expect(fetched(state, 3, 110, 4)).toEqual([]);
     expect(proposalIn(state.tick(150)).entering).toEqual([2, 3]);
   });
@@ -181,12 +181,12 @@ describe('while a change of the ISR is under way (KIP-497)', () => {
     state.advanced(110, 110, 1);
     const proposal = proposalIn(fetched(state, 3, 110));
     state.update(registration({ partitionEpoch: 23, isr: [1] }));
-    for (const kind of ['rejected', 'unknown'] as const) expect(state.answered(proposal, { kind }, 2)).toEqual([]);
-    state.answered(proposal, { kind: 'accepted', partitionEpoch: 21, isr: [1, 2, 3] }, 2);
+    for (const kind of ['rejected', 'unknown'] as const) expect(state.onResponse(proposal, { kind }, 2)).toEqual([]);
+    state.onResponse(proposal, { kind: 'accepted', partitionEpoch: 21, isr: [1, 2, 3] }, 2);
     state.update(registration({ partitionEpoch: 22, isr: [1, 2] }));
     expect(state.registration).toMatchObject({ partitionEpoch: 23, isr: [1] });
     const ofAnother = { ...proposal, leaderEpoch: 4 };
-    expect(state.answered(ofAnother, { kind: 'accepted', partitionEpoch: 99, isr: [1, 2, 3] }, 2)).toEqual([]);
+    expect(state.onResponse(ofAnother, { kind: 'accepted', partitionEpoch: 99, isr: [1, 2, 3] }, 2)).toEqual([]);
   });
 
   it('those who wait are told when fewer are in sync than must be', () => {
@@ -230,7 +230,7 @@ describe('entering the ISR', () => {
     const proposal = proposalIn(fetched(state, 3, 110));
     const lostReplicas = [{ brokerId: 3, partitionEpoch: 21 }];
     state.update(registration({ isr: [1, 2], partitionEpoch: 21, lostReplicas }));
-    state.answered(proposal, { kind: 'rejected' }, 2);
+    state.onResponse(proposal, { kind: 'rejected' }, 2);
     expect(state.tick(200)).toEqual([]);
     expect(fetched(state, 3, 40, 201)).toEqual([]);
     expect(proposalIn(fetched(state, 3, 110, 202)).entering).toEqual([3]);
@@ -243,7 +243,7 @@ describe('entering the ISR', () => {
     state.advanced(111, 111, 6);
     const leaving = proposalIn(state.tick(1100));
     expect(leaving.leaving).toEqual([2]);
-    state.answered(leaving, { kind: 'accepted', partitionEpoch: 21, isr: [1] }, 1101);
+    state.onResponse(leaving, { kind: 'accepted', partitionEpoch: 21, isr: [1] }, 1101);
     expect(state.highWatermark).toBe(110);
     expect(state.tick(1350)).toEqual([]);
     expect(proposalIn(fetched(state, 2, 111, 1400)).entering).toEqual([2]);

@@ -175,12 +175,12 @@ export class LeaderState {
   }
 
   /** Applies the response to a proposal, which may arrive late or belong to another epoch. */
-  answered(proposal: IsrProposal, response: IsrAnswer, nowMs: number): readonly LeaderEffect[] {
+  onResponse(proposal: IsrProposal, response: IsrAnswer, nowMs: number): readonly LeaderEffect[] {
     // If a later registration ended this proposal, the next one was made then. Nothing else would trigger it, because
     // idle followers do not fetch.
     const isPending = this.#isr.pending === proposal;
     if (response.kind !== 'accepted' && isPending) this.#proposeNotBeforeMs = nowMs + proposeAgainAfterMs;
-    return this.#isr.answered(proposal, response) ? this.#afterIsrChange() : none;
+    return this.#isr.onResponse(proposal, response) ? this.#afterIsrChange() : none;
   }
 
   #afterIsrChange(): readonly LeaderEffect[] {

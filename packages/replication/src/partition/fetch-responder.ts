@@ -87,7 +87,7 @@ export class FetchResponder implements FetchedReplica {
     return { epoch: isCurrent ? epoch : epochs.latest, endOffset };
   }
 
-  answer(request: PartitionFetchRequest): PartitionFetchAnswer | Promise<PartitionFetchAnswer> {
+  respond(request: PartitionFetchRequest): PartitionFetchAnswer | Promise<PartitionFetchAnswer> {
     const { reader, fetchOffset, maxBytes, minOneBatch, toSend = false } = request;
     // Followers never read from the remote storage.
     const isOld = reader.kind === 'consumer' && this.#parts.remote.has(fetchOffset);
@@ -119,12 +119,12 @@ export class FetchResponder implements FetchedReplica {
         readsCommitted(request) && this.#aborted.trimmedOffset > Math.max(trimmedOffset, request.fetchOffset);
       if (this.leaderEpoch === epoch && !isForgotten) return this.#records(request, records);
       records.stored?.release();
-      if (this.leaderEpoch === epoch) return this.answer(request);
+      if (this.leaderEpoch === epoch) return this.respond(request);
     } catch (thrown) {
       reportIfProgrammingError(thrown);
       // The records may have been removed from the local disk during the read, because the remote storage has them.
       const isOld = request.reader.kind === 'consumer' && this.#parts.remote.has(request.fetchOffset);
-      return isOld ? this.answer(request) : this.#refusal(request, thrown);
+      return isOld ? this.respond(request) : this.#refusal(request, thrown);
     }
     // The records may have been truncated during the read.
     const message = `${this.name} has got another leader epoch during the fetch`;
@@ -140,7 +140,7 @@ export class FetchResponder implements FetchedReplica {
       // Compaction may have removed all remote records between this offset and the start of the local log.
       const isBehind = found?.sizeBytes === 0 && found.nextOffset > fromOffset;
       if (isBehind) {
-        const local = await this.answer({ ...request, fetchOffset: found.nextOffset });
+        const local = await this.respond({ ...request, fetchOffset: found.nextOffset });
         return this.#coverFinalGap(request, local, found.nextOffset);
       }
       const { chunks, sizeBytes, aborted } = found ?? { chunks: [], sizeBytes: 0, aborted: [] };
@@ -163,7 +163,7 @@ export class FetchResponder implements FetchedReplica {
     if (stored !== undefined && aborted.length > 1) {
       // The batches must be read, because they determine the order of the aborted transactions.
       stored.release();
-      return this.answer({ ...request, toSend: false });
+      return this.respond({ ...request, toSend: false });
     }
     const abortedTransactions = orderAbortedTransactions(aborted, this.#parts.log.format, chunks);
     return this.#coverFinalGap(request, { ...response, abortedTransactions }, nextOffset);

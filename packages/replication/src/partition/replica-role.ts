@@ -241,7 +241,7 @@ export class ReplicaRoleDriver {
   isrAnswered(proposal: IsrProposal, response: IsrAnswer): void {
     const state = this.#lastState;
     if (state?.leaderEpoch !== proposal.leaderEpoch) return;
-    const effects = state.answered(proposal, response, this.#nowMs);
+    const effects = state.onResponse(proposal, response, this.#nowMs);
     if (this.leaderState === state) this.#apply(effects);
   }
 

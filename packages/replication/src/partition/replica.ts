@@ -335,7 +335,7 @@ export class Replica implements Partition {
   }
 
   fetch(request: PartitionFetchRequest): PartitionFetchAnswer | Promise<PartitionFetchAnswer> {
-    return this.#fetches.answer(request);
+    return this.#fetches.respond(request);
   }
 
   confirmRemote(): Promise<boolean> {

@@ -31,7 +31,7 @@ describe('leader epochs', () => {
     expect(() => epochs.assign(1, 5)).toThrow('leader epoch 1 comes after 2');
   });
 
-  it('answer as a list with one epoch per offset does (property)', () => {
+  it('give the same results as an array with one epoch per offset (property)', () => {
     const runs = fc.array(fc.record({ skip: fc.integer({ min: 1, max: 3 }), count: fc.nat(4) }), { maxLength: 8 });
     fc.assert(
       fc.property(runs, fc.nat(40), fc.nat(40), fc.nat(20), (steps, prefix, suffix, asked) => {

@@ -89,7 +89,7 @@ describe('the table', () => {
     expect(table.longestOpenSilenceMs(10_000)).toBe(2000);
   });
 
-  it('answers alike after it was restored from its entries', () => {
+  it('gives the same results after it was restored from its entries', () => {
     const table = tableWith(batch(0, 3), batch(3), batch(4));
     const restored = new ProducerStateTable({ maxProducers: 10 });
     restored.restore(JSON.parse(JSON.stringify([...table.entries()])), 1000);

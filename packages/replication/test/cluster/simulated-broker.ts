@@ -206,7 +206,7 @@ export class SimulatedBroker {
     }
   }
 
-  /** @returns undefined where no process is there to answer */
+  /** @returns undefined if the broker has no process */
   serve(from: number, request: FetchRequestInput): Promise<FetchResponse> | undefined {
     const life = this.#life;
     if (life === undefined) return undefined;
@@ -319,7 +319,7 @@ export class SimulatedBroker {
       ...(stream && { stream }),
       fetch: (request, signal) =>
         new Promise((resolve, reject) => {
-          const timer = clock.setTimer(requestTimeoutMs, () => reject(new Error('no answer')));
+          const timer = clock.setTimer(requestTimeoutMs, () => reject(new Error('no response')));
           signal.addEventListener('abort', () => timer.cancel(), { once: true });
           network.send(this.brokerId, leader, () => {
             void this.#world
@@ -336,7 +336,7 @@ export class SimulatedBroker {
     };
   }
 
-  /** Its outcome may be lost on the way there, on the way back, or come late; the owner always answers. */
+  /** Its outcome may be lost on the way there, on the way back, or come late; the owner always reports one. */
   #propose(life: Life, proposal: IsrProposal): void {
     const { clock, network, metadata } = this.#world;
     const respond = (given: Parameters<Partition['isrAnswered']>[1]): void => {

@@ -251,7 +251,7 @@ export class SimulatedCluster {
     return found;
   }
 
-  /** All that was broken is repaired; then everything has to come right by itself. */
+  /** All that was broken is repaired; then everything has to recover automatically. */
   async #settle(): Promise<void> {
     this.#network.heal();
     await this.#all((broker) => (broker.isUp ? Promise.resolve() : broker.start()));

@@ -79,7 +79,7 @@ it('pause when the system makes them wait, longer each time, and go on when the 
   expect(bench.write()).toBe(true);
 });
 
-it('leave the disk alone while it has not answered another call for long', () => {
+it('leave the disk alone while another call has been pending for long', () => {
   const bench = new Bench();
   bench.pendingMs = 51;
   expect(bench.write()).toBe(false);

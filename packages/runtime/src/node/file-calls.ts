@@ -17,9 +17,9 @@ export function tracked<T = void>(
   run: (done: Done<T>) => void,
 ): Promise<T> {
   const end = calls.begin(operation, path);
-  const answered = call<T>(operation, path, run);
-  answered.then(end, end);
-  return answered;
+  const result = call<T>(operation, path, run);
+  result.then(end, end);
+  return result;
 }
 
 export function call<T = void>(operation: string, path: string, run: (done: Done<T>) => void): Promise<T> {

@@ -75,7 +75,7 @@ describe.each([
     for (let index = 0; index < 12; index++) {
       const length = 1 + random.below(4_000_000);
       const range: FileRange = { file: wrap(file), position: random.below(content.length - length), length };
-      const pieces = [Buffer.from(`answer ${index}`), range, ...(index % 2 === 0 ? [randomBytes(20_000)] : [])];
+      const pieces = [Buffer.from(`response ${index}`), range, ...(index % 2 === 0 ? [randomBytes(20_000)] : [])];
       written.push(...pieces.map(bytesOf));
       sender.write(pieces, () => sent.add(index));
       if (index % 3 === 0) reader.pause();

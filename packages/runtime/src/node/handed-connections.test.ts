@@ -4,7 +4,7 @@ import { connect } from 'node:net';
 import { expect, it, vi } from 'vitest';
 import { listenForProcesses } from './handed-connections.ts';
 
-/** Answers each connection that it is given. */
+/** Responds on each connection that it is given. */
 const program = `
   process.on('message', (_, socket) => {
     process.send('streambus-connection-taken ');

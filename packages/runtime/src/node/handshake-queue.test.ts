@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { createManualClock } from '../testing/manual-clock.ts';
 import { HandshakeQueue } from './handshake-queue.ts';
 
-/** A queue whose handshakes never end by themselves. */
+/** A queue whose handshakes end only when the test ends them. */
 function makeQueue(maxInProgress: number) {
   const clock = createManualClock();
   const queue = new HandshakeQueue(maxInProgress, clock);

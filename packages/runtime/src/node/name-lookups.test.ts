@@ -11,7 +11,7 @@ function createResolver() {
     lookups.push(lookup);
     return lookup.promise;
   };
-  return { lookups, resolve, answer: (at: number, ...found: string[]) => lookups[at]?.resolve(found) };
+  return { lookups, resolve, respond: (at: number, ...found: string[]) => lookups[at]?.resolve(found) };
 }
 
 describe('connecting to a name', () => {
@@ -35,34 +35,34 @@ describe('connecting to a name', () => {
   }
 
   it('a lookup that outlasts its attempts goes on, and the next attempt has its response', async () => {
-    const { lookups, answer, connect } = await setUp();
+    const { lookups, respond, connect } = await setUp();
     for (const _ of [1, 2, 3]) {
       await expect(connect(1)).rejects.toMatchObject({ code: 'NETWORK_TIMEOUT', retriable: true });
     }
     expect(lookups).toHaveLength(1);
-    answer(0, '127.0.0.1');
+    respond(0, '127.0.0.1');
     await lookups[0]?.promise;
     expect(await connect()).toBe('127.0.0.1');
     expect(lookups).toHaveLength(1);
   });
 
   it('is resolved again for each attempt: one that appears or moves is found', async () => {
-    const { lookups, answer, connect } = await setUp();
+    const { lookups, respond, connect } = await setUp();
     const unknown = connect();
     lookups[0]?.reject(Object.assign(new Error('getaddrinfo ENOTFOUND broker-2'), { code: 'ENOTFOUND' }));
     await expect(unknown).rejects.toMatchObject({ code: 'NETWORK_ADDRESS_UNAVAILABLE', retriable: true });
     const moved = connect();
-    answer(1, '127.0.0.2');
+    respond(1, '127.0.0.2');
     await expect(moved).rejects.toMatchObject({ code: 'NETWORK_REFUSED' });
     const found = connect();
-    answer(2, '127.0.0.1');
+    respond(2, '127.0.0.1');
     expect(await found).toBe('127.0.0.1');
   });
 
   it('goes to the last address where the resolver fails, and reports it if nothing listens there', async () => {
-    const { lookups, answer, connect, network, address } = await setUp();
+    const { lookups, respond, connect, network, address } = await setUp();
     const first = connect();
-    answer(0, '127.0.0.1');
+    respond(0, '127.0.0.1');
     await first;
     const second = connect();
     lookups[1]?.reject(new Error('the resolver is away'));

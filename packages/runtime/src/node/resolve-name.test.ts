@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createNameResolver, type ResolveName } from './resolve-name.ts';
 
-/** A DNS server on loopback: IPv4 addresses by name; one that is `silent` is never answered. */
+/** A DNS server on loopback: IPv4 addresses by name; one that is `silent` never gets a response. */
 class DnsServer {
   readonly #socket: Socket = createSocket('udp4');
   readonly records = new Map<string, readonly string[] | 'silent'>();
@@ -80,7 +80,7 @@ describe('a name', () => {
   it('is found in the hosts file, by DNS with its search list, or else by the system; one without a response delays no other', async () => {
     dns.records.set('broker-1.pods.test', ['127.0.0.1', '127.0.0.2']);
     for (const name of ['a', 'b', 'c', 'd', 'e']) dns.records.set(`${name}.pods.test`, 'silent');
-    const silent = ['a', 'b', 'c', 'd', 'e'].map((name) => resolve(name).catch(() => 'given up'));
+    const silent = ['a', 'b', 'c', 'd', 'e'].map((name) => resolve(name).catch(() => 'aborted'));
     expect(await resolve('listed')).toEqual(['127.0.0.7']);
     expect(await resolve('broker-1')).toEqual(['127.0.0.1', '127.0.0.2']);
     expect(system).toEqual([]);

@@ -37,7 +37,7 @@ const secondFamilyWithinMs = 50;
 
 /**
  * Resolves names like the system does, but without occupying a thread while DNS is slow. The system's `getaddrinfo`
- * blocks one of the four threads that also serve file operations: two unanswered lookups delay all others, and the
+ * blocks one of the four threads that also serve file operations: two hanging lookups delay all others, and the
  * process cannot exit before they time out.
  */
 export function createNameResolver(sources: NameSources = machine): ResolveName {
@@ -62,16 +62,16 @@ async function queryServers(
   // A new resolver reads the machine's settings again.
   const resolver = new (loadDns().Resolver)({ timeout: responseTimeoutMs, tries: attempts });
   if (servers !== undefined) resolver.setServers(servers);
-  let unanswered: unknown;
+  let failure: unknown;
   for (const candidate of candidates) {
     try {
       return await queryBothFamilies(resolver, candidate);
     } catch (thrown) {
       reportIfProgrammingError(thrown);
-      if (!isUnknown(thrown)) unanswered ??= thrown;
+      if (!isUnknown(thrown)) failure ??= thrown;
     }
   }
-  if (unanswered !== undefined) throw unanswered;
+  if (failure !== undefined) throw failure;
   return undefined;
 }
 

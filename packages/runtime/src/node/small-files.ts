@@ -12,13 +12,13 @@ import type {
 interface Job {
   readonly request: DirectoriesRequest | FilesRequest;
   /** Gets undefined if the thread has failed. */
-  readonly answer: (reply: DirectoriesReply | FilesReply | undefined) => void;
+  readonly resolve: (reply: DirectoriesReply | FilesReply | undefined) => void;
 }
 
 interface WaitingFile {
   readonly path: string;
   readonly content: Uint8Array;
-  readonly answer: (isWritten: boolean) => void;
+  readonly resolve: (isWritten: boolean) => void;
 }
 
 /** Two threads keep a disk busy whose files are not in the page cache. */
@@ -50,8 +50,8 @@ export class SmallFiles {
 
   /** Writes a file together with others of this turn. @returns false if the caller has to write it */
   write(path: string, content: Uint8Array): Promise<boolean> {
-    return new Promise((answer) => {
-      this.#files.push({ path, content, answer });
+    return new Promise((resolve) => {
+      this.#files.push({ path, content, resolve });
       if (this.#files.length === 1) setImmediate(() => void this.#writeAll());
     });
   }
@@ -60,7 +60,7 @@ export class SmallFiles {
     const all = this.#files;
     this.#files = [];
     if (all.length < minFiles) {
-      for (const { answer } of all) answer(false);
+      for (const { resolve } of all) resolve(false);
       return;
     }
     for (let at = 0; at < all.length; at += maxFiles) {
@@ -68,14 +68,14 @@ export class SmallFiles {
       const request = { files: files.map(({ path, content }) => ({ path, content })) };
       void this.#run(request).then((reply) => {
         const { written = [] } = (reply as FilesReply | undefined) ?? {};
-        for (const [index, { answer }] of files.entries()) answer(written[index] === true);
+        for (const [index, { resolve }] of files.entries()) resolve(written[index] === true);
       });
     }
   }
 
   #run(request: Job['request']): Promise<DirectoriesReply | FilesReply | undefined> {
-    return new Promise((answer) => {
-      this.#jobs.push({ request, answer });
+    return new Promise((resolve) => {
+      this.#jobs.push({ request, resolve });
       const [[idle, ending] = []] = this.#idle;
       if (idle !== undefined) {
         clearTimeout(ending);
@@ -107,12 +107,12 @@ export class SmallFiles {
     worker.ref();
     worker.removeAllListeners();
     worker.once('message', (reply: DirectoriesReply | FilesReply) => {
-      job.answer(reply);
+      job.resolve(reply);
       this.#next(worker);
     });
     worker.once('error', () => {
       this.#threads--;
-      job.answer(undefined);
+      job.resolve(undefined);
       if (this.#jobs.length > 0) this.#next(this.#start());
     });
     worker.postMessage(job.request);

@@ -23,13 +23,13 @@ it('an observer sees what passes before its user does, and the connection works 
   });
   pair.server.start({
     onData(chunk) {
-      pair.server.write([Buffer.from(`answer to ${read([chunk])}`)]);
+      pair.server.write([Buffer.from(`response to ${read([chunk])}`)]);
       pair.server.end();
     },
     onClose() {},
   });
   const sent = new Promise<void>((resolve) => client.write([Buffer.from('hello')], resolve));
   await Promise.all([sent, closed]);
-  expect(seen).toEqual(['leaves hello', 'arrives answer to hello', 'read answer to hello', 'closes', 'closed']);
+  expect(seen).toEqual(['leaves hello', 'arrives response to hello', 'read response to hello', 'closes', 'closed']);
   expect(client.remoteAddress).toEqual({ host: '10.0.0.2', port: 2 });
 });

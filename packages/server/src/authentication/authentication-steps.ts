@@ -16,10 +16,10 @@ export interface Session {
 /** The result of one request during authentication. */
 export type AuthenticationStep =
   /** The client has to send the next request. */
-  | { readonly kind: 'continue'; readonly answer: AuthenticationResponse }
-  | { readonly kind: 'accepted'; readonly answer: AuthenticationResponse; readonly session: Session }
+  | { readonly kind: 'continue'; readonly response: AuthenticationResponse }
+  | { readonly kind: 'accepted'; readonly response: AuthenticationResponse; readonly session: Session }
   /** The connection is closed after the response is sent. */
-  | { readonly kind: 'refused'; readonly answer: AuthenticationResponse; readonly refusal: AuthenticationRefusal }
+  | { readonly kind: 'refused'; readonly response: AuthenticationResponse; readonly refusal: AuthenticationRefusal }
   /** The connection is closed without a response. */
   | { readonly kind: 'closed'; readonly reason: string };
 
@@ -67,12 +67,12 @@ export class AuthenticationSteps {
     const { mechanisms } = this.#service;
     const isKnown = mechanisms.includes(mechanism);
     const code = errorCode(isKnown ? 'NONE' : 'UNSUPPORTED_SASL_MECHANISM');
-    const answer = respondWith(apis.saslHandshake, header, code, { errorCode: code, mechanisms });
-    if (!isKnown) return this.#refused(answer, `the mechanism ${JSON.stringify(mechanism)} is not enabled`);
+    const response = respondWith(apis.saslHandshake, header, code, { errorCode: code, mechanisms });
+    if (!isKnown) return this.#refused(response, `the mechanism ${JSON.stringify(mechanism)} is not enabled`);
     this.#mechanism = mechanism;
     this.#hasHeaders = header.apiVersion > 0;
     this.#exchange = this.#service.start(mechanism, this.#client);
-    return { kind: 'continue', answer };
+    return { kind: 'continue', response };
   }
 
   /** Handles a message of the mechanism that came without a header. */
@@ -120,7 +120,7 @@ export class AuthenticationSteps {
   ): AuthenticationStep {
     if (step === undefined) return this.#refused(refusal, 'there was no handshake');
     if (step.outcome === 'refused') return this.#refused(refusal, step.reason, step.user);
-    if (step.outcome === 'continue') return { kind: 'continue', answer: responseOf(step.reply, 0) };
+    if (step.outcome === 'continue') return { kind: 'continue', response: responseOf(step.reply, 0) };
     const { principal, expiresMs } = step;
     const { principal: earlier = principal, mechanism = this.#mechanism } = this.#earlier ?? {};
     if (earlier.type !== principal.type || earlier.name !== principal.name || mechanism !== this.#mechanism) {
@@ -130,7 +130,7 @@ export class AuthenticationSteps {
     const endsMs = lifetimeMs === undefined ? undefined : this.#clock.monotonicMs() + lifetimeMs;
     return {
       kind: 'accepted',
-      answer: responseOf(step.reply, lifetimeMs ?? 0),
+      response: responseOf(step.reply, lifetimeMs ?? 0),
       session: { principal, mechanism: mechanism ?? '', endsMs },
     };
   }
@@ -145,8 +145,8 @@ export class AuthenticationSteps {
     return limits.length === 0 ? undefined : Math.max(1, Math.floor(Math.min(...limits)));
   }
 
-  #refused(answer: AuthenticationResponse, reason: string, user?: string): AuthenticationStep {
-    return { kind: 'refused', answer, refusal: { reason, user, mechanism: this.#mechanism } };
+  #refused(response: AuthenticationResponse, reason: string, user?: string): AuthenticationStep {
+    return { kind: 'refused', response, refusal: { reason, user, mechanism: this.#mechanism } };
   }
 }
 

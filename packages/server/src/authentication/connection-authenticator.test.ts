@@ -101,7 +101,7 @@ it('lets a client in that asks for the versions, shakes hands and knows the pass
   expect(await client.call(apis.metadata, 9, metadata)).toMatchObject({ clusterId: 'alice' });
 });
 
-it('answers a wrong password after the delay, and ends the connection', async () => {
+it('refuses a wrong password after the delay, and ends the connection', async () => {
   await using bench = await startServer();
   const client = await bench.connect();
   await client.call(apis.saslHandshake, 1, { mechanism: 'PLAIN' });
@@ -121,7 +121,7 @@ it.each([
   expect(await client.call(api, 2, { ...metadata, ...plain('') } as RequestInputOf<Api>)).toBe('closed');
 });
 
-it('answers another request after the handshake in its own format, and ends the connection', async () => {
+it('refuses another request after the handshake in its own format, and ends the connection', async () => {
   await using bench = await startServer();
   const client = await bench.connect();
   await client.call(apis.saslHandshake, 1, { mechanism: 'PLAIN' });
@@ -189,7 +189,7 @@ it('lets no other client take over a session', async () => {
   expect(await client.call(apis.metadata, 9, metadata)).toBe('closed');
 });
 
-it('answers other requests between handshake and password as before authentication', async () => {
+it('handles other requests between handshake and password as before authentication', async () => {
   await using bench = await startServer(10_000);
   const client = await bench.connect();
   await logIn(client, 'alice');

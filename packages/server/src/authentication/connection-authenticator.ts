@@ -122,9 +122,9 @@ export class ConnectionAuthenticator {
 
   /** A client whose ApiVersions request has an unsupported version may retry. */
   async #respondToApiVersions(frame: Uint8Array, header: RequestHeader): Promise<AuthenticationStep> {
-    const answer = await this.#connection.tellVersions(frame, header);
-    this.#knowsVersions = answer.errorCode === 0;
-    return { kind: 'continue', answer };
+    const response = await this.#connection.tellVersions(frame, header);
+    this.#knowsVersions = response.errorCode === 0;
+    return { kind: 'continue', response };
   }
 
   async #take(step: AuthenticationStep): Promise<void> {
@@ -138,7 +138,7 @@ export class ConnectionAuthenticator {
       await delay(clock, service.failureDelayMs);
       if (this.#connection.signal.aborted) return;
     }
-    if (this.#request !== undefined) this.#connection.send(this.#request, step.answer);
+    if (this.#request !== undefined) this.#connection.send(this.#request, step.response);
     if (step.kind === 'refused') this.#connection.refuse(step.refusal);
     if (step.kind === 'accepted') this.#connection.accept(step.session, this.#received.takeAll());
   }

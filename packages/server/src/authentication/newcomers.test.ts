@@ -7,16 +7,16 @@ function bench(maxLogins: number) {
   const clock = createManualClock();
   const newcomers = new Newcomers({ maxLogins, maxLoginMs: 10_000 }, clock, new PacedCalls(clock, 100));
   const refused: string[] = [];
-  const answering = new Set<string>();
+  const responding = new Set<string>();
   const add = (name: string, host: string): Newcomer | undefined => {
     const newcomer = {
       host,
-      isResponding: () => answering.has(name),
+      isResponding: () => responding.has(name),
       refuse: (reason: string) => void refused.push(`${name}: ${reason}`),
     };
     return newcomers.add(newcomer) ? newcomer : undefined;
   };
-  return { clock, newcomers, refused, answering, add };
+  return { clock, newcomers, refused, answering: responding, add };
 }
 
 it('replaces the oldest newcomer of the address that has most, or of its own', () => {
@@ -28,10 +28,10 @@ it('replaces the oldest newcomer of the address that has most, or of its own', (
 });
 
 it('keeps clients that wait for the server, and refuses another one of their address', () => {
-  const { refused, answering, add } = bench(2);
+  const { refused, answering: responding, add } = bench(2);
   for (const name of ['a1', 'a2']) {
     add(name, 'a');
-    answering.add(name);
+    responding.add(name);
   }
   expect(add('a3', 'a')).toBeUndefined();
   expect(refused).toEqual([]);
@@ -40,16 +40,16 @@ it('keeps clients that wait for the server, and refuses another one of their add
 });
 
 it('gives each client a limited time, which does not pass while the server works', async () => {
-  const { clock, newcomers, refused, answering, add } = bench(9);
+  const { clock, newcomers, refused, answering: responding, add } = bench(9);
   for (const name of ['silent', 'busy', 'slow']) add(name, 'a');
-  answering.add('busy');
+  responding.add('busy');
   const known = add('quick', 'a');
   if (known !== undefined) newcomers.delete(known);
   await clock.advance(9_000);
   expect(refused).toEqual([]);
   await clock.advance(2_000);
   expect(refused).toEqual(['silent: login_timeout', 'slow: login_timeout']);
-  answering.clear();
+  responding.clear();
   await clock.advance(1_000);
   expect(refused.at(-1)).toBe('busy: login_timeout');
 });

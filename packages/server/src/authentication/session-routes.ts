@@ -93,15 +93,15 @@ export class SessionRoutes<Context extends { onSent(listener: () => void): void 
   #take(step: AuthenticationStep, context: Context): AuthenticationResponse | Promise<AuthenticationResponse> {
     switch (step.kind) {
       case 'continue':
-        return step.answer;
+        return step.response;
       case 'accepted':
         this.#steps = undefined;
         this.#session = step.session;
         this.#connection.prolong(step.session);
-        return step.answer;
+        return step.response;
       case 'refused':
         context.onSent(() => this.#connection.refuse(step.refusal));
-        return delay(this.#clock, this.#service.failureDelayMs).then(() => step.answer);
+        return delay(this.#clock, this.#service.failureDelayMs).then(() => step.response);
       case 'closed':
         this.#connection.refuseRequest(step.reason);
         return silence;

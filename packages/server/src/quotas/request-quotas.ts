@@ -72,14 +72,14 @@ export class RequestUsage implements RequestQuotas {
     }, handle);
   }
 
-  /** Stops the request's clock while it waits. Until {@link answer}, only the time of its turns counts. */
+  /** Stops the request's clock while it waits. Until {@link charge}, only the time of its turns counts. */
   suspend(): void {
     this.#busyMs += Math.max(0, this.#clock.monotonicMs() - this.#busySinceMs);
     this.#busySinceMs = Number.POSITIVE_INFINITY;
   }
 
   /** Charges the request to the quotas, and returns its response with the throttle time set. */
-  answer(api: Api, response: ResponseInputOf<Api> | undefined): ResponseInputOf<Api> | undefined {
+  charge(api: Api, response: ResponseInputOf<Api> | undefined): ResponseInputOf<Api> | undefined {
     const nowMs = this.#clock.monotonicMs();
     if (api === apis.produce) this.#wait(this.#limits.produce(this.#requestBytes, nowMs));
     if (this.#limits.countsRequestTime) this.#countTime(nowMs, true);
@@ -87,7 +87,7 @@ export class RequestUsage implements RequestQuotas {
     return { ...response, throttleTimeMs: this.#waitMs };
   }
 
-  /** The response was passed to the socket: the time since {@link answer} counts for the next request. */
+  /** The response was passed to the socket: the time since {@link charge} counts for the next request. */
   sent(): void {
     if (this.#limits.countsRequestTime) this.#countTime(this.#clock.monotonicMs(), false);
   }

@@ -30,7 +30,7 @@ export function joinClassicMember(
   request: JoinGroupRequest,
   token: CallToken,
 ): void {
-  const respond = (response: JoinGroupResponse) => ({ type: 'answer', api: 'JoinGroup', token, response }) as const;
+  const respond = (response: JoinGroupResponse) => ({ type: 'respond', api: 'JoinGroup', token, response }) as const;
   const change: Change = { turn, group, consumers, records: [] };
   const response = join(change, request);
   if (response.error !== 'NONE') {

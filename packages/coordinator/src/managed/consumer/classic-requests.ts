@@ -25,7 +25,7 @@ export function syncClassicMember(
   request: SyncGroupRequest,
   token: CallToken,
 ): void {
-  const respond = (response: SyncGroupResponse) => ({ type: 'answer', api: 'SyncGroup', token, response }) as const;
+  const respond = (response: SyncGroupResponse) => ({ type: 'respond', api: 'SyncGroup', token, response }) as const;
   const found = findClassic(consumers, request);
   const error = typeof found === 'string' ? found : checkSync(turn, consumers, found, request);
   if (typeof found === 'string' || error !== 'NONE') {
@@ -118,7 +118,7 @@ export function leaveConsumerGroup(
   if (consumers.epoch !== epoch) downgradeGroup(change);
   const respond = (error: GroupErrorName) =>
     ({
-      type: 'answer',
+      type: 'respond',
       api: 'LeaveGroup',
       token,
       response: { error, members: error === 'NONE' ? members : [] },

@@ -37,7 +37,7 @@ export function handleHeartbeat(
   awaitsTarget = true,
 ): void {
   const respond = (response: ConsumerGroupHeartbeatResponse) =>
-    ({ type: 'answer', api: 'managed', token, response }) as const;
+    ({ type: 'respond', api: 'managed', token, response }) as const;
   const outcome = heartbeat(turn, request);
   if (outcome instanceof Refusal) {
     turn.effects.push(respond(refusedHeartbeat(outcome)));

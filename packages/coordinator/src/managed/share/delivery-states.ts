@@ -113,7 +113,7 @@ function checkGroupId(groupId: string): Refusal | undefined {
 }
 
 function respondToChange(turn: Turn, token: CallToken, work: () => Suspended | Refusal): void {
-  const respond = (response: StatesOutcome) => ({ type: 'answer', api: 'managed', token, response }) as const;
+  const respond = (response: StatesOutcome) => ({ type: 'respond', api: 'managed', token, response }) as const;
   const result = mayWait(turn.state)
     ? work()
     : new Refusal('COORDINATOR_NOT_AVAILABLE', 'too many requests are waiting');

@@ -43,7 +43,7 @@ export function handleHeartbeat(
   token: CallToken,
   awaitsTarget = true,
 ): void {
-  const respond = (response: HeartbeatOutcome) => ({ type: 'answer', api: 'managed', token, response }) as const;
+  const respond = (response: HeartbeatOutcome) => ({ type: 'respond', api: 'managed', token, response }) as const;
   const result = heartbeat(turn, request);
   if (result instanceof Refusal) {
     turn.effects.push(respond(refusedHeartbeat(result)));

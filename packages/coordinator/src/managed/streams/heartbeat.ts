@@ -39,7 +39,7 @@ export function handleHeartbeat(
   awaitsTarget = true,
 ): void {
   const respond = (response: StreamsGroupHeartbeatResponse) =>
-    ({ type: 'answer', api: 'managed', token, response }) as const;
+    ({ type: 'respond', api: 'managed', token, response }) as const;
   const outcome = heartbeat(turn, request);
   if (outcome instanceof Refusal) {
     turn.effects.push(respond(refusedHeartbeat(outcome)));
@@ -55,8 +55,8 @@ export function handleHeartbeat(
   const onStored = (nowMs: number): void => {
     if (activeTasks !== null) change.streams.members.get(request.memberId)?.reports.sent(nowMs);
   };
-  const answered = isWaiting ? undefined : { token, stored: respond(response), failed, onStored };
-  appendChange(turn, change.group, change.records, answered);
+  const changeResponse = isWaiting ? undefined : { token, stored: respond(response), failed, onStored };
+  appendChange(turn, change.group, change.records, changeResponse);
 }
 
 function heartbeat(turn: Turn, request: StreamsGroupHeartbeatRequest): ChangeWithResponse | Refusal {

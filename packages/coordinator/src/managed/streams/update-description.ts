@@ -13,7 +13,7 @@ const maxLength = 256 * 1024;
 export function handleDescriptionUpdate(turn: Turn, request: TopologyDescriptionUpdate, token: CallToken): void {
   const { error = 'NONE', message = null } = updateDescription(turn, request) ?? {};
   const response: UpdatedTopologyDescription = { error, errorMessage: message };
-  turn.effects.push({ type: 'answer', api: 'managed', token, response });
+  turn.effects.push({ type: 'respond', api: 'managed', token, response });
 }
 
 function updateDescription(turn: Turn, request: TopologyDescriptionUpdate): Refusal | undefined {

@@ -14,7 +14,7 @@ const cheapBatches = 5000;
 export function respondWhenStored(turn: Turn, token: CallToken, entry: Entry, outcome: ShareStateOutcome): void {
   const { state, effects } = turn;
   if (entry.isDurable) {
-    effects.push({ type: 'answer', token, outcome });
+    effects.push({ type: 'respond', token, outcome });
     return;
   }
   // Append again unless an append in progress already includes this change.
@@ -95,7 +95,7 @@ export function onAppendDeadline(turn: Turn, appendId: AppendId): void {
 
 export function respond(turn: Turn, token: CallToken, outcome: ShareStateOutcome): void {
   cancelCall(turn, token);
-  turn.effects.push({ type: 'answer', token, outcome });
+  turn.effects.push({ type: 'respond', token, outcome });
 }
 
 /** Cancels a call: it gets no response. */

@@ -38,7 +38,7 @@ export interface ShareStateOutcome {
 
 /** The response to a call. Every token gets exactly one. */
 interface ResponseEffect {
-  readonly type: 'answer';
+  readonly type: 'respond';
   readonly token: CallToken;
   readonly outcome: ShareStateOutcome;
 }

@@ -16,7 +16,7 @@ export function failure(error: TransactionErrorName): Outcome {
 export function beginCall(turn: Turn, request: CallRequest, token: CallToken): Call | undefined {
   const { state, moment, effects } = turn;
   if (state.calls.size >= state.options.maxPendingCallsPerPartition) {
-    effects.push({ type: 'answer', token, outcome: failure('COORDINATOR_NOT_AVAILABLE') });
+    effects.push({ type: 'respond', token, outcome: failure('COORDINATOR_NOT_AVAILABLE') });
     return undefined;
   }
   const call: Call = {
@@ -34,7 +34,7 @@ export function beginCall(turn: Turn, request: CallRequest, token: CallToken): C
 
 export function respond(turn: Turn, call: Call, outcome: Outcome): void {
   endCall(turn.state, call);
-  turn.effects.push({ type: 'answer', token: call.token, outcome });
+  turn.effects.push({ type: 'respond', token: call.token, outcome });
 }
 
 /** Responds to a call once the state on which the response is based is durable. */

@@ -47,7 +47,7 @@ export interface TransactionFigures {
 
 /**
  * The transactional ids of one partition of the transaction log: pure and synchronous. Each input returns effects,
- * which the driver executes in order. Every token is answered exactly once, unless it is cancelled.
+ * which the driver executes in order. Every token gets exactly one response, unless it is cancelled.
  *
  * Invariants:
  * 1. A response is sent only once the state on which it is based is durable.

@@ -70,7 +70,7 @@ export class TransactionPartition extends StatePartition<TransactionCore, Transa
   protected execute(effect: TransactionEffect): void {
     const { partition, logger, onResponse, onCommitLatency } = this.#dependencies;
     switch (effect.type) {
-      case 'answer':
+      case 'respond':
         onResponse(effect.token, effect.outcome);
         return;
       case 'append':

@@ -10,7 +10,7 @@ export interface Outcome extends ProducerResponse {
 
 /** The response to a call. Every token gets exactly one. */
 interface ResponseEffect {
-  readonly type: 'answer';
+  readonly type: 'respond';
   readonly token: CallToken;
   readonly outcome: Outcome;
 }

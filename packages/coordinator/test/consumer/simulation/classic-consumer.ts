@@ -52,7 +52,7 @@ export class ClassicConsumer {
     );
   }
 
-  /** Sends a request. If it is not answered in time, the consumer joins again. */
+  /** Sends a request. If it gets no response in time, the consumer joins again. */
   #call<Response>(send: Parameters<World['call']>[0], onResponse: (response: Response) => void): void {
     const request = ++this.#requests;
     const isCurrent = (): boolean => this.isRunning && request === this.#requests;

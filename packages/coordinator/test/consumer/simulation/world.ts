@@ -69,7 +69,7 @@ export class World {
     while (this.#appends.length > 0) this.run(1);
   }
 
-  /** Passes a request to the coordinator. It is not answered if the coordinator is replaced meanwhile. */
+  /** Passes a request to the coordinator. It gets no response if the coordinator is replaced meanwhile. */
   call(
     input: (core: PartitionCore, token: CallToken, moment: Moment) => Effect[],
     onResponse: (response: ResponseEffect) => void,
@@ -116,14 +116,14 @@ export class World {
     const isIdle = this.#appends.length === 0;
     for (const effect of effects) {
       if (effect.type === 'append') this.#appends.push(effect);
-      if (effect.type === 'answer') this.#respond(effect);
+      if (effect.type === 'respond') this.#respond(effect);
     }
     if (isIdle && this.#appends.length > 0) this.#appendLater();
   }
 
   #respond(effect: ResponseEffect): void {
     const onResponse = this.#calls.get(effect.token);
-    assert(onResponse !== undefined, () => `call ${effect.token} is answered twice`);
+    assert(onResponse !== undefined, () => `call ${effect.token} gets two responses`);
     this.#calls.delete(effect.token);
     onResponse(effect);
   }
@@ -153,7 +153,7 @@ export class World {
         : this.core.appended(appendId, moment);
       for (const effect of effects) {
         if (effect.type === 'append') this.#appends.push(effect);
-        if (effect.type === 'answer') this.#respond(effect);
+        if (effect.type === 'respond') this.#respond(effect);
       }
     }
     if (this.#appends.length > 0) this.#appendLater();

@@ -98,9 +98,9 @@ export class World {
   #carryOut(core: ShareStateCore, effects: readonly ShareStateEffect[]): void {
     for (const effect of effects) {
       if (this.core !== core) return;
-      if (effect.type === 'answer') {
+      if (effect.type === 'respond') {
         const respond = this.#responses.get(effect.token);
-        assert(respond !== undefined, () => `call ${effect.token} is answered twice`);
+        assert(respond !== undefined, () => `call ${effect.token} gets two responses`);
         this.#responses.delete(effect.token);
         respond(effect.outcome);
       } else {

@@ -113,9 +113,9 @@ export class World {
 
   #execute(core: TransactionCore, effect: TransactionEffect): void {
     switch (effect.type) {
-      case 'answer': {
+      case 'respond': {
         const respond = this.#responses.get(effect.token);
-        assert(respond !== undefined, () => `call ${effect.token} is answered twice`);
+        assert(respond !== undefined, () => `call ${effect.token} gets two responses`);
         this.#responses.delete(effect.token);
         respond(effect.outcome);
         return;

@@ -276,7 +276,7 @@ export const networkCompliance: readonly ComplianceCase<NetworkSubject>[] = [
     client.end();
     await serverRecord.untilHeard('end');
     requireEqual(serverRecord.received.length, 300_000);
-    server.write([bytesOf('answer')]);
+    server.write([bytesOf('response')]);
     await clientRecord.until(() => clientRecord.received.length === 6);
     requireThat(!clientRecord.heard.includes('close'), 'the connection stays open until both have ended');
     server.end();

@@ -195,9 +195,9 @@ export const plantedBugs: Readonly<Record<string, PlantedBug>> = {
   'assignment-before-durable': {
     what: 'a coordinator tells a member what it has before that is durable',
     file: 'packages/coordinator/src/managed/changes.ts',
-    right: 'classicMetadata, answer, failedBefore }, answer?.token);',
-    wrong: `classicMetadata, answer: undefined, failedBefore }, undefined);
-  if (answer !== undefined) turn.effects.push(answer.stored);`,
+    right: 'classicMetadata, response, failedBefore }, response?.token);',
+    wrong: `classicMetadata, response: undefined, failedBefore }, undefined);
+  if (response !== undefined) turn.effects.push(response.stored);`,
     subject: 'brokers',
     focus: 'groups',
   },
