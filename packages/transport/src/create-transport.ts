@@ -321,6 +321,7 @@ class SocketTransport implements Transport {
       maxMessageBytes,
       idleTimeoutMs,
       channelNames: listedNames(channels),
+      canPause: true,
     };
   }
 

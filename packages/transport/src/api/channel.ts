@@ -1,3 +1,4 @@
+import { maxChannelNameBytes } from '../wire/frame.ts';
 import { TransportError } from './errors.ts';
 
 /**
@@ -39,11 +40,11 @@ export interface ChannelOptions<Message> {
   readonly codec: Codec<Message>;
   /** Default `normal`. */
   readonly priority?: ChannelPriority;
-  /** Maximum number of queued messages per peer. Default 256. */
+  /** Maximum number of queued messages per peer, and of unfinished ones (see `MessageHandler`). Default 256. */
   readonly maxQueuedMessages?: number;
   /**
-   * Maximum of queued bytes per peer. Default 16 MiB. A larger message is accepted if the queue is empty and the
-   * message is within the transport's `maxMessageBytes`.
+   * Maximum of queued bytes per peer, and of unfinished ones. Default 16 MiB. A larger message is accepted if the queue
+   * is empty and the message is within the transport's `maxMessageBytes`.
    */
   readonly maxQueuedBytes?: number;
   /** Default `drop-newest`. */
@@ -71,8 +72,6 @@ export interface Channel<Message> extends Required<ChannelOptions<Message>> {}
 /** A channel with messages of any type. */
 // biome-ignore lint/suspicious/noExplicitAny: a channel both takes and gives its messages, so no other type stands for all of them
 export type AnyChannel = Channel<any>;
-
-const maxChannelNameBytes = 64;
 
 /**
  * Defines a channel.

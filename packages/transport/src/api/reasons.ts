@@ -76,7 +76,7 @@ export type ConnectFailure = (typeof connectFailures)[number];
  * - `silent`: nothing arrived for `idleTimeoutMs`.
  * - `replaced`: the peer has a newer connection, because it restarted or closed this one.
  * - `removed`: one of the nodes removed the other from its peers.
- * - `protocol`: one side broke the protocol, or a message handler threw an error; see the log.
+ * - `protocol`: one side broke the protocol or did not pause for a slow handler, or a handler threw; see the log.
  * - `local-stop`: this transport was stopped.
  */
 export const peerDownReasons = [

@@ -48,9 +48,15 @@ export interface TransportListener {
 }
 
 /**
- * Receives the messages of a channel one by one, in order. It must not block. An error that it throws is not caught.
+ * Receives the messages of a channel in order. It must not block. Its exceptions and rejections are not caught; an
+ * exception also ends the connection.
+ *
+ * If it returns a promise, the message is unfinished until that settles; later messages do not wait for it. While
+ * `maxQueuedMessages` or `maxQueuedBytes` from a peer are unfinished, that peer pauses this channel: messages in flight
+ * still arrive, further ones stay in its queue, and then its `send` returns `queue-full`. Other channels continue. So a
+ * handler that waits for a response should get it on another channel.
  */
-export type MessageHandler<Message> = (from: NodeId, message: Message) => void;
+export type MessageHandler<Message> = (from: NodeId, message: Message) => unknown;
 
 /**
  * The connections of one node: one per peer, used both ways, dialled by the node with the lower id.

@@ -60,10 +60,11 @@ async function createWorld({ hello, handler, network: limits }: WorldOptions = {
       channel,
       number,
       channels.map(() => handler ?? note),
+      (receiver) => connection.noteLoad(receiver),
     );
   });
   const downs: string[] = [];
-  const connection = new PeerConnection(
+  const connection: PeerConnection = new PeerConnection(
     {
       peerId: 2,
       hello: { ...peerHello, ...hello },
@@ -80,6 +81,7 @@ async function createWorld({ hello, handler, network: limits }: WorldOptions = {
       traffic,
       onDown: (reason, detail) => downs.push(`${reason}: ${detail}`),
       onUndecodable: () => {},
+      onCannotPause: () => {},
       onSent: () => {},
     },
   );

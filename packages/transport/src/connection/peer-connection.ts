@@ -3,7 +3,7 @@ import { isCarrier } from '../api/channel-places.ts';
 import type { NodeId } from '../api/options.ts';
 import { type PeerDownReason, peerDownReasons } from '../api/reasons.ts';
 import { splitPrefix } from '../send/carried-message.ts';
-import { FlightWindow } from '../send/flight-window.ts';
+import { FlightWindow, maxWindowBytes } from '../send/flight-window.ts';
 import type { Outbox } from '../send/outbox.ts';
 import { WriteBatch } from '../send/write-batch.ts';
 import { counterBytes, frameKind, goodbyeBytes, maxChunkBytes } from '../wire/frame.ts';
@@ -43,6 +43,8 @@ export interface PeerConnectionDependencies {
   onDown(reason: PeerDownReason, detail: string): void;
   /** A message could not be decoded. */
   onUndecodable(channel: string, error: Error): void;
+  /** A handler is at the limits of its channel, and the peer cannot pause a single channel. */
+  onCannotPause(channel: string): void;
   /** Messages were sent, so the queues are shorter. */
   onSent(): void;
 }
@@ -63,6 +65,10 @@ export class PeerConnection implements FrameSink {
   /** The receivers by channel number of the peer. */
   readonly #receiverOf: readonly (ChannelReceiver | 'carrier' | undefined)[];
   readonly #receivers: ReadonlyMap<string, ChannelReceiver>;
+  /** The receivers whose handlers are at the limits of their channels. */
+  readonly #full = new Set<ChannelReceiver>();
+  /** The receivers for which a `pause` or a `resume` is due. */
+  readonly #unannounced = new Set<ChannelReceiver>();
   #flushWanted = false;
   #flushWantedMs: number | undefined;
   #flushedThisTurn = false;
@@ -95,6 +101,7 @@ export class PeerConnection implements FrameSink {
         return receiver !== 'carrier' && receiver?.channel.reusesMemory === true;
       },
       maxMessageBytes: options.maxMessageBytes,
+      canPause: options.hello.canPause === true,
     });
     const tickMs = Math.max(1, Math.min(options.pingIntervalMs, Math.floor(idleTimeoutMs / 3)));
     this.#idleWatch = new IdleWatch(
@@ -110,6 +117,7 @@ export class PeerConnection implements FrameSink {
   /** Starts to read and write. The first frame is a ping, which also tells the acceptor that its hello has arrived. */
   start(): void {
     this.#wantPing();
+    for (const receiver of this.#dependencies.receivers) if (receiver.unfinished.isFull) this.noteLoad(receiver);
     this.#dependencies.link.read({
       onData: (chunk) => this.#receive(chunk),
       onDrain: () => {
@@ -142,6 +150,16 @@ export class PeerConnection implements FrameSink {
     if (!this.#flushedThisTurn) queueMicrotask(() => this.#flush());
   }
 
+  /** Pauses or resumes the peer's channel, after its handler has reached the channel's limits or left them. */
+  noteLoad(receiver: ChannelReceiver): void {
+    const { isFull } = receiver.unfinished;
+    if (isFull) this.#full.add(receiver);
+    else this.#full.delete(receiver);
+    if (this.hello.canPause) this.#unannounced.add(receiver);
+    else if (isFull) this.#dependencies.onCannotPause(receiver.channel.name);
+    this.requestFlush();
+  }
+
   /**
    * Closes the connection and tells the peer the reason; resolves when it is closed. A node that stops first sends what
    * is queued. There are no more callbacks.
@@ -153,8 +171,7 @@ export class PeerConnection implements FrameSink {
     this.#shut();
     const { clock, link, links, outbox } = this.#dependencies;
     // No later message has to overtake these, so the flight window does not apply.
-    const all = Number.POSITIVE_INFINITY;
-    if (reason === 'local-stop') outbox.fill(this.#batch, all, all, clock.monotonicMs());
+    if (reason === 'local-stop') outbox.drain(this.#batch, clock.monotonicMs());
     this.#batch.header(frameKind.goodbye, 0, goodbyeBytes);
     this.#batch.append(Uint8Array.of(peerDownReasons.indexOf(reason) + 1));
     this.#dependencies.traffic.sentBytes += this.#batch.bytes;
@@ -170,7 +187,7 @@ export class PeerConnection implements FrameSink {
       this.#receiveCarried(bytes);
       return;
     }
-    const error = receiver.receive(this.#options.peerId, bytes);
+    const error = this.#deliver(receiver, bytes);
     if (receiver.channel.reusesMemory) returnMemory([bytes]);
     if (error !== undefined) this.#dependencies.onUndecodable(receiver.channel.name, error);
   }
@@ -179,10 +196,25 @@ export class PeerConnection implements FrameSink {
     const carried = splitPrefix(bytes);
     if (carried === undefined) throw new ProtocolViolation('a message without the name of its channel');
     const { name, message } = carried;
-    const error = this.#receivers.has(name)
-      ? this.#receivers.get(name)?.receive(this.#options.peerId, message)
-      : new Error('this node does not have the channel');
+    const receiver = this.#receivers.get(name);
+    const error = receiver ? this.#deliver(receiver, message) : new Error('this node does not have the channel');
     if (error !== undefined) this.#dependencies.onUndecodable(name, error);
+  }
+
+  #deliver(receiver: ChannelReceiver, bytes: Uint8Array): Error | undefined {
+    const { peerId, maxMessageBytes } = this.#options;
+    // A paused peer adds at most a window, the message that reached the limit, and one that it had begun.
+    if (receiver.unfinished.excessBytes > 2 * (maxWindowBytes + maxMessageBytes)) {
+      throw new ProtocolViolation(
+        `the handler of channel '${receiver.channel.name}' is slow, and the peer does not pause`,
+      );
+    }
+    return receiver.receive(peerId, bytes);
+  }
+
+  onPause(channelName: string, isPaused: boolean): void {
+    this.#dependencies.outbox.pause(channelName, isPaused);
+    this.requestFlush();
   }
 
   onPing(token: number): void {
@@ -280,12 +312,24 @@ export class PeerConnection implements FrameSink {
       this.#batch.header(frameKind.ping, 0, counterBytes);
       this.#batch.counter(this.#ping.token);
     }
-    if (this.#acknowledgeWanted) {
+    // Pauses precede the acknowledgement, so that the peer cannot use its new window for a full channel.
+    if (this.#unannounced.size > 0) this.#writePauses();
+    // A peer that cannot pause stops `normal` and `bulk` when its window is full. Pings and `urgent` continue.
+    if (this.#acknowledgeWanted && (this.hello.canPause || this.#full.size === 0)) {
       this.#acknowledgeWanted = false;
       this.#acknowledgedBytes = this.#reader.messageFrameBytes;
       this.#batch.header(frameKind.acknowledge, 0, counterBytes);
       this.#batch.counter(this.#acknowledgedBytes);
     }
+  }
+
+  #writePauses(): void {
+    for (const { channel, unfinished } of this.#unannounced) {
+      const name = Buffer.from(channel.name);
+      this.#batch.header(unfinished.isFull ? frameKind.pause : frameKind.resume, 0, name.length);
+      this.#batch.append(name);
+    }
+    this.#unannounced.clear();
   }
 
   #gone(error: NetworkError | undefined): void {

@@ -4,6 +4,7 @@ import type { NodeId } from '../api/options.ts';
 import { type ReceiveDropCause, receiveDropCauses } from '../api/reasons.ts';
 import type { MessageHandler } from '../api/transport.ts';
 import { countsOf } from '../tools/counts.ts';
+import { UnfinishedMessages } from './unfinished-messages.ts';
 
 /** The receivers of all channels, by channel number of this node. All peers share them. */
 export type HandlerTable = (MessageHandler<unknown> | undefined)[];
@@ -14,10 +15,18 @@ export class ChannelReceiver {
   receivedMessages = 0;
   receivedBytes = 0;
   readonly drops: Record<ReceiveDropCause, number> = countsOf(receiveDropCauses);
+  readonly unfinished: UnfinishedMessages;
   readonly #number: number;
   readonly #handlers: HandlerTable;
 
-  constructor(channel: AnyChannel, number: number, handlers: HandlerTable) {
+  /** @param onLoadChanged - called when the handler has reached the channel's limits, or is below them again */
+  constructor(
+    channel: AnyChannel,
+    number: number,
+    handlers: HandlerTable,
+    onLoadChanged: (receiver: ChannelReceiver) => void,
+  ) {
+    this.unfinished = new UnfinishedMessages(channel, () => onLoadChanged(this));
     this.channel = channel;
     this.#number = number;
     this.#handlers = handlers;
@@ -39,7 +48,7 @@ export class ChannelReceiver {
       this.drops.undecodable++;
       return toError(thrown);
     }
-    handler(from, message);
+    this.unfinished.track(handler(from, message), bytes.length);
     return undefined;
   }
 }

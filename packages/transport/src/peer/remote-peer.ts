@@ -67,8 +67,7 @@ export class RemotePeer {
   readonly #dependencies: RemotePeerDependencies;
   readonly #backoff: Backoff;
   readonly #outage: Outage;
-  /** By channel number. */
-  readonly #undecodable: LogLimit<string>;
+  readonly #channelWarnings: LogLimit<string>;
   #connection: PeerConnection | undefined;
   #attempt: AbortController | undefined;
   #attemptDone: Promise<void> = Promise.resolve();
@@ -93,11 +92,12 @@ export class RemotePeer {
     this.#options = options;
     this.#dependencies = dependencies;
     this.outbox = new Outbox(options.channels, options.maxMessageBytes);
+    const onLoadChanged = (receiver: ChannelReceiver): void => this.#connection?.noteLoad(receiver);
     this.receivers = options.channels.map(
-      (channel, number) => new ChannelReceiver(channel, number, dependencies.handlers),
+      (channel, number) => new ChannelReceiver(channel, number, dependencies.handlers, onLoadChanged),
     );
     this.#backoff = new Backoff({ minMs: options.minBackoffMs, maxMs: options.maxBackoffMs }, dependencies.random);
-    this.#undecodable = new LogLimit(dependencies.clock);
+    this.#channelWarnings = new LogLimit(dependencies.clock);
     this.#outage = new Outage(dependencies.clock, options.breakerOpensAfterMs, () => this.#openBreaker());
   }
 
@@ -311,7 +311,12 @@ export class RemotePeer {
         receivers: this.receivers,
         traffic: this.traffic,
         onDown: (reason, detail) => this.#lost(reason, detail),
-        onUndecodable: (channel, error) => this.#noteUndecodable(channel, error),
+        onUndecodable: (channel, err) => this.#warn({ channel, err }, 'dropped a message that cannot be decoded'),
+        onCannotPause: (channel) =>
+          this.#warn(
+            { channel },
+            'a handler is slow, and the peer is too old to pause one channel: only urgent ones continue',
+          ),
         onSent: () => this.#noteSent(),
       },
     );
@@ -371,13 +376,9 @@ export class RemotePeer {
     return cause;
   }
 
-  #noteUndecodable(channel: string, error: Error): void {
-    const more = this.#undecodable.admit(channel);
-    if (more === undefined) return;
-    this.#dependencies.logger.warn(
-      { peer: this.id, channel, err: error, ...more },
-      'dropped a message that cannot be decoded',
-    );
+  #warn(fields: { readonly channel: string; readonly err?: Error }, message: string): void {
+    const more = this.#channelWarnings.admit(`${fields.channel} ${message}`);
+    if (more !== undefined) this.#dependencies.logger.warn({ peer: this.id, ...fields, ...more }, message);
   }
 
   /** Reports a loss later in this turn, so that no listener runs inside `send`. */

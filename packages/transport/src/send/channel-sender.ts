@@ -33,6 +33,8 @@ export class ChannelSender {
   sentBytes = 0;
   /** Whether the connected peer has this channel. */
   known = true;
+  /** Whether the connected peer has asked for no further messages. */
+  paused = false;
   readonly #queue = new MessageQueue();
   readonly #load: ChannelLoad;
   /** This channel's share of the queued messages counted in its `ChannelLoad`. */
@@ -50,6 +52,11 @@ export class ChannelSender {
   /** Whether a partly sent message blocks the other channels that share this channel's carrier. */
   get holdsCarrier(): boolean {
     return this.place.prefix !== undefined && this.#headSentBytes > 0;
+  }
+
+  /** Whether it has a frame to write. A pause lets a partly sent message finish, because that may hold a carrier. */
+  get isReady(): boolean {
+    return this.#queue.length > 0 && (!this.paused || this.#headSentBytes > 0);
   }
 
   get queuedMessages(): number {

@@ -1,7 +1,7 @@
 /** The minimum window. Any cluster network delivers at least this much in three milliseconds. */
 const minWindowBytes = 256 * 1024;
 const initialWindowBytes = 1024 * 1024;
-const maxWindowBytes = 16 * 1024 * 1024;
+export const maxWindowBytes: number = 16 * 1024 * 1024;
 
 /** Target for the queueing delay, on top of the network's base delay. */
 const maxQueueingMs = 3;

@@ -21,6 +21,7 @@ export interface OutboxPeer {
 export class Outbox {
   /** By channel number. */
   readonly senders: readonly ChannelSender[];
+  readonly #sendersByName: ReadonlyMap<string, ChannelSender>;
   readonly #rings: Readonly<Record<ChannelPriority, SenderRing>>;
   readonly #loads: Readonly<Record<ChannelPriority, ChannelLoad>> = {
     urgent: { queuedMessages: 0, wantingRoom: 0 },
@@ -37,6 +38,7 @@ export class Outbox {
     this.senders = channels.map((channel, index) => {
       return new ChannelSender(channel, places[index] as ChannelPlace, this.#loads[channel.priority]);
     });
+    this.#sendersByName = new Map(this.senders.map((sender) => [sender.channel.name, sender]));
     this.#rings = {
       urgent: this.#ringOf('urgent'),
       normal: this.#ringOf('normal'),
@@ -71,9 +73,22 @@ export class Outbox {
     for (const sender of this.senders) {
       sender.rewind();
       sender.known = true;
+      sender.paused = false;
       if (sender.channel.whilePeerIsDown === 'drop' && sender.dropAll('peer-down') > 0) dropped = true;
     }
     return dropped;
+  }
+
+  /** Pauses or resumes a channel. An unknown name is ignored. */
+  pause(channelName: string, isPaused: boolean): void {
+    const sender = this.#sendersByName.get(channelName);
+    if (sender !== undefined) sender.paused = isPaused;
+  }
+
+  /** Writes all messages, also those of paused channels. For the last write of a connection. */
+  drain(batch: WriteBatch, nowMs: number): void {
+    for (const sender of this.senders) sender.paused = false;
+    this.fill(batch, Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY, nowMs);
   }
 
   /** Drops all messages. @returns whether there were any */
@@ -152,12 +167,12 @@ class SenderRing {
     this.#load = load;
   }
 
-  /** The channel whose turn it is; undefined when all are empty. */
+  /** The channel whose turn it is; undefined when all are empty or paused. */
   current(): ChannelSender | undefined {
     if (this.#load.queuedMessages === 0) return undefined;
     for (let step = 0; step < this.#senders.length; step++) {
       const sender = this.#senders[this.#at] as ChannelSender;
-      if (sender.queuedMessages > 0) return sender;
+      if (sender.isReady) return sender;
       this.#pass();
     }
     return undefined;

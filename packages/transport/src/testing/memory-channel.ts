@@ -2,6 +2,7 @@ import { createHistogram } from '@streambus/runtime';
 import type { AnyChannel } from '../api/channel.ts';
 import type { ChannelMetrics } from '../api/metrics.ts';
 import { type ReceiveDropCause, receiveDropCauses, type SendDropCause, sendDropCauses } from '../api/reasons.ts';
+import { UnfinishedMessages } from '../connection/unfinished-messages.ts';
 import { countsOf } from '../tools/counts.ts';
 import { durationBoundsMs, snapshotOf } from '../tools/histogram.ts';
 
@@ -13,6 +14,8 @@ interface Waiting {
 /** One channel to one peer, with its bounded queue and its counters. */
 export class MemoryChannel {
   readonly channel: AnyChannel;
+  /** The received messages that the handler has not finished. */
+  readonly unfinished: UnfinishedMessages;
   readonly #onDrop: (cause: SendDropCause) => void;
   readonly #sendDrops = countsOf(sendDropCauses);
   readonly #receiveDrops = countsOf(receiveDropCauses);
@@ -25,8 +28,12 @@ export class MemoryChannel {
   #receivedMessages = 0;
   #receivedBytes = 0;
 
-  /** @param onDrop - called when a message is dropped before it is sent */
-  constructor(channel: AnyChannel, onDrop: (cause: SendDropCause) => void) {
+  /**
+   * @param onDrop - called when a message is dropped before it is sent
+   * @param onLoadChanged - called when the peer has to pause or resume the channel
+   */
+  constructor(channel: AnyChannel, onDrop: (cause: SendDropCause) => void, onLoadChanged: () => void) {
+    this.unfinished = new UnfinishedMessages(channel, onLoadChanged);
     this.channel = channel;
     this.#onDrop = onDrop;
   }

@@ -21,7 +21,10 @@ export interface LinkOwner {
    * messages were lost.
    */
   onClosed(reason: PeerDownReason, hasLost: boolean): void;
+  /** The other end can take more. */
   onArrived(): void;
+  /** Whether the handler of this channel is at its limits. */
+  isFull(channelName: string): boolean;
 }
 
 /** Maximum bytes in flight in each direction before `normal` and `bulk` wait. */
@@ -70,6 +73,16 @@ export class LinkEnd {
   /** Sent here, and not arrived at the other end. */
   get inflightBytes(): number {
     return this.#other.#parcelBytes;
+  }
+
+  /** Whether the other end takes no further messages on this channel. */
+  isPaused(channelName: string): boolean {
+    return this.#other.#owner.isFull(channelName);
+  }
+
+  /** Lets the other end check again which channels are paused. */
+  noteLoad(): void {
+    this.#other.#owner.onArrived();
   }
 
   send(channelName: string, bytes: Uint8Array): void {

@@ -10,8 +10,10 @@ export class MemoryOutbox {
   readonly channels: ReadonlyMap<string, MemoryChannel>;
   #normalCredit = normalShareMessages;
 
-  constructor(channels: readonly AnyChannel[], onDrop: (cause: SendDropCause) => void) {
-    this.channels = new Map(channels.map((channel) => [channel.name, new MemoryChannel(channel, onDrop)]));
+  constructor(channels: readonly AnyChannel[], onDrop: (cause: SendDropCause) => void, onLoadChanged: () => void) {
+    this.channels = new Map(
+      channels.map((channel) => [channel.name, new MemoryChannel(channel, onDrop, onLoadChanged)]),
+    );
   }
 
   get isEmpty(): boolean {
@@ -19,19 +21,19 @@ export class MemoryOutbox {
   }
 
   /** The channel whose message is sent next. Without room, only `urgent` channels may send. */
-  next(hasCapacity: boolean): MemoryChannel | undefined {
-    const urgent = this.#waiting('urgent');
+  next(hasCapacity: boolean, isPaused: (channelName: string) => boolean): MemoryChannel | undefined {
+    const urgent = this.#waiting('urgent', isPaused);
     if (urgent !== undefined || !hasCapacity) return urgent;
-    const normal = this.#waiting('normal');
-    const bulk = this.#waiting('bulk');
+    const normal = this.#waiting('normal', isPaused);
+    const bulk = this.#waiting('bulk', isPaused);
     if (normal === undefined || bulk === undefined) return normal ?? bulk;
     this.#normalCredit = this.#normalCredit > 0 ? this.#normalCredit - 1 : normalShareMessages;
     return this.#normalCredit === normalShareMessages ? bulk : normal;
   }
 
-  #waiting(priority: ChannelPriority): MemoryChannel | undefined {
+  #waiting(priority: ChannelPriority, isPaused: (channelName: string) => boolean): MemoryChannel | undefined {
     for (const channel of this.channels.values()) {
-      if (channel.channel.priority === priority && !channel.isEmpty) return channel;
+      if (channel.channel.priority === priority && !channel.isEmpty && !isPaused(channel.channel.name)) return channel;
     }
     return undefined;
   }

@@ -65,7 +65,7 @@ export interface MemoryPeerHost {
    */
   dial(peer: Peer, onFailure: (failure: ConnectFailure) => void): () => void;
   /** @returns why the message was dropped, if it was */
-  handle(from: NodeId, channel: AnyChannel, bytes: Uint8Array): ReceiveDropCause | undefined;
+  handle(from: NodeId, channel: MemoryChannel, bytes: Uint8Array): ReceiveDropCause | undefined;
   tell(tellOne: (listener: TransportListener) => void): void;
 }
 
@@ -115,7 +115,11 @@ export class MemoryPeer implements LinkOwner {
     this.id = peer.id;
     this.#host = host;
     this.#address = peer.address;
-    this.#outbox = new MemoryOutbox(host.options.channels, (cause) => this.#noteDrop(cause));
+    this.#outbox = new MemoryOutbox(
+      host.options.channels,
+      (cause) => this.#noteDrop(cause),
+      () => this.#connected?.end.noteLoad(),
+    );
     this.#attempts = new MemoryAttempts({
       clock: host.clock,
       random: host.random,
@@ -252,7 +256,7 @@ export class MemoryPeer implements LinkOwner {
     if (channel === undefined) return;
     this.#receivedBytes += bytes.length;
     channel.received(bytes);
-    const dropped = this.#host.handle(this.id, channel.channel, bytes);
+    const dropped = this.#host.handle(this.id, channel, bytes);
     if (dropped !== undefined) channel.dropReceived(dropped);
   }
 
@@ -263,6 +267,10 @@ export class MemoryPeer implements LinkOwner {
 
   onArrived(): void {
     if (!this.#outbox.isEmpty) this.#armPump();
+  }
+
+  isFull(channelName: string): boolean {
+    return this.#outbox.channels.get(channelName)?.unfinished.isFull === true;
   }
 
   metrics(): PeerMetrics {
@@ -362,8 +370,10 @@ export class MemoryPeer implements LinkOwner {
     const connected = this.#connected;
     if (connected === undefined || this.frozen) return;
     const { end, maxMessageBytes } = connected;
+    // The last write before a stop has no window, and includes paused channels.
+    const isPaused = (name: string): boolean => Number.isFinite(windowBytes) && end.isPaused(name);
     while (end.inflightBytes < 2 * windowBytes) {
-      const channel = this.#outbox.next(end.inflightBytes < windowBytes);
+      const channel = this.#outbox.next(end.inflightBytes < windowBytes, isPaused);
       if (channel === undefined) break;
       const bytes = channel.take(this.#host.clock.monotonicMs(), maxMessageBytes);
       if (bytes === undefined) continue;

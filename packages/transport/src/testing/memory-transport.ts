@@ -8,6 +8,7 @@ import { type ResolvedOptions, resolveOptions, resolvePeers } from '../api/resol
 import type { MessageHandler, PeerUp, SendResult, Transport, TransportListener } from '../api/transport.ts';
 import { encodeWhole } from '../send/queued-message.ts';
 import { countsOf } from '../tools/counts.ts';
+import type { MemoryChannel } from './memory-channel.ts';
 import { type MemoryHello, MemoryPeer, type MemoryPeerHost } from './memory-peer.ts';
 
 /** The parts of the simulated network that a node uses. */
@@ -200,7 +201,7 @@ export class MemoryTransport implements Transport, MemoryPeerHost {
     return this.#world.dial(this, peer, onFailure);
   }
 
-  handle(from: NodeId, channel: AnyChannel, bytes: Uint8Array): ReceiveDropCause | undefined {
+  handle(from: NodeId, { channel, unfinished }: MemoryChannel, bytes: Uint8Array): ReceiveDropCause | undefined {
     const handler = this.#handlers.get(channel.name);
     if (handler === undefined) return 'no-handler';
     let message: unknown;
@@ -210,7 +211,7 @@ export class MemoryTransport implements Transport, MemoryPeerHost {
       this.logger.warn({ peer: from, channel: channel.name, err }, 'dropped a message that cannot be decoded');
       return 'undecodable';
     }
-    handler(from, message);
+    unfinished.track(handler(from, message), bytes.length);
     return undefined;
   }
 

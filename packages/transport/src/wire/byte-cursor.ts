@@ -53,6 +53,10 @@ export class FieldReader {
     this.#bytes = bytes;
   }
 
+  get isAtEnd(): boolean {
+    return this.#at === this.#bytes.length;
+  }
+
   byte(): number {
     return this.#take(1)[0] as number;
   }

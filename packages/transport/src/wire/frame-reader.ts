@@ -5,6 +5,7 @@ import {
   frameHeaderBytes,
   frameKind,
   goodbyeBytes,
+  maxChannelNameBytes,
   maxChunkBytes,
   messageLengthBytes,
   readCounter,
@@ -20,6 +21,7 @@ export interface FrameSink {
   onPong(token: number): void;
   onAcknowledge(receivedBytes: number): void;
   onGoodbye(reasonCode: number): void;
+  onPause(channelName: string, isPaused: boolean): void;
 }
 
 export interface FrameReaderOptions {
@@ -31,6 +33,8 @@ export interface FrameReaderOptions {
    */
   readonly isReceived?: (channel: number) => boolean;
   readonly maxMessageBytes: number;
+  /** Whether the sender has announced `pause` and `resume`. Otherwise they are violations. */
+  readonly canPause?: boolean;
   /** Whether the sink passes the messages of a channel to `returnMemory`. Default: false. */
   readonly reusesMemory?: (channel: number) => boolean;
 }
@@ -157,6 +161,10 @@ export class FrameReader {
       }
       return;
     }
+    if (this.#options.canPause === true && (kind === frameKind.pause || kind === frameKind.resume)) {
+      if (length < 1 || length > maxChannelNameBytes) throw new ProtocolViolation(`a channel name of ${length} bytes`);
+      return;
+    }
     const expected = controlLengths[kind];
     if (expected === undefined) throw new ProtocolViolation(`a frame of kind ${kind}`);
     if (length !== expected)
@@ -233,7 +241,8 @@ export class FrameReader {
     if (kind === frameKind.ping) this.#sink.onPing(readCounter(payload, 0));
     else if (kind === frameKind.pong) this.#sink.onPong(readCounter(payload, 0));
     else if (kind === frameKind.acknowledge) this.#sink.onAcknowledge(readCounter(payload, 0));
-    else this.#sink.onGoodbye(payload[0] as number);
+    else if (kind === frameKind.goodbye) this.#sink.onGoodbye(payload[0] as number);
+    else this.#sink.onPause(Buffer.from(payload).toString(), kind === frameKind.pause);
   }
 
   #tooLarge(bytes: number): ProtocolViolation {

@@ -21,6 +21,10 @@ export const frameKind = {
   acknowledge: 6,
   /** The reason (one byte) why the sender closes the connection. No frame follows. */
   goodbye: 7,
+  /** The name of a channel on which the peer must begin no further message. */
+  pause: 8,
+  /** The name of a channel that is no longer paused. */
+  resume: 9,
 } as const;
 
 /** Size of the message length in a first chunk. */
@@ -30,6 +34,8 @@ export const messageLengthBytes = 4;
 export const counterBytes = 8;
 
 export const goodbyeBytes = 1;
+
+export const maxChannelNameBytes = 64;
 
 /** Whether frames of this kind carry messages. Only those are acknowledged. */
 export function carriesMessage(kind: number): boolean {

@@ -36,6 +36,12 @@ const hello: Hello = {
   channelNames: ['a'],
 };
 
+it('the capabilities follow the fields that version 0.1.0 reads', () => {
+  const bytes = encodeHello({ ...hello, canPause: true });
+  expect(hex(bytes.subarray(7))).toBe(`${hex(example('hello').subarray(7))}01`);
+  expect(decodeHandshake(bytes)?.handshake).toEqual({ type: 'hello', hello: { ...hello, canPause: true } });
+});
+
 it.each<[string, Uint8Array, Handshake]>([
   ['hello', encodeHello(hello), { type: 'hello', hello }],
   [
@@ -99,16 +105,20 @@ it('the frames of the format page are read as documented', () => {
       onPong: (token) => heard.push(['pong', token]),
       onAcknowledge: (bytes) => heard.push(['acknowledge', bytes]),
       onGoodbye: (code) => heard.push(['goodbye', code]),
+      onPause: (name, isPaused) => heard.push(['pause', name, isPaused]),
     },
-    { channelCount: 4, maxMessageBytes: 100_000 },
+    { canPause: true, channelCount: 4, maxMessageBytes: 100_000 },
   );
-  for (const name of ['message', 'first', 'next', 'ping', 'pong', 'acknowledge', 'goodbye']) reader.read(example(name));
+  for (const name of ['message', 'first', 'next', 'ping', 'pong', 'acknowledge', 'goodbye', 'pause', 'resume'])
+    reader.read(example(name));
   expect(heard).toEqual([
     [3, hex(text('hi'))],
     ['ping', 7],
     ['pong', 7],
     ['acknowledge', 65_541],
     ['goodbye', 6],
+    ['pause', 'a', true],
+    ['pause', 'a', false],
   ]);
   expect(example('ping')).toHaveLength(5 + counterBytes);
 });

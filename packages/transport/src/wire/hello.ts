@@ -23,6 +23,8 @@ export interface Hello {
   readonly idleTimeoutMs: number;
   /** Their index in this list is the channel number in frames. */
   readonly channelNames: readonly string[];
+  /** Whether the sender understands the frames `pause` and `resume`. Version 0.1.0 does not. */
+  readonly canPause?: true;
 }
 
 /** Sent instead of a hello: the reason for a refusal. */
@@ -64,6 +66,8 @@ export const maxBodyBytes = 8192;
 const instanceBytes = 8;
 const maxDetailBytes = 255;
 const maxChannels = 64;
+/** A bit of the capabilities, the optional last byte of a hello. */
+const pauseCapability = 1;
 
 export function encodeHello(hello: Hello): Uint8Array {
   const body = new FieldWriter()
@@ -79,6 +83,7 @@ export function encodeHello(hello: Hello): Uint8Array {
     .uint32(hello.idleTimeoutMs)
     .byte(hello.channelNames.length);
   for (const name of hello.channelNames) body.text(name);
+  if (hello.canPause) body.byte(pauseCapability);
   return withHeader(types.hello, body.bytes());
 }
 
@@ -178,7 +183,9 @@ function decodeHello(body: FieldReader): Hello {
   };
   if (fields.maxMessageBytes < 1) throw new ProtocolViolation('maxMessageBytes is 0');
   if (fields.idleTimeoutMs < 1) throw new ProtocolViolation('idleTimeoutMs is 0');
-  return { ...fields, channelNames: decodeChannelNames(body) };
+  const hello = { ...fields, channelNames: decodeChannelNames(body) };
+  const capabilities = body.isAtEnd ? 0 : body.byte();
+  return capabilities & pauseCapability ? { ...hello, canPause: true } : hello;
 }
 
 function decodeChannelNames(body: FieldReader): readonly string[] {

@@ -60,7 +60,7 @@ export function countWrites(connection: Connection): { readonly connection: Conn
 /** A peer by hand: it reads what comes, and says what it is told to. */
 export class RawPeer {
   readonly #connection: Connection;
-  #chunks: Uint8Array[] = [];
+  readonly #chunks: Uint8Array[] = [];
   receivedBytes = 0;
   ended = false;
   /** How it ended: undefined while it has not. */
@@ -84,9 +84,11 @@ export class RawPeer {
 
   /** What has come since this was asked last, as frames. */
   take(): readonly FrameEvent[] {
-    const frames = readFrames(concat(this.#chunks));
-    this.#chunks = [];
-    return frames;
+    return readFrames(concat(this.takeChunks()));
+  }
+
+  takeChunks(): readonly Uint8Array[] {
+    return this.#chunks.splice(0);
   }
 
   say(...frames: Uint8Array[]): void {

@@ -4,6 +4,7 @@ import { FrameReader, type FrameSink } from '../../src/wire/frame-reader.ts';
 /** What a frame reader told its sink, in the order in which it did. */
 export type FrameEvent =
   | { readonly type: 'message'; readonly channel: number; readonly bytes: Uint8Array }
+  | { readonly type: 'pause' | 'resume'; readonly name: string }
   | { readonly type: 'ping' | 'pong' | 'acknowledge' | 'goodbye'; readonly value: number };
 
 /** A sink that keeps what it is told. */
@@ -30,6 +31,10 @@ export class FrameRecorder implements FrameSink {
 
   onGoodbye(value: number): void {
     this.#keep({ type: 'goodbye', value });
+  }
+
+  onPause(name: string, isPaused: boolean): void {
+    this.#keep({ type: isPaused ? 'pause' : 'resume', name });
   }
 
   #keep(event: FrameEvent): void {
@@ -94,6 +99,6 @@ export function bytesFrom(first: number, length: number): Uint8Array {
 /** What the frames say. */
 export function readFrames(bytes: Uint8Array, channelCount = 64): readonly FrameEvent[] {
   const recorder = new FrameRecorder();
-  new FrameReader(recorder, { channelCount, maxMessageBytes: 2 ** 30 }).read(bytes);
+  new FrameReader(recorder, { channelCount, canPause: true, maxMessageBytes: 2 ** 30 }).read(bytes);
   return plain(recorder.events);
 }

@@ -67,6 +67,35 @@ export const limitCases: readonly TransportComplianceCase[] = [
     },
   ),
 
+  defineCase('Backpressure: a slow handler pauses its channel and no other, and nothing is lost', async (network) => {
+    const slow = textChannel('slow', { maxQueuedMessages: 4 });
+    const other = textChannel('other');
+    const low = network.node({ nodeId: 1, channels: [slow, other] });
+    const high = network.node({ nodeId: 2, channels: [slow, other] }, [slow]);
+    const handled: string[] = [];
+    const work = Promise.withResolvers<void>();
+    high.transport.receive(slow, (_from, message) => {
+      handled.push(message);
+      return work.promise;
+    });
+    await network.connect([low, high]);
+    for (const text of numbered(1, 4)) low.transport.send(2, slow, text);
+    await network.until('the handler has four messages', () => handled.length === 4);
+    high.transport.send(1, other, 'follows the pause');
+    await network.untilReceived(low, other, 1);
+
+    for (const text of numbered(5, 8)) checkEqual(low.transport.send(2, slow, text), 'queued', `send of ${text}`);
+    low.transport.send(2, other, 'passes');
+    await network.untilReceived(high, other, 1);
+    checkEqual(low.transport.send(2, slow, '9'), 'queue-full', 'send while the handler is busy');
+    checkEqual(handled, numbered(1, 4), 'what the busy handler was given');
+
+    work.resolve();
+    await network.untilHeard(low, 'room 2 slow');
+    await network.until('the handler has eight messages', () => handled.length === 8);
+    checkEqual(handled, numbered(1, 8), 'what the handler was given');
+  }),
+
   defineCase('Priorities: urgent overtakes what waits', async (network) => {
     const urgent = textChannel('urgent', { priority: 'urgent' });
     const normal = bytesChannel('normal');
