@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url';
  * Runs the first TypeScript block of the README.md beside the test's package.json, as a newcomer would paste it: as a module
  * inside that package, imports resolved through the published entries.
  *
- * An example asserts what it claims by itself (`node:assert`); it fails the test by throwing.
+ * An example asserts what it claims (`node:assert`); it fails the test by throwing.
  *
  * @param testUrl - `import.meta.url` of `test/readme.test.ts`
  * @param run - runs the file, where it takes more than importing it: a program of several processes

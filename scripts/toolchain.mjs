@@ -206,7 +206,7 @@ export function run(command, args, options = {}, onSpawn = () => {}) {
  * @param {NodeJS.Signals} signal
  */
 function passOn(child, signal) {
-  // Ctrl-C reaches the whole foreground group by itself; a second one would mean "now, not cleanly".
+  // Ctrl-C reaches the whole foreground group anyway; a second one would mean "now, not cleanly".
   // On Windows every signal comes from the console, and passing one on would kill the child.
   if (windows || (signal === 'SIGINT' && process.stdin.isTTY)) return;
   child.kill(signal);

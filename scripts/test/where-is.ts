@@ -17,7 +17,7 @@ interface Message {
 /**
  * Tells where a process of Node is that no longer gets on: in which functions, or what it waits for.
  *
- * @param responseTimeoutMs - how long it may take to answer; a busy machine takes some seconds
+ * @param responseTimeoutMs - how long it may take to respond; a busy machine takes some seconds
  */
 export async function whereIs(child: ChildProcess, responseTimeoutMs: number): Promise<string> {
   const address = await startInspector(child, responseTimeoutMs);
@@ -25,7 +25,7 @@ export async function whereIs(child: ChildProcess, responseTimeoutMs: number): P
   return [place, ...childrenOf(child.pid ?? 0).map((command) => `child process: ${command}`)].join('\n    ');
 }
 
-/** A process that does not answer waits in a call of the system. */
+/** A process that does not respond waits in a call of the system. */
 async function startInspector(child: ChildProcess, responseTimeoutMs: number): Promise<string | undefined> {
   const { promise, resolve } = Promise.withResolvers<string | undefined>();
   const find = (chunk: Buffer): void => {
@@ -46,7 +46,7 @@ async function inspect(address: string, responseTimeoutMs: number): Promise<stri
   const scripts = new Map<string, string>();
   const { promise, resolve } = Promise.withResolvers<string>();
   const send = (id: number, method: string, params = {}): void => socket.send(JSON.stringify({ id, method, params }));
-  let place = 'its inspector does not answer';
+  let place = 'its inspector does not respond';
   socket.addEventListener('error', () => resolve(place));
   socket.addEventListener('open', () => {
     send(1, 'Debugger.enable');

@@ -11,7 +11,7 @@ export interface Example {
   readonly code: string;
   /**
    * What its README starts it with. Such a program may run until it is stopped. Undefined: it takes no arguments and ends
-   * by itself.
+   * without being stopped.
    */
   readonly args: readonly string[] | undefined;
 }

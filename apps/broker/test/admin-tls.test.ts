@@ -62,7 +62,7 @@ async function expectLoginRequired(ask: (path: string, auth?: string) => Promise
 }
 
 describe('an admin listener with TLS', () => {
-  it('shows metrics to users of the cluster, answers health checks, and gets new certificates without a restart', async () => {
+  it('shows metrics to users of the cluster, serves health checks, and gets new certificates without a restart', async () => {
     using directory = makeDirectory();
     const { cli, port } = await start(directory.path, '--kafka-listen', '127.0.0.1:0');
     await using _ = cli;

@@ -75,7 +75,7 @@ describe('completion offers', () => {
     expect(await offered(line.split(' '))).toEqual(lines);
   });
 
-  it('no names and no error when no broker answers, or a password would be asked for', async () => {
+  it('no names and no error when no broker responds, or a password would be asked for', async () => {
     const nowhere = `127.0.0.1:${await freePort()}`;
     expect(await offered(['topics', 'describe', ''], { STREAMBUS_BOOTSTRAP: nowhere })).toEqual(['words']);
     expect(await offered(['topics', 'describe', '--user', 'alice', ''])).toEqual(['words']);

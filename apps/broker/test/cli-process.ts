@@ -52,7 +52,7 @@ export function startCli(args: readonly string[], options: CliOptions = {}): Cli
     });
   }
   child.stderr.on('data', forwardProgrammingErrors(`streambus ${args[0]}`));
-  // A process that ends before it has read all of its input is for the test to judge.
+  // A process that ends before it has read all of its input is for the test to check.
   child.stdin.on('error', () => {});
   if (options.input !== undefined) child.stdin.end(options.input);
   const ended = new Promise<Ended>((resolve, reject) => {

@@ -141,7 +141,7 @@ describe('three machines with two processes each', () => {
       ]);
       expect(brokers.filter(({ metadata }) => metadata !== 'learner').map(({ id }) => id)).toEqual([1, 2, 3]);
     }, waitOptions);
-    // Either process answers at the machine's address, and names the addresses at which each of them is reached.
+    // Either process responds at the machine's address, and names the addresses at which each of them is reached.
     for (let connection = 0; connection < 4; connection += 1) {
       await using client = await connectClient(one.bootstrap);
       const { brokers: known } = await client.call(apis.metadata, 9, { topics: [] });

@@ -92,7 +92,7 @@ it('records without a readable schema are printed as they are, with the reason',
   expect(stderr).toBe('streambus: the value at offset 2 of mixed-0 is not decoded: no schema has the id 592137\n');
 });
 
-it('the next address is asked for schemas if a broker does not answer', async () => {
+it('the next address is asked for schemas if a broker does not respond', async () => {
   await register('found-value', '"string"');
   const bootstrap = `127.0.0.1:${await freePort()},${test.broker.bootstrap}`;
   expect(await run(['produce', 'found', '--schema', 'found-value', '--bootstrap', bootstrap], '"a"\n')).toMatchObject({

@@ -86,7 +86,7 @@ describe('streambus schemas import', () => {
     expect(withoutTimes(await ask(next, 'GET', everything))).toEqual(withoutTimes(await ask(old, 'GET', everything)));
     expect(await run()).toMatchObject({ stdout: '0 versions of 0 subjects imported, 5 are already here\n' });
 
-    // Both registries go on by themselves, and then differ.
+    // Both registries go on independently, and then differ.
     await ask(old, 'POST', '/subjects/orders/versions', { schema: '"bytes"' });
     await ask(next, 'POST', '/subjects/other/versions', { schema: '"float"' });
     await ask(next, 'POST', '/subjects/orders/versions', { schema: '"double"' });

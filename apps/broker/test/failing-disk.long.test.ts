@@ -29,7 +29,7 @@ async function write(machines: Machines, leader: number, value: string): Promise
   await vi.waitFor(() => produceValues(client, topic, [value]), waitOptions);
 }
 
-/** Resolves when a topic is led and in sync as wanted, whoever of the witnesses is asked. */
+/** Resolves when a topic is led and in sync as wanted, according to each of the given brokers. */
 async function untilInSync(machines: Machines, wanted: readonly number[], otherBroker: number): Promise<number> {
   return vi.waitFor(async () => {
     const { leader, isr } = await toldOf(machines, topic, otherBroker);
@@ -94,7 +94,7 @@ describe('a partition whose disk takes nothing', () => {
     await expectValues(machines, await untilInSync(machines, ids, otherBroker), ['before', 'after']);
   });
 
-  it('is led by another one while the disk of its leader hangs, and comes back when the disk answers', async () => {
+  it('is led by another one while the disk of its leader hangs, and comes back when the disk responds', async () => {
     await using machines = new Machines({ diskTimeoutMs: 1000 });
     const hanging = await startAll(machines);
     const others = ids.filter((id) => id !== hanging);

@@ -42,7 +42,7 @@ async function fill(machines: Machines): Promise<void> {
   await expectWhole(machines, before);
 }
 
-/** All values that a leader gives; one answer has those of one segment. */
+/** All values that a leader gives; one response has those of one segment. */
 async function allValues(client: ProtocolClient): Promise<readonly string[]> {
   const values: string[] = [];
   for (;;) {

@@ -140,7 +140,7 @@ export async function numbersIn(bootstrap: string, topic: string): Promise<reado
   }, waitOptions);
 }
 
-/** Resolves when a path of the machine's admin listener answers 200. */
+/** Resolves when a path of the machine's admin listener returns 200. */
 export async function untilHealthy(machine: number, path: string): Promise<string> {
   return await vi.waitFor(async () => {
     const response = await fetch(`http://${hostOf(machine)}:9644${path}`);

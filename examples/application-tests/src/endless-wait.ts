@@ -5,7 +5,7 @@ import { createKafka } from './clients.ts';
 import { example } from './example.ts';
 
 export const endlessWait = example<Partial<KafkaConfig>, TestBroker>({
-  title: 'a customer gets an answer while the broker hangs (pause)',
+  title: 'a customer gets a response while the broker hangs (pause)',
 
   right: { requestTimeout: 200, retry: { retries: 1 } },
 

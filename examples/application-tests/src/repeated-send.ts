@@ -5,7 +5,7 @@ import { createKafka } from './clients.ts';
 import { example } from './example.ts';
 
 export const repeatedSend = example<(kafka: Kafka) => Producer, TestBroker>({
-  title: 'a payment is stored once when the answer is lost (loseAnswers)',
+  title: 'a payment is stored once when the response is lost (loseAnswers)',
 
   right: (kafka) => kafka.producer({ idempotent: true, maxInFlightRequests: 1 }),
 

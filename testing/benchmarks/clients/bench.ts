@@ -69,8 +69,8 @@ function print(measure: SpeedTask['measure']): void {
   if (rows.length === 0) return;
   const isThrough = measure === 'through';
   const title = {
-    produce: 'produced at full speed; processor time of the client',
-    consume: 'read from the beginning; processor time of the client',
+    produce: 'produced at full speed; CPU time of the client',
+    consume: 'read from the beginning; CPU time of the client',
     through: '1000 records a second: from sending one to its acknowledgement, and to reading it',
   }[measure];
   const columns = isThrough

@@ -122,7 +122,7 @@ for (const name of products) {
       const costMs = cpuTimeMs(contender.pid) - usedMs;
       figures[index]?.elapsedMs.push(elapsedMs);
       figures[index]?.processorMs.push(costMs);
-      console.log(`${name}, ${step}: ${Math.round(elapsedMs)} ms, ${Math.round(costMs)} ms of processor time`);
+      console.log(`${name}, ${step}: ${Math.round(elapsedMs)} ms, ${Math.round(costMs)} ms of CPU time`);
       await contender.report();
     }
     await group.disperse();

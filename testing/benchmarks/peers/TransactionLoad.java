@@ -21,7 +21,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
  * Transactional producers and one {@code read_committed} consumer, all with default settings. A line of stdin is {@code BOOTSTRAP TOPIC
- * PARTITIONS PRODUCERS RECORDS_PER_TRANSACTION WARM_UP_MS WINDOW_MS}; the answer has the commits and the aborts of the window, its length in
+ * PARTITIONS PRODUCERS RECORDS_PER_TRANSACTION WARM_UP_MS WINDOW_MS}; the response has the commits and the aborts of the window, its length in
  * ms, and the median, the 99th and the 99.9th percentile in ms from the send of a record to its consumer.
  */
 class TransactionLoad {
@@ -49,10 +49,10 @@ class TransactionLoad {
     for (String line = lines.readLine(); line != null; line = lines.readLine()) {
       String[] words = line.split(" ");
       try {
-        String answer =
+        String response =
             new TransactionLoad(words)
                 .measure(Integer.parseInt(words[3]), Long.parseLong(words[5]), Long.parseLong(words[6]));
-        System.out.println("= " + answer);
+        System.out.println("= " + response);
       } catch (Exception thrown) {
         System.out.println("! " + thrown.toString().replace('\n', ' '));
       }

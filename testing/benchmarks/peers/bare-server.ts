@@ -2,13 +2,13 @@ import { closeSync, fdatasync, ftruncateSync, openSync, read, writev } from 'nod
 import { createServer, type Socket } from 'node:net';
 
 /**
- * The least that a durable server in Node can do: it finds where requests end, writes their bytes to one file and answers
+ * The least that a durable server in Node can do: it finds where requests end, writes their bytes to one file and responds
  * each with as many bytes as the broker does. All that came during one turn leaves as one vectored write; with the policy
  * `acked` one fdatasync covers all that was written before it.
  *
- * Told to serve, it answers each request with the next bytes of the file instead.
+ * Told to serve, it responds to each request with the next bytes of the file instead.
  *
- * `bare-server.ts FILE acked|interval|os ANSWER_BYTES` or `bare-server.ts FILE serve HEAD_BYTES DATA_BYTES`
+ * `bare-server.ts FILE acked|interval|os RESPONSE_BYTES` or `bare-server.ts FILE serve HEAD_BYTES DATA_BYTES`
  */
 const [file = '', mode = 'os', responseText = '0', dataText = '0'] = process.argv.slice(2);
 const responseBytes = Number(responseText);
@@ -69,7 +69,7 @@ function take(socket: Socket, chunk: Buffer, requests: number): void {
 
 function writeAll(): void {
   const chunks = waiting.splice(0, maxChunksPerWrite);
-  // A request is answered when its last byte is safe; with more chunks than fit, that is after the next write.
+  // A request gets its response when its last byte is safe; with more chunks than fit, that is after the next write.
   const responses = waiting.length === 0 ? owed : [];
   if (responses.length > 0) owed = [];
   writev(descriptor, chunks, position, (error, written) => {

@@ -6,8 +6,8 @@
  * It gives librdkafka one record every INTERVAL_US, to partitions 0 to PARTITIONS - 1 in turn, until its stdin ends. A line "N" on stdin gives it
  * one more for each of the partitions 0 to N - 1 at once. A line of its own for each record:
  *
- *   PARTITION SENT_US ANSWERED_US          acknowledged; times are those of CLOCK_MONOTONIC
- *   PARTITION SENT_US ANSWERED_US ERROR    given up by librdkafka: what an application calls an error
+ *   PARTITION SENT_US RESPONSE_US          acknowledged; times are those of CLOCK_MONOTONIC
+ *   PARTITION SENT_US RESPONSE_US ERROR    failed in librdkafka: what an application calls an error
  */
 #include <librdkafka/rdkafka.h>
 #include <poll.h>

@@ -13,7 +13,7 @@ const state = {
   ),
 } as unknown as State;
 
-it('a broker is ready when all active ones that answer name it', async () => {
+it('a broker is ready when all active ones that respond name it', async () => {
   const asked: number[] = [];
   const calls: WaitUntilKnownDependencies['calls'] = {
     async brokersSeenBy(brokerId) {

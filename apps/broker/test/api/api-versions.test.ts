@@ -178,21 +178,18 @@ describe('ApiVersions', () => {
     expect(older.supportedFeatures.map(({ name }) => name)).toEqual(['metadata.version']);
   });
 
-  it.each([6, 99, 32_767])(
-    'v%i, which is unknown, is answered in the v0 body with the row of ApiVersions',
-    async (version) => {
-      const client = await test.connect();
-      client.write(unknownVersion(version, Buffer.from([0, 2, 0x61, 2, 0x31, 0])));
-      const frame = await client.nextFrame();
-      const { correlationId, bodyStart } = decodeResponseHeader(apis.apiVersions, 0, frame);
-      expect(correlationId).toBe(77_777);
-      const response = decodeResponse(apis.apiVersions, 0, frame, bodyStart);
-      expect(errorName(response.errorCode)).toBe('UNSUPPORTED_VERSION');
-      expect(response.apiKeys).toEqual([expect.objectContaining({ apiKey: 18, minVersion: 0, maxVersion: 5 })]);
-      // The same connection goes on with a version that is known.
-      expect((await client.call(apis.apiVersions, 3, software)).errorCode).toBe(0);
-    },
-  );
+  it.each([6, 99, 32_767])('v%i, which is unknown, gets a v0 response with the row of ApiVersions', async (version) => {
+    const client = await test.connect();
+    client.write(unknownVersion(version, Buffer.from([0, 2, 0x61, 2, 0x31, 0])));
+    const frame = await client.nextFrame();
+    const { correlationId, bodyStart } = decodeResponseHeader(apis.apiVersions, 0, frame);
+    expect(correlationId).toBe(77_777);
+    const response = decodeResponse(apis.apiVersions, 0, frame, bodyStart);
+    expect(errorName(response.errorCode)).toBe('UNSUPPORTED_VERSION');
+    expect(response.apiKeys).toEqual([expect.objectContaining({ apiKey: 18, minVersion: 0, maxVersion: 5 })]);
+    // The same connection goes on with a version that is known.
+    expect((await client.call(apis.apiVersions, 3, software)).errorCode).toBe(0);
+  });
 
   it.each(['', ' ', '-a', 'a-', 'a b', 'ä', 'a/b'])('refuses a client that calls itself %j', async (name) => {
     for (const version of servedVersions(apis.apiVersions, 3)) {

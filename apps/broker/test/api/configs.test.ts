@@ -228,7 +228,7 @@ describe('IncrementalAlterConfigs', () => {
     },
   );
 
-  it('takes effect on the open partition when it answers', async () => {
+  it('takes effect on the open partition before it responds', async () => {
     const name = fresh('live');
     await createTopic(test.client, name);
     const send = async (bytes: number, key: string | null = null): Promise<string> =>

@@ -17,7 +17,7 @@ import { describe, expect, it } from 'vitest';
 const test = useBroker();
 
 describe('a connection', () => {
-  it('answers what is sent in one piece, of many kinds, in the order of its requests', async () => {
+  it('responds in order to requests of many kinds that are sent in one piece', async () => {
     const topic = fresh('piped');
     await createTopic(test.client, topic);
     const client = await test.connect();
@@ -60,7 +60,7 @@ describe('a connection', () => {
     expect(Buffer.from(await client.nextFrame()).readInt32BE(0)).toBe(77_000);
   });
 
-  it('that waits for records answers what comes behind the wait soon', async () => {
+  it('that waits for records responds soon to requests behind the wait', async () => {
     const topic = fresh('hurried');
     await createTopic(test.client, topic);
     const client = await test.connect();
@@ -69,7 +69,7 @@ describe('a connection', () => {
     expect((await poll).errorCode).toBe(0);
   });
 
-  it('answers lists of 60,000 elements', async () => {
+  it('handles arrays of 60,000 elements', async () => {
     const topics = Array.from({ length: 60_000 }, (_, index) => ({ name: `none-${index}` }));
     const request = { topics, allowAutoTopicCreation: false };
     const metadata = await test.client.call(apis.metadata, 12, request);

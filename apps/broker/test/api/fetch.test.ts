@@ -163,7 +163,7 @@ describe('Fetch', () => {
     );
     const told = byName.responses.map(({ partitions }) => partitions.map(({ errorCode }) => errorName(errorCode)));
     const unknown = 'UNKNOWN_TOPIC_OR_PARTITION';
-    // What cannot be looked up comes last, as Kafka answers.
+    // What cannot be looked up comes last, as in Kafka's responses.
     expect(told).toEqual([['NONE'], [unknown], [unknown, unknown]]);
     expect(recordsIn(given(byName.responses[0]?.partitions[0]).records)).toHaveLength(1);
     for (const version of servedVersions(apis.fetch, 13)) {

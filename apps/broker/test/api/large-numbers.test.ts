@@ -37,7 +37,7 @@ describe('numbers that JavaScript does not hold exactly', () => {
   const test = useBroker();
   const apis = apiList.filter(({ request }) => hasInt64(request)).map((api): [string, Api] => [api.name, api]);
 
-  it.each(apis)('are answered in every 64-bit field of %s', async (_, api) => {
+  it.each(apis)('get a response in every 64-bit field of %s', async (_, api) => {
     const client = await test.connect();
     for (const version of servedVersions(api)) {
       for (const number of extremes) {

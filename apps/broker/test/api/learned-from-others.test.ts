@@ -123,7 +123,7 @@ describe('groups', () => {
     return test.client.call(apis.joinGroup, version, { ...joining, groupId, ...more });
   };
 
-  it('JoinGroup from v4 on first answers MEMBER_ID_REQUIRED, before it does not', async () => {
+  it('JoinGroup from v4 on first returns MEMBER_ID_REQUIRED, before it does not', async () => {
     for (const [version, expected] of [
       [0, 'NONE'],
       [3, 'NONE'],
@@ -167,7 +167,7 @@ describe('administration', () => {
     }
   });
 
-  it('CreatePartitions answers per topic', async () => {
+  it('CreatePartitions returns a result per topic', async () => {
     const topic = await topicWith();
     const topics = [
       { name: topic, count: 2, assignments: null },

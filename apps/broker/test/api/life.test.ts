@@ -120,7 +120,7 @@ describe('a directory', () => {
     expect(await ready.text()).toContain('damaged-0');
     expect(await valuesFrom(client, 'whole')).toHaveLength(10);
     expect(await produceValues(client, 'whole', ['more'])).toBe(10);
-    // What is left of it is for its owner to judge.
+    // What is left of it is for its owner to check.
     expect(readFileSync(file).equals(before)).toBe(true);
     const { responses } = await client.call(apis.deleteTopics, 4, {
       topics: [],

@@ -93,7 +93,7 @@ describe('ListOffsets', () => {
     },
   );
 
-  it('v0 answers in a list', async () => {
+  it('v0 returns an array', async () => {
     const topic = await dated();
     expect(await listOne(topic, 0, -1)).toMatchObject({ errorCode: 0, oldStyleOffsets: [7] });
     expect(await listOne(topic, 0, -2)).toMatchObject({ errorCode: 0, oldStyleOffsets: [1] });

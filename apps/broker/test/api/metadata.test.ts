@@ -66,7 +66,7 @@ describe('Metadata', () => {
         { name: null, topicId: unknown },
       ],
     });
-    // Ids that no topic has come first, as Kafka answers.
+    // Ids that no topic has come first, as in Kafka's responses.
     expect(topics[0]).toMatchObject({ name: null, topicId: unknown, partitions: [] });
     expect(errorName(given(topics[0]).errorCode)).toBe('UNKNOWN_TOPIC_ID');
     expect(topics[1]).toMatchObject({ errorCode: 0, name, topicId });

@@ -209,7 +209,7 @@ describe('OffsetCommit and OffsetFetch', () => {
     },
   );
 
-  it('OffsetFetch v10 answers for ids that no topic has, last', async () => {
+  it('OffsetFetch v10 returns unknown topic ids last', async () => {
     const { groupId, topic } = await place();
     await commit({ groupId, topic, version: byId });
     const [unknown, known] = [randomUUID(), given((await topicIds()).get(topic))];

@@ -34,7 +34,7 @@ import { waitOptions } from '../wait-options.ts';
 
 type Body = Readonly<Record<string, unknown>>;
 
-/** Answered without the handler being asked: they belong to the login, or need one. */
+/** These never reach a handler: they are part of authentication, or require it. */
 const needAuthentication: readonly Api[] = [
   ...[apis.saslHandshake, apis.saslAuthenticate, apis.createDelegationToken, apis.renewDelegationToken],
   ...[apis.expireDelegationToken, apis.describeDelegationToken],

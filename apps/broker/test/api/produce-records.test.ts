@@ -47,7 +47,7 @@ function cutShort(batch: Buffer): Buffer {
 }
 
 describe.each(codecs)('a batch compressed by %s', (type) => {
-  // The errors are those that Apache Kafka 4.4 answers with.
+  // The errors are those that Apache Kafka 4.4 returns.
   it.each<[string, string, Change]>([
     ['cannot be decompressed', 'UNKNOWN_SERVER_ERROR', (batch) => batch.fill(0x5a, batchHeaderBytes)],
     ['is cut short', 'UNKNOWN_SERVER_ERROR', cutShort],

@@ -34,7 +34,7 @@ async function refusal(topic: string, records: Uint8Array | null, version = 9): 
 
 describe('Produce', () => {
   it.each(servedVersions(apis.produce))(
-    'v%i stores a batch with acks 1 and -1 and answers with its offset',
+    'v%i stores a batch with acks 1 and -1 and returns its offset',
     async (version) => {
       const topic = fresh('stored');
       await createTopic(test.client, topic);
@@ -55,27 +55,30 @@ describe('Produce', () => {
     },
   );
 
-  it.each(servedVersions(apis.produce))('v%i with acks=0 is not answered, and the next request is', async (version) => {
-    const topic = fresh('untold');
-    await createTopic(test.client, topic);
-    const client = await test.connect();
-    const named = await namedFor(client, version, topic);
-    const body = (value: string) => ({
-      acks: 0,
-      timeoutMs: 1000,
-      topicData: [
-        { ...named, partitionData: [{ index: 0, records: encodeRecordBatch([{ value }], { timestamp: 1 }) }] },
-      ],
-    });
-    client.tell(apis.produce, version, body('a'));
-    client.tell(apis.produce, version, body('b'));
-    // Whatever comes as a response to one of them would have no call waiting for it, and fail what follows.
-    expect(await produce(client, { topic, version, acks: 1 }, [{ value: 'c' }])).toMatchObject({
-      errorCode: 0,
-      baseOffset: 2,
-    });
-    expect(await valuesFrom(client, topic)).toEqual(['a', 'b', 'c']);
-  });
+  it.each(servedVersions(apis.produce))(
+    'v%i with acks=0 gets no response, and the next request does',
+    async (version) => {
+      const topic = fresh('untold');
+      await createTopic(test.client, topic);
+      const client = await test.connect();
+      const named = await namedFor(client, version, topic);
+      const body = (value: string) => ({
+        acks: 0,
+        timeoutMs: 1000,
+        topicData: [
+          { ...named, partitionData: [{ index: 0, records: encodeRecordBatch([{ value }], { timestamp: 1 }) }] },
+        ],
+      });
+      client.tell(apis.produce, version, body('a'));
+      client.tell(apis.produce, version, body('b'));
+      // Whatever comes as a response to one of them would have no call waiting for it, and fail what follows.
+      expect(await produce(client, { topic, version, acks: 1 }, [{ value: 'c' }])).toMatchObject({
+        errorCode: 0,
+        baseOffset: 2,
+      });
+      expect(await valuesFrom(client, topic)).toEqual(['a', 'b', 'c']);
+    },
+  );
 
   it('with acks=0 is over for the next request: a fetch finds the records', async () => {
     const topic = fresh('untold');
@@ -106,7 +109,7 @@ describe('Produce', () => {
     },
   );
 
-  it('answers several topics and partitions in the order of the request, each independently', async () => {
+  it('returns results for several topics and partitions in the order of the request, each independently', async () => {
     const topic = fresh('several');
     await createTopic(test.client, topic, 2);
     const batch = (value: string): Uint8Array => encodeRecordBatch([{ value }], { timestamp: 1 });

@@ -33,13 +33,10 @@ it.for([
   // Kafka would store these.
   ['listener.name.x.ssl.keystore.password', 'secret', 'INVALID_REQUEST', 'INVALID_REQUEST'],
   ['sasl.jaas.config', 'secret', 'INVALID_REQUEST', 'INVALID_REQUEST'],
-] as const)(
-  'a change of %s to %s is answered with %s, and for all brokers with %s',
-  async ([name, value, one, all]) => {
-    expect((await responseTo(name, value, '1'))[0]).toBe(one);
-    expect((await responseTo(name, value, ''))[0]).toBe(all);
-  },
-);
+] as const)('a change of %s to %s gets %s, and for all brokers %s', async ([name, value, one, all]) => {
+  expect((await responseTo(name, value, '1'))[0]).toBe(one);
+  expect((await responseTo(name, value, ''))[0]).toBe(all);
+});
 
 it('the refusal of a setting that StreamBus does not have does not ask to start with it', async () => {
   expect((await responseTo('log.dirs', '/data', '1'))[1]).toContain('docs/from-kafka.md');

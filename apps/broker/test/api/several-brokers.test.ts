@@ -71,7 +71,7 @@ describe('three brokers', () => {
     ]);
   });
 
-  it('answer consumers as followers too, from Fetch 11 on (KIP-392)', async () => {
+  it('serve consumers as followers too, from Fetch 11 on (KIP-392)', async () => {
     const topic = fresh('followed');
     await createTopic(client(1), topic, 1, {}, 3);
     const [leader = 0] = await leadersOf(topic, 1);

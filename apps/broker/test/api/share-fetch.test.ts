@@ -40,7 +40,7 @@ class Member {
     this.#topicId = topicId;
     let memberEpoch = 0;
     await vi.waitFor(async () => {
-      // The first question creates the topic of the coordinator.
+      // The first request creates the topic of the coordinator.
       await this.client.call(apis.findCoordinator, 6, { keyType: 0, coordinatorKeys: [this.#groupId] });
       const response = await this.client.call(apis.shareGroupHeartbeat, 1, {
         groupId: this.#groupId,

@@ -48,7 +48,7 @@ async function exists(name: string): Promise<boolean> {
 
 describe('CreateTopics', () => {
   it.each(servedVersions(apis.createTopics))(
-    'v%i: what it answers is there, and its leaders take records at once',
+    'v%i: what it reports is there, and its leaders take records at once',
     async (version) => {
       const name = fresh('created');
       const configs = [{ name: 'retention.ms', value: '12345' }];
@@ -294,7 +294,7 @@ describe('CreatePartitions', () => {
   });
 
   it.each(servedVersions(apis.createPartitions))(
-    'v%i answers per topic, and new partitions take records at once',
+    'v%i returns a result per topic, and new partitions take records at once',
     async (version) => {
       const [grown, same] = [fresh('grown'), fresh('same')];
       await createTopic(test.client, grown, 1);

@@ -57,7 +57,7 @@ async function start(given: Given = {}): Promise<Running> {
 }
 
 describe('health', () => {
-  it('is live while the process answers', async () => {
+  it('is live while the process responds', async () => {
     const admin = await start();
     admin.server.open();
     const response = await admin.get('/health/live');
@@ -126,7 +126,7 @@ describe('probes', () => {
     ['a host that is no host', 'GET /health/live HTTP/1.1\r\nHost: any thing\r\nConnection: close\r\n\r\n'],
     ['a query', 'GET /health/live?at=1 HTTP/1.1\r\nHost: broker_1:9644\r\nConnection: close\r\n\r\n'],
     ['HEAD', 'HEAD /health/live HTTP/1.1\r\nHost: broker\r\nConnection: close\r\n\r\n'],
-  ])('are answered the same with %s', async (_, request) => {
+  ])('get the same response with %s', async (_, request) => {
     const admin = await start();
     admin.server.open();
     const [head = '', body] = (await responseTo(admin, request)).split('\r\n\r\n');
@@ -183,7 +183,7 @@ describe('probes', () => {
 });
 
 describe('before the broker is ready', () => {
-  it('requests wait, and are answered when it opens', async () => {
+  it('requests wait, and get responses when it opens', async () => {
     const admin = await start({ clock: createManualClock() });
     const waiting = admin.get('/health/live');
     expect(await Promise.race([waiting, acceptedAnother(admin)])).toBe('accepted another');
@@ -191,7 +191,7 @@ describe('before the broker is ready', () => {
     expect((await waiting).status).toBe(200);
   });
 
-  it('requests are answered after a second all the same, so that a long recovery can be watched', async () => {
+  it('requests get responses after a second all the same, so that a long recovery can be watched', async () => {
     const clock = createManualClock();
     const admin = await start({ clock });
     admin.checks.push({ name: 'storage', ready: false, detail: 'recovering' });
@@ -271,7 +271,7 @@ describe('the listener', () => {
     const admin = await start({ clock });
     admin.server.open();
     const gone = closeOf(await connectTo(admin));
-    // Connections are taken in order: when this one is answered, the silent one is being listened to.
+    // Connections are taken in order: when this one has its response, the silent one is being listened to.
     await requestOnNewConnection(admin);
     await clock.advance(10_000);
     expect(await gone).toBe('closed');
@@ -345,7 +345,7 @@ describe('with authentication', () => {
     expect(await refused.text()).not.toContain('streambus_');
   });
 
-  it('answers health checks without credentials, without details', async () => {
+  it('serves health checks without credentials, without details', async () => {
     const admin = await start({ checkLogin });
     admin.server.open();
     admin.checks.push({ name: 'replication', ready: true, warnings: ['topic secret has no leader'] });
@@ -361,7 +361,7 @@ describe('with authentication', () => {
     expect((await admin.get('/health/ready', as('prometheus', 'wrong'))).status).toBe(401);
   });
 
-  it('answers health checks while 100 connections are silent', async () => {
+  it('serves health checks while 100 connections are silent', async () => {
     const admin = await start({ checkLogin });
     admin.server.open();
     const silent = await Promise.all(Array.from({ length: 100 }, () => connectTo(admin)));

@@ -50,7 +50,7 @@ it('a failure is logged when it begins, every ten minutes, and when it is over',
   await stop();
 });
 
-it('a store that does not answer is reported, and does not hold up the end of the broker', async () => {
+it('a store that does not respond is reported, and does not hold up the end of the broker', async () => {
   const world = new World();
   const { service, logger, advance, stop } = startBackup(world, {
     before: (request, key) => (request === 'put' && key.includes('/recent/') ? new Promise(() => {}) : undefined),
@@ -72,7 +72,7 @@ it('a store that was away for a day gets everything, and meanwhile nothing count
     delayMs: 600_000,
     before(request) {
       if (!isAway || request !== 'put') return;
-      throw new ObjectStoreError('STORE_UNREACHABLE', 'the bucket does not answer', { retriable: true });
+      throw new ObjectStoreError('STORE_UNREACHABLE', 'the bucket does not respond', { retriable: true });
     },
   });
   world.append('before');

@@ -1,7 +1,7 @@
 import { isStoreError, type ObjectStore, ObjectStoreError } from '@streambus/object-store';
 import type { SeededRandom } from '@streambus/runtime/testing';
 
-/** A bucket whose calls fail, before or after they take effect. Some writes take effect long after their sender has given up. */
+/** A bucket whose calls fail, before or after they take effect. Some writes take effect long after their sender has timed out. */
 export class FailingBucket {
   /** The bucket without failures. */
   readonly store: ObjectStore;
@@ -57,7 +57,7 @@ export class FailingBucket {
       put: (...call) => {
         if (!this.#fails(4)) return this.#around(() => store.put(...call));
         this.#late.push(() => store.put(...call));
-        return Promise.reject(new ObjectStoreError('STORE_UNREACHABLE', 'no answer', { outcome: 'unknown' }));
+        return Promise.reject(new ObjectStoreError('STORE_UNREACHABLE', 'no response', { outcome: 'unknown' }));
       },
       remove: (...call) => this.#around(() => store.remove(...call)),
     };

@@ -39,7 +39,7 @@ export async function findLeftovers(store: ObjectStore, needed: NeededObjects): 
   return leftovers;
 }
 
-/** Files of a directory store that are no objects, from writes that a loss of power has ended. */
+/** Files of a directory store that are not objects, from writes that a loss of power has ended. */
 export async function findUnfinished(disk: Disk, directory: string): Promise<readonly string[]> {
   const found: string[] = [];
   for (const { name, kind } of await disk.list(directory)) {

@@ -400,13 +400,13 @@ describe('old records', () => {
     await bucket.save(0, [batch(['a'])]);
     const logger = createRecordingLogger();
     const { records, clock } = open(bucket, { logger });
-    bucket.failure = new ObjectStoreError('STORE_UNREACHABLE', 'the bucket does not answer');
+    bucket.failure = new ObjectStoreError('STORE_UNREACHABLE', 'the bucket does not respond');
     const read = () => records.read({ ...whole, fromOffset: 0, localOffset: 1 });
     for (let count = 0; count < 3; count++) {
       const refusal = await read().catch((thrown: unknown) => thrown);
       expect(refusal).toBeInstanceOf(PartitionError);
       expect(refusal).toMatchObject({ code: 'PARTITION_STORAGE_FAILED', retriable: true });
-      expect(`${refusal}`).toContain('the bucket does not answer');
+      expect(`${refusal}`).toContain('the bucket does not respond');
     }
     expect(logger.lines.filter(({ level }) => level === 'warn')).toHaveLength(1);
     bucket.failure = undefined;
@@ -433,11 +433,11 @@ describe('old records', () => {
   it('come with a later read if the store is slow', async () => {
     const bucket = new Bucket();
     await bucket.save(0, [batch(['a'])]);
-    const answered = Promise.withResolvers<void>();
+    const responded = Promise.withResolvers<void>();
     const store: ObjectStore = {
       ...bucket.store,
       async get(key, range) {
-        await answered.promise;
+        await responded.promise;
         return bucket.store.get(key, range);
       },
     };
@@ -445,7 +445,7 @@ describe('old records', () => {
     const first = records.read({ ...whole, fromOffset: 0, localOffset: 1 });
     await clock.advance(500);
     expect(await first).toBeUndefined();
-    answered.resolve();
+    responded.resolve();
     await expect
       .poll(async () => {
         const found = records.read({ ...whole, fromOffset: 0, localOffset: 1 });

@@ -50,7 +50,7 @@ export class SimulatedRegistry {
     if (this.current.leader === leader) this.#change({ leaderEpoch: epoch + 1 });
   }
 
-  answer({ leaderEpoch: epoch, partitionEpoch: version, isr }: IsrProposal): IsrAnswer {
+  changeIsr({ leaderEpoch: epoch, partitionEpoch: version, isr }: IsrProposal): IsrAnswer {
     if (epoch !== this.current.leaderEpoch || version !== this.current.partitionEpoch) return { kind: 'rejected' };
     this.#change({ isr: isr.map(({ brokerId }) => brokerId) });
     return { kind: 'accepted', partitionEpoch: this.current.partitionEpoch, isr: this.current.isr };

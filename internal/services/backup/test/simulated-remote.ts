@@ -246,7 +246,7 @@ export class SimulatedRemote {
         brokers: { find: (other) => ({ brokerEpoch: 1, incarnation: `${other}`, isActive: true }) },
         observer: {
           onIsrProposal: (own, proposal) =>
-            queueMicrotask(() => own.isrAnswered(proposal, this.#registry.answer(proposal))),
+            queueMicrotask(() => own.isrAnswered(proposal, this.#registry.changeIsr(proposal))),
         },
       },
     );

@@ -32,7 +32,7 @@ describe.each([
           return false;
         });
         if (random.below(4) === 0) {
-          // The records may be on their way to their keeper.
+          // The records may be on their way to their holder.
           await clock.advance(random.below(100));
           await clock.until(world.crash());
         }

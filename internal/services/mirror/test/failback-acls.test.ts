@@ -33,7 +33,7 @@ it('follows shared ACLs even if no topic is left to truncate, and names them wit
   await using there = connect(second.broker.bootstrap);
   await here.admin.deleteAccessRules({ principal: 'User:guest' });
   await there.admin.deleteAccessRules({ principal: 'User:guest' });
-  await there.admin.createTopic('anew');
+  await there.admin.createTopic('later');
   for (const { admin } of [here, there]) await admin.addAccessRules([grant('shared')]);
   const stays = /existing ACLs stay .*: allow User:guest read on topic shared$/;
   const plain = mirrorCalls(first.client, 'plain');
@@ -41,8 +41,8 @@ it('follows shared ACLs even if no topic is left to truncate, and names them wit
   await plain.succeed('alter', { also: '' });
   expect((await plain.succeed('alter', { also: 'acls' })).problem).toMatch(stays);
 
-  const back = mirrorCalls(first.client, 'anew');
-  await back.create(second.broker.bootstrap, 'anew', { also: 'acls', truncate: 'true' });
+  const back = mirrorCalls(first.client, 'later');
+  await back.create(second.broker.bootstrap, 'later', { also: 'acls', truncate: 'true' });
   await there.admin.deleteAccessRules({ name: 'shared' });
   await expect.poll(() => back.stop()).toMatchObject({ isStopped: true });
   expect(await here.admin.accessRules({})).toEqual([]);

@@ -8,7 +8,7 @@ import { recordWith, startTestRegistry } from './test-registry.ts';
 const names = (count: number): string[] => Array.from({ length: count }, (_, index) => `field_${index}`);
 
 describe('large and difficult schemas', () => {
-  it('of almost 1 MiB are registered and found while other requests are answered', async () => {
+  it('of almost 1 MiB are registered and found while other requests are served', async () => {
     const { register, send } = await startTestRegistry();
     const large = recordWith(...names(18_000));
     expect(JSON.stringify(large).length).toBeGreaterThan(850_000);

@@ -126,7 +126,7 @@ describe('requests with mistakes', () => {
     ['GET', '/schemas/guids/nothing', undefined, 40403],
     ['PUT', '/config', { normalize: 'maybe' }, 400],
   ];
-  it.each(cases)('%s %s %j is answered with %i', async (method, path, body, code) => {
+  it.each(cases)('%s %s %j gets %i', async (method, path, body, code) => {
     const { send }: TestRegistry = await startTestRegistry();
     const response = await send(method, path, body);
     expect([response.status, response.body]).toEqual([

@@ -67,7 +67,7 @@ describe('registries of several brokers', () => {
     expect(await follower.registry.findSchema(99)).toBeUndefined();
   });
 
-  it('answer from memory when there is no leader, and say so for what needs one', async () => {
+  it('respond from memory when there is no leader, and say so for what needs one', async () => {
     const [leader, follower] = (await startBrokers(2, 200)) as [TestRegistry, TestRegistry];
     const id = await leader.register('orders', recordWith('id'));
     expect((await follower.send('GET', '/subjects')).body).toEqual(['orders']);
@@ -87,7 +87,7 @@ describe('registries of several brokers', () => {
     });
   });
 
-  it('refuse to answer before the log could be read', async () => {
+  it('refuse requests before the log could be read', async () => {
     const log = createMemorySchemaLog(nodeClock);
     log.endOffset = () => Promise.reject(new Error('no leader'));
     const { send } = await startTestRegistry({ log, timeoutMs: 200 });

@@ -17,7 +17,7 @@ function compact(records: readonly StoredSchemaRecord[]): SchemaRecord[] {
   return [...latest.values()].filter(({ value }) => value !== null);
 }
 
-/** Answers that show all of the state. */
+/** Responses that show all of the state. */
 const requests = [
   '/schemas?deleted=true',
   '/subjects?deleted=true',

@@ -4,7 +4,7 @@ import type { RunningBroker } from 'streambus';
 /** For `vi.waitFor`, whose default of one second is too short on a busy machine. */
 export const waiting = { timeout: 120_000, interval: 20 };
 
-/** An error that the API answered. */
+/** An error that the API returned. */
 export class ApiFailure extends Error {
   readonly status: number;
   readonly code: string;

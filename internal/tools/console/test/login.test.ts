@@ -74,7 +74,7 @@ describe('a console without a login', () => {
     [{ host: 'localhost', 'sec-fetch-site': 'same-origin' }, 200],
     [{ host: 'localhost', 'sec-fetch-site': 'same-site' }, 403],
     [{ host: 'localhost', 'sec-fetch-site': 'cross-site' }, 403],
-  ] as const)('answers a request with the headers %j with %i', async ([headers, status]) => {
+  ] as const)('responds to a request with the headers %j with %i', async ([headers, status]) => {
     expect(await send(open.broker, 'GET', '/topics', headers)).toMatchObject({ status });
   });
 

@@ -18,7 +18,7 @@ it('the commands of docs/console-api.md do what they say', async (context) => {
   expect(stdout).toContain('"recordsPerSecond":0.01');
 });
 
-it('docs/console-api.md has every request that the broker answers', async () => {
+it('docs/console-api.md has every request that the broker serves', async () => {
   const routes = Object.values(apiRoutes).flatMap((each) => Object.values(each as Record<string, Route>));
   expect(routes.length).toBeGreaterThan(30);
   for (const { method, path } of routes) {

@@ -54,7 +54,7 @@ async function each<T>(calls: readonly (() => Promise<T>)[]): Promise<readonly T
 }
 
 describe('failRequests', () => {
-  it('answers the next requests with the error, without carrying them out', async () => {
+  it('fails the next requests with the error, without carrying them out', async () => {
     const fault = await broker.failRequests('Produce', 'NOT_LEADER_OR_FOLLOWER', { times: 2 });
     expect(await each(['a', 'b', 'c'].map((value) => () => send(value)))).toEqual([
       ...['NOT_LEADER_OR_FOLLOWER', 'NOT_LEADER_OR_FOLLOWER', 'NONE'],
@@ -149,31 +149,31 @@ describe('failRequests', () => {
 describe('slow and lost responses', () => {
   it('delays the response to a request that has taken effect', async () => {
     const fault = await broker.delayAnswers('Produce', 60_000);
-    let answered = '';
+    let outcome = '';
     const sending = send('a').then((result) => {
-      answered = result;
+      outcome = result;
     });
     await topic.records({ atLeast: 1 });
-    expect(answered).toBe('');
+    expect(outcome).toBe('');
     await fault.clear();
     await sending;
-    expect(answered).toBe('NONE');
+    expect(outcome).toBe('NONE');
   });
 
   it('delays an error too', async () => {
     const slow = await broker.delayAnswers('Produce', 60_000);
     const failing = await broker.failRequests('Produce', 'MESSAGE_TOO_LARGE');
-    let answered = '';
+    let outcome = '';
     const sending = send('a').then((result) => {
-      answered = result;
+      outcome = result;
     });
     await failing.done;
     // Longer than a response on its way would take.
     for (let reads = 0; reads < 20; reads++) expect(await values()).toEqual([]);
-    expect(answered).toBe('');
+    expect(outcome).toBe('');
     await slow.clear();
     await sending;
-    expect(answered).toBe('MESSAGE_TOO_LARGE');
+    expect(outcome).toBe('MESSAGE_TOO_LARGE');
   });
 
   it('keeps the order of requests whose responses are late', async () => {
@@ -209,9 +209,9 @@ describe('slow and lost responses', () => {
   it('closes in spite of them', async () => {
     const other = await startBroker();
     const { name } = await other.topic();
-    await using impatient = await connectClient(other.bootstrap);
+    await using otherClient = await connectClient(other.bootstrap);
     const fault = await other.delayAnswers('Produce', 600_000);
-    const sending = produce(impatient, { topic: name }, [{ value: 'a' }]);
+    const sending = produce(otherClient, { topic: name }, [{ value: 'a' }]);
     await fault.done;
     await other.pause();
     await other.close();

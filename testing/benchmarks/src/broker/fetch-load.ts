@@ -34,7 +34,7 @@ export function runFetchLoad(
       if (responseBytes !== undefined) {
         const count = (responseBytes - headBytes) / batchBytes;
         if (!Number.isInteger(count) || count < 1)
-          throw new Error(`a Fetch at ${offset} was answered by ${responseBytes} bytes`);
+          throw new Error(`a Fetch at ${offset} got a response of ${responseBytes} bytes`);
         offset += count * recordsPerBatch;
         if (offset >= endOffset) offset = startOffset;
       }

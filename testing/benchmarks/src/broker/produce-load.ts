@@ -60,13 +60,13 @@ class FrameRing {
   }
 }
 
-/** One connection that keeps `depth` requests under way. It counts answers by their bytes: all have the length of the first. */
+/** One connection that keeps `depth` requests under way. It counts responses by their bytes: all have the length of the first. */
 class LoadConnection {
   readonly #socket: Socket;
   readonly #frames: FrameRing;
   readonly #errorCodeAt: number | undefined;
   readonly #window: Window;
-  /** When each request under way was sent; a ring, since answers come in order. */
+  /** When each request under way was sent; a ring, since responses come in order. */
   readonly #sentMs: Float64Array;
   #oldest = 0;
   #underWay = 0;
@@ -74,7 +74,7 @@ class LoadConnection {
   #partial: Buffer = Buffer.alloc(0);
   #isStopping = false;
   readonly #done = Promise.withResolvers<void>();
-  answered = 0;
+  responseCount = 0;
   /** The first error code that a response had, or 0. */
   errorCode = 0;
   lastResponse: Buffer = Buffer.alloc(0);
@@ -94,7 +94,7 @@ class LoadConnection {
     this.#send(this.#sentMs.length);
   }
 
-  /** Sends no more; resolves when all is answered. */
+  /** Sends no more; resolves when all responses have arrived. */
   async stop(): Promise<void> {
     this.#isStopping = true;
     if (this.#underWay > 0) await this.#done.promise;
@@ -121,12 +121,12 @@ class LoadConnection {
     for (let at = this.#errorCodeAt ?? taken; at < taken; at += this.#responseBytes)
       this.errorCode ||= bytes.readInt16BE(at);
     this.lastResponse = bytes.subarray(taken - this.#responseBytes + 4, taken);
-    this.#answeredBy(count);
+    this.#onResponses(count);
     if (!this.#isStopping) this.#send(count);
     else if (this.#underWay === 0) this.#done.resolve();
   }
 
-  #answeredBy(count: number): void {
+  #onResponses(count: number): void {
     const window = this.#window;
     const now = performance.now();
     for (let index = 0; index < count; index++) {
@@ -135,7 +135,7 @@ class LoadConnection {
     }
     if (window.isOpen) window.requests += count;
     this.#underWay -= count;
-    this.answered += count;
+    this.responseCount += count;
   }
 }
 
@@ -161,7 +161,7 @@ export async function runProduceLoad(options: ProduceLoadOptions): Promise<Produ
     requestsPerSecond: window.requests / seconds,
     ...window.latencies.summary(),
     processorUs,
-    requests: connections.reduce((sum, { answered }) => sum + answered, 0),
+    requests: connections.reduce((sum, { responseCount }) => sum + responseCount, 0),
     lastResponses: connections.map(({ lastResponse }) => lastResponse),
   };
 }

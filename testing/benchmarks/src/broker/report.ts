@@ -50,7 +50,7 @@ export function printStarts(report: BrokerReport): void {
 
 export function printProduce(comparisons: readonly ProduceComparison[]): void {
   printTable(
-    'Produce, raw client: the broker beside a bare Node server that only writes, and the disk alone (us/req: processor time of the server)',
+    'Produce, raw client: the broker beside a bare Node server that only writes, and the disk alone (us/req: CPU time of the server)',
     [
       'flush',
       'records',

@@ -77,7 +77,7 @@ async function compareShape(
   };
 }
 
-/** What one answer takes with its length, and that the broker answers at all. */
+/** Measures one response with its length prefix, which also shows that the broker responds. */
 async function responseBytesOf({ port, pid }: BrokerProcess, shape: Shape): Promise<number> {
   await createTopic(port, 'load-0');
   const load = { port, pid, connections: 1, depth: 1, frame: produceFrame('load-0', shape), warmUpMs: 0, windowMs: 1 };

@@ -46,15 +46,15 @@ export async function startKafkajsApplication(bootstrap: string, topic: string):
   const send = async (): Promise<void> => {
     const value = `kafkajs ${next++}`;
     const sentMs = monotonicMs();
-    const answered = (partition: number, error?: string): void => {
-      records.push({ partition, sentMs, answeredMs: monotonicMs(), error });
+    const onOutcome = (partition: number, error?: string): void => {
+      records.push({ partition, sentMs, respondedMs: monotonicMs(), error });
     };
     try {
       const [metadata] = await producer.send({ topic, messages: [{ value }] });
-      answered(metadata?.partition ?? -1);
+      onOutcome(metadata?.partition ?? -1);
       if (!read.has(value)) unread.add(value);
     } catch (thrown) {
-      answered(-1, thrown instanceof Error ? thrown.message : String(thrown));
+      onOutcome(-1, thrown instanceof Error ? thrown.message : String(thrown));
     }
   };
   const timer = setInterval(() => {

@@ -32,7 +32,7 @@ const intervalMs = 5;
 /** The load goes on so long before the kill. */
 const steadyMs = 500;
 
-/** Kills the leader of a topic's partitions again and again, under a client that produces to it. @throws Error when a record was given up */
+/** Kills the leader of a topic's partitions again and again, under a client that produces to it. @throws Error when a record has failed */
 export async function killLeaders(options: KillOptions): Promise<KillRound[]> {
   const { cluster, partitions, rounds, onRound } = options;
   const topic = `killed-${partitions}`;
@@ -74,7 +74,7 @@ async function killOnce(
   return {
     killed,
     calmBurstMs,
-    nextAcknowledgedMs: next.answeredMs - killedMs,
+    nextAcknowledgedMs: next.respondedMs - killedMs,
     allAcknowledgedMs: allMs - killedMs,
   };
 }
@@ -88,5 +88,5 @@ async function burst(stream: Stream, partitions: number): Promise<number> {
     if (sentMs > burstMs && !error) missing.delete(partition);
     return missing.size === 0;
   });
-  return last.answeredMs;
+  return last.respondedMs;
 }

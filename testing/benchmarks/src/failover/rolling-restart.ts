@@ -64,9 +64,9 @@ class ProducerRecord {
   readonly #errors: string[] = [];
 
   add(records: readonly StreamedRecord[], beginMs: number, endMs: number): void {
-    for (const { sentMs, answeredMs, error } of records) {
+    for (const { sentMs, respondedMs, error } of records) {
       if (error !== undefined) this.#errors.push(error);
-      else if (sentMs >= beginMs && sentMs < endMs) this.#latencies.add(answeredMs - sentMs);
+      else if (sentMs >= beginMs && sentMs < endMs) this.#latencies.add(respondedMs - sentMs);
     }
   }
 

@@ -4,7 +4,7 @@ import { spawn } from 'node:child_process';
 export interface StreamedRecord {
   readonly partition: number;
   readonly sentMs: number;
-  readonly answeredMs: number;
+  readonly respondedMs: number;
   /** Why the client gave it up; undefined when it was acknowledged. */
   readonly error: string | undefined;
 }
@@ -23,13 +23,13 @@ export interface StreamOptions {
 
 /** An application that produces steadily through librdkafka with its default settings. */
 export interface Stream extends AsyncDisposable {
-  /** Every record that was answered, in the order of the responses. */
+  /** Every record that has an outcome, in the order of the responses. */
   readonly records: readonly StreamedRecord[];
   /** Resolves with the first response that satisfies the test, of those to come and those that there are. */
   first(what: string, test: (record: StreamedRecord) => boolean): Promise<StreamedRecord>;
   /** Gives the client one record for each of the first so many partitions, at once. */
   burst(partitions: number): void;
-  /** Produces no more; resolves when everything is answered. */
+  /** Produces no more; resolves when every record has an outcome. */
   end(): Promise<void>;
 }
 
@@ -91,5 +91,10 @@ export function startStream(options: StreamOptions): Stream {
 
 function parseRecord(line: string): StreamedRecord {
   const [partition, sentUs, respondedUs, error] = line.split(' ');
-  return { partition: Number(partition), sentMs: Number(sentUs) / 1000, answeredMs: Number(respondedUs) / 1000, error };
+  return {
+    partition: Number(partition),
+    sentMs: Number(sentUs) / 1000,
+    respondedMs: Number(respondedUs) / 1000,
+    error,
+  };
 }

@@ -96,6 +96,6 @@ async function killOne(
     while ((await describeTopic(cluster.of(id).port, topic)).some(({ leader }) => leader === killed || leader < 0));
   }
   const movedMs = monotonicMs() - killedMs;
-  const nextAcknowledgedMs = (await next).answeredMs - killedMs;
+  const nextAcknowledgedMs = (await next).respondedMs - killedMs;
   return { ledByKilled: leaders.filter((leader) => leader === killed).length, movedMs, nextAcknowledgedMs };
 }

@@ -34,7 +34,7 @@ export async function printMetadata(sizes: readonly number[], brokers: number): 
   const columns: (readonly Figure[])[] = [];
   for (const partitions of sizes) columns.push(await measure(partitions, brokers));
   const rows = (columns[0] ?? []).map(([what], index) => [what, ...columns.map((column) => column[index]?.[1] ?? 0)]);
-  const title = `Metadata of ${brokers} brokers, ${replicationFactor} replicas: processor time in ms, memory in MiB`;
+  const title = `Metadata of ${brokers} brokers, ${replicationFactor} replicas: CPU time in ms, memory in MiB`;
   printTable(title, ['partitions', ...sizes.map((size) => size.toLocaleString('en'))], rows);
 }
 
@@ -168,7 +168,7 @@ async function takeOver(stateMachine: MetadataStateMachine): Promise<void> {
   store.close();
 }
 
-/** A decision of the controller about partitions that move by themselves. */
+/** A decision of the controller about partitions that move automatically. */
 async function timeBalancing(stateMachine: MetadataStateMachine): Promise<number> {
   const clock = nodeClock;
   const proposer = createLocalProposer(stateMachine);

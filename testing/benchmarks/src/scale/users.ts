@@ -15,10 +15,10 @@ import { timeOfEach, usedHeap } from './cpu-time.ts';
 
 const repetitions = 2000;
 
-/** Measures the metadata of a cluster by its users, each with a password and an access rule: CPU time on every broker, and memory. */
+/** Measures the metadata of a cluster by its users, each with a password and an ACL: CPU time on every broker, and memory. */
 export function printUsers(sizes: readonly number[]): void {
   const headings = ['users', 'bytes each', 'one more µs', 'first request of a user µs', 'snapshot MiB'];
-  printTable('Users with a password and an access rule', headings, sizes.map(measureUsers));
+  printTable('Users with a password and an ACL', headings, sizes.map(measureUsers));
 }
 
 function measureUsers(users: number): readonly number[] {

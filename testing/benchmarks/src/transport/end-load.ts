@@ -14,7 +14,7 @@ export interface EndSample {
   readonly roundTrips: LatencySummary;
 }
 
-/** What one side does: the dialler loads, the listener answers each message or only counts it. */
+/** What one side does: the dialler loads, the listener responds to each message or only counts it. */
 export type Work = 'idle' | 'stream' | 'round-trips' | 'echo';
 
 /** One side of a connection under load. */

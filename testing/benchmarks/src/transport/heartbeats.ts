@@ -53,7 +53,7 @@ export interface StalledPeerComparison {
   readonly stopped: HeartbeatFigures;
 }
 
-/** A snapshot that does not get through is given up after this. */
+/** A snapshot that does not get through is abandoned after this. */
 const timeoutMs = 30_000;
 
 const script = new URL('../../peers/transport-node.ts', import.meta.url);

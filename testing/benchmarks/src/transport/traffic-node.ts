@@ -8,8 +8,8 @@ import { createBenchTransport } from './streambus-contender.ts';
 
 const urgent = { codec: bytesCodec, priority: 'urgent' } as const;
 const heartbeats = defineChannel<Uint8Array>({ name: 'heartbeats', ...urgent });
-const clockRequests = defineChannel<Uint8Array>({ name: 'clock questions', ...urgent });
-const clockResponses = defineChannel<Uint8Array>({ name: 'clock answers', ...urgent });
+const clockRequests = defineChannel<Uint8Array>({ name: 'clock requests', ...urgent });
+const clockResponses = defineChannel<Uint8Array>({ name: 'clock responses', ...urgent });
 const entries = defineChannel<Uint8Array>({ name: 'entries', codec: bytesCodec, priority: 'normal' });
 const snapshots = defineChannel<Uint8Array>({ name: 'snapshots', codec: bytesCodec, priority: 'bulk' });
 const channels = [heartbeats, clockRequests, clockResponses, entries, snapshots];
@@ -154,10 +154,10 @@ export class TrafficNode {
   async checkClock(peer: number): Promise<ClockCheck> {
     let best: ClockCheck = { offsetMs: Number.NaN, halfRoundTripMs: Number.POSITIVE_INFINITY };
     for (let request = 0; request < clockRequestCount; request++) {
-      const answered = Promise.withResolvers<Float64Array>();
-      this.#onClockResponse = answered.resolve;
+      const response = Promise.withResolvers<Float64Array>();
+      this.#onClockResponse = response.resolve;
       this.#transport.send(peer, clockRequests, writeTimes(machineMs(), 0));
-      const [askedMs = Number.NaN, peerMs = Number.NaN] = await answered.promise;
+      const [askedMs = Number.NaN, peerMs = Number.NaN] = await response.promise;
       const halfRoundTripMs = (machineMs() - askedMs) / 2;
       if (halfRoundTripMs < best.halfRoundTripMs)
         best = { offsetMs: peerMs - askedMs - halfRoundTripMs, halfRoundTripMs };

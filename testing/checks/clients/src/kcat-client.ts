@@ -7,7 +7,7 @@ export const hasKcat: boolean = hasProgram('kcat');
 
 /** Runs kcat, failing with what it wrote when it fails. */
 export async function kcat(parameters: readonly string[], input?: string): Promise<Buffer> {
-  // By itself it gives up after 5 s without metadata, which a busy machine can take.
+  // By default it gives up after 5 s without metadata, which a busy machine can take.
   const longTimeouts = ['-m', '60', ...parameters];
   const { code, stdout, stderr } = await runProgram('kcat', longTimeouts, input === undefined ? {} : { input });
   if (code !== 0) throw new Error(`kcat ${parameters.join(' ')} ended with ${code}: ${stderr}`);

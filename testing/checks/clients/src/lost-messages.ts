@@ -98,7 +98,7 @@ class Application {
       last[partition] = Math.max(last[partition] ?? -1, Number(text));
     }
     const unread = (): number => [...this.#sent].filter((value) => seen.has(value) && !this.#read.has(value)).length;
-    // kafkajs begins again after a pause when it has given up.
+    // kafkajs restarts after a backoff when its retries have run out.
     for (let attempt = 0; attempt < 60 && unread() > 0; attempt++) await wait(1000);
     await this.#consumer?.disconnect();
     return {

@@ -22,7 +22,7 @@ export interface ReadRecord {
   /** Empty where there is none. */
   readonly key: string;
   readonly value: string;
-  /** In ms since 1970. */
+  /** Unix time in milliseconds. */
   readonly timestamp: number;
   /** Names and values. */
   readonly headers: readonly (readonly [string, string])[];

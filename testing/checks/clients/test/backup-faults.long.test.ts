@@ -104,7 +104,7 @@ it.each([
   ['is overloaded', () => failure(503, 'SlowDown'), /503 SlowDown/],
   ['reports conflicts', () => failure(409, 'ConditionalRequestConflict'), /409 ConditionalRequestConflict/],
   ['has other objects', () => failure(412, 'PreconditionFailed'), /its condition is not met/],
-  ['cuts its answers', () => 'cut', /does not respond/],
+  ['cuts its responses', () => 'cut', /does not respond/],
   ['is away', () => 'away', /does not respond/],
 ] satisfies [string, Fault, RegExp][])('a bucket that %s hinders no client', async (name, fault, problem) => {
   bucket.ignoresConditions = name === 'ignores conditions';
@@ -144,10 +144,10 @@ it('credentials that expire, and a clock that is off, need no operator', async (
   respondWith(() => undefined);
 });
 
-it('a broker stops while the bucket does not answer, and the next one saves what is left', async () => {
+it('a broker stops while the bucket does not respond, and the next one saves what is left', async () => {
   respondWith(() => 'hang');
   const before = bucket.requests.length;
-  await send('nobody answers');
+  await send('no response');
   await expect.poll(() => bucket.requests.length).toBeGreaterThan(before);
   await cluster.close();
   expect(await broker.stop()).toBe(0);

@@ -34,8 +34,8 @@ it('creates, grows, configures and deletes topics', async () => {
 });
 
 it('says that a topic is missing, however long the client may wait for the cluster', async () => {
-  await using patient = connect(broker.bootstrap, { timeoutMs: Number.POSITIVE_INFINITY });
-  const { admin } = patient;
+  await using client = connect(broker.bootstrap, { timeoutMs: Number.POSITIVE_INFINITY });
+  const { admin } = client;
   const calls = [admin.deleteTopic('order'), admin.growTopic('order', 3), admin.config({ topic: 'order' })];
   for (const call of await Promise.allSettled(calls))
     expect(call).toMatchObject({ reason: { code: 'CLIENT_TOPIC_MISSING', retriable: false } });

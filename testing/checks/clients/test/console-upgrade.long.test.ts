@@ -1,7 +1,7 @@
 import { buildRelease, makeTemporaryDirectory, skipMissing, startBrokerProcesses } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
 
-it('during an upgrade the console says which brokers do not answer it, and their logs stay short', async (context) => {
+it('during an upgrade the console says which brokers do not respond to it, and their logs stay short', async (context) => {
   // The last release without a console.
   const previous = await buildRelease('4ebdeab2').catch((thrown: unknown) => skipMissing(context, thrown));
   await using directory = await makeTemporaryDirectory();

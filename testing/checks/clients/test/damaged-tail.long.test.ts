@@ -227,7 +227,7 @@ it('a damaged newest segment: what was acknowledged before the damage is kept, a
     }
     untouched.add(damagedPartition);
     expect(await refusal(readPartition(port, topic, partition)), where).toBe('KAFKA_STORAGE_ERROR');
-    // Log lines leave a little after answers do.
+    // Log lines leave a little after responses do.
     const naming = `${segment.path} is damaged at byte ${expected.atByte}:`;
     await vi.waitFor(() => expect(broker.stderr(), where).toContain(naming), { timeout: 120_000 });
     if (expected.kind === 'refused') {

@@ -34,7 +34,7 @@ it.skipIf(!mayMount)(
     const sent = Array.from({ length: partitionCount }, () => 0);
     const send = async (rounds: number): Promise<void> => {
       for (let round = 0; round < rounds; round += 1) {
-        // One partition after the other: kafkajs drops what it had for a partition that moves to a broker which has answered for another one.
+        // One partition after the other: kafkajs drops what it had for a partition that moves to a broker which has responded for another one.
         for (const [partition, number] of sent.entries()) {
           await producer.send({ topic, messages: [{ partition, value: `${number}`.padEnd(10_000) }] });
           sent[partition] = number + 1;

@@ -40,7 +40,7 @@ const clients: readonly Client[] = [kafkajsClient, platformaticClient, ...(hasKc
 it.each(clients)('$name writes and reads everything, more slowly', async (client) => {
   await using directory = await makeTemporaryDirectory();
   await using broker = await startBrokerProcess({ dataDir: directory.path, settings: shortBurst });
-  // All records fit one request and one answer, which have more than this: however slow the machine is, both are throttled.
+  // All records fit one request and one response, which have more than this: however slow the machine is, both are throttled.
   await limit(broker, { producer_byte_rate: 200_000, consumer_byte_rate: 200_000, request_percentage: 5 });
   const records = makeRecords(5000, 1);
   await createTopic(broker.port, 'orders', 1);

@@ -39,11 +39,14 @@ class Secrets {
   }
 }
 
-async function logIn(port: number, message: string): Promise<{ readonly wire: KafkaClient; readonly answer: string }> {
+async function logIn(
+  port: number,
+  message: string,
+): Promise<{ readonly wire: KafkaClient; readonly shownResponse: string }> {
   const wire = await connectKafka(port);
   await wire.call(apis.saslHandshake, 1, { mechanism: 'PLAIN' });
   const response = await wire.call(apis.saslAuthenticate, 2, { authBytes: Buffer.from(message) });
-  return { wire, answer: JSON.stringify(response) };
+  return { wire, shownResponse: JSON.stringify(response) };
 }
 
 /** Uses what has to do with secrets once; returns the responses of the broker. */
@@ -55,11 +58,11 @@ async function useEverything(port: number, adminPassword: string, secrets: Secre
     secrets.text('malformed'),
     `${secrets.text('without-user')}\0`,
   ]) {
-    const { wire, answer } = await logIn(port, message);
-    responses.push(answer);
+    const { wire, shownResponse } = await logIn(port, message);
+    responses.push(shownResponse);
     wire[Symbol.dispose]();
   }
-  const { wire, answer } = await logIn(port, `\0admin\0${adminPassword}`);
+  const { wire, shownResponse } = await logIn(port, `\0admin\0${adminPassword}`);
   using _ = wire;
   const salt = secrets.bytes('salt', randomBytes(24));
   const saltedPassword = secrets.bytes(
@@ -81,7 +84,7 @@ async function useEverything(port: number, adminPassword: string, secrets: Secre
   const configs = [{ resourceType: 4, resourceName: '1', configurationKeys: null }];
   return [
     ...responses,
-    answer,
+    shownResponse,
     await wire.call(apis.alterUserScramCredentials, 0, { deletions: [], upsertions: [credential] }),
     // Refused: the iterations are too few.
     await wire.call(apis.alterUserScramCredentials, 0, {
@@ -144,7 +147,7 @@ it('secrets appear in no log, response, metric, process list and configuration',
     );
     const login = ['--bootstrap', bootstrap, '--user', 'admin', '--password-file', at('admin.txt')];
     const shown = {
-      answers: JSON.stringify(responses),
+      responses: JSON.stringify(responses),
       pages: pages.join('\n'),
       configuration: await cli('config', '--config', at('broker.json'), '--json', ...login),
       processes: readFileSync(`/proc/${broker.pid}/cmdline`, 'utf8'),

@@ -60,7 +60,7 @@ class NumberSource {
   }
 }
 
-/** Reads the numbers that the group has given up. */
+/** Reads the numbers that the group has archived. */
 async function followQueue(kafka: kafkajs.Kafka, bootstrap: string, abandoned: Set<number>): Promise<AsyncDisposable> {
   const settings = [`errors.deadletterqueue.topic.name=${queue}`, 'errors.deadletterqueue.copy.record.enable=true'];
   const options = ['--bootstrap', bootstrap, ...settings.flatMap((setting) => ['--config', setting])];
@@ -161,6 +161,6 @@ it('workers and brokers are killed: every record is processed or dead-lettered, 
   }
   const repeated = [...countLines(all, 'processed').values()].filter((count) => count > 1).length;
   console.info(
-    `${kills} kills, ${source.sent} records, ${repeated} of them processed more than once, ${abandoned.size} given up`,
+    `${kills} kills, ${source.sent} records, ${repeated} of them processed more than once, ${abandoned.size} archived`,
   );
 }, 900_000);

@@ -14,8 +14,8 @@ describe('recordings', () => {
     const text =
       '# About the file.\n\n# One.\na Metadata 1\n{topics: []}\n----\n{"topics": []}\n\n\nwait 5\n----\nok\n';
     expect(parseRecording(text)).toEqual([
-      { command: 'a Metadata 1', body: '{topics: []}', answer: '{"topics": []}', line: 4 },
-      { command: 'wait 5', body: '', answer: 'ok', line: 10 },
+      { command: 'a Metadata 1', body: '{topics: []}', response: '{"topics": []}', line: 4 },
+      { command: 'wait 5', body: '', response: 'ok', line: 10 },
     ]);
   });
 
@@ -97,7 +97,7 @@ describe('agreement', () => {
 
 it('a run keeps up with its recording when the blocks between two waits come soon after each other', () => {
   const run = (...blocks: readonly (readonly [string, number])[]) =>
-    hasKeptUp(blocks.map(([command, tookMs]) => ({ block: { command, body: '', answer: '', line: 1 }, tookMs })));
+    hasKeptUp(blocks.map(([command, tookMs]) => ({ block: { command, body: '', response: '', line: 1 }, tookMs })));
   expect(run(['a Metadata 1', 150], ['wait 1200', 1200], ['a Metadata 1', 150])).toBe(true);
   expect(run(['a Metadata 1', 150], ['b Metadata 1', 150])).toBe(false);
   expect(run(['a FindCoordinator 6 until errorCode=0', 5000], ['a Metadata 1', 150])).toBe(true);
@@ -109,7 +109,7 @@ describe('lists of blocks', () => {
     differences: parseBlockList('# Why.\n\ndata/fetch.txt:4 a reason\n'),
   };
   const checked = (file: string, line: number, differences: readonly string[]) =>
-    evaluate(expectations, file, { block: { command: '', body: '', answer: '', line }, differences });
+    evaluate(expectations, file, { block: { command: '', body: '', response: '', line }, differences });
 
   it('tell what is expected, wherever the recording lies', () => {
     expect(checked('/x/data/fetch.txt', 4, ['differs'])).toEqual({ kind: 'differs as listed', reason: 'a reason' });

@@ -21,7 +21,7 @@ const filesOf = (group: string): string[] =>
     (_, index) => process.env['TEST_RECORDINGS'] === 'all' || index % 20 === 0,
   );
 
-describe.each(['api', 'avro', 'json', 'protobuf'])('the registry answers as recorded: %s', (group) => {
+describe.each(['api', 'avro', 'json', 'protobuf'])('the registry responds as recorded: %s', (group) => {
   it.each(filesOf(group))('%s', async (file) => {
     const story = parseStory(readFileSync(join(directory, group, file), 'utf8'));
     const registry = new Registry({

@@ -11,12 +11,12 @@ const attempts = `async (base) => {
   const api = base + '/api/v1';
   const read = (options) => fetch(api + '/topics', options).then((response) => response.text()).catch(() => 'refused');
   const topic = (name) => JSON.stringify({ name });
-  const answers = [await read(), await read({ credentials: 'include' }), await read({ mode: 'no-cors' })];
+  const results = [await read(), await read({ credentials: 'include' }), await read({ mode: 'no-cors' })];
   const json = { 'content-type': 'application/json' };
   await fetch(api + '/topics', { method: 'POST', headers: json, body: topic('by-json') }).catch(() => {});
   await fetch(api + '/topics', { method: 'POST', mode: 'no-cors', body: topic('by-text') }).catch(() => {});
   await fetch(api + '/topics/orders', { method: 'DELETE' }).catch(() => {});
-  return answers;
+  return results;
 }`;
 
 test('a page of another origin neither reads nor changes anything', async (context) => {

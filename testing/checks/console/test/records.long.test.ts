@@ -122,7 +122,7 @@ testInBrowser('an opened record keeps its place until the user wants the new one
   await more.press('Enter');
   await expect.poll(() => records.count()).toBe(3);
   await records.nth(2).press('Enter');
-  // None is open and none waits: the list goes on by itself.
+  // None is open and none waits: the list goes on automatically.
   await produce('busy', { value: 'fourth' });
   await expect.poll(() => records.count()).toBe(4);
 });

@@ -7,7 +7,7 @@ export interface ClientCommand {
   readonly environment?: Readonly<Record<string, string>>;
 }
 
-/** A program that answers commands, line by line. */
+/** A program that responds to commands, line by line. */
 export class ClientProgram implements AsyncDisposable {
   readonly #process: LineProcess;
   #asked = 0;
@@ -16,7 +16,7 @@ export class ClientProgram implements AsyncDisposable {
     this.#process = startLineProcess(command, [...parameters, ...more], environment);
   }
 
-  /** Whether it has answered all commands. */
+  /** Whether it has responded to all commands. */
   get isIdle(): boolean {
     return this.#process.lines.filter(isResponse).length === this.#asked;
   }
@@ -26,7 +26,7 @@ export class ClientProgram implements AsyncDisposable {
     const place = this.#asked++;
     const text = command.join(' ');
     this.#process.write(text);
-    await this.#process.until(`the answer to ${text}`, (lines) => lines.filter(isResponse).length > place, 120_000);
+    await this.#process.until(`the response to ${text}`, (lines) => lines.filter(isResponse).length > place, 120_000);
     const response = this.#process.lines.filter(isResponse)[place] ?? '';
     if (response.startsWith('!')) throw new Error(`${text}: ${response.slice(2)}; stderr: ${this.#process.stderr}`);
     return response.split(' ').slice(1);

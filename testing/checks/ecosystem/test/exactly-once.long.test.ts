@@ -94,11 +94,11 @@ it('A source of Kafka Connect writes each record once, whenever its worker is ki
   const create = async (): Promise<string> => {
     const request = { method: 'PUT', headers: { 'content-type': 'application/json' }, body: JSON.stringify(connector) };
     const response = await fetch(`${address}/connectors/numbers/config`, request).catch(() => undefined);
-    return response === undefined ? 'no answer' : `${response.status} ${await response.text()}`;
+    return response === undefined ? 'no response' : `${response.status} ${await response.text()}`;
   };
   for (const count of [200, 600, connector.count]) {
     await using _worker = start(command, file);
-    // A worker that is still starting answers 404. Later workers find the connector in their topics.
+    // A worker that is still starting returns 404. Later workers find the connector in their topics.
     if (committed.records.length === 0)
       await expect.poll(create, { timeout: 300_000, interval: 500 }).toMatch(/^20[01] /);
     await committed.until(count);

@@ -21,12 +21,12 @@ export interface AttackCounts {
   responses: number;
   /** Connections that the broker ended. */
   ended: number;
-  /** Connections that had no response any more and were given up, such as those after half a frame. */
+  /** Connections that had no response any more and were abandoned, such as those after half a frame. */
   abandoned: number;
 }
 
 const connectionCount = 400;
-/** How long a response may take before the connection is given up; after half a frame there will be none. */
+/** How long a response may take before the connection is abandoned; after half a frame there will be none. */
 const responseTimeoutMs = 500;
 const noResponseTimeoutMs = 50;
 const largeTimeoutMs = 60_000;

@@ -13,7 +13,7 @@ export interface Canary {
   stop(): Promise<void>;
 }
 
-/** Writes values to the witness's topic and reads them back from an offset. */
+/** Writes values to the canary's topic and reads them back from an offset. */
 interface RoundTrip {
   write(values: readonly string[]): Promise<void>;
   read(fromOffset: number, count: number): Promise<readonly string[]>;
@@ -45,7 +45,7 @@ export function startCanary(bootstrap: string, port: number): Canary {
     }
   };
   const running = run().catch((thrown: unknown) => {
-    failure = `round ${rounds} of the witness failed: ${thrown instanceof Error ? thrown.message : thrown}`;
+    failure = `round ${rounds} of the canary failed: ${thrown instanceof Error ? thrown.message : thrown}`;
   });
   return {
     client: isKcat ? 'kcat' : 'own',
@@ -66,13 +66,13 @@ export function startCanary(bootstrap: string, port: number): Canary {
 }
 
 function kcatRoundTrip(bootstrap: string): RoundTrip {
-  // By itself kcat gives up after 5 s without metadata and 10 s without versions, which a busy machine can take.
+  // By default kcat gives up after 5 s without metadata and 10 s without versions, which a busy machine can take.
   const waitOptions = ['-m', '60', '-X', 'api.version.request.timeout.ms=60000'];
   const place = ['-b', bootstrap, '-t', canaryTopic, '-p', '0', ...waitOptions];
   const run = async (parameters: readonly string[], input?: string): Promise<string> => {
     const options = { timeoutMs: roundTimeoutMs, ...(input !== undefined && { input }) };
     const { code, stdout, stderr } = await runProgram('kcat', [...place, ...parameters], options);
-    // kcat says what a connection lost costs it and goes on; the witness must not lose one at all.
+    // kcat says what a connection lost costs it and goes on; the canary must not lose one at all.
     if (code !== 0 || stderr !== '') throw new Error(`kcat ${parameters.join(' ')} ended with ${code}: ${stderr}`);
     return stdout.toString('utf8');
   };
@@ -98,7 +98,7 @@ function ownRoundTrip(port: number): RoundTrip {
       const topicData = [{ name: canaryTopic, partitionData: [{ index: 0, records }] }];
       const { responses } = await socket.call(apis.produce, 9, { acks: -1, timeoutMs: 10_000, topicData });
       const error = responses[0]?.partitionResponses[0]?.errorCode;
-      if (error !== 0) throw new Error(`produce was answered with error ${error}`);
+      if (error !== 0) throw new Error(`produce failed with error ${error}`);
     },
     async read(fromOffset, count) {
       using socket = await connectKafka(port);

@@ -144,7 +144,7 @@ async function attackBroker(broker: BrokerProcess, log: BrokerLog, options: Fuzz
   const standstillMs = watch.maxLoopMs ?? maxMs;
   const problems: (string | undefined)[] = [attackFailure, collectFailure, canary.failure, watch.failure];
   if (!broker.isRunning) problems.push(`the broker is gone; its last words: ${broker.stderr().slice(-2000)}`);
-  if (canary.rounds === 0) problems.push('the witness did not get one round done');
+  if (canary.rounds === 0) problems.push('the canary did not get one round done');
   if (watch.maxRssBytes > bound) problems.push(`memory reached ${inMib(watch.maxRssBytes)} MiB of ${inMib(bound)} MiB`);
   if (endRss > startRss + restSlackBytes)
     problems.push(`memory stayed at ${inMib(endRss)} MiB, from ${inMib(startRss)}`);
@@ -243,7 +243,7 @@ async function readRefusals(adminUrl: string): Promise<Record<string, number>> {
 
 function progressLine(counts: AttackCounts, rssBytes: number | undefined, rounds: number): string {
   const frames = Object.values(counts.frames).reduce((sum, one) => sum + one, 0);
-  return `${frames} frames, ${counts.responses} answers, ${inMib(rssBytes ?? 0)} MiB, ${rounds} rounds of the witness`;
+  return `${frames} frames, ${counts.responses} responses, ${inMib(rssBytes ?? 0)} MiB, ${rounds} rounds of the canary`;
 }
 
 function inMib(bytes: number): number {

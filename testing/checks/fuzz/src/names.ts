@@ -1,7 +1,7 @@
 import type { Dice } from './dice.ts';
 
 /** The topic of the client that must never notice: nothing here names it. */
-export const canaryTopic = 'witness';
+export const canaryTopic = 'canary';
 /** Holds more than a client that never reads can be sent. */
 export const filledTopic = 'fuzz-filled';
 /** Batches of this one are looked into, as the broker needs their keys. */

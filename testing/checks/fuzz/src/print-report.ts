@@ -9,8 +9,8 @@ export function printReport(report: FuzzReport): void {
     ...entries(counts.frames, '  '),
     ['large requests', `${Object.values(counts.large).reduce((sum, one) => sum + one, 0)}`],
     ...entries(counts.large, '  '),
-    ['answers', `${counts.responses}`],
-    ['connections', `${counts.connections}, ${counts.ended} ended by the broker, ${counts.abandoned} given up`],
+    ['responses', `${counts.responses}`],
+    ['connections', `${counts.connections}, ${counts.ended} ended by the broker, ${counts.abandoned} abandoned`],
     ['idle connections open together', `${rest.idleOpenTogether}`],
     ...entries(rest.ended, 'ended of those '),
     ...entries(report.refused, 'ended or refused: '),
@@ -24,8 +24,8 @@ export function printReport(report: FuzzReport): void {
       'heartbeat beside',
       `median ${heartbeatMs.median.toFixed(1)} ms, p99 ${heartbeatMs.p99.toFixed(1)} ms, max ${heartbeatMs.max.toFixed(1)} ms of ${heartbeatMs.count}`,
     ],
-    ['event loop at a standstill', `${heartbeatMs.standstill.toFixed(0)} ms of processor time at most`],
-    [`witness (${canary.client})`, `${canary.rounds} rounds, the slowest ${canary.slowestMs.toFixed(0)} ms`],
+    ['event loop at a standstill', `${heartbeatMs.standstill.toFixed(0)} ms of CPU time at most`],
+    [`canary (${canary.client})`, `${canary.rounds} rounds, the slowest ${canary.slowestMs.toFixed(0)} ms`],
   ];
   for (const [name, value] of rows) console.log(`${name.padEnd(48)} ${value}`);
   if (report.problems.length === 0) console.log('all is well');

@@ -68,7 +68,7 @@ const meanings: Readonly<Record<string, (dice: Dice) => unknown>> = {
   numPartitions: (dice) => dice.pick([1, 2, 4, -1, 0, 10_001, 0x7fffffff, -0x80000000]),
   count: (dice) => dice.pick([1, 2, 4, 6, 0, -1, 0x7fffffff]),
   replicationFactor: (dice) => dice.pick([1, 1, -1, -1, 0, 3, 32_767]),
-  // What is set for all topics at once would reach the witness too.
+  // What is set for all topics at once would reach the canary too.
   resourceType: (dice) => dice.pick([2, 2, 2, 2, 0, 8, 32, 127]),
   configOperation: (dice) => dice.pick([0, 1, 2, 3, 9]),
   timestamp: (dice) => dice.pick([-1, -2, -3, -4, -5, -6, 0, 1_700_000_000_000]),

@@ -25,7 +25,7 @@ export interface Watch {
 }
 
 /**
- * Watches a broker: its memory, and how long it takes to answer a heartbeat on a connection of its own, which is at least as
+ * Watches a broker: its memory, and how long it takes to respond to a heartbeat on a connection of its own, which is at least as
  * long as its event loop stands still.
  *
  * @param onSlow - told of a response that took longer than 500 ms, and how much of that the event loop was on the processor

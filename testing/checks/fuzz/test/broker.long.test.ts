@@ -5,7 +5,7 @@ const seed = Number(process.env['TEST_SEED'] ?? 1);
 
 /** The long one is `pnpm fuzz`. */
 describe(`a broker that is treated badly (TEST_SEED=${seed})`, () => {
-  it('lives, answers others meanwhile, and gives its memory back', { timeout: 300_000 }, async () => {
+  it('lives, serves others meanwhile, and gives its memory back', { timeout: 300_000 }, async () => {
     const report = await fuzz({
       frames: 3000,
       seed,

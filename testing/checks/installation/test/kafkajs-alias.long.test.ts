@@ -44,8 +44,8 @@ const waiter = new ClientKafka({ client, consumer: { groupId: 'waiters' } });
 waiter.subscribeToResponseOf('kitchen.order');
 await waiter.connect();
 for (const count of [1, 2, 3]) {
-  const answer: { ready: string } = await firstValueFrom(waiter.send('kitchen.order', { item: 'coffee', count }));
-  console.log(answer.ready);
+  const reply: { ready: string } = await firstValueFrom(waiter.send('kitchen.order', { item: 'coffee', count }));
+  console.log(reply.ready);
 }
 waiter.emit('kitchen.closed', { reason: 'no more coffee' }).subscribe();
 console.log(await closed.promise);

@@ -8,7 +8,7 @@ import { configurationOf } from '../src/setup/draw-configuration.ts';
 import { noTrace } from '../src/setup/trace.ts';
 import { World } from '../src/world/world.ts';
 
-it('a leader whose disk hangs gives its partitions to brokers whose disks answer', async () => {
+it('a leader whose disk hangs gives its partitions to brokers whose disks respond', async () => {
   const world = new World();
   const random = createSeededRandom(1);
   const drawn = configurationOf(1, 'brokers', 'disks');

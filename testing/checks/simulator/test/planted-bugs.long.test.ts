@@ -66,7 +66,7 @@ const brokenInvariants: Readonly<Record<string, readonly string[]>> = {
   'vote-twice': ['Single Vote', 'Election Safety'],
   'acknowledge-before-sync': ['Acknowledged is Durable', 'Committed Entries Stay', 'Leader Completeness'],
   'commit-by-counting': ['Commitment by Counting'],
-  'apply-twice': ['Applied Once', 'True Answers'],
+  'apply-twice': ['Applied Once', 'Correct Results'],
   'lease-after-pause': ['Read Barrier', 'Linearizability'],
   'snapshot-without-sessions': ['State Machine Safety', 'Applied Once'],
   'read-without-barrier': ['Metadata Model', 'Read Barrier'],

@@ -6,11 +6,11 @@ import { parseSocketAddress } from '@streambus/settings';
 export interface ProtocolClient extends AsyncDisposable {
   /** Sends a request and resolves with its response; rejects when the broker ends the connection first. */
   call<A extends Api>(api: A, version: number, body: RequestInputOf<A>): Promise<ResponseOf<A>>;
-  /** Sends a request that is not answered. */
+  /** Sends a request that gets no response. */
   tell<A extends Api>(api: A, version: number, body: RequestInputOf<A>): void;
   /** Sends bytes as they are; a frame's length goes before it. */
   write(bytes: Uint8Array): void;
-  /** The next frame that answers no {@link call}, without its length. */
+  /** The next frame that is not the response to a {@link call}, without its length. */
   nextFrame(): Promise<Uint8Array>;
   /** Resolves when the connection is over. */
   readonly ended: Promise<void>;

@@ -133,7 +133,7 @@ export async function produceBytes(
   { topic, partition = 0, version = 9, acks = -1 }: ProduceCall,
   records: Uint8Array | null,
 ): Promise<ProduceResponse['responses'][number]['partitionResponses'][number]> {
-  // Without a question before it, the request leaves in this turn, ahead of what the test sends next.
+  // Without another request before it, the request leaves in this turn, ahead of what the test sends next.
   const named = version < 13 ? { name: topic } : await namedFor(client, version, topic);
   const { responses } = await client.call(apis.produce, version, {
     acks,

@@ -264,8 +264,8 @@ export function describeTlsCompliance(name: string, makeTls: () => TlsUnderTest)
         client.end();
         await reader.untilHeard('end');
         expect(reader.text).toBe('plain text');
-        server.write([bytesOf('answer')]);
-        await writer.until(() => writer.text === 'answer');
+        server.write([bytesOf('response')]);
+        await writer.until(() => writer.text === 'response');
       });
 
       it('rejects when the client ends, or vanishes, without sending data: TLS_CLOSED', async () => {

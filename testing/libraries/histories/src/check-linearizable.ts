@@ -4,7 +4,7 @@ import { Search } from './search.ts';
 
 /** How long to search. */
 export interface CheckOptions {
-  /** Places tried before the search is given up. Default ten million, which is some seconds. */
+  /** Places tried before the search is abandoned. Default ten million, which is some seconds. */
   readonly maxSteps?: number;
 }
 
@@ -28,7 +28,7 @@ export function checkLinearizable<State, Input, Output>(
 }
 
 /**
- * The same for a system of parts that have nothing to do with each other, each by itself: a history is linearizable when those of its parts
+ * The same for a system of parts that have nothing to do with each other, each independently: a history is linearizable when those of its parts
  * are (Herlihy and Wing, theorem 1), and they are quicker to check.
  *
  * @param keyOf - which part an operation is for

@@ -19,6 +19,6 @@ export function describeViolation<Input, Output>(
 function lineOf({ client, input, output, calledAt, returnedAt }: Operation<unknown, unknown>): string {
   const what = `client ${client} did from ${calledAt}`;
   const response =
-    returnedAt === undefined ? 'without an answer' : `to ${returnedAt}, answer ${JSON.stringify(output)}`;
+    returnedAt === undefined ? 'without a response' : `to ${returnedAt}, result ${JSON.stringify(output)}`;
   return `${what} ${response}: ${JSON.stringify(input)}`;
 }

@@ -45,7 +45,7 @@ export class EventList {
     return this.#head.next;
   }
 
-  /** Whether every operation that was answered has been taken. */
+  /** Whether every operation that has returned has been taken. */
   get allCompletedTaken(): boolean {
     return this.#returns === 0;
   }

@@ -10,7 +10,7 @@ export interface Operation<Input, Output> {
    * call, or never.
    */
   readonly returnedAt: number | undefined;
-  /** What was answered; not looked at where {@link returnedAt} is undefined. */
+  /** The result; not looked at where {@link returnedAt} is undefined. */
   readonly output: Output | undefined;
 }
 
@@ -20,8 +20,8 @@ export interface SequentialModel<State, Input, Output> {
   /**
    * Takes one operation.
    *
-   * @param output - what was answered; undefined where nobody knows
-   * @returns the state after it, or undefined when it could not have answered that
+   * @param output - the result; undefined if it is unknown
+   * @returns the state after it, or undefined when it could not have returned that
    */
   step(state: State, input: Input, output: Output | undefined): { readonly state: State } | undefined;
   /** Tells equal states, and only those, by equal keys. */

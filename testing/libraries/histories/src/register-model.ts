@@ -10,13 +10,13 @@ export type RegisterInput =
   /** Writes only where the register holds `expected`. */
   | { readonly type: 'compareAndSet'; readonly expected: RegisterValue; readonly value: RegisterValue };
 
-/** What it answers. */
+/** The result of an operation. */
 export interface RegisterOutput {
   /** What it held before the operation: what a read reads, and by which it is known whether a `compareAndSet` has written. */
   readonly before: RegisterValue;
 }
 
-/** One register. A write that answers nothing but that it is done has the output `'done'`. */
+/** One register. A write that returns nothing but that it is done has the output `'done'`. */
 export const registerModel: SequentialModel<RegisterValue, RegisterInput, RegisterOutput | 'done'> = {
   initial: undefined,
   step(state, input, output) {

@@ -11,7 +11,7 @@ interface Move<State> {
 }
 
 /**
- * One search for an order. What can take effect now, answers right and changes nothing is given its place at once: it can never stand in the
+ * One search for an order. What can take effect now, returns the right result and changes nothing is given its place at once: it can never stand in the
  * way of anything, so no other place need be tried for it. Choices are only between operations that change something.
  */
 export class Search<State, Input, Output> {

@@ -49,9 +49,9 @@ describe('a history that can be explained', () => {
       read(2, 2, 3),
       read(1, 4, 5),
     ],
-    'a lost answer of a write that took effect': [write(1, 0), read(1, 5, 6)],
-    'a lost answer of a write that never took effect': [write(1, 0), read(undefined, 5, 6)],
-    'a lost answer of a write that took effect long after': [
+    'a lost response of a write that took effect': [write(1, 0), read(1, 5, 6)],
+    'a lost response of a write that never took effect': [write(1, 0), read(undefined, 5, 6)],
+    'a lost response of a write that took effect long after': [
       write(1, 0),
       read(undefined, 5, 6),
       read(undefined, 50, 60),
@@ -90,7 +90,7 @@ describe('a history that cannot be explained', () => {
       compareAndSet([0, 1], 0, 2, 9),
       compareAndSet([0, 2], 0, 3, 8),
     ],
-    'a write without an answer whose value is read, lost and read again': [
+    'a write without a response whose value is read, lost and read again': [
       write(1, 0),
       write(2, 10, 11),
       read(1, 12, 13),
@@ -108,10 +108,10 @@ describe('a history that cannot be explained', () => {
     const report = checkLinearizable(registerModel, [write(1, 0, 1), write(2, 2, 3), read(1, 4, 5)]);
     expect(report.verdict === 'violated' && describeViolation(report).replaceAll(/client \d+/g, 'a client')).toBe(
       [
-        'no order explains what a client did from 4 to 5, answer {"before":1}: {"type":"read"}',
+        'no order explains what a client did from 4 to 5, result {"before":1}: {"type":"read"}',
         'best order found for 2 others:',
-        '  a client did from 0 to 1, answer "done": {"type":"write","value":1}',
-        '  a client did from 2 to 3, answer "done": {"type":"write","value":2}',
+        '  a client did from 0 to 1, result "done": {"type":"write","value":1}',
+        '  a client did from 2 to 3, result "done": {"type":"write","value":2}',
       ].join('\n'),
     );
   });

@@ -12,7 +12,7 @@ const port = 7100;
 const nobody = '02:00:00:00:00:00';
 let made = 0;
 
-/** A network for each of some nodes, and a link between each two of them, which can be cut for each direction by itself. */
+/** A network for each of some nodes, and a link between each two of them, which can be cut for each direction independently. */
 export class Namespaces implements Disposable {
   readonly peers: readonly NamespacePeer[];
   readonly #name: string;

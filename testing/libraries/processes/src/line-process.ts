@@ -42,7 +42,7 @@ export function startLineProcess(
   child.stderr.setEncoding('utf8').on('data', (text: string) => {
     stderr += text;
   });
-  // A program that ends before it has read its input is judged by its exit code.
+  // A program that ends before it has read its input is checked by its exit code.
   child.stdin.on('error', () => {});
   let isRunning = true;
   const ended = new Promise<number | null>((resolve) => {

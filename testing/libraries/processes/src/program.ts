@@ -48,7 +48,7 @@ export function runProgram(
       clearTimeout(timer);
       resolve({ code, stdout: Buffer.concat(stdout), stderr });
     });
-    // A program that ends before it has read its input is judged by its exit code.
+    // A program that ends before it has read its input is checked by its exit code.
     child.stdin.on('error', () => {});
     child.stdin.end(options.input ?? '');
   });

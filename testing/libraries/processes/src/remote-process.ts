@@ -18,7 +18,7 @@ interface Result {
   readonly problem?: string;
 }
 
-/** Answers what the process that started this one asks. With its end this one ends. */
+/** Serves the requests of the parent process. With its end this one ends. */
 export function serveCalls<Functions extends Api<Functions>>(functions: Functions): void {
   // With whoever asked gone there is nobody to hear that a response cannot be sent.
   const send = (response: Result): void => void process.send?.(response, () => {});

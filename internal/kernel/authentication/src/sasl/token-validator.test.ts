@@ -106,7 +106,7 @@ describe('a token', () => {
     ['that has expired', { exp: 1 }, /"exp"/],
     ['without an end', { exp: undefined }, /"exp"/],
     ['without a user', { sub: undefined }, /"sub"/],
-    ['whose user is no text', { sub: 7 }, /sub/],
+    ['whose user is not a string', { sub: 7 }, /sub/],
   ])('%s is not accepted', async (_case, changes, problem) => {
     const token = await signer.sign({ ...claims(), ...changes });
     const response = await start()(token);

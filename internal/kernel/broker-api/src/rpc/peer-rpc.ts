@@ -13,10 +13,10 @@ import { PeerStreams } from './peer-streams.ts';
 
 /** A message between two brokers. `cancel` ends a request early, and `failure` is the response to a request that failed. */
 type PeerMessage =
-  | { readonly kind: 'request' | 'answer'; readonly id: number; readonly chunks: readonly Uint8Array[] }
+  | { readonly kind: 'request' | 'response'; readonly id: number; readonly chunks: readonly Uint8Array[] }
   | { readonly kind: 'cancel' | 'failure'; readonly id: number };
 
-const kinds = ['request', 'answer', 'cancel', 'failure'] as const;
+const kinds = ['request', 'response', 'cancel', 'failure'] as const;
 const headerBytes = 5;
 
 const codec: Codec<PeerMessage> = {
@@ -27,7 +27,9 @@ const codec: Codec<PeerMessage> = {
     if (kind === undefined || bytes.length < headerBytes)
       throw inputError(new RangeError(`invalid message between brokers: type ${bytes[0]}, ${bytes.length} bytes`));
     const id = new DataView(bytes.buffer, bytes.byteOffset).getUint32(1);
-    return kind === 'request' || kind === 'answer' ? { kind, id, chunks: [bytes.subarray(headerBytes)] } : { kind, id };
+    return kind === 'request' || kind === 'response'
+      ? { kind, id, chunks: [bytes.subarray(headerBytes)] }
+      : { kind, id };
   },
 };
 
@@ -61,7 +63,7 @@ export class PeerRpc {
   readonly streams: PeerStreams;
   readonly #logger: Logger;
   /** Requests that this broker sent, by number. */
-  readonly #calls = new Map<number, { readonly to: number; readonly answer: Deferred<Uint8Array> }>();
+  readonly #calls = new Map<number, { readonly to: number; readonly response: Deferred<Uint8Array> }>();
   /** Requests that this broker is handling, by peer and the peer's number. */
   readonly #served = new Map<number, Map<number, AbortController>>();
   #transport: Pick<Transport, 'send' | 'receive' | 'subscribe'> | undefined;
@@ -131,15 +133,15 @@ export class PeerRpc {
     const id = this.#lastId;
     const result = this.#transport?.send(to, this.channel, { kind: 'request', id, chunks }) ?? 'stopped';
     if (result !== 'queued') throw unreachable(to, result, 'rejected');
-    const answer = defer<Uint8Array>();
-    this.#calls.set(id, { to, answer });
+    const response = defer<Uint8Array>();
+    this.#calls.set(id, { to, response });
     const onAbort = (): void => {
       this.#transport?.send(to, this.channel, { kind: 'cancel', id });
-      answer.reject(signal.reason);
+      response.reject(signal.reason);
     };
     signal.addEventListener('abort', onAbort, { once: true });
     try {
-      return await answer.promise;
+      return await response.promise;
     } finally {
       this.#calls.delete(id);
       signal.removeEventListener('abort', onAbort);
@@ -154,7 +156,7 @@ export class PeerRpc {
       case 'cancel':
         this.#served.get(from)?.get(message.id)?.abort();
         break;
-      case 'answer':
+      case 'response':
         this.#callOf(from, message.id)?.resolve(message.chunks[0] ?? new Uint8Array(0));
         break;
       case 'failure':
@@ -164,7 +166,7 @@ export class PeerRpc {
 
   #callOf(from: number, id: number): Deferred<Uint8Array> | undefined {
     const call = this.#calls.get(id);
-    return call?.to === from ? call.answer : undefined;
+    return call?.to === from ? call.response : undefined;
   }
 
   async #respond(from: number, id: number, request: Uint8Array): Promise<void> {
@@ -179,7 +181,7 @@ export class PeerRpc {
     try {
       const chunks = await this.#handler(from, request, controller.signal);
       if (controller.signal.aborted) return;
-      const result = this.#transport?.send(from, this.channel, { kind: 'answer', id, chunks });
+      const result = this.#transport?.send(from, this.channel, { kind: 'response', id, chunks });
       if (result !== 'queued') throw inputError(new RangeError(`the response was dropped: ${result}`));
     } catch (thrown) {
       reportIfProgrammingError(thrown);
@@ -195,7 +197,8 @@ export class PeerRpc {
   #onDown(id: number): void {
     for (const controller of this.#served.get(id)?.values() ?? []) controller.abort();
     this.#served.delete(id);
-    for (const { to, answer } of this.#calls.values()) if (to === id) answer.reject(unreachable(id, 'connection lost'));
+    for (const { to, response } of this.#calls.values())
+      if (to === id) response.reject(unreachable(id, 'connection lost'));
   }
 }
 

@@ -81,18 +81,18 @@ export class CoordinatorCalls {
       const { results } = await callPeer(this.#peers, broker, api, request, signal);
       for (const [index, { response }] of requested.entries()) {
         const result = results[index];
-        if (result === undefined) response.reject(unanswered(broker));
+        if (result === undefined) response.reject(noResponseError(broker));
         else response.resolve(result);
       }
     } catch (thrown) {
       reportIfProgrammingError(thrown);
       this.#logger.debug({ err: toError(thrown), broker }, 'the coordinator of share states does not respond');
-      for (const { response } of requested) response.reject(unanswered(broker));
+      for (const { response } of requested) response.reject(noResponseError(broker));
     }
   }
 }
 
-function unanswered(broker: number): CoordinatorError {
+function noResponseError(broker: number): CoordinatorError {
   return new CoordinatorError('NOT_COORDINATOR', `broker ${broker}, the coordinator, does not respond`, {
     retriable: true,
     outcome: 'unknown',

@@ -20,7 +20,7 @@ class Bench {
   );
   leader: number | undefined;
   requests = 0;
-  /** The next answers of broker 2 that are lost. */
+  /** The next responses of broker 2 that are lost. */
   lostResponses = 0;
   hasTopic = true;
   readonly featureLevels = new Map([['streambus.metadata', 14]]);

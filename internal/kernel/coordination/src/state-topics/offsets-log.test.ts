@@ -217,7 +217,7 @@ it.each(seeds)('gives the same offsets after each compaction (TEST_SEED=%i)', as
   await clock.until(partition.close());
 });
 
-it('a broker without contact to the controller does not answer for groups, because another one may lead them', async () => {
+it('a broker without contact to the controller does not serve groups, because another one may lead them', async () => {
   const clock = createManualClock();
   const partition = await openOffsetsPartition(clock);
   const contact = { isLost: false };

@@ -99,10 +99,10 @@ class Bench {
     const frame = Buffer.concat(chunks).subarray(4);
     const { apiVersion, correlationId, bodyStart } = decodeRequestHeader(frame);
     const { markers } = decodeRequest(apis.writeTxnMarkers, apiVersion, frame, bodyStart);
-    const answered = defer<ErrorName>();
-    signal.addEventListener('abort', () => answered.reject(signal.reason));
-    this.requests.push({ broker, markers, respond: (error = 'NONE') => answered.resolve(error) });
-    const code = errorCode(await answered.promise);
+    const responded = defer<ErrorName>();
+    signal.addEventListener('abort', () => responded.reject(signal.reason));
+    this.requests.push({ broker, markers, respond: (error = 'NONE') => responded.resolve(error) });
+    const code = errorCode(await responded.promise);
     const body = {
       markers: markers.map(({ producerId, topics }) => ({
         producerId,

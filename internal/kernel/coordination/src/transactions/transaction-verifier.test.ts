@@ -20,17 +20,17 @@ const errors: ReadonlyMap<number, ErrorName> = new Map([
   [9, 'TRANSACTION_ABORTABLE'],
 ]);
 
-/** Brokers that answer when told to. Partition 9 is in no transaction, and that of partition 8 waits for markers. */
+/** Brokers that respond when told to. Partition 9 is in no transaction, and that of partition 8 waits for markers. */
 function createPeers() {
   const requests: { readonly broker: number; readonly transactions: Transactions; respond(): void }[] = [];
   const call = async (broker: number, chunks: readonly Uint8Array[], signal: AbortSignal): Promise<Uint8Array> => {
     const frame = Buffer.concat(chunks).subarray(4);
     const { apiVersion, correlationId, bodyStart } = decodeRequestHeader(frame);
     const { transactions } = decodeRequest(apis.addPartitionsToTxn, apiVersion, frame, bodyStart);
-    const answered = defer<void>();
-    signal.addEventListener('abort', () => answered.reject(signal.reason));
-    requests.push({ broker, transactions, respond: () => answered.resolve() });
-    await answered.promise;
+    const responded = defer<void>();
+    signal.addEventListener('abort', () => responded.reject(signal.reason));
+    requests.push({ broker, transactions, respond: () => responded.resolve() });
+    await responded.promise;
     const resultsByTransaction = transactions.map(({ transactionalId, topics }) => ({
       transactionalId,
       topicResults: topics.map(({ name, partitions }) => ({

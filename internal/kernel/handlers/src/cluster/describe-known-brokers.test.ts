@@ -6,7 +6,7 @@ import { describeKnownBrokersHandler, type KnownBrokersDependencies } from './de
 
 type KnownQuorum = KnownBrokersDependencies['quorum'];
 
-/** Brokers 1 and 2 are registered; 3 votes and has never started. Broker 1 answers. */
+/** Brokers 1 and 2 are registered; 3 votes and has never started. Broker 1 handles the request. */
 function quorumOf(leader: number, connected: readonly number[]): KnownQuorum {
   const machine = createMetadataStateMachine();
   for (const brokerId of [1, 2]) {

@@ -20,7 +20,7 @@ const requested = (name: string, count: number) => ({
   })),
 });
 
-it('commits thousands of offsets in several turns, and answers them as one request', async () => {
+it('commits thousands of offsets in several turns, and sends one response', async () => {
   const clock = createManualClock();
   const services = {
     clock,

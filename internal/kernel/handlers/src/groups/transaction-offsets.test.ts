@@ -7,7 +7,7 @@ import { noTopicId } from '../responses/topic-id.ts';
 import type { BrokerServices } from '../services/services.ts';
 import { txnOffsetCommitHandler } from './transaction-offsets.ts';
 
-/** The error for a producer if the coordinator of its transaction answers with this one. */
+/** The error for a producer if the coordinator of its transaction returns this one. */
 async function errorAfter(refusal: ErrorName, apiVersion: number): Promise<ErrorName | undefined> {
   const services = {
     clock: createManualClock(),

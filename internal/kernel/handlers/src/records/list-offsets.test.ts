@@ -42,7 +42,7 @@ describe('ListOffsets right after an election', () => {
     if (timestamp !== -3) expect(await ask(4, timestamp)).toBe('LEADER_NOT_AVAILABLE');
   });
 
-  it('answers what is known', async () => {
+  it('returns what is known', async () => {
     expect(await ask(7, -2)).toBe('NONE');
     expect(await ask(7, 100)).toBe('NONE');
   });

@@ -29,10 +29,10 @@ const topic = 'orders';
 const producer = { producerId: 7, producerEpoch: 0 };
 
 interface Asked extends TransactionCheck {
-  readonly answer: Deferred<ErrorName>;
+  readonly response: Deferred<ErrorName>;
 }
 
-/** Two partitions behind the handlers of a broker. The test answers for the coordinator. */
+/** Two partitions behind the handlers of a broker. The test responds for the coordinator. */
 async function createBroker(metadataLevel = latestMetadataLevel) {
   const disk = createMemoryDisk({ directories: ['/data'] });
   const log = { segmentBytes: 1_000_000, indexIntervalBytes: 4096 };
@@ -68,9 +68,9 @@ async function createBroker(metadataLevel = latestMetadataLevel) {
     },
     transactionVerifier: {
       async verify(request: TransactionCheck) {
-        const answer = defer<ErrorName>();
-        asked.push({ ...request, answer });
-        const error = await answer.promise;
+        const response = defer<ErrorName>();
+        asked.push({ ...request, response });
+        const error = await response.promise;
         return new Map(error === 'NONE' ? [] : request.partitions.map((one) => [partitionKey(one), error]));
       },
     },
@@ -152,7 +152,7 @@ describe('Produce in a transaction', () => {
     expect(asked[0]).toMatchObject({ transactionalId: 'x', ...producer, adds: true });
     expect(asked[0]?.partitions.map(partitionKey)).toEqual(['orders-0', 'orders-1']);
     expect(first.logEndOffset).toBe(0);
-    asked[0]?.answer.resolve('NONE');
+    asked[0]?.response.resolve('NONE');
     expect(await written).toEqual(['NONE', 'NONE']);
     expect(await write([[0, 1]], { version: 11 })).toEqual(['NONE']);
     expect(asked).toHaveLength(1);
@@ -163,8 +163,8 @@ describe('Produce in a transaction', () => {
     const { write, asked, first } = await createBroker();
     const written = [write([[0, 0]]), write([[0, 1]]), write([[0, 0]], { transactionalId: null })];
     await expect.poll(() => asked.length).toBe(2);
-    asked[1]?.answer.resolve('NONE');
-    asked[0]?.answer.resolve('NONE');
+    asked[1]?.response.resolve('NONE');
+    asked[0]?.response.resolve('NONE');
     expect(await Promise.all(written)).toEqual([['NONE'], ['NONE'], ['TRANSACTIONAL_ID_AUTHORIZATION_FAILED']]);
     expect(first.logEndOffset).toBe(2);
   });
@@ -174,7 +174,7 @@ describe('Produce in a transaction', () => {
     const written = write([[0, 0]], { version: 11 });
     await expect.poll(() => asked.length).toBe(1);
     first.endTransaction({ ...producer, coordinatorEpoch: 0, committed: false });
-    asked[0]?.answer.resolve('NONE');
+    asked[0]?.response.resolve('NONE');
     expect(await written).toEqual(['INVALID_TXN_STATE']);
     expect(first.lastStableOffset).toBe(first.highWatermark);
   });
@@ -188,11 +188,11 @@ describe('Produce in a transaction', () => {
     { error: 'COORDINATOR_LOAD_IN_PROGRESS', version: 12, expected: 'NOT_ENOUGH_REPLICAS' },
     { error: 'NETWORK_EXCEPTION', version: 12, expected: 'NOT_ENOUGH_REPLICAS' },
     { error: 'INVALID_PRODUCER_ID_MAPPING', version: 12, expected: 'INVALID_PRODUCER_ID_MAPPING' },
-  ] as const)('answers version $version with $expected for $error', async ({ error, version, expected }) => {
+  ] as const)('returns $expected in version $version for $error', async ({ error, version, expected }) => {
     const { write, asked, first } = await createBroker();
     const written = write([[0, 0]], { version });
     await expect.poll(() => asked.length).toBe(1);
-    asked[0]?.answer.resolve(error);
+    asked[0]?.response.resolve(error);
     expect(await written).toEqual([expected]);
     expect(first.logEndOffset).toBe(0);
   });
@@ -225,7 +225,7 @@ describe('readers of committed records', () => {
     await write([[0, -1, { producerId: -1, producerEpoch: -1, isTransactional: false }]]);
     const written = write([[0, 0]]);
     await expect.poll(() => asked.length).toBe(1);
-    asked[0]?.answer.resolve('NONE');
+    asked[0]?.response.resolve('NONE');
     await written;
     const ends = { lastStableOffset: 1, highWatermark: 2 };
     expect(await read(0)).toEqual({ offsets: [0, 1], ...ends, abortedTransactions: null });

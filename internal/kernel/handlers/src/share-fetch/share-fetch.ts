@@ -73,22 +73,22 @@ async function fetch(
 
   const isChanged = (found: AcquiredPartition): boolean =>
     found.error !== 'NONE' || found.acquired.length > 0 || (found.removedRecords ?? 0) > 0;
-  const results = new Map<string, { readonly topicId: string; topic: string | undefined; answer: PartitionInput }>();
+  const results = new Map<string, { readonly topicId: string; topic: string | undefined; response: PartitionInput }>();
   for (const found of acquired) {
     if (request.shareSessionEpoch !== sessionEpochs.initial && !isChanged(found)) continue;
     const { partition, topic } = found;
-    results.set(partitionKey(partition), { topicId: partition.topicId, topic, answer: responseOf(found) });
+    results.set(partitionKey(partition), { topicId: partition.topicId, topic, response: responseOf(found) });
   }
   for (const { partition, topic, error, message } of outcomes) {
     const known = results.get(partitionKey(partition));
     const acknowledgeError = { acknowledgeErrorCode: errorCode(error), acknowledgeErrorMessage: message };
-    const answer = { ...(known?.answer ?? emptyPartitionResponse(partition.partition)), ...acknowledgeError };
-    results.set(partitionKey(partition), { topicId: partition.topicId, topic, answer });
+    const response = { ...(known?.response ?? emptyPartitionResponse(partition.partition)), ...acknowledgeError };
+    results.set(partitionKey(partition), { topicId: partition.topicId, topic, response });
   }
   const hints = new LeaderHints(services, context);
   const responses: { topicId: string; partitions: PartitionInput[] }[] = [];
-  for (const { topicId, topic, answer } of results.values()) {
-    const hinted = hints.add(topic, answer.partitionIndex, answer);
+  for (const { topicId, topic, response } of results.values()) {
+    const hinted = hints.add(topic, response.partitionIndex, response);
     const last = responses.at(-1);
     if (last?.topicId === topicId) last.partitions.push(hinted);
     else responses.push({ topicId, partitions: [hinted] });

@@ -16,7 +16,7 @@ describe('the Metadata handler', () => {
     { asked: [{ name: 'orders', topicId: noTopicId }], waitsFor: ['orders'] },
     { asked: [{ name: null, topicId }], waitsFor: ['orders'] },
     { asked: null, waitsFor: ['orders'] },
-  ])('answers $asked when the partitions of these topics are open', async ({ asked, waitsFor }) => {
+  ])('responds to $asked when the partitions of these topics are open', async ({ asked, waitsFor }) => {
     const machine = createMetadataStateMachine();
     const endpoints = [{ listener: 'kafka', host: 'h', port: 1 }];
     machine.apply({ kind: 'registerBroker', brokerId: 1, incarnation, endpoints });

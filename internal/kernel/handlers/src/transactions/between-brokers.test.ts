@@ -33,7 +33,7 @@ function createBroker() {
 }
 
 describe('a request of another broker', () => {
-  it('is answered for the other partitions when the replicas of one are slow', async () => {
+  it('gets a response for the other partitions when the replicas of one are slow', async () => {
     const { clock, handle } = createBroker();
     const topics = ['orders', slow].map((name) => ({ name, partitionIndexes: [0] }));
     const marker = { producerId: 1, producerEpoch: 0, coordinatorEpoch: 0, transactionVersion: 2 };
@@ -45,7 +45,7 @@ describe('a request of another broker', () => {
     expect(clock.pendingTimers).toBe(0);
   });
 
-  it('is answered for the other transactions when one waits for markers', async () => {
+  it('gets a response for the other transactions when one waits for markers', async () => {
     const { clock, handle } = createBroker();
     const topics = [{ name: 'orders', partitions: [0] }];
     const transactions = ['quick', slow].map((transactionalId) => ({

@@ -81,7 +81,7 @@ async function work(world: World, observer: Observer, memberId: string, isCalm: 
         if (acknowledgeTypes[0] !== types.release) observer.claimed.add(offset);
       }
       const result = world.fetch(member, { ...request, topics: [{ topicId, partitions: [partition] }] });
-      // Lost before or after the broker has answered.
+      // Lost before or after the broker has responded.
       const isLost = happens(10);
       if (isLost && random.below(2) === 0) {
         member.connection.abort();
@@ -129,7 +129,7 @@ it.each([1, 2, 3, 4, 5, 6])(
     const key = { groupId, topicId, partition: 0 };
     await world.store.initialize(key, { stateEpoch: 0, startOffset: -1 });
     const observer = new Observer(world);
-    world.faults = { refused: 5, unanswered: 5 };
+    world.faults = { refused: 5, responseLost: 5 };
     let isCalm = false;
     const members = ['a', 'b', 'c', 'd'].map((memberId) => work(world, observer, memberId, () => isCalm));
     const disturb = async (): Promise<void> => {
@@ -138,7 +138,7 @@ it.each([1, 2, 3, 4, 5, 6])(
         if (world.random.below(6) === 0) world.elect(world.random.below(3));
         await new Promise<void>((resolve) => world.clock.setTimer(world.random.below(1000), resolve));
       }
-      world.faults = { refused: 0, unanswered: 0 };
+      world.faults = { refused: 0, responseLost: 0 };
       isCalm = true;
     };
     await world.clock.until(Promise.all([disturb(), ...members]));

@@ -34,7 +34,7 @@ export interface Faults {
   /** The call changes nothing. */
   readonly refused: number;
   /** The change is stored, and the caller learns of an error. */
-  readonly unanswered: number;
+  readonly responseLost: number;
 }
 
 /** One partition with replicas on several brokers, of which one leads, and the store of its share groups. */
@@ -46,7 +46,7 @@ export class World {
   readonly #batches: { readonly firstOffset: number; readonly lastOffset: number; readonly bytes: Uint8Array }[] = [];
   readonly #listeners = new Set<() => void>();
   readonly #brokers: readonly (readonly Handler[])[];
-  faults: Faults = { refused: 0, unanswered: 0 };
+  faults: Faults = { refused: 0, responseLost: 0 };
   /** The highest number of deliveries that was ever stored for each record. */
   readonly storedCounts = new Map<number, number>();
   /** Writes do not reach the store before. */
@@ -112,7 +112,7 @@ export class World {
       await new Promise<void>((resolve) => this.clock.setTimer(this.random.below(20), resolve));
       if (chance < this.faults.refused) throw error;
       const result = await work();
-      if (chance < this.faults.refused + this.faults.unanswered) throw error;
+      if (chance < this.faults.refused + this.faults.responseLost) throw error;
       return result;
     };
     return {

@@ -46,7 +46,7 @@ async function everything(disk: Disk, directory: string): Promise<unknown> {
 }
 
 describe('a disk that reads ahead', () => {
-  it('answers as the disk itself, without a call for each small file', async () => {
+  it('returns the same as the disk itself, without a call for each small file', async () => {
     const { memory, disk, ahead, folders } = await createBench();
     await ahead.stat('/t/0');
     const { open, list, stat } = memory.operationCounts;

@@ -7,7 +7,7 @@ import { ClusterClock } from './cluster-clock.ts';
 const hourMs = 3_600_000;
 const nowMs = Date.UTC(2026, 2, 1);
 
-/** Brokers with these clocks; one without a clock does not answer. */
+/** Brokers with these clocks; one without a clock does not respond. */
 function clusterOf(clocks: readonly (ManualClock | undefined)[], roundTripMs = 0) {
   const brokers = new Map(clocks.map((_, at) => [at + 1, { brokerId: at + 1, status: 'active' }]));
   const all = clocks.map((clock, at) => {
@@ -40,7 +40,7 @@ it('follows most brokers when its own clock is an hour off, or is set meanwhile'
   for (const clock of [first, second]) clock?.stop();
 });
 
-it('keeps its own clock when too few others answer', async () => {
+it('keeps its own clock when too few others respond', async () => {
   const [first] = clusterOf([clockAt(nowMs + hourMs), clockAt(nowMs), undefined]);
   await first?.compare();
   expect(first?.wallTimeMs()).toBe(nowMs + hourMs);

@@ -160,7 +160,7 @@ export class Dispatcher implements SharedPartition, LogListener {
     const rows: number[] = [];
     for (let bytes = 0, row = table.waiting.first; row !== undefined && rows.length < most; row = table.waiting.first) {
       bytes += table.get(row, 'sizeBytes');
-      // Kafka's clients do not run suspects alone by themselves.
+      // Kafka's clients do not run suspects alone automatically.
       const isAlone = !limits.reportsAttempts && table.has(row, rowFlags.suspect);
       if (!this.#isLoaded(row) || (rows.length > 0 && (isAlone || bytes > maxBytes))) break;
       if (table.has(row, handedOutFlags)) this.#addOrphanedLock(row, this.#earlierLocksEndMs);

@@ -123,7 +123,7 @@ export class RunningRegistry {
 
   /** Sends a request to the leader. While there is no leader, it waits for one. */
   async #forward(request: RegistryRequest, caller: RegistryCaller): Promise<RegistryResponse> {
-    assert(caller instanceof ClientCaller, 'requests come from answer()');
+    assert(caller instanceof ClientCaller, 'requests come from respond()');
     const { clock, config, store, topics } = this.#context;
     if (!store.state.topics.has(schemasTopicName)) await topics.createOnFirstUse(schemasTopicName);
     const untilMs = clock.monotonicMs() + forwardMs;

@@ -8,7 +8,7 @@ import { describe, expect, it } from 'vitest';
 describe('the schema registry on the listener for Kafka clients', () => {
   const test = useBroker();
 
-  it('answers HTTP at the address that the broker names, beside Kafka’s protocol', async () => {
+  it('serves HTTP at the address that the broker names, beside Kafka’s protocol', async () => {
     const { registryUrl, bootstrap } = test.broker;
     expect(registryUrl).toBe(`http://${bootstrap}`);
     const response = await fetch(`${registryUrl}/`);
@@ -17,7 +17,7 @@ describe('the schema registry on the listener for Kafka clients', () => {
     expect(brokers).toHaveLength(1);
   });
 
-  it('answers unknown routes in the form that serializers read', async () => {
+  it('refuses unknown routes in the form that serializers read', async () => {
     const response = await fetch(`${test.broker.registryUrl}/no/such/route`);
     expect([response.status, await response.json()]).toMatchObject([404, { error_code: 404 }]);
     expect(response.headers.get('content-type')).toBe('application/vnd.schemaregistry.v1+json');

@@ -12,7 +12,7 @@ let broker: RunningBroker | undefined;
 let directory = '';
 
 beforeAll(async () => {
-  directory = await mkdtemp(join(tmpdir(), 'streambus-rights-'));
+  directory = await mkdtemp(join(tmpdir(), 'streambus-permissions-'));
   const adminPasswordFile = join(directory, 'password');
   await writeFile(adminPasswordFile, 'secret');
   await chmod(adminPasswordFile, 0o600);

@@ -11,7 +11,7 @@ const certificates = {
 };
 const passwords = { ...certificates, 'listener.security.protocol.map': 'INSIDE:SASL_SSL' };
 
-/** Two brokers with these settings, of which the second one answers, and the user alice. */
+/** Two brokers with these settings, of which the second one responds, and the user alice. */
 function transportOf(settings: Readonly<Record<string, string>>): CommandTransport {
   const configs = Object.entries(settings).map(([name, value]) => ({ name, value }));
   const brokers = [1, 2].map((nodeId) => ({ nodeId }));

@@ -15,16 +15,16 @@ const say = (error: unknown): string => toCliError(error, 'cannot do it', connec
 
 describe('what a Kafka client throws, in one line', () => {
   it('a response of the broker, however deep: its name and what to do', () => {
-    const answered = protocolError('cannot write', errorCodes.NOT_ENOUGH_REPLICAS);
-    const wrapped = new AggregateError([new AggregateError([answered], 'response')], 'failed');
+    const brokerError = protocolError('cannot write', errorCodes.NOT_ENOUGH_REPLICAS);
+    const wrapped = new AggregateError([new AggregateError([brokerError], 'response')], 'failed');
     expect(say(wrapped)).toBe(
       'cannot do it: NOT_ENOUGH_REPLICAS: fewer replicas are in sync than min.insync.replicas requires',
     );
   });
 
   it('a response without advice: what the broker said', () => {
-    const answered = protocolError('cannot change it', errorCodes.INVALID_CONFIG, 'retention.ms is\nsoon');
-    expect(say(answered)).toBe('cannot do it: INVALID_CONFIG: retention.ms is soon');
+    const brokerError = protocolError('cannot change it', errorCodes.INVALID_CONFIG, 'retention.ms is\nsoon');
+    expect(say(brokerError)).toBe('cannot do it: INVALID_CONFIG: retention.ms is soon');
   });
 
   it('no broker: where it was looked for, and how to start one', () => {

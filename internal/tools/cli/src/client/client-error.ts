@@ -33,9 +33,9 @@ export function toCliError(
 ): CliError {
   if (thrown instanceof CliError) return thrown;
   const errors = flatten(toError(thrown));
-  const answered = errors.find((error) => brokerErrorOf(error) !== undefined);
-  if (answered !== undefined)
-    return new CliError('CLI_FAILED', `${what}: ${describeBrokerError(answered)}`, { cause: thrown });
+  const brokerError = errors.find((error) => brokerErrorOf(error) !== undefined);
+  if (brokerError !== undefined)
+    return new CliError('CLI_FAILED', `${what}: ${describeBrokerError(brokerError)}`, { cause: thrown });
   const reason = reasonOf(errors);
   const message = isOfNetwork(errors)
     ? `${what}: no Kafka broker responds at ${connection.bootstrapBrokers.join(',')} (${reason}); ${otherBroker}`

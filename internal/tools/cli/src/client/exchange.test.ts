@@ -26,7 +26,7 @@ function borrowing(connection: Connection): Connection {
 it.each([
   ['HTTP/1.1 400 Bad Request\r\n\r\n', 'speaks HTTP'],
   ['\x15\x03\x03\x00\x02\x02\x46', 'expects TLS'],
-])('says what is at an address that answers %j', async (response, expected) => {
+])('says what is at an address that responds with %j', async (response, expected) => {
   const { client, server } = createConnectionPair({ host: '10.0.0.1', port: 1 }, { host: '10.0.0.2', port: 2 });
   server.start({ onData: () => void server.write([Buffer.from(response, 'latin1')]), onClose() {} });
   const network = { connect: async () => borrowing(client) } as unknown as Network;

@@ -40,7 +40,7 @@ it.each([
   ['SBTP\u0002\u0000\u0000', 'is for other brokers (peer.listen; clients connect to kafka.listen)'],
   ['220 mail.example ESMTP\r\n', 'does not speak the Kafka protocol'],
   ['', 'closed the connection without a response (it may expect TLS, or be another kind of server)'],
-])('names what answers %j', async (response, found) => {
+])('names what responds with %j', async (response, found) => {
   await using server = await serve((socket) => socket.end(Buffer.from(response, 'latin1')));
   expect(await contact(server.address)).toBe(
     `cannot do it: no Kafka broker responds: ${server.address} ${found}; start one with "streambus dev", or name another with --bootstrap`,

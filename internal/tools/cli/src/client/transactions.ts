@@ -173,7 +173,7 @@ export async function findTransactions(cluster: ClusterBrokers): Promise<FoundTr
  * whether all coordinators are available. Either makes a live transaction appear to hang.
  */
 async function findMissingPermissions({ transport }: ClusterBrokers): Promise<readonly string[]> {
-  // Any broker can answer, because it authorizes an id before it checks whether it is the coordinator.
+  // Any broker can respond, because it authorizes an id before it checks whether it is the coordinator.
   const { transactionStates } = await transport.call('any', apis.describeTransactions, { transactionalIds: ['*'] });
   const { errors } = await readMetadata(transport, [transactionsTopicName]);
   const hidden = [

@@ -46,7 +46,7 @@ it('fits into any size', () => {
   for (const some of [report(1, 0, 0), report(3, 2, 1), report(40, 1000, 1000, problems)]) {
     for (const rows of [1, 2, 5, 9, 12, 24, 60]) {
       for (const columns of [1, 20, 80, 200]) {
-        const lines = layOut(some, 'no broker answers', { columns, rows });
+        const lines = layOut(some, 'no broker responds', { columns, rows });
         expect(lines.length).toBeLessThanOrEqual(rows);
         expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(columns);
       }

@@ -21,7 +21,7 @@ it('describes a cluster without a controller as one broker knows it', async () =
     call: async (_: unknown, api: object) => {
       if (api === describeKnownBrokers) return known;
       if (api === findTopics) return sums;
-      throw new Error('it does not answer without a controller');
+      throw new Error('it does not respond without a controller');
     },
   } as unknown as ClusterClient;
   expect(await describeCluster(cluster, 'id')).toMatchObject({

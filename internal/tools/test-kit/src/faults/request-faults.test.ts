@@ -29,7 +29,7 @@ function setUp() {
   const send = async (): Promise<void> => {
     const context = { clientId: 'c', signal: connection.signal } as RequestContext;
     await handler.handle({} as never, context);
-    events.push('answered');
+    events.push('responded');
   };
   return { events, work, connection, faults, send };
 }
@@ -47,7 +47,7 @@ describe('a paused broker', () => {
     faults.resume();
     work.resolve();
     await response;
-    expect(events).toEqual(['begun', 'answered']);
+    expect(events).toEqual(['begun', 'responded']);
   });
 
   it('keeps the response to a request that has waited since before, such as one for new records', async () => {
@@ -59,6 +59,6 @@ describe('a paused broker', () => {
     expect(events).toEqual(['begun']);
     faults.resume();
     await response;
-    expect(events).toEqual(['begun', 'answered']);
+    expect(events).toEqual(['begun', 'responded']);
   });
 });

@@ -37,7 +37,7 @@ export const comparedClients = Object.keys(names) as readonly (keyof typeof name
 
 const partitions = 6;
 const lookEveryMs = 10;
-/** How long a client may take for its last answers, and its group for the last records. */
+/** How long a client may take for its last responses, and its group for the last records. */
 const endMs = 90_000;
 
 /** Whether the client is installed. */

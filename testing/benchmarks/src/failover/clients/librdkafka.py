@@ -28,7 +28,7 @@ def read():
             say(f"read {message.value().decode()}")
 
 
-def answered(error, message):
+def on_delivery(error, message):
     value = message.value().decode()
     say(f"acknowledged {value}" if error is None else f"failed {value} {error}")
 
@@ -49,7 +49,7 @@ while not stopped.is_set():
     partition = (number // 10 + 1) % partitions
     for _ in range(10):
         say(f"given {number}")
-        producer.produce(topic, str(number), partition=partition, callback=answered)
+        producer.produce(topic, str(number), partition=partition, callback=on_delivery)
         number += 1
     next_time += 0.1
     while time.monotonic() < next_time:

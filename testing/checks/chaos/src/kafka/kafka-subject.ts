@@ -108,6 +108,6 @@ export class KafkaSubject implements Subject {
     options: Parameters<ObserverFunctions[Name]>[0],
   ): Promise<void> {
     const asked = this.#observer.call(what, ...([options] as Parameters<ObserverFunctions[Name]>));
-    return within(2 * limitMs, `the observer has no answer to ${what}`, asked as Promise<void>);
+    return within(2 * limitMs, `the observer has no response to ${what}`, asked as Promise<void>);
   }
 }

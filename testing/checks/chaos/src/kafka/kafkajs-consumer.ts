@@ -34,7 +34,7 @@ export async function joinWithKafkajs(
   life: Promise<unknown>,
 ): Promise<boolean> {
   const { kafka, name, topics, record } = parts;
-  // One that begins again by itself does so after it was told to leave too, and lives on.
+  // One that restarts automatically does so after it was told to leave too, and lives on.
   const restartOnFailure = async (): Promise<boolean> => false;
   const consumer = kafka.consumer({ groupId: group, ...longTimeouts, retry: { ...retry, restartOnFailure } });
   const crash = Promise.withResolvers<never>();

@@ -1,7 +1,7 @@
 import kafkajs from 'kafkajs';
 
 /**
- * What a broker answered that ended a client of kafkajs; undefined where the client ended for reasons of its own, as it does at times when connections end
+ * The broker's error that ended a client of kafkajs; undefined where the client ended for reasons of its own, as it does at times when connections end
  * at the wrong moment. Applications make a new one then, and so do clients here.
  */
 export function refusalIn(thrown: unknown): string | undefined {

@@ -47,7 +47,7 @@ static void on_delivery(rd_kafka_t *client, const rd_kafka_message_t *message, v
   (void)opaque;
   printf("sent %lld %s/%d %.*s ", now_ns(), rd_kafka_topic_name(message->rkt), message->partition, (int)message->len,
          (const char *)message->payload);
-  /* Where the answer was lost and a later batch is acknowledged, this one is too, and nobody was told where. */
+  /* Where the response was lost and a later batch is acknowledged, this one is too, and nobody was told where. */
   if (!message->err) printf("acknowledged %lld\n", message->offset < 0 ? -1LL : (long long)message->offset);
   else if (rd_kafka_message_status(message) == RD_KAFKA_MSG_STATUS_NOT_PERSISTED)
     printf("rejected %s\n", rd_kafka_err2name(message->err));

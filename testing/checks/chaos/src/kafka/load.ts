@@ -95,7 +95,7 @@ export class Load implements AsyncDisposable {
     });
   }
 
-  /** Resolves when everything that was sent has a response. @throws Error when something has none by then, or a producer has given up */
+  /** Resolves when everything that was sent has a response. @throws Error when something has none by then, or a producer has failed */
   async endProducers(limitMs: number): Promise<void> {
     const own = this.#librdkafka.filter(({ role }) => role.does === 'produce');
     await within(
@@ -105,7 +105,7 @@ export class Load implements AsyncDisposable {
     );
   }
 
-  /** Ends the consumers. @throws Error when one does not leave by then, or has given up */
+  /** Ends the consumers. @throws Error when one does not leave by then, or has failed */
   async end(limitMs: number): Promise<void> {
     const own = this.#librdkafka.filter(({ role }) => role.does !== 'produce');
     const ends = [this.#kafkajs.call('end'), ...own.map((client) => client.end())];

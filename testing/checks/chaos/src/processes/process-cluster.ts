@@ -143,7 +143,7 @@ export class ProcessCluster<Process extends NodeProcess> implements Victims, Asy
   #spawn(node: number): NodeLife<Process> {
     const life = new NodeLife(this.#options.spawn());
     void life.process.ended.then((how) => {
-      if (!life.killed) this.deaths.push(`a process of node ${node} has ended by itself: ${how}`);
+      if (!life.killed) this.deaths.push(`a process of node ${node} has ended unexpectedly: ${how}`);
     });
     return life;
   }

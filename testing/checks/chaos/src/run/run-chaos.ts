@@ -32,7 +32,7 @@ export interface ChaosReport extends Omit<Verdict, 'acknowledgedMs'>, Availabili
   readonly directory: string | undefined;
 }
 
-/** Lets a nemesis loose on a subject under load, heals everything, and judges. */
+/** Lets a nemesis loose on a subject under load, heals everything, and checks the history. */
 export async function runChaos({
   kind,
   seed,

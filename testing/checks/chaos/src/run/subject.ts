@@ -24,6 +24,6 @@ export interface Subject extends AsyncDisposable {
   readonly victims: Victims;
   /** Resolves when the cluster serves and its clients have begun. */
   begin(): Promise<void>;
-  /** Called when all faults are taken back: waits until it serves everywhere, ends the load, and judges what clients saw. */
+  /** Called when all faults are taken back: waits until it serves everywhere, ends the load, and checks what clients saw. */
   evaluate(): Promise<Verdict>;
 }

@@ -84,6 +84,6 @@ export async function fillSecurity(port: number): Promise<void> {
       validateOnly: false,
     });
     const codes = [...created.results, ...altered.results, ...limited.entries].map(({ errorCode }) => errorCode);
-    if (codes.some((code) => code !== 0)) throw new Error(`access rules, users and quotas were refused: ${codes}`);
+    if (codes.some((code) => code !== 0)) throw new Error(`ACLs, users and quotas were refused: ${codes}`);
   });
 }

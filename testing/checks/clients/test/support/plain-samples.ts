@@ -31,7 +31,7 @@ export async function expectToOpenWhole(sample: Sample): Promise<void> {
     // A partition may get another leader while it is read. Errors are tried again, other contents are not.
     const contents = await vi.waitFor(() => readContents(started.ports), { timeout: 60_000, interval: 200 });
     expect(contents).toEqual(sample.contents);
-    // Every replica is whole by itself: a leader would replace what is missing.
+    // Every replica is whole on its own: a leader would replace what is missing.
     expect(await copiedBytes(started.brokers)).toBe(0);
   }
 }

@@ -91,7 +91,7 @@ export async function expectRollingUpgrade(release: Release, context: TestContex
     }
     // Newer brokers wait for the older ones.
     if (upgraded.size < 3) await expect(transact(kafka)).rejects.toThrow(/coordinator/);
-    // An older coordinator would not answer at all.
+    // An older coordinator would not respond at all.
     const [anyNew] = upgraded;
     if (upgraded.size < 3 && anyNew !== undefined)
       expect(await joinOnce(cluster.of(anyNew).port, topic)).toBe('UNSUPPORTED_VERSION');

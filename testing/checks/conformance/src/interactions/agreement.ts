@@ -30,7 +30,7 @@ export class Names {
     if (/^now([+-]\d+)?$/.test(leaf)) return Date.now() + Number(leaf.slice(3) || 0);
     if (!leaf.startsWith('$')) return leaf;
     const named = this.#named.get(leaf.slice(1));
-    if (named === undefined) throw new Error(`no answer has named ${leaf}`);
+    if (named === undefined) throw new Error(`no response has named ${leaf}`);
     return named.value;
   }
 

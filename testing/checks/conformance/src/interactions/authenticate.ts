@@ -18,7 +18,7 @@ export async function logIn(connection: Connection, login: Login): Promise<strin
   await connection.send(apis.saslHandshake, 1, { mechanism }, 'interactions', true);
   const handshake = await connection.receive();
   if (typeof handshake === 'string') return handshake;
-  const errorCode = textAt(handshake.answer, 'errorCode');
+  const errorCode = textAt(handshake.response, 'errorCode');
   if (errorCode !== '0') return `handshake errorCode ${errorCode}`;
   const hash = hashes.get(mechanism);
   if (hash !== undefined) return exchangeScram(connection, hash, login);
@@ -50,7 +50,7 @@ export function saltPassword(hash: string, password: string, salt: Uint8Array, i
   return pbkdf2Sync(password, salt, iterations, hash === 'sha512' ? 64 : 32, hash);
 }
 
-type Received = { readonly answer: Json } | NoResponse;
+type Received = { readonly response: Json } | NoResponse;
 
 async function authenticate(connection: Connection, message: string): Promise<Received> {
   const authBytes = Buffer.from(message).toString('base64');
@@ -60,10 +60,10 @@ async function authenticate(connection: Connection, message: string): Promise<Re
 
 function outcomeOf(received: Received): string {
   if (typeof received === 'string') return received;
-  const errorCode = textAt(received.answer, 'errorCode');
+  const errorCode = textAt(received.response, 'errorCode');
   return errorCode === '0' ? 'authenticated' : `errorCode ${errorCode}`;
 }
 
 function textOf(received: Received): string {
-  return typeof received === 'string' ? '' : Buffer.from(textAt(received.answer, 'authBytes'), 'base64').toString();
+  return typeof received === 'string' ? '' : Buffer.from(textAt(received.response, 'authBytes'), 'base64').toString();
 }

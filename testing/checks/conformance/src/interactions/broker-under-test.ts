@@ -99,7 +99,7 @@ async function createPlainUsers(port: number): Promise<void> {
     await connection.send(apis.alterUserScramCredentials, 0, { deletions: [], upsertions }, 'conformance', true);
     const received = await connection.receive();
     const errors = plainUsers.map((_, index) =>
-      typeof received === 'string' ? received : valueAt(received.answer, `results[${index}].errorCode`),
+      typeof received === 'string' ? received : valueAt(received.response, `results[${index}].errorCode`),
     );
     if (errors.some((error) => error !== 0)) throw new Error(`the users of PLAIN were not created: ${errors}`);
   } finally {

@@ -16,7 +16,7 @@ const versionPlace = 6;
 const timeoutMs = 30_000;
 
 /** How an exchange ended that has no response. */
-export type NoResponse = 'closed' | 'no answer within 30 s';
+export type NoResponse = 'closed' | 'no response within 30 s';
 
 /** One connection of a recording: requests go out at once, responses are taken in order. */
 export class Connection {
@@ -56,13 +56,13 @@ export class Connection {
     if (hasResponse) this.#owed.push({ api, version });
   }
 
-  /** Waits for the oldest answer that is owed. */
-  async receive(): Promise<{ readonly answer: Json } | NoResponse> {
+  /** Waits for the oldest pending response. */
+  async receive(): Promise<{ readonly response: Json } | NoResponse> {
     const frame = await this.#nextFrame();
     if (typeof frame === 'string') return frame;
     const owed = this.#owed.shift();
-    if (owed === undefined) throw new Error('an answer came for no request');
-    return { answer: await decode(owed.api, owed.version, frame) };
+    if (owed === undefined) throw new Error('a response came for no request');
+    return { response: await decode(owed.api, owed.version, frame) };
   }
 
   close(): void {
@@ -80,7 +80,7 @@ export class Connection {
         const change = new Promise<void>((resolve) => {
           this.#wake = resolve;
         });
-        if ((await Promise.race([change, deadline.promise])) === 'late') return 'no answer within 30 s';
+        if ((await Promise.race([change, deadline.promise])) === 'late') return 'no response within 30 s';
       }
     } finally {
       clearTimeout(timer);
@@ -94,7 +94,7 @@ async function decode(api: Api, version: number, frame: Uint8Array): Promise<Jso
     const response = decodeResponse(api, version, frame, bodyStart) as Message;
     return await responseToJson(api, version, response);
   } catch (thrown) {
-    // A broker that does not know the version of an ApiVersions request answers it in version 0 (KIP-511).
+    // A broker that does not know the version of an ApiVersions request responds in version 0 (KIP-511).
     if (api.name !== 'ApiVersions') throw thrown;
     return responseToJson(api, 0, decodeResponse(api, 0, frame, bodyStart) as Message);
   }

@@ -11,7 +11,7 @@ export type BlockList = ReadonlyMap<string, string>;
 export interface Expectations {
   /** Blocks that need a subject that is not served yet, with its name. They are not counted. */
   readonly notServed: BlockList;
-  /** Blocks that are answered differently, with the reason. */
+  /** Blocks that get a different response, with the reason. */
   readonly differences: BlockList;
 }
 

@@ -7,7 +7,7 @@ export type Message = Record<string, unknown>;
 
 /** A request from its JSON form. @throws Error for a field that the API does not have */
 export async function requestFromJson(api: Api, body: Json): Promise<Message> {
-  if (!isObject(body)) throw new Error(`the body of ${api.name} is no object`);
+  if (!isObject(body)) throw new Error(`the body of ${api.name} is not an object`);
   return structFromJson(api.request, body, api.name);
 }
 

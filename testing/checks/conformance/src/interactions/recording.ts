@@ -1,9 +1,9 @@
-/** One request of a recording, and what Apache Kafka answered. */
+/** One request of a recording, and Apache Kafka's response. */
 export interface Block {
   /** Such as `a Metadata 12 any topicId`. */
   readonly command: string;
   readonly body: string;
-  readonly answer: string;
+  readonly response: string;
   /** The line of the file in which the command stands. */
   readonly line: number;
 }
@@ -27,11 +27,11 @@ function parseBlock(lines: readonly string[], firstLine: number): Block | undefi
   const comments = lines.findIndex((line) => !line.startsWith('#'));
   if (comments < 0) return undefined;
   const divider = lines.indexOf('----');
-  if (divider < 0) throw new Error(`line ${firstLine}: the block has no line ---- before its answer`);
+  if (divider < 0) throw new Error(`line ${firstLine}: the block has no line ---- before its response`);
   return {
     command: lines[comments] ?? '',
     body: lines.slice(comments + 1, divider).join('\n'),
-    answer: lines.slice(divider + 1).join('\n'),
+    response: lines.slice(divider + 1).join('\n'),
     line: firstLine + comments,
   };
 }

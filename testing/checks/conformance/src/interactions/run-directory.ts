@@ -13,7 +13,7 @@ const untilTimeoutMs = 20_000;
 /** A block that is known to differ need not be given the time that a slow machine needs. */
 const differingTimeoutMs = 1000;
 /**
- * Kafka answered each block in a few milliseconds. Groups wait for a second between assignments: when the blocks between two waits take
+ * Kafka responded to each block in a few milliseconds. Groups wait for a second between assignments: when the blocks between two waits take
  * longer than this, they may meet other states than Kafka's did, and their responses say nothing.
  */
 const comparableMs = 200;

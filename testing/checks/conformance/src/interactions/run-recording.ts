@@ -12,7 +12,7 @@ type Send = Extract<Command, { readonly kind: 'send' }>;
 const askAgainAfterMs = 100;
 const apisByName = new Map<string, Api>(Object.values(apis).map((api) => [api.name, api]));
 
-/** The broker that answers. */
+/** The broker that responds. */
 export interface Target {
   readonly host: string;
   /** The port for connections that do not authenticate. */
@@ -59,7 +59,7 @@ class Run {
   }
 
   async compare(block: Block): Promise<readonly string[]> {
-    const { answer: expected } = block;
+    const { response: expected } = block;
     let got: Json | string;
     try {
       got = await this.#run(parseCommand(block.command), block);
@@ -128,16 +128,16 @@ class Run {
       if (!hasResponse) return 'no answer';
       const received = await this.#connection(name).receive();
       if (typeof received === 'string') return this.#without(name, received);
-      const { answer } = received;
-      if (until === undefined || isSameText(textAt(answer, until.path), until.value))
-        return this.#show(answer, command);
+      const { response } = received;
+      if (until === undefined || isSameText(textAt(response, until.path), until.value))
+        return this.#show(response, command);
       if (clock.monotonicMs() > deadline) return `never ${until.path}=${until.value}`;
     }
   }
 
   async #receive(name: string, shown: Shown): Promise<Json> {
     const received = await this.#connection(name).receive();
-    return typeof received === 'string' ? this.#without(name, received) : this.#show(received.answer, shown);
+    return typeof received === 'string' ? this.#without(name, received) : this.#show(received.response, shown);
   }
 
   #show(response: Json, shown: Shown): Json {

@@ -2,7 +2,7 @@ import type { Registry } from '@streambus/registry';
 import { isRecorded } from './compare-response.ts';
 import type { Story, StoryRequest } from './story.ts';
 
-/** Plays a story against an empty registry. @returns the requests that were answered otherwise than recorded */
+/** Plays a story against an empty registry. @returns the requests whose responses differ from the recording */
 export async function playStory(story: Story, registry: Registry): Promise<readonly object[]> {
   const names = new Map<string, unknown>(story.texts);
   const differences: object[] = [];
@@ -10,9 +10,9 @@ export async function playStory(story: Story, registry: Registry): Promise<reado
     const { status, body } = await registry.handle(toHttp(request, names), { allows: () => true });
     const actual = parse(body);
     for (const [name, field] of request.lets) names.set(name, (actual as Record<string, unknown>)[field]);
-    const expected = fill(request.answer.body, names);
-    if (status !== request.answer.status || !isRecorded(request, expected, actual))
-      differences.push({ line: request.line, expected: request.answer, actual: { status, body: actual } });
+    const expected = fill(request.response.body, names);
+    if (status !== request.response.status || !isRecorded(request, expected, actual))
+      differences.push({ line: request.line, expected: request.response, actual: { status, body: actual } });
   }
   return differences;
 }

@@ -12,7 +12,7 @@ export interface StoryRequest {
   /** Whether lists of the response may have another order, and further elements. */
   readonly isUnordered: boolean;
   readonly mayHaveMore: boolean;
-  readonly answer: StoryResponse;
+  readonly response: StoryResponse;
   /** Fields of the response to remember, by name. */
   readonly lets: ReadonlyMap<string, string>;
 }
@@ -64,7 +64,7 @@ function parseRequest(line: number, command: string, lines: readonly string[]): 
     accept: after('accept') ?? mediaType,
     isUnordered: words.includes('unordered') || words.includes('some'),
     mayHaveMore: words.includes('some'),
-    answer: parseResponse(response),
+    response: parseResponse(response),
     lets: new Map(lets.map(([name = '', field = '']) => [name, field])),
   };
 }

@@ -75,7 +75,7 @@ class AvroRecords {
     return reader.read(null, DecoderFactory.get().binaryDecoder(bytes, 5, bytes.length - 5, null)).get("number");
   }
 
-  /** Asks the next address if one does not answer. */
+  /** Asks the next address if one does not respond. */
   private static JsonNode ask(String path, String body) throws Exception {
     IOException failure = null;
     for (String address : addresses) {

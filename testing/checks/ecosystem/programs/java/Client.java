@@ -97,8 +97,8 @@ class Client {
     BufferedReader input = new BufferedReader(new InputStreamReader(System.in));
     for (String line = input.readLine(); line != null; line = input.readLine()) {
       try {
-        Collection<?> answer = client.run(line.split(" "));
-        System.out.println("= " + String.join(" ", answer.stream().map(String::valueOf).toList()));
+        Collection<?> response = client.run(line.split(" "));
+        System.out.println("= " + String.join(" ", response.stream().map(String::valueOf).toList()));
       } catch (Exception error) {
         System.out.println("! " + error.toString().replace('\n', ' '));
       }

@@ -8,7 +8,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
-/** Answers each line `TOPIC PARTITION OFFSET` with `OFFSET:VALUE` of the committed records from there on. */
+/** Responds to each line `TOPIC PARTITION OFFSET` with `OFFSET:VALUE` of the committed records from there on. */
 class CommittedReader {
   public static void main(String[] arguments) throws Exception {
     Map<String, Object> properties =

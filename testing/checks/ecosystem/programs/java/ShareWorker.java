@@ -17,7 +17,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 
 /**
  * A worker of a share group, until it is killed. It prints a line for each record that it has accepted. The line of a record
- * whose commit failed ends with "unconfirmed": the broker may have stored the commit and been killed before it answered.
+ * whose commit failed ends with "unconfirmed": the broker may have stored the commit and been killed before it responded.
  * Every seventh record is given back once.
  */
 class ShareWorker {

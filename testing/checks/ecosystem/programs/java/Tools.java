@@ -15,7 +15,7 @@ import org.apache.kafka.common.utils.internals.Exit;
 /**
  * Runs Apache Kafka's command-line tools one after the other, as starting a virtual machine takes longer than most of them do.
  *
- * <p>A line of stdin is {@code INPUT CLASS ARGUMENT…}, each word in Base64; the answer is the exit code, and what the tool has written.
+ * <p>A line of stdin is {@code INPUT CLASS ARGUMENT…}, each word in Base64; the response is the exit code, and what the tool has written.
  */
 class Tools {
   /** Unwinds a tool that exits. Some catch it and go on to another exit: the first one counts. */
@@ -26,7 +26,7 @@ class Tools {
   }
 
   static ByteArrayOutputStream output;
-  static String answer;
+  static String response;
 
   /** What a tool leaves to the end of its process, such as sending the last records. */
   static final List<Runnable> atEnd = new ArrayList<>();
@@ -39,11 +39,11 @@ class Tools {
     Exit.setExitProcedure(end);
     Exit.setHaltProcedure(end);
     Exit.setShutdownHookAdder((name, hook) -> atEnd.add(hook));
-    PrintStream answers = System.out;
+    PrintStream responses = System.out;
     BufferedReader lines = new BufferedReader(new InputStreamReader(System.in));
     for (String line = lines.readLine(); line != null; line = lines.readLine()) {
       String[] words = Arrays.stream(line.split(" ", -1)).map(Tools::decode).toArray(String[]::new);
-      answer = null;
+      response = null;
       output = new ByteArrayOutputStream();
       System.setOut(new PrintStream(output, true));
       System.setErr(System.out);
@@ -51,7 +51,7 @@ class Tools {
       run(words[1], Arrays.copyOfRange(words, 2, words.length));
       atEnd.forEach(Runnable::run);
       atEnd.clear();
-      answers.println(answer);
+      responses.println(response);
     }
     System.exit(0);
   }
@@ -69,8 +69,8 @@ class Tools {
   }
 
   static void end(int code) {
-    if (answer != null) return;
-    answer = "= " + code + " " + Base64.getEncoder().encodeToString(output.toByteArray());
+    if (response != null) return;
+    response = "= " + code + " " + Base64.getEncoder().encodeToString(output.toByteArray());
   }
 
   static String decode(String word) {

@@ -44,7 +44,7 @@ async function restart(error: unknown): Promise<void> {
   await consume();
 }
 
-/** A consumer that was given up may be a member until its session ends. */
+/** A consumer that was abandoned may be a member until its session ends. */
 async function deleteGroup(): Promise<void> {
   try {
     await admin.deleteGroups({ groups: [topic] });

@@ -1,7 +1,7 @@
 /**
  * Serializers of Node with a schema registry: `node registry-clients.ts CLIENT URL,URL SUBJECT`.
  *
- * `write FORMAT NUMBER` registers a schema of its own, and answers with a record in base64. `read FORMAT RECORD` reads one without knowing its schema, and answers with
+ * `write FORMAT NUMBER` registers a schema of its own, and responds with a record in base64. `read FORMAT RECORD` reads one without knowing its schema, and responds with
  * its number. `find FORMAT SCHEMA` writes a person with a registered schema, given in base64, and `mask FORMAT SCHEMA` with the rules of the latest version. The packages are in the directory that REGISTRY_PACKAGES names.
  */
 import { createRequire } from 'node:module';

@@ -36,7 +36,7 @@ export interface Commands {
   topics(): Promise<readonly string[]>;
 }
 
-/** Answers the commands on stdin, one after the other. */
+/** Runs the commands on stdin, one after the other. */
 export async function serveCommands(client: Commands): Promise<void> {
   const commands: Readonly<Record<string, (first: string, second: string) => Promise<unknown>>> = {
     create: (retentionMs) => client.create(retentionMs),

@@ -24,7 +24,7 @@ interface WrittenRecord {
   readonly value: string;
 }
 
-/** Answers the commands on stdin, one after the other. */
+/** Runs the commands on stdin, one after the other. */
 export async function serveTransactions(client: TransactionCommands): Promise<void> {
   for await (const line of createInterface(process.stdin)) {
     const [name, ...words] = line.split(' ');

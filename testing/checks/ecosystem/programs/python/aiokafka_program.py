@@ -8,7 +8,7 @@ from aiokafka.abc import AbstractTokenProvider
 from aiokafka.admin import AIOKafkaAdminClient, NewTopic
 from aiokafka.admin.config_resource import ConfigResource, ConfigResourceType
 from aiokafka.helpers import create_ssl_context
-from answer_commands import answer, answer_error, authorities, bootstrap, mechanism, parse, partitions, password, topic, user
+from serve_commands import respond, respond_error, authorities, bootstrap, mechanism, parse, partitions, password, topic, user
 
 
 class TokenProvider(AbstractTokenProvider):
@@ -95,9 +95,9 @@ async def main():
     while line := await asyncio.to_thread(sys.stdin.readline):
         name, arguments = parse(line)
         try:
-            answer(await getattr(client, name)(*arguments))
+            respond(await getattr(client, name)(*arguments))
         except Exception as error:
-            answer_error(error)
+            respond_error(error)
 
 
 asyncio.run(main())

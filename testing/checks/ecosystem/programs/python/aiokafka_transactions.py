@@ -4,7 +4,7 @@ import asyncio
 import sys
 
 from aiokafka import AIOKafkaConsumer, AIOKafkaProducer, TopicPartition
-from answer_transactions import answer, answer_error, bootstrap, mover, output, partitions, run, topic
+from serve_transactions import respond, respond_error, bootstrap, mover, output, partitions, run, topic
 
 
 def create_producer(transactional_id):
@@ -63,9 +63,9 @@ async def main():
     client = Client()
     while line := await asyncio.to_thread(sys.stdin.readline):
         try:
-            answer(await run(client, line))
+            respond(await run(client, line))
         except Exception as error:
-            answer_error(error)
+            respond_error(error)
 
 
 asyncio.run(main())

@@ -2,7 +2,7 @@
 
 import time
 
-from answer_commands import answer_commands, authorities, bootstrap, mechanism, partitions, password, topic, user
+from serve_commands import serve_commands, authorities, bootstrap, mechanism, partitions, password, topic, user
 from confluent_kafka import Consumer, KafkaException, Producer, TopicPartition
 from confluent_kafka.admin import AdminClient, ConfigResource, NewTopic
 
@@ -92,4 +92,4 @@ class Client:
         return list(self.admin.list_topics(timeout=30).topics)
 
 
-answer_commands(Client())
+serve_commands(Client())

@@ -2,7 +2,7 @@
 
 from contextlib import closing
 
-from answer_transactions import answer_transactions, bootstrap, mover, output, partitions, topic
+from serve_transactions import serve_transactions, bootstrap, mover, output, partitions, topic
 from confluent_kafka import Consumer, KafkaException, Producer, TopicPartition
 
 
@@ -54,4 +54,4 @@ class Client:
         return moved
 
 
-answer_transactions(Client())
+serve_transactions(Client())

@@ -1,6 +1,6 @@
 """kafka-python: https://pypi.org/project/kafka-python/"""
 
-from answer_commands import answer_commands, authorities, bootstrap, mechanism, partitions, password, topic, user
+from serve_commands import serve_commands, authorities, bootstrap, mechanism, partitions, password, topic, user
 from kafka import KafkaAdminClient, KafkaConsumer, KafkaProducer, TopicPartition
 from kafka.admin import ConfigResource, ConfigResourceType
 from kafka.net.sasl.oauth import AbstractTokenProvider
@@ -79,4 +79,4 @@ class Client:
         return self.admin.list_topics()
 
 
-answer_commands(Client())
+serve_commands(Client())

@@ -2,7 +2,7 @@
 
 from contextlib import closing
 
-from answer_transactions import answer_transactions, bootstrap, mover, output, partitions, topic
+from serve_transactions import serve_transactions, bootstrap, mover, output, partitions, topic
 from kafka import KafkaConsumer, KafkaProducer, OffsetAndMetadata, TopicPartition
 
 
@@ -59,4 +59,4 @@ class Client:
         return moved
 
 
-answer_transactions(Client())
+serve_transactions(Client())

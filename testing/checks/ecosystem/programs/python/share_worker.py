@@ -1,7 +1,7 @@
 """A worker of a share group with librdkafka, by confluent-kafka, until it is killed.
 
 It prints a line for each record that it has accepted. The line of a record whose commit failed ends with "unconfirmed": the
-broker may have stored the commit and been killed before it answered. Every seventh record is given back once.
+broker may have stored the commit and been killed before it responded. Every seventh record is given back once.
 """
 
 import sys

@@ -43,7 +43,7 @@ export class TransactionStory implements AsyncDisposable {
 
   /**
    * Goes on while the coordinator is lost. A transaction that fails is begun again, as an application does that is started again. So is a program that
-   * does not answer: kafkajs may never end a consumer that it closes while a broker is lost.
+   * does not respond: kafkajs may never end a consumer that it closes while a broker is lost.
    */
   async goOnUntil(isLost: () => boolean): Promise<void> {
     for (;;) {

@@ -8,7 +8,7 @@ export interface AttackWorkerData {
   readonly port: number;
   readonly bytes: number;
   readonly seed: number;
-  readonly isPatient: boolean;
+  readonly awaitsTimeouts: boolean;
 }
 
 /** What the thread says. After `listening` it waits for anything to be said to it. */

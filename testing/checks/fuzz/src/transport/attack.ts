@@ -39,7 +39,7 @@ export interface AttackOptions {
   readonly bytes: number;
   readonly seed: number;
   /** Whether some connections wait for the victim's timeouts. */
-  readonly isPatient: boolean;
+  readonly awaitsTimeouts: boolean;
   readonly dialled: readonly DialledPeer[];
   onCounts(counts: AttackCounts): void;
 }
@@ -51,12 +51,12 @@ const countsIntervalMs = 500;
 
 /** Everything at once, until the bytes are sent. */
 export async function attack(options: AttackOptions): Promise<AttackResult> {
-  const { port, bytes, seed, isPatient, dialled } = options;
+  const { port, bytes, seed, awaitsTimeouts, dialled } = options;
   const problems: string[] = [];
   const stages = Object.fromEntries(
     Object.entries(shares).map(([name, percent]) => [
       name,
-      new Stage(port, (bytes * percent) / 100, isPatient, problems),
+      new Stage(port, (bytes * percent) / 100, awaitsTimeouts, problems),
     ]),
   ) as Record<StageName, Stage>;
   const counts = Object.fromEntries(

@@ -3,7 +3,7 @@ import { createTransport, type Peer, type Transport } from '@streambus/transport
 import { channelList, channels, clusterId, host, limits, victimId } from './plan.ts';
 
 const intervalMs = 5;
-/** Most questions are short; every so many is one that goes in chunks. */
+/** Most requests are short; every so many is one that goes in chunks. */
 const shortBytes = 64;
 const longBytes = 150_000;
 const longEvery = 100;
@@ -13,14 +13,14 @@ const keptProblems = 10;
 /** A peer that asks the victim all the time, and must never notice anything. */
 export class Canary {
   readonly nodeId: number;
-  /** From a question until its response, of those that came while {@link isTimed}. */
+  /** From a request until its response, of those that came while {@link isTimed}. */
   readonly delaysMs: number[] = [];
   isTimed = false;
   readonly problems: string[] = [];
   readonly #transport: Transport;
   #timer: NodeJS.Timeout | undefined;
   #sent = 0;
-  #answered = 0;
+  #responseCount = 0;
   #sentMs: number[] = [];
   #wake: (() => void) | undefined;
 
@@ -33,8 +33,8 @@ export class Canary {
     this.#transport.receive(channels.responses, (_from, response) => this.#hear(response));
     this.#transport.subscribe({
       onPeerUp: () => this.#wake?.(),
-      onPeerDown: (_id, reason) => this.#report(`witness ${nodeId} lost the victim: ${reason}`),
-      onUnreachable: () => this.#report(`witness ${nodeId} lost messages`),
+      onPeerDown: (_id, reason) => this.#report(`canary ${nodeId} lost the victim: ${reason}`),
+      onUnreachable: () => this.#report(`canary ${nodeId} lost messages`),
     });
   }
 
@@ -67,14 +67,14 @@ export class Canary {
   async end(): Promise<void> {
     clearInterval(this.#timer);
     const deadline = performance.now() + responsesTimeoutMs;
-    while (this.#answered < this.#sent && performance.now() < deadline) {
+    while (this.#responseCount < this.#sent && performance.now() < deadline) {
       await new Promise((resolve) => setTimeout(resolve, 10));
     }
-    if (this.#answered < this.#sent) {
-      this.#report(`witness ${this.nodeId} has ${this.#answered} answers to ${this.#sent} questions`);
+    if (this.#responseCount < this.#sent) {
+      this.#report(`canary ${this.nodeId} has ${this.#responseCount} responses to ${this.#sent} requests`);
     }
     const [victim] = this.#transport.metrics().peers;
-    if (victim?.connects !== 1) this.#report(`witness ${this.nodeId} was connected ${victim?.connects} times`);
+    if (victim?.connects !== 1) this.#report(`canary ${this.nodeId} was connected ${victim?.connects} times`);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -91,7 +91,7 @@ export class Canary {
     request.writeDoubleBE(this.#sent, 0);
     const result = this.#transport.send(victimId, channels.requests, request);
     if (result !== 'queued') {
-      this.#report(`witness ${this.nodeId}: a question was not queued: ${result}`);
+      this.#report(`canary ${this.nodeId}: a request was not queued: ${result}`);
       return;
     }
     this.#sent++;
@@ -100,11 +100,11 @@ export class Canary {
 
   #hear(response: Uint8Array): void {
     const view = Buffer.from(response.buffer, response.byteOffset, response.length);
-    const expected = this.#answered++;
+    const expected = this.#responseCount++;
     const wantedBytes = expected % longEvery === longEvery - 1 ? longBytes : shortBytes;
     const isRight =
       view.readDoubleBE(0) === expected && view.length === wantedBytes && view.at(-1) === (expected & 0xff);
-    if (!isRight) this.#report(`witness ${this.nodeId}: answer ${expected} is ${view.readDoubleBE(0)}`);
+    if (!isRight) this.#report(`canary ${this.nodeId}: response ${expected} is ${view.readDoubleBE(0)}`);
     const sentMs = this.#sentMs.shift() ?? Number.NaN;
     if (this.isTimed) this.delaysMs.push(performance.now() - sentMs);
   }

@@ -77,9 +77,9 @@ export async function runCheckedPeer(
     stage.note(stream.kind);
     const socket = await stage.dial(connectionIndex);
     const isGreeted = await greetAndSend(socket, stream, dice);
-    const mayBeSilent: boolean = stage.isPatient && (!wasSilent || dice.chance(silent));
+    const mayBeSilent: boolean = stage.awaitsTimeouts && (!wasSilent || dice.chance(silent));
     if (isGreeted) wasSilent = (await finishStream(stage, socket, stream, mayBeSilent, expected)) || wasSilent;
-    else stage.report(`peer ${nodeId} had no answer to its hello`);
+    else stage.report(`peer ${nodeId} had no response to its hello`);
     stage.close(socket);
   }
 }
@@ -88,8 +88,8 @@ export async function runCheckedPeer(
 async function greetAndSend(socket: RawSocket, { hello, bytes }: ClassifiedStream, dice: Dice): Promise<boolean> {
   const first = dice.chance(20) ? bytes.subarray(0, dice.between(1, 2000)) : Buffer.of();
   socket.send(Buffer.concat([hello, first]));
-  await socket.untilAnswered(responseTimeoutMs);
-  if (socket.answer !== 'hello') return false;
+  await socket.untilResponse(responseTimeoutMs);
+  if (socket.response !== 'hello') return false;
   await sendInPieces(socket, bytes.subarray(first.length), dice);
   return true;
 }

@@ -11,7 +11,7 @@ const keptBufferBytes = 2 * mib;
 const keptRssBytes = 96 * mib;
 const quietTimeoutMs = 20_000;
 
-/** The others also answer badly, where nobody knows whether that became a connection. */
+/** The others also respond badly, and it is unknown whether that became a connection. */
 const isEndingKnown = new Set<number>(badPeerIds.checked);
 
 /** Compares what came with what was sent, and how connections ended with how they had to. */
@@ -77,7 +77,7 @@ export function findMissed({ metrics }: VictimSample): readonly string[] {
   ];
 }
 
-/** Waits until only the witnesses are connected. @returns what else is there after a time in which nothing should be */
+/** Waits until only the canaries are connected. @returns what else is there after a time in which nothing should be */
 export function untilQuiet(victim: Victim, canaries: number): Promise<string | undefined> {
   return settled(victim, ({ metrics: { peers, handshakesInProgress } }) => {
     const connected = peers.filter((peer) => peer.connected).length;
@@ -86,12 +86,12 @@ export function untilQuiet(victim: Victim, canaries: number): Promise<string | u
   });
 }
 
-/** Waits until the witnesses' connections are all there is. @returns what else is there after a time in which nothing should be */
+/** Waits until the canaries' connections are all there is. @returns what else is there after a time in which nothing should be */
 export function untilAlone(victim: Victim, canaries: number): Promise<string | undefined> {
   return settled(victim, ({ resources }) => {
     const { TCPSocketWrap: sockets = 0, ConnectWrap: attempts = 0 } = resources;
     if (sockets === canaries && attempts === 0) return undefined;
-    return `when the witnesses were the only peers, ${sockets} sockets and ${attempts} attempts were left`;
+    return `when the canaries were the only peers, ${sockets} sockets and ${attempts} attempts were left`;
   });
 }
 

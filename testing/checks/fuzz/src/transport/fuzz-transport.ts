@@ -54,7 +54,7 @@ const rssSlackBytes = 160 * mib;
 const warmUpShare = 0.1;
 const stopTimeoutMs = 10_000;
 
-/** Starts a victim and its witnesses, attacks it until the bytes are sent, and says what that did. */
+/** Starts a victim and its canaries, attacks it until the bytes are sent, and says what that did. */
 export async function fuzzTransport(options: TransportFuzzOptions): Promise<TransportFuzzReport> {
   await using victim = await startVictim();
   await using caller = await Canary.start(canaryIds.dials);
@@ -144,8 +144,8 @@ class Run {
   }
 
   /** The attack has a thread of its own, so that what it costs does not look like the victim's slowness. */
-  async #attack(bytes: number, seed: number, isPatient: boolean): Promise<AttackResult> {
-    const workerData: AttackWorkerData = { port: this.#victim.port, bytes, seed, isPatient };
+  async #attack(bytes: number, seed: number, awaitsTimeouts: boolean): Promise<AttackResult> {
+    const workerData: AttackWorkerData = { port: this.#victim.port, bytes, seed, awaitsTimeouts };
     const worker = new Worker(new URL('./attack-worker.ts', import.meta.url), {
       workerData,
       execArgv: ['--conditions=@streambus/source'],
@@ -171,7 +171,7 @@ class Run {
     return messages;
   }
 
-  /** What the victim holds when the witnesses are its only peers and its garbage is collected. */
+  /** What the victim holds when the canaries are its only peers and its garbage is collected. */
   async #rest(): Promise<VictimSample> {
     await this.#victim.setPeers(this.#canaries.map(({ peer }) => peer));
     this.#note(await untilAlone(this.#victim, this.#canaries.length));
@@ -189,8 +189,8 @@ class Run {
     this.#problems.push(...this.#canaries.flatMap(({ problems }) => problems), ...canaryProblems);
     for (const { nodeId, sent } of this.#canaries) {
       const came = canaryMessages[nodeId] ?? 0;
-      if (came !== sent) this.#problems.push(`witness ${nodeId} asked ${sent} questions, and ${came} came`);
-      if (sent === 0) this.#problems.push(`witness ${nodeId} asked nothing`);
+      if (came !== sent) this.#problems.push(`canary ${nodeId} sent ${sent} requests, and ${came} came`);
+      if (sent === 0) this.#problems.push(`canary ${nodeId} sent nothing`);
     }
   }
 
@@ -212,7 +212,7 @@ class Run {
 
   async #stopVictim(): Promise<void> {
     const code = await this.#victim.stop(stopTimeoutMs);
-    if (code !== 0) this.#problems.push(`the victim ended with ${code}, not by itself, when its transport was stopped`);
+    if (code !== 0) this.#problems.push(`the victim ended with ${code}, not cleanly, when its transport was stopped`);
   }
 }
 

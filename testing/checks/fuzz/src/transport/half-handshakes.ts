@@ -25,7 +25,7 @@ const sequelNames = Object.keys(sequels);
 /** Whoever begins as a peer does, and does not go on as one. */
 export async function runHalfHandshake(stage: Stage, connectionIndex: number, dice: Dice): Promise<void> {
   while (!stage.isOver) {
-    const isSilent = dice.chance(silent) && stage.isPatient;
+    const isSilent = dice.chance(silent) && stage.awaitsTimeouts;
     const kind = isSilent ? 'silence' : dice.pick(sequelNames);
     stage.note(kind);
     const hello = encodeHello({
@@ -48,7 +48,7 @@ async function sayBoth(socket: RawSocket, hello: Buffer, sequel: Buffer, dice: D
     return;
   }
   await sendInPieces(socket, hello, dice);
-  await socket.untilAnswered(responseTimeoutMs);
+  await socket.untilResponse(responseTimeoutMs);
   await sendInPieces(socket, sequel, dice);
 }
 

@@ -72,8 +72,8 @@ export const badHellos = {
   'a wrong length': (hello, dice) =>
     encodeHandshake(1, encodeHello(hello).subarray(7), dice.pick([0, 1, 43, 8192, 8193, 0xffff])),
   'another type': (hello, dice) => encodeHandshake(dice.pick([0, 5, 6, 255]), encodeHello(hello).subarray(7)),
-  'a question where nobody answers': (_hello, dice) => encodeHandshake(3, dice.bytes(dice.below(2000))),
-  'an answer that nobody has asked for': (_hello, dice) => encodeHandshake(4, dice.bytes(dice.below(2000))),
+  'a request to a node without a handler': (_hello, dice) => encodeHandshake(3, dice.bytes(dice.below(2000))),
+  'a response without a request': (_hello, dice) => encodeHandshake(4, dice.bytes(dice.below(2000))),
   'bits flipped': (hello, dice) => {
     const bytes = encodeHello(hello);
     for (let count = dice.between(1, 4); count > 0; count--) {
@@ -102,11 +102,11 @@ export const badHellos = {
       ...hello,
       clusterId: dice.pick(['', 'fuzze', 'fuzzed2', '\ufefffuzzed', Buffer.alloc(255)]),
     }),
-  'a cluster that is no text': (hello) => encodeHello({ ...hello, clusterId: notUtf8 }),
+  'a cluster that is not UTF-8': (hello) => encodeHello({ ...hello, clusterId: notUtf8 }),
   'another node': (hello, dice) => encodeHello({ ...hello, nodeId: dice.pick(unknownIds) }),
   'the own id': (hello) => encodeHello({ ...hello, nodeId: victimId }),
   'meant for another': (hello, dice) => encodeHello({ ...hello, meantNodeId: dice.pick(unknownIds) }),
-  "a witness's id": (hello, dice) => {
+  "a canary's id": (hello, dice) => {
     const [nodeId, incarnation] = [dice.pick(Object.values(canaryIds)), dice.pick([0, 1, 1000])];
     // With a frame, which would make it a connection.
     return Buffer.concat([encodeHello({ ...hello, nodeId, incarnation }), encodeCounter(kinds.ping, 1)]);
@@ -118,7 +118,7 @@ export const badHellos = {
   },
   'another number of channels': (hello, dice) => encodeHello({ ...hello, channelCount: dice.below(256) }),
   'a channel twice': (hello) => encodeHello({ ...hello, channelNames: ['bytes', 'json', 'bytes'] }),
-  'a channel that is no text': (hello) => encodeHello({ ...hello, channelNames: ['bytes', notUtf8] }),
+  'a channel that is not UTF-8': (hello) => encodeHello({ ...hello, channelNames: ['bytes', notUtf8] }),
   'names of all lengths': (hello) =>
     encodeHello({ ...hello, channelNames: ['', 'n'.repeat(255), ...Array.from({ length: 62 }, (_, at) => `${at}`)] }),
   'limits of nothing': (hello, dice) =>
@@ -132,22 +132,22 @@ export const badHellos = {
 /** A kind of {@link badHellos}. */
 export type BadHello = keyof typeof badHellos;
 
-/** How the victim has to answer, where there is only one way. */
+/** How the victim has to respond, where there is only one way. */
 export const refusalOf: Readonly<Partial<Record<BadHello, RefusalReason>>> = {
   'a body that ends too early': 'malformed',
   'another type': 'malformed',
-  'a question where nobody answers': 'unknown-node',
-  'an answer that nobody has asked for': 'malformed',
+  'a request to a node without a handler': 'unknown-node',
+  'a response without a request': 'malformed',
   'another version': 'version',
   'another cluster': 'wrong-cluster',
-  'a cluster that is no text': 'malformed',
+  'a cluster that is not UTF-8': 'malformed',
   'another node': 'unknown-node',
   'the own id': 'self',
   'meant for another': 'wrong-node',
-  "a witness's id": 'duplicate-node',
+  "a canary's id": 'duplicate-node',
   'too many channels': 'malformed',
   'a channel twice': 'malformed',
-  'a channel that is no text': 'malformed',
+  'a channel that is not UTF-8': 'malformed',
   'limits of nothing': 'malformed',
   'counters that are too large': 'malformed',
 };

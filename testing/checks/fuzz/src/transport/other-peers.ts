@@ -20,7 +20,7 @@ export async function runTalkedTo(stage: Stage, connectionIndex: number, dice: D
   while (!stage.isOver) {
     const socket = await stage.dial(connectionIndex);
     socket.send(Buffer.concat([encodeHello(validHello(nodeId, dice)), encodeCounter(kinds.ping, 1)]));
-    await socket.untilAnswered(responseTimeoutMs);
+    await socket.untilResponse(responseTimeoutMs);
     const kind = dice.pick(['reads nothing', 'acknowledges nothing', 'acknowledges', 'takes it back', 'lies'] as const);
     stage.note(kind);
     if (kind === 'reads nothing') await floodWithoutReading(socket, dice);
@@ -30,7 +30,7 @@ export async function runTalkedTo(stage: Stage, connectionIndex: number, dice: D
   }
 }
 
-/** Pings want answers, and nobody takes them. */
+/** Pings want responses, which are never read. */
 async function floodWithoutReading(socket: RawSocket, dice: Dice): Promise<void> {
   socket.pause();
   const pings = Buffer.concat(Array.from({ length: 500 }, (_, token) => encodeCounter(kinds.ping, token)));
@@ -90,7 +90,7 @@ async function displaceOneself(stage: Stage, connectionIndex: number, dice: Dice
   const both = Buffer.concat([hello, encodeCounter(kinds.ping, 1)]);
   const first = await stage.dial(connectionIndex);
   first.send(both);
-  await first.untilAnswered(responseTimeoutMs);
+  await first.untilResponse(responseTimeoutMs);
   const second = await stage.dial(connectionIndex);
   second.send(both);
   await stage.expectEnd(first, 'a peer that dialled again');
@@ -160,7 +160,7 @@ export class DialledPeer {
     if (this.#arrived.length === 0) {
       const knock = await stage.dial(connectionIndex);
       knock.send(encodeHello(validHello(this.nodeId, dice)));
-      await knock.untilAnswered(responseTimeoutMs);
+      await knock.untilResponse(responseTimeoutMs);
       stage.close(knock);
       if (this.#arrived.length === 0) await this.#untilArrived();
     }
@@ -187,9 +187,9 @@ export class DialledPeer {
 
   async #respondBadly(stage: Stage, socket: RawSocket, dice: Dice): Promise<void> {
     const kind = dice.pick(responseNames);
-    stage.note(`answer: ${kind}`);
+    stage.note(`response: ${kind}`);
     await sendInPieces(socket, responses[kind]?.(this.nodeId, dice) ?? Buffer.of(), dice);
-    if (dice.chance(10)) await stage.expectEnd(socket, `an answer of ${kind}`);
+    if (dice.chance(10)) await stage.expectEnd(socket, `a response of ${kind}`);
     else if (dice.chance(50)) socket.finish();
     else socket.reset();
   }
@@ -207,7 +207,7 @@ export class DialledPeer {
     // Not in pieces: then a busy machine could make the victim give up.
     socket.send(stream.hello);
     await sendInPieces(socket, stream.bytes, dice);
-    await finishStream(stage, socket, stream, dice.chance(silent) && stage.isPatient, expected);
+    await finishStream(stage, socket, stream, dice.chance(silent) && stage.awaitsTimeouts, expected);
   }
 }
 

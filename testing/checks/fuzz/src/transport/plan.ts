@@ -45,8 +45,8 @@ const small = { maxQueuedMessages: 64, maxQueuedBytes: 256 * kib } as const;
 
 /** What the victim has. */
 export const channels = {
-  requests: defineChannel<Uint8Array>({ name: 'questions', ...forCanaries }),
-  responses: defineChannel<Uint8Array>({ name: 'answers', ...forCanaries }),
+  requests: defineChannel<Uint8Array>({ name: 'requests', ...forCanaries }),
+  responses: defineChannel<Uint8Array>({ name: 'responses', ...forCanaries }),
   bytes: defineChannel<Uint8Array>({ name: 'bytes', codec: bytesCodec, ...small }),
   json: defineChannel<unknown>({ name: 'json', codec: jsonCodec(), ...small }),
   urgent: defineChannel<Uint8Array>({ name: 'urgent', codec: bytesCodec, priority: 'urgent', ...small }),

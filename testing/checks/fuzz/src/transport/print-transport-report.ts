@@ -48,13 +48,13 @@ function victimRows({ start, end, most, bounds, handshakeMs, canary, logLines }:
       `${start.descriptors} before, ${most.maxDescriptors} at most (bound ${bounds.descriptors}), ${end.descriptors} after`,
     ],
     ['unfinished handshakes', `${most.maxHandshakes} at most, ${end.metrics.handshakesInProgress} after`],
-    ['event loop at a standstill', `${most.maxLoopMs.toFixed(0)} ms of processor time at most`],
+    ['event loop at a standstill', `${most.maxLoopMs.toFixed(0)} ms of CPU time at most`],
     ['log lines', `${logLines.warn} warnings, ${logLines.error} errors, ${logLines.other} others`],
     ['good handshake alone', times(handshakeMs.alone)],
     [`  beside ${handshakeMs.slowOpen} slow ones`, times(handshakeMs.besideSlow)],
     [
-      'witnesses',
-      `${canary.messages} answers; median ${canary.p50Ms.toFixed(2)} ms, p99 ${canary.p99Ms.toFixed(1)} ms, max ${canary.maxMs.toFixed(1)} ms`,
+      'canaries',
+      `${canary.messages} responses; median ${canary.p50Ms.toFixed(2)} ms, p99 ${canary.p99Ms.toFixed(1)} ms, max ${canary.maxMs.toFixed(1)} ms`,
     ],
   ];
 }

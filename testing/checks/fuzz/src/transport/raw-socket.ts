@@ -4,13 +4,13 @@ import { host } from './plan.ts';
 import { kinds, magic } from './wire-bytes.ts';
 
 /** What the victim has said so far. */
-export type Answer = 'hello' | 'refusal';
+export type HandshakeResponse = 'hello' | 'refusal';
 
-/** A connection of the attack. It reads the victim's frames only as far as it has to answer them. */
+/** A connection of the attack. It reads the victim's frames only as far as it has to respond to them. */
 export class RawSocket {
   readonly #socket: Socket;
   #input: Buffer = Buffer.of();
-  #response: Answer | undefined;
+  #response: HandshakeResponse | undefined;
   #refusal: RefusalReason | undefined;
   #isEnded = false;
   #isClosed = false;
@@ -45,8 +45,8 @@ export class RawSocket {
     });
   }
 
-  /** What the victim answered a hello. */
-  get answer(): Answer | undefined {
+  /** The victim's response to a hello. */
+  get response(): HandshakeResponse | undefined {
     return this.#response;
   }
 
@@ -101,8 +101,8 @@ export class RawSocket {
     this.#socket.destroy();
   }
 
-  /** @returns whether the victim has answered, with a hello or a refusal */
-  untilAnswered(timeoutMs: number): Promise<boolean> {
+  /** @returns whether the victim has responded, with a hello or a refusal */
+  untilResponse(timeoutMs: number): Promise<boolean> {
     return this.until(() => this.#response !== undefined || this.#isEnded, timeoutMs);
   }
 

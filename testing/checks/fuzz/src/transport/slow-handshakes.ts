@@ -56,9 +56,9 @@ async function timeGood(port: number, dice: Dice, problems: string[]): Promise<r
     const startedMs = performance.now();
     const socket = await RawSocket.dial(port, undefined);
     socket.send(hello);
-    await socket.untilAnswered(responseTimeoutMs);
+    await socket.untilResponse(responseTimeoutMs);
     times.push(performance.now() - startedMs);
-    if (socket.answer !== 'hello') problems.push('a good handshake was not answered');
+    if (socket.response !== 'hello') problems.push('a good handshake got no response');
     socket[Symbol.dispose]();
   }
   return times;

@@ -17,7 +17,7 @@ export interface StageCounts {
   connections: number;
   /** Those that the victim ended, while the attack kept them. */
   ended: number;
-  /** Answers to handshakes that could only have one. */
+  /** Responses to handshakes that could only have one. */
   checkedResponses: number;
   readonly kinds: Record<string, number>;
 }
@@ -28,13 +28,13 @@ export class Stage {
   readonly counts: StageCounts = { bytes: 0, connections: 0, ended: 0, checkedResponses: 0, kinds: {} };
   readonly problems: string[];
   readonly #budgetBytes: number;
-  readonly #isPatient: boolean;
+  readonly #awaitsTimeouts: boolean;
 
-  /** @param isPatient - whether connections may wait until the victim has waited for long enough, which takes seconds */
-  constructor(port: number, budgetBytes: number, isPatient: boolean, problems: string[]) {
+  /** @param awaitsTimeouts - whether connections may wait until the victim has waited for long enough, which takes seconds */
+  constructor(port: number, budgetBytes: number, awaitsTimeouts: boolean, problems: string[]) {
     this.port = port;
     this.#budgetBytes = budgetBytes;
-    this.#isPatient = isPatient;
+    this.#awaitsTimeouts = awaitsTimeouts;
     this.problems = problems;
   }
 
@@ -43,8 +43,8 @@ export class Stage {
   }
 
   /** Whether there is time to wait for the victim's timeouts: others are still at it meanwhile. */
-  get isPatient(): boolean {
-    return this.#isPatient && this.counts.bytes < this.#budgetBytes / 2;
+  get awaitsTimeouts(): boolean {
+    return this.#awaitsTimeouts && this.counts.bytes < this.#budgetBytes / 2;
   }
 
   /** @param connectionIndex - each has an address of its own, where the system has several */

@@ -35,7 +35,7 @@ const longWaitMs = 10_000;
 interface Saying {
   readonly kind: string;
   readonly bytes: Buffer;
-  /** How the victim has to answer, where there is only one way. */
+  /** How the victim has to respond, where there is only one way. */
   readonly refusal: RefusalReason | undefined;
 }
 
@@ -47,8 +47,8 @@ export async function runStranger(stage: Stage, connectionIndex: number, dice: D
     const socket = await stage.dial(connectionIndex);
     await sendInPieces(socket, saying.bytes, dice);
     const roll = dice.below(100);
-    if (roll < stays && stage.isPatient) await stage.expectEnd(socket, `a stranger with ${saying.kind}`);
-    else if (roll < 40) await socket.untilAnswered(saying.refusal === undefined ? shortWaitMs : longWaitMs);
+    if (roll < stays && stage.awaitsTimeouts) await stage.expectEnd(socket, `a stranger with ${saying.kind}`);
+    else if (roll < 40) await socket.untilResponse(saying.refusal === undefined ? shortWaitMs : longWaitMs);
     else if (roll < 70) socket.finish();
     else if (roll < 85) socket.reset();
     checkResponse(stage, socket, saying);
@@ -56,10 +56,10 @@ export async function runStranger(stage: Stage, connectionIndex: number, dice: D
   }
 }
 
-function checkResponse(stage: Stage, { answer, refusal }: RawSocket, { kind, refusal: due }: Saying): void {
-  if (due === undefined || answer === undefined) return;
+function checkResponse(stage: Stage, { response, refusal }: RawSocket, { kind, refusal: due }: Saying): void {
+  if (due === undefined || response === undefined) return;
   stage.counts.checkedResponses++;
-  if (refusal !== due) stage.report(`${kind} was answered by ${refusal ?? answer}, not by ${due}`);
+  if (refusal !== due) stage.report(`${kind} got ${refusal ?? response}, not ${due}`);
 }
 
 function draw(dice: Dice): Saying {

@@ -15,7 +15,7 @@ export interface StreamVerdict {
   readonly goodbye?: number;
 }
 
-/** What a stream is judged by. */
+/** The limits by which a stream is classified. */
 export interface StreamRules {
   /** By number: whether the receiver has that channel. */
   readonly isKnown: readonly boolean[];

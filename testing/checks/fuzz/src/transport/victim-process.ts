@@ -40,7 +40,7 @@ transport.receive(channels.json, () => {});
 for (const channel of comparedChannels) transport.receive(channel, (from, bytes) => addTo(from, channel, bytes));
 transport.subscribe({
   onPeerDown(id, reason) {
-    if (canaries.has(id)) report(`the victim lost witness ${id}: ${reason}`);
+    if (canaries.has(id)) report(`the victim lost canary ${id}: ${reason}`);
   },
 });
 
@@ -48,14 +48,14 @@ function report(problem: string): void {
   if (status.canaryProblems.length < keptProblems) status.canaryProblems.push(problem);
 }
 
-/** A question is its number, and whatever the witness wrote after it. */
+/** A request is its number, and whatever the canary wrote after it. */
 function respondToCanary(from: number, request: Uint8Array): void {
   const expected = status.canaryMessages[from] ?? 0;
   const number = new DataView(request.buffer, request.byteOffset).getFloat64(0);
-  if (number !== expected) report(`witness ${from}: ${number} came where ${expected} was due`);
+  if (number !== expected) report(`canary ${from}: ${number} came where ${expected} was due`);
   status.canaryMessages[from] = number + 1;
   const sent = transport.send(from, channels.responses, request);
-  if (sent !== 'queued') report(`an answer to witness ${from} was not queued: ${sent}`);
+  if (sent !== 'queued') report(`a response to canary ${from} was not queued: ${sent}`);
 }
 
 function addTo(from: number, channel: Channel<Uint8Array>, bytes: Uint8Array): void {

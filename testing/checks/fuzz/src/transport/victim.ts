@@ -13,9 +13,9 @@ export type VictimRequest = { readonly id: number } & (
 /** What came of each peer since it became one, as the transport counts it; the checksum where the victim keeps one. */
 export type Received = Record<number, PeerRecord>;
 
-/** What became of the witnesses, as the victim saw it. */
+/** What became of the canaries, as the victim saw it. */
 export interface VictimStatus {
-  /** By witness. */
+  /** By canary. */
   readonly canaryMessages: Record<number, number>;
   readonly canaryProblems: string[];
 }
@@ -83,7 +83,7 @@ export async function startVictim(): Promise<Victim> {
     open.set(id, call);
     child.send({ id, ...request });
     const timer = setTimeout(
-      () => call.reject(new Error(`the victim did not answer '${request.name}'`)),
+      () => call.reject(new Error(`the victim did not respond to '${request.name}'`)),
       responseTimeoutMs,
     );
     return call.promise.finally(() => clearTimeout(timer));

@@ -13,7 +13,7 @@ export interface VictimWatch {
   readonly maxBufferBytes: number;
   readonly maxDescriptors: number;
   readonly maxHandshakes: number;
-  /** The most CPU time that its event loop used from a question until its response: it stood still for that long at most. */
+  /** The most CPU time that its event loop used from a request until its response: it stood still for that long at most. */
   readonly maxLoopMs: number;
   readonly problems: readonly string[];
   stop(): Promise<void>;

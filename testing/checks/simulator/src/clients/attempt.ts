@@ -4,7 +4,7 @@ import type { World } from '../world/world.ts';
 
 /** How an attempt ended: with a response, certainly without effect, or nobody knows. */
 export type AttemptEnd<Value> =
-  | { readonly type: 'answered'; readonly value: Value }
+  | { readonly type: 'completed'; readonly value: Value }
   | { readonly type: 'rejected' | 'unknown'; readonly why: string };
 
 /** Something that a client asks of a node's process. */
@@ -35,13 +35,13 @@ export function attempt<Value>({ world, process, deadlineMs, call, onCalled, onE
     called = true;
     onCalled();
     call(abort.signal).then(
-      (value) => end({ type: 'answered', value }),
+      (value) => end({ type: 'completed', value }),
       (thrown) => end(thrown === tooLate ? { type: 'unknown', why: 'deadline' } : classify(thrown)),
     );
   });
   const deadline = world.after(deadlineMs * 1000, () => {
     if (!called) end({ type: 'rejected', why: 'the process did not take it' });
-    else if (!process.alive || process.held) end({ type: 'unknown', why: 'the process does not answer' });
+    else if (!process.alive || process.held) end({ type: 'unknown', why: 'the process does not respond' });
     else return process.wake('input', () => abort.abort(tooLate));
     return false;
   });

@@ -5,11 +5,11 @@ import type { RegisterCommand } from '../machines/register-command.ts';
  * What a client knows of an operation.
  *
  * - `pending`: it waits.
- * - `answered`: it took effect, and this is what it gave.
+ * - `completed`: it took effect, and this is what it gave.
  * - `rejected`: the node said that it certainly takes no effect.
  * - `unknown`: it may have taken effect, or may yet.
  */
-export type OperationState = 'pending' | 'answered' | 'rejected' | 'unknown';
+export type OperationState = 'pending' | 'completed' | 'rejected' | 'unknown';
 
 /** What is done with a register. */
 export type RegisterUse = Pick<RegisterCommand, 'type' | 'key' | 'expected'>;
@@ -18,7 +18,7 @@ export type RegisterUse = Pick<RegisterCommand, 'type' | 'key' | 'expected'>;
 export interface MetadataUse {
   /** Undefined: a read. */
   readonly command: MetadataCommand | undefined;
-  /** The version that was answered, or read. */
+  /** The version that was returned, or read. */
   version: number;
   /** Of a read: stands for the state that was read. */
   digest: number;
@@ -37,15 +37,15 @@ export interface ClientOperation {
   readonly register: RegisterUse | undefined;
   /** Where it is for metadata. */
   readonly metadata: MetadataUse | undefined;
-  /** In the order in which calls and answers happened, over all clients. */
+  /** In the order in which calls and responses happened, over all clients. */
   calledAt: number;
   state: OperationState;
   /** In the same order; undefined while pending, and where it is unknown. */
   respondedAt: number | undefined;
   /** As the state machine gave it, or a digest of that. */
-  answer: number | undefined;
-  /** The node that answered. */
-  answeredBy: number | undefined;
+  result: number | undefined;
+  /** The node that responded. */
+  completedBy: number | undefined;
   /** Of a barrier: the index up to which it reads, at least. */
   readIndex: number | undefined;
   attempts: number;
@@ -60,8 +60,8 @@ export function newOperation(
     calledAt: 0,
     state: 'pending',
     respondedAt: undefined,
-    answer: undefined,
-    answeredBy: undefined,
+    result: undefined,
+    completedBy: undefined,
     readIndex: undefined,
     attempts: 0,
   };

@@ -26,11 +26,11 @@ export interface WorkloadParts {
   readonly trace: Trace;
 }
 
-/** The order of all clients' calls and answers. */
+/** The order of all clients' calls and responses. */
 export interface Moments {
   readonly stopped: boolean;
   nextOperation(): number;
-  /** The next moment in the order of calls and answers. */
+  /** The next moment in the order of calls and responses. */
   nextMoment(): number;
 }
 
@@ -89,12 +89,12 @@ export class Client {
     observer.onCalled(operation);
   }
 
-  /** An operation was answered. */
-  answered(operation: ClientOperation, life: Life, result: number): void {
-    operation.answer = result;
-    operation.answeredBy = life.watch.id;
+  /** An operation has completed. */
+  completed(operation: ClientOperation, life: Life, result: number): void {
+    operation.result = result;
+    operation.completedBy = life.watch.id;
     operation.respondedAt = this.parts.workload.nextMoment();
-    this.ended(operation, 'answered', undefined);
+    this.ended(operation, 'completed', undefined);
   }
 
   /** An operation has ended. */
@@ -102,7 +102,7 @@ export class Client {
     const { trace, observer } = this.parts;
     operation.state = state;
     if (operation.calledAt > 0) {
-      const told = why === undefined ? `${operation.answer} by node ${operation.answeredBy}` : why;
+      const told = why === undefined ? `${operation.result} by node ${operation.completedBy}` : why;
       trace.line(`client ${operation.client}`, () => `ends ${operation.id} (${operation.what}): ${state}, ${told}`);
       observer.onEnded(operation);
     }

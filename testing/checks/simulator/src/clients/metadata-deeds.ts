@@ -17,7 +17,7 @@ import { attempt } from './attempt.ts';
 import type { Client, Deeds } from './client.ts';
 import { type ClientOperation, type MetadataUse, newOperation } from './client-operation.ts';
 
-/** Changes and reads a cluster's metadata through the store of any node, which repeats what may be repeated by itself. */
+/** Changes and reads a cluster's metadata through the store of any node, which repeats what may be repeated automatically. */
 export class MetadataDeeds implements Deeds {
   readonly #client: Client;
 
@@ -58,7 +58,7 @@ export class MetadataDeeds implements Deeds {
         operation.readIndex = index;
         metadata.version = state.version;
         metadata.digest = digestOfState(state);
-        this.#client.answered(operation, life, state.version);
+        this.#client.completed(operation, life, state.version);
       },
     });
   }
@@ -67,14 +67,14 @@ export class MetadataDeeds implements Deeds {
     const { store } = subjectOf(life);
     this.#attempt(operation, life, {
       call: async (options): Promise<CommandAnswer> => {
-        // The store answers these itself, so no state machine knows of them.
+        // The store handles these itself, so no state machine knows of them.
         const refusal = refusedSettings(store.state, command);
         if (refusal !== undefined) throw new MetadataError(refusal.code, refusal.message);
         return store.submit(command, options);
       },
       onResponse: (result) => {
         metadata.version = result.version;
-        this.#client.answered(operation, life, digestOf(encodeMetadataAnswer(result)));
+        this.#client.completed(operation, life, digestOf(encodeMetadataAnswer(result)));
       },
     });
   }
@@ -98,7 +98,7 @@ export class MetadataDeeds implements Deeds {
       call: (signal) => deed.call({ signal, timeoutMs }),
       onCalled: () => this.#client.called(operation),
       onEnd: (end) => {
-        if (end.type === 'answered') deed.onResponse(end.value);
+        if (end.type === 'completed') deed.onResponse(end.value);
         else this.#client.ended(operation, operation.isBarrier ? 'unknown' : end.type, end.why);
       },
     });

@@ -77,7 +77,7 @@ export class RegisterDeeds implements Deeds {
       call: (signal) => life.node.openSession({ signal }),
       onCalled: () => {},
       onEnd: (end) => {
-        if (end.type === 'answered') {
+        if (end.type === 'completed') {
           figures.sessionsOpened++;
           this.#session = { id: end.value.id, nextSequence: 1, outstanding: new Set() };
         }
@@ -114,7 +114,7 @@ export class RegisterDeeds implements Deeds {
         return { index, value: machineOf(life).valueOf(operation.register?.key ?? 0) };
       },
       onEnd: (end) => {
-        if (end.type !== 'answered') {
+        if (end.type !== 'completed') {
           this.#client.ended(operation, 'unknown', end.why);
           return;
         }
@@ -131,7 +131,7 @@ export class RegisterDeeds implements Deeds {
   }
 
   #attemptEnded(task: Task, life: Life, end: AttemptEnd<Uint8Array>): void {
-    if (end.type === 'answered') {
+    if (end.type === 'completed') {
       task.session?.outstanding.delete(task.sequence);
       this.#onResponse(task, life, decodeResult(end.value));
       return;
@@ -162,7 +162,7 @@ export class RegisterDeeds implements Deeds {
   #onResponse({ operation }: Task, life: Life, before: number): void {
     const { type, key = 0 } = operation.register ?? {};
     this.#seen.set(key, type === 'write' ? operation.id : before);
-    this.#client.answered(operation, life, before);
+    this.#client.completed(operation, life, before);
   }
 }
 

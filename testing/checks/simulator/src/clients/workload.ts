@@ -42,7 +42,7 @@ export class Workload implements Moments {
     return ++this.#operations;
   }
 
-  /** The next moment in the order of calls and answers. */
+  /** The next moment in the order of calls and responses. */
   nextMoment(): number {
     return ++this.#moments;
   }

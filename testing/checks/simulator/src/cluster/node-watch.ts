@@ -16,7 +16,7 @@ export interface NodeChange {
 export interface Blemishes {
   /** Errors that it was told to give, and times that it was full. */
   errors: number;
-  /** Times that it answered nothing for a while. */
+  /** Times that it hung for a while. */
   stalls: number;
   /** Times that something was taken from a broker's disk, or changed there. */
   losses: number;

@@ -159,13 +159,13 @@ export class WholeReplicas {
     this.#abandoned.add(label);
   }
 
-  /** Whether an error line tells of what was done to the disk of another broker, or of a partition that was given up. */
+  /** Whether an error line tells of what was done to the disk of another broker, or of a partition that was abandoned. */
   explains({ peer, topic, partition }: LogFields): boolean {
     const isOfPeer = typeof peer === 'number' && this.#cluster().member(peer).blemishes.losses > 0;
     return isOfPeer || this.#abandoned.has(`${topic}-${partition}`);
   }
 
-  /** Whether it promises nothing of before; what groups have committed does not either, once a partition of that was given up. */
+  /** Whether it promises nothing of before; what groups have committed does not either, once a partition of that was abandoned. */
   isAbandoned(label: string): boolean {
     return this.#abandoned.has(label);
   }

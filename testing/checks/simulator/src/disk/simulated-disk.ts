@@ -31,7 +31,7 @@ interface Strike {
 }
 
 /**
- * A machine's disk. Each operation takes effect at a moment between call and answer, whatever becomes of the process that asked for it; the
+ * A machine's disk. Each operation takes effect at a moment between call and return, whatever becomes of the process that asked for it; the
  * response is one more input of that process.
  */
 export class SimulatedDisk {
@@ -210,7 +210,7 @@ export class SimulatedDisk {
   }
 }
 
-/** The calls of one process, and which of them the disk has not answered yet. */
+/** The calls of one process, and which of them the disk has not completed yet. */
 class ProcessCalls {
   readonly activity = { reads: new CallTracker(), writes: new CallTracker() };
   readonly #respond: <T>(operation: Promise<T>, onResponse: () => void) => Promise<T>;

@@ -7,7 +7,7 @@ import type { Fault, FaultContext } from './fault-context.ts';
 /** Whoever stops a broker kills it after this (Docker's 10 s). */
 const timeoutUs = 10_000_000;
 
-/** SIGTERM: the broker gives its leaderships away and ends by itself; then it is started again. */
+/** SIGTERM: the broker gives its leaderships away and exits; then it is started again. */
 export const gracefulRestart: Fault = (context) => {
   const { world, trace } = context;
   const member = context.anyAlive();

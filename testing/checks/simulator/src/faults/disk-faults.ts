@@ -1,7 +1,7 @@
 import type { MemoryDisk } from '@streambus/runtime/testing';
 import type { Fault } from './fault-context.ts';
 
-/** A disk answers nothing for a while. */
+/** A disk hangs for a while. */
 export const diskStall: Fault = (context) => {
   const member = context.anyAlive();
   if (member === undefined) return;

@@ -144,7 +144,7 @@ export class Nemesis {
     if (this.#kinds.length > 0) this.#next();
   }
 
-  /** Nothing is wrong from now on: ways are open, processes run, disks answer. */
+  /** Nothing is wrong from now on: ways are open, processes run, disks respond. */
   heal(): void {
     this.#healed = true;
     this.#parts.trace.line('nemesis', 'heals everything');

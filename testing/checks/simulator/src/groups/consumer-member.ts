@@ -139,7 +139,7 @@ export class ConsumerMember {
   }
 
   #heed(code: number | undefined): void {
-    const error = code === undefined ? 'no answer' : errorName(code);
+    const error = code === undefined ? 'no response' : errorName(code);
     this.#parts.note(() => `${this.#memberId} in epoch ${this.#epoch}: ${error}`);
     this.#coordinator = undefined;
     this.#isKnown = false;

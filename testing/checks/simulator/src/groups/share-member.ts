@@ -169,5 +169,5 @@ export class ShareMember {
 }
 
 function describeResponse(response: { readonly errorCode: number } | undefined): string {
-  return response === undefined ? 'no answer' : errorName(response.errorCode);
+  return response === undefined ? 'no response' : errorName(response.errorCode);
 }

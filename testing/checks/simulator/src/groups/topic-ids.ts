@@ -25,7 +25,7 @@ export class TopicIds {
     return [...this.#ids.keys()].sort();
   }
 
-  /** Learns of all topics from any broker; harmless when that does not answer. */
+  /** Learns of all topics from any broker; harmless when that does not respond. */
   async refresh(): Promise<void> {
     const client = this.#client;
     const request = { topics: null, allowAutoTopicCreation: false };

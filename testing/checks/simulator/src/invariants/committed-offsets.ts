@@ -9,21 +9,21 @@ export const committedOffsets: CreateInvariant = (violated) => {
   const passingGaps = new Set<string>();
   return {
     name: 'Committed Offsets',
-    source: 'coordinator: a commit that was answered is what the next fetch gives',
+    source: 'coordinator: an acknowledged commit is what the next fetch gives',
     onCommit(step, { group, partition, offset, passesGaps }) {
       if (passesGaps) passingGaps.add(group);
       const key = `${group}/${partition}`;
-      const unanswered = open.get(key) ?? new Set();
-      open.set(key, unanswered);
+      const unacknowledged = open.get(key) ?? new Set();
+      open.set(key, unacknowledged);
       if (step === 'asked') {
-        unanswered.add(offset);
+        unacknowledged.add(offset);
       } else if (step === 'stored') {
-        unanswered.delete(offset);
+        unacknowledged.delete(offset);
         stored.set(key, offset);
       } else {
         const expected = stored.get(key) ?? -1;
         const isExpected = passingGaps.has(group) ? offset >= expected : offset === expected;
-        if (!isExpected && !unanswered.has(offset)) {
+        if (!isExpected && !unacknowledged.has(offset)) {
           violated(`${group} has committed ${expected} in ${partition}, and is told ${offset}`);
         }
       }

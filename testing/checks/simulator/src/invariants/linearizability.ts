@@ -18,11 +18,11 @@ export const linearizability: CreateInvariant = (violated) => {
   return {
     name: 'Linearizability',
     source: 'Herlihy and Wing, 1990',
-    onApplied(_node, { operation, answer }) {
-      applied.set(operation, answer);
+    onApplied(_node, { operation, result }) {
+      applied.set(operation, result);
     },
     onEnded(operation) {
-      if (operation.state === 'answered' || operation.state === 'unknown') operations.push(operation);
+      if (operation.state === 'completed' || operation.state === 'unknown') operations.push(operation);
     },
     atEnd() {
       const history = operations.flatMap((operation) => toRegisterOperation(operation, applied));
@@ -39,7 +39,7 @@ export const linearizability: CreateInvariant = (violated) => {
  */
 function toRegisterOperation(operation: ClientOperation, applied: ReadonlyMap<number, number>): RegisterOperation[] {
   const { id, client, calledAt, state, register } = operation;
-  const before = state === 'answered' ? operation.answer : applied.get(id);
+  const before = state === 'completed' ? operation.result : applied.get(id);
   if (before === undefined || register === undefined) return [];
   const returnedAt = operation.respondedAt ?? Number.MAX_SAFE_INTEGER;
   const input = toInput(id, register);

@@ -3,7 +3,7 @@ import type { Blemishes } from '../cluster/node-watch.ts';
 import type { CreateInvariant } from './invariant.ts';
 
 /**
- * A broker ends its work, could not begin it, or logs an error, only for what was done to its disk. That it cannot begin because the others do not answer
+ * A broker ends its work, could not begin it, or logs an error, only for what was done to its disk. That it cannot begin because the others do not respond
  * is no failure: whoever runs it starts it again.
  */
 export const noTroubleWithoutAFault: CreateInvariant = (violated) => ({

@@ -1,10 +1,10 @@
 import type { CreateInvariant } from './invariant.ts';
 
-/** A barrier lets through only when the local state shows everything that anybody was answered, or has read, before it was asked for. */
+/** A barrier lets through only when the local state shows every operation that completed, reads included, before it was asked for. */
 export const readBarrier: CreateInvariant = (violated) => {
   const places = new Map<number, number>();
   const wanted = new Map<number, number>();
-  let answeredUpTo = 0;
+  let completedUpTo = 0;
   return {
     name: 'Read Barrier',
     source: 'Ongaro, dissertation, section 6.4',
@@ -12,19 +12,19 @@ export const readBarrier: CreateInvariant = (violated) => {
       places.set(operation, index);
     },
     onCalled({ id, isBarrier }) {
-      if (isBarrier) wanted.set(id, answeredUpTo);
+      if (isBarrier) wanted.set(id, completedUpTo);
     },
-    onEnded({ id, isBarrier, state, readIndex = 0, answeredBy }) {
-      if (state !== 'answered') return;
+    onEnded({ id, isBarrier, state, readIndex = 0, completedBy }) {
+      if (state !== 'completed') return;
       if (!isBarrier) {
-        answeredUpTo = Math.max(answeredUpTo, places.get(id) ?? 0);
+        completedUpTo = Math.max(completedUpTo, places.get(id) ?? 0);
         return;
       }
-      answeredUpTo = Math.max(answeredUpTo, readIndex);
+      completedUpTo = Math.max(completedUpTo, readIndex);
       const atLeast = wanted.get(id) ?? 0;
       if (readIndex < atLeast) {
         violated(
-          `node ${answeredBy} reads at ${readIndex}, behind a barrier that was asked for when ${atLeast} was answered`,
+          `node ${completedBy} reads at ${readIndex}, behind a barrier that was asked for when ${atLeast} was returned`,
         );
       }
     },

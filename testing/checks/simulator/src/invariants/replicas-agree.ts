@@ -17,7 +17,7 @@ export const replicasAgree: CreateInvariant = (violated) => ({
         violated(`broker ${broker} ends at ${ends} in ${partition}, its leader ${leader.broker} at ${its}`);
       }
       if (highWatermark !== logEndOffset) violated(`broker ${broker} ends at ${ends} in ${partition}`);
-      // Each replica is compacted by itself, when it comes to it.
+      // Each replica is compacted independently, when it comes to it.
       const isSame = isCompacted(partition)
         ? latestIn(records) === latestIn(leader.records)
         : Buffer.compare(bytes, leader.bytes) === 0;

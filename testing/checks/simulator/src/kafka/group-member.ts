@@ -179,7 +179,7 @@ export class GroupMember {
 
   /** Whoever is not known any more joins as somebody new. @returns the error's name */
   #heed(code: number | undefined): string {
-    const error = code === undefined ? 'no answer' : errorName(code);
+    const error = code === undefined ? 'no response' : errorName(code);
     if (error === 'UNKNOWN_MEMBER_ID') this.#memberId = '';
     return error;
   }

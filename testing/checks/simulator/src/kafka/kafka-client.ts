@@ -63,7 +63,7 @@ export class KafkaClient {
     return ids[this.parts.process.random.below(ids.length)] ?? 1;
   }
 
-  /** Learns of all topics from any broker; harmless when that does not answer. */
+  /** Learns of all topics from any broker; harmless when that does not respond. */
   async refresh(): Promise<void> {
     const response = await this.attempt(() =>
       this.call(this.anyBroker(), apis.metadata, metadataVersion, { topics: null }),

@@ -57,7 +57,7 @@ export interface Acknowledgement {
 /** Which records a consumer asks for. */
 export type Isolation = 'uncommitted' | 'committed';
 
-/** What a reader is answered. */
+/** The response to a reader. */
 export interface Sight {
   readonly reader: string;
   readonly partition: string;

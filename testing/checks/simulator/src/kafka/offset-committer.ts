@@ -2,7 +2,7 @@ import { apis } from '@streambus/kafka';
 import type { KafkaClient, KnownPartition } from './kafka-client.ts';
 import type { KafkaObserver } from './kafka-observer.ts';
 
-/** What an offset keeper is made with. */
+/** The parts of an offset committer. */
 export interface OffsetCommitterParts {
   readonly client: KafkaClient;
   /** Names the group too: nobody else commits in it. */

@@ -94,7 +94,7 @@ export class Reader {
   /**
    * Asks once.
    *
-   * @param replica - the broker to ask, which answers at once. Default: the leader, or sometimes a follower
+   * @param replica - the broker to ask, which responds at once. Default: the leader, or sometimes a follower
    * @returns undefined when there was no response that helps
    */
   async fetchFrom(
@@ -173,7 +173,7 @@ export class Reader {
     note(() => {
       const came = result && `${result.records?.length ?? 0} bytes below ${result.highWatermark}`;
       const what = `${topic}-${partition} from ${fetchOffset} in epoch ${leaderEpoch} by broker ${broker}`;
-      return `${what}: ${result === undefined ? 'no answer' : errorName(result.errorCode)}, ${came}`;
+      return `${what}: ${result === undefined ? 'no response' : errorName(result.errorCode)}, ${came}`;
     });
     return result;
   }

@@ -6,8 +6,8 @@ export interface AppliedCommand {
   readonly term: number;
   /** Names the client's operation. */
   readonly operation: number;
-  /** What it answered, or a digest of that. */
-  readonly answer: number;
+  /** The result, or a digest of that. */
+  readonly result: number;
   /** Stands for the state after it: equal states have equal ones. */
   readonly digest: number;
 }

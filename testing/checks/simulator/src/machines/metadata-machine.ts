@@ -26,7 +26,7 @@ export class MetadataMachine implements StateMachine {
       index,
       term,
       operation,
-      answer: digestOf(result),
+      result: digestOf(result),
       digest: digestOfState(this.metadata.state),
     });
     return result;

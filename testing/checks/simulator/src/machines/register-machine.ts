@@ -64,7 +64,7 @@ export class RegisterMachine implements StateMachine {
     }
     const digest = mixed(mixed(mixed(this.#content.digest, index), operation), before);
     this.#content = { digest, appliedIndex: index, registers };
-    this.#handlers.onApplied({ index, term, operation, answer: before, digest });
+    this.#handlers.onApplied({ index, term, operation, result: before, digest });
     return encodeResult(before);
   }
 

@@ -26,7 +26,7 @@ export interface ConnectAttempt extends ConnectOptions {
 const handshakeBytes = 60;
 const firstRetryUs = 1_000_000;
 
-/** Connects as TCP does: a first packet that is sent again while nobody answers, and a response, or a refusal by a machine that nobody listens on. */
+/** Connects as TCP does: a first packet that is sent again until there is a response, or a refusal by a machine without a listener. */
 export function connect(network: ConnectNetwork, attempt: ConnectAttempt): Promise<Connection> {
   const { process, address, timeoutMs, signal } = attempt;
   return new Promise((resolve, reject) => {
@@ -38,9 +38,9 @@ export function connect(network: ConnectNetwork, attempt: ConnectAttempt): Promi
       signal?.removeEventListener('abort', onAbort);
       end();
     };
-    const onAbort = (): void => settle(() => reject(connectError('NETWORK_CLOSED', address, 'given up')));
+    const onAbort = (): void => settle(() => reject(connectError('NETWORK_CLOSED', address, 'aborted')));
     const timer = process.clock.setTimer(timeoutMs, () => {
-      settle(() => reject(connectError('NETWORK_TIMEOUT', address, `no answer within ${timeoutMs} ms`)));
+      settle(() => reject(connectError('NETWORK_TIMEOUT', address, `no response within ${timeoutMs} ms`)));
     });
     signal?.addEventListener('abort', onAbort, { once: true });
     if (signal?.aborted) onAbort();

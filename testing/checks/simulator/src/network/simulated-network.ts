@@ -101,7 +101,7 @@ export class SimulatedNetwork implements SocketNetwork {
     for (const socket of [...machine.sockets]) socket.abandon(powerLost);
   }
 
-  /** A machine has power again, and answers who sends to connections that it has forgotten. */
+  /** A machine has power again, and resets connections that it has forgotten. */
   boot(machine: Machine): void {
     machine.up = true;
     for (const other of this.#machines.values()) {

@@ -29,7 +29,7 @@ const headerBytes = 52;
 /** A machine with an address: it lives longer than what runs on it. */
 export interface Machine {
   readonly host: string;
-  /** Whether it has power, and answers for those who do not listen. */
+  /** Whether it has power, and refuses connections to ports without a listener. */
   up: boolean;
   readonly listeners: Map<number, (socket: Socket) => void>;
   readonly sockets: Set<Socket>;
@@ -85,8 +85,8 @@ export class Socket implements Connection {
   #endTold = false;
   #closed = false;
   #error: NetworkError | undefined;
-  /** What was sent to an end that is gone was not answered, because its machine was without power. */
-  #unanswered = false;
+  /** What was sent to an end that is gone got no reset, because its machine was without power. */
+  #isResetDue = false;
 
   constructor(network: SocketNetwork, machine: Machine, remote: Machine, addresses: SocketAddresses) {
     this.#network = network;
@@ -171,7 +171,7 @@ export class Socket implements Connection {
   /** The way may be open again. @returns false: no process is woken by it */
   sendAgain(): boolean {
     if (this.#closed) return false;
-    if (this.#unanswered && this.remoteMachine.up && !this.#wayBack().cut) this.reset();
+    if (this.#isResetDue && this.remoteMachine.up && !this.#wayBack().cut) this.reset();
     if (this.#isCut()) return false;
     const unsent = this.#unsent;
     this.#unsent = [];
@@ -268,8 +268,8 @@ export class Socket implements Connection {
     if (peer === undefined) return false;
     if (peer.#closed) {
       if (this.#closed || packet.type !== 'data') return false;
-      // Its machine answers that there is no such connection, if it can.
-      if (!this.remoteMachine.up || this.#wayBack().cut) this.#unanswered = true;
+      // Its machine responds that there is no such connection, if it can.
+      if (!this.remoteMachine.up || this.#wayBack().cut) this.#isResetDue = true;
       else this.#network.world.after(this.#wayBack().delayUs, () => this.#resetNow());
       return false;
     }

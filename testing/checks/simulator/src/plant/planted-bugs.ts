@@ -145,7 +145,7 @@ export const plantedBugs: Readonly<Record<string, PlantedBug>> = {
     focus: 'journal',
   },
   'marker-lost': {
-    what: 'a marker counts as written when the broker that was to write it has not answered',
+    what: 'a marker counts as written when the broker that was to write it has not responded',
     file: 'internal/kernel/coordination/src/transactions/transaction-markers.ts',
     right: "error === 'NONE' ||",
     wrong: "error === 'NETWORK_EXCEPTION' || error === 'NONE' ||",

@@ -8,7 +8,7 @@ import { connectProgram, type ProgramParts } from './client-program.ts';
 /** Dependencies of an {@link Application}. */
 export interface ApplicationParts extends ProgramParts {
   /** How long its records may take. Those that take longer are reported as failed. */
-  readonly patienceMs: number;
+  readonly timeoutMs: number;
 }
 
 interface Session extends ProducerSession {
@@ -26,7 +26,7 @@ export class Application {
 
   constructor(parts: ApplicationParts) {
     this.#parts = parts;
-    this.#cluster = connectProgram(parts, { timeoutMs: parts.patienceMs, maxBatchBytes: 4096 });
+    this.#cluster = connectProgram(parts, { timeoutMs: parts.timeoutMs, maxBatchBytes: 4096 });
   }
 
   /** Resolves when it was stopped and every record has its response. */
@@ -68,7 +68,7 @@ export class Application {
       const { code, outcome, message } = thrown as ClientError;
       note(() => `${value} is ${outcome}: ${code}: ${message}`);
       if (outcome === 'rejected') observer.onRefused(batch);
-      if (outcome === undefined || (this.#parts.patienceMs === Number.POSITIVE_INFINITY && !isAbandoned(label)))
+      if (outcome === undefined || (this.#parts.timeoutMs === Number.POSITIVE_INFINITY && !isAbandoned(label)))
         throw thrown;
     }
   }
@@ -77,7 +77,7 @@ export class Application {
     const known = this.#sessions.get(partition);
     if (known !== undefined) return known;
     const name = `${this.#parts.name}.${++this.#sessionCount}`;
-    const mayLack = this.#parts.patienceMs < Number.POSITIVE_INFINITY;
+    const mayLack = this.#parts.timeoutMs < Number.POSITIVE_INFINITY;
     const session: Session = { name, isIdempotent: true, acks: 'all', mayLack, next: 0 };
     this.#sessions.set(partition, session);
     return session;

@@ -151,7 +151,7 @@ export class Checker implements ClusterObserver, ClientObserver {
 
   onEnded(operation: ClientOperation): void {
     if (operation.state !== 'pending') this.figures[operation.state]++;
-    if (operation.isBarrier && operation.state === 'answered') this.figures.barriers++;
+    if (operation.isBarrier && operation.state === 'completed') this.figures.barriers++;
     this.figures.repeats += operation.attempts - 1;
     for (const invariant of this.#invariants) invariant.onEnded?.(operation);
   }

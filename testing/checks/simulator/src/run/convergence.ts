@@ -112,7 +112,7 @@ async function demandService(parts: ConvergenceParts): Promise<void> {
   const before = checker.figures.elections;
   for (const life of membersOf(cluster)) {
     const response = await outcomeOf(world, life);
-    if (response !== 'answered')
+    if (response !== 'completed')
       throw new Violation(name, `in a healthy cluster node ${life.watch.id} does not serve: ${response}`);
   }
   await world.run(5 * configuration.node.tickIntervalMs * configuration.node.electionTimeoutTicks * 1000);
@@ -127,17 +127,17 @@ const serviceLimitUs = 2_000_000;
 
 /** A proposal that no register notices. */
 async function outcomeOf(world: World, life: Life): Promise<string> {
-  let outcome = `no answer in ${serviceLimitUs / 1000} ms`;
+  let outcome = `no response in ${serviceLimitUs / 1000} ms`;
   life.process.wakeAfter(0, 'input', () => {
     life.node.openSession().then(
       () => {
-        outcome = 'answered';
+        outcome = 'completed';
       },
       (error: Error) => {
         outcome = error.message;
       },
     );
   });
-  await world.runUntil(() => !outcome.startsWith('no answer'), world.nowUs + serviceLimitUs);
+  await world.runUntil(() => !outcome.startsWith('no response'), world.nowUs + serviceLimitUs);
   return outcome;
 }

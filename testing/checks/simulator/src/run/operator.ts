@@ -17,7 +17,7 @@ export interface OperatorParts {
   readonly figures: BrokerFigures;
 }
 
-/** So long a broker may take to come back by itself. */
+/** So long a broker may take to come back without an operator. */
 const timeoutUs = 3_000_000;
 const looksEveryUs = 250_000;
 

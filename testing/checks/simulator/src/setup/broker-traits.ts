@@ -16,7 +16,7 @@ export interface TopicTraits {
 
 /** What Kafka clients do. */
 export interface KafkaClientTraits {
-  /** Idempotent ones, which repeat what was not answered until it is: acks=all. */
+  /** Idempotent ones, which repeat a request until it gets a response: acks=all. */
   readonly producers: number;
   /** Producers without an id, with acks=all or acks=1. */
   readonly plainProducers: number;
@@ -31,7 +31,7 @@ export interface KafkaClientTraits {
   readonly groupMembers: number;
   /** Between a response and the next request, at most. */
   readonly thinkMs: number;
-  /** A request without a response for so long is given up, with its connection. */
+  /** A request without a response for so long is abandoned, with its connection. */
   readonly requestTimeoutMs: number;
   /** Batches of one producer under way at a time. */
   readonly maxInflight: number;

@@ -64,7 +64,7 @@ export type FaultKind =
   | (typeof diskLossKinds)[number]
   | (typeof journalFaults)[number];
 
-/** What of a node's faults is none of a broker's: its membership does not change by itself, and a broker whose disk is damaged is for a person. */
+/** What of a node's faults is none of a broker's: its membership does not change automatically, and a broker whose disk is damaged is for a person. */
 const onlyOfNodes: readonly FaultKind[] = ['flipped bit', 'membership change'];
 
 /** What goes wrong with brokers. */

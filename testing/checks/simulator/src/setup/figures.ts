@@ -7,10 +7,10 @@ export interface Figures {
   /** The highest index that was committed. */
   committed: number;
   /** Operations by their end. */
-  answered: number;
+  completed: number;
   unknown: number;
   rejected: number;
-  /** Of those answered, reads behind a barrier. */
+  /** Of those completed, reads behind a barrier. */
   barriers: number;
   /** Attempts beyond the first, in sessions. */
   repeats: number;
@@ -30,7 +30,7 @@ export function emptyFigures(): Figures {
     elections: 0,
     lives: 0,
     committed: 0,
-    answered: 0,
+    completed: 0,
     unknown: 0,
     rejected: 0,
     barriers: 0,

@@ -4,7 +4,7 @@ import type { Broker, BrokerServices, MetricsSources } from 'streambus/internal'
 export interface BrokerSubject {
   readonly type: 'brokers';
   readonly broker: Broker;
-  /** What its handlers work on; undefined until it can answer. */
+  /** What its handlers work on; undefined until it can respond. */
   readonly services: BrokerServices | undefined;
   /** What a scrape would read; undefined until then too. */
   readonly sources: MetricsSources | undefined;

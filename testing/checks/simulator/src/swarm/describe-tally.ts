@@ -30,9 +30,9 @@ export function describeTally(tally: Tally, tookMs: number): string {
 }
 
 function describeOperations(figures: Figures): readonly string[] {
-  const { answered, unknown, rejected, barriers, repeats, sessionsOpened, membershipChanges } = figures;
+  const { completed, unknown, rejected, barriers, repeats, sessionsOpened, membershipChanges } = figures;
   return [
-    `operations: ${answered} answered (${barriers} reads), ${unknown} unknown, ${rejected} rejected; ${repeats} repeated attempts`,
+    `operations: ${completed} completed (${barriers} reads), ${unknown} unknown, ${rejected} rejected; ${repeats} repeated attempts`,
     `sessions opened ${sessionsOpened}, changes of the membership ${membershipChanges}`,
   ];
 }

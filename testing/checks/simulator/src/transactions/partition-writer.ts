@@ -27,7 +27,7 @@ const maxAttempts = 12;
 export class PartitionWriter {
   readonly #parts: SessionParts;
   readonly #written = new Map<string, Written>();
-  /** Whether a batch of this epoch was given up, and may still arrive. */
+  /** Whether a batch of this epoch was abandoned, and may still arrive. */
   isUncertain = false;
 
   constructor(parts: SessionParts) {
@@ -61,7 +61,7 @@ export class PartitionWriter {
     const isOutOfOrder = errors[0] === 'OUT_OF_ORDER_SEQUENCE_NUMBER';
     if (failure === undefined && !isOutOfOrder && attempts < maxAttempts) return;
     this.isUncertain = true;
-    throw failure ?? new TransactionFailed(`given up after ${attempts} attempts: ${errors}`);
+    throw failure ?? new TransactionFailed(`failed after ${attempts} attempts: ${errors}`);
   }
 
   #batches(target: KnownPartition, transaction: Transaction, texts: readonly string[]): readonly SequencedBatch[] {
@@ -130,7 +130,7 @@ export class PartitionWriter {
     const version = produceVersions[generation];
     const response = await client.attempt(() => client.call(leader, apis.produce, version, request));
     const appended = response?.responses[0]?.partitionResponses[0];
-    const error = appended === undefined ? 'no answer' : errorName(appended.errorCode);
+    const error = appended === undefined ? 'no response' : errorName(appended.errorCode);
     const what = `${values.length} records from ${batch.producer.name}:${batch.firstNumber} in epoch ${producerEpoch}`;
     note(() => `${what} by broker ${leader}: ${error}${appended && ` at ${appended.baseOffset}`}`);
     if (error === 'NONE' || error === 'DUPLICATE_SEQUENCE_NUMBER') {

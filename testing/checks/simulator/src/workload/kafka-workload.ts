@@ -232,15 +232,15 @@ export class KafkaWorkload {
     this.#processes.run(client.parts.process, () => producer.run());
   }
 
-  #startApplication(name: string, isPatient: boolean): void {
+  #startApplication(name: string, retriesForever: boolean): void {
     const client = this.#processes.create(name);
     const { observer, traits } = this.#parts;
     const { isStopped } = this;
-    const patienceMs = isPatient ? Number.POSITIVE_INFINITY : 2 * traits.clients.requestTimeoutMs;
+    const timeoutMs = retriesForever ? Number.POSITIVE_INFINITY : 2 * traits.clients.requestTimeoutMs;
     const parts = {
       client,
       name,
-      patienceMs,
+      timeoutMs,
       observer,
       isAbandoned: this.#isAbandoned,
       isStopped,

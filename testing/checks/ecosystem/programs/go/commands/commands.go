@@ -48,22 +48,22 @@ type Client interface {
 	Topics() ([]string, error)
 }
 
-// Record is how a record is written in an answer.
+// Record is how a record is written in a response.
 func Record(partition int32, offset int64, value []byte) string {
 	return fmt.Sprintf("%d:%d:%s", partition, offset, value)
 }
 
-// Answer answers the commands on stdin, one after the other.
-func Answer(client Client) {
+// Serve runs the commands on stdin, one after the other.
+func Serve(client Client) {
 	input := bufio.NewScanner(os.Stdin)
 	for input.Scan() {
 		words := strings.Fields(input.Text())
-		answer, err := run(client, words[0], words[1:])
+		response, err := run(client, words[0], words[1:])
 		if err != nil {
 			fmt.Println("!", strings.ReplaceAll(err.Error(), "\n", " "))
 			continue
 		}
-		fmt.Println(strings.TrimSpace("= " + strings.Trim(fmt.Sprint(answer), "[]")))
+		fmt.Println(strings.TrimSpace("= " + strings.Trim(fmt.Sprint(response), "[]")))
 	}
 }
 

@@ -112,17 +112,17 @@ func main() {
 		words := strings.Fields(input.Text())
 		// A new client knows no schema yet.
 		client, err := sr.NewClient(sr.URLs(strings.Split(os.Args[1], ",")...))
-		var answer string
+		var response string
 		if err == nil && words[0] == "write" {
 			number, _ := strconv.Atoi(words[2])
-			answer, err = write(client, words[1], number)
+			response, err = write(client, words[1], number)
 		} else if err == nil {
-			answer, err = read(client, words[1], words[2])
+			response, err = read(client, words[1], words[2])
 		}
 		if err != nil {
 			fmt.Println("!", strings.ReplaceAll(err.Error(), "\n", " "))
 		} else {
-			fmt.Println("=", answer)
+			fmt.Println("=", response)
 		}
 	}
 }

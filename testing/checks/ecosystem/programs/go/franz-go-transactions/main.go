@@ -19,7 +19,7 @@ type client struct {
 	producer *kgo.Client
 }
 
-func main() { transactions.Answer(&client{}) }
+func main() { transactions.Serve(&client{}) }
 
 func (c *client) Write(first, count int, isCommit bool) error {
 	if c.producer == nil {

@@ -52,7 +52,7 @@ func main() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	commands.Answer(&client{producer: producer, admin: kadm.NewClient(producer)})
+	commands.Serve(&client{producer: producer, admin: kadm.NewClient(producer)})
 }
 
 func (c *client) Create(retentionMs string) error {

@@ -17,7 +17,7 @@ type client struct {
 	producer sarama.SyncProducer
 }
 
-func main() { transactions.Answer(&client{}) }
+func main() { transactions.Serve(&client{}) }
 
 func configure(transactionalID string) *sarama.Config {
 	config := sarama.NewConfig()

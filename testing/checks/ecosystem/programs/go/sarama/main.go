@@ -57,7 +57,7 @@ func main() {
 		config.Net.SASL.SCRAMClientGeneratorFunc = func() sarama.SCRAMClient { return &scramClient{mechanism: login.Mechanism} }
 	}
 	connected := must(sarama.NewClient(commands.Bootstrap, config))
-	commands.Answer(&client{
+	commands.Serve(&client{
 		client:   connected,
 		admin:    must(sarama.NewClusterAdmin(commands.Bootstrap, config)),
 		producer: must(sarama.NewSyncProducerFromClient(connected)),

@@ -20,8 +20,8 @@ type Client interface {
 	Move(count int, isCommit bool) ([]string, error)
 }
 
-// Answer answers the commands on stdin, one after the other.
-func Answer(client Client) {
+// Serve runs the commands on stdin, one after the other.
+func Serve(client Client) {
 	input := bufio.NewScanner(os.Stdin)
 	for input.Scan() {
 		moved, err := run(client, strings.Fields(input.Text()))

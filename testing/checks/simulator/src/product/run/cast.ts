@@ -20,7 +20,7 @@ export class Cast {
   readonly ledger: Ledger;
   readonly #stage: Stage;
   readonly #jobs: JobLedger;
-  /** Those that end by themselves. */
+  /** Those that end without being stopped. */
   readonly #ending: Program[] = [];
   readonly #mirror: { readonly program: Program; readonly operator: MirrorOperator } | undefined;
   readonly #backup: { readonly program: Program; readonly operator: BackupOperator } | undefined;

@@ -15,18 +15,18 @@ def run(client, line):
     return getattr(client, name)(*map(int, numbers), end == "commit")
 
 
-def answer(words):
+def respond(words):
     print("=", *(words or []), flush=True)
 
 
-def answer_error(error):
+def respond_error(error):
     print("!", repr(error).replace("\n", " "), flush=True)
 
 
-def answer_transactions(client):
-    """Answers each line of stdin by the client's method of that name."""
+def serve_transactions(client):
+    """Handles each line of stdin with the client's method of that name."""
     for line in sys.stdin:
         try:
-            answer(run(client, line))
+            respond(run(client, line))
         except Exception as error:
-            answer_error(error)
+            respond_error(error)

@@ -16,19 +16,19 @@ def parse(line):
     return name, [int(argument) for argument in arguments]
 
 
-def answer(words):
+def respond(words):
     print("=", *(words or []), flush=True)
 
 
-def answer_error(error):
+def respond_error(error):
     print("!", repr(error).replace("\n", " "), flush=True)
 
 
-def answer_commands(client):
-    """Answers each line of stdin by the client's method of that name."""
+def serve_commands(client):
+    """Handles each line of stdin with the client's method of that name."""
     for line in sys.stdin:
         name, arguments = parse(line)
         try:
-            answer(getattr(client, name)(*arguments))
+            respond(getattr(client, name)(*arguments))
         except Exception as error:
-            answer_error(error)
+            respond_error(error)

@@ -5,7 +5,7 @@ import { example } from './example.ts';
 
 type Send = () => Promise<unknown>;
 
-export const impatientSend = example<(send: Send) => Promise<unknown>, TestBroker>({
+export const timedOutSend = example<(send: Send) => Promise<unknown>, TestBroker>({
   title: 'a payment is stored once when the broker is slow (delayAnswers)',
 
   right: (send) => send(),
