@@ -134,7 +134,7 @@ export async function install(...filter) {
   const args = ['--yes', packageManager, 'install', '--frozen-lockfile', '--loglevel=error', ...filter];
   // On Windows npx is a batch file, which only a shell runs.
   return step(windows ? `npx ${args.join(' ')}` : 'npx', windows ? [] : args, {
-    // pnpm asks before it removes a directory that another installer made; nobody is there to answer.
+    // pnpm asks before it removes a directory that another installer made; there is no user to answer.
     env: { ...withoutInstallFlags(process.env), CI: 'true' },
     shell: windows,
   });
@@ -164,7 +164,7 @@ function isInstalled() {
  * @returns {Promise<Ending | undefined>}
  */
 async function step(command, args, options = {}) {
-  // What preparing says goes to stderr: stdout belongs to the command that was asked for.
+  // The output of preparing goes to stderr: stdout belongs to the command that was asked for.
   const ending = await run(command, args, { ...options, stdio: ['ignore', process.stderr, process.stderr] });
   return ending.code === 0 ? undefined : ending;
 }
@@ -184,7 +184,7 @@ export function run(command, args, options = {}, onSpawn = () => {}) {
   return new Promise((resolve, reject) => {
     /** @param {NodeJS.Signals} signal */
     const onSignal = (signal) => passOn(child, signal);
-    // Before the command can say anything: whoever hears of it may send a signal at once.
+    // Before the command can say anything: a process that reads its output may send a signal at once.
     for (const signal of passedOn) process.on(signal, onSignal);
     const child = spawn(command, args, {
       cwd: repositoryRoot,

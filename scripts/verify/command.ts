@@ -6,7 +6,7 @@ import { workspaceDirectories } from '../workspace.ts';
 /** The repository's root. */
 export const root: string = dirname(dirname(import.meta.dirname));
 
-/** Where the tools of the repository are, the pinned Node among them. */
+/** The directory of the repository's tools, the pinned Node among them. */
 export const binDirectory: string = join(root, 'node_modules', '.bin');
 
 /** How a command ended: in order or not, and everything it said. */
@@ -31,7 +31,7 @@ export function run(command: string, args: readonly string[], directory: string 
   });
 }
 
-/** Nobody is asked anything and nothing is reported home. */
+/** There are no prompts, and nothing is reported home. */
 const quiet = { CI: 'true', TURBO_TELEMETRY_DISABLED: '1', DO_NOT_TRACK: '1', NO_COLOR: '1' };
 
 /** Runs one of the repository's tools. */
@@ -39,7 +39,7 @@ export function tool(name: string, ...args: readonly string[]): Promise<CommandR
   return run(join(binDirectory, name), args);
 }
 
-/** What the checks read of a package.json. */
+/** The fields of a package.json that the checks read. */
 export interface Manifest {
   readonly name: string;
   readonly version: string;

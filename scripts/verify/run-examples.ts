@@ -5,7 +5,7 @@ import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import type { Example } from './readme-examples.ts';
 
-/** Where examples expect a broker. */
+/** The address at which examples expect a broker. */
 const usualBroker = 'localhost:9092';
 
 /** How long an example may take on a busy machine. */

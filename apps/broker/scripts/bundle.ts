@@ -52,7 +52,7 @@ const external = Object.keys({ ...manifest.dependencies, ...manifest.optionalDep
 mkdirSync(bundleDirectory, { recursive: true });
 await buildPage();
 const chunks = [...(await bundleTypes()), ...(await bundleCode())];
-// What begins something last: whoever starts meanwhile runs the old files or the new ones.
+// Entry points come last: a process that starts meanwhile runs the old files or the new ones.
 for (const chunk of chunks.toSorted((a, b) => Number(a.isEntry) - Number(b.isEntry)))
   replace(chunk.fileName, chunk.code);
 replace(noticesName, collectNotices(chunks));
@@ -180,7 +180,7 @@ function refuseUnresolved(level: LogLevel, log: RolldownLog, next: LogOrStringHa
   next(level, log);
 }
 
-/** In one step, so that nobody reads half of it. */
+/** In one step, so that no reader sees half of it. */
 function replace(name: string, content: string): void {
   const temporary = join(bundleDirectory, `${name}.${process.pid}.tmp`);
   writeFileSync(temporary, content);

@@ -204,7 +204,7 @@ describe('against a broker', () => {
       await run(['produce', 'live'], 'old\n');
       await using consumer = startCli(['consume', 'live', '--bootstrap', broker.bootstrap]);
       await using producer = startCli(['produce', 'live', '--bootstrap', broker.bootstrap]);
-      // Nobody says when a consumer has found the end: lines are sent until one arrives.
+      // A consumer does not say when it has found the end: lines are sent until one arrives.
       const arrived = consumer.line(/^new (\d+)\n/);
       let count = 0;
       const sending = setInterval(() => {

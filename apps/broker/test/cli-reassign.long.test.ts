@@ -58,7 +58,7 @@ describe('cluster reassign', () => {
     const plan = { version: 1, partitions: [{ topic: 'parcels', partition: 0, replicas: [to] }] };
     await writeFile(path, JSON.stringify(plan));
     expect(JSON.parse(await reassign('--plan', path, '--dry-run', '--json'))).toEqual(plan);
-    // Nobody arrives where nothing may be taken.
+    // No replica arrives where nothing may be taken.
     await run(['produce', 'parcels'], 'one\n');
     expect(await reassign('--plan', path, '--throttle', '0')).toBe('1 partition moving\n');
     const moving = [{ topic: 'parcels', partition: 0, replicas: [to], adding: [to], removing: [from] }];

@@ -44,7 +44,7 @@ async function expectValues(machines: Machines, leader: number, values: readonly
   await vi.waitFor(async () => expect(await valuesFrom(client, topic)).toEqual(values), waitOptions);
 }
 
-// Nobody is missed for lagging: that would take 30 s.
+// No replica is removed for lagging: that would take 30 s.
 describe('a partition whose disk takes nothing', () => {
   it('is led by another one at once when the disk of its leader fails, and has it back after a restart', async () => {
     await using machines = new Machines();

@@ -32,7 +32,7 @@ async function comeBackAlone(
     await using client = await connectClient(machines.bootstrapOf(first));
     await vi.waitFor(() => produceValues(client, topic, values), waitOptions);
   }
-  // Below min.insync.replicas nothing more is acknowledged: whoever leaves now has everything, as far as it keeps it.
+  // Below min.insync.replicas nothing more is acknowledged: a replica that leaves now has everything, as far as it keeps it.
   await machines.lose(back, loss);
   const alone = { leader: first, isr: [first] };
   await vi.waitFor(async () => expect(await toldOf(machines, topic, otherBroker)).toEqual(alone), waitOptions);

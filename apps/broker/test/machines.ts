@@ -59,7 +59,7 @@ export class Machines implements AsyncDisposable {
   }
 }
 
-/** What a broker tells of the first partition of a topic; -1 where nobody leads. */
+/** What a broker tells of the first partition of a topic; -1 without a leader. */
 export interface Told {
   readonly leader: number;
   readonly isr: readonly number[];

@@ -6,7 +6,7 @@ import { waitOptions } from './wait-options.ts';
 
 let cluster: RunningCluster;
 
-/** Who leads the partitions of a topic, as one broker tells it; -1 for nobody. */
+/** The leader of each partition of a topic, as one broker reports it; -1 for none. */
 async function leadersOf(topic: string, told: number): Promise<readonly number[]> {
   await using client = await connectClient(cluster.bootstrapOf(told));
   const { topics } = await client.call(apis.metadata, 9, { topics: [{ name: topic }] });

@@ -49,7 +49,7 @@ function print(what: string, times: number[]): void {
   console.log(`${what.padEnd(50)}${columns.join('')}`);
 }
 
-/** What a replica that takes a snapshot does between two turns of the event loop: with somebody who listens for what has changed. */
+/** Measures the work between two turns of the event loop of a replica that takes a snapshot and has a listener for changes. */
 function measureRestore(state: MetadataState): void {
   const longestPieces: number[] = [];
   const ends: number[] = [];

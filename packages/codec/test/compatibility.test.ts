@@ -10,7 +10,7 @@ import { type CommandAnswer, contentOf, type MetadataCommand, type MetadataState
 import { describe, expect, it } from 'vitest';
 import written from './fixtures/metadata-format-1.json' with { type: 'json' };
 
-// What the first version of this package wrote. Whoever adds a format adds a file, and changes none.
+// What the first version of this package wrote. A new format gets a new file; existing files never change.
 
 function bytesOf(hex: string): Uint8Array {
   return new Uint8Array(Buffer.from(hex, 'hex'));

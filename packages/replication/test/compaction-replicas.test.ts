@@ -120,7 +120,7 @@ describe('replicas that compact their logs, each independently', () => {
     await longAbsence(cluster);
     await cluster.reader().readAll(cluster.of(3));
     await cluster.close();
-    // What Kafka does: the tombstone is gone by then, and nobody tells the one who was away.
+    // What Kafka does: the tombstone is gone by then, and a consumer that was away does not learn of it.
     const hasty = await new Cluster({ asksOthers: false }).open();
     await longAbsence(hasty);
     await expect(hasty.reader().readAll(hasty.of(3))).rejects.toThrow('deleted');

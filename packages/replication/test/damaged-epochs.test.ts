@@ -92,7 +92,7 @@ describe('a bit that changes on the disk in the leader epoch of a batch', () => 
       await flip(disk, batch, bit);
       const { open, catchUp } = first;
       const leader = await open(1, { disk, settings, memory });
-      // Where both are possible nobody can tell.
+      // Where both are possible they cannot be told apart.
       const isAmbiguous = batch < 2 && bit < 3;
       if (!isAmbiguous) expect([batch, leader.epochs]).toEqual([batch, epochs]);
       leader.becomeLeader(registration({ leaderEpoch: 6, isr: [1] }));

@@ -20,14 +20,14 @@ export interface SentRecord {
 export const compression = createCompression();
 for (const type of compressionTypes) await compression.load(type);
 
-/** What somebody who has read everything below an offset knows. */
+/** The state of a reader that has read everything below an offset. */
 export function mapAt(sent: readonly SentRecord[], endOffset: number): Map<string, string> {
   const map = new Map<string, string>();
   for (const record of sent.slice(0, endOffset)) apply(map, record);
   return map;
 }
 
-/** Somebody who builds the map of all keys by reading from the start, a little at a time, from whichever replica. */
+/** A reader that builds the map of all keys by reading from the start, a little at a time, from whichever replica. */
 export class MapReader {
   /** Since when it has been behind. */
   behindSinceMs: number;

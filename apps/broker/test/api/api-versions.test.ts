@@ -13,7 +13,7 @@ import { describe, expect, it } from 'vitest';
 
 const software = { clientSoftwareName: 'a-client', clientSoftwareVersion: '1.0' };
 
-/** The header of a request as an old client writes it, with a version of nobody's. */
+/** The header of a request as an old client writes it, with an unknown version. */
 function unknownVersion(version: number, body: Uint8Array): Buffer {
   const header = Buffer.alloc(4 + 8 + 2);
   header.writeInt32BE(8 + 2 + body.length, 0);

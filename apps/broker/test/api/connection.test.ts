@@ -86,7 +86,7 @@ describe('a connection', () => {
     ['a length below zero', Buffer.from([255, 255, 255, 255])],
     ['a length beyond the limit', Buffer.from([127, 255, 255, 255])],
     ['a frame of one byte', Buffer.from([0, 0, 0, 1, 0])],
-    ['a key of nobody', Buffer.from([0, 0, 0, 10, 3, 231, 0, 0, 0, 0, 0, 1, 255, 255])],
+    ['an unknown key', Buffer.from([0, 0, 0, 10, 3, 231, 0, 0, 0, 0, 0, 1, 255, 255])],
   ])('with %s is ended; the broker goes on', async (_, bytes) => {
     const client = await test.connect();
     client.write(bytes);

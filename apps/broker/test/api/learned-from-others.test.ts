@@ -1,4 +1,4 @@
-/** What other brokers of this protocol got wrong, each of which has cost somebody a client: one test each. */
+/** What other brokers of this protocol got wrong, each of which has broken a client: one test each. */
 import {
   apis,
   batchCrc,

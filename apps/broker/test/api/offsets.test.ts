@@ -204,7 +204,7 @@ describe('OffsetCommit and OffsetFetch', () => {
       expect(await commit(member)).toEqual(['NONE']);
       expect(await commit({ ...member, generationIdOrMemberEpoch: generationId + 1 })).toEqual(['ILLEGAL_GENERATION']);
       expect(await commit({ ...member, memberId: 'stranger' })).toEqual(['UNKNOWN_MEMBER_ID']);
-      // Whoever does not coordinate with a group that has members must not move its offsets.
+      // A client that does not coordinate with a group that has members must not move its offsets.
       expect(await commit({ groupId, topic, version })).toEqual(['UNKNOWN_MEMBER_ID']);
     },
   );

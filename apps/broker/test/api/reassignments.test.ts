@@ -30,7 +30,7 @@ async function createOn(name: string, replicas: readonly (readonly number[])[]):
 /** It waits for a condition, so a busy machine only takes longer. */
 const longTimeout = { timeout: 120_000 };
 
-/** Produces to whoever leads, through changes of leader. */
+/** Produces to the current leader, through changes of leader. */
 async function send(topic: string, partition: number, value: string): Promise<void> {
   await vi.waitFor(async () => {
     const leader = given((await partitionsOf(topic))[partition]).leader;
@@ -170,7 +170,7 @@ describe('ListPartitionReassignments', () => {
     const list = async (told: number, asked: { name: string; partitionIndexes: number[] }[] | null = null) =>
       (await client(told).call(apis.listPartitionReassignments, 0, { topics: asked })).topics;
     expect(await list(1)).toEqual([]);
-    // Nobody arrives at a broker that is away.
+    // No replica arrives at a broker that is away.
     await broker(3).close();
     expect(await move(2, topic, [[0, [3]]])).toEqual(['NONE']);
     const moving = { partitionIndex: 0, replicas: [3, 1], addingReplicas: [3], removingReplicas: [1] };

@@ -145,7 +145,7 @@ describe('a broker that is closed and started again on its directory', () => {
       await live(
         'groups',
         async (client) => {
-          // Nobody has asked for a coordinator yet: who goes on where it stopped must not have to.
+          // No client has asked for a coordinator yet, and one that resumes its work must not have to.
           const { groups: fetched } = await client.call(apis.offsetFetch, 8, {
             groups: groups.map((groupId) => ({ groupId, topics: null })),
           });

@@ -68,7 +68,7 @@ export function createControllerHandlers(
   ] as readonly ControllerHandler[];
 }
 
-/** What services add to the handling of clients' requests. */
+/** Hooks that services add to the handling of clients' requests. */
 export interface HandlerExtensions {
   readonly hooks: ProduceHooks;
   readonly shareHooks: ShareHooks;

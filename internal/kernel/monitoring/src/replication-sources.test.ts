@@ -98,7 +98,7 @@ describe('a look at all partitions', () => {
       }
     }, clock);
     await sources.replicas();
-    // 100 ms of work, and nobody waits for longer than 2 ms and a few looks.
+    // 100 ms of work, and no caller waits for longer than 2 ms and a few looks.
     expect(turns).toBeGreaterThanOrEqual(20);
   });
 });

@@ -68,7 +68,7 @@ export interface OtherServices {
   prepareTruncation(partition: Partition, fromOffset: number): Promise<boolean>;
 }
 
-/** What a broker offers to a service. Everything started through it stops when the service stops. */
+/** The broker's interface to a service. Everything started through it stops when the service stops. */
 export interface ServiceContext extends SharedDependencies, OtherServices {
   readonly nodeId: number;
   readonly logger: Logger;

@@ -12,7 +12,7 @@ export interface NeededObjects {
   readonly startOffsets: ReadonlyMap<string, number>;
 }
 
-/** The objects that nobody needs and nobody has removed. */
+/** The objects that remain without being needed. */
 export async function findLeftovers(store: ObjectStore, needed: NeededObjects): Promise<readonly string[]> {
   const { clusterId, beforeMs, startOffsets } = needed;
   const [byDirectory, segments] = [new Map<string, string[]>(), new Map<string, StoredSegment[]>()];

@@ -183,7 +183,7 @@ export class SimulatedCluster {
     return this.#compare(await this.#remember(), isWhole);
   }
 
-  /** Time passes, in which the cluster goes on and nothing fails. @returns what nobody needs any more, and nobody has removed */
+  /** Time passes, in which the cluster goes on and nothing fails. @returns the objects that remain without being needed */
   async findLeftovers(): Promise<readonly string[]> {
     await this.#bucket.heal();
     const beforeMs = this.#nowMs;

@@ -162,7 +162,7 @@ export class SimulatedRemote {
     });
   }
 
-  /** Time passes, and nothing fails. @returns the objects that nobody needs any more, and nobody has removed */
+  /** Time passes, and nothing fails. @returns the objects that remain without being needed */
   async findLeftovers(): Promise<readonly string[]> {
     const beforeMs = this.#nowMs;
     for (let round = 0; round < 12; round++) {
@@ -316,7 +316,7 @@ export class SimulatedRemote {
 
   #at(epoch: number, first: number): Appended {
     const found = this.#appended.get(`${epoch}/${first}`);
-    if (found === undefined) throw new Error(`nobody has appended at ${first} in epoch ${epoch}`);
+    if (found === undefined) throw new Error(`no leader has appended at ${first} in epoch ${epoch}`);
     return found;
   }
 

@@ -31,7 +31,7 @@ export interface ClientTraits {
 
 /**
  * A consumer as real ones are: it joins, syncs, beats and commits, and starts over where the protocol says so. Its requests
- * arrive in order, after some time; those of a lost connection may arrive later than those of the next one, and nobody hears
+ * arrive in order, after some time; those of a lost connection may arrive later than those of the next one, and no node hears
  * the responses.
  */
 export class Client {

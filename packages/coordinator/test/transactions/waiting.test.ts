@@ -82,7 +82,7 @@ describe('a log that cannot be written', () => {
     isBroken = true;
     const commit = { ...producer, committed: true };
     expect(await end(commit)).toMatchObject({ error: 'COORDINATOR_NOT_AVAILABLE' });
-    // It may be committed already, as far as anybody knows.
+    // It may be committed already, as far as is known.
     expect(await end({ ...producer, committed: false })).toMatchObject({ error: 'INVALID_TXN_STATE' });
     expect(markers).toEqual([]);
     isBroken = false;

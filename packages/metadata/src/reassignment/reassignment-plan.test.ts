@@ -163,7 +163,7 @@ describe('moving everything off brokers', () => {
   it('moves what they have and nothing else, to others in their place', () => {
     fc.assert(
       fc.property(clusters, ({ brokerCount, partitions }) => {
-        // As many come as go: nobody has too many replicas for that.
+        // As many come as go: no broker has too many replicas for that.
         const brokers = [
           ...brokersOf(brokerCount).slice(1),
           { brokerId: 90, rack: undefined },

@@ -55,6 +55,6 @@ function least(ids: readonly number[], numbersOf: (id: number) => readonly numbe
     return at < 0 ? 0 : (one.numbers[at] ?? 0) - (other.numbers[at] ?? 0);
   });
   const [first] = rows;
-  if (first === undefined) throw new RangeError('there is nobody to choose');
+  if (first === undefined) throw new RangeError('there is nothing to choose from');
   return first.id;
 }

@@ -33,7 +33,7 @@ interface StoredRecord {
 }
 
 /**
- * A partition's replicas on brokers that die, are cut off and hear late, used by producers and readers; and what nobody may ever see of it:
+ * A partition's replicas on brokers that die, are cut off and hear late, used by producers and readers; and what clients must never see of it:
  *
  * 1. What was acknowledged under acks=all is there at the end, at its offset.
  * 2. What was seen below a high watermark never changes.
@@ -123,7 +123,7 @@ export class SimulatedCluster {
     else if (dice < 82) await this.#restart(broker);
     else if (dice < 84) this.#network.isolate(broker.brokerId);
     else if (dice < 92) this.#network.heal();
-    // A controller that takes somebody for dead, rightly or not.
+    // A controller that takes a broker for dead, rightly or not.
     else if (dice < 95) this.#metadata.fence(broker.brokerId, broker.brokerEpoch);
     else if (dice < 98) this.#metadata.unfence(broker.brokerId, broker.brokerEpoch);
     else

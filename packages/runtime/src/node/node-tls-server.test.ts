@@ -32,7 +32,7 @@ interface Service {
   next(): Promise<SecuredClient | TlsError>;
 }
 
-/** Secures whoever connects, and sends back what it gets. */
+/** Secures each connection, and echoes what it gets. */
 async function serve(changes: Partial<TlsServerOptions> = {}): Promise<Service> {
   const server = createNodeTlsServer({ ...options, ...changes });
   const outcomes: Promise<SecuredClient | TlsError>[] = [];

@@ -13,7 +13,7 @@ describe('readWholeFile', () => {
     disk.failNext({ operation: 'read', code: 'DISK_IO' });
     await expect(readWholeFile(disk, '/a')).rejects.toThrow(DiskError);
     await disk.remove('/a');
-    // A file that somebody still held open would keep its bytes.
+    // A file that was still open would keep its bytes.
     expect(disk.usedBytes).toBe(0);
   });
 });

@@ -276,7 +276,7 @@ describe('a full disk', () => {
     disk.crash();
     for (let times = 0; times < 2; times++) await (await disk.open('/data/a', 'read')).close();
     expect(disk.usedBytes).toBe(10);
-    // Whoever had it open at the crash holds nothing any more.
+    // A process that had it open at the crash holds nothing any more.
     await disk.open('/data/a', 'read');
     disk.crash('none');
     await disk.remove('/data/a');

@@ -2,7 +2,7 @@ import { closeSync, fdatasyncSync, openSync, unlinkSync, writevSync } from 'node
 import type { FlushPolicy } from './plan.ts';
 
 /**
- * What the disk gives when nobody else asks anything: groups of the same bytes, one after the other.
+ * What the disk gives without other load: groups of the same bytes, one after the other.
  *
  * @param chunks - one group: what a server with everything under way could write at once
  * @returns bytes per second; with `acked` each group is synced

@@ -23,7 +23,7 @@ export interface StartTimes {
 
 /** Times starts on new directories, and on one that has been used. */
 export async function measureStarts(starts: number): Promise<StartTimes[]> {
-  // The first start of all fills the caches of the system and the compiler, and is nobody's.
+  // The first start of all fills the caches of the system and the compiler, and is not counted.
   await startOnce();
   const empty = [];
   for (let start = 0; start < starts; start++) empty.push(await startOnce());
@@ -34,7 +34,7 @@ export async function measureStarts(starts: number): Promise<StartTimes[]> {
   return [summary('empty', empty), summary('used', used)];
 }
 
-/** The resident memory of a broker that nobody asks anything, in bytes. */
+/** The resident memory of an idle broker, in bytes. */
 export async function measureIdleMemory(idleMs: number): Promise<number> {
   await using directory = await makeTemporaryDirectory();
   await using broker = await startBrokerProcess({ dataDir: directory.path });

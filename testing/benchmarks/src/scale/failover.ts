@@ -12,7 +12,7 @@ interface ScaleFigures {
   readonly createdMs: number;
   /** For each idle partition, of the broker that grew most. */
   readonly residentBytesPerPartition: number;
-  /** Of one processor, of the broker that uses most while nobody asks anything. */
+  /** Of one processor, of the broker that uses most while there are no requests. */
   readonly idleProcessorShare: number;
   /** How many the killed broker led. */
   readonly ledByKilled: number;

@@ -67,7 +67,7 @@ async function measure(partitions: number, brokers: number): Promise<readonly Fi
   const takenOver = await timeOf(() => takeOver(machine));
   const told = await timeOf(() => tellParts(machine));
   const balanced = await timeBalancing(machine);
-  if (changed === 0) throw new Error('nobody was told of changes');
+  if (changed === 0) throw new Error('no subscriber was told of changes');
   let pieces: Uint8Array[] = [];
   const written = await timeOf(() => {
     pieces = [...encodeMetadataStatePieces(machine.state)];
@@ -146,7 +146,7 @@ function tellParts(stateMachine: MetadataStateMachine): void {
       told += partitions.length;
     });
   store.close();
-  if (told === 0) throw new Error('nobody was told of partitions');
+  if (told === 0) throw new Error('no subscriber was told of partitions');
 }
 
 /** What a new controller does with the metadata that it has, until it waits for changes. */

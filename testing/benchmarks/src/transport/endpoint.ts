@@ -8,7 +8,7 @@ export interface EndpointHandlers {
   onRoom(): void;
 }
 
-/** One side of an established connection, whoever made it. */
+/** One side of an established connection, incoming or outgoing. */
 export interface Endpoint {
   /** Sends a message, which does not change afterwards. @returns whether it was taken; if not, `onRoom` follows */
   send(message: Uint8Array): boolean;

@@ -30,7 +30,7 @@ const channel = defineChannel<Uint8Array>({
 
 const diallingId = 1;
 const listeningId = 2;
-/** The node with the lower id dials, so nobody looks here. */
+/** The node with the lower id dials, so this address is not used. */
 const nowhere = { host, port: 1 };
 
 /** The transport. */

@@ -1,6 +1,6 @@
 import type { SeededRandom } from './seeded-random.ts';
 
-/** What may befall a file while nobody looks; gives its bytes after that. */
+/** What may befall a file while it is not in use; gives its bytes after that. */
 export const damages = {
   /** It ends at a random byte. */
   cut: (bytes: Buffer, random: SeededRandom): Buffer => Buffer.from(bytes.subarray(0, random.below(bytes.length))),

@@ -112,7 +112,7 @@ export async function electUncleanLeader(port: number, topic: string, partition:
   requireNone(`${topic}-${partition} has no leader`, response.replicaElectionResults[0]?.partitionResult[0]?.errorCode);
 }
 
-/** Who leads a partition, as one broker tells it; -1 for nobody. */
+/** The leader of a partition, as one broker reports it; -1 for none. */
 export async function leaderOf(port: number, topic: string, partition: number): Promise<number> {
   const { topics } = await withWireConnection(port, (connection) =>
     connection.call(apis.metadata, 9, { topics: [{ name: topic }] }),

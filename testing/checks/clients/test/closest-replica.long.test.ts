@@ -32,7 +32,7 @@ it.skipIf(!hasKcat)(
     const leader = await leaderOf(port, topic, 0);
     const expected = [0, 0, 0];
     for (const id of [...brokers.ids, 0]) {
-      // Nobody is in rack-0: who comes from there reads from the leader.
+      // No broker is in rack-0: a client from there reads from the leader.
       const rack = ['-X', `client.rack=rack-${id}`];
       const output = await kcat(['-b', brokers.bootstrap, '-C', '-t', topic, '-o', 'beginning', '-e', '-q', ...rack]);
       expect(output.toString().trimEnd().split('\n')).toEqual(values);

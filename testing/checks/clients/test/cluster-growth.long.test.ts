@@ -32,7 +32,7 @@ it('a cluster grows from three brokers to five and gives one back, under a produ
   await writer.more(20);
   expect(await metadataGroup(portOf(cluster, fourth))).toMatchObject({ voters: [1, 2, 3], learners: [4] });
 
-  // The fifth joins by whoever runs, and knows its cluster without being told from then on.
+  // The fifth joins through any running broker, and knows its cluster without being told from then on.
   const fifth = await cluster.add();
   await vi.waitFor(async () => expect((await metadataGroup(port)).voters).toEqual([1, 2, 3, 4, 5]), waitOptions);
   await cluster.kill(fifth);

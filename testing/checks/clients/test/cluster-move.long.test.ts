@@ -83,7 +83,7 @@ it('50 partitions are moved while the controller and a target are killed: no ack
     await cluster.restart(victim);
     expect(await movingCount(port)).toBeGreaterThan(0);
   }
-  // The others are there, whoever was the controller.
+  // The others are there, whichever was the controller.
   await vi.waitFor(async () => expect(await movingCount(port)).toBeLessThanOrEqual(slowCount), { timeout: 120_000 });
   expect(await movingCount(port)).toBeGreaterThan(0);
   await throttle(port, slow, null);

@@ -35,7 +35,7 @@ interface DamagedPartition {
 
 /**
  * What has to come of it: the records of this many batches, or a refusal. `later`: the damage lies in what was durable long ago and
- * what follows is whole, so it is met when somebody reads there.
+ * what follows is whole, so it is met when a client reads there.
  */
 type Prognosis =
   | { readonly kind: 'kept'; readonly batches: number }
@@ -57,7 +57,7 @@ function prognosis({ topic, segment, position }: DamagedPartition): Prognosis {
   return isLast ? { kind: 'kept', batches } : { kind: 'refused', atByte: batchStart };
 }
 
-/** The last batch that was durable long ago says to have more records: whoever goes on behind it must not wait for them. */
+/** The last batch that was durable long ago says to have more records: a reader that continues behind it must not wait for them. */
 function withLargerBatch({ bytes, batchEnds, durableBytes }: SegmentFile): Buffer {
   const start = batchEnds[batchEnds.indexOf(durableBytes) - 1] ?? 0;
   const damaged = Buffer.from(bytes);

@@ -84,7 +84,7 @@ it('the proxy of the README passes on APIs and versions that this package does n
   await once(server, 'listening');
   await using _proxy = await startProxy(port, serverPort);
   const client = connect(port, '127.0.0.1');
-  // API 999 in version 99, correlation id 7, client id "me", and a body that nobody knows.
+  // API 999 in version 99, correlation id 7, client id "me", and an unknown body.
   client.write(Buffer.from('00000010 03e70063 00000007 0002 6d65 00abcdef'.replaceAll(' ', ''), 'hex'));
   let response = Buffer.alloc(0);
   // The header and the body may arrive in two pieces.

@@ -16,7 +16,7 @@ const batchSize = 20;
 /** Default of `group.share.delivery.count.limit`. */
 const maxDeliveries = 5;
 
-/** Workers that were killed leave the group after this time, and not after 45 s: until then nobody reads their partitions. */
+/** Workers that were killed leave the group after this time, and not after 45 s: until then their partitions are not read. */
 const soon = {
   groupShareMinHeartbeatIntervalMs: 1000,
   groupShareHeartbeatIntervalMs: 1000,
@@ -131,7 +131,7 @@ it('workers and brokers are killed: every record is processed or dead-lettered, 
   };
   try {
     for (let kill = 0; kill < kills; kill++) {
-      // Whoever is killed has done something since the last time.
+      // Each killed process has done something since the last time.
       const index = random.below(workerCount);
       const worker = running[index];
       const lines = worker?.lines.length ?? 0;

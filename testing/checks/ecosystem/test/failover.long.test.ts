@@ -13,7 +13,7 @@ const runs = new Map<Client, Promise<void>>();
 
 // All clients go through the loss of one broker together, as three brokers and a failover take longer than they do.
 beforeAll(async () => {
-  // Before anybody needs the cluster: packages may have to be fetched.
+  // Before any test needs the cluster: packages may have to be fetched.
   const commands = await Promise.allSettled(clients.map((client) => client.prepare()));
   cluster = await startCluster({
     // One coordinator for all groups, so that it is lost to each of them.

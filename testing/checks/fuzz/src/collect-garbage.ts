@@ -7,7 +7,7 @@ export const inspectorOptions: readonly string[] = ['--inspect-port=127.0.0.1:0'
 
 /**
  * Makes a process collect its garbage, through Node's inspector, which SIGUSR1 opens. V8 leaves garbage where it is while
- * nobody needs the room, so that the memory of an idle process says nothing about what it holds on to.
+ * nothing needs the memory, so that the memory of an idle process says nothing about what it holds on to.
  */
 export async function collectGarbage(broker: BrokerProcess): Promise<void> {
   const address = await openInspector(broker);

@@ -1,4 +1,4 @@
-/** How others begin to talk to whoever listens. */
+/** How others begin to talk to a listener. */
 export const otherProtocols: readonly Buffer[] = [
   Buffer.from('GET / HTTP/1.1\r\nHost: localhost\r\n\r\n'),
   Buffer.from('POST /metrics HTTP/1.1\r\nContent-Length: 5\r\n\r\nhello'),

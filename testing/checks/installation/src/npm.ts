@@ -96,7 +96,7 @@ async function packedIn(directory: string): Promise<readonly string[]> {
   return (await readdir(directory)).filter((name) => name.endsWith('.tgz')).map((name) => join(directory, name));
 }
 
-/** Installs packages into a directory by `npm install`, as somebody does who begins there. */
+/** Installs packages into a directory by `npm install`, as a new user does. */
 export async function install(directory: string, ...packages: readonly string[]): Promise<void> {
   await writeFile(join(directory, 'package.json'), '{ "name": "user", "private": true }');
   await runIn(

@@ -38,7 +38,7 @@ const node = (...args: readonly string[]): Promise<string> => runIn({ directory 
 
 const command = (): string => join(directory, 'node_modules', '.bin', 'streambus');
 
-/** A test as somebody writes it, with all that `startBroker` offers. */
+/** A test as a user writes it, with all that `startBroker` offers. */
 const test = `
   const broker = await startBroker({ storage: 'temp', adminPort: 0 });
   const producer = new Kafka({ brokers: [broker.bootstrap], logLevel: 1 }).producer();

@@ -16,7 +16,7 @@ export interface TestCluster {
   readonly run: RunAgainst;
   /** Starts the next of the brokers that were not there from the beginning. */
   startNext(): Promise<void>;
-  /** Who leads the partitions of a topic, as one broker tells it; -1 where nobody does. */
+  /** The leader of each partition of a topic, as one broker reports it; -1 for none. */
   leadersOf(topic: string, told: number): Promise<number[]>;
 }
 

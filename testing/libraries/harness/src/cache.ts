@@ -21,7 +21,7 @@ export async function cached(
   const directory = join(cacheDirectory, `${name}-${hash.digest('hex').slice(0, 16)}`);
   if (existsSync(directory)) return directory;
   await mkdir(cacheDirectory, { recursive: true });
-  // Somebody else may fill the same directory meanwhile: the first to finish wins.
+  // Another process may fill the same directory meanwhile: the first to finish wins.
   const temporary = await mkdtemp(`${directory}.`);
   try {
     await fill(temporary);

@@ -76,7 +76,7 @@ export function spawnBroker(options: SpawnBrokerOptions): SpawnedBroker {
   child.stderr.setEncoding('utf8').on('data', (text: string) => onStderr?.(text));
   child.stderr.on('data', forwardProgrammingErrors(`broker process ${child.pid}`));
   const ready = whenReady(child);
-  // Whoever waits for its end only has no use for this.
+  // A caller that only waits for its end has no use for this.
   ready.catch(() => {});
   return {
     pid: child.pid ?? -1,

@@ -63,7 +63,7 @@ describe('a history of Kafka clients without anomalies', () => {
       assigned('two', 9),
       read('two', 1, 'a:1'),
       read('two', 2, 'a:2'),
-      // Acknowledged after the assignment: whoever got it may have asked before.
+      // Acknowledged after the assignment: the new owner may have asked before.
       committed(2, 10),
     ];
     expect(kindsOf({ log: logOf('a:0', 'a:1', 'a:2'), events, groups: ['g'] })).toEqual([]);

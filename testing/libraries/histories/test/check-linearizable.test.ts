@@ -75,7 +75,7 @@ describe('a history that cannot be explained', () => {
   const bad: Record<string, readonly RegisterOperation[]> = {
     'a stale read': [write(1, 0, 1), write(2, 2, 3), read(1, 4, 5)],
     'a read that misses an acknowledged write': [write(1, 0, 1), read(undefined, 2, 3)],
-    'a read of what nobody wrote': [write(1, 0, 1), read(7, 2, 3)],
+    'a read of a value that was never written': [write(1, 0, 1), read(7, 2, 3)],
     'the new value, and then the old one again': [write(1, 0, 10), read(1, 1, 2), read(undefined, 3, 4)],
     'two readers that disagree about the order of two writes': [
       write(1, 0, 20),

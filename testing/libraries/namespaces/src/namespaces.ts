@@ -8,7 +8,7 @@ export interface NamespacePeer {
 }
 
 const port = 7100;
-/** Nobody's: what is sent to it arrives, and is passed over. */
+/** It has no receiver: what is sent to it arrives, and is passed over. */
 const nobody = '02:00:00:00:00:00';
 let made = 0;
 
@@ -33,7 +33,7 @@ export class Namespaces implements Disposable {
   /** The name of a node's network. */
   readonly nameOf = (id: number): string => `${this.#name}-${id}`;
 
-  /** Nothing that one sends reaches the other any more; nobody is told. */
+  /** Nothing that one sends reaches the other any more; neither is told. */
   cut(from: number, to: number): void {
     const address = this.#hostOf(to);
     ip('-n', this.nameOf(from), 'neigh', 'replace', address, 'lladdr', nobody, 'nud', 'permanent', 'dev', `to${to}`);

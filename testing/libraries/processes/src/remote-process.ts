@@ -20,7 +20,7 @@ interface Result {
 
 /** Serves the requests of the parent process. With its end this one ends. */
 export function serveCalls<Functions extends Api<Functions>>(functions: Functions): void {
-  // With whoever asked gone there is nobody to hear that a response cannot be sent.
+  // If the caller is gone, the failure to send a response cannot be reported.
   const send = (response: Result): void => void process.send?.(response, () => {});
   process.on('message', async ({ id, name, parameters }: Call) => {
     const asked = functions[name as keyof Functions];

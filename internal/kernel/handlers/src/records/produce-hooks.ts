@@ -1,7 +1,7 @@
 import type { ConfigValues } from '@streambus/metadata';
 import type { AppendOptions, CheckedBatch, Partition, RefusedBatch } from '@streambus/replication';
 
-/** What is appended in place of a producer's batch. */
+/** The replacement that is appended in place of a producer's batch. */
 export interface Replacement {
   readonly kind: 'replaced';
   /** Takes the offsets and the sequence numbers of the producer's batch. */

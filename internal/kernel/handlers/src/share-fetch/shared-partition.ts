@@ -17,7 +17,7 @@ export interface AcquireLimits
   readonly maxAttempts?: number;
 }
 
-/** What the requests of share group members need of a partition, for as long as this broker leads it in one epoch. */
+/** A partition as the requests of share group members use it, for as long as this broker leads it in one epoch. */
 export interface SharedPartition {
   readonly deliveries: Pick<Deliveries, 'nextOffset' | 'hasChange' | 'acknowledge' | 'takeBack' | 'releaseMember'>;
   /** Whether the partition has to be looked up again. */

@@ -7,7 +7,7 @@ import type { PartitionsByTopic } from './isr-without.ts';
 
 const self = 1;
 
-/** Broker 1 with the partitions orders-0 (others are in sync) and orders-1 (nobody else is). What it does is told in order. */
+/** Broker 1 with the partitions orders-0 (others are in sync) and orders-1 (no other is). What it does is told in order. */
 function createBench() {
   const machine = createMetadataStateMachine();
   for (const brokerId of [1, 2]) {

@@ -156,7 +156,7 @@ describe('a replica that lost records', () => {
     await fill(disk, machine);
     await disk.remove(segment);
     const { partitions, kind, close } = await open(disk, machine);
-    // Nobody else leads: the metadata has this broker lead, knowing what it lacks.
+    // No other broker leads: the metadata has this broker lead, knowing what it lacks.
     partitions.failures.markLossReported({ ...whole, lacks: 'tail' });
     await clock.until(partitions.allSettled());
     expect([kind(), await names(disk)]).toEqual(['leading', ['0', '0.lost']]);

@@ -20,7 +20,7 @@ export interface GroupCopierDependencies
   report(topics: readonly string[]): Promise<MirrorReport>;
 }
 
-/** What one pass over all groups has found out about this cluster. */
+/** The findings about this cluster of one pass over all groups. */
 interface Pass {
   /** High watermarks by `topic-partition`. */
   readonly ends: ReadonlyMap<string, number>;

@@ -10,7 +10,7 @@ const attemptsHeader = 'streambus.job.attempts';
 const decimal = /^[+-]?\d{1,20}(\.\d{1,20})?$/;
 const maxShownBytes = 40;
 
-/** What the headers of a record say about its job. An invalid header counts as absent. */
+/** The options of a job, from the headers of its record. An invalid header counts as absent. */
 export interface JobOptions {
   id: Uint8Array | undefined;
   replaces: boolean;

@@ -7,7 +7,7 @@ import { type ExtrasSize, measureExtras } from '../state/extras.ts';
 const maxBodyValues = 65_536;
 const maxDepth = 64;
 const newExtrasLimit: ExtrasSize = { values: 5000, characters: 1_048_576 };
-/** What other registries store can be larger. The size of a record limits its characters. */
+/** Schemas from other registries can be larger. The size of a record limits its characters. */
 export const importedExtrasLimit: ExtrasSize = { values: maxBodyValues, characters: Number.POSITIVE_INFINITY };
 
 /**

@@ -29,7 +29,7 @@ interface Registration {
   readonly caller: RegistryCaller;
   readonly subject: string;
   readonly given: GivenSchema;
-  /** What an import stores. It ignores the setting `normalize`, which moves messages that records name by position. */
+  /** The form that an import stores. It ignores the setting `normalize`, which moves messages that records name by position. */
   readonly imported: GivenSchema;
   readonly isNormalized: boolean;
   /** Allowed only in mode IMPORT, or if the schema already has this id. */

@@ -36,7 +36,7 @@ export async function describeSchema(
   };
 }
 
-/** What a client needs beside the text to parse a schema and to execute its rules. */
+/** The fields, beside the text, that a client needs to parse a schema and to execute its rules. */
 export function describeContent({ type, references, metadata, ruleSet }: SchemaContent): object {
   return {
     ...(type === 'AVRO' ? {} : { schemaType: type }),

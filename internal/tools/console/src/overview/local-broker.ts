@@ -1,6 +1,6 @@
 import type { Authorizer } from '@streambus/security';
 
-/** What the broker that serves the console knows without a request. None of it is filtered by permissions yet. */
+/** The state that the broker that serves the console has without a request. None of it is filtered by permissions yet. */
 export interface LocalBroker {
   readonly authorizer: Pick<Authorizer, 'allows' | 'isEnabled'>;
   readonly isInMemory: boolean;

@@ -9,7 +9,7 @@ export type HistoryVerdict = Pick<Verdict, 'findings' | 'tally' | 'acknowledgedM
 /**
  * Holds what clients wrote down against what is there in the end.
  *
- * @param logPath - the history of a consumer that has read everything when all was quiet; undefined where there is none, and nobody knows what is lost
+ * @param logPath - the history of a consumer that has read everything when all was quiet; undefined where there is none, so losses are unknown
  */
 export function checkHistories(
   paths: readonly string[],

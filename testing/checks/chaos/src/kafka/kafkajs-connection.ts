@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import kafkajs, { type Kafka, type KafkaConfig } from 'kafkajs';
 
-// Where a connection ends at the wrong moment kafkajs rejects a promise that nobody holds, and whoever uses it has to live with that.
+// Where a connection ends at the wrong moment kafkajs rejects a promise without a handler, which applications have to tolerate.
 process.on('unhandledRejection', (thrown) => {
   if (!(thrown instanceof kafkajs.KafkaJSError)) throw thrown;
 });

@@ -27,7 +27,7 @@ interface Batch {
   readonly values: readonly string[];
 }
 
-/** Sends with idempotent producers, one batch after the other, until its signal. Of a batch whose producer has ended nobody knows what became of it. */
+/** Sends with idempotent producers, one batch after the other, until its signal. The outcome of a batch whose producer has ended is unknown. */
 export async function produceWithKafkajs(parts: KafkajsParts, ending: AbortSignal): Promise<void> {
   const { kafka, name, record } = parts;
   const createPartitioner = kafkajs.Partitioners.DefaultPartitioner;

@@ -47,7 +47,7 @@ static void on_delivery(rd_kafka_t *client, const rd_kafka_message_t *message, v
   (void)opaque;
   printf("sent %lld %s/%d %.*s ", now_ns(), rd_kafka_topic_name(message->rkt), message->partition, (int)message->len,
          (const char *)message->payload);
-  /* Where the response was lost and a later batch is acknowledged, this one is too, and nobody was told where. */
+  /* Where the response was lost and a later batch is acknowledged, this one is too, and its offset is unknown. */
   if (!message->err) printf("acknowledged %lld\n", message->offset < 0 ? -1LL : (long long)message->offset);
   else if (rd_kafka_message_status(message) == RD_KAFKA_MSG_STATUS_NOT_PERSISTED)
     printf("rejected %s\n", rd_kafka_err2name(message->err));
@@ -94,7 +94,7 @@ static struct place *find_place(const char *topic, int32_t partition) {
   for (int i = 0; i < place_count; i++) {
     if (places[i].partition == partition && strcmp(places[i].topic, topic) == 0) return &places[i];
   }
-  die("a partition that nobody asked for", topic);
+  die("a partition that was not requested", topic);
   return NULL;
 }
 

@@ -47,7 +47,7 @@ export class Load implements AsyncDisposable {
   #librdkafka: readonly LibrdkafkaClient[] = [];
   /** Whether there is a group with the protocol of KIP-848; known when it has begun. */
   hasNewerGroup = false;
-  /** Whoever is not told to end does not notice that this process has. */
+  /** A process that is not told to end does not notice that this process has. */
   readonly #kill = (): void => {
     for (const client of this.#librdkafka) client.kill();
   };

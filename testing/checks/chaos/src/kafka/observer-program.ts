@@ -90,14 +90,14 @@ async function findUnfinished(groupId: string, ends: ReadonlyMap<string, number>
 
 let reads = 0;
 
-/** Each time as somebody who has seen nothing yet. @returns why it is not to be used, if it is not */
+/** Each time as a client that has seen nothing yet. @returns why it is not to be used, if it is not */
 async function readOnce(path: string): Promise<string | undefined> {
   const ends = await fetchEnds();
   const group = `final-${++reads}`;
   const file = createWriteStream(path);
   const record = (line: HistoryLine): void => void file.write(`${formatLine(line)}\n`);
   const whole = until(readMs, () => findUnfinished(group, ends));
-  // Where the consumer has ended before, nobody waits for this.
+  // Where the consumer has ended before, nothing waits for this.
   whole.catch(() => {});
   const hasFailed = await joinWithKafkajs({ kafka, name: group, topics, record }, group, whole);
   file.end();

@@ -9,7 +9,7 @@ export type Fault =
   | { readonly type: 'kill'; readonly nodes: readonly number[] }
   /** SIGSTOP; taken back by SIGCONT. */
   | { readonly type: 'pause'; readonly nodes: readonly number[] }
-  /** What is sent over these links is gone, and nobody is told. */
+  /** What is sent over these links is dropped silently. */
   | { readonly type: 'cut'; readonly links: readonly Link[] };
 
 /** Whom a fault is to hit. */
@@ -18,7 +18,7 @@ export interface Aim {
   /** All nodes. */
   readonly nodes: readonly number[];
   readonly victims: readonly number[];
-  /** Places in the network that are nobody's node and can be cut off from one too: where clients are. */
+  /** Places in the network that are not nodes and can be cut off from one too: where clients are. */
   readonly clients: readonly number[];
 }
 

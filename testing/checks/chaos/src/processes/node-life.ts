@@ -23,12 +23,12 @@ export class NodeLife<Process extends NodeProcess> {
     return this.#started;
   }
 
-  /** Whether it has started, runs, and nobody has stopped it. */
+  /** Whether it has started, runs, and was not stopped. */
   get isWhole(): boolean {
     return this.#hasStarted && !this.#killed && this.#paused === 0;
   }
 
-  /** Whether somebody wanted its end. */
+  /** Whether its end was requested. */
   get killed(): boolean {
     return this.#killed;
   }
@@ -38,7 +38,7 @@ export class NodeLife<Process extends NodeProcess> {
     this.#started = start(this.process).then(() => {
       this.#hasStarted = true;
     });
-    // Whoever killed it need not hear that it has not started.
+    // The caller that killed it need not hear that it has not started.
     this.#started.catch(() => {});
   }
 

@@ -3,7 +3,7 @@ import { Namespaces } from '@streambus-testing/namespaces';
 import type { Victims } from '../nemesis/nemesis.ts';
 import { NodeLife, type NodeProcess } from './node-life.ts';
 
-/** Below those that the system gives to whoever dials, so that a restarted process finds its own free. */
+/** Below those that the system gives to outgoing connections, so that a restarted process finds its own free. */
 const port = 7200;
 
 /** What a cluster is made of. */
@@ -28,7 +28,7 @@ export class ProcessCluster<Process extends NodeProcess> implements Victims, Asy
   readonly paceMs: number;
   /** How many processes there were. */
   lives = 0;
-  /** Processes that ended though nobody wanted it, in words. */
+  /** Processes that ended unexpectedly, in words. */
   readonly deaths: string[] = [];
   readonly #options: ProcessClusterOptions<Process>;
   readonly #namespaces: Namespaces | undefined;

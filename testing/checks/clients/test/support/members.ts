@@ -65,7 +65,7 @@ export class ClusterMembers {
     await this.#cluster.restart(id);
   }
 
-  /** Another broker is asked, and again for as long as nobody can do it. */
+  /** Another broker is asked, and again for as long as no broker can do it. */
   async #remove(id: number, victim?: number): Promise<void> {
     const asked = this.ids.find((each) => each !== id && each !== victim) ?? 1;
     const removed = vi.waitFor(async () => {

@@ -48,7 +48,7 @@ export interface TransportFuzzReport {
 }
 
 const mib = 1024 * 1024;
-/** What V8 adds: garbage that nobody has collected yet, of objects and of buffers, and what the allocators keep. */
+/** What V8 adds: garbage that is not yet collected, of objects and of buffers, and what the allocators keep. */
 const rssSlackBytes = 160 * mib;
 /** Before it is measured where it starts from: code is compiled, caches are filled. */
 const warmUpShare = 0.1;
@@ -136,7 +136,7 @@ class Run {
     for (const canary of this.#canaries) canary.isTimed = isTimed;
   }
 
-  /** @param ports - of the peers that listen; the others are where nobody does */
+  /** @param ports - of the peers that listen; the others get a port without a listener */
   async #setPeers(ports: Readonly<Record<number, number>>): Promise<void> {
     const nobody = await unusedPort();
     const bad = allBadPeerIds.map((id) => ({ id, address: { host, port: ports[id] ?? nobody } }));
@@ -223,7 +223,7 @@ function progressLine(counts: AttackCounts): string {
   return parts.join('; ');
 }
 
-/** One at which nobody listens. */
+/** A port without a listener. */
 function unusedPort(): Promise<number> {
   return new Promise((resolve, reject) => {
     const server = createServer();

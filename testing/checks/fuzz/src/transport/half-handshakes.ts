@@ -22,7 +22,7 @@ const sequels: Readonly<Record<string, (dice: Dice, hello: Buffer) => Buffer>> =
 };
 const sequelNames = Object.keys(sequels);
 
-/** Whoever begins as a peer does, and does not go on as one. */
+/** Connections that begin like a peer's, and do not continue so. */
 export async function runHalfHandshake(stage: Stage, connectionIndex: number, dice: Dice): Promise<void> {
   while (!stage.isOver) {
     const isSilent = dice.chance(silent) && stage.awaitsTimeouts;

@@ -138,7 +138,7 @@ export class DialledPeer {
     return typeof address === 'object' && address !== null ? address.port : 0;
   }
 
-  /** Nobody listens any more; connections that are waiting are dropped. */
+  /** Stops listening; connections that are waiting are dropped. */
   close(): void {
     this.#server.close();
     for (const socket of this.#arrived.splice(0)) socket[Symbol.dispose]();

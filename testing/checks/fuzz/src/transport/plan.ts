@@ -58,7 +58,7 @@ export const channels = {
     whilePeerIsDown: 'drop',
     ...small,
   }),
-  /** Nobody receives it. */
+  /** It has no receiver. */
   unheard: defineChannel<Uint8Array>({ name: 'unheard', codec: bytesCodec, ...small }),
 } as const;
 

@@ -39,7 +39,7 @@ interface Saying {
   readonly refusal: RefusalReason | undefined;
 }
 
-/** Whoever is not a peer, one connection after the other. */
+/** Connections that are not from peers, one after the other. */
 export async function runStranger(stage: Stage, connectionIndex: number, dice: Dice): Promise<void> {
   while (!stage.isOver) {
     const saying = draw(dice);

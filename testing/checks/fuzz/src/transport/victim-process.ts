@@ -161,5 +161,5 @@ process.on('message', (request: VictimRequest) => {
     if (request.name === 'stop') void stop();
   });
 });
-// Whoever attacks is gone.
+// The attacker is gone.
 process.on('disconnect', () => void transport.stop());

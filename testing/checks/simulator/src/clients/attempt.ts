@@ -2,7 +2,7 @@ import { StreamBusError } from '@streambus/runtime';
 import type { SimulatedProcess } from '../world/simulated-process.ts';
 import type { World } from '../world/world.ts';
 
-/** How an attempt ended: with a response, certainly without effect, or nobody knows. */
+/** How an attempt ended: with a response, certainly without effect, or with an unknown outcome. */
 export type AttemptEnd<Value> =
   | { readonly type: 'completed'; readonly value: Value }
   | { readonly type: 'rejected' | 'unknown'; readonly why: string };

@@ -20,7 +20,7 @@ export class Workload implements Moments {
     });
   }
 
-  /** Whether nobody waits for anything. */
+  /** Whether no operation is pending. */
   get idle(): boolean {
     return this.#clients.every(({ outstanding }) => outstanding === 0);
   }
@@ -33,7 +33,7 @@ export class Workload implements Moments {
     for (const client of this.#clients) client.start();
   }
 
-  /** Nobody begins anything any more. */
+  /** No more operations begin. */
   stop(): void {
     this.#stopped = true;
   }

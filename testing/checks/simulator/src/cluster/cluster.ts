@@ -93,7 +93,7 @@ export class Cluster {
     if (change.becameLeader) for (const listener of [...this.#leaderListeners]) listener(this.member(life.watch.id));
   }
 
-  /** Calls back when somebody begins to lead. @returns what ends it */
+  /** Calls back when a node becomes the leader. @returns what ends it */
   onLeader(listener: (member: Member) => void): () => void {
     this.#leaderListeners.add(listener);
     return () => {

@@ -127,7 +127,7 @@ function createNode(
   );
 }
 
-/** The transport, but somebody hears what the node says. */
+/** The transport, but a listener gets what the node sends. */
 function observed({ watch, cluster }: LifeParts, transport: Transport, channels: RaftChannels): RaftTransport {
   const { observer } = cluster;
   return {

@@ -42,7 +42,7 @@ interface Replicas {
 export class WholeReplicas {
   readonly #cluster: () => Cluster;
   readonly #partitions = new Map<string, Replicas>();
-  /** Partitions of which somebody has had a replica elected that may lack records. */
+  /** Partitions that have had an unclean election. */
   readonly #abandoned = new Set<string>();
   #version = 0;
 
@@ -51,7 +51,7 @@ export class WholeReplicas {
     this.#cluster = cluster;
   }
 
-  /** Whether there are any: elsewhere the metadata tells of brokers that nobody runs. */
+  /** Whether there are any: elsewhere the metadata tells of brokers that do not run. */
   get areReal(): boolean {
     return this.#cluster().hasBrokers;
   }
@@ -154,7 +154,7 @@ export class WholeReplicas {
     return [...this.#partitions].flatMap(([label, { partition }]) => (partition.leader === undefined ? [label] : []));
   }
 
-  /** Somebody has a replica elected that may lack records: from now on this partition promises nothing of before. */
+  /** An operator has a replica elected that may lack records: from now on this partition promises nothing of before. */
   giveUp(label: string): void {
     this.#abandoned.add(label);
   }

@@ -227,7 +227,7 @@ class ProcessCalls {
     return this.#respond(operation, this.activity.writes.begin(name, path));
   }
 
-  /** One by which nobody can tell whether the disk hangs. */
+  /** One that does not show whether the disk hangs. */
   other<T>(operation: Promise<T>): Promise<T> {
     return this.#respond(operation, () => {});
   }

@@ -4,7 +4,7 @@ import type { Machine } from '../network/socket.ts';
 import { drawTopic } from '../setup/broker-traits.ts';
 import type { Fault, FaultContext } from './fault-context.ts';
 
-/** Whoever stops a broker kills it after this (Docker's 10 s). */
+/** A broker that is being stopped is killed after this (Docker's 10 s). */
 const timeoutUs = 10_000_000;
 
 /** SIGTERM: the broker gives its leaderships away and exits; then it is started again. */
@@ -36,25 +36,25 @@ export const gracefulRestart: Fault = (context) => {
   context.undoAfter(timeoutUs, () => end('is killed, since it does not stop'));
 };
 
-/** Somebody creates a topic. */
+/** An operator creates a topic. */
 export const newTopic: Fault = (context) => {
   context.injected('new topic', '');
   kafkaOf(context).createTopic(drawTopic(context.random));
 };
 
-/** Somebody adds a partition to a topic. */
+/** An operator adds a partition to a topic. */
 export const morePartitions: Fault = (context) => {
   context.injected('more partitions', '');
   kafkaOf(context).change((topics) => topics.grow());
 };
 
-/** Somebody moves a partition to other brokers. */
+/** An operator moves a partition to other brokers. */
 export const reassignment: Fault = (context) => {
   context.injected('reassignment', '');
   kafkaOf(context).change((topics) => topics.move());
 };
 
-/** Somebody wants the preferred leaders back. */
+/** An operator wants the preferred leaders back. */
 export const preferredLeaders: Fault = (context) => {
   context.injected('preferred leaders', '');
   kafkaOf(context).change((topics) => topics.electPreferred());

@@ -3,7 +3,7 @@ import type { Life } from '../cluster/life.ts';
 import type { Member } from '../cluster/member.ts';
 import type { Fault, FaultContext } from './fault-context.ts';
 
-/** Somebody hands leadership to another node, be it away from one that leads or not, asking any node. */
+/** An operator hands leadership to another node, be it away from one that leads or not, asking any node. */
 export const leadershipTransfer: Fault = (context) => {
   const { cluster, random, figures } = context;
   const from = runningLife(context);
@@ -19,7 +19,7 @@ export const leadershipTransfer: Fault = (context) => {
   });
 };
 
-/** Somebody wants a snapshot. */
+/** An operator wants a snapshot. */
 export const snapshot: Fault = (context) => {
   const life = runningLife(context);
   if (life === undefined) return;
@@ -29,7 +29,7 @@ export const snapshot: Fault = (context) => {
   });
 };
 
-/** Somebody changes who belongs to the cluster, asking any node: one step, or several at once. */
+/** An operator changes who belongs to the cluster, asking any node: one step, or several at once. */
 export const membershipChange: Fault = (context) => {
   const { figures, trace } = context;
   const asked = runningLife(context);
@@ -55,7 +55,7 @@ export const membershipChange: Fault = (context) => {
   });
 };
 
-/** Whoever has removed a node may stop it; or it goes on, and does no harm. */
+/** The operator who has removed a node may stop it; or it goes on, and does no harm. */
 function stopRemoved(context: FaultContext, changes: readonly MembershipChange[]): void {
   const { cluster, random, world } = context;
   for (const { type, id } of changes) {

@@ -106,7 +106,7 @@ export const metadataLost: Fault = (context) => {
   });
 };
 
-/** A file of a broker's metadata is gone, short or has another byte when it starts again. After a loss of power nobody could miss the newest entries. */
+/** A file of a broker's metadata is gone, short or has another byte when it starts again. After a loss of power the loss of the newest entries could not be detected. */
 export const metadataDamaged: Fault = (context) => {
   const draw = context.random.fork();
   const loss = 'none';
@@ -228,7 +228,7 @@ interface LossAtRest {
 }
 
 /**
- * Ends a broker and takes its part of the metadata, or all that it has, before it starts again. Whoever has lost the metadata may have to begin with an empty data
+ * Ends a broker and takes its part of the metadata, or all that it has, before it starts again. A broker that has lost the metadata may have to begin with an empty data
  * directory, so neither happens while it has the only whole replica of a partition.
  */
 function loseAtRest(

@@ -68,7 +68,7 @@ export const truncateSegment: PartitionDamage = async (disk, directory, below, c
   return { text: `${path} at ${left} of ${sizeBytes}`, isThere };
 };
 
-/** A byte of a segment is another. Nobody may notice until it is read. */
+/** A byte of a segment is another. It may go unnoticed until it is read. */
 export const flipSegment: PartitionDamage = async (disk, directory, below, canTell) => {
   const path = await anySegment(disk, directory, below);
   const sizeBytes = path === undefined ? 0 : ((await disk.stat(path))?.sizeBytes ?? 0);

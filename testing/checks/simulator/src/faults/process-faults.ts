@@ -47,7 +47,7 @@ export const powerLossEverywhere: Fault = (context) => {
   }
 };
 
-/** The leader's machine ends, and that of whoever leads next, in the middle of its first words; perhaps that of the next one too. */
+/** The leader's machine ends, and that of the next leader, in the middle of its first words; perhaps that of the next one too. */
 export const powerLossOfNewLeaders: Fault = (context) => {
   const { cluster, random, world } = context;
   const first = cluster.leader;
@@ -97,7 +97,7 @@ export const stall: Fault = (context) => {
   context.undoAfter(durationUs, () => process.release());
 };
 
-/** Somebody sets the clock on the wall. */
+/** An operator sets the clock on the wall. */
 export const wallClockJump: Fault = (context) => {
   const member = context.anyAlive();
   const byMs = context.random.below(7_200_000) - 3_600_000;

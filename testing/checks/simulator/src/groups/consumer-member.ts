@@ -24,7 +24,7 @@ const offsetVersion = 9;
 const leaveEpoch = -1;
 /** Of a static member that comes back. */
 const awayEpoch = -2;
-/** Nobody is removed for revoking slowly. */
+/** No member is removed for revoking slowly. */
 const rebalanceTimeoutMs = 300_000;
 /** A broker's clock may run faster than that of the run. */
 const certainPartOfSession = 0.9;

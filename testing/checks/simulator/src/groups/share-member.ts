@@ -13,7 +13,7 @@ const leaveEpoch = -1;
 const accept = 1;
 const release = 2;
 const heartbeatEveryRounds = 3;
-/** Some records fail whoever has them. */
+/** Some records fail in every consumer. */
 const poisonEvery = 10;
 
 /** Records that a member was given together. */
@@ -62,7 +62,7 @@ export class ShareMember {
       client.call(client.anyBroker(), apis.findCoordinator, 2, { key: shareGroupId }),
     );
     if (found?.errorCode !== 0) return;
-    // Of compacted topics some records may be gone before anybody has seen them.
+    // Of compacted topics some records may be gone before any reader has seen them.
     const subscribedTopicNames = this.#topics.names.filter((name) => !name.startsWith(compactedPrefix));
     const request = { groupId: shareGroupId, memberId: this.#memberId, memberEpoch, subscribedTopicNames };
     const response = await client.attempt(() =>

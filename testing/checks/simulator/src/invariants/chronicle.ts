@@ -1,6 +1,6 @@
 import type { NodeChange, NodeWatch } from '../cluster/node-watch.ts';
 
-/** An entry as somebody first saw it committed. */
+/** An entry as a node first saw it committed. */
 export interface CommittedEntry {
   readonly term: number;
   /** The lowest term in which a node was that saw it committed: so it was committed in this term or before. */

@@ -11,7 +11,7 @@ export const groupWork: CreateInvariant = (violated) => {
   const latest = new Map<string, number>();
   /** By group and new member: what was the latest generation when it asked. */
   const joining = new Map<string, number>();
-  /** By group and partition: everything below was handled by somebody. */
+  /** By group and partition: everything below was handled by some member. */
   const handled = new Map<string, number>();
   return {
     name: 'Group Work',

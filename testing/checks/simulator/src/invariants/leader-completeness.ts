@@ -1,7 +1,7 @@
 import { Chronicle } from './chronicle.ts';
 import type { CreateInvariant } from './invariant.ts';
 
-/** Whoever leads has everything that was committed in the terms before. */
+/** The leader has everything that was committed in the terms before. */
 export const leaderCompleteness: CreateInvariant = (violated) => {
   const chronicle = new Chronicle();
   return {

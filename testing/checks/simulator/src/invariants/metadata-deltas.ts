@@ -3,7 +3,7 @@ import type { MetadataDelta, MetadataState, Partition } from '@streambus/metadat
 import type { NodeWatch } from '../cluster/node-watch.ts';
 import type { CreateInvariant } from './invariant.ts';
 
-/** What somebody knows who hears nothing but deltas. */
+/** The state of a subscriber that gets only deltas. */
 class Subscriber {
   #version = 0;
   #state: MetadataState | undefined;
@@ -43,7 +43,7 @@ function isSame(one: Partition | undefined, other: Partition | undefined): boole
   return one === other || isDeepStrictEqual(one, other);
 }
 
-/** Whoever subscribes hears of every version once, in order, and knows every partition as the state has it: so a broker learns what to lead. */
+/** A subscriber hears of every version once, in order, and knows every partition as the state has it: so a broker learns what to lead. */
 export const metadataDeltas: CreateInvariant = (violated) => {
   const subscribers = new WeakMap<NodeWatch, Subscriber>();
   return {

@@ -29,7 +29,7 @@ export const metadataModel: CreateInvariant = (violated) => {
     },
     onApplied({ id }, { index, operation, result, digest }) {
       const command = commands.get(operation);
-      // Whoever applies an entry that another has applied before is held against that one, by others.
+      // A node that applies an entry that another has applied before is held against that one, by others.
       if (command === undefined || index <= appliedIndex) return;
       appliedIndex = index;
       const expected = digestOf(encodeMetadataAnswer(model.apply(command)));

@@ -4,7 +4,7 @@ import type { CreateInvariant } from './invariant.ts';
 
 /**
  * A broker ends its work, could not begin it, or logs an error, only for what was done to its disk. That it cannot begin because the others do not respond
- * is no failure: whoever runs it starts it again.
+ * is no failure: the operator restarts it.
  */
 export const noTroubleWithoutAFault: CreateInvariant = (violated) => ({
   name: 'No Trouble Without a Fault',

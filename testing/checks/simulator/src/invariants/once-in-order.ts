@@ -2,7 +2,7 @@ import type { SentBatch } from '../kafka/kafka-observer.ts';
 import { isCompacted, isInternal } from '../records/keyed-records.ts';
 import type { CreateInvariant, ReplicaContents } from './invariant.ts';
 
-/** What an idempotent producer sends is there once and in its order, however often it was sent and to whom; and nothing is there that nobody has sent. */
+/** What an idempotent producer sends is there once and in its order, however often it was sent and to whom; and nothing is there that was not sent. */
 export const onceInOrder: CreateInvariant = (violated) => {
   /** What was sent, by its value. */
   const sent = new Map<string, { readonly batch: SentBatch; readonly number: number }>();
@@ -13,7 +13,7 @@ export const onceInOrder: CreateInvariant = (violated) => {
       const where = `at ${offset} of ${partition} on broker ${broker}`;
       const known = sent.get(value);
       if (known?.batch.partition !== partition) {
-        violated(`there is ${value} ${where}, which nobody has sent there`);
+        violated(`there is ${value} ${where}, which was not sent there`);
         return;
       }
       const { producer } = known.batch;

@@ -29,7 +29,7 @@ export const oneOwner: CreateInvariant = (violated) => {
       const owned = new Set(alive.flatMap((each) => each.partitions));
       const free = partitions.filter((partition) => !owned.has(partition));
       if (free.length > 0)
-        violated(`nobody in ${group} owns ${free}; its members are ${alive.map(({ member }) => member)}`);
+        violated(`no member of ${group} owns ${free}; its members are ${alive.map(({ member }) => member)}`);
     },
   };
 };

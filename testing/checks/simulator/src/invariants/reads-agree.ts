@@ -2,13 +2,13 @@ import { hasGaps, Successors } from '../records/keyed-records.ts';
 import { transactionNamed } from '../records/seen-records.ts';
 import type { CreateInvariant } from './invariant.ts';
 
-/** Whoever reads an offset sees what everybody else sees there, now and later: nobody is shown what does not survive. */
+/** All readers see the same at an offset, now and later: none is shown what does not survive. */
 export const readsAgree: CreateInvariant = (violated) => {
   /** By partition, then by offset. */
   const seen = new Map<string, Map<number, string>>();
   return {
     name: 'Reads Agree',
-    source: 'design/broker.md: nobody reads what a crash or a change of leader could take back',
+    source: 'design/broker.md: no client reads what a crash or a change of leader could take back',
     onRead({ reader, partition, broker, fromOffset, records, highWatermark }) {
       const known = seen.get(partition) ?? new Map<number, string>();
       seen.set(partition, known);

@@ -1,7 +1,7 @@
 import { MessageType, noNode } from '@streambus/raft';
 import type { CreateInvariant } from './invariant.ts';
 
-/** A node gives one vote in a term, whatever happens to it between. One that it lost with its power before it told anybody was none. */
+/** A node gives one vote in a term, whatever happens to it between. One that it lost with its power before it sent it does not count. */
 export const singleVote: CreateInvariant = (violated) => {
   const told = new Map<string, number>();
   const decided = new Map<string, number>();

@@ -60,7 +60,7 @@ export const workQueue: CreateInvariant = (violated) => {
       for (const [where, { records, lostFetches }] of queues) {
         const offsets = [...records.keys()].sort((one, other) => one - other);
         for (const [at, offset] of offsets.entries()) {
-          if (at > 0 && offsets[at - 1] !== offset - 1) violated(`${where}: nobody was given offset ${offset - 1}`);
+          if (at > 0 && offsets[at - 1] !== offset - 1) violated(`${where}: no record was given offset ${offset - 1}`);
           const record = records.get(offset);
           if (record === undefined || record.end !== 'none' || atMs - record.deliveredAtMs <= redeliveredWithinMs)
             continue;

@@ -177,7 +177,7 @@ export class GroupMember {
     return response?.errorCode === 0 ? response.nodeId : undefined;
   }
 
-  /** Whoever is not known any more joins as somebody new. @returns the error's name */
+  /** A member that is no longer known joins as a new one. @returns the error's name */
   #heed(code: number | undefined): string {
     const error = code === undefined ? 'no response' : errorName(code);
     if (error === 'UNKNOWN_MEMBER_ID') this.#memberId = '';

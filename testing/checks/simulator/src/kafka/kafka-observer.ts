@@ -43,14 +43,14 @@ export interface TransactionalIdentity {
  *
  * - `commit asked`: it may be committed from now on.
  * - `committed`: the coordinator says so.
- * - `aborted`: nobody has asked to commit it, or nobody will be heard who does.
+ * - `aborted`: no commit was requested, or the request cannot succeed.
  */
 export type TransactionStep = 'begun' | 'commit asked' | 'committed' | 'aborted';
 
 /** Where an acknowledgement says that records are. */
 export interface Acknowledgement {
   readonly broker: number;
-  /** Undefined where a repeated batch is so old that nobody remembers where it went. */
+  /** Undefined where a repeated batch is so old that its offset is no longer known. */
   readonly baseOffset: number | undefined;
 }
 
@@ -150,7 +150,7 @@ export interface KafkaObserver {
   onAssigned(assignment: GroupAssignment): void;
   /** A member takes partitions, or has just stopped to use some. */
   onOwned(ownership: GroupOwnership): void;
-  /** For some time nothing was wrong and nobody has joined or left; the group subscribes to these partitions. */
+  /** For some time nothing was wrong and no member has joined or left; the group subscribes to these partitions. */
   onSettled(group: string, partitions: readonly string[], atMs: number): void;
   /** A member of a share group was given records. */
   onDelivered(delivery: Delivery): void;

@@ -5,7 +5,7 @@ import type { KafkaObserver } from './kafka-observer.ts';
 /** The parts of an offset committer. */
 export interface OffsetCommitterParts {
   readonly client: KafkaClient;
-  /** Names the group too: nobody else commits in it. */
+  /** Names the group too: no other client commits in it. */
   readonly name: string;
   readonly observer: Pick<KafkaObserver, 'onCommit'>;
 }

@@ -165,7 +165,7 @@ export class Reader {
       isolationLevel: isolationLevels[isolation],
       topics: [{ topic, partitions: [wanted] }],
       forgottenTopicsData: [],
-      // Whoever names its rack may be sent to a follower.
+      // A client that names its rack may be sent to a follower.
       rackId: isOfFollower ? 'near' : '',
     };
     const response = await client.attempt(() => client.call(broker, apis.fetch, fetchVersion, request));

@@ -31,7 +31,7 @@ export class TopicAdmin {
     ).flat();
   }
 
-  /** Resolves when there is such a topic, or nobody wants it any more. */
+  /** Resolves when there is such a topic, or it is no longer wanted. */
   async create({
     partitions,
     replicationFactor,
@@ -69,7 +69,7 @@ export class TopicAdmin {
     const count = partitions + 1;
     this.#sizes.set(name, count);
     const topic = { name, count, assignments: null };
-    // Whoever repeats it finds that it has been done.
+    // A retry finds that it has been done.
     await this.#until(['NONE', 'INVALID_PARTITIONS'], async (broker, timeoutMs) => {
       const request = { topics: [topic], timeoutMs, validateOnly: false };
       const response = await this.#client.call(broker, apis.createPartitions, 2, request);
@@ -77,7 +77,7 @@ export class TopicAdmin {
     });
   }
 
-  /** Moves any partition to other brokers, as many as they may be. Nobody repeats it: another move may have come meanwhile. */
+  /** Moves any partition to other brokers, as many as they may be. It is not retried: another move may have come meanwhile. */
   async move(): Promise<void> {
     const client = this.#client;
     const { brokers, process } = client.parts;

@@ -50,7 +50,7 @@ export function connect(network: ConnectNetwork, attempt: ConnectAttempt): Promi
         if (settled) socket.destroy();
         else settle(() => resolve(socket));
       },
-      onRefused: () => settle(() => reject(connectError('NETWORK_REFUSED', address, 'nobody listens there'))),
+      onRefused: () => settle(() => reject(connectError('NETWORK_REFUSED', address, 'there is no listener'))),
     });
   });
 }

@@ -309,7 +309,7 @@ export class Socket implements Connection {
       this.#readSoon();
       const lent = handlers.borrowsData === true ? new Uint8Array(chunk) : chunk;
       handlers.onData(lent);
-      // Whoever keeps it without copying is found out.
+      // This exposes code that keeps it without copying.
       if (lent !== chunk) lent.fill(0xee);
     } else if (this.#finReceived && !this.#endTold) {
       this.#endTold = true;

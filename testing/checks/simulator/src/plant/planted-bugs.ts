@@ -15,7 +15,7 @@ export interface PlantedBug extends BugInFile {
 /** Bugs that the simulation must find, by name. */
 export const plantedBugs: Readonly<Record<string, PlantedBug>> = {
   'vote-twice': {
-    what: 'a node votes for whoever asks, also for a second one in the same term',
+    what: 'a node votes for any candidate, also for a second one in the same term',
     file: 'packages/raft/src/election/election.ts',
     right: 'const mayVote = core.vote === from ||',
     wrong: 'const mayVote = true || core.vote === from ||',
@@ -64,7 +64,7 @@ export const plantedBugs: Readonly<Record<string, PlantedBug>> = {
     wrong: 'if (options.barrier === undefined) {',
   },
   'snapshot-without-delta': {
-    what: 'whoever subscribes to metadata does not hear what a snapshot has changed',
+    what: 'a subscriber to metadata does not hear what a snapshot has changed',
     file: 'packages/metadata/src/state-machine/state-machine.ts',
     right: 'this.#publish(comparison?.before === before ? comparison.finish(after) : diffStates(before, after));',
     wrong: 'this.#publish({ ...diffStates(before, after), partitions: [] });',
@@ -77,7 +77,7 @@ export const plantedBugs: Readonly<Record<string, PlantedBug>> = {
     subject: 'brokers',
   },
   'elect-outside-in-sync': {
-    what: 'a replica leads that is neither in sync nor eligible, though nobody has asked for it',
+    what: 'a replica leads that is neither in sync nor eligible, though no unclean election was requested',
     file: 'packages/metadata/src/partitions/elections.ts',
     right: 'const unclean = rules.isUncleanElectionEnabled ?',
     wrong: 'const unclean = true ?',
@@ -98,7 +98,7 @@ export const plantedBugs: Readonly<Record<string, PlantedBug>> = {
     subject: 'brokers',
   },
   'no-truncation': {
-    what: 'a follower does not say in which epoch its log ends, so that nobody tells it to cut off what its leader does not have',
+    what: 'a follower does not say in which epoch its log ends, so that it is not told to cut off what its leader does not have',
     file: 'packages/replication/src/partition/replica-role.ts',
     right: 'lastFetchedEpoch: partitionState.epochs.latest,',
     wrong: 'lastFetchedEpoch: -1,',

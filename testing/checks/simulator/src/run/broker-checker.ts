@@ -145,7 +145,7 @@ export class BrokerChecker implements KafkaObserver {
     for (const invariant of this.#holding(replicas[0]?.partition ?? '')) invariant.onReplicas?.(replicas);
   }
 
-  /** Nobody promises anything of a partition, or of what groups have committed, after somebody had a replica elected that may lack records. */
+  /** After an unclean election, no guarantee holds for a partition, or for the offsets that groups have committed. */
   #holding(partition: string): readonly Invariant[] {
     const { areTransactionsAbandoned } = this.#replicas;
     const isAbandoned = areTransactionsAbandoned && this.#usesTransactions;

@@ -29,7 +29,7 @@ const settlesAfterUs = 3_000_000;
 const serviceLimitUs = 2_000_000;
 const auditLimitUs = 10_000_000;
 
-/** Damage that nobody has met before shows when everything is read in the end, and is healed within this time. */
+/** Damage that was not found earlier shows when everything is read in the end, and is healed within this time. */
 const repairLimitUs = 20_000_000;
 const readAgainAfterUs = 250_000;
 
@@ -88,7 +88,10 @@ async function helpOffline(parts: BrokerConvergenceParts, limitUs: number): Prom
   const { needlesslyOffline } = checker.replicas;
   const [label] = needlesslyOffline;
   if (label !== undefined) {
-    throw new Violation(name, `nobody leads ${label}, though brokers ${checker.replicas.of(label)} have everything`);
+    throw new Violation(
+      name,
+      `there is no leader of ${label}, though brokers ${checker.replicas.of(label)} have everything`,
+    );
   }
   operator.electUnclean();
   return await runUntilConverged(parts, limitUs);
@@ -121,7 +124,7 @@ function whyNotHealthy({ brokers, topics }: MetadataState): string | undefined {
     if (status !== 'active') return `broker ${brokerId} is ${status}`;
   for (const { name: topic, partitions } of topics.values()) {
     for (const [index, { leader, replicas, isr, addingReplicas, removingReplicas }] of partitions.entries()) {
-      if (leader === undefined) return `nobody leads ${topic}-${index}`;
+      if (leader === undefined) return `there is no leader of ${topic}-${index}`;
       if (addingReplicas.length + removingReplicas.length > 0) return `${topic}-${index} is still on its way`;
       if (isr.length < replicas.length) return `of ${replicas} only ${isr} are in sync in ${topic}-${index}`;
     }

@@ -11,7 +11,7 @@ function isPassing(error: Error): boolean {
 }
 
 /**
- * Looks, a few times in a virtual second, at what waits in each broker and what it leads. A broker whose storage has failed is started again, as whoever runs it
+ * Looks, a few times in a virtual second, at what waits in each broker and what it leads. A broker whose storage has failed is started again, as an operator
  * does when its health says so.
  */
 export function lookAtBrokers(parts: {

@@ -42,7 +42,7 @@ export class Checker implements ClusterObserver, ClientObserver {
     this.brokers = new BrokerChecker(this.#invariants, replicas);
   }
 
-  /** Processes that end their work are started again, as whoever runs them does. */
+  /** Processes that end their work are started again, as an operator would do. */
   superviseWith(cluster: Cluster, random: SeededRandom): void {
     this.#refuse = (id) => cluster.metadata.refuse(id, this.figures.committed);
     this.#supervise = (id) => {
@@ -135,7 +135,7 @@ export class Checker implements ClusterObserver, ClientObserver {
     for (const invariant of this.#invariants) invariant.onErrorLine?.(node, message, fields);
   }
 
-  /** A broker says that it cannot use all of its storage: whoever runs it starts it again. */
+  /** A broker says that it cannot use all of its storage: the operator restarts it. */
   onImpaired(node: NodeWatch, why: string, needsRestart: boolean): void {
     // What was taken from a disk is healed from the other brokers.
     if (this.#impaired.has(node) || (node.blemishes.losses > 0 && !needsRestart)) return;

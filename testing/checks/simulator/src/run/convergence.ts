@@ -22,7 +22,7 @@ const name = 'Liveness';
 const lookEveryUs = 20_000;
 
 /**
- * Waits until all nodes are there, follow one leader, have applied the same, and nobody waits for anything; then demands that every node takes
+ * Waits until all nodes are there, follow one leader, have applied the same, and no operation is pending; then demands that every node takes
  * a proposal at once, that leadership does not change without a cause, and that nothing is left in any queue.
  *
  * @returns the virtual milliseconds that it took to converge; undefined when it never will, as {@link waitsForARemovedVoter}
@@ -83,8 +83,8 @@ function belonging(cluster: Cluster): readonly number[] {
 
 function whyNotConverged({ cluster, workload }: ConvergenceParts): string | undefined {
   const expected = belonging(cluster);
-  if (expected.length === 0) return 'nobody leads';
-  // Somebody was stopped while a change was under way that brought it back.
+  if (expected.length === 0) return 'there is no leader';
+  // A node was stopped while a change was under way that brought it back.
   for (const id of expected) if (!cluster.member(id).alive) cluster.member(id).boot();
   const lives = membersOf(cluster);
   if (lives.length < expected.length) return `of nodes ${expected.join(', ')} only ${lives.length} run`;

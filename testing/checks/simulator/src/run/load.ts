@@ -28,7 +28,7 @@ export interface Load {
   /** Where whole brokers run. */
   readonly kafka: KafkaWorkload | undefined;
   start(): void;
-  /** Nobody begins anything any more. */
+  /** No more operations begin. */
   stop(): void;
   /**
    * Waits until all is well.

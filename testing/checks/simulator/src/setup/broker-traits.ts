@@ -87,15 +87,15 @@ export interface BrokerTraits {
   readonly config: Partial<BrokerConfig>;
   readonly topics: readonly TopicTraits[];
   readonly clients: KafkaClientTraits;
-  /** Undefined where nobody uses transactions. */
+  /** Undefined if the run has no transactions. */
   readonly transactions?: TransactionTraits;
-  /** Undefined where nobody uses these groups. */
+  /** Undefined if the run does not use these groups. */
   readonly groups?: GroupTraits;
   /** Undefined where no record is due later. */
   readonly delays?: DelayTraits;
 }
 
-/** Draws what whole brokers are like. What nobody sets is as users have it, `flush.policy=acked` too. */
+/** Draws what whole brokers are like. Other settings have their defaults, `flush.policy=acked` too. */
 export function drawBrokers(random: SeededRandom): BrokerTraits {
   const logSegmentBytes = pick(random, [8192, 65_536, 16_777_216]);
   return {

@@ -3,7 +3,7 @@ import { brokerFaultKinds, type FaultKind } from './fault-kinds.ts';
 import { pick } from './pick.ts';
 import { drawTransactionRun, type ShortRunTraits } from './transaction-run-traits.ts';
 
-/** A record would be up to an hour late, and nobody would be wrong. */
+/** A record would be up to an hour late, without any error. */
 const delaying: readonly FaultKind[] = ['wall clock jump'];
 
 /** Draws a small cluster with many records that are due within seconds, while something goes wrong all the time. */

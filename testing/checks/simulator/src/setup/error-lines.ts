@@ -1,6 +1,6 @@
 import type { LogFields, Logger } from '@streambus/runtime';
 
-/** The same logger, but somebody hears of every line that says that something is wrong. */
+/** The same logger, but a listener gets every line that says that something is wrong. */
 export function withErrorLines(logger: Logger, onError: (message: string, fields: LogFields) => void): Logger {
   return {
     debug: (fields, message) => logger.debug(fields, message),

@@ -1,6 +1,6 @@
 /** What is counted in a run. */
 export interface Figures {
-  /** Terms that somebody led. */
+  /** Terms that had a leader. */
   elections: number;
   /** Lives of nodes that took part. */
   lives: number;

@@ -1,7 +1,7 @@
 import type { LogFields, Logger } from '@streambus/runtime';
 import type { World } from '../world/world.ts';
 
-/** Takes the lines of a run, if anybody wants them. */
+/** Takes the lines of a run, if tracing is on. */
 export interface Trace {
   readonly wanted: boolean;
   /** Whether every message of Raft's is to be a line too. */
@@ -12,7 +12,7 @@ export interface Trace {
   loggerOf(who: string): Logger | undefined;
 }
 
-/** A trace that nobody reads. */
+/** A trace that discards its lines. */
 export const noTrace: Trace = { wanted: false, messages: false, line() {}, loggerOf: () => undefined };
 
 /** A trace in lines: milliseconds, who, what. */

@@ -4,7 +4,7 @@ import type { Figures } from '../setup/figures.ts';
 import { subjectTypes } from '../subjects/subject.ts';
 import type { FailedRun, Tally } from './tally.ts';
 
-/** What many runs came to, in words: what happened in them too, so that nobody takes idle runs for good ones. */
+/** What many runs came to, in words: what happened in them too, so that idle runs are not taken for good ones. */
 export function describeTally(tally: Tally, tookMs: number): string {
   const { runs, virtualMs, shortestMs, subjects, events, figures, faults } = tally;
   const seconds = tookMs / 1000;

@@ -4,7 +4,7 @@ import type { WorkerSettings } from './swarm.ts';
 
 /** Runs the seeds that it is given, one after the other, and reports on each. */
 const { planted, kinds } = workerData as WorkerSettings;
-// Refusals are part of every run, and nobody reads their stacks; an error that nobody expects is run again with --seed.
+// Refusals are part of every run, and their stacks are not read; an unexpected error is run again with --seed.
 Error.stackTraceLimit = 0;
 if (planted !== undefined) {
   const { plant } = await import('../plant/plant.ts');

@@ -30,7 +30,7 @@ const restartsWithinMs = 1000;
 
 /**
  * A service that uses a transactional id. One process runs it after the other: each is killed in the middle of what it does, or replaced while it still
- * runs, as after a pause or a lost connection with whoever looks after it.
+ * runs, as after a pause or a lost connection with its supervisor.
  */
 export class TransactionalService {
   readonly #parts: ServiceParts;

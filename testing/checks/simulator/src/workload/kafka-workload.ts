@@ -100,7 +100,7 @@ export class KafkaWorkload {
     this.#calm = true;
   }
 
-  /** Nobody begins anything any more. */
+  /** No more operations begin. */
   stop(): void {
     const { traits, observer } = this.#parts;
     if (traits.groups !== undefined) observer.onSettled('consumers', this.#topics.partitions, this.#nowMs());
@@ -111,7 +111,7 @@ export class KafkaWorkload {
     this.#processes.run(this.#topicsProcess, () => this.#topics.create(topic));
   }
 
-  /** Lets somebody change topics. */
+  /** Lets an operator change topics. */
   change(how: (topics: TopicAdmin) => Promise<void>): void {
     this.#processes.run(this.#topicsProcess, () => how(this.#topics));
   }

@@ -1,6 +1,6 @@
 import { EventQueue, type ScheduledEvent } from './event-queue.ts';
 
-/** Events after which the machine's own event loop gets a turn: there Node tells of rejections that nobody handles. */
+/** Events after which the machine's own event loop gets a turn: there Node tells of unhandled rejections. */
 const eventsBetweenYields = 20_000;
 
 /**

@@ -10,7 +10,7 @@ export const anomalyKinds = {
   'aborted-read': 'a record is there of which its producer was told that it is not',
   /** Our word: there it is a lost write or inconsistent offsets, by what comes after. */
   'vanished-read': 'a record was read, and is not there any more: it was beyond what may be read',
-  'nonmonotonic-poll': 'a consumer went back, and nobody had sent it there',
+  'nonmonotonic-poll': 'a consumer went back without a seek',
   'poll-skip': 'a consumer was not given what lies between two records',
   unseen: 'a record is there, and a group that has read to the end was never given it',
   /** Our word: there a group shows it as a nonmonotonic poll. */

@@ -1,7 +1,7 @@
 import type { AnomalyList } from './anomalies.ts';
 import type { KafkaEvent } from './kafka-history.ts';
 
-/** Where a group began after its partition was given to somebody. */
+/** Where a group began after its partition was assigned to a member. */
 interface Beginning {
   readonly consumer: string;
   readonly assignedNs: number;
@@ -61,7 +61,7 @@ export class GroupProgress {
     }
   }
 
-  /** Whoever was given the partition after a commit was acknowledged begins there, or behind it. */
+  /** A member that was given the partition after a commit was acknowledged begins there, or behind it. */
   #checkCommits(): void {
     const commits = this.#commits.sort((one, other) => one.atNs - other.atNs);
     let committed = 0;

@@ -40,10 +40,10 @@ export type KafkaEvent =
     };
 
 /**
- * What clients saw of partitions that drop nothing, neither by age nor by compaction, and into which nobody writes transactions: offsets are dense.
+ * What clients saw of partitions that drop nothing, neither by age nor by compaction, and that have no transactions: offsets are dense.
  */
 export interface KafkaHistory {
-  /** Each partition as it is when nobody writes any more, from its beginning. */
+  /** Each partition as it is after the last write, from its beginning. */
   readonly log: ReadonlyMap<string, readonly PlacedRecord[]>;
   /** Those of one client in their order; those of different clients in any. */
   readonly events: Iterable<KafkaEvent>;

@@ -6,7 +6,7 @@ type Row = Readonly<Record<string, unknown>>;
 /** Whether the field of a cell accepts a value. */
 type Allows = (value: unknown) => boolean;
 
-/** What the conversion needs of a schema. */
+/** The parts of a schema that the conversion needs. */
 interface RowFormat {
   /** Only Avro takes a number for a date or a time of day, and a string for a decimal. */
   readonly type: Schema['type'];
@@ -212,7 +212,7 @@ function problemOf(format: RowFormat, row: Row): string | undefined {
   }
 }
 
-/** What a cell can mean, in the order in which to try it. Undefined omits the field. */
+/** The possible values of a cell, in the order in which to try them. Undefined omits the field. */
 function choicesOf(text: string, prefersConversion: boolean): unknown[] {
   if (text === '') return ['', null, undefined];
   // PostgreSQL exports booleans as one letter. An error shows the last choice, which should be the letter.

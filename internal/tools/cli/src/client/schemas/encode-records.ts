@@ -22,7 +22,7 @@ export interface EncodingOptions {
 /** @throws Error whose message the caller appends to the name of the line */
 export type EncodeRecord = (record: RecordContent, csvSeparator?: string) => RecordContent;
 
-/** Where the text of a key or a value comes from. */
+/** The source of the text of a key or a value. */
 interface Origin {
   readonly csvSeparator: string | undefined;
   readonly isKeyString: boolean;

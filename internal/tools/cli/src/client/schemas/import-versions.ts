@@ -79,7 +79,7 @@ async function findDifference(
   return part && `other ${part}`;
 }
 
-/** What decides, beside the text, how serializers write and read records. Registries may leave out defaults. */
+/** The fields that decide, beside the text, how serializers write and read records. Registries may leave out defaults. */
 function partsOf(version: RegisteredVersion): Readonly<Record<'references' | 'rules' | 'tags', unknown>> {
   const { migrationRules, domainRules, encodingRules } = version.ruleSet ?? {};
   const withDefaults = (rule: object): object => ({ kind: 'TRANSFORM', mode: 'WRITEREAD', ...withSets(rule) });
