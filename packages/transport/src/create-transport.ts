@@ -1,7 +1,9 @@
 import {
   assert,
   type Clock,
+  checkArgument,
   inputError,
+  is,
   Listeners,
   type Logger,
   reportIfProgrammingError,
@@ -13,11 +15,12 @@ import {
 } from '@streambus/runtime';
 import type { AnyChannel, Channel } from './api/channel.ts';
 import { listedNames } from './api/channel-places.ts';
+import { checkListener, checkNodeId, notify, unknownChannel } from './api/check-calls.ts';
 import { type ResolvedDependencies, resolveDependencies, type TransportDependencies } from './api/dependencies.ts';
 import { TransportError } from './api/errors.ts';
 import type { TransportMetrics } from './api/metrics.ts';
 import type { NodeId, Peer, TransportOptions } from './api/options.ts';
-import type { AnswerQuestion, Asker } from './api/question.ts';
+import type { Asker, RequestHandler } from './api/request.ts';
 import { type ResolvedOptions, resolveOptions, resolvePeers } from './api/resolve-options.ts';
 import type { MessageHandler, PeerUp, SendResult, Transport, TransportListener } from './api/transport.ts';
 import { OpenLinks } from './connection/open-links.ts';
@@ -40,7 +43,8 @@ import { type Hello, maxBodyBytes, protocolVersion, type Refusal } from './wire/
  * @throws TransportError `TRANSPORT_INVALID_OPTION`, `TRANSPORT_PLAINTEXT_REFUSED`, `TRANSPORT_CREDENTIALS`
  */
 export function createTransport(options: TransportOptions, dependencies: TransportDependencies = {}): Transport {
-  return new SocketTransport(options, resolveDependencies(dependencies));
+  const ports = resolveDependencies('createTransport', dependencies);
+  return new SocketTransport(resolveOptions(options, dependencies.logger), ports);
 }
 
 class SocketTransport implements Transport {
@@ -71,8 +75,8 @@ class SocketTransport implements Transport {
   #wantedPeers: ReadonlyMap<NodeId, SocketAddress> = new Map();
   #stopping: Promise<void> | undefined;
 
-  constructor(options: TransportOptions, dependencies: ResolvedDependencies) {
-    this.#options = resolveOptions(options);
+  constructor(options: ResolvedOptions, dependencies: ResolvedDependencies) {
+    this.#options = options;
     this.#dependencies = dependencies;
     this.nodeId = this.#options.nodeId;
     this.#clock = dependencies.clock;
@@ -123,12 +127,14 @@ class SocketTransport implements Transport {
     }
     const peer = this.#peers.get(to);
     if (peer !== undefined) return peer.send(number, channel, message);
+    checkNodeId('to', to);
     this.#drops['unknown-peer']++;
     return 'unknown-peer';
   }
 
   receive<Message>(channel: Channel<Message>, handler: MessageHandler<Message>): void {
     const number = this.#numberOf(channel);
+    checkArgument('handler', handler, is.function);
     if (this.#handlers[number] !== undefined) {
       throw new TransportError('TRANSPORT_STATE', `channel '${channel.name}' has a handler already`);
     }
@@ -136,6 +142,7 @@ class SocketTransport implements Transport {
   }
 
   subscribe(listener: TransportListener): () => void {
+    checkListener(listener);
     return this.#listeners.add(listener);
   }
 
@@ -221,12 +228,12 @@ class SocketTransport implements Transport {
       handlers: this.#handlers,
       dial: (peer, signal) => this.#dial(peer, signal),
       events: {
-        onUp: (peer) => listeners.tell((listener) => listener.onPeerUp?.(peer)),
-        onDown: (id, reason) => listeners.tell((listener) => listener.onPeerDown?.(id, reason)),
-        onGone: (id) => listeners.tell((listener) => listener.onPeerGone?.(id)),
-        onUnreachable: (id, cause) => listeners.tell((listener) => listener.onUnreachable?.(id, cause)),
-        onConnectFailed: (id, failure) => listeners.tell((listener) => listener.onConnectFailed?.(id, failure)),
-        onRoom: (id, channel) => listeners.tell((listener) => listener.onRoom?.(id, channel)),
+        onUp: (peer) => notify(listeners, (listener) => listener.onPeerUp?.(peer)),
+        onDown: (id, reason) => notify(listeners, (listener) => listener.onPeerDown?.(id, reason)),
+        onGone: (id) => notify(listeners, (listener) => listener.onPeerGone?.(id)),
+        onUnreachable: (id, cause) => notify(listeners, (listener) => listener.onUnreachable?.(id, cause)),
+        onConnectFailed: (id, failure) => notify(listeners, (listener) => listener.onConnectFailed?.(id, failure)),
+        onRoom: (id, channel) => notify(listeners, (listener) => listener.onRoom?.(id, channel)),
         onRefused: (refusal, address) => this.#refusals.note(refusal, address, undefined),
       },
     };
@@ -258,7 +265,7 @@ class SocketTransport implements Transport {
         respondToRequest(
           request,
           { address, names: certificate?.verified === true ? certificate.names : [] },
-          this.#options.answer,
+          this.#options.respond,
           this.#logger,
         ),
       admit: (hello, certificate) => this.#admit(hello, certificate),
@@ -350,7 +357,7 @@ class SocketTransport implements Transport {
   #numberOf(channel: AnyChannel): number {
     const number = this.#channelNumbers.get(channel);
     if (number !== undefined) return number;
-    throw new TransportError('TRANSPORT_INVALID_OPTION', `channel '${channel.name}' was not given at construction`);
+    throw unknownChannel(channel);
   }
 }
 
@@ -366,12 +373,13 @@ function refuse(reason: Refusal['reason'], detail: string): Admission {
 async function respondToRequest(
   request: Uint8Array,
   requester: Asker,
-  respond: AnswerQuestion | undefined,
+  respond: RequestHandler | undefined,
   logger: Logger,
 ): Promise<Uint8Array | Refusal> {
   if (respond === undefined) return { reason: 'unknown-node', detail: 'this node accepts no one-off requests' };
   try {
     const content = await respond(request, requester);
+    if (!is.bytes[0](content)) throw inputError(new TypeError(`respond must return ${is.bytes[1]}`));
     if (content.length <= maxBodyBytes) return content;
     throw inputError(new RangeError(`the response has ${content.length} bytes; at most ${maxBodyBytes} are allowed`));
   } catch (thrown) {

@@ -20,7 +20,6 @@ export type { TransportDependencies } from './api/dependencies.ts';
 export { TransportError, type TransportErrorCode, transportErrorCodes } from './api/errors.ts';
 export type { BreakerState, ChannelMetrics, PeerFailure, PeerMetrics, TransportMetrics } from './api/metrics.ts';
 export type { NodeId, Peer, TransportOptions, TransportTlsOptions } from './api/options.ts';
-export type { AnswerQuestion, Asker } from './api/question.ts';
 export {
   type ConnectFailure,
   connectFailures,
@@ -33,6 +32,7 @@ export {
   type SendDropCause,
   sendDropCauses,
 } from './api/reasons.ts';
+export type { AnswerQuestion, Asker, RequestHandler } from './api/request.ts';
 export type {
   MessageHandler,
   PeerUp,

@@ -1,5 +1,7 @@
+import { defineOptions, is, type OptionsReader, type Rule } from '@streambus/runtime';
+import * as z from 'zod/mini';
 import { maxChannelNameBytes } from '../wire/frame.ts';
-import { TransportError } from './errors.ts';
+import { integer, invalidOption, isName } from './option-schemas.ts';
 
 /**
  * Encodes and decodes the messages of a channel. It is a pure function: the same message has the same bytes on every
@@ -73,42 +75,45 @@ export interface Channel<Message> extends Required<ChannelOptions<Message>> {}
 // biome-ignore lint/suspicious/noExplicitAny: a channel both takes and gives its messages, so no other type stands for all of them
 export type AnyChannel = Channel<any>;
 
+const [hasCodecMethods, codecWords] = is.withMethods('a Codec', 'encode', 'decode');
+const isCodec: Rule = [
+  (value) => hasCodecMethods(value) && is.optional(is.function)[0]((value as Codec<unknown>).encodeChunks),
+  codecWords,
+];
+
+export const readChannelOptions: OptionsReader<ChannelOptions<unknown>, Channel<unknown>> = defineOptions(
+  'defineChannel',
+  () =>
+    z.object({
+      name: z.custom<string>(...isName(maxChannelNameBytes)),
+      codec: z.custom<Codec<unknown>>(...isCodec),
+      priority: z._default(z.enum(['urgent', 'normal', 'bulk']), 'normal'),
+      maxQueuedMessages: integer(256, 1),
+      maxQueuedBytes: integer(16 * 1024 * 1024, 1),
+      whenFull: z._default(z.enum(['drop-newest', 'drop-oldest']), 'drop-newest'),
+      whilePeerIsDown: z._default(z.enum(['keep', 'drop']), 'keep'),
+      reusesMemory: z._default(z.boolean(), false),
+    }),
+  invalidOption,
+);
+
+/** Options without their defaults are not a channel. */
+export const isChannel: Rule = [
+  (value) =>
+    is.object[0](value) &&
+    ['priority', 'maxQueuedMessages', 'maxQueuedBytes'].every(
+      (name) => Reflect.get(value as object, name) !== undefined,
+    ),
+  'a channel from defineChannel',
+];
+
 /**
  * Defines a channel.
  *
  * @throws TransportError `TRANSPORT_INVALID_OPTION`
  */
 export function defineChannel<Message>(options: ChannelOptions<Message>): Channel<Message> {
-  const channel = {
-    priority: 'normal',
-    maxQueuedMessages: 256,
-    maxQueuedBytes: 16 * 1024 * 1024,
-    whenFull: 'drop-newest',
-    whilePeerIsDown: 'keep',
-    reusesMemory: false,
-    ...options,
-  } as const;
-  if (!channel.name.isWellFormed()) {
-    throw new TransportError(
-      'TRANSPORT_INVALID_OPTION',
-      `the channel name '${channel.name}' is not valid Unicode: it has half of a surrogate pair`,
-    );
-  }
-  const nameBytes = new TextEncoder().encode(channel.name).length;
-  if (nameBytes < 1 || nameBytes > maxChannelNameBytes) {
-    throw new TransportError(
-      'TRANSPORT_INVALID_OPTION',
-      `the channel name '${channel.name}' has ${nameBytes} bytes; 1 to ${maxChannelNameBytes} are allowed`,
-    );
-  }
-  for (const bound of ['maxQueuedMessages', 'maxQueuedBytes'] as const) {
-    if (Number.isSafeInteger(channel[bound]) && channel[bound] >= 1) continue;
-    throw new TransportError(
-      'TRANSPORT_INVALID_OPTION',
-      `${bound} of channel '${channel.name}' is ${channel[bound]}; an integer from 1 on is allowed`,
-    );
-  }
-  return channel;
+  return readChannelOptions(options) as Channel<Message>;
 }
 
 /** Codec for messages that are bytes. */
@@ -117,7 +122,11 @@ export const bytesCodec: Codec<Uint8Array> = { encode: (bytes) => bytes, decode:
 /** Codec for messages as JSON. The type of received messages is not checked. */
 export function jsonCodec<Message>(): Codec<Message> {
   return {
-    encode: (message) => new TextEncoder().encode(JSON.stringify(message)),
+    encode(message) {
+      const text: string | undefined = JSON.stringify(message);
+      if (text === undefined) throw new TypeError(`the message is of type ${typeof message}; it must be a JSON value`);
+      return new TextEncoder().encode(text);
+    },
     decode: (bytes) => JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(bytes)) as Message,
   };
 }

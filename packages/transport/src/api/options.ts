@@ -1,6 +1,6 @@
 import type { SocketAddress, TlsCredentials } from '@streambus/runtime';
 import type { AnyChannel } from './channel.ts';
-import type { AnswerQuestion } from './question.ts';
+import type { RequestHandler } from './request.ts';
 
 /** A node of the cluster: an integer from 0 to 2^53-1. */
 export type NodeId = number;
@@ -63,7 +63,9 @@ export interface TransportOptions {
   /** Largest message in bytes, 1 to 1 GiB. The smaller value of both peers applies. Default 10 MiB. */
   readonly maxMessageBytes?: number;
   /** Handles one-off requests from processes that are not peers ({@link ask}). Default: they are rejected. */
-  readonly answer?: AnswerQuestion;
+  readonly respond?: RequestHandler;
+  /** @deprecated Use {@link respond}. */
+  readonly answer?: RequestHandler;
   /** Timeout for a TCP connection. Default 5,000. */
   readonly connectTimeoutMs?: number;
   /** Timeout for the handshake, including TLS. Default 5,000. */

@@ -1,80 +1,106 @@
-import type { SocketAddress } from '@streambus/runtime';
-import type { AnyChannel } from './channel.ts';
+import {
+  defineOptions,
+  is,
+  type Logger,
+  type OptionsReader,
+  type SocketAddress,
+  type TlsCredentials,
+  type WithDefaults,
+} from '@streambus/runtime';
+import * as z from 'zod/mini';
+import { type AnyChannel, isChannel, readChannelOptions } from './channel.ts';
 import { isCarrier } from './channel-places.ts';
 import { TransportError } from './errors.ts';
-import type { NodeId, Peer, TransportOptions } from './options.ts';
-import type { AnswerQuestion } from './question.ts';
+import {
+  integer,
+  invalidOption,
+  isDialAddress,
+  isName,
+  maxTimeMs,
+  plaintextPolicies,
+  tlsUses,
+} from './option-schemas.ts';
+import type { NodeId, Peer, TransportOptions, TransportTlsOptions } from './options.ts';
+import type { RequestHandler } from './request.ts';
+
+type TransportSettings = WithDefaults<
+  Omit<TransportOptions, 'tls'>,
+  'incarnation' | 'listen' | 'respond' | 'answer'
+> & {
+  readonly tls?: WithDefaults<TransportTlsOptions, 'certificateName'> | undefined;
+};
 
 /** {@link TransportOptions} with every default filled in, checked. */
-export interface ResolvedOptions {
-  readonly clusterId: string;
-  readonly nodeId: NodeId;
-  /** Undefined: taken from the wall clock at the start. */
-  readonly incarnation: number | undefined;
-  readonly listen: SocketAddress | undefined;
-  readonly peers: readonly Peer[];
-  readonly channels: readonly AnyChannel[];
+export interface ResolvedOptions extends Omit<TransportSettings, 'answer'> {
   /** Whether all connections use TLS. */
   readonly secure: boolean;
   /** A node's certificate must contain one of these names. */
   readonly certificateNames: (id: NodeId) => readonly string[];
-  readonly plaintext: 'loopback-only' | 'anywhere-without-encryption';
-  readonly answer: AnswerQuestion | undefined;
-  readonly features: number;
-  readonly maxMessageBytes: number;
-  readonly connectTimeoutMs: number;
-  readonly handshakeTimeoutMs: number;
-  readonly pingIntervalMs: number;
-  readonly idleTimeoutMs: number;
-  readonly minBackoffMs: number;
-  readonly maxBackoffMs: number;
-  readonly backoffResetAfterMs: number;
-  readonly breakerOpensAfterMs: number;
-  readonly maxHandshakes: number;
-  readonly maxHandshakesPerAddress: number;
 }
 
-const maxClusterIdBytes = 255;
 /** Enough for thousands of Raft groups. Above 64, all but the first 61 share three wire channels. */
 const maxChannels = 16_384;
-const maxTimeMs = 2 ** 31 - 1;
 
-/** The default, minimum and maximum of each integer option. */
-const numbers = {
-  features: [0, 0, 2 ** 32 - 1],
-  maxMessageBytes: [10 * 1024 * 1024, 1, 1024 * 1024 * 1024],
-  connectTimeoutMs: [5000, 1, maxTimeMs],
-  handshakeTimeoutMs: [5000, 1, maxTimeMs],
-  pingIntervalMs: [1000, 1, maxTimeMs],
-  idleTimeoutMs: [5000, 3, maxTimeMs],
-  minBackoffMs: [100, 1, maxTimeMs],
-  maxBackoffMs: [30_000, 1, maxTimeMs],
-  backoffResetAfterMs: [1000, 0, maxTimeMs],
-  breakerOpensAfterMs: [3000, 0, maxTimeMs],
-  maxHandshakes: [256, 1, 65_536],
-  maxHandshakesPerAddress: [64, 1, 65_536],
-} as const satisfies { readonly [Name in keyof TransportOptions]?: readonly [number, number, number] };
+const nodeIdSchema = () => z.int().check(z.gte(0));
+const peersSchema = () =>
+  z.array(z.looseObject({ id: nodeIdSchema(), address: z.custom<SocketAddress>(...isDialAddress) }));
+
+export const readTransportOptions: OptionsReader<TransportOptions, TransportSettings> = defineOptions(
+  'createTransport',
+  () =>
+    z.object({
+      clusterId: z.custom<string>(...isName(255)),
+      nodeId: nodeIdSchema(),
+      incarnation: z.optional(nodeIdSchema()),
+      listen: z.optional(z.custom<SocketAddress>(...is.address)),
+      peers: z._default(peersSchema(), []),
+      channels: z.array(z.custom<AnyChannel>(...isChannel)).check(z.minLength(1), z.maxLength(maxChannels)),
+      tls: z.optional(
+        z.object({
+          credentials: z.custom<TlsCredentials>(...is.object),
+          certificateName: z.optional(z.custom<TransportTlsOptions['certificateName']>(...is.function)),
+          use: z._default(z.enum(tlsUses), 'required'),
+        }),
+      ),
+      plaintext: z._default(z.enum(plaintextPolicies), 'loopback-only'),
+      features: integer(0, 0, 2 ** 32 - 1),
+      maxMessageBytes: integer(10 * 1024 * 1024, 1, 1024 * 1024 * 1024),
+      respond: z.optional(z.custom<RequestHandler>(...is.function)),
+      answer: z.optional(z.custom<RequestHandler>(...is.function)),
+      connectTimeoutMs: integer(5000, 1, maxTimeMs),
+      handshakeTimeoutMs: integer(5000, 1, maxTimeMs),
+      pingIntervalMs: integer(1000, 1, maxTimeMs),
+      idleTimeoutMs: integer(5000, 3, maxTimeMs),
+      minBackoffMs: integer(100, 1, maxTimeMs),
+      maxBackoffMs: integer(30_000, 1, maxTimeMs),
+      backoffResetAfterMs: integer(1000, 0, maxTimeMs),
+      breakerOpensAfterMs: integer(3000, 0, maxTimeMs),
+      maxHandshakes: integer(256, 1, 65_536),
+      maxHandshakesPerAddress: integer(64, 1, 65_536),
+    }),
+  invalidOption,
+);
+
+const readPeers: OptionsReader<{ readonly peers: readonly Peer[] }> = defineOptions(
+  'setPeers',
+  () => z.object({ peers: peersSchema() }),
+  invalidOption,
+);
 
 /**
  * Fills defaults in and checks everything.
  *
  * @throws TransportError `TRANSPORT_INVALID_OPTION`, `TRANSPORT_PLAINTEXT_REFUSED`
  */
-export function resolveOptions(options: TransportOptions): ResolvedOptions {
+export function resolveOptions(options: TransportOptions, logger?: Logger): ResolvedOptions {
+  const { answer, respond = answer, ...settings } = readTransportOptions(options, logger);
+  const { tls } = settings;
   const resolved = {
-    clusterId: options.clusterId,
-    nodeId: options.nodeId,
-    incarnation: options.incarnation,
-    listen: options.listen,
-    peers: options.peers ?? [],
-    channels: options.channels,
-    secure: options.tls !== undefined && options.tls.use !== 'preferred',
-    certificateNames: (id: NodeId) => [options.tls?.certificateName?.(id) ?? `node-${id}`].flat(),
-    plaintext: options.plaintext ?? ('loopback-only' as const),
-    answer: options.answer,
-    ...resolveNumbers(options),
+    ...settings,
+    respond,
+    secure: tls?.use === 'required',
+    certificateNames: (id: NodeId) => certificateNamesOf(id, tls?.certificateName),
   };
-  checkIdentity(resolved);
   checkChannels(resolved.channels);
   checkTimes(resolved);
   if (resolved.listen !== undefined) assertPlaintextAllowed(resolved, resolved.listen, 'listen');
@@ -87,21 +113,25 @@ export function resolveOptions(options: TransportOptions): ResolvedOptions {
  * @throws TransportError `TRANSPORT_INVALID_OPTION`, `TRANSPORT_PLAINTEXT_REFUSED`
  */
 export function resolvePeers(
-  peers: readonly Peer[],
-  options: Pick<ResolvedOptions, 'nodeId' | 'secure' | 'plaintext'>,
+  given: readonly Peer[],
+  options: Pick<ResolvedOptions, 'nodeId' | 'secure' | 'plaintext' | 'certificateNames'>,
 ): readonly Peer[] {
+  const { peers } = readPeers({ peers: given });
   const ids = new Set<NodeId>();
   for (const { id, address } of peers) {
-    checkNodeId(id, 'the id of a peer');
-    if (ids.has(id)) invalid(`peer ${id} is listed twice`);
+    if (ids.has(id)) throw invalidOption(`peer ${id} is listed twice`);
     ids.add(id);
-    const { host, port } = address;
-    if (host === '') invalid(`the address of peer ${id} has no host`);
-    if (!Number.isInteger(port) || port < 1 || port > 65_535)
-      invalid(`the port of peer ${id} is ${port}; 1 to 65535 are allowed`);
     if (id !== options.nodeId) assertPlaintextAllowed(options, address, `peer ${id}`);
+    // A failure of this callback must reach the caller, not a later handshake.
+    options.certificateNames(id);
   }
   return peers.filter(({ id }) => id !== options.nodeId);
+}
+
+function certificateNamesOf(id: NodeId, certificateName: TransportTlsOptions['certificateName']): readonly string[] {
+  const names = [certificateName?.(id) ?? `node-${id}`].flat();
+  if (names.every(is.string[0])) return names;
+  throw invalidOption(`tls.certificateName must return a string or an array of strings, and did not for node ${id}`);
 }
 
 /** Any host name other than `localhost` counts as remote, because it may resolve to any address. */
@@ -110,50 +140,26 @@ export function isLoopback(host: string): boolean {
   return address === 'localhost' || address === '::1' || /^127(\.\d{1,3}){3}$/.test(address);
 }
 
-function resolveNumbers(options: TransportOptions): Record<keyof typeof numbers, number> {
-  const entries = Object.entries(numbers).map(([name, [fallback, least, most]]) => {
-    const value = options[name as keyof typeof numbers] ?? fallback;
-    if (!Number.isInteger(value) || value < least || value > most) {
-      invalid(`${name} is ${value}; an integer from ${least} to ${most} is allowed`);
-    }
-    return [name, value] as const;
-  });
-  return Object.fromEntries(entries) as Record<keyof typeof numbers, number>;
-}
-
-function checkIdentity({
-  clusterId,
-  nodeId,
-  incarnation,
-}: Pick<ResolvedOptions, 'clusterId' | 'nodeId' | 'incarnation'>): void {
-  if (!clusterId.isWellFormed()) invalid('clusterId is not valid Unicode: it has half of a surrogate pair');
-  const clusterIdBytes = new TextEncoder().encode(clusterId).length;
-  if (clusterIdBytes < 1 || clusterIdBytes > maxClusterIdBytes) {
-    invalid(`clusterId has ${clusterIdBytes} bytes; 1 to ${maxClusterIdBytes} are allowed`);
-  }
-  checkNodeId(nodeId, 'nodeId');
-  if (incarnation !== undefined) checkNodeId(incarnation, 'incarnation');
-}
-
 function checkChannels(channels: readonly AnyChannel[]): void {
-  if (channels.length < 1 || channels.length > maxChannels) {
-    invalid(`there are ${channels.length} channels; 1 to ${maxChannels} are allowed`);
-  }
   const names = new Set<string>();
-  for (const { name } of channels) {
-    if (names.has(name)) invalid(`channel '${name}' is given twice`);
-    if (isCarrier(name, channels.length)) invalid(`the name of channel '${name}' is reserved with so many channels`);
+  for (const channel of channels) {
+    // A channel may be a changed copy of another.
+    const { name } = readChannelOptions(channel);
+    if (names.has(name)) throw invalidOption(`channel '${name}' is given twice`);
+    if (isCarrier(name, channels.length))
+      throw invalidOption(`the name of channel '${name}' is reserved with so many channels`);
     names.add(name);
   }
 }
 
-function checkTimes(options: Record<keyof typeof numbers, number>): void {
-  const { pingIntervalMs, idleTimeoutMs, minBackoffMs, maxBackoffMs } = options;
+function checkTimes({ pingIntervalMs, idleTimeoutMs, minBackoffMs, maxBackoffMs }: ResolvedOptions): void {
   if (pingIntervalMs * 3 > idleTimeoutMs) {
-    invalid(`pingIntervalMs is ${pingIntervalMs}; at most a third of idleTimeoutMs (${idleTimeoutMs}) is allowed`);
+    throw invalidOption(
+      `pingIntervalMs is ${pingIntervalMs}; at most a third of idleTimeoutMs (${idleTimeoutMs}) is allowed`,
+    );
   }
   if (minBackoffMs > maxBackoffMs) {
-    invalid(`minBackoffMs is ${minBackoffMs}; at most maxBackoffMs (${maxBackoffMs}) is allowed`);
+    throw invalidOption(`minBackoffMs is ${minBackoffMs}; at most maxBackoffMs (${maxBackoffMs}) is allowed`);
   }
 }
 
@@ -168,12 +174,4 @@ export function assertPlaintextAllowed(
     'TRANSPORT_PLAINTEXT_REFUSED',
     `${what} is at ${address.host}:${address.port}, which is not loopback: give 'tls', or plaintext: 'anywhere-without-encryption'`,
   );
-}
-
-function checkNodeId(value: number, what: string): void {
-  if (!Number.isSafeInteger(value) || value < 0) invalid(`${what} is ${value}; an integer from 0 to 2^53-1 is allowed`);
-}
-
-function invalid(message: string): never {
-  throw new TransportError('TRANSPORT_INVALID_OPTION', message);
 }

@@ -15,7 +15,10 @@ export interface PeerUp {
   readonly features: number;
 }
 
-/** Events about peers. Listeners are called synchronously, in the order of their subscription. */
+/**
+ * Events about peers. Listeners are called synchronously, in the order of their subscription. An exception of one
+ * becomes an uncaught exception, and affects neither the transport nor other listeners.
+ */
 export interface TransportListener {
   onPeerUp?(peer: PeerUp): void;
   /**
@@ -87,7 +90,7 @@ export interface Transport extends Startable, AsyncDisposable {
   stop(): Promise<void>;
   /**
    * Encodes a message and queues it for a peer, or drops it by the channel's rules. It never blocks. It throws only for
-   * errors in the program: a channel that was not given at construction, or a codec that throws or returns no bytes.
+   * errors in the program: an invalid node id, a channel that was not given at construction, or a codec that throws or returns no bytes.
    */
   send<Message>(to: NodeId, channel: Channel<Message>, message: Message): SendResult;
   /**

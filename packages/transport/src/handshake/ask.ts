@@ -1,10 +1,20 @@
-import type { SocketAddress, TlsCredentials } from '@streambus/runtime';
+import {
+  defineOptions,
+  is,
+  type OptionsReader,
+  type SocketAddress,
+  type TlsCredentials,
+  type WithDefaults,
+} from '@streambus/runtime';
+import * as z from 'zod/mini';
 import { resolveDependencies, type TransportDependencies } from '../api/dependencies.ts';
 import { TransportError } from '../api/errors.ts';
+import { invalidOption, isDialAddress, maxTimeMs, plaintextPolicies, tlsUses } from '../api/option-schemas.ts';
 import type { ConnectFailure } from '../api/reasons.ts';
 import { assertPlaintextAllowed } from '../api/resolve-options.ts';
 import { OpenLinks } from '../connection/open-links.ts';
 import { encodeContent, type Handshake, maxBodyBytes, type Refusal } from '../wire/hello.ts';
+import { requirePem } from './check-credentials.ts';
 import { type FailedAttempt, preferTls, reach } from './dial.ts';
 import { readHandshake } from './handshake-link.ts';
 import type { LinkSecurity, SecureLink } from './secure-link.ts';
@@ -29,27 +39,43 @@ export interface AskOptions {
 
 export interface AskDependencies extends Pick<TransportDependencies, 'clock' | 'network' | 'tls'> {}
 
-const defaultTimeoutMs = 5_000;
+type AskSettings = WithDefaults<AskOptions, 'credentials' | 'signal'>;
+
+const readAskOptions: OptionsReader<AskOptions, AskSettings> = defineOptions(
+  'ask',
+  () =>
+    z.object({
+      address: z.custom<SocketAddress>(...isDialAddress),
+      question: z.custom<Uint8Array>(...is.bytes),
+      timeoutMs: z._default(z.number().check(z.gt(0), z.lte(maxTimeMs)), 5000),
+      credentials: z.optional(z.custom<TlsCredentials>(...is.object)),
+      use: z._default(z.enum(tlsUses), 'required'),
+      plaintext: z._default(z.enum(plaintextPolicies), 'loopback-only'),
+      signal: z.optional(z.custom<AbortSignal>(...is.signal)),
+    }),
+  invalidOption,
+);
 
 /** Transient failures, which are worth a retry. */
 const passing: readonly ConnectFailure[] = ['refused', 'unreachable', 'lost', 'timeout', 'too-many', 'stopping'];
 
 /**
  * Sends a one-off request to a node, over a separate connection and without being its peer. A new node can learn about
- * its cluster in this way. The node handles it with its option {@link TransportOptions.answer}.
+ * its cluster in this way. The node handles it with its option {@link TransportOptions.respond}.
  *
  * @throws TransportError `TRANSPORT_UNANSWERED`, `TRANSPORT_INVALID_OPTION`, `TRANSPORT_PLAINTEXT_REFUSED`; the
  * signal's reason
  */
 export async function ask(options: AskOptions, dependencies: AskDependencies = {}): Promise<Uint8Array> {
-  const { clock, network, tls } = resolveDependencies(dependencies);
-  const { address, question, timeoutMs = defaultTimeoutMs, signal = new AbortController().signal } = options;
+  const { clock, network, tls } = resolveDependencies('ask', dependencies);
+  const settings = readAskOptions(options);
+  const { address, question, timeoutMs, signal = new AbortController().signal } = settings;
   signal.throwIfAborted();
   if (question.length > maxBodyBytes) {
     const message = `the request has ${question.length} bytes; at most ${maxBodyBytes} are allowed`;
     throw new TransportError('TRANSPORT_INVALID_OPTION', message);
   }
-  const security = securityOf(options, tls);
+  const security = securityOf(settings, tls);
   const links = new OpenLinks(clock);
   const reaching = { address, connectTimeoutMs: timeoutMs, handshakeTimeoutMs: timeoutMs, signal };
   const result = await preferTls<Uint8Array | FailedAttempt>(
@@ -90,7 +116,7 @@ function failed({ reason, detail }: Refusal): FailedAttempt {
 }
 
 function securityOf(
-  { address, credentials, use, plaintext = 'loopback-only' }: AskOptions,
+  { address, credentials, use, plaintext }: AskSettings,
   tls: AskDependencies['tls'],
 ): LinkSecurity | undefined {
   const isOptional = use === 'preferred';
@@ -100,5 +126,6 @@ function securityOf(
   if (credentials === undefined) return undefined;
   if (tls === undefined)
     throw new TransportError('TRANSPORT_INVALID_OPTION', "'credentials' need the dependency 'tls'");
+  requirePem(credentials);
   return { tls, credentials: () => credentials, isOptional };
 }

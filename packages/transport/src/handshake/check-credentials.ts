@@ -1,4 +1,5 @@
 import {
+  is,
   rethrowProgrammingError,
   type Tls,
   type TlsCertificate,
@@ -24,10 +25,23 @@ export interface CredentialsUse {
  * @throws TransportError `TRANSPORT_CREDENTIALS`
  */
 export function checkCredentials(tls: Tls, credentials: TlsCredentials, use: CredentialsUse): TlsCertificate {
+  requirePem(credentials);
   const certificate = readCertificate(tls, credentials);
   const problem = problemOf(certificate, use);
   if (problem === undefined) return certificate;
   throw new TransportError('TRANSPORT_CREDENTIALS', `the certificate of node ${use.nodeId} ${problem}`);
+}
+
+/** @throws TransportError `TRANSPORT_CREDENTIALS` */
+export function requirePem(credentials: TlsCredentials): void {
+  for (const name of ['certificate', 'privateKey', 'authorities'] as const) {
+    const pem: unknown = credentials?.[name];
+    if (typeof pem === 'string' || (name === 'privateKey' && is.bytes[0](pem))) continue;
+    throw new TransportError(
+      'TRANSPORT_CREDENTIALS',
+      `credentials.${name} must be a string in PEM format; read its file as 'utf8'`,
+    );
+  }
 }
 
 function problemOf(

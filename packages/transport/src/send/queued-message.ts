@@ -1,4 +1,4 @@
-import { requireBytes } from '@streambus/runtime';
+import { checkArgument, is, requireBytes } from '@streambus/runtime';
 import type { Codec } from '../api/channel.ts';
 import type { WriteBatch } from './write-batch.ts';
 
@@ -14,6 +14,7 @@ interface ChunkedMessage {
 export function encodeMessage<Message>(codec: Codec<Message>, message: Message): QueuedMessage {
   if (codec.encodeChunks === undefined) return encodeWhole(codec, message);
   const chunks = codec.encodeChunks(message);
+  checkArgument('the result of encodeChunks', chunks, is.array);
   for (const chunk of chunks) requireBytes(chunk, 'a piece of the encoded message');
   return { chunks, length: chunks.reduce((sum, { length }) => sum + length, 0) };
 }

@@ -1,4 +1,13 @@
-import { type Clock, type Logger, type Random, type SocketAddress, silentLogger, type Timer } from '@streambus/runtime';
+import {
+  type Clock,
+  checkFields,
+  is,
+  type Logger,
+  type Random,
+  type SocketAddress,
+  silentLogger,
+  type Timer,
+} from '@streambus/runtime';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { TransportError } from '../api/errors.ts';
 import type { NodeId, Peer, TransportOptions } from '../api/options.ts';
@@ -51,6 +60,13 @@ export interface MemoryTransportHub {
 }
 
 export function createMemoryTransportHub(options: MemoryTransportHubOptions): MemoryTransportHub {
+  checkFields('createMemoryTransportHub', options, {
+    clock: is.clock,
+    random: is.optional(is.random),
+    logger: is.optional(is.logger),
+    minDelayMs: is.optional(is.integer()),
+    maxDelayMs: is.optional(is.integer()),
+  });
   return new Hub(options);
 }
 

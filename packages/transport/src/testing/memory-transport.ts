@@ -1,5 +1,14 @@
-import { type Clock, Listeners, type Logger, type Random, type SocketAddress } from '@streambus/runtime';
+import {
+  type Clock,
+  checkArgument,
+  is,
+  Listeners,
+  type Logger,
+  type Random,
+  type SocketAddress,
+} from '@streambus/runtime';
 import type { AnyChannel, Channel } from '../api/channel.ts';
+import { checkListener, checkNodeId, notify, unknownChannel } from '../api/check-calls.ts';
 import { TransportError } from '../api/errors.ts';
 import type { TransportMetrics } from '../api/metrics.ts';
 import type { NodeId, Peer, TransportOptions } from '../api/options.ts';
@@ -36,7 +45,7 @@ export class MemoryTransport implements Transport, MemoryPeerHost {
   readonly logger: Logger;
   frozen = false;
   readonly #world: MemoryTransportWorld;
-  readonly #channels: ReadonlyMap<string, AnyChannel>;
+  readonly #channels: ReadonlySet<AnyChannel>;
   readonly #handlers = new Map<string, MessageHandler<unknown>>();
   readonly #listeners = new Listeners<TransportListener>();
   readonly #peers = new Map<NodeId, MemoryPeer>();
@@ -54,7 +63,7 @@ export class MemoryTransport implements Transport, MemoryPeerHost {
     this.clock = world.clock;
     this.random = world.random;
     this.logger = world.logger.child({ node: options.nodeId });
-    this.#channels = new Map(options.channels.map((channel) => [channel.name, channel]));
+    this.#channels = new Set(this.options.channels);
   }
 
   get maxMessageBytes(): number {
@@ -99,12 +108,14 @@ export class MemoryTransport implements Transport, MemoryPeerHost {
     this.#checkChannel(channel);
     const peer = this.#peers.get(to);
     if (this.#state !== 'running') return this.#countDrop('stopped');
+    checkNodeId('to', to);
     if (peer === undefined) return this.#countDrop('unknown-peer');
     return peer.send(channel.name, encodeWhole(channel.codec, message));
   }
 
   receive<Message>(channel: Channel<Message>, handler: MessageHandler<Message>): void {
     this.#checkChannel(channel);
+    checkArgument('handler', handler, is.function);
     if (this.#handlers.has(channel.name)) {
       throw new TransportError('TRANSPORT_STATE', `channel '${channel.name}' has a handler; one is allowed`);
     }
@@ -112,6 +123,7 @@ export class MemoryTransport implements Transport, MemoryPeerHost {
   }
 
   subscribe(listener: TransportListener): () => void {
+    checkListener(listener);
     return this.#listeners.add(listener);
   }
 
@@ -177,7 +189,7 @@ export class MemoryTransport implements Transport, MemoryPeerHost {
       incarnation: this.#incarnation,
       features: this.options.features,
       maxMessageBytes: this.options.maxMessageBytes,
-      channelNames: [...this.#channels.keys()],
+      channelNames: this.options.channels.map(({ name }) => name),
     };
   }
 
@@ -216,7 +228,7 @@ export class MemoryTransport implements Transport, MemoryPeerHost {
   }
 
   tell(tellOne: (listener: TransportListener) => void): void {
-    this.#listeners.tell(tellOne);
+    notify(this.#listeners, tellOne);
   }
 
   #end(): boolean {
@@ -249,10 +261,6 @@ export class MemoryTransport implements Transport, MemoryPeerHost {
   }
 
   #checkChannel(channel: AnyChannel): void {
-    if (this.#channels.get(channel.name) === channel) return;
-    throw new TransportError(
-      'TRANSPORT_INVALID_OPTION',
-      `channel '${channel.name}' is not among those of this transport: ${[...this.#channels.keys()].join(', ')}`,
-    );
+    if (!this.#channels.has(channel)) throw unknownChannel(channel);
   }
 }

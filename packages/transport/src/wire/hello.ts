@@ -1,3 +1,4 @@
+import { requireBytes } from '@streambus/runtime';
 import { type RefusalReason, refusalReasons } from '../api/reasons.ts';
 import { FieldReader, FieldWriter } from './byte-cursor.ts';
 import { ProtocolViolation } from './protocol-violation.ts';
@@ -124,6 +125,7 @@ export function decodeHandshake(bytes: Uint8Array): { handshake: Handshake; leng
  *   a one-off request
  */
 export function readDialler(bytes: Uint8Array): number | 'stranger' | undefined {
+  requireBytes(bytes, 'bytes');
   try {
     const decoded = decodeHandshake(bytes);
     if (decoded === undefined) return undefined;

@@ -11,4 +11,7 @@ export interface Asker {
  * Handles a one-off request within the handshake timeout, and returns at most 8,192 bytes. If it throws, the error
  * is logged and the request is rejected.
  */
-export type AnswerQuestion = (request: Uint8Array, requester: Asker) => Promise<Uint8Array>;
+export type RequestHandler = (request: Uint8Array, requester: Asker) => Promise<Uint8Array>;
+
+/** @deprecated Use {@link RequestHandler}. */
+export type AnswerQuestion = RequestHandler;

@@ -1,0 +1,45 @@
+import { checkArgument, checkFields, is, type Listeners, showValue } from '@streambus/runtime';
+import type { AnyChannel } from './channel.ts';
+import type { TransportError } from './errors.ts';
+import { invalidOption } from './option-schemas.ts';
+import type { TransportListener } from './transport.ts';
+
+const callback = is.optional(is.function);
+const nodeId = is.integer();
+
+/** @throws TypeError */
+export function checkNodeId(name: string, id: unknown): void {
+  checkArgument(name, id, nodeId);
+}
+
+/** @throws TypeError */
+export function checkListener(listener: TransportListener): void {
+  checkArgument('listener', listener, is.object);
+  checkFields('subscribe', listener, {
+    onPeerUp: callback,
+    onPeerDown: callback,
+    onPeerGone: callback,
+    onConnectFailed: callback,
+    onUnreachable: callback,
+    onRoom: callback,
+  });
+}
+
+export function unknownChannel(channel: AnyChannel): TransportError {
+  if (typeof channel?.name !== 'string')
+    return invalidOption(`channel is ${showValue(channel)}; it must be a channel from defineChannel`);
+  return invalidOption(`channel '${channel.name}' was not given at construction`);
+}
+
+/** Calls each listener. An exception is thrown again as an uncaught one, so that it interrupts no change of state. */
+export function notify(listeners: Listeners<TransportListener>, call: (listener: TransportListener) => void): void {
+  listeners.tell((listener) => {
+    try {
+      call(listener);
+    } catch (thrown) {
+      queueMicrotask(() => {
+        throw thrown;
+      });
+    }
+  });
+}

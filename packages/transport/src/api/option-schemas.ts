@@ -1,0 +1,34 @@
+import { is, type Rule } from '@streambus/runtime';
+import * as z from 'zod/mini';
+import { TransportError } from './errors.ts';
+
+export const maxTimeMs: number = 2 ** 31 - 1;
+
+export const plaintextPolicies = ['loopback-only', 'anywhere-without-encryption'] as const;
+export const tlsUses = ['required', 'preferred'] as const;
+
+export function invalidOption(message: string): TransportError {
+  return new TransportError('TRANSPORT_INVALID_OPTION', message);
+}
+
+/** An integer option with a default. */
+export function integer(
+  fallback: number,
+  min: number,
+  max: number = Number.MAX_SAFE_INTEGER,
+): z.ZodMiniDefault<z.ZodMiniInt> {
+  return z._default(z.int().check(z.gte(min), z.lte(max)), fallback);
+}
+
+/** A name that is sent to peers. Half of a surrogate pair would arrive as another character. */
+export function isName(maxBytes: number): Rule {
+  const test = (value: unknown): boolean =>
+    typeof value === 'string' && value !== '' && value.isWellFormed() && Buffer.byteLength(value) <= maxBytes;
+  return [test, `a string of 1 to ${maxBytes} bytes of valid Unicode`];
+}
+
+export const isDialAddress: Rule = [
+  (value) =>
+    is.address[0](value) && Reflect.get(value as object, 'host') !== '' && Reflect.get(value as object, 'port') !== 0,
+  '{ host, port } with a host, and a port from 1 to 65535',
+];
