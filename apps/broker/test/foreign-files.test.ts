@@ -41,10 +41,10 @@ it('starts whatever else lies in its data directory, and serves every partition 
       await symlink(directory, join(level, 'circle'));
     }
     await rm(join(directory, 'topics/file'), { recursive: true });
-    await writeFile(join(directory, 'topics/file'), 'not a folder');
+    await writeFile(join(directory, 'topics/file'), 'not a directory');
     const inner = join(directory, 'topics/inner', String(ids.get('inner')), '0');
     await rm(inner, { recursive: true });
-    await writeFile(inner, 'not a folder');
+    await writeFile(inner, 'not a directory');
 
     const logger = createRecordingLogger();
     await using broker = await start(directory, logger);

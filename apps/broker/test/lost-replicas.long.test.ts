@@ -65,9 +65,9 @@ async function expectWhole(machines: Machines, values: readonly string[]): Promi
 }
 
 const losses: Readonly<Record<string, (disk: MemoryDisk) => Promise<void>>> = {
-  'the folder of the partition': async (disk) => disk.remove(await directoryOn(disk)),
-  'the folder of the topic': async (disk) => disk.remove(`/data/topics/${topic}`),
-  'everything in the folder of the partition': async (disk) => {
+  'the directory of the partition': async (disk) => disk.remove(await directoryOn(disk)),
+  'the directory of the topic': async (disk) => disk.remove(`/data/topics/${topic}`),
+  'everything in the directory of the partition': async (disk) => {
     const directory = await directoryOn(disk);
     for (const { name } of await disk.list(directory)) await disk.remove(`${directory}/${name}`);
   },
@@ -105,7 +105,7 @@ describe('a replica that lost', () => {
 describe('two replicas damaged in different places', () => {
   it.each([
     ['with the third', undefined],
-    ['though the third is lost', 'the folder of the partition'],
+    ['though the third is lost', 'the directory of the partition'],
   ])('end whole, %s', async (_how, third) => {
     await using machines = new Machines();
     await fill(machines);
@@ -140,7 +140,7 @@ describe('the only replica of a partition, when it lost records', () => {
   }
 
   it.each([
-    ['the folder of the partition', []],
+    ['the directory of the partition', []],
     ['a segment in the middle', ['a', 'b']],
     ['the newest segment', ['a', 'b']],
   ])('%s: has no leader until an unclean election accepts the loss', async (what, left) => {

@@ -136,8 +136,8 @@ describe('a broker that comes back', () => {
   });
 
   it.each([
-    ['a new folder', { previousIncarnation: null }],
-    ['a folder of an earlier time', { previousIncarnation: 'an earlier start' }],
+    ['a new directory', { previousIncarnation: null }],
+    ['a directory of an earlier time', { previousIncarnation: 'an earlier start' }],
     ['less than it had', { mayHaveLostTail: true }],
   ])('with %s is not eligible: the other one is waited for', (_, lacks) => {
     const back = run(dead, register(2, lacks), { kind: 'unfenceBroker', ...identity(2, 2) });

@@ -91,7 +91,7 @@ export async function startPartitions(
     {
       nodeId,
       lagTimeMaxMs: config.replicaLagTimeMaxMs,
-      folder: dataDirectory.topicsDirectory,
+      topicsDirectory: dataDirectory.topicsDirectory,
       settingsOf: (state, topic) => topicConfigs.settingsOf(state, topic),
     },
     {
@@ -126,7 +126,7 @@ export async function startPartitions(
     disk,
     clock,
     logger,
-    folder: dataDirectory.topicsDirectory,
+    topicsDirectory: dataDirectory.topicsDirectory,
   });
   const { diskTimeoutMs, messageMaxBytes: roomBytes } = config;
   const common = { nodeId, quorum, peers, partitions, ports, diskTimeoutMs, roomBytes };

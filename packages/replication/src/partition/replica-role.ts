@@ -31,7 +31,7 @@ export interface ReplicaRoleDependencies extends WriteGateDependencies {
   readonly gate: WriteGate;
   readonly topic: string;
   readonly partition: number;
-  readonly folder: string;
+  readonly directory: string;
   readonly brokerId: number;
   readonly brokers: BrokerDirectory;
   readonly lagTimeMaxMs: number;
@@ -329,9 +329,10 @@ export class ReplicaRoleDriver {
   }
 
   #lead(registration: PartitionRegistration): void {
-    const { partitionState, gate, folder, topic, partition, brokerId, brokers, lagTimeMaxMs, events } = this.#parts;
+    const { partitionState, gate, directory, topic, partition, brokerId, brokers, lagTimeMaxMs, events } = this.#parts;
     const { leaderEpoch } = registration;
-    if (partitionState.epochs.latest > leaderEpoch) gate.fail(epochDamage(folder, partitionState.epochs, leaderEpoch));
+    if (partitionState.epochs.latest > leaderEpoch)
+      gate.fail(epochDamage(directory, partitionState.epochs, leaderEpoch));
     this.#remembered.leads();
     let state = this.#lastState;
     if (state?.leaderEpoch !== leaderEpoch) {

@@ -111,7 +111,7 @@ export class Replica implements Partition {
       gate: this.#gate,
       topic,
       partition,
-      folder,
+      directory: folder,
       brokerId,
       brokers,
       lagTimeMaxMs,

@@ -69,7 +69,7 @@ export function createNodeDisk(): Disk {
     async readFolders(paths, names) {
       const end = reads.begin('read directories from', paths[0] ?? '');
       try {
-        return await smallFiles.readFolders(paths, names);
+        return await smallFiles.readDirectories(paths, names);
       } finally {
         end();
       }

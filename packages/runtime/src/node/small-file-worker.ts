@@ -25,7 +25,7 @@ export type FoundEntry = readonly [
 
 /** The directories in the order of the request; undefined where one cannot be read. */
 export interface DirectoriesReply {
-  readonly folders: readonly (readonly FoundEntry[] | undefined)[];
+  readonly directories: readonly (readonly FoundEntry[] | undefined)[];
   /** The concatenated contents of all files. */
   readonly bytes: Uint8Array<ArrayBuffer>;
 }
@@ -41,9 +41,9 @@ parentPort?.on('message', (request: DirectoriesRequest | FilesRequest) => {
     return;
   }
   const contents = new Contents();
-  const folders = request.paths.map((path) => readDirectory(path, request.names, contents));
+  const directories = request.paths.map((path) => readDirectory(path, request.names, contents));
   const bytes = contents.take();
-  parentPort?.postMessage({ folders, bytes } satisfies DirectoriesReply, [bytes.buffer]);
+  parentPort?.postMessage({ directories, bytes } satisfies DirectoriesReply, [bytes.buffer]);
 });
 
 class Contents {

@@ -42,10 +42,10 @@ export class SmallFiles {
   #files: WaitingFile[] = [];
 
   /** @returns undefined for directories that cannot be read */
-  async readFolders(paths: readonly string[], names: RegExp): Promise<readonly (FolderContents | undefined)[]> {
+  async readDirectories(paths: readonly string[], names: RegExp): Promise<readonly (FolderContents | undefined)[]> {
     const reply = (await this.#run({ paths, names })) as DirectoriesReply | undefined;
     if (reply === undefined) return paths.map(() => undefined);
-    return reply.folders.map((entries) => entries && contentsOf(entries, reply.bytes));
+    return reply.directories.map((entries) => entries && contentsOf(entries, reply.bytes));
   }
 
   /** Writes a file together with others of this turn. @returns false if the caller has to write it */

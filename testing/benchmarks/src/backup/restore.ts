@@ -32,7 +32,7 @@ export async function printRestore(gigabytes: number): Promise<void> {
   });
   const startedMs = await timed(async () => (await startBrokerProcess({ dataDir })).kill());
   printTable(
-    'A broker restored from a folder on the same disk',
+    'A broker restored from a directory on the same disk',
     ['GB', 'filled s', 'saved s later', 'restored s', 'MB/s', 'started s'],
     [[gigabytes, filledMs / 1e3, savedMs / 1e3, restoredMs / 1e3, (gigabytes * 1e6) / restoredMs, startedMs / 1e3]],
   );

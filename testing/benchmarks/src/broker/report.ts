@@ -26,9 +26,9 @@ export function printStarts(report: BrokerReport): void {
   const { starts = [], idleResidentBytes = Number.NaN, bareResidentBytes = Number.NaN } = report;
   printTable(
     'Spawn to ready, ms',
-    ['folder', 'starts', 'median', 'min', 'max', 'own clock', 'processor', 'Node alone'],
+    ['directory', 'starts', 'median', 'min', 'max', 'own clock', 'CPU time', 'Node alone'],
     starts.map((one) => [
-      one.folder,
+      one.directory,
       `${one.starts}`,
       one.medianMs,
       one.minMs,

@@ -8,7 +8,7 @@ import { cpuTimeMs, residentBytes } from './process-usage.ts';
 
 /** How long some starts took. */
 export interface StartTimes {
-  readonly folder: 'empty' | 'used';
+  readonly directory: 'empty' | 'used';
   readonly starts: number;
   readonly medianMs: number;
   readonly minMs: number;
@@ -113,10 +113,10 @@ async function startOnce(dataDir?: string, newTopic?: string): Promise<OneStart>
   return start;
 }
 
-function summary(folder: StartTimes['folder'], starts: readonly OneStart[]): StartTimes {
+function summary(directory: StartTimes['directory'], starts: readonly OneStart[]): StartTimes {
   const times = starts.map(({ readyMs }) => readyMs);
   return {
-    folder,
+    directory,
     starts: times.length,
     medianMs: median(times),
     minMs: Math.min(...times),

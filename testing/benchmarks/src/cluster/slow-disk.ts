@@ -18,7 +18,7 @@ const limitFile = '/sys/fs/cgroup/blkio/blkio.throttle.write_iops_device';
  */
 export async function createSlowDisk(directory: string, writesPerSecond: number): Promise<SlowDisk> {
   await readFile(limitFile).catch((cause: unknown) => {
-    const message = `there is no ${limitFile}: set TMPDIR to a folder on a disk that is slow`;
+    const message = `there is no ${limitFile}: set TMPDIR to a directory on a disk that is slow`;
     throw new Error(message, { cause });
   });
   const image = join(directory, 'disk.img');

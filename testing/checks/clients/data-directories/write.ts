@@ -8,5 +8,5 @@
 import { writeSamples } from '../src/data-directories/samples.ts';
 
 const [name, binary] = process.argv.slice(2);
-if (name === undefined) throw new Error('the name of a folder is missing, such as version-2');
+if (name === undefined) throw new Error('the name of a directory is missing, such as version-2');
 await writeSamples(name, binary);

@@ -10,7 +10,7 @@ const count = 10_000;
 
 /** Where a server for tests listens, such as `moto_server` or `gofakes3`, with the empty bucket `bucket`. */
 const endpoint = process.env['TEST_S3_ENDPOINT'];
-const places = ['a folder', ...(endpoint === undefined ? [] : [`the S3 server ${endpoint}`])];
+const places = ['a directory', ...(endpoint === undefined ? [] : [`the S3 server ${endpoint}`])];
 
 function recordsOf(name: string): TestRecord[] {
   const value = (index: number) => `${name} ${index} ${'x'.repeat(index % 300)}`;
@@ -34,7 +34,7 @@ it.each(places)(
     await using directory = await makeTemporaryDirectory();
     await mkdir(`${directory.path}/bucket`);
     const location =
-      place === 'a folder' ? `file:${directory.path}/bucket` : `s3://bucket/${Date.now()}?endpoint=${endpoint}`;
+      place === 'a directory' ? `file:${directory.path}/bucket` : `s3://bucket/${Date.now()}?endpoint=${endpoint}`;
     const settings = [
       ...[`backup.location=${location}`, 'backup.max.delay.ms=1000'],
       ...['remote.log.storage.system.enable=true', 'log.retention.check.interval.ms=200'],

@@ -71,19 +71,19 @@ import * as second from 'second-runtime';
 import { createNodeDisk, nodeClock, nodeRandom } from 'second-runtime/node';
 
 assert.notEqual(second.DiskError, DiskError, 'npm installed one copy');
-const folder = mkdtempSync('two-copies-');
+const directory = mkdtempSync('two-copies-');
 const disk = createNodeDisk();
 const removeIndexes = (of: string): void => {
   for (const file of readdirSync(of)) if (file.endsWith('index')) rmSync(\`\${of}/\${file}\`);
 };
 
-const open = () => openLog({ folder: \`\${folder}/log\`, format: checksummedFrames, sync: { kind: 'acked' } }, { disk, clock: nodeClock });
+const open = () => openLog({ folder: \`\${directory}/log\`, format: checksummedFrames, sync: { kind: 'acked' } }, { disk, clock: nodeClock });
 const { log } = await open();
 log.append(encodeChecksummedFrame({ firstOffset: 0, payload: [new Uint8Array(50)] }));
 await log.whenDurable(1);
 await assert.rejects(open, (error) => error instanceof LogError && error.code === 'LOG_LOCKED');
 await log.close();
-removeIndexes(\`\${folder}/log\`);
+removeIndexes(\`\${directory}/log\`);
 const again = await open();
 assert.equal(again.log.endOffset, 1);
 await again.log.close();
@@ -91,16 +91,16 @@ await again.log.close();
 const stateMachine = { apply: ({ data }: { data: Uint8Array }) => data, snapshot: () => new Uint8Array(), restore() {} };
 for (const round of [1, 2]) {
   const node = createRaftNode(
-    { clusterId: 'copies', nodeId: 1, storage: { folder: \`\${folder}/raft\` } },
+    { clusterId: 'copies', nodeId: 1, storage: { folder: \`\${directory}/raft\` } },
     { disk, clock: nodeClock, random: nodeRandom, stateMachine },
   );
   await node.start();
   await node.readBarrier();
   assert.deepEqual(await node.propose(Uint8Array.of(round)), Uint8Array.of(round));
   await node.stop();
-  for (const name of readdirSync(\`\${folder}/raft\`)) if (name === 'log') removeIndexes(\`\${folder}/raft/log\`);
+  for (const name of readdirSync(\`\${directory}/raft\`)) if (name === 'log') removeIndexes(\`\${directory}/raft/log\`);
 }
-rmSync(folder, { recursive: true });
+rmSync(directory, { recursive: true });
 `;
 
 it('a log and a Raft node recover when their disk comes from a second copy of the runtime', async () => {

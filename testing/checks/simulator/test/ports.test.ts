@@ -47,6 +47,6 @@ describeDiskCompliance('the simulated disk', async () => {
   const process = liveProcess();
   const traits = { operationUs: 100, syncUs: 1000, slowSyncPercent: 5 };
   const disk = new SimulatedDisk(process.world, createSeededRandom(3), traits);
-  await disk.instantly((memory) => memory.makeDirectory('/test/folder'));
-  return { disk: disk.portOf(process), folder: '/test/folder', dispose: async () => {} };
+  await disk.instantly((memory) => memory.makeDirectory('/test/directory'));
+  return { disk: disk.portOf(process), folder: '/test/directory', dispose: async () => {} };
 });

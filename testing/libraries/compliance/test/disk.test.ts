@@ -11,7 +11,7 @@ describeDiskCompliance('createNodeDisk', async () => {
 });
 
 describeDiskCompliance('createMemoryDisk', async () => ({
-  disk: createMemoryDisk({ directories: ['/test/folder'] }),
-  folder: '/test/folder',
+  disk: createMemoryDisk({ directories: ['/test/directory'] }),
+  folder: '/test/directory',
   dispose: async () => {},
 }));

@@ -20,14 +20,14 @@ async function createBench() {
     const read = async (name: string) => [name, await readWholeFile(disk, `${path}/${name}`)] as const;
     return { entries, files: new Map(await Promise.all(wanted.map(({ name }) => read(name)))) };
   };
-  const folders = Array.from({ length: 30 }, (_, index) => `/t/${index}`);
-  for (const directory of folders) {
+  const directories = Array.from({ length: 30 }, (_, index) => `/t/${index}`);
+  for (const directory of directories) {
     await disk.makeDirectory(directory);
     for (const name of ['0.log', 'checkpoint']) await write(disk, `${directory}/${name}`, `${directory} ${name}`);
   }
   const ahead = new ReadAheadDisk(disk);
-  ahead.expect(folders);
-  return { memory, disk, ahead, folders };
+  ahead.expect(directories);
+  return { memory, disk, ahead, directories };
 }
 
 async function write(disk: Disk, path: string, text: string): Promise<void> {
@@ -47,12 +47,12 @@ async function everything(disk: Disk, directory: string): Promise<unknown> {
 
 describe('a disk that reads ahead', () => {
   it('returns the same as the disk itself, without a call for each small file', async () => {
-    const { memory, disk, ahead, folders } = await createBench();
+    const { memory, disk, ahead, directories } = await createBench();
     await ahead.stat('/t/0');
     const { open, list, stat } = memory.operationCounts;
-    for (const directory of folders) await readWholeFile(ahead, `${directory}/checkpoint`);
+    for (const directory of directories) await readWholeFile(ahead, `${directory}/checkpoint`);
     expect(memory.operationCounts).toMatchObject({ open, list, stat });
-    for (const directory of folders)
+    for (const directory of directories)
       expect(await everything(ahead, directory)).toMatchObject((await everything(disk, directory)) as object);
   });
 
@@ -60,7 +60,7 @@ describe('a disk that reads ahead', () => {
     ['written', (disk) => write(disk, '/t/7/checkpoint', 'new')],
     ['replaced', (disk) => disk.rename('/t/8/checkpoint', '/t/7/checkpoint')],
     ['removed', (disk) => disk.remove('/t/7/checkpoint')],
-    ['removed with its folder', (disk) => disk.remove('/t/7')],
+    ['removed with its directory', (disk) => disk.remove('/t/7')],
   ])('shows a file that was %s', async (_, change) => {
     const { disk, ahead } = await createBench();
     await ahead.stat('/t/7');

@@ -141,17 +141,17 @@ export class ReadAheadDisk implements Disk {
   #changes(path: string): void {
     if (this.#batches.size === 0) return;
     this.forget(path);
-    const { folder, name } = split(path);
-    if (!this.#batches.has(folder)) return;
-    const changed = this.#changed.get(folder) ?? new Set();
-    this.#changed.set(folder, changed.add(name));
+    const { directory, name } = split(path);
+    if (!this.#batches.has(directory)) return;
+    const changed = this.#changed.get(directory) ?? new Set();
+    this.#changed.set(directory, changed.add(name));
   }
 
   /** @returns undefined on a cache miss */
   async #findFile(path: string): Promise<FoundFile | 'missing' | undefined> {
-    const { folder, name } = split(path);
-    const contents = await this.#find(folder);
-    if (contents === undefined || this.#changed.get(folder)?.has(name) === true) return undefined;
+    const { directory, name } = split(path);
+    const contents = await this.#find(directory);
+    if (contents === undefined || this.#changed.get(directory)?.has(name) === true) return undefined;
     const entry = contents.entries.find((one) => one.name === name);
     return entry === undefined ? 'missing' : { ...entry, content: contents.files.get(name) };
   }
@@ -175,9 +175,9 @@ export class ReadAheadDisk implements Disk {
   }
 }
 
-function split(path: string): { readonly folder: string; readonly name: string } {
-  const folder = parentDirectory(path);
-  return { folder, name: path.slice(folder.length + 1) };
+function split(path: string): { readonly directory: string; readonly name: string } {
+  const directory = parentDirectory(path);
+  return { directory, name: path.slice(directory.length + 1) };
 }
 
 /** A file that was read ahead. */

@@ -17,19 +17,19 @@ export class UnknownFiles {
   }
 
   /** Names of the broker's own files in a directory; none if the directory cannot be read. */
-  async knownNames(folder: string, isOwn: (entry: DiskEntry) => boolean): Promise<readonly string[]> {
+  async knownNames(directory: string, isOwn: (entry: DiskEntry) => boolean): Promise<readonly string[]> {
     let entries: readonly DiskEntry[];
     try {
-      entries = await this.#disk.list(folder);
+      entries = await this.#disk.list(directory);
     } catch (thrown) {
       reportIfProgrammingError(thrown);
-      this.logSkippedDirectory(folder, thrown);
+      this.logSkippedDirectory(directory, thrown);
       return [];
     }
     const foreign = entries.filter((entry) => !isOwn(entry)).map(({ name }) => name);
     if (foreign.length > 0) {
       this.#logger.warn(
-        { folder, names: foreign.slice(0, maxNames), count: foreign.length },
+        { folder: directory, names: foreign.slice(0, maxNames), count: foreign.length },
         'ignoring files that this broker did not write; remove them if nothing else needs them',
       );
     }
@@ -37,9 +37,9 @@ export class UnknownFiles {
   }
 
   /** Logs that a directory was skipped. */
-  logSkippedDirectory(folder: string, thrown: unknown): void {
+  logSkippedDirectory(directory: string, thrown: unknown): void {
     this.#logger.warn(
-      { folder, err: toError(thrown) },
+      { folder: directory, err: toError(thrown) },
       'ignoring a directory that cannot be read or moved; check its owner and permissions',
     );
   }

@@ -8,7 +8,7 @@ import type { ReplicaRole } from './replica-role.ts';
 export interface HostedTopic {
   readonly topicId: string;
   readonly name: string;
-  readonly folder: TopicDirectory;
+  readonly directory: TopicDirectory;
   /** By partition number; undefined where this broker has no replica. */
   readonly replicas: (HostedReplica | undefined)[];
   /** All partitions share one settings object, because there may be thousands of partitions. */

@@ -55,7 +55,7 @@ async function start(disk: Disk, machine: MetadataStateMachine, journalBytes = 0
   const memory = await clock.until(HighWatermarks.open('/data/high-watermarks', true, dependencies), brief);
   const lost: string[] = [];
   const partitions = new PartitionManager(
-    { nodeId: 1, folder: topicsDirectory, lagTimeMaxMs: 30_000, settingsOf: () => settings },
+    { nodeId: 1, topicsDirectory, lagTimeMaxMs: 30_000, settingsOf: () => settings },
     {
       ...dependencies,
       memory,

@@ -54,7 +54,7 @@ async function open(disk: MemoryDisk, machine: MetadataStateMachine) {
       compacted: machine.state.topics.get('orders')?.configs.get('cleanup.policy') === 'compact',
     });
   const partitions = new PartitionManager(
-    { nodeId: 1, folder: '/data/topics', lagTimeMaxMs: 30_000, settingsOf },
+    { nodeId: 1, topicsDirectory: '/data/topics', lagTimeMaxMs: 30_000, settingsOf },
     {
       disk,
       clock,
@@ -121,7 +121,7 @@ describe('a replica that lost records', () => {
   const whole = { name: 'orders', topicId, partition: 0 };
 
   it.each([
-    ['its folder', (disk: MemoryDisk) => disk.remove(`${directory}/0`), 'everything', 0, []],
+    ['its directory', (disk: MemoryDisk) => disk.remove(`${directory}/0`), 'everything', 0, []],
     ['a segment', (disk: MemoryDisk) => disk.remove(segment), 'tail', 1, ['0.damaged']],
   ] as const)(
     '%s: is not used before the loss is reported, then follows with the remaining records',

@@ -8,7 +8,7 @@ import { testSettings } from '../../test/settings.ts';
 import { flushAndClose } from './flush-and-close.ts';
 import { PartitionManager } from './partition-manager.ts';
 
-const folder = '/data/topics';
+const topicsDirectory = '/data/topics';
 const incarnation = 'first';
 
 const settings = testSettings();
@@ -28,7 +28,7 @@ function createBench(msPerLook = 0, beforeUnsynced = async () => {}): Bench {
   let held: { pathIncludes: string; until: Promise<void> } | undefined;
   let release = (): void => {};
   const disk = createMemoryDisk({
-    directories: ['/data', folder],
+    directories: ['/data', topicsDirectory],
     beforeOperation: ({ path }) => (held !== undefined && path.includes(held.pathIncludes) ? held.until : undefined),
   });
   const clock = createManualClock({ msPerLook });
@@ -36,7 +36,7 @@ function createBench(msPerLook = 0, beforeUnsynced = async () => {}): Bench {
   const partitions = new PartitionManager(
     {
       nodeId: 1,
-      folder,
+      topicsDirectory,
       lagTimeMaxMs: 30_000,
       settingsOf: (_state, topic) => ({
         ...settings,
@@ -153,7 +153,9 @@ describe('a partition that moves to another broker', () => {
     move([1]);
     await clock.until(partitions.settled('orders'));
     await append();
-    const [directoryOfTopic = ''] = (await disk.list(`${folder}/orders`)).map(({ name }) => `${folder}/orders/${name}`);
+    const [directoryOfTopic = ''] = (await disk.list(`${topicsDirectory}/orders`)).map(
+      ({ name }) => `${topicsDirectory}/orders/${name}`,
+    );
     expect(await disk.list(directoryOfTopic)).toHaveLength(1);
     hold('/orders/');
     move([2]);
@@ -176,7 +178,9 @@ describe('a partition without records', () => {
     await clock.until(partitions.allSettled());
     expect([...partitions.open()]).toHaveLength(1000);
     await clock.until(partitions.close());
-    const [directoryOfTopic = ''] = (await disk.list(`${folder}/orders`)).map(({ name }) => `${folder}/orders/${name}`);
+    const [directoryOfTopic = ''] = (await disk.list(`${topicsDirectory}/orders`)).map(
+      ({ name }) => `${topicsDirectory}/orders/${name}`,
+    );
     expect(await disk.list(directoryOfTopic)).toEqual([]);
   });
 });

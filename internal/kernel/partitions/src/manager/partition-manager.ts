@@ -30,7 +30,7 @@ const closedPerTurn = 50;
 
 export interface PartitionManagerOptions extends ReplicaLifecycleOptions {
   /** Directory with one subdirectory for each topic. */
-  readonly folder: string;
+  readonly topicsDirectory: string;
   /** Reads the settings of a topic's partitions from the metadata. */
   readonly settingsOf: (state: MetadataState, topic: Topic) => PartitionSettings;
 }
@@ -337,7 +337,7 @@ export class PartitionManager {
       role,
       settings: hosted.settings,
       // A partition that was moved away and back may still have files that are being deleted.
-      work: this.#deletions.whenFree(hosted.folder.pathOf(partition)),
+      work: this.#deletions.whenFree(hosted.directory.pathOf(partition)),
       retry: undefined,
       suspension: undefined,
       loss: undefined,
@@ -349,8 +349,8 @@ export class PartitionManager {
 
   #hostTopic(topic: Topic, state: MetadataState): HostedTopic {
     const { topicId, name } = topic;
-    const folder = new TopicDirectory(`${this.#options.folder}/${name}/${topicId}`, this.#disk);
-    const hosted = { topicId, name, folder, replicas: [], settings: this.#options.settingsOf(state, topic) };
+    const directory = new TopicDirectory(`${this.#options.topicsDirectory}/${name}/${topicId}`, this.#disk);
+    const hosted = { topicId, name, directory, replicas: [], settings: this.#options.settingsOf(state, topic) };
     this.#topics.set(name, hosted);
     return hosted;
   }

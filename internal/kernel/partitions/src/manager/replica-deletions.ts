@@ -37,7 +37,7 @@ export class ReplicaDeletions {
   deleteReplica(replica: HostedReplica): void {
     const { topic, partition } = replica;
     const { disk } = this.#dependencies;
-    const directory = topic.folder.pathOf(partition);
+    const directory = topic.directory.pathOf(partition);
     const deletion = this.#start(topic.name, async () => {
       await this.#destroy(replica);
       await disk.remove(directory);
@@ -55,7 +55,7 @@ export class ReplicaDeletions {
       await this.#destroyAll(topic);
       // The parent directory has the topic's name and stays: a new topic with that name may be creating its own
       // directory in it.
-      await this.#dependencies.disk.remove(topic.folder.path);
+      await this.#dependencies.disk.remove(topic.directory.path);
     });
   }
 

@@ -178,15 +178,15 @@ export class ReplicaLifecycle {
     const { topic, partition } = replica;
     const { logger, memory: memories, remote } = this.#dependencies;
     const { nodeId: brokerId, lagTimeMaxMs } = this.#options;
-    const folder = topic.folder.pathOf(partition);
-    const isNew = await topic.folder.prepare(partition);
+    const folder = topic.directory.pathOf(partition);
+    const isNew = await topic.directory.prepare(partition);
     const memory = memories?.of(topic.topicId, partition);
     await this.#losses.beforeOpening(replica, { isNew, memory });
     const outside = { ...(memory && { memory }), ...(remote && { remote: () => remote(topic.topicId, partition) }) };
     const opened = await openPartition(
       { topic: topic.name, partition, brokerId, folder, isNew, settings, lagTimeMaxMs, ...outside },
       this.#dependencies,
-    ).finally(() => topic.folder.opened(partition));
+    ).finally(() => topic.directory.opened(partition));
     const { truncated, clean, scannedBytes, durationMs } = opened.recovery;
     const subject = { topic: topic.name, partition };
     if (truncated !== undefined) {

@@ -49,12 +49,12 @@ export class ReplicaLosses {
     const { topic, partition, loss } = replica;
     if (loss?.damage !== undefined) {
       if (loss.isOutdated === true) await memory?.lower(0);
-      const folder = topic.folder.pathOf(partition);
+      const folder = topic.directory.pathOf(partition);
       await moveDamagedPart(this.#dependencies.disk, { folder, damage: loss.damage, to: damagedDirectoryOf(folder) });
       loss.damage = undefined;
       replica.hasDamagedFiles = true;
     } else if (!isNew) {
-      replica.hasDamagedFiles ||= await topic.folder.hasDamaged(partition);
+      replica.hasDamagedFiles ||= await topic.directory.hasDamaged(partition);
     }
   }
 
@@ -69,7 +69,7 @@ export class ReplicaLosses {
       const fields = { topic: topic.name, partition, fromOffset: logEndOffset };
       logger.info(fields, 'copying a replica again because it lost records');
     } else if (memory !== undefined && opened.missing !== undefined) {
-      const error = lossError(label, topic.folder.pathOf(partition), memory, logEndOffset);
+      const error = lossError(label, topic.directory.pathOf(partition), memory, logEndOffset);
       this.begin(replica, { lacks: opened.missing, error, isReported: false, damage: undefined });
     } else if (!isNew && mayBeOutdated && isCompacted && logEndOffset > 0) {
       const error = outdatedError(label);
@@ -101,7 +101,7 @@ export class ReplicaLosses {
       logger.info({ topic, partition }, 'a replica that had lost records is complete again');
     }
     if (!hasDamagedFiles) return undefined;
-    const directory = replica.topic.folder.pathOf(partition);
+    const directory = replica.topic.directory.pathOf(partition);
     // A leader that finds such files at its start may have been elected uncleanly just before a crash.
     const isRecovered = role.kind !== 'leader' || (loss === undefined && replica.isRebuilt === true);
     return () =>

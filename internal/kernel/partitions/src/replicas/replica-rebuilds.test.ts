@@ -32,7 +32,7 @@ async function appendsWith(batches: number, awaitsFiles: boolean): Promise<numbe
   };
   const rebuilds = new ReplicaRebuilds({
     nodeId: 1,
-    folder: '/topics',
+    topicsDirectory: '/topics',
     store: { state, electUncleanLeaders: async () => {} },
     peers: {
       async call(_: number, sent: readonly Uint8Array[]) {

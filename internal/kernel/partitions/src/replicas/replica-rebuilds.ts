@@ -21,7 +21,7 @@ export interface ReplicaRebuildsDependencies {
   readonly journal: Pick<Journal, 'lastKeptFrames'>;
   readonly nodeId: number;
   /** Directory with one subdirectory for each topic. */
-  readonly folder: string;
+  readonly topicsDirectory: string;
   readonly store: Pick<MetadataStore, 'state' | 'electUncleanLeaders'>;
   readonly peers: Pick<PeerRpc, 'call'>;
   readonly ownReplicas: Pick<ReplicaFailures, 'isComplete' | 'openSurviving' | 'markRebuilt'>;
@@ -176,7 +176,7 @@ export class ReplicaRebuilds {
   }
 
   #directoryOf({ name, topicId, partition }: Omit<LostReplica, 'lacks'>): string {
-    return `${this.#dependencies.folder}/${name}/${topicId}/${partition}`;
+    return `${this.#dependencies.topicsDirectory}/${name}/${topicId}/${partition}`;
   }
 
   /** Records below this offset may have been acknowledged. The journal is ahead of the saved high watermark. */

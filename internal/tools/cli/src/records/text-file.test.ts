@@ -26,7 +26,7 @@ it('says why a file cannot be read', async () => {
   await expect(readTextFile({ disk: createNodeDisk() }, tmpdir())).rejects.toThrow(
     /^cannot be read: it is a directory$/,
   );
-  const missing = join(tmpdir(), 'no-such-folder', 'broker.json');
+  const missing = join(tmpdir(), 'no-such-directory', 'broker.json');
   await expect(readTextFile({ disk: createNodeDisk() }, missing)).rejects.toThrow(
     /^cannot be read: it does not exist$/,
   );

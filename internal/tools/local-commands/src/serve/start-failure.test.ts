@@ -18,7 +18,7 @@ it('names the data directory and what to do when the disk refuses, wherever that
 });
 
 it('leaves other errors as they are', async () => {
-  expect(await explain(new DiskError('DISK_LOCKED', 'the folder /data is in use by process 7'))).toBe(
-    'the folder /data is in use by process 7',
+  expect(await explain(new DiskError('DISK_LOCKED', 'the directory /data is in use by process 7'))).toBe(
+    'the directory /data is in use by process 7',
   );
 });

@@ -16,7 +16,9 @@ export interface DiskSubject {
   readonly folder: string;
 }
 
-interface DiskBench extends DiskSubject {
+interface DiskBench {
+  readonly disk: Disk;
+  readonly directory: string;
   open(file: string, mode: DiskOpenMode): Promise<DiskFile>;
   put(file: string, text: string): Promise<void>;
   textOf(file: string): Promise<string>;
@@ -28,10 +30,10 @@ interface DiskBench extends DiskSubject {
 function diskCase(name: string, body: (bench: DiskBench) => Promise<void>): ComplianceCase<DiskSubject> {
   return {
     name,
-    async run({ disk, folder }) {
+    async run({ disk, folder: directory }) {
       const files: DiskFile[] = [];
       const open = async (file: string, mode: DiskOpenMode): Promise<DiskFile> => {
-        const opened = await disk.open(`${folder}/${file}`, mode);
+        const opened = await disk.open(`${directory}/${file}`, mode);
         files.push(opened);
         return opened;
       };
@@ -42,10 +44,10 @@ function diskCase(name: string, body: (bench: DiskBench) => Promise<void>): Comp
         await opened.close();
       };
       const textOf = async (file: string): Promise<string> =>
-        Buffer.from(await readWholeFile(disk, `${folder}/${file}`)).toString();
+        Buffer.from(await readWholeFile(disk, `${directory}/${file}`)).toString();
       const refusalOf = async (promise: Promise<unknown>): Promise<unknown> => (await errorOf(promise)).code;
       try {
-        await body({ disk, folder, open, put, textOf, refusalOf });
+        await body({ disk, directory, open, put, textOf, refusalOf });
       } finally {
         for (const file of files) await file.close();
       }
@@ -91,13 +93,13 @@ export const diskCompliance: readonly ComplianceCase<DiskSubject>[] = [
     },
   ),
 
-  diskCase('Open: write: a folder cannot be opened', async ({ disk, folder, open, refusalOf }) => {
-    await disk.makeDirectory(`${folder}/sub`);
+  diskCase('Open: write: a folder cannot be opened', async ({ disk, directory, open, refusalOf }) => {
+    await disk.makeDirectory(`${directory}/sub`);
     requireEqual(await refusalOf(open('sub', 'write')), 'DISK_IO');
   }),
 
-  diskCase('Open: the file tells the path it was opened by', async ({ folder, open }) => {
-    requireEqual((await open('a', 'create')).path, `${folder}/a`);
+  diskCase('Open: the file tells the path it was opened by', async ({ directory, open }) => {
+    requireEqual((await open('a', 'create')).path, `${directory}/a`);
   }),
 
   diskCase('Read and write: chunks land one after the other from the position on', async ({ open, textOf }) => {
@@ -110,11 +112,11 @@ export const diskCompliance: readonly ComplianceCase<DiskSubject>[] = [
     requireEqual(Buffer.from(middle).toString(), 'llo');
   }),
 
-  diskCase('Read and write: more chunks than one system call takes', async ({ disk, folder, open }) => {
+  diskCase('Read and write: more chunks than one system call takes', async ({ disk, directory, open }) => {
     const file = await open('a', 'create');
     const chunks = Array.from({ length: 2500 }, (_, index) => Uint8Array.of(index & 0xff, index >> 8));
     await file.write(chunks, 0);
-    requireEqual(await readWholeFile(disk, `${folder}/a`), Buffer.concat(chunks));
+    requireEqual(await readWholeFile(disk, `${directory}/a`), Buffer.concat(chunks));
   }),
 
   diskCase('Read and write: no chunks, and an empty one, change nothing', async ({ open }) => {
@@ -133,10 +135,10 @@ export const diskCompliance: readonly ComplianceCase<DiskSubject>[] = [
     requireEqual(await file.read(new Uint8Array(0), 0), 0);
   }),
 
-  diskCase('Read and write: a gap reads as zeros', async ({ disk, folder, open }) => {
+  diskCase('Read and write: a gap reads as zeros', async ({ disk, directory, open }) => {
     const file = await open('a', 'create');
     await file.write([bytesOf('x')], 3);
-    requireEqual(await readWholeFile(disk, `${folder}/a`), Uint8Array.of(0, 0, 0, 120));
+    requireEqual(await readWholeFile(disk, `${directory}/a`), Uint8Array.of(0, 0, 0, 120));
   }),
 
   diskCase('Read and write: a file opened for reading refuses writes', async ({ open, put, textOf, refusalOf }) => {
@@ -168,21 +170,21 @@ export const diskCompliance: readonly ComplianceCase<DiskSubject>[] = [
     },
   ),
 
-  diskCase('Read and write: sync resolves, after writes and without any', async ({ disk, folder, open, textOf }) => {
+  diskCase('Read and write: sync resolves, after writes and without any', async ({ disk, directory, open, textOf }) => {
     const file = await open('a', 'create');
     await file.sync();
     await file.write([bytesOf('x')], 0);
     await file.sync();
-    await disk.syncDirectory(folder);
+    await disk.syncDirectory(directory);
     requireEqual(await textOf('a'), 'x');
   }),
 
-  diskCase('Truncate: cuts; what was cut off does not come back', async ({ disk, folder, open }) => {
+  diskCase('Truncate: cuts; what was cut off does not come back', async ({ disk, directory, open }) => {
     const file = await open('a', 'create');
     await file.write([bytesOf('secret')], 0);
     await file.truncate(1);
     await file.truncate(3);
-    requireEqual(await readWholeFile(disk, `${folder}/a`), Uint8Array.of(115, 0, 0));
+    requireEqual(await readWholeFile(disk, `${directory}/a`), Uint8Array.of(115, 0, 0));
   }),
 
   diskCase('Close: harmless twice; every use afterwards is DISK_CLOSED', async ({ open, refusalOf }) => {
@@ -196,12 +198,12 @@ export const diskCompliance: readonly ComplianceCase<DiskSubject>[] = [
     requireEqual(await refusalOf(file.size()), 'DISK_CLOSED');
   }),
 
-  diskCase('Folders: list: names with their kinds, sorted by code unit', async ({ disk, folder, put }) => {
+  diskCase('Folders: list: names with their kinds, sorted by code unit', async ({ disk, directory, put }) => {
     await put('b', '');
     await put('C', '');
     await put('ä', '');
-    await disk.makeDirectory(`${folder}/a`);
-    requireEqual(await disk.list(folder), [
+    await disk.makeDirectory(`${directory}/a`);
+    requireEqual(await disk.list(directory), [
       { name: 'C', kind: 'file' },
       { name: 'a', kind: 'directory' },
       { name: 'b', kind: 'file' },
@@ -209,154 +211,154 @@ export const diskCompliance: readonly ComplianceCase<DiskSubject>[] = [
     ]);
   }),
 
-  diskCase('Folders: list: a missing folder is DISK_NOT_FOUND', async ({ disk, folder, refusalOf }) => {
-    requireEqual(await refusalOf(disk.list(`${folder}/absent`)), 'DISK_NOT_FOUND');
+  diskCase('Folders: list: a missing folder is DISK_NOT_FOUND', async ({ disk, directory, refusalOf }) => {
+    requireEqual(await refusalOf(disk.list(`${directory}/absent`)), 'DISK_NOT_FOUND');
   }),
 
-  diskCase('Folders: stat: length and kind, undefined when nothing is there', async ({ disk, folder, put }) => {
+  diskCase('Folders: stat: length and kind, undefined when nothing is there', async ({ disk, directory, put }) => {
     await put('a', 'four');
-    requireEqual(await disk.stat(`${folder}/a`), { kind: 'file', sizeBytes: 4 });
-    requireEqual((await disk.stat(folder))?.kind, 'directory');
-    requireEqual(await disk.stat(`${folder}/absent`), undefined);
-    requireEqual(await disk.stat(`${folder}/a/below`), undefined);
+    requireEqual(await disk.stat(`${directory}/a`), { kind: 'file', sizeBytes: 4 });
+    requireEqual((await disk.stat(directory))?.kind, 'directory');
+    requireEqual(await disk.stat(`${directory}/absent`), undefined);
+    requireEqual(await disk.stat(`${directory}/a/below`), undefined);
   }),
 
   diskCase(
     'Folders: makeDirectory: with parents, harmless when there, DISK_EXISTS over a file',
-    async ({ disk, folder, put, refusalOf }) => {
-      await disk.makeDirectory(`${folder}/x/y/z`);
-      await disk.makeDirectory(`${folder}/x/y/z`);
-      requireEqual((await disk.stat(`${folder}/x/y/z`))?.kind, 'directory');
+    async ({ disk, directory, put, refusalOf }) => {
+      await disk.makeDirectory(`${directory}/x/y/z`);
+      await disk.makeDirectory(`${directory}/x/y/z`);
+      requireEqual((await disk.stat(`${directory}/x/y/z`))?.kind, 'directory');
       await put('file', '');
-      requireEqual(await refusalOf(disk.makeDirectory(`${folder}/file`)), 'DISK_EXISTS');
+      requireEqual(await refusalOf(disk.makeDirectory(`${directory}/file`)), 'DISK_EXISTS');
     },
   ),
 
-  diskCase('Folders: syncDirectory: a missing folder is DISK_NOT_FOUND', async ({ disk, folder, refusalOf }) => {
-    requireEqual(await refusalOf(disk.syncDirectory(`${folder}/absent`)), 'DISK_NOT_FOUND');
+  diskCase('Folders: syncDirectory: a missing folder is DISK_NOT_FOUND', async ({ disk, directory, refusalOf }) => {
+    requireEqual(await refusalOf(disk.syncDirectory(`${directory}/absent`)), 'DISK_NOT_FOUND');
   }),
 
   diskCase(
     'Rename: moves a file over another; open handles stay on their files',
-    async ({ disk, folder, open, put, textOf }) => {
+    async ({ disk, directory, open, put, textOf }) => {
       await put('new', 'new');
       await put('old', 'old');
       const replaced = await open('old', 'read');
-      await disk.rename(`${folder}/new`, `${folder}/old`);
+      await disk.rename(`${directory}/new`, `${directory}/old`);
       requireEqual(await textOf('old'), 'new');
-      requireEqual(await disk.stat(`${folder}/new`), undefined);
+      requireEqual(await disk.stat(`${directory}/new`), undefined);
       const content = new Uint8Array(3);
       await replaced.read(content, 0);
       requireEqual(Buffer.from(content).toString(), 'old');
     },
   ),
 
-  diskCase('Rename: moves a folder with all in it', async ({ disk, folder, put, textOf }) => {
-    await disk.makeDirectory(`${folder}/from`);
-    await disk.makeDirectory(`${folder}/to`);
+  diskCase('Rename: moves a folder with all in it', async ({ disk, directory, put, textOf }) => {
+    await disk.makeDirectory(`${directory}/from`);
+    await disk.makeDirectory(`${directory}/to`);
     await put('from/a', 'inside');
-    await disk.rename(`${folder}/from`, `${folder}/to/moved`);
+    await disk.rename(`${directory}/from`, `${directory}/to/moved`);
     requireEqual(await textOf('to/moved/a'), 'inside');
-    requireEqual(await disk.list(folder), [{ name: 'to', kind: 'directory' }]);
+    requireEqual(await disk.list(directory), [{ name: 'to', kind: 'directory' }]);
   }),
 
   diskCase(
     'Rename: a missing source is DISK_NOT_FOUND; a full folder is not replaced',
-    async ({ disk, folder, refusalOf }) => {
-      requireEqual(await refusalOf(disk.rename(`${folder}/absent`, `${folder}/b`)), 'DISK_NOT_FOUND');
-      await disk.makeDirectory(`${folder}/empty`);
-      await disk.makeDirectory(`${folder}/full/inside`);
-      requireEqual(await refusalOf(disk.rename(`${folder}/empty`, `${folder}/full`)), 'DISK_IO');
+    async ({ disk, directory, refusalOf }) => {
+      requireEqual(await refusalOf(disk.rename(`${directory}/absent`, `${directory}/b`)), 'DISK_NOT_FOUND');
+      await disk.makeDirectory(`${directory}/empty`);
+      await disk.makeDirectory(`${directory}/full/inside`);
+      requireEqual(await refusalOf(disk.rename(`${directory}/empty`, `${directory}/full`)), 'DISK_IO');
     },
   ),
 
-  diskCase('Rename: onto itself changes nothing', async ({ disk, folder, put, textOf }) => {
+  diskCase('Rename: onto itself changes nothing', async ({ disk, directory, put, textOf }) => {
     await put('a', 'same');
-    await disk.rename(`${folder}/a`, `${folder}/a`);
+    await disk.rename(`${directory}/a`, `${directory}/a`);
     requireEqual(await textOf('a'), 'same');
   }),
 
-  diskCase('RenameNew: moves a file, and never replaces one', async ({ disk, folder, put, refusalOf, textOf }) => {
+  diskCase('RenameNew: moves a file, and never replaces one', async ({ disk, directory, put, refusalOf, textOf }) => {
     if (disk.renameNew === undefined) return;
     await put('a', 'first');
     await put('b', 'second');
-    await disk.renameNew(`${folder}/a`, `${folder}/new`);
-    requireEqual(await refusalOf(disk.renameNew(`${folder}/b`, `${folder}/new`)), 'DISK_EXISTS');
+    await disk.renameNew(`${directory}/a`, `${directory}/new`);
+    requireEqual(await refusalOf(disk.renameNew(`${directory}/b`, `${directory}/new`)), 'DISK_EXISTS');
     requireEqual(await textOf('new'), 'first');
-    requireEqual(await disk.list(folder), [
+    requireEqual(await disk.list(directory), [
       { name: 'b', kind: 'file' },
       { name: 'new', kind: 'file' },
     ]);
-    requireEqual(await refusalOf(disk.renameNew(`${folder}/a`, `${folder}/c`)), 'DISK_NOT_FOUND');
+    requireEqual(await refusalOf(disk.renameNew(`${directory}/a`, `${directory}/c`)), 'DISK_NOT_FOUND');
   }),
 
-  diskCase('Remove: a file, a folder with all in it, and nothing', async ({ disk, folder, put }) => {
+  diskCase('Remove: a file, a folder with all in it, and nothing', async ({ disk, directory, put }) => {
     await put('a', '');
-    await disk.makeDirectory(`${folder}/x/y`);
+    await disk.makeDirectory(`${directory}/x/y`);
     await put('x/y/b', '');
-    await disk.remove(`${folder}/a`);
-    await disk.remove(`${folder}/x`);
-    await disk.remove(`${folder}/absent`);
-    requireEqual(await disk.list(folder), []);
+    await disk.remove(`${directory}/a`);
+    await disk.remove(`${directory}/x`);
+    await disk.remove(`${directory}/absent`);
+    requireEqual(await disk.list(directory), []);
   }),
 
-  diskCase('Remove: an open file can be read to its close', async ({ disk, folder, open, put, refusalOf }) => {
+  diskCase('Remove: an open file can be read to its close', async ({ disk, directory, open, put, refusalOf }) => {
     await put('a', 'still here');
     const file = await open('a', 'read');
-    await disk.remove(`${folder}/a`);
+    await disk.remove(`${directory}/a`);
     requireEqual(await file.size(), 10);
     requireEqual(await refusalOf(open('a', 'read')), 'DISK_NOT_FOUND');
   }),
 
   diskCase(
     'ReplaceFile: old or new content, never a mixture; leftovers of a crash do not disturb',
-    async ({ disk, folder, put, textOf }) => {
+    async ({ disk, directory, put, textOf }) => {
       await put('state.tmp', 'left by a crash, and longer than the new content');
-      await replaceFile(disk, `${folder}/state`, bytesOf('one'));
-      await replaceFile(disk, `${folder}/state`, bytesOf('two'));
+      await replaceFile(disk, `${directory}/state`, bytesOf('one'));
+      await replaceFile(disk, `${directory}/state`, bytesOf('two'));
       requireEqual(await textOf('state'), 'two');
-      requireEqual(await disk.list(folder), [{ name: 'state', kind: 'file' }]);
+      requireEqual(await disk.list(directory), [{ name: 'state', kind: 'file' }]);
     },
   ),
 
   diskCase(
     'Lock: one holder at a time; release lets the next one in and is harmless twice',
-    async ({ disk, folder, refusalOf }) => {
-      const first = await disk.lock(`${folder}/lock`);
-      requireEqual(await refusalOf(disk.lock(`${folder}/lock`)), 'DISK_LOCKED');
+    async ({ disk, directory, refusalOf }) => {
+      const first = await disk.lock(`${directory}/lock`);
+      requireEqual(await refusalOf(disk.lock(`${directory}/lock`)), 'DISK_LOCKED');
       await first.release();
-      const second = await disk.lock(`${folder}/lock`);
+      const second = await disk.lock(`${directory}/lock`);
       await first.release();
-      requireEqual(await refusalOf(disk.lock(`${folder}/lock`)), 'DISK_LOCKED');
+      requireEqual(await refusalOf(disk.lock(`${directory}/lock`)), 'DISK_LOCKED');
       await second.release();
     },
   ),
 
-  diskCase('Lock: a lock file that a dead process left is taken over', async ({ disk, folder, put }) => {
+  diskCase('Lock: a lock file that a dead process left is taken over', async ({ disk, directory, put }) => {
     await put('lock', '');
-    const lock = await disk.lock(`${folder}/lock`);
+    const lock = await disk.lock(`${directory}/lock`);
     await lock.release();
   }),
 
-  diskCase('Lock: of many at once exactly one gets it', async ({ disk, folder }) => {
-    const tries = await Promise.allSettled(Array.from({ length: 8 }, () => disk.lock(`${folder}/lock`)));
+  diskCase('Lock: of many at once exactly one gets it', async ({ disk, directory }) => {
+    const tries = await Promise.allSettled(Array.from({ length: 8 }, () => disk.lock(`${directory}/lock`)));
     const locks = tries.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
     requireEqual(locks.length, 1);
     await locks[0]?.release();
   }),
 
-  diskCase('Lock: in a missing folder is DISK_NOT_FOUND', async ({ disk, folder, refusalOf }) => {
-    requireEqual(await refusalOf(disk.lock(`${folder}/absent/lock`)), 'DISK_NOT_FOUND');
+  diskCase('Lock: in a missing folder is DISK_NOT_FOUND', async ({ disk, directory, refusalOf }) => {
+    requireEqual(await refusalOf(disk.lock(`${directory}/absent/lock`)), 'DISK_NOT_FOUND');
   }),
 
-  diskCase('freeBytes: a whole number; a missing path is DISK_NOT_FOUND', async ({ disk, folder, refusalOf }) => {
-    const free = await disk.freeBytes(folder);
+  diskCase('freeBytes: a whole number; a missing path is DISK_NOT_FOUND', async ({ disk, directory, refusalOf }) => {
+    const free = await disk.freeBytes(directory);
     requireEqual(Number.isSafeInteger(free) && free > 0, true);
-    requireEqual(await refusalOf(disk.freeBytes(`${folder}/absent`)), 'DISK_NOT_FOUND');
+    requireEqual(await refusalOf(disk.freeBytes(`${directory}/absent`)), 'DISK_NOT_FOUND');
   }),
 
-  diskCase('blockBytes: a power of two, or none; it never rejects', async ({ disk, folder }) => {
-    for (const path of [folder, `${folder}/absent`]) {
+  diskCase('blockBytes: a power of two, or none; it never rejects', async ({ disk, directory }) => {
+    for (const path of [directory, `${directory}/absent`]) {
       const blockBytes = (await disk.blockBytes?.(path)) ?? 1;
       requireEqual(Number.isInteger(Math.log2(blockBytes)), true);
     }
@@ -368,8 +370,8 @@ export const diskCompliance: readonly ComplianceCase<DiskSubject>[] = [
     requireEqual(await disk.bootId(), first);
   }),
 
-  diskCase('Errors: name the operation and the path', async ({ disk, folder }) => {
-    await requireError(() => disk.open(`${folder}/absent`, 'read'), /open.*\/absent/);
-    await requireError(() => disk.rename(`${folder}/absent`, `${folder}/b`), /rename.*\/absent|\/absent.*rename/);
+  diskCase('Errors: name the operation and the path', async ({ disk, directory }) => {
+    await requireError(() => disk.open(`${directory}/absent`, 'read'), /open.*\/absent/);
+    await requireError(() => disk.rename(`${directory}/absent`, `${directory}/b`), /rename.*\/absent|\/absent.*rename/);
   }),
 ];

@@ -10,8 +10,8 @@ import org.apache.flink.connector.kafka.source.enumerator.initializer.OffsetsIni
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 
 /**
- * A job of Flink that copies the records of TOPIC to TOPIC-output exactly once: {@code Flink BOOTSTRAP TOPIC FOLDER [CHECKPOINT]}. Its
- * checkpoints are in FOLDER; it begins with CHECKPOINT, if there is one. The value {@code fail} fails the job the first time.
+ * A job of Flink that copies the records of TOPIC to TOPIC-output exactly once: {@code Flink BOOTSTRAP TOPIC DIRECTORY [CHECKPOINT]}. Its
+ * checkpoints are in DIRECTORY; it begins with CHECKPOINT, if there is one. The value {@code fail} fails the job the first time.
  */
 public class Flink {
   static boolean hasFailed;

@@ -7,7 +7,7 @@ import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThr
 import org.apache.kafka.streams.kstream.Produced;
 
 /**
- * Counts words exactly once: {@code WordCount BOOTSTRAP TOPIC FOLDER [NAME=VALUE]...} reads lines from TOPIC, and writes each new
+ * Counts words exactly once: {@code WordCount BOOTSTRAP TOPIC DIRECTORY [NAME=VALUE]...} reads lines from TOPIC, and writes each new
  * count of a word to TOPIC-output. The rest are further settings. It prints its states, and ends with its stdin.
  */
 class WordCount {

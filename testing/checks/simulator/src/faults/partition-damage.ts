@@ -8,7 +8,7 @@ import type { FaultContext } from './fault-context.ts';
 /** A replica on a disk. */
 interface StoredReplica {
   readonly label: string;
-  readonly folder: string;
+  readonly directory: string;
 }
 
 /** What a damage did, and how to see whether it is still there: the metadata may yet tell of a replica as it was before. */
@@ -108,10 +108,10 @@ export async function damageReplicas(
   const done: string[] = [];
   await replicas.refresh();
   await member.disk.instantly(async (disk) => {
-    for (const { label, folder } of await storedReplicas(disk)) {
+    for (const { label, directory } of await storedReplicas(disk)) {
       if (below(100) >= percent || !replicas.maySpare(member.id, label)) continue;
       const canTell: CanTell = (fromOffset) => replicas.canTell(member.id, label, fromOffset);
-      const found = await damage(disk, folder, below, canTell);
+      const found = await damage(disk, directory, below, canTell);
       if (found === undefined) continue;
       const { text, isThere } = found;
       replicas.damage(member.id, label, isThere && (() => member.disk.instantly(isThere)));
@@ -132,7 +132,7 @@ export async function storedReplicas(disk: MemoryDisk): Promise<readonly StoredR
     for (const id of await namesIn(disk, `${topicsDirectory}/${topic}`)) {
       const directory = `${topicsDirectory}/${topic}/${id}`;
       for (const name of await namesIn(disk, directory)) {
-        found.push({ label: `${topic}-${name}`, folder: `${directory}/${name}` });
+        found.push({ label: `${topic}-${name}`, directory: `${directory}/${name}` });
       }
     }
   }

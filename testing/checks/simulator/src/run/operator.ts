@@ -79,7 +79,7 @@ export class Operator {
     const { world, replicas, trace, cluster } = this.#parts;
     const others = cluster.members.filter(({ id }) => id !== member.id);
     member.joinsAt = (others.find(({ serves }) => serves) ?? others[0])?.id;
-    trace.line('operator', `gives broker ${member.id} an empty data folder, and has it join at ${member.joinsAt}`);
+    trace.line('operator', `gives broker ${member.id} an empty data directory, and has it join at ${member.joinsAt}`);
     for (const label of replicas.heldBy(member.id)) replicas.damage(member.id, label);
     world.after(1000, () => {
       void member.disk.instantly((disk) => restore(disk, '/data', []));

@@ -59,7 +59,7 @@ function describeBrokers(figures: BrokerFigures): readonly string[] {
     `records: ${recordsSent} sent, ${acknowledgedByAll} acknowledged by all in sync, ${acknowledgedByLeader} by the leader`,
     `records read ${recordsRead}, of them from followers ${recordsReadFromFollowers}; offsets committed ${offsetsCommitted}, shares of a group given ${groupAssignments}, groups settled ${settledGroups}; records delivered by share groups ${recordsDelivered}`,
     `brokers ready ${readyBrokers}, changes of a partition's leader ${partitionLeaders}, left the in-sync replicas ${isrShrinks}, entered ${isrGrowths}; replicas compacted ${compactedReplicas}`,
-    `brokers given a new data folder ${brokersAdded}, partitions given a leader that may lack records ${uncleanElections}`,
+    `brokers given a new data directory ${brokersAdded}, partitions given a leader that may lack records ${uncleanElections}`,
     ...(transactionsCommitted + transactionsAborted > 0
       ? [`transactions committed ${transactionsCommitted}, aborted ${transactionsAborted}`]
       : []),
