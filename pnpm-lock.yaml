@@ -1632,6 +1632,75 @@ importers:
         specifier: workspace:*
         version: link:../../../apps/broker
 
+  testing/checks/misuse:
+    dependencies:
+      '@streambus-testing/broker':
+        specifier: workspace:*
+        version: link:../../libraries/broker
+      '@streambus-testing/certificates':
+        specifier: workspace:*
+        version: link:../../libraries/certificates
+      '@streambus-testing/processes':
+        specifier: workspace:*
+        version: link:../../libraries/processes
+      '@streambus/client':
+        specifier: workspace:^
+        version: link:../../../packages/client
+      '@streambus/codec':
+        specifier: workspace:^
+        version: link:../../../packages/codec
+      '@streambus/coordinator':
+        specifier: workspace:^
+        version: link:../../../packages/coordinator
+      '@streambus/kafka':
+        specifier: workspace:^
+        version: link:../../../packages/kafka
+      '@streambus/kafkajs':
+        specifier: workspace:^
+        version: link:../../../packages/kafkajs
+      '@streambus/log':
+        specifier: workspace:^
+        version: link:../../../packages/log
+      '@streambus/metadata':
+        specifier: workspace:^
+        version: link:../../../packages/metadata
+      '@streambus/object-store':
+        specifier: workspace:^
+        version: link:../../../packages/object-store
+      '@streambus/outbox':
+        specifier: workspace:^
+        version: link:../../../packages/outbox
+      '@streambus/raft':
+        specifier: workspace:^
+        version: link:../../../packages/raft
+      '@streambus/raft-node':
+        specifier: workspace:^
+        version: link:../../../packages/raft-node
+      '@streambus/replication':
+        specifier: workspace:^
+        version: link:../../../packages/replication
+      '@streambus/runtime':
+        specifier: workspace:^
+        version: link:../../../packages/runtime
+      '@streambus/schemas':
+        specifier: workspace:^
+        version: link:../../../packages/schemas
+      '@streambus/security':
+        specifier: workspace:^
+        version: link:../../../packages/security
+      '@streambus/server':
+        specifier: workspace:^
+        version: link:../../../packages/server
+      '@streambus/transport':
+        specifier: workspace:^
+        version: link:../../../packages/transport
+      streambus:
+        specifier: workspace:*
+        version: link:../../../apps/broker
+      typescript:
+        specifier: 7.0.2
+        version: 7.0.2
+
   testing/checks/simulator:
     dependencies:
       '@streambus-testing/compliance':

@@ -8,7 +8,8 @@
  *
  * @packageDocumentation
  */
-export { checkArgument, checkFields } from './arguments/check-argument.ts';
+export { callSafely } from './arguments/call-safely.ts';
+export { checkArgument, checkFields, checkResult } from './arguments/check-argument.ts';
 export {
   defineOptions,
   type OptionDescription,

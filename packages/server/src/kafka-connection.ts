@@ -11,8 +11,10 @@ import {
   type Clock,
   type Connection,
   type Counter,
+  checkResult,
   formatAddress,
   InvariantError,
+  is,
   isFileRange,
   type Logger,
   type NetworkError,
@@ -344,9 +346,13 @@ export class KafkaConnection implements BufferHolder {
       this.#lastActiveMs = this.#dependencies.clock.monotonicMs();
     });
     const onLogin = (): void => this.#dependencies.onHttpAuthenticated();
-    const finish = serveHttp({ connection, principal: this.#principal, login, onLogin });
-    this.#authenticator = undefined;
-    this.#http = { connection, finish };
+    try {
+      const finish = serveHttp({ connection, principal: this.#principal, login, onLogin });
+      this.#http = { connection, finish: checkResult('serveHttp', finish, is.function) };
+      this.#authenticator = undefined;
+    } catch (thrown) {
+      this.#protocolError(thrown);
+    }
     return true;
   }
 

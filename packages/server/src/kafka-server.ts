@@ -1,11 +1,18 @@
 import {
   type Clock,
   type Connection,
+  callSafely,
+  checkArgument,
+  checkFields,
+  checkResult,
   formatAddress,
+  is,
+  isObject,
   type Listener,
   type Logger,
   type Network,
   PacedCalls,
+  type Rule,
   reportIfProgrammingError,
   type SocketAddress,
   type Timer,
@@ -24,7 +31,12 @@ import { MemoryBudget } from './memory-budget.ts';
 import type { RequestRouter } from './request-router.ts';
 import { RequestTurns } from './request-turns.ts';
 import type { ServerMetrics } from './server-metrics.ts';
-import { type KafkaServerOptions, readServerOptions, type ServerSettings } from './server-options.ts';
+import {
+  type KafkaServerOptions,
+  readListenerOptions,
+  readServerOptions,
+  type ServerSettings,
+} from './server-options.ts';
 import { explainTlsFailure } from './tls-failure.ts';
 
 export interface KafkaServerDependencies {
@@ -40,6 +52,11 @@ export interface KafkaServerDependencies {
 
 /** Closing a connection costs Node about 20 µs of event-loop time, mostly after the call returns. */
 const closedPerTurn = 100;
+
+const isIdentified: Rule = [
+  (value) => isObject(value) && 'connection' in value && 'principal' in value,
+  '{ connection, principal }',
+];
 
 /** Interval of the search for idle connections. */
 const idleCheckIntervalMs = 10_000;
@@ -109,6 +126,14 @@ export class KafkaServer {
   #stopping = false;
 
   constructor(given: Partial<KafkaServerOptions> | undefined, dependencies: KafkaServerDependencies) {
+    checkFields('KafkaServer', dependencies, {
+      network: is.network,
+      clock: is.clock,
+      logger: is.logger,
+      metrics: is.withMethods('ServerMetrics', 'connectionRefused', 'login'),
+      quotas: is.optional(is.withMethods('ClientQuotas', 'connect', 'ofClient')),
+      onFatal: is.function,
+    });
     const options = readServerOptions(given, dependencies.logger);
     this.#given = given;
     this.#options = options;
@@ -146,7 +171,8 @@ export class KafkaServer {
    * @throws NetworkError
    */
   async bind(address: SocketAddress, own: Partial<ListenerOptions> = {}): Promise<SocketAddress> {
-    const options = { advertised: undefined, ...this.#options, ...own };
+    checkArgument('address', address, is.address);
+    const options = readListenerOptions(this.#options, own, this.#dependencies.logger);
     const listener = await this.#dependencies.network.listen(address, (socket) => this.#accept(socket, options));
     this.#listeners.push(listener);
     return listener.address;
@@ -158,17 +184,20 @@ export class KafkaServer {
    * @param own - options of the connection, where they differ from those of the server
    */
   serve(client: IdentifiedConnection, own: Partial<ListenerOptions> = {}): void {
+    checkFields('client', client, { connection: is.withMethods('a Connection', 'start'), principal: is.object });
+    const options = readListenerOptions(this.#options, own, this.#dependencies.logger);
     if (this.#stopping) {
       client.connection.destroy();
       return;
     }
     const newcomer = new ServerNewcomer(client.connection, this.#dependencies);
     this.#connectionsPerIp.set(newcomer.host, (this.#connectionsPerIp.get(newcomer.host) ?? 0) + 1);
-    this.#start(client, newcomer, { advertised: undefined, ...this.#options, ...own });
+    this.#start(client, newcomer, options);
   }
 
   /** Starts to respond, beginning with the connections that wait. */
   open(router: RequestRouter): void {
+    checkArgument('router', router, is.withMethods('a RequestRouter', 'dispatch'));
     this.#router = router;
     this.#scheduleIdleCheck();
     for (const connection of this.#waiting.splice(0)) connection.start(router);
@@ -178,7 +207,8 @@ export class KafkaServer {
    * Stops accepting connections and reading requests, and resolves when all responses are sent. Connections that are
    * still open after `timeoutMs` are closed.
    */
-  async close(timeoutMs: number): Promise<void> {
+  async close(timeoutMs = 10_000): Promise<void> {
+    checkArgument('timeoutMs', timeoutMs, is.number(0, Number.MAX_SAFE_INTEGER));
     this.#stopping = true;
     this.#idleTimer?.cancel();
     this.#newcomers.stop();
@@ -207,6 +237,7 @@ export class KafkaServer {
 
   /** Closes connections at once, as after a failure of the network. @param client - whose connection; default: all */
   disconnect(client?: SocketAddress): void {
+    checkArgument('client', client, is.optional(is.address));
     for (const connection of [...this.#connections]) {
       const { host, port } = connection.remoteAddress;
       if (client === undefined || (host === client.host && port === client.port)) connection.destroy();
@@ -260,7 +291,8 @@ export class KafkaServer {
     options: ConnectionOptions,
   ): Promise<void> {
     this.#securing.add(socket);
-    const client = await secure(socket).catch((thrown) => {
+    const handshake = async () => checkResult('secure', await secure(socket), isIdentified);
+    const client = await handshake().catch((thrown) => {
       reportIfProgrammingError(thrown);
       if (!newcomer.isRefused) this.#reportTlsFailure(socket, options, toError(thrown));
     });
@@ -270,7 +302,7 @@ export class KafkaServer {
       this.#start(client, newcomer, options);
       return;
     }
-    client?.connection.destroy();
+    (client?.connection ?? socket).destroy();
     this.#newcomers.delete(newcomer);
     this.#release(newcomer.host);
   }
@@ -303,7 +335,7 @@ export class KafkaServer {
       },
       onRefused: (reason) => metrics.connectionRefused(reason),
       sentFileBytes: metrics.sentFileBytes,
-      onFatal,
+      onFatal: (error) => callSafely('onFatal', () => onFatal(error), logger),
     });
     newcomer.connection = connection;
     this.#connections.add(connection);

@@ -15,7 +15,17 @@ import {
   type RequestOf,
   type ResponseInputOf,
 } from '@streambus/kafka';
-import { assert, type Clock, runInTurns, type SendablePiece } from '@streambus/runtime';
+import {
+  assert,
+  type Clock,
+  checkArgument,
+  checkFields,
+  checkResult,
+  is,
+  isJsonObject,
+  runInTurns,
+  type SendablePiece,
+} from '@streambus/runtime';
 import { RequestError } from './errors.ts';
 import { firstErrorCode, firstErrorCodeInSteps, hasMoreElements } from './first-error-code.ts';
 import type { AnyHandler, Handler, RequestContext } from './handler.ts';
@@ -40,6 +50,15 @@ export interface Route {
 /** A response with more list elements is encoded in several turns of the event loop. */
 const maxElementsWrittenAtOnce = 1_000;
 
+const handlerRules = {
+  api: [
+    (api: unknown) => isJsonObject(api) && Number.isInteger(api['key']),
+    'the schema of an API, such as apis.metadata',
+  ],
+  pipelined: is.optional(is.boolean),
+  handle: is.function,
+} as const;
+
 const silence: EncodedResponse = { chunks: [], errorCode: 0 };
 
 /** Finds the handler of each request, decodes the request and encodes the response. */
@@ -53,6 +72,10 @@ export class RequestRouter {
    * @param meterOf - returns the metrics of an API by its name
    */
   constructor(handlers: readonly AnyHandler[], meterOf: (api: string) => RequestMeter, clock: Clock) {
+    checkArgument('handlers', handlers, is.arrayOf(is.object));
+    for (const handler of handlers) checkFields('a handler', handler, handlerRules);
+    checkArgument('meterOf', meterOf, is.function);
+    checkArgument('clock', clock, is.clock);
     this.#clock = clock;
     this.#largeRequests = new LargeRequests(clock);
     for (const handler of withApiVersions(handlers)) {
@@ -60,7 +83,10 @@ export class RequestRouter {
       const other = this.#routes[key]?.handler.api.name;
       assert(other === undefined, () => `API key ${key} has one handler, but ${other} and ${name} both use it`);
       // The schema of its API checks what it returns.
-      this.#routes[key] = { handler: handler as Handler, meter: meterOf(name) };
+      this.#routes[key] = {
+        handler: handler as Handler,
+        meter: checkResult('meterOf', meterOf(name), is.withMethods('a meter', 'answered')),
+      };
     }
   }
 

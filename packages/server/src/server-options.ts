@@ -1,4 +1,11 @@
-import { defineOptions, is, type OptionsReader, type SocketAddress, type WithDefaults } from '@streambus/runtime';
+import {
+  defineOptions,
+  is,
+  type Logger,
+  type OptionsReader,
+  type SocketAddress,
+  type WithDefaults,
+} from '@streambus/runtime';
 import * as z from 'zod/mini';
 import type { LoginService } from './authentication/login-service.ts';
 import type { ServeHttp } from './http-client.ts';
@@ -37,6 +44,42 @@ export const defaultServerOptions: KafkaServerOptions = {
   maxBufferedBytes: 256 * mebibyte,
 };
 
+function listenerShape() {
+  const login = z.looseObject({
+    mechanisms: z.array(z.string()),
+    failureDelayMs: z.number().check(z.gte(0)),
+    maxSessionMs: z.optional(z.custom(...is.number())),
+    start: z.custom(...is.function),
+  });
+  return {
+    listener: z.optional(z.string().check(z.minLength(1))),
+    advertised: z.optional(z.custom<SocketAddress>(...is.address)),
+    secure: z.optional(z.custom<ListenerOptions['secure']>(...is.function)),
+    // The service itself is kept, because a copy would lose its getters and its `this`.
+    login: z.optional(
+      z.custom<LoginService>(
+        (value) => login.safeParse(value).success,
+        'a LoginService with mechanisms, failureDelayMs, start and optionally maxSessionMs',
+      ),
+    ),
+    serveHttp: z.optional(z.custom<ServeHttp>(...is.function)),
+  };
+}
+
+const readOwn: OptionsReader<Partial<ListenerOptions>, object> = defineOptions('a listener', () =>
+  z.object(listenerShape()),
+);
+
+/** The options of the server, with those that a listener overrides. */
+export function readListenerOptions(
+  server: ServerSettings,
+  own: Partial<ListenerOptions> | undefined,
+  logger: Logger,
+): ConnectionOptions {
+  // Here `undefined` removes an option of the server, such as `login`. A listener always has a name.
+  return { advertised: undefined, ...server, ...readOwn(own, logger), listener: own?.listener ?? server.listener };
+}
+
 export const readServerOptions: OptionsReader<Partial<KafkaServerOptions>, ServerSettings> = defineOptions(
   'KafkaServer',
   () => {
@@ -44,11 +87,8 @@ export const readServerOptions: OptionsReader<Partial<KafkaServerOptions>, Serve
       z._default(z.union([z.int().check(z.gte(min)), z.literal(Number.POSITIVE_INFINITY)]), fallback);
     const defaults = defaultServerOptions;
     return z.object({
+      ...listenerShape(),
       listener: z._default(z.string().check(z.minLength(1)), 'PLAINTEXT'),
-      advertised: z.optional(z.custom<SocketAddress>(...is.address)),
-      secure: z.optional(z.custom<ListenerOptions['secure']>(...is.function)),
-      login: z.optional(z.custom<LoginService>(...is.object)),
-      serveHttp: z.optional(z.custom<ServeHttp>(...is.function)),
       maxConnections: limit(0, defaults.maxConnections),
       maxConnectionsPerIp: limit(0, defaults.maxConnectionsPerIp),
       maxIdleMs: limit(1, defaults.maxIdleMs),

@@ -1,3 +1,4 @@
+import { inputError } from '../base/programming-errors.ts';
 import type { Logger } from '../ports/logger.ts';
 import { is, type Rule, showValue } from './rules.ts';
 import { warnOfUnknownKeys } from './unknown-keys.ts';
@@ -9,6 +10,19 @@ import { warnOfUnknownKeys } from './unknown-keys.ts';
  */
 export function checkArgument(name: string, value: unknown, rule: Rule): void {
   if (!rule[0](value)) throw new TypeError(`${name} is ${showValue(value, name)}; it must be ${rule[1]}`);
+}
+
+/**
+ * Checks what a callback of the application has returned. The error is not taken for a bug in StreamBus.
+ *
+ * @throws TypeError
+ */
+export function checkResult<Result>(callback: string, result: Result, rule: Rule): Result {
+  if (rule[0](result) && !(result instanceof Promise)) return result;
+  // The error below reports the mistake. A rejection would also end the process.
+  if (result instanceof Promise) result.catch(() => {});
+  const shown = result === undefined ? 'nothing' : showValue(result, callback);
+  throw inputError(new TypeError(`${callback} returned ${shown}; it must return ${rule[1]}`));
 }
 
 /**

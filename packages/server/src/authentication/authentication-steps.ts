@@ -1,9 +1,12 @@
 import { apiByKey, apis, decodeRequest, errorCode, isServed, type RequestHeader } from '@streambus/kafka';
 import type { Clock } from '@streambus/runtime';
+import { checkResult, is } from '@streambus/runtime';
 import type { Principal, SaslExchange, SaslStep } from '@streambus/security';
 import { type AuthenticationResponse, respondWith, silence } from './authentication-response.ts';
 import { errorResponse } from './error-response.ts';
 import type { LoginClient, LoginService } from './login-service.ts';
+
+const isExchange = is.withMethods('a SaslExchange', 'step');
 
 /** An authenticated client. */
 export interface Session {
@@ -71,7 +74,7 @@ export class AuthenticationSteps {
     if (!isKnown) return this.#refused(response, `the mechanism ${JSON.stringify(mechanism)} is not enabled`);
     this.#mechanism = mechanism;
     this.#hasHeaders = header.apiVersion > 0;
-    this.#exchange = this.#service.start(mechanism, this.#client);
+    this.#exchange = checkResult('login.start', this.#service.start(mechanism, this.#client), isExchange);
     return { kind: 'continue', response };
   }
 
