@@ -31,6 +31,7 @@ import { checkHello } from './handshake/check-hello.ts';
 import { type DialResult, dial } from './handshake/dial.ts';
 import type { LinkSecurity } from './handshake/secure-link.ts';
 import { checkPeerCertificate } from './handshake/verify-certificate.ts';
+import { PeerAddresses } from './peer/peer-addresses.ts';
 import { peerMetrics } from './peer/peer-metrics.ts';
 import { RemotePeer, type RemotePeerDependencies } from './peer/remote-peer.ts';
 import { RefusalLog } from './refusal-log.ts';
@@ -72,7 +73,7 @@ class SocketTransport implements Transport {
   #incarnation = 0;
   #phase: 'new' | 'starting' | 'running' | 'stopped' = 'new';
   /** The latest list of peers. */
-  #wantedPeers: ReadonlyMap<NodeId, SocketAddress> = new Map();
+  #wantedPeers: ReadonlyMap<NodeId, Peer> = new Map();
   #stopping: Promise<void> | undefined;
 
   constructor(options: ResolvedOptions, dependencies: ResolvedDependencies) {
@@ -148,7 +149,7 @@ class SocketTransport implements Transport {
 
   setPeers(peers: readonly Peer[]): void {
     if (this.#phase !== 'running') throw new TransportError('TRANSPORT_STATE', `setPeers while ${this.#phase}`);
-    const wanted = new Map(resolvePeers(peers, this.#options).map((peer) => [peer.id, peer.address]));
+    const wanted = new Map(resolvePeers(peers, this.#options).map((peer) => [peer.id, peer]));
     this.#wantedPeers = wanted;
     for (const id of [...this.#peers.keys()]) {
       if (wanted.has(id)) continue;
@@ -156,10 +157,10 @@ class SocketTransport implements Transport {
       // A listener may have set other peers, or stopped this transport.
       if (this.#phase !== 'running' || this.#wantedPeers !== wanted) return;
     }
-    for (const [id, address] of wanted) {
+    for (const [id, peer] of wanted) {
       const known = this.#peers.get(id);
-      if (known === undefined) this.#add(id, address);
-      else if (!isSameAddress(known.address, address)) known.address = address;
+      if (known !== undefined) known.addresses.replace(peer);
+      else if (id !== this.nodeId) this.#add(peer);
     }
   }
 
@@ -203,9 +204,9 @@ class SocketTransport implements Transport {
     await this.#links.untilAllClosed();
   }
 
-  #add(id: NodeId, address: SocketAddress): void {
-    const peer = new RemotePeer(id, address, this.#options, this.#peerDependencies());
-    this.#peers.set(id, peer);
+  #add(wanted: Peer): void {
+    const peer = new RemotePeer(wanted.id, new PeerAddresses(wanted), this.#options, this.#peerDependencies());
+    this.#peers.set(peer.id, peer);
     peer.start();
   }
 
@@ -229,6 +230,7 @@ class SocketTransport implements Transport {
       dial: (peer, signal) => this.#dial(peer, signal),
       events: {
         onUp: (peer) => notify(listeners, (listener) => listener.onPeerUp?.(peer)),
+        onHello: (hello) => this.#reportAddress(hello),
         onDown: (id, reason) => notify(listeners, (listener) => listener.onPeerDown?.(id, reason)),
         onGone: (id) => notify(listeners, (listener) => listener.onPeerGone?.(id)),
         onUnreachable: (id, cause) => notify(listeners, (listener) => listener.onUnreachable?.(id, cause)),
@@ -298,6 +300,9 @@ class SocketTransport implements Transport {
     const { nodeId } = hello;
     const refusal = checkHello(hello, this.#options);
     if (refusal !== undefined) return { type: 'refuse', refusal };
+    // While the peer is connected, the hello may be from a second process with its id.
+    const isConnected = this.#peers.get(nodeId)?.connection !== undefined;
+    if (!isConnected && this.#isCertified(nodeId, certificate)) this.#reportAddress(hello);
     const peer = this.#peers.get(nodeId);
     if (peer === undefined)
       return refuse('unknown-node', `node ${nodeId} is not among the peers of node ${this.nodeId}`);
@@ -314,7 +319,23 @@ class SocketTransport implements Transport {
     return refuse('other-direction', `node ${this.nodeId} dials node ${nodeId}`);
   }
 
+  #isCertified(id: NodeId, certificate: TlsPeer | undefined): boolean {
+    if (certificate === undefined) return true;
+    try {
+      return checkPeerCertificate(certificate, id, this.#options.certificateNames(id)) === undefined;
+    } catch {
+      // `tls.certificateName` may throw for a node that it does not know.
+      return false;
+    }
+  }
+
+  #reportAddress({ nodeId: id, address }: Hello): void {
+    if (address === undefined || this.#phase !== 'running') return;
+    notify(this.#listeners, (listener) => listener.onPeerAddress?.({ id, address }));
+  }
+
   #helloTo(meantNodeId: NodeId): Hello {
+    const own = this.#wantedPeers.get(this.nodeId);
     const { clusterId, features, maxMessageBytes, idleTimeoutMs, channels } = this.#options;
     return {
       minVersion: protocolVersion,
@@ -329,6 +350,7 @@ class SocketTransport implements Transport {
       idleTimeoutMs,
       channelNames: listedNames(channels),
       canPause: true,
+      ...(own !== undefined && { address: own.address }),
     };
   }
 
@@ -359,10 +381,6 @@ class SocketTransport implements Transport {
     if (number !== undefined) return number;
     throw unknownChannel(channel);
   }
-}
-
-function isSameAddress(one: SocketAddress, other: SocketAddress): boolean {
-  return one.host === other.host && one.port === other.port;
 }
 
 function refuse(reason: Refusal['reason'], detail: string): Admission {

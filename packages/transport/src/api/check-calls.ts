@@ -17,6 +17,7 @@ export function checkListener(listener: TransportListener): void {
   checkArgument('listener', listener, is.object);
   checkFields('subscribe', listener, {
     onPeerUp: callback,
+    onPeerAddress: callback,
     onPeerDown: callback,
     onPeerGone: callback,
     onConnectFailed: callback,

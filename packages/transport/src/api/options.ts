@@ -9,6 +9,8 @@ export type NodeId = number;
 export interface Peer {
   readonly id: NodeId;
   readonly address: SocketAddress;
+  /** Other addresses that it may have. After a failed attempt to connect, the next one is tried. */
+  readonly fallbackAddresses?: readonly SocketAddress[] | undefined;
 }
 
 /** TLS options. */
@@ -42,8 +44,8 @@ export interface TransportOptions {
    */
   readonly listen?: SocketAddress;
   /**
-   * The list may include this node, which is skipped, so that all nodes can use the same list. Default: none. See
-   * {@link Transport.setPeers}.
+   * The list may include this node, so that all nodes can use the same list. It then announces that address to its
+   * peers ({@link TransportListener.onPeerAddress}). Default: none. See {@link Transport.setPeers}.
    */
   readonly peers?: readonly Peer[];
   /**

@@ -42,8 +42,10 @@ export interface ResolvedOptions extends Omit<TransportSettings, 'answer'> {
 const maxChannels = 16_384;
 
 const nodeIdSchema = () => z.int().check(z.gte(0));
-const peersSchema = () =>
-  z.array(z.looseObject({ id: nodeIdSchema(), address: z.custom<SocketAddress>(...isDialAddress) }));
+const peersSchema = () => {
+  const address = z.custom<SocketAddress>(...isDialAddress);
+  return z.array(z.looseObject({ id: nodeIdSchema(), address, fallbackAddresses: z.optional(z.array(address)) }));
+};
 
 export const readTransportOptions: OptionsReader<TransportOptions, TransportSettings> = defineOptions(
   'createTransport',
@@ -108,7 +110,7 @@ export function resolveOptions(options: TransportOptions, logger?: Logger): Reso
 }
 
 /**
- * Checks a list of peers, and leaves this node itself out.
+ * Checks a list of peers, which may include this node.
  *
  * @throws TransportError `TRANSPORT_INVALID_OPTION`, `TRANSPORT_PLAINTEXT_REFUSED`
  */
@@ -118,14 +120,15 @@ export function resolvePeers(
 ): readonly Peer[] {
   const { peers } = readPeers({ peers: given });
   const ids = new Set<NodeId>();
-  for (const { id, address } of peers) {
+  for (const { id, address, fallbackAddresses = [] } of peers) {
     if (ids.has(id)) throw invalidOption(`peer ${id} is listed twice`);
     ids.add(id);
-    if (id !== options.nodeId) assertPlaintextAllowed(options, address, `peer ${id}`);
+    const dialled = id === options.nodeId ? [] : [address, ...fallbackAddresses];
+    for (const each of dialled) assertPlaintextAllowed(options, each, `peer ${id}`);
     // A failure of this callback must reach the caller, not a later handshake.
     options.certificateNames(id);
   }
-  return peers.filter(({ id }) => id !== options.nodeId);
+  return peers;
 }
 
 function certificateNamesOf(id: NodeId, certificateName: TransportTlsOptions['certificateName']): readonly string[] {

@@ -22,6 +22,11 @@ export interface PeerUp {
 export interface TransportListener {
   onPeerUp?(peer: PeerUp): void;
   /**
+   * A node of this cluster has announced its address in a handshake; with TLS, its certificate is verified. It need
+   * not be among the peers: a listener that adds it with {@link Transport.setPeers} lets this handshake succeed.
+   */
+  onPeerAddress?(peer: Peer): void;
+  /**
    * The connection has ended. `silent` means a network partition, a frozen process or a lost machine.
    * {@link onPeerGone} follows when the process has ended.
    */

@@ -50,6 +50,11 @@ export class Outage {
     return proved;
   }
 
+  /** From now on, a refused attempt does not prove that the process has ended. */
+  forgetSuspicion(): void {
+    this.#goneSuspected = false;
+  }
+
   /**
    * Whether to retry at once; true only once. An exiting process closes its connections before its listener, so the
    * kernel may briefly still accept connections for it.

@@ -8,6 +8,7 @@ import type { Link } from '../connection/link.ts';
 import { OpenLinks } from '../connection/open-links.ts';
 import type { DialResult } from '../handshake/dial.ts';
 import type { Hello } from '../wire/hello.ts';
+import { PeerAddresses } from './peer-addresses.ts';
 import { RemotePeer } from './remote-peer.ts';
 
 const channel = defineChannel({ name: 'c', codec: bytesCodec, maxQueuedMessages: 2 });
@@ -41,7 +42,7 @@ async function createWorld() {
     maxBackoffMs: 100,
     backoffResetAfterMs: 0,
   });
-  const peer = new RemotePeer(2, { host: '127.0.0.1', port: 1 }, options, {
+  const peer = new RemotePeer(2, new PeerAddresses({ id: 2, address: { host: '127.0.0.1', port: 1 } }), options, {
     clock,
     random: createSeededRandom(1),
     logger: silentLogger,
@@ -52,6 +53,7 @@ async function createWorld() {
       onDown: (id, reason) => told.push(`down ${id} ${reason}`),
       onGone: (id) => told.push(`gone ${id}`),
       onUnreachable: (id, cause) => told.push(`unreachable ${id} ${cause}`),
+      onHello: () => {},
       onConnectFailed: () => {},
       onRoom: (id, name) => told.push(`room ${id} ${name}`),
       onRefused: () => {},

@@ -24,9 +24,12 @@ import { countsOf } from '../tools/counts.ts';
 import { LogLimit } from '../tools/log-limit.ts';
 import type { Hello, Refusal } from '../wire/hello.ts';
 import { Outage } from './outage.ts';
+import type { PeerAddresses } from './peer-addresses.ts';
 
 export interface RemotePeerEvents {
   onUp(peer: PeerUp): void;
+  /** The hello of a new connection. */
+  onHello(hello: Hello): void;
   onDown(id: NodeId, reason: PeerDownReason): void;
   onGone(id: NodeId): void;
   onUnreachable(id: NodeId, cause: SendDropCause): void;
@@ -62,7 +65,7 @@ export class RemotePeer {
   readonly disconnects: Record<PeerDownReason, number> = countsOf(peerDownReasons);
   connects = 0;
   lastFailure: PeerFailure | undefined;
-  address: SocketAddress;
+  readonly addresses: PeerAddresses;
   readonly #options: ResolvedOptions;
   readonly #dependencies: RemotePeerDependencies;
   readonly #backoff: Backoff;
@@ -86,9 +89,9 @@ export class RemotePeer {
   /** Causes of message loss that were reported since the queues were last empty. */
   readonly #reportedLosses = new Set<SendDropCause>();
 
-  constructor(id: NodeId, address: SocketAddress, options: ResolvedOptions, dependencies: RemotePeerDependencies) {
+  constructor(id: NodeId, addresses: PeerAddresses, options: ResolvedOptions, dependencies: RemotePeerDependencies) {
     this.id = id;
-    this.address = address;
+    this.addresses = addresses;
     this.#options = options;
     this.#dependencies = dependencies;
     this.outbox = new Outbox(options.channels, options.maxMessageBytes);
@@ -99,6 +102,11 @@ export class RemotePeer {
     this.#backoff = new Backoff({ minMs: options.minBackoffMs, maxMs: options.maxBackoffMs }, dependencies.random);
     this.#channelWarnings = new LogLimit(dependencies.clock);
     this.#outage = new Outage(dependencies.clock, options.breakerOpensAfterMs, () => this.#openBreaker());
+  }
+
+  /** The address for the next attempt. */
+  get address(): SocketAddress {
+    return this.addresses.current;
   }
 
   get connection(): PeerConnection | undefined {
@@ -253,6 +261,7 @@ export class RemotePeer {
     const attempt = new AbortController();
     this.#attempt = attempt;
     this.#attemptAgain = false;
+    const dialled = this.address;
     const result = await this.#dependencies.dial(this, attempt.signal);
     this.#attempt = undefined;
     if (attempt.signal.aborted) {
@@ -264,7 +273,7 @@ export class RemotePeer {
     if (result.type === 'connected') {
       this.#noteRival(result.hello);
       this.#establish(result.link, result.hello);
-    } else this.#attemptFailed(result);
+    } else this.#attemptFailed(result, dialled);
   }
 
   /** Remembers a second process that uses the peer's id. Otherwise each of its attempts would disconnect the first. */
@@ -279,16 +288,21 @@ export class RemotePeer {
     );
   }
 
-  #attemptFailed(result: Exclude<DialResult, { readonly type: 'connected' }>): void {
+  #attemptFailed(result: Exclude<DialResult, { readonly type: 'connected' }>, dialled: SocketAddress): void {
     let again = this.#attemptAgain;
+    let triesNextAddress = dialled === this.address;
     if (result.type === 'refused') {
       this.#dependencies.events.onRefused(result.refusal, this.address);
       this.#noteFailure(result.refusal.reason, result.refusal.detail);
     } else {
       this.#noteFailure(result.failure, result.detail);
-      again ||= this.#outage.mayBeEnding(result.failure);
+      const mayBeEnding = this.#outage.mayBeEnding(result.failure);
+      again ||= mayBeEnding;
+      if (mayBeEnding || result.failure === 'other-direction') triesNextAddress = false;
       if (result.failure === 'refused' && this.#outage.provesGone()) this.#dependencies.events.onGone(this.id);
     }
+    // A refusal at a fallback address says nothing about the process that was connected.
+    if (triesNextAddress && this.addresses.advance()) this.#outage.forgetSuspicion();
     this.#tryLater(again ? 0 : this.#backoff.next());
   }
 
@@ -325,6 +339,7 @@ export class RemotePeer {
     const { remoteAddress: address, isEncrypted: encrypted } = link;
     this.#dependencies.logger.info({ peer: this.id, incarnation, address, encrypted }, 'peer connected');
     if (this.up !== undefined) this.#dependencies.events.onUp(this.up);
+    if (this.#connection === connection) this.#dependencies.events.onHello(hello);
     // A listener may have closed the connection.
     if (this.#connection !== connection) return;
     connection.start();

@@ -131,7 +131,7 @@ export class MemoryTransport implements Transport, MemoryPeerHost {
     if (this.#state !== 'running') {
       throw new TransportError('TRANSPORT_STATE', `setPeers of a transport that is ${this.#state}; it has to run`);
     }
-    const resolved = resolvePeers(peers, this.options);
+    const resolved = resolvePeers(peers, this.options).filter(({ id }) => id !== this.nodeId);
     this.#wantedPeers = resolved;
     const wanted = new Map(resolved.map((peer) => [peer.id, peer]));
     for (const [id, peer] of this.#peers) {

@@ -1,4 +1,4 @@
-import { requireBytes } from '@streambus/runtime';
+import { requireBytes, type SocketAddress } from '@streambus/runtime';
 import { type RefusalReason, refusalReasons } from '../api/reasons.ts';
 import { FieldReader, FieldWriter } from './byte-cursor.ts';
 import { ProtocolViolation } from './protocol-violation.ts';
@@ -26,6 +26,8 @@ export interface Hello {
   readonly channelNames: readonly string[];
   /** Whether the sender understands the frames `pause` and `resume`. Version 0.1.0 does not. */
   readonly canPause?: true;
+  /** Where peers reach the sender, if it is in its own list of peers. */
+  readonly address?: SocketAddress;
 }
 
 /** Sent instead of a hello: the reason for a refusal. */
@@ -66,9 +68,11 @@ export const maxBodyBytes = 8192;
 
 const instanceBytes = 8;
 const maxDetailBytes = 255;
+const maxHostBytes = 255;
 const maxChannels = 64;
-/** A bit of the capabilities, the optional last byte of a hello. */
+/** Bits of the capabilities, an optional byte after the channels of a hello. */
 const pauseCapability = 1;
+const addressCapability = 2;
 
 export function encodeHello(hello: Hello): Uint8Array {
   const body = new FieldWriter()
@@ -84,7 +88,9 @@ export function encodeHello(hello: Hello): Uint8Array {
     .uint32(hello.idleTimeoutMs)
     .byte(hello.channelNames.length);
   for (const name of hello.channelNames) body.text(name);
-  if (hello.canPause) body.byte(pauseCapability);
+  const capabilities = (hello.canPause ? pauseCapability : 0) | (hello.address === undefined ? 0 : addressCapability);
+  if (capabilities !== 0) body.byte(capabilities);
+  if (hello.address !== undefined) body.text(clip(hello.address.host, maxHostBytes)).uint32(hello.address.port);
   return withHeader(types.hello, body.bytes());
 }
 
@@ -187,7 +193,11 @@ function decodeHello(body: FieldReader): Hello {
   if (fields.idleTimeoutMs < 1) throw new ProtocolViolation('idleTimeoutMs is 0');
   const hello = { ...fields, channelNames: decodeChannelNames(body) };
   const capabilities = body.isAtEnd ? 0 : body.byte();
-  return capabilities & pauseCapability ? { ...hello, canPause: true } : hello;
+  return {
+    ...hello,
+    ...((capabilities & pauseCapability) !== 0 && { canPause: true }),
+    ...((capabilities & addressCapability) !== 0 && { address: { host: body.text('the host'), port: body.uint32() } }),
+  };
 }
 
 function decodeChannelNames(body: FieldReader): readonly string[] {
