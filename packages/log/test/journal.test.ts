@@ -25,12 +25,12 @@ it('has no files before the first write and after an orderly end, and is not use
   const bench = new Bench();
   const { clock, disk } = bench;
   const { journal, recovery } = await openJournal(
-    { folder: journalDirectory, root: '/data/logs' },
+    { directory: journalDirectory, root: '/data/logs' },
     { disk, clock, random: createSeededRandom(1) },
   );
   expect(recovery).toBeUndefined();
   const resources = createLogResources({ disk, journal });
-  const options = { folder: '/data/logs/a', format: checksummedFrames };
+  const options = { directory: '/data/logs/a', format: checksummedFrames };
   const { log } = await clock.until(openLog(options, { disk, clock, resources }));
   await bench.append(log);
   expect(await bench.journalFiles()).toEqual([]);
@@ -243,7 +243,7 @@ it('a start on a full disk fails and loses nothing; one with an unwritable log k
 
 it('refuses files that are too small', async () => {
   const { disk, clock } = new Bench();
-  const options = { folder: journalDirectory, root: '/data/logs', fileBytes: 4096 };
+  const options = { directory: journalDirectory, root: '/data/logs', fileBytes: 4096 };
   await expect(openJournal(options, { disk, clock, random: createSeededRandom(1) })).rejects.toMatchObject({
     code: 'LOG_INVALID_OPTION',
     message: expect.stringContaining('65536'),

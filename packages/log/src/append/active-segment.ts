@@ -53,10 +53,10 @@ export class ActiveSegment {
   /** @returns undefined if the queue is empty */
   async prepare(): Promise<WriteTarget | undefined> {
     const isSyncedByWrite = this.#readPolicy();
-    const { directory, folder, resources } = this.#context;
-    if (resources.journal?.lastKeptFrames(folder) !== undefined) await this.discardKeptEntries();
+    const { directoryState, directory, resources } = this.#context;
+    if (resources.journal?.lastKeptFrames(directory) !== undefined) await this.discardKeptEntries();
     if (this.#mustSave(isSyncedByWrite)) await this.#checkpoints.save();
-    if (directory.mayBeUnsynced || directory.mayHaveUnsyncedSize) await this.syncInherited();
+    if (directoryState.mayBeUnsynced || directoryState.mayHaveUnsyncedSize) await this.syncInherited();
     // A background sync may fail during any wait, and a failure empties the queue.
     if (this.#state.tail.waitingFrames === 0) return undefined;
     const segment = await this.#writableSegment(this.#state.tail.waitingFrame(0), isSyncedByWrite);
@@ -67,17 +67,17 @@ export class ActiveSegment {
 
   /** Call before the log changes. Creating the directory first fails if the missing files have come back. */
   async discardKeptEntries(): Promise<void> {
-    const { directory, folder, resources } = this.#context;
-    if (resources.journal?.lastKeptFrames(folder) === undefined) return;
-    await directory.make();
-    await resources.journal.kept.discard(folder);
+    const { directoryState, directory, resources } = this.#context;
+    if (resources.journal?.lastKeptFrames(directory) === undefined) return;
+    await directoryState.make();
+    await resources.journal.kept.discard(directory);
   }
 
   /** Syncs the changes that a killed process may have left unsynced. */
   async syncInherited(): Promise<void> {
-    const { directory } = this.#context;
-    if (directory.mayBeUnsynced) await directory.sync();
-    if (directory.mayHaveUnsyncedSize) await this.#syncSize();
+    const { directoryState } = this.#context;
+    if (directoryState.mayBeUnsynced) await directoryState.sync();
+    if (directoryState.mayHaveUnsyncedSize) await this.#syncSize();
   }
 
   async #syncSize(): Promise<void> {
@@ -87,7 +87,7 @@ export class ActiveSegment {
       const lease = await this.#context.resources.files.acquire(last.path, 'write');
       await lease.file.sync().finally(() => lease.release());
     }
-    this.#context.directory.mayHaveUnsyncedSize = false;
+    this.#context.directoryState.mayHaveUnsyncedSize = false;
   }
 
   fits(segment: Segment, frame: TailFrame, bytesBefore: number): boolean {
@@ -180,14 +180,14 @@ export class ActiveSegment {
   }
 
   async #createSegment(baseOffset: number, isSyncedByWrite: boolean): Promise<Segment> {
-    const { folder, directory, disk, clock, resources } = this.#context;
-    const path = `${folder}/${segmentFileName(baseOffset)}`;
-    await directory.make();
-    directory.hasHadSegments = true;
+    const { directory, directoryState, disk, clock, resources } = this.#context;
+    const path = `${directory}/${segmentFileName(baseOffset)}`;
+    await directoryState.make();
+    directoryState.hasHadSegments = true;
     const lease = await resources.files.acquire(path, this.#modeOf({ revision: 0 }, isSyncedByWrite));
     try {
       if ((await lease.file.size()) > 0) await empty(lease.file);
-      if (!isSyncedByWrite) await disk.syncDirectory(folder);
+      if (!isSyncedByWrite) await disk.syncDirectory(directory);
     } finally {
       lease.release();
     }

@@ -41,20 +41,20 @@ export function admitFrame(context: LogContext, state: LogState, frame: AppendFr
 
 function requireCapacity(context: LogContext, state: LogState, sizeBytes: number): void {
   const { tail, failure, closing, suspensions } = state;
-  const { settings, folder, counters } = context;
+  const { settings, directory, counters } = context;
   const busy = tail.waitingBytes > 0 && tail.waitingBytes + sizeBytes > settings.maxQueuedBytes;
   if (failure === undefined && !closing && suspensions === 0 && !busy && sizeBytes <= settings.maxFrameBytes) return;
   counters.refusedAppends++;
-  if (closing) throw new LogError('LOG_CLOSED', `the log in ${folder} is closed`);
+  if (closing) throw new LogError('LOG_CLOSED', `the log in ${directory} is closed`);
   if (failure !== undefined) throw new LogError('LOG_FAILED', failure.message, { cause: failure });
   if (sizeBytes > settings.maxFrameBytes) {
     const message = `the frame has ${sizeBytes} bytes; maxFrameBytes allows ${settings.maxFrameBytes}`;
     throw new LogError('LOG_FRAME_TOO_LARGE', message);
   }
   if (suspensions > 0) {
-    throw new LogError('LOG_BUSY', `the log in ${folder} is being truncated`, { retriable: true });
+    throw new LogError('LOG_BUSY', `the log in ${directory} is being truncated`, { retriable: true });
   }
-  const message = `${tail.waitingBytes} bytes are waiting to be written in ${folder}, so ${sizeBytes} more do not fit; maxQueuedBytes is ${settings.maxQueuedBytes}`;
+  const message = `${tail.waitingBytes} bytes are waiting to be written in ${directory}, so ${sizeBytes} more do not fit; maxQueuedBytes is ${settings.maxQueuedBytes}`;
   throw new LogError('LOG_QUEUE_FULL', message, { retriable: true });
 }
 

@@ -139,7 +139,7 @@ export class LogSyncer {
   #fail(operation: string, thrown: unknown): LogError {
     reportIfProgrammingError(thrown);
     const cause = toError(thrown);
-    const message = `${operation} the log in ${this.#context.folder} failed; frames from offset ${this.#state.durableEndOffset} on may be lost: ${cause.message}`;
+    const message = `${operation} the log in ${this.#context.directory} failed; frames from offset ${this.#state.durableEndOffset} on may be lost: ${cause.message}`;
     const error = new LogError('LOG_FAILED', message, { outcome: 'unknown', cause });
     this.#events.onFailed(error);
     return error;

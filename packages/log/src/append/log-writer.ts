@@ -341,17 +341,17 @@ export class LogWriter {
       this.#state.dropWaiting(this.#state.failure);
       return;
     }
-    const { folder } = this.#context;
+    const { directory } = this.#context;
     try {
       if (cause.code !== 'DISK_FULL' && cause.code !== 'DISK_TOO_MANY_FILES') throw cause;
       // The journal or other replicas may have delayed frames, so different ones must not get their offsets.
       if (write?.isDelayed === true) throw cause;
       if (write !== undefined) await this.#active.cutBack(write);
-      this.#reject(toLogError(cause, `the log in ${folder} cannot be written`, { outcome: 'rejected' }));
+      this.#reject(toLogError(cause, `the log in ${directory} cannot be written`, { outcome: 'rejected' }));
     } catch (thrown) {
       reportIfProgrammingError(thrown);
       const error = toError(thrown);
-      const message = `a write to the log in ${folder} failed; frames from offset ${this.#state.writtenEndOffset} on may be missing: ${error.message}`;
+      const message = `a write to the log in ${directory} failed; frames from offset ${this.#state.writtenEndOffset} on may be missing: ${error.message}`;
       this.#events.onFailed(new LogError('LOG_FAILED', message, { outcome: 'unknown', cause: error }));
     }
   }

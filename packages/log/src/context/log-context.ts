@@ -7,8 +7,8 @@ import type { ResolvedSettings } from './log-options.ts';
 
 /** Dependencies and settings that all parts of one log share. */
 export interface LogContext {
-  readonly folder: string;
-  readonly directory: LogDirectory;
+  readonly directory: string;
+  readonly directoryState: LogDirectory;
   readonly format: FrameFormat;
   readonly offsets: 'dense' | 'sparse';
   readonly disk: Disk;

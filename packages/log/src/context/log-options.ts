@@ -119,7 +119,7 @@ export type ResolvedSettings = Required<LogSettings>;
 
 /** Options with all defaults applied. */
 export interface ResolvedOptions {
-  readonly folder: string;
+  readonly directory: string;
   readonly format: FrameFormat;
   readonly initialOffset: number;
   readonly offsets: 'dense' | 'sparse';
@@ -132,12 +132,12 @@ export interface ResolvedOptions {
 
 /** Validates options and applies the defaults. @throws LogError `LOG_INVALID_OPTION` */
 export function resolveOptions(options: LogOptions, sharesResources: boolean): ResolvedOptions {
-  const folder = directoryOf(options);
+  const directory = directoryOf(options);
   const { format = checksummedFrames, initialOffset = 0, offsets = 'dense', verify = 'tail', isNew = false } = options;
   const { lock = !sharesResources, readOnly = false } = options;
   requireInteger('initialOffset', initialOffset, 0, Number.MAX_SAFE_INTEGER);
   const settings = resolveSettings(defaults, options);
-  return { folder, format, initialOffset, offsets, verify, isNew, lock: lock && !readOnly, readOnly, settings };
+  return { directory, format, initialOffset, offsets, verify, isNew, lock: lock && !readOnly, readOnly, settings };
 }
 
 /** The value of the option `directory`, or of its older name. @throws LogError `LOG_INVALID_OPTION` */

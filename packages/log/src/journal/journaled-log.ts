@@ -11,7 +11,7 @@ export interface JournalMark {
 
 /** A log whose small writes go to a journal. */
 export interface JournaledLog {
-  readonly folder: string;
+  readonly directory: string;
   /** Syncs everything that was written to the segments. @throws the error after which the log accepts no frames */
   syncSegments(): Promise<void>;
   /** Whether the log has failed, so that its segments may lack what its entries have. */

@@ -27,7 +27,7 @@ const rememberedMs = 30_000;
 
 export interface LogJournalOptions {
   /** The directory of the journal's files. */
-  readonly folder: string;
+  readonly directory: string;
   /** The directory that contains the directories of all logs. */
   readonly root: string;
   /** Maximum size of each of the two files. */
@@ -120,7 +120,7 @@ export class LogJournal implements Journal {
     this.#maxGroupBytes = Math.min(maxGroupBytes, options.fileBytes / minGroupsPerFile);
   }
 
-  get paths(): Pick<LogJournalOptions, 'folder' | 'root'> {
+  get paths(): Pick<LogJournalOptions, 'directory' | 'root'> {
     return this.#options;
   }
 
@@ -194,10 +194,10 @@ export class LogJournal implements Journal {
   }
 
   /** The name of a log in its entries; undefined if the log is outside the root, and cannot use the journal. */
-  nameOf({ folder }: JournaledLog): Uint8Array | undefined {
+  nameOf({ directory }: JournaledLog): Uint8Array | undefined {
     const { root } = this.#options;
-    const path = folder.slice(root.length + 1);
-    return folder.startsWith(`${root}/`) && isLogName(path) ? this.#encoder.encode(path) : undefined;
+    const path = directory.slice(root.length + 1);
+    return directory.startsWith(`${root}/`) && isLogName(path) ? this.#encoder.encode(path) : undefined;
   }
 
   /** The log that was in this directory before, if it may have entries here. */
@@ -208,7 +208,7 @@ export class LogJournal implements Journal {
   /** Call when a log's checkpoint records that its entries are obsolete. */
   forget(log: JournaledLog): void {
     this.#space.forget(log);
-    if (this.findEarlier(log.folder) === log) this.#logs.delete(log.folder);
+    if (this.findEarlier(log.directory) === log) this.#logs.delete(log.directory);
   }
 
   /** Call when a log's files are gone. Its entries may be overwritten, and {@link findEarlier} finds it until then. */
@@ -223,20 +223,20 @@ export class LogJournal implements Journal {
     await Promise.all(this.#releases);
     await this.#release([...this.#space.logs], (log) => this.forget(log));
     const { disk, logger } = this.#dependencies;
-    const { folder } = this.#options;
+    const { directory } = this.#options;
     const files = this.#files.splice(0);
     await Promise.all(files.map((opened) => opened?.file.close().catch(() => {})));
     if (this.#id === undefined) return;
     if (this.#space.logs.size > 0) {
-      logger.warn({ folder }, 'kept the journal, because it has records that could not be synced to their logs');
+      logger.warn({ directory }, 'kept the journal, because it has records that could not be synced to their logs');
       return;
     }
     try {
-      await removeJournalFiles(disk, folder);
+      await removeJournalFiles(disk, directory);
     } catch (thrown) {
       reportIfProgrammingError(thrown);
       // Harmless: the next start replays entries that the logs already have.
-      logger.warn({ folder, err: thrown }, 'cannot remove the journal');
+      logger.warn({ directory, err: thrown }, 'cannot remove the journal');
     }
   }
 
@@ -295,9 +295,9 @@ export class LogJournal implements Journal {
   }
 
   #noteEntry(log: JournaledLog, sequence: number): void {
-    const known = this.#logs.get(log.folder);
+    const known = this.#logs.get(log.directory);
     if (known?.log === log) known.sequence = sequence;
-    else this.#logs.set(log.folder, { log, sequence });
+    else this.#logs.set(log.directory, { log, sequence });
   }
 
   /** Zeros to write behind a group that ends at this position. */
@@ -310,14 +310,14 @@ export class LogJournal implements Journal {
 
   async #create(file: number): Promise<OpenFile> {
     const { disk, random } = this.#dependencies;
-    const { folder, root, segmentWriteDelayMs } = this.#options;
+    const { directory, root, segmentWriteDelayMs } = this.#options;
     if (segmentWriteDelayMs > 0) this.#blockBytes ||= (await disk.blockBytes?.(root)) ?? 0;
     this.#secret ??= random.bytes(journalSecretBytes);
     this.#id ??= journalIdOf(this.#secret);
-    await makeDurableDirectory(disk, folder);
-    const opened = await disk.open(`${folder}/${journalFileName(this.#id, file)}`, 'durable');
+    await makeDurableDirectory(disk, directory);
+    const opened = await disk.open(`${directory}/${journalFileName(this.#id, file)}`, 'durable');
     try {
-      await disk.syncDirectory(folder);
+      await disk.syncDirectory(directory);
     } catch (thrown) {
       await opened.close();
       throw thrown;
@@ -330,9 +330,9 @@ export class LogJournal implements Journal {
   #onFailed(error: Error): void {
     if (!(error instanceof DiskError)) throw error;
     const { clock, logger } = this.#dependencies;
-    const { folder } = this.#options;
+    const { directory } = this.#options;
     this.#pausedUntilMs = error.retriable ? clock.monotonicMs() + retryAfterMs : Number.POSITIVE_INFINITY;
-    logger.warn({ folder, err: error }, 'cannot write to the journal; each log syncs its own files instead');
+    logger.warn({ directory, err: error }, 'cannot write to the journal; each log syncs its own files instead');
   }
 
   /** Recovery skips released groups only once the first group of a reused file says so. */

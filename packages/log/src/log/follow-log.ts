@@ -37,7 +37,7 @@ export async function* followLog(
 ): AsyncGenerator<FrameView, void, void> {
   assertSafeCount(fromOffset, 'fromOffset');
   assertSafeCount(maxBytes, 'maxBytes');
-  if (state.closing) throw new LogError('LOG_CLOSED', `the log in ${context.folder} is closed`);
+  if (state.closing) throw new LogError('LOG_CLOSED', `the log in ${context.directory} is closed`);
   if (fromOffset > state.endOffset) throw beyondEnd(context, state, fromOffset);
   const follower: Follower = { nextOffset: fromOffset, truncatedTo: undefined, wake: undefined };
   const isAborted = (): boolean => signal?.aborted === true;
@@ -88,18 +88,18 @@ async function readNext(
   }
 }
 
-function requireNothingLost({ folder }: LogContext, state: LogState, { nextOffset, truncatedTo }: Follower): void {
+function requireNothingLost({ directory }: LogContext, state: LogState, { nextOffset, truncatedTo }: Follower): void {
   if (truncatedTo !== undefined) {
-    const message = `the log in ${folder} was truncated at offset ${truncatedTo}; the reader had frames up to ${nextOffset}, which are no longer in it`;
+    const message = `the log in ${directory} was truncated at offset ${truncatedTo}; the reader had frames up to ${nextOffset}, which are no longer in it`;
     throw new LogError('LOG_TRUNCATED', message);
   }
   if (nextOffset >= state.startOffset) return;
-  const message = `offset ${nextOffset} was removed from the log in ${folder} by retention; the log now starts at ${state.startOffset}`;
+  const message = `offset ${nextOffset} was removed from the log in ${directory} by retention; the log now starts at ${state.startOffset}`;
   throw new LogError('LOG_OFFSET_OUT_OF_RANGE', message);
 }
 
-function beyondEnd({ folder }: LogContext, { endOffset }: LogState, fromOffset: number): LogError {
-  const message = `offset ${fromOffset} is beyond the end of the log in ${folder}, which is ${endOffset}`;
+function beyondEnd({ directory }: LogContext, { endOffset }: LogState, fromOffset: number): LogError {
+  const message = `offset ${fromOffset} is beyond the end of the log in ${directory}, which is ${endOffset}`;
   return new LogError('LOG_OFFSET_OUT_OF_RANGE', message);
 }
 

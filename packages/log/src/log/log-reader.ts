@@ -164,7 +164,7 @@ export class LogReader {
     if (fromOffset < startOffset || fromOffset > endOffset) {
       throw new LogError(
         'LOG_OFFSET_OUT_OF_RANGE',
-        `offset ${fromOffset} is not in the log in ${this.#context.folder}; it holds ${startOffset} to ${endOffset}`,
+        `offset ${fromOffset} is not in the log in ${this.#context.directory}; it holds ${startOffset} to ${endOffset}`,
       );
     }
     const wantedEnd = request.endOffset ?? writtenEndOffset;
@@ -172,6 +172,6 @@ export class LogReader {
   }
 
   #requireOpen(): void {
-    if (this.#state.closing) throw new LogError('LOG_CLOSED', `the log in ${this.#context.folder} is closed`);
+    if (this.#state.closing) throw new LogError('LOG_CLOSED', `the log in ${this.#context.directory} is closed`);
   }
 }

@@ -72,7 +72,7 @@ export async function openJournal(
   options: JournalOptions,
   dependencies: JournalDependencies = {},
 ): Promise<OpenedJournal> {
-  const folder = directoryOf(options);
+  const directory = directoryOf(options);
   const { root, fileBytes = defaultFileBytes, maxWriteBytes = defaultMaxWriteBytes } = options;
   if (!Number.isSafeInteger(fileBytes) || fileBytes < minFileBytes || fileBytes >= 2 ** 31) {
     const message = `fileBytes is ${fileBytes}; it must be an integer from ${minFileBytes} to 2^31-1`;
@@ -86,10 +86,10 @@ export async function openJournal(
   const { disk = defaultDisk(), clock = nodeClock, random = nodeRandom, logger = silentLogger } = dependencies;
   const ports = { disk, clock, random, logger };
   const { expectsLog = () => false } = options;
-  const missing = new MissingLogs({ folder, root, expectsLog }, ports);
-  const recovery = await restoreJournal({ folder, root, strict: options.strict === true }, { ...ports, missing });
+  const missing = new MissingLogs({ directory, root, expectsLog }, ports);
+  const recovery = await restoreJournal({ directory, root, strict: options.strict === true }, { ...ports, missing });
   const journal = new LogJournal(
-    { folder, root, fileBytes, maxWriteBytes, segmentWriteDelayMs },
+    { directory, root, fileBytes, maxWriteBytes, segmentWriteDelayMs },
     { ...ports, missing },
   );
   return { journal, recovery };

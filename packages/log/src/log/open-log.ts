@@ -33,19 +33,19 @@ export async function openLog(options: LogOptions, dependencies: LogDependencies
   try {
     return await (resolved.readOnly ? openToRead : openToWrite)(resolved, dependencies, disk);
   } catch (error) {
-    throw toLogError(error, `the log in ${resolved.folder} cannot be opened`);
+    throw toLogError(error, `the log in ${resolved.directory} cannot be opened`);
   }
 }
 
 async function openToWrite(options: ResolvedOptions, dependencies: LogDependencies, disk: Disk): Promise<OpenedLog> {
-  const directory = new LogDirectory(disk, options.folder);
-  const lock = options.lock ? await lockDirectory(directory, disk, options.folder) : undefined;
+  const directoryState = new LogDirectory(disk, options.directory);
+  const lock = options.lock ? await lockDirectory(directoryState, disk, options.directory) : undefined;
   try {
-    const context = createContext(options, dependencies, { disk, directory, lock });
+    const context = createContext(options, dependencies, { disk, directoryState, lock });
     const { journal } = context.resources;
-    await journal?.kept.restore(options.folder, disk);
+    await journal?.kept.restore(options.directory, disk);
     // After a failed sync the system may have dropped the pages.
-    if (journal?.findEarlier(options.folder)?.needsReplay()) await restoreClosedLog(journal, disk, options.folder);
+    if (journal?.findEarlier(options.directory)?.needsReplay()) await restoreClosedLog(journal, disk, options.directory);
     const recovered = await recoverLog(context, options);
     const log = new SegmentedLog(context, dependencies.observer ?? {}, recovered);
     await log.settleRecovery(recovered);
@@ -56,18 +56,18 @@ async function openToWrite(options: ResolvedOptions, dependencies: LogDependenci
   }
 }
 
-async function lockDirectory(directory: LogDirectory, disk: Disk, path: string): Promise<DiskLock> {
-  if (!(await directory.find())) await directory.make();
+async function lockDirectory(directoryState: LogDirectory, disk: Disk, path: string): Promise<DiskLock> {
+  if (!(await directoryState.find())) await directoryState.make();
   return disk.lock(`${path}/lock`);
 }
 
 async function openToRead(options: ResolvedOptions, dependencies: LogDependencies, writable: Disk): Promise<OpenedLog> {
   const disk = readOnlyDisk(writable);
   for (let attempt = 1; ; attempt++) {
-    const directory = new LogDirectory(disk, options.folder);
+    const directoryState = new LogDirectory(disk, options.directory);
     // Recovery logs what it truncates, but here nothing is truncated on disk.
     const silent = { ...dependencies, logger: silentLogger };
-    const context = createContext(options, silent, { disk, directory, lock: undefined });
+    const context = createContext(options, silent, { disk, directoryState, lock: undefined });
     try {
       const recovered = await recoverLog(context, options);
       return { log: new ReadOnlyLog(context, dependencies.observer ?? {}, recovered), recovery: recovered.report };
@@ -86,9 +86,9 @@ function mayBeMoving(thrown: unknown): boolean {
 function createContext(
   options: ResolvedOptions,
   dependencies: LogDependencies,
-  own: Pick<LogContext, 'disk' | 'directory' | 'lock'>,
+  own: Pick<LogContext, 'disk' | 'directoryState' | 'lock'>,
 ): LogContext {
-  const { folder, format, offsets, settings } = options;
+  const { directory, format, offsets, settings } = options;
   const { clock = nodeClock, logger = silentLogger } = dependencies;
   const resources: LogResources = dependencies.resources ?? createLogResources({ disk: own.disk }, ownResources);
   assert(resources instanceof SharedResources, 'resources must come from createLogResources');
@@ -97,7 +97,7 @@ function createContext(
     ...own,
     isOneOfMany,
     isReadOnly: options.readOnly,
-    folder,
+    directory,
     format,
     offsets,
     clock,
@@ -145,7 +145,7 @@ class ReadOnlyLog extends SegmentedLog {
   }
 
   #refusal(): LogError {
-    return new LogError('LOG_READ_ONLY', `the log in ${this.folder} was opened with readOnly; it cannot be changed`);
+    return new LogError('LOG_READ_ONLY', `the log in ${this.directory} was opened with readOnly; it cannot be changed`);
   }
 }
 

@@ -62,7 +62,7 @@ export class SegmentedLog implements Log {
       onFailed: (error) => this.#onFailed(error),
     });
     const journaledLog = {
-      folder: context.folder,
+      directory: context.directory,
       syncSegments: () => this.#syncSegments(),
       needsReplay: () => this.#state.failure !== undefined && !this.#destroying,
     };
@@ -84,7 +84,7 @@ export class SegmentedLog implements Log {
   /** Saves the changes of recovery. If the disk is full, the old recovery point stays as long as it is valid. */
   async settleRecovery(recovered: Recovered): Promise<void> {
     const { journal } = this.#context.resources;
-    const earlier = journal?.findEarlier(this.folder);
+    const earlier = journal?.findEarlier(this.directory);
     // The checkpoint must invalidate the journal entries of an earlier log in this directory, which may hold other
     // frames at the same positions.
     const mustSave = recovered.mustSave || (earlier !== undefined && !recovered.report.isNew);
@@ -109,11 +109,11 @@ export class SegmentedLog implements Log {
   }
 
   get directory(): string {
-    return this.#context.folder;
+    return this.#context.directory;
   }
 
   get folder(): string {
-    return this.#context.folder;
+    return this.#context.directory;
   }
 
   get format(): FrameFormat {
@@ -253,7 +253,7 @@ export class SegmentedLog implements Log {
     try {
       await this.#checkpoints.save();
     } catch (error) {
-      throw toLogError(error, `the recovery point of the log in ${this.folder} cannot be saved`);
+      throw toLogError(error, `the recovery point of the log in ${this.directory} cannot be saved`);
     }
   }
 
@@ -286,23 +286,23 @@ export class SegmentedLog implements Log {
   }
 
   async destroy(): Promise<void> {
-    const { disk, folder, directory } = this.#context;
+    const { disk, directory, directoryState } = this.#context;
     this.#state.closing = true;
-    this.#state.dropWaiting(new LogError('LOG_CLOSED', `the log in ${folder} was destroyed`));
+    this.#state.dropWaiting(new LogError('LOG_CLOSED', `the log in ${directory} was destroyed`));
     this.#destroying = true;
     // The directory is removed even if closing the log failed.
     await this.close().catch(() => {});
-    if (!directory.isThere) return;
+    if (!directoryState.isThere) return;
     try {
-      await disk.remove(folder);
+      await disk.remove(directory);
       for (const { path } of this.#state.segments) this.#context.resources.sentEnds.delete(path);
-      await disk.syncDirectory(parentDirectory(folder));
+      await disk.syncDirectory(parentDirectory(directory));
       // The journal does not ask a log again that has failed to sync.
       const { journal } = this.#context.resources;
-      const earlier = this.failure && journal?.findEarlier(folder);
+      const earlier = this.failure && journal?.findEarlier(directory);
       if (earlier !== undefined) journal?.abandon(earlier);
     } catch (error) {
-      throw toLogError(error, `the log in ${folder} cannot be removed`);
+      throw toLogError(error, `the log in ${directory} cannot be removed`);
     }
   }
 
@@ -337,7 +337,7 @@ export class SegmentedLog implements Log {
     const { writtenWaiters, durableWaiters } = this.#state;
     // Avoid creating an error: its stack trace would dominate the time to close thousands of logs.
     if (writtenWaiters.isEmpty && durableWaiters.isEmpty) return;
-    const error = new LogError('LOG_CLOSED', `the log in ${this.folder} was closed`);
+    const error = new LogError('LOG_CLOSED', `the log in ${this.directory} was closed`);
     writtenWaiters.rejectAbove(-1, error);
     durableWaiters.rejectAbove(-1, error);
   }
@@ -352,8 +352,8 @@ export class SegmentedLog implements Log {
       // The closing mark refers to the current checkpoint, so a save that is running has to finish first.
       await this.#checkpoints.idle();
       const { isInvalid, unsavedBytes } = this.#checkpoints;
-      const { isOneOfMany, directory } = this.#context;
-      if ((isInvalid && directory.isThere) || (!isOneOfMany && unsavedBytes > 0)) await this.#checkpoints.save();
+      const { isOneOfMany, directoryState } = this.#context;
+      if ((isInvalid && directoryState.isThere) || (!isOneOfMany && unsavedBytes > 0)) await this.#checkpoints.save();
       const markedNote = this.#checkpoints.hasSaved ? undefined : this.#foundNote;
       const isMarked = this.#checkpoints.unsavedBytes === 0 && this.#note === markedNote;
       if (!isMarked) await this.#checkpoints.markClosed(this.#note);
@@ -361,7 +361,7 @@ export class SegmentedLog implements Log {
       reportIfProgrammingError(cause);
       // Nothing is lost: the next opening starts at the previous recovery point.
       this.#context.logger.warn(
-        { folder: this.folder, err: cause },
+        { directory: this.directory, err: cause },
         'cannot mark the log as closed cleanly: the next start scans it',
       );
     }
@@ -391,9 +391,9 @@ export class SegmentedLog implements Log {
     if (offset <= reached) return Promise.resolve();
     const { closing, failure, endOffset } = this.#state;
     if (failure !== undefined) return Promise.reject(failure);
-    if (closing) return Promise.reject(new LogError('LOG_CLOSED', `the log in ${this.folder} is closed`));
+    if (closing) return Promise.reject(new LogError('LOG_CLOSED', `the log in ${this.directory} is closed`));
     if (offset <= endOffset) return waiters.wait(offset);
-    const message = `offset ${offset} was not appended to the log in ${this.folder}, which ends at ${endOffset}`;
+    const message = `offset ${offset} was not appended to the log in ${this.directory}, which ends at ${endOffset}`;
     return Promise.reject(new LogError('LOG_OFFSET_OUT_OF_RANGE', message));
   }
 
@@ -421,7 +421,7 @@ export class SegmentedLog implements Log {
   }
 
   #fail(cause: Error): LogError {
-    const message = `the log in ${this.folder} failed, and the contents of its files are unknown: ${cause.message}`;
+    const message = `the log in ${this.directory} failed, and the contents of its files are unknown: ${cause.message}`;
     const error = new LogError('LOG_FAILED', message, { outcome: 'unknown', cause });
     this.#onFailed(error);
     return error;
@@ -430,7 +430,7 @@ export class SegmentedLog implements Log {
   #onFailed(error: LogError): void {
     if (this.#state.failure !== undefined) return;
     this.#state.failure = error;
-    this.#context.logger.error({ folder: this.folder, err: error }, 'the log rejects writes until it is reopened');
+    this.#context.logger.error({ directory: this.directory, err: error }, 'the log rejects writes until it is reopened');
     this.#state.dropWaiting(error);
     this.#state.durableWaiters.rejectAbove(this.#state.durableEndOffset, error);
     this.#state.followers.wake();
@@ -438,6 +438,6 @@ export class SegmentedLog implements Log {
   }
 
   #requireOpen(): void {
-    if (this.#state.closing) throw new LogError('LOG_CLOSED', `the log in ${this.folder} is closed`);
+    if (this.#state.closing) throw new LogError('LOG_CLOSED', `the log in ${this.directory} is closed`);
   }
 }

@@ -89,12 +89,12 @@ export class CheckpointWriter {
     const { checkpoint: saved, checksum: after } = this.#saved;
     // If the next process does not sync each write, it announces that with a new checkpoint.
     const checkpoint = { ...this.#snapshot(), syncedInOrder: saved.syncedInOrder };
-    const { disk, folder, directory } = this.#context;
-    const path = `${folder}/${closingMarkFileName}`;
+    const { disk, directory, directoryState } = this.#context;
+    const path = `${directory}/${closingMarkFileName}`;
     const last = checkpoint.segments.at(-1);
     // The mark may reach the disk before the name of a segment that a killed process has created.
-    if (directory.mayBeUnsynced && last !== undefined && !this.names(last)) await directory.sync();
-    const unsynced = directory.mayBeUnsynced || directory.mayHaveUnsyncedSize;
+    if (directoryState.mayBeUnsynced && last !== undefined && !this.names(last)) await directoryState.sync();
+    const unsynced = directoryState.mayBeUnsynced || directoryState.mayHaveUnsyncedSize;
     const mark = encodeClosingMark({
       after,
       checkpoint,
@@ -114,7 +114,7 @@ export class CheckpointWriter {
   saveInBackground(): void {
     this.save().catch((error: unknown) => {
       reportIfProgrammingError(error);
-      this.#context.logger.warn({ folder: this.#context.folder, err: error }, 'cannot save the checkpoint of the log');
+      this.#context.logger.warn({ directory: this.#context.directory, err: error }, 'cannot save the checkpoint of the log');
     });
   }
 
@@ -127,17 +127,17 @@ export class CheckpointWriter {
     const { durableBytes } = this.#state;
     const invalidations = this.#invalidations;
     const checkpoint = this.#snapshot();
-    await this.#context.directory.make();
+    await this.#context.directoryState.make();
     const { bytes, checksum } = encodeCheckpoint(checkpoint);
-    const { disk, folder } = this.#context;
+    const { disk, directory } = this.#context;
     if (checksum === this.#foundChecksum) {
       // After a truncation the new checkpoint may equal the one found at startup. The old closing mark, which describes
       // the truncated frames, would then look valid.
-      await disk.remove(`${folder}/${closingMarkFileName}`);
+      await disk.remove(`${directory}/${closingMarkFileName}`);
       this.#foundChecksum = undefined;
     }
-    await replaceFile(disk, `${folder}/${checkpointFileName}`, bytes);
-    this.#context.directory.mayBeUnsynced = false;
+    await replaceFile(disk, `${directory}/${checkpointFileName}`, bytes);
+    this.#context.directoryState.mayBeUnsynced = false;
     this.#coveredInvalidations = invalidations;
     this.#savedDurableBytes = durableBytes;
     this.#saved = { checkpoint, checksum };

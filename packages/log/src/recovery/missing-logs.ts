@@ -5,7 +5,7 @@ import type { KeptEntries } from '../journal/journaled-log.ts';
 import { byLog, type FoundEntry, readEntries, restoreLog, withoutObsolete } from './replay-entries.ts';
 
 export interface MissingLogsOptions {
-  readonly folder: string;
+  readonly directory: string;
   readonly root: string;
   /** See `JournalOptions.expectsLog`. */
   expectsLog(name: string): boolean;
@@ -45,16 +45,16 @@ export class MissingLogs implements KeptEntries {
 
   /** Reads the entries that an earlier start has kept, and replays those whose segments are back. */
   async load(): Promise<void> {
-    const { folder, root, expectsLog } = this.#options;
-    const files = new Set((await this.#disk.list(folder)).map(({ name }) => name));
+    const { directory, root, expectsLog } = this.#options;
+    const files = new Set((await this.#disk.list(directory)).map(({ name }) => name));
     // A killed process may have changed the list without a sync.
-    await this.#disk.syncDirectory(folder);
+    await this.#disk.syncDirectory(directory);
     if (!files.has(listFileName)) return;
     const listed = await this.#readList();
     for (const [id, ofJournal] of Map.groupBy(listed, ({ journal }) => journal)) {
       this.#ids.add(id);
       const kept = filesOf(id).filter((name) => files.has(name + suffix));
-      const logs = byLog(await readEntries(this.#disk, folder, kept, suffix));
+      const logs = byLog(await readEntries(this.#disk, directory, kept, suffix));
       for (const [name, segments] of Map.groupBy(ofJournal, ({ log }) => log)) {
         const offsets = new Set(segments.map(({ baseOffset }) => baseOffset));
         const entries = withoutObsolete(logs.get(name) ?? []).filter(({ baseOffset }) => offsets.has(baseOffset));
@@ -73,13 +73,13 @@ export class MissingLogs implements KeptEntries {
    * @returns false if the files are not needed
    */
   async keep(incomplete: ReadonlyMap<string, readonly FoundEntry[]>, files: readonly string[]): Promise<boolean> {
-    const { folder, expectsLog } = this.#options;
+    const { directory, expectsLog } = this.#options;
     const expected = [...incomplete].filter(([name]) => expectsLog(name));
     if (expected.length === 0) return false;
     for (const [name, entries] of expected) this.#add(name, entries);
     await this.#save();
-    for (const name of files) await this.#disk.rename(`${folder}/${name}`, `${folder}/${name}${suffix}`);
-    await this.#disk.syncDirectory(folder);
+    for (const name of files) await this.#disk.rename(`${directory}/${name}`, `${directory}/${name}${suffix}`);
+    await this.#disk.syncDirectory(directory);
     this.#warn();
     return true;
   }
@@ -136,12 +136,12 @@ export class MissingLogs implements KeptEntries {
   #warn(): void {
     const [log] = this.#entries.keys();
     if (log === undefined) return;
-    const fields = { log, logs: this.#entries.size, folder: this.#options.folder };
+    const fields = { log, logs: this.#entries.size, directory: this.#options.directory };
     this.#logger.warn(fields, 'kept records in the journal, because the files of their logs are missing');
   }
 
   async #readList(): Promise<MissingSegment[]> {
-    const path = `${this.#options.folder}/${listFileName}`;
+    const path = `${this.#options.directory}/${listFileName}`;
     const list = parseList(new TextDecoder().decode(await readWholeFile(this.#disk, path)));
     if (list !== undefined) return list;
     const message = `${path} is damaged. Restore it, or remove it to continue without the records that it lists`;
@@ -154,17 +154,17 @@ export class MissingLogs implements KeptEntries {
   }
 
   async #saveNow(): Promise<void> {
-    const { folder } = this.#options;
+    const { directory } = this.#options;
     const list = this.#list();
     const needed = new Set(list.map(({ journal }) => journal));
     for (const id of this.#ids) {
-      if (!needed.has(id)) for (const name of filesOf(id)) await this.#disk.remove(`${folder}/${name}${suffix}`);
+      if (!needed.has(id)) for (const name of filesOf(id)) await this.#disk.remove(`${directory}/${name}${suffix}`);
     }
     for (const id of needed) this.#ids.add(id);
-    const path = `${folder}/${listFileName}`;
+    const path = `${directory}/${listFileName}`;
     if (list.length > 0) return replaceFile(this.#disk, path, new TextEncoder().encode(JSON.stringify(list)));
     await this.#disk.remove(path);
-    await this.#disk.syncDirectory(folder);
+    await this.#disk.syncDirectory(directory);
   }
 
   #list(): MissingSegment[] {

@@ -30,17 +30,17 @@ const copiedBytes = 1024 * 1024;
  * @throws DiskError
  */
 export async function moveDamagedPart(disk: Disk, options: MoveDamagedPartOptions): Promise<void> {
-  const folder = directoryOf(options);
+  const directory = directoryOf(options);
   const { damage, to } = options;
   const { file, position } = damage;
-  if ((await disk.stat(folder)) === undefined) return;
+  if ((await disk.stat(directory)) === undefined) return;
   if (!(await makeDurableDirectory(disk, to))) await disk.syncDirectory(parentDirectory(to));
-  const damagedName = file?.startsWith(`${folder}/`) ? file.slice(folder.length + 1) : undefined;
+  const damagedName = file?.startsWith(`${directory}/`) ? file.slice(directory.length + 1) : undefined;
   // All other files can be rebuilt from the segments.
   const damagedFrom = file === undefined ? 0 : (baseOffsetOf(damagedName ?? '') ?? Number.POSITIVE_INFINITY);
   const isCut = /\.log$/.test(damagedName ?? '') && position > 0 && (await disk.stat(`${file}`)) !== undefined;
-  const isShortened = await shortenCheckpoint(disk, { folder, to, damagedFrom, isCut });
-  const names = (await disk.list(folder)).filter(({ kind }) => kind === 'file').map(({ name }) => name);
+  const isShortened = await shortenCheckpoint(disk, { directory, to, damagedFrom, isCut });
+  const names = (await disk.list(directory)).filter(({ kind }) => kind === 'file').map(({ name }) => name);
   const stays = (name: string): boolean => {
     const baseOffset = baseOffsetOf(name);
     if (name === checkpointFileName) return isShortened;
@@ -49,15 +49,15 @@ export async function moveDamagedPart(disk: Disk, options: MoveDamagedPartOption
   // The last segment is moved first, so that a crash leaves no gap.
   for (const name of names.filter((each) => !stays(each)).sort(lastFirst)) {
     // A file of this name was kept after earlier damage. Do not overwrite it, because it has more frames.
-    if ((await disk.stat(`${to}/${name}`)) !== undefined) await disk.remove(`${folder}/${name}`);
-    else await disk.rename(`${folder}/${name}`, `${to}/${name}`);
+    if ((await disk.stat(`${to}/${name}`)) !== undefined) await disk.remove(`${directory}/${name}`);
+    else await disk.rename(`${directory}/${name}`, `${to}/${name}`);
   }
   if (isCut) {
-    await copyUnlessThere(disk, `${folder}/${damagedName}`, `${to}/${damagedName}`);
-    await truncate(disk, `${folder}/${damagedName}`, position);
+    await copyUnlessThere(disk, `${directory}/${damagedName}`, `${to}/${damagedName}`);
+    await truncate(disk, `${directory}/${damagedName}`, position);
   }
   await disk.syncDirectory(to);
-  await disk.syncDirectory(folder);
+  await disk.syncDirectory(directory);
 }
 
 /**
@@ -69,13 +69,13 @@ export async function moveDamagedPart(disk: Disk, options: MoveDamagedPartOption
 async function shortenCheckpoint(
   disk: Disk,
   {
-    folder,
+    directory,
     to,
     damagedFrom,
     isCut,
-  }: { readonly folder: string; readonly to: string; readonly damagedFrom: number; readonly isCut: boolean },
+  }: { readonly directory: string; readonly to: string; readonly damagedFrom: number; readonly isCut: boolean },
 ): Promise<boolean> {
-  const path = `${folder}/${checkpointFileName}`;
+  const path = `${directory}/${checkpointFileName}`;
   const checkpoint = await readableCheckpoint(disk, path);
   if (checkpoint === undefined) return false;
   const segments = checkpoint.segments

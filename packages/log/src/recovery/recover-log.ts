@@ -78,15 +78,15 @@ class Recovery {
 
   async run(): Promise<Recovered> {
     const startedMs = this.#context.clock.monotonicMs();
-    const isNew = this.#options.isNew || !(await this.#context.directory.find());
+    const isNew = this.#options.isNew || !(await this.#context.directoryState.find());
     const names = isNew ? [] : await this.#listFiles();
     this.#checkpoint = await this.#loadCheckpoint(names);
     const found = await this.#findSegments(names);
-    const { directory } = this.#context;
-    directory.hasHadSegments = found.length > 0;
-    directory.mayBeUnsynced = names.includes(checkpointFileName) && !this.#isKnownSynced(found);
-    directory.mayHaveUnsyncedSize = directory.mayBeUnsynced;
-    directory.wasFoundEmpty = !isNew && !directory.wasMade && names.every((name) => name.startsWith('lock'));
+    const { directoryState } = this.#context;
+    directoryState.hasHadSegments = found.length > 0;
+    directoryState.mayBeUnsynced = names.includes(checkpointFileName) && !this.#isKnownSynced(found);
+    directoryState.mayHaveUnsyncedSize = directoryState.mayBeUnsynced;
+    directoryState.wasFoundEmpty = !isNew && !directoryState.wasMade && names.every((name) => name.startsWith('lock'));
     const startOffset = this.#findStart(found);
     await this.#readSegments(found);
     return {
@@ -99,7 +99,7 @@ class Recovery {
       mustSave: this.#checkpoint?.resetting === true || this.#marks.length > 0,
       marks: this.#marks,
       // A directory that was created for the lock contained no log either.
-      report: this.#report(startedMs, isNew || (this.#context.directory.wasMade && found.length === 0)),
+      report: this.#report(startedMs, isNew || (this.#context.directoryState.wasMade && found.length === 0)),
     };
   }
 
@@ -134,24 +134,24 @@ class Recovery {
   }
 
   async #listFiles(): Promise<readonly string[]> {
-    const { disk, folder } = this.#context;
-    const names = (await disk.list(folder)).filter(({ kind }) => kind === 'file').map(({ name }) => name);
-    for (const name of names) if (name.endsWith(replacementSuffix)) await disk.remove(`${folder}/${name}`);
+    const { disk, directory } = this.#context;
+    const names = (await disk.list(directory)).filter(({ kind }) => kind === 'file').map(({ name }) => name);
+    for (const name of names) if (name.endsWith(replacementSuffix)) await disk.remove(`${directory}/${name}`);
     return names;
   }
 
   async #loadCheckpoint(names: readonly string[]): Promise<Checkpoint | undefined> {
-    const { disk, folder, format } = this.#context;
+    const { disk, directory, format } = this.#context;
     if (!names.includes(checkpointFileName)) return undefined;
-    this.#saved = await loadCheckpoint(disk, `${folder}/${checkpointFileName}`);
+    this.#saved = await loadCheckpoint(disk, `${directory}/${checkpointFileName}`);
     if (this.#saved === undefined) return undefined;
     const { checkpoint, checksum } = this.#saved;
     if (checkpoint.format !== format.name) {
-      const message = `the log in ${folder} has the format ${checkpoint.format}; it cannot be opened as ${format.name}`;
+      const message = `the log in ${directory} has the format ${checkpoint.format}; it cannot be opened as ${format.name}`;
       throw new LogError('LOG_INVALID_OPTION', message);
     }
     if (names.includes(closingMarkFileName)) {
-      const path = `${folder}/${closingMarkFileName}`;
+      const path = `${directory}/${closingMarkFileName}`;
       this.#closing = await loadClosingMark(disk, path, checksum);
       // An outdated mark would become valid again if a truncation restored the checkpoint that it refers to.
       if (this.#closing === undefined) await disk.remove(path);
@@ -161,11 +161,11 @@ class Recovery {
 
   /** Finds the files of the current segments, and removes files of segments that were already removed from the log. */
   async #findSegments(names: readonly string[]): Promise<FoundSegment[]> {
-    const { folder } = this.#context;
+    const { directory } = this.#context;
     for (const name of names.filter((candidate) => candidate.endsWith(deletedSuffix))) {
       const deleted = parseSegmentFileName(name.slice(0, -deletedSuffix.length));
       if (deleted === undefined) continue;
-      this.#marks.push(`${folder}/${name}`);
+      this.#marks.push(`${directory}/${name}`);
       this.#deletedUpTo = Math.max(this.#deletedUpTo, deleted.baseOffset);
     }
     const files = names.map(parseSegmentFileName).filter((file) => file !== undefined);
@@ -204,7 +204,7 @@ class Recovery {
   }
 
   #pathOf({ baseOffset, revision }: SegmentName): string {
-    return `${this.#context.folder}/${segmentFileName(baseOffset, revision)}`;
+    return `${this.#context.directory}/${segmentFileName(baseOffset, revision)}`;
   }
 
   async #matchCheckpoint(files: readonly SegmentName[]): Promise<FoundSegment[]> {
@@ -235,7 +235,7 @@ class Recovery {
     const { startOffset, segments } = checkpoint;
     if (this.#deletedUpTo >= 0) return Math.max(startOffset, first ?? segments.at(-1)?.endOffset ?? 0);
     if (this.#context.offsets === 'dense' && first !== undefined && first > startOffset) {
-      throw damagedAt(`${this.#context.folder}/${segmentFileName(startOffset)}`, 0, 'the file is missing');
+      throw damagedAt(`${this.#context.directory}/${segmentFileName(startOffset)}`, 0, 'the file is missing');
     }
     return startOffset;
   }
@@ -387,12 +387,12 @@ class Recovery {
   /** Removes segment files, the last one first, so that a crash leaves no gap. */
   async #removeFiles(paths: readonly string[]): Promise<void> {
     if (paths.length === 0) return;
-    const { disk, folder } = this.#context;
+    const { disk, directory } = this.#context;
     for (const path of [...paths].reverse()) {
       await disk.remove(path);
       await new SegmentIndex(this.#context, path, false).removeFiles();
     }
-    await disk.syncDirectory(folder);
+    await disk.syncDirectory(directory);
   }
 
   /** Whether writes after the recovery point may have reached the disk in another order. */

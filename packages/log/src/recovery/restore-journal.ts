@@ -38,23 +38,23 @@ const keptSuffix = '.kept';
  * @throws DiskError if the disk is full or no file can be opened. Nothing is lost: call it again.
  */
 export async function restoreJournal(
-  { folder, root, strict }: { readonly folder: string; readonly root: string; readonly strict: boolean },
+  { directory, root, strict }: { readonly directory: string; readonly root: string; readonly strict: boolean },
   dependencies: RestoreJournalDependencies,
 ): Promise<JournalRecovery | undefined> {
   const { disk, clock, logger, missing } = dependencies;
-  if ((await disk.stat(folder)) === undefined) {
+  if ((await disk.stat(directory)) === undefined) {
     // If a killed process removed the journal without a sync, it could come back and overwrite newer frames.
-    await syncName(disk, folder);
+    await syncName(disk, directory);
     return undefined;
   }
   await missing.load();
-  const names = await listFiles(disk, folder);
-  const entries = await readEntries(disk, folder, names);
+  const names = await listFiles(disk, directory);
+  const entries = await readEntries(disk, directory, names);
   const failed: string[] = [];
   const incomplete = new Map<string, readonly FoundEntry[]>();
   const restored = await mapLimited(clock, [...byLog(entries)], maxConcurrentLogs, async ([name, ofLog]) => {
     if (!isLogName(name)) {
-      logger.warn({ folder, name }, 'ignoring journal entries whose log is outside the directory of the logs');
+      logger.warn({ directory, name }, 'ignoring journal entries whose log is outside the directory of the logs');
       return 0;
     }
     try {
@@ -77,11 +77,11 @@ export async function restoreJournal(
   const failedLogs = failed.length;
   if (strict && failedLogs > 0) {
     const others = failedLogs > 1 ? ` and ${failedLogs - 1} more logs` : '';
-    const message = `cannot write the latest records from the journal to ${failed[0]}${others}. Repair that and start again, or move ${folder} away to continue without those records`;
+    const message = `cannot write the latest records from the journal to ${failed[0]}${others}. Repair that and start again, or move ${directory} away to continue without those records`;
     throw new LogError('LOG_DISK', message);
   }
-  if (failedLogs > 0) await keepJournal(disk, folder, names);
-  else if (!(await missing.keep(incomplete, names))) await removeJournalFiles(disk, folder);
+  if (failedLogs > 0) await keepJournal(disk, directory, names);
+  else if (!(await missing.keep(incomplete, names))) await removeJournalFiles(disk, directory);
   const written = restored.filter((bytes) => bytes > 0);
   return { logs: written.length, bytes: written.reduce((total, bytes) => total + bytes, 0), failedLogs };
 }
@@ -92,11 +92,11 @@ export async function restoreJournal(
  * @throws LogError `LOG_DISK` if segments of an expected log are missing or too short
  */
 export async function restoreClosedLog(
-  { paths: { folder, root }, kept }: Pick<LogJournal, 'paths' | 'kept'>,
+  { paths: { directory, root }, kept }: Pick<LogJournal, 'paths' | 'kept'>,
   disk: Disk,
   logDirectory: string,
 ): Promise<void> {
-  const entries = await readEntries(disk, folder, await listFiles(disk, folder));
+  const entries = await readEntries(disk, directory, await listFiles(disk, directory));
   const ofLog = byLog(entries).get(logDirectory.slice(root.length + 1)) ?? [];
   const isExpected = kept.expects(logDirectory);
   const { unfound } = await restoreLog(disk, logDirectory, ofLog, isExpected ? 'truncated' : undefined);

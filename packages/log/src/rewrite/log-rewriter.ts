@@ -43,7 +43,7 @@ export class LogRewriter {
     if (sources === undefined || first === undefined || last === undefined) return undefined;
     if (last === this.#state.segments.last) return undefined;
     const revision = 1 + Math.max(...sources.map((source) => source.revision));
-    const path = `${this.#context.folder}/${segmentFileName(fromOffset, revision)}`;
+    const path = `${this.#context.directory}/${segmentFileName(fromOffset, revision)}`;
     const summary = {
       baseOffset: fromOffset,
       revision,
@@ -102,7 +102,7 @@ export class LogRewriter {
     } catch (thrown) {
       reportIfProgrammingError(thrown);
       this.#context.logger.warn(
-        { folder: this.#context.folder, err: thrown },
+        { directory: this.#context.directory, err: thrown },
         'cannot delete the segments that compaction has replaced',
       );
     }
@@ -130,7 +130,7 @@ export class LogRewriter {
   #requireOpen(): void {
     const { closing, failure } = this.#state;
     if (failure !== undefined) throw failure;
-    if (closing) throw new LogError('LOG_CLOSED', `the log in ${this.#context.folder} is closed`);
+    if (closing) throw new LogError('LOG_CLOSED', `the log in ${this.#context.directory} is closed`);
   }
 }
 
@@ -184,14 +184,14 @@ class SegmentRewrite implements LogRewrite {
 
   async commit(): Promise<boolean> {
     const { file, segment, endOffset, replace } = this.#parts;
-    const { disk, folder, offsets } = this.#context;
+    const { disk, directory, offsets } = this.#context;
     const isWhole = offsets === 'dense' ? segment.endOffset === endOffset : segment.endOffset <= endOffset;
     assert(isWhole, () => `${segment.path} was written to offset ${segment.endOffset}, and must end at ${endOffset}`);
     try {
       await file.sync();
       await file.close();
       await segment.index.spill(segment);
-      await disk.syncDirectory(folder);
+      await disk.syncDirectory(directory);
       const isReplaced = await replace();
       if (!isReplaced) await this.abort();
       return isReplaced;
@@ -231,6 +231,6 @@ class SegmentRewrite implements LogRewrite {
   }
 }
 
-function refusal({ folder }: LogContext, thrown: unknown): Error {
-  return toLogError(toError(thrown), `cannot rewrite segments of the log in ${folder}`);
+function refusal({ directory }: LogContext, thrown: unknown): Error {
+  return toLogError(toError(thrown), `cannot rewrite segments of the log in ${directory}`);
 }

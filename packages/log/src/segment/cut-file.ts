@@ -15,7 +15,7 @@ const copiedAtOnceBytes = 1024 * 1024;
  * get only committed frames, which only an unclean election truncates.
  */
 export async function cutFile(context: LogContext, segment: Segment, sizeBytes: number): Promise<void> {
-  const { disk, folder, resources } = context;
+  const { disk, directory, resources } = context;
   const { path } = segment;
   const lease = await resources.files.acquire(path, 'write');
   try {
@@ -34,7 +34,7 @@ export async function cutFile(context: LogContext, segment: Segment, sizeBytes: 
       await copy.close();
     }
     await disk.rename(replacement, path);
-    await disk.syncDirectory(folder);
+    await disk.syncDirectory(directory);
     resources.sentEnds.delete(path);
   } finally {
     lease.release();

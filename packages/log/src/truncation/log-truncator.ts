@@ -61,10 +61,10 @@ export class LogTruncator {
     return this.turn.run(async () => {
       this.#requireOpen();
       if (offset <= this.#state.startOffset) {
-        const { directory } = this.#context;
+        const { directoryState } = this.#context;
         if (this.#startUnsaved) await this.#saveStart();
         // A killed process may have renamed the checkpoint with this start offset into place without a sync.
-        else if (directory.mayBeUnsynced) await this.#orRefuse(() => directory.sync());
+        else if (directoryState.mayBeUnsynced) await this.#orRefuse(() => directoryState.sync());
         return;
       }
       this.#requireInRange(offset);
@@ -184,12 +184,12 @@ export class LogTruncator {
    * removed on purpose.
    */
   async #markDeleted(): Promise<void> {
-    const { disk, folder, resources } = this.#context;
+    const { disk, directory, resources } = this.#context;
     for (const segment of this.#leftovers) {
       await resources.files.forget(segment.path);
       if ((await disk.stat(segment.path)) !== undefined) await disk.rename(segment.path, segment.path + deletedSuffix);
     }
-    await disk.syncDirectory(folder);
+    await disk.syncDirectory(directory);
     for (const segment of this.#leftovers.slice(0, -1)) await disk.remove(segment.path + deletedSuffix);
     const mark = this.#leftovers.at(-1);
     if (mark === undefined) return;
@@ -262,7 +262,7 @@ export class LogTruncator {
   }
 
   async #applyCut(segment: Segment, cut: SegmentCut | undefined, endOffset: number): Promise<void> {
-    const { disk, folder } = this.#context;
+    const { disk, directory } = this.#context;
     const removed = this.#state.segments.removeLastWhile(({ baseOffset }) =>
       cut === undefined ? baseOffset >= segment.baseOffset : baseOffset > segment.baseOffset,
     );
@@ -274,13 +274,13 @@ export class LogTruncator {
     }
     this.#state.cutTo(
       endOffset,
-      new LogError('LOG_TRUNCATED', `the log in ${folder} was truncated at offset ${endOffset}`),
+      new LogError('LOG_TRUNCATED', `the log in ${directory} was truncated at offset ${endOffset}`),
     );
     this.#parts.syncer.forget(removed);
     for (const gone of removed.reverse()) await this.#removeFiles(gone);
     if (cut !== undefined) await segment.index.restart(segment, cut.position);
     // The index files must be gone first: an old index could point into frames that are written next.
-    await disk.syncDirectory(folder);
+    await disk.syncDirectory(directory);
     if (cut === undefined) return;
     await segment.unread();
     segment.checked.cut(cut.position);
@@ -288,18 +288,18 @@ export class LogTruncator {
   }
 
   async #resetTo(startOffset: number): Promise<void> {
-    const { disk, folder } = this.#context;
+    const { disk, directory } = this.#context;
     const removed = this.#state.segments.removeLastWhile(() => true);
     this.#state.cutTo(
       startOffset,
-      new LogError('LOG_TRUNCATED', `the log in ${folder} was reset to offset ${startOffset}`),
+      new LogError('LOG_TRUNCATED', `the log in ${directory} was reset to offset ${startOffset}`),
     );
     this.#state.startOffset = startOffset;
     this.#parts.syncer.forget(removed);
     for (const segment of removed.reverse()) await this.#removeFiles(segment);
     // New segments may get the names of those that a failed retention has left.
     await this.#removeLeftovers();
-    await disk.syncDirectory(folder);
+    await disk.syncDirectory(directory);
     this.#parts.checkpoints.resetting = false;
     await this.#parts.checkpoints.save();
   }
@@ -343,17 +343,17 @@ export class LogTruncator {
 
   /** The outcome is unknown, and the operation can be repeated. */
   #refusal(thrown: unknown): Error {
-    return toLogError(thrown, `the log in ${this.#context.folder} cannot be truncated`, { outcome: 'unknown' });
+    return toLogError(thrown, `the log in ${this.#context.directory} cannot be truncated`, { outcome: 'unknown' });
   }
 
   #requireOpen(): void {
-    if (this.#state.closing) throw new LogError('LOG_CLOSED', `the log in ${this.#context.folder} is closed`);
+    if (this.#state.closing) throw new LogError('LOG_CLOSED', `the log in ${this.#context.directory} is closed`);
   }
 
   #requireInRange(offset: number): void {
     const { startOffset, endOffset } = this.#state;
     if (offset >= startOffset && offset <= endOffset) return;
-    const message = `offset ${offset} is not in the log in ${this.#context.folder}; it holds ${startOffset} to ${endOffset}`;
+    const message = `offset ${offset} is not in the log in ${this.#context.directory}; it holds ${startOffset} to ${endOffset}`;
     throw new LogError('LOG_OFFSET_OUT_OF_RANGE', message);
   }
 }

@@ -88,7 +88,7 @@ export class Bench {
     const observer = { wantsUnsyncedFrames: () => this.wantsUnsyncedFrames, onAdvanced: this.onAdvanced };
     const { log, recovery } = await clock.until(
       openLog(
-        { folder: `/data/logs/${name}`, format: checksummedFrames, ...options },
+        { directory: `/data/logs/${name}`, format: checksummedFrames, ...options },
         { disk, clock, logger, resources, observer },
       ),
     );

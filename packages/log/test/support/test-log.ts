@@ -43,7 +43,7 @@ export function createBench(seed = 1, options: MemoryDiskOptions = {}): TestBenc
     open: (changed = {}, more = {}) =>
       clock.until(
         openLog(
-          { folder: directory, format: checksummedFrames, lock: false, ...changed },
+          { directory, format: checksummedFrames, lock: false, ...changed },
           { disk: diskOfOneLife(disk), clock, ...more },
         ),
       ),
