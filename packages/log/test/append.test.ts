@@ -155,7 +155,7 @@ describe('append: refusals before anything is taken', () => {
   it('bad options, with what is allowed', async () => {
     const { open } = createBench();
     await expect(open({ segmentBytes: 0 })).rejects.toThrow(
-      'segmentBytes is 0; it must be an integer from 1 to 2147483647',
+      'segmentBytes of openLog is 0; it must be an integer from 1 to 2147483647',
     );
     await expect(open({ sync: { kind: 'interval', intervalMs: 0, intervalBytes: 1 } })).rejects.toMatchObject({
       code: 'LOG_INVALID_OPTION',

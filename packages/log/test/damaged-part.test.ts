@@ -48,7 +48,7 @@ function dyingDisk(disk: Disk, changes: number): Disk {
 describe('the damaged part of a log', () => {
   it('is moved, and the log continues before it', async () => {
     const { bench, damage } = await damagedLog();
-    await moveDamagedPart(bench.disk, { folder: directory, damage, to });
+    await moveDamagedPart(bench.disk, { directory, damage, to });
     expect((await bench.disk.list(to)).map(({ name }) => name)).toEqual(
       expect.arrayContaining([segmentPath(2), segmentPath(4)].map((path) => path.slice(directory.length + 1))),
     );
@@ -57,7 +57,7 @@ describe('the damaged part of a log', () => {
 
   it('leaves a checkpoint that reveals a segment lost before the next one', async () => {
     const { bench, damage } = await damagedLog();
-    await moveDamagedPart(bench.disk, { folder: directory, damage, to });
+    await moveDamagedPart(bench.disk, { directory, damage, to });
     await bench.disk.remove(segmentPath(0));
     await expect(bench.open()).rejects.toMatchObject({ code: 'LOG_DAMAGED', file: segmentPath(0) });
   });
@@ -66,10 +66,10 @@ describe('the damaged part of a log', () => {
     for (let changes = 0, isDone = false; !isDone; changes++) {
       const { bench, damage } = await damagedLog();
       try {
-        await moveDamagedPart(dyingDisk(bench.disk, changes), { folder: directory, damage, to });
+        await moveDamagedPart(dyingDisk(bench.disk, changes), { directory, damage, to });
         isDone = true;
       } catch {
-        await moveDamagedPart(bench.disk, { folder: directory, damage, to });
+        await moveDamagedPart(bench.disk, { directory, damage, to });
       }
       expect(await endOffsetOf(bench), `after ${changes} changes`).toBe(3);
       expect(await namesIn(bench.disk)).not.toContain(segmentPath(4));

@@ -159,11 +159,11 @@ it('offers a delayed frame for replication before anything is written, and not d
 
 it('never sends bytes from a file that lacks them', async () => {
   const { clock, disk } = new Bench(1000, blockBytes, true);
-  const options = { folder: journalDirectory, root: '/data/logs', segmentWriteDelayMs: delayMs };
+  const options = { directory: journalDirectory, root: '/data/logs', segmentWriteDelayMs: delayMs };
   const { journal } = await clock.until(openJournal(options, { disk, clock, random: createSeededRandom(1) }));
   journal.start();
   const resources = createLogResources({ disk, journal });
-  const settings = { folder: '/data/logs/a', format: { ...checksummedFrames, isSendable: () => true } };
+  const settings = { directory: '/data/logs/a', format: { ...checksummedFrames, isSendable: () => true } };
   const { log } = await clock.until(openLog({ ...settings, tailCacheBytes: 0 }, { disk, clock, resources }));
   for (const payloadBytes of [20, 49_500, 20, 20]) {
     log.append(frame(log.endOffset, payloadBytes));

@@ -2,12 +2,13 @@ import { type Log, moveDamagedPart } from '@streambus/log';
 import { describe, expect, it } from 'vitest';
 import { Bench, journalDirectory } from './support/journal-bench.ts';
 
-const folder = '/data/logs/a';
-const segment = `${folder}/00000000000000000000.log`;
+const logDirectory = '/data/logs/a';
+const segment = `${logDirectory}/00000000000000000000.log`;
 
 async function move(bench: Bench, from: string, to: string): Promise<void> {
   await bench.disk.rename(from, to);
-  for (const directory of ['/data', '/data/logs', folder]) await bench.disk.syncDirectory(directory).catch(() => {});
+  for (const directory of ['/data', '/data/logs', logDirectory])
+    await bench.disk.syncDirectory(directory).catch(() => {});
 }
 
 /** Crashes while only the journal has the frames of logs `a` and `b`, and hides a path. */
@@ -24,7 +25,7 @@ async function restart(bench: Bench, name: string): Promise<Log> {
   return (await bench.start()).open(name);
 }
 
-describe.each([folder, segment])('entries whose %s is missing after a crash', (path) => {
+describe.each([logDirectory, segment])('entries whose %s is missing after a crash', (path) => {
   it('are kept over restarts, and replayed when it is back', async () => {
     const bench = await crashAndHide(path);
     const other = await restart(bench, 'b');
@@ -71,16 +72,16 @@ describe.each([folder, segment])('entries whose %s is missing after a crash', (p
 });
 
 it('never replays kept entries into a log that was created in the same directory', async () => {
-  const bench = await crashAndHide(folder);
+  const bench = await crashAndHide(logDirectory);
   await bench.append(await restart(bench, 'a'), 1, 2000);
   expect(await bench.offsets(await restart(bench, 'a'))).toEqual([0]);
   expect(await bench.journalFiles()).toEqual([]);
 });
 
 it('replays kept entries into files that are back, even if their log is not expected', async () => {
-  const bench = await (await crashAndHide(folder)).start();
+  const bench = await (await crashAndHide(logDirectory)).start();
   bench.expectsLog = () => false;
-  await move(bench, '/data/away', folder);
+  await move(bench, '/data/away', logDirectory);
   expect(await bench.offsets(await restart(bench, 'a'))).toEqual([0, 1, 2]);
 });
 
@@ -100,24 +101,24 @@ it.each([
   await bench.clock.until(bench.journal.close());
   await bench.append(await restart(bench, 'a'), 2);
   bench.disk.crash('unsynced');
-  await move(bench, folder, '/data/away');
+  await move(bench, logDirectory, '/data/away');
   await bench.start();
-  await move(bench, '/data/logs/copy', folder);
+  await move(bench, '/data/logs/copy', logDirectory);
   expect(await bench.offsets(await restart(bench, 'a'))).toHaveLength(frames);
-  await bench.disk.remove(folder);
-  await move(bench, '/data/away', folder);
+  await bench.disk.remove(logDirectory);
+  await move(bench, '/data/away', logDirectory);
   expect(await bench.offsets(await restart(bench, 'a'))).toEqual([0, 1, 2, 3, 4]);
 });
 
 it('keeps the entries while the empty log in their place gets no frames', async () => {
-  const bench = await crashAndHide(folder);
+  const bench = await crashAndHide(logDirectory);
   const empty = await restart(bench, 'a');
   await bench.clock.until(empty.truncateSuffix(0));
   await bench.clock.until(empty.checkpoint());
   await restart(bench, 'a');
-  expect(bench.journal.lastKeptFrames(folder)).toBeDefined();
-  await bench.disk.remove(folder);
-  await move(bench, '/data/away', folder);
+  expect(bench.journal.lastKeptFrames(logDirectory)).toBeDefined();
+  await bench.disk.remove(logDirectory);
+  await move(bench, '/data/away', logDirectory);
   expect(await bench.offsets(await restart(bench, 'a'))).toEqual([0, 1, 2]);
 });
 
@@ -125,13 +126,13 @@ it('replays a segment that comes back after a repair has removed it from the che
   const bench = await Object.assign(new Bench(), { expectsLog: () => true }).start();
   const log = await bench.open('a', { segmentBytes: 1024 });
   for (const payloadBytes of [900, 200, 20]) await bench.append(log, 1, payloadBytes);
-  const last = `${folder}/00000000000000000001.log`;
+  const last = `${logDirectory}/00000000000000000001.log`;
   bench.disk.crash('unsynced');
   await move(bench, last, '/data/away');
   await bench.start();
   const damage = await bench.open('a').catch((error) => error);
   expect(damage).toMatchObject({ code: 'LOG_DAMAGED' });
-  await moveDamagedPart(bench.disk, { folder, damage, to: `${folder}.damaged` });
+  await moveDamagedPart(bench.disk, { directory: logDirectory, damage, to: `${logDirectory}.damaged` });
   await move(bench, '/data/away', last);
   expect(await bench.offsets(await restart(bench, 'a'))).toEqual([0, 1, 2]);
 });
@@ -141,20 +142,20 @@ it.each([
   ['append', true],
   ['reset', true],
 ])('refuses to %s if the files come back while the empty log is open, isNew %s', async (change, isNew) => {
-  const bench = await (await crashAndHide(folder)).start();
+  const bench = await (await crashAndHide(logDirectory)).start();
   const empty = await bench.open('a', { lock: false, isNew });
-  await move(bench, '/data/away', folder);
+  await move(bench, '/data/away', logDirectory);
   const changing = change === 'append' ? bench.append(empty) : bench.clock.until(empty.reset(7));
   await expect(changing).rejects.toThrow('files appeared');
   expect(await bench.offsets(await restart(bench, 'a'))).toEqual([0, 1, 2]);
 });
 
 it.each(['append', 'reset'])('refuses to %s if the files replace the directory of an empty log', async (change) => {
-  const bench = await (await crashAndHide(folder)).start();
-  await bench.disk.makeDirectory(folder);
+  const bench = await (await crashAndHide(logDirectory)).start();
+  await bench.disk.makeDirectory(logDirectory);
   const empty = await bench.open('a', { lock: false });
-  await move(bench, folder, '/data/mount-point');
-  await move(bench, '/data/away', folder);
+  await move(bench, logDirectory, '/data/mount-point');
+  await move(bench, '/data/away', logDirectory);
   const changing = change === 'append' ? bench.append(empty) : bench.clock.until(empty.reset(7));
   await expect(changing).rejects.toThrow('files appeared');
   expect(await bench.offsets(await restart(bench, 'a'))).toEqual([0, 1, 2]);
@@ -169,11 +170,11 @@ it.each([false, true])('does not open a failed log without its files, lock %s', 
   const file = await bench.disk.open(segment, 'write');
   await file.truncate(0);
   await file.close();
-  await move(bench, folder, '/data/away');
+  await move(bench, logDirectory, '/data/away');
   await expect(bench.open('a', { lock })).rejects.toThrow('only the journal has its latest frames');
   await bench.clock.until(bench.journal.close());
-  await bench.disk.remove(folder);
-  await move(bench, '/data/away', folder);
+  await bench.disk.remove(logDirectory);
+  await move(bench, '/data/away', logDirectory);
   expect(await bench.offsets(await restart(bench, 'a'))).toEqual([0, 1, 2]);
 });
 
@@ -186,7 +187,11 @@ it('leaves no hole in a failed log whose damaged part was moved', async () => {
   await bench.append(log);
   bench.disk.failNext({ operation: 'sync', code: 'DISK_IO', pathIncludes: segment });
   await expect(bench.clock.until(log.close())).rejects.toMatchObject({ code: 'LOG_FAILED' });
-  await moveDamagedPart(bench.disk, { folder, damage: { file: segment, position }, to: `${folder}.damaged` });
+  await moveDamagedPart(bench.disk, {
+    directory: logDirectory,
+    damage: { file: segment, position },
+    to: `${logDirectory}.damaged`,
+  });
   await expect(bench.open('a')).rejects.toMatchObject({ code: 'LOG_DISK' });
   expect(await bench.disk.stat(segment)).toMatchObject({ sizeBytes: position });
 });
@@ -199,7 +204,7 @@ it('keeps nothing for a segment that retention has removed on a full disk', asyn
 });
 
 it('removes kept entries once their log is no longer expected', async () => {
-  const bench = await (await crashAndHide(folder)).start();
+  const bench = await (await crashAndHide(logDirectory)).start();
   expect(await bench.journalFiles()).toContain('missing.json');
   bench.expectsLog = () => false;
   await restart(bench, 'b');
@@ -209,7 +214,7 @@ it('removes kept entries once their log is no longer expected', async () => {
 it.each(['', '{}', '[null]', '[{"journal":"../x","log":"a","baseOffset":0}]'])(
   'names the list if it is %j',
   async (text) => {
-    const bench = await (await crashAndHide(folder)).start();
+    const bench = await (await crashAndHide(logDirectory)).start();
     const file = await bench.disk.open(`${journalDirectory}/missing.json`, 'write');
     await file.truncate(0);
     await file.write([new TextEncoder().encode(text)], 0);

@@ -1,6 +1,7 @@
-import type { RetainOptions } from '@streambus/log';
+import { checksummedFrames, moveDamagedPart, type RetainOptions } from '@streambus/log';
+import { showValue } from '@streambus/runtime';
 import { describe, expect, it } from 'vitest';
-import { appendFrames, createBench, directory, frame } from './support/test-log.ts';
+import { appendFrames, bytesOf, createBench, directory, frame } from './support/test-log.ts';
 
 describe('retain', () => {
   const limits = ['retentionMs', 'retentionBytes', 'belowOffset'];
@@ -14,7 +15,7 @@ describe('retain', () => {
     const options = { nowMs: bench.clock.wallTimeMs() + 1000, [key]: value } as RetainOptions;
     await expect(bench.clock.until(log.retain(options))).rejects.toMatchObject({
       code: 'LOG_INVALID_OPTION',
-      message: expect.stringContaining(`${key} is ${value};`),
+      message: expect.stringContaining(`${key} of retain is ${showValue(value)};`),
     });
     expect(log.startOffset).toBe(0);
   });
@@ -51,4 +52,32 @@ it('read and follow refuse a frame that has changed on the disk', async () => {
   await expect(bench.clock.until(log.read({ fromOffset: 0, maxBytes: 1000 }))).rejects.toMatchObject(damaged);
   await expect(bench.clock.until(log.follow(0).next())).rejects.toMatchObject(damaged);
   expect((await bench.clock.until(log.read({ fromOffset: 0, maxBytes: 1000, verify: false }))).nextOffset).toBe(3);
+});
+
+it.each(['verify', 'readHeader'])('recovery truncates nothing if format.%s returns nothing', async (callback) => {
+  const bench = createBench();
+  const { log } = await bench.open();
+  appendFrames(log, 3);
+  await bench.clock.until(log.flush());
+  bench.disk.crash('none');
+  const format = { ...checksummedFrames, [callback]: () => {} };
+  await expect(bench.open({ format })).rejects.toThrow(`the result of format.${callback} is missing`);
+  expect((await bench.open()).log.endOffset).toBe(3);
+});
+
+it('append checks a header that is split into pieces', async () => {
+  const { log } = await createBench().open();
+  const bytes = bytesOf(frame(5).chunks);
+  const chunks = [bytes.subarray(0, 10), bytes.subarray(10)];
+  expect(() => log.append({ ...frame(0), chunks })).toThrow('differs from its header');
+});
+
+it('moveDamagedPart refuses to move a log into itself', async () => {
+  const bench = createBench();
+  const { log } = await bench.open();
+  appendFrames(log, 3);
+  await bench.clock.until(log.close());
+  const options = { directory, damage: { file: undefined, position: 0 }, to: `${directory}/` };
+  await expect(moveDamagedPart(bench.disk, options)).rejects.toMatchObject({ code: 'LOG_INVALID_OPTION' });
+  expect((await bench.open()).log.endOffset).toBe(3);
 });

@@ -124,7 +124,7 @@ class Run {
   async openJournal(disk: Disk): Promise<Journal> {
     const { clock } = this.bench;
     const options = {
-      folder: '/data/journal',
+      directory: '/data/journal',
       root: '/data',
       fileBytes: 65_536,
       maxWriteBytes: 400,

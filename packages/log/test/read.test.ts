@@ -163,7 +163,7 @@ describe('read: from disk', () => {
       const { log } = await open({
         offsets: 'sparse',
         tailCacheBytes,
-        folder: `/data/sparse-${tailCacheBytes}`,
+        directory: `/data/sparse-${tailCacheBytes}`,
         segmentBytes: 120,
       });
       for (const offset of [3, 4, 10, 50, 51, 90]) log.append(frame(offset));
@@ -396,7 +396,7 @@ describe('shared resources', () => {
     );
     const logs = await Promise.all(
       [...Array(20).keys()]
-        .map((index) => ({ folder: `/data/many-${index}` }))
+        .map((index) => ({ directory: `/data/many-${index}` }))
         .map((changed) => open({ ...changed, segmentBytes: 300, indexIntervalBytes: 1 }, { resources })),
     );
     for (const { log } of logs) appendFrames(log, 20);

@@ -7,24 +7,26 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { appendFrames, bytesOf, frame, offsetsIn, readAll } from './support/test-log.ts';
 
 describe('a log that several want to open', () => {
-  let folder: string;
+  let directory: string;
 
   beforeEach(() => {
-    folder = join(mkdtempSync(join(tmpdir(), 'shared-log-')), 'log');
+    directory = join(mkdtempSync(join(tmpdir(), 'shared-log-')), 'log');
   });
 
-  afterEach(() => rmSync(join(folder, '..'), { recursive: true }));
+  afterEach(() => rmSync(join(directory, '..'), { recursive: true }));
 
   const open = (options: Partial<LogOptions> = {}): Promise<OpenedLog> =>
-    openLog({ folder, format: checksummedFrames, ...options }, { disk: createNodeDisk(), clock: nodeClock });
+    openLog({ directory, format: checksummedFrames, ...options }, { disk: createNodeDisk(), clock: nodeClock });
 
   const contents = (): Record<string, string> =>
-    Object.fromEntries(readdirSync(folder).map((name) => [name, readFileSync(join(folder, name)).toString('hex')]));
+    Object.fromEntries(
+      readdirSync(directory).map((name) => [name, readFileSync(join(directory, name)).toString('hex')]),
+    );
 
   it('has one writer; the next one gets in when it is closed, or could not be opened', async () => {
     const first = await open();
     expect(first.recovery.isNew).toBe(true);
-    await expect(open()).rejects.toMatchObject({ code: 'LOG_LOCKED', message: expect.stringContaining(folder) });
+    await expect(open()).rejects.toMatchObject({ code: 'LOG_LOCKED', message: expect.stringContaining(directory) });
     appendFrames(first.log, 3);
     await first.log.close();
     await expect(open({ format: { ...checksummedFrames, name: 'another' } })).rejects.toMatchObject({
@@ -33,7 +35,7 @@ describe('a log that several want to open', () => {
     const second = await open();
     expect([second.recovery.isNew, second.log.endOffset]).toEqual([false, 3]);
     await second.log.destroy();
-    expect(readdirSync(join(folder, '..'))).toEqual([]);
+    expect(readdirSync(join(directory, '..'))).toEqual([]);
   });
 
   it('can be read beside its writer, in the middle of a write, without a change to any file', async () => {
@@ -41,10 +43,10 @@ describe('a log that several want to open', () => {
     appendFrames(log, 25);
     await log.flush();
     // What a reader finds while a write is under way: the first half of a frame.
-    const newest = readdirSync(folder)
+    const newest = readdirSync(directory)
       .filter((name) => name.endsWith('.log'))
       .at(-1);
-    const file = await createNodeDisk().open(join(folder, newest ?? ''), 'write');
+    const file = await createNodeDisk().open(join(directory, newest ?? ''), 'write');
     const half = bytesOf(frame(25).chunks).subarray(0, 30);
     await file.write([half], await file.size());
     await file.close();

@@ -101,7 +101,7 @@ describe('reads for a connection that sends files', () => {
     const forgetful = withFiles(disk, (file) => ({
       isSendable: (position: number, sizeBytes: number) => isInMemory && file.isSendable?.(position, sizeBytes),
     }));
-    const options = { folder: directory, format: checksummedFrames, lock: false, ...smallTail };
+    const options = { directory, format: checksummedFrames, lock: false, ...smallTail };
     const { log } = await clock.until(openLog(options, { disk: forgetful, clock }));
     appendFrames(log, 1000, 1000);
     await clock.until(log.flush());

@@ -1,6 +1,7 @@
-import { assert, requireBytes } from '@streambus/runtime';
+import { assert, checkArgument, is, requireBytes } from '@streambus/runtime';
 import { LogError } from '../context/errors.ts';
 import type { LogContext } from '../context/log-context.ts';
+import { leadingBytes } from '../frames/adjacent-chunks.ts';
 import type { AppendFrame } from '../frames/append-frame.ts';
 import { createFrameHeader, readFrameHeader } from '../frames/frame-format.ts';
 import type { LogState } from '../state/log-state.ts';
@@ -17,6 +18,7 @@ const header = createFrameHeader();
  */
 export function admitFrame(context: LogContext, state: LogState, frame: AppendFrame): number {
   const { firstOffset, nextOffset, chunks } = frame;
+  checkArgument('chunks', chunks, is.array);
   let sizeBytes = 0;
   for (const chunk of chunks) {
     requireBytes(chunk, 'a chunk of the frame');
@@ -64,16 +66,16 @@ function requireStamped(
   { chunks, firstOffset, nextOffset, maxTimestampMs }: AppendFrame,
   sizeBytes: number,
 ): void {
-  const first = chunks[0];
-  if (first === undefined || first.length < format.headerBytes) {
-    assert(sizeBytes >= format.headerBytes, () => `a frame of ${sizeBytes} bytes; a header has ${format.headerBytes}`);
-    return;
-  }
+  assert(sizeBytes >= format.headerBytes, () => `chunks have ${sizeBytes} bytes; a header has ${format.headerBytes}`);
   const stamped =
-    readFrameHeader(format, first, 0, header) &&
+    readFrameHeader(format, leadingBytes(chunks, format.headerBytes), 0, header) &&
     header.sizeBytes === sizeBytes &&
     header.firstOffset === firstOffset &&
     header.nextOffset === nextOffset &&
     header.maxTimestampMs === maxTimestampMs;
-  assert(stamped, () => `the frame at offset ${firstOffset} has another header: ${JSON.stringify(header)}`);
+  assert(
+    stamped,
+    () =>
+      `the frame's size, firstOffset ${firstOffset}, nextOffset ${nextOffset} or maxTimestampMs ${maxTimestampMs} differs from its header: ${JSON.stringify(header)}`,
+  );
 }

@@ -1,6 +1,8 @@
+import { defineOptions, type Logger, type OptionsReader, type WithDefaults } from '@streambus/runtime';
+import * as z from 'zod/mini';
 import { checksummedFrames } from '../frames/checksummed-frames.ts';
-import type { FrameFormat } from '../frames/frame-format.ts';
-import { LogError } from './errors.ts';
+import { type FrameFormat, isFrameFormat } from '../frames/frame-format.ts';
+import { directoryOf, integer, invalidOption, optionalPath } from './option-schemas.ts';
 
 /**
  * When a written frame becomes durable.
@@ -81,6 +83,10 @@ export interface LogOptions extends LogSettings {
   /**
    * Opens the log for reading only. Nothing on disk is locked, written or truncated, so another process may be
    * appending. The log contains what was there when it was opened; open it again for later frames. Default false.
+   *
+   * Opening fails with `LOG_NOT_FOUND` if the directory is missing or has only other files. A read of frames that the
+   * writer has removed since fails with `LOG_OFFSET_OUT_OF_RANGE`. After its `truncateSuffix`, a read returns the
+   * frames that have taken their place, or fails with `LOG_TRUNCATED`.
    */
   readonly readOnly?: boolean;
 }
@@ -91,7 +97,10 @@ const mebibyte = 1024 * kibibyte;
 /** Positions in a segment and offsets relative to its base offset are stored in 32 bits. */
 export const maxSegmentBytes: number = 2 ** 31 - 1;
 
-const defaults: Required<LogSettings> = {
+/** Settings with all defaults applied. */
+export type ResolvedSettings = Required<LogSettings>;
+
+const defaults: ResolvedSettings = {
   sync: { kind: 'acked' },
   segmentBytes: 128 * mebibyte,
   segmentAgeMs: 7 * 24 * 3_600_000,
@@ -102,84 +111,73 @@ const defaults: Required<LogSettings> = {
   checkpointBytes: 32 * mebibyte,
 };
 
-type NumberSetting = Exclude<keyof LogSettings, 'sync'>;
+/** Without defaults: `configure` keeps the current value of a setting that is not given. */
+const settingsShape = () => ({
+  sync: z.optional(
+    z.discriminatedUnion('kind', [
+      z.object({ kind: z.literal('acked') }),
+      z.object({ kind: z.literal('interval'), intervalMs: integer(1, 2 ** 31 - 1), intervalBytes: integer(1) }),
+      z.object({ kind: z.literal('os') }),
+    ]),
+  ),
+  segmentBytes: z.optional(integer(1, maxSegmentBytes)),
+  segmentAgeMs: z.optional(integer(1)),
+  indexIntervalBytes: z.optional(integer(1, maxSegmentBytes)),
+  maxFrameBytes: z.optional(integer(1, maxSegmentBytes)),
+  maxQueuedBytes: z.optional(integer(1)),
+  tailCacheBytes: z.optional(integer(0)),
+  checkpointBytes: z.optional(integer(1)),
+});
 
-const allowed: Record<NumberSetting, readonly [min: number, max: number]> = {
-  segmentBytes: [1, maxSegmentBytes],
-  segmentAgeMs: [1, Number.MAX_SAFE_INTEGER],
-  indexIntervalBytes: [1, maxSegmentBytes],
-  maxFrameBytes: [1, maxSegmentBytes],
-  maxQueuedBytes: [1, Number.MAX_SAFE_INTEGER],
-  tailCacheBytes: [0, Number.MAX_SAFE_INTEGER],
-  checkpointBytes: [1, Number.MAX_SAFE_INTEGER],
-};
+type GivenSettings = WithDefaults<LogSettings, keyof LogSettings>;
 
-/** Settings with all defaults applied. */
-export type ResolvedSettings = Required<LogSettings>;
+const readSettings: OptionsReader<LogSettings, GivenSettings> = defineOptions(
+  'configure',
+  () => z.object(settingsShape()),
+  invalidOption,
+);
+
+const readOptions: OptionsReader<
+  LogOptions,
+  WithDefaults<LogOptions, keyof LogSettings | 'directory' | 'folder' | 'lock'>
+> = defineOptions(
+  'openLog',
+  () =>
+    z.object({
+      directory: optionalPath(),
+      folder: optionalPath(),
+      format: z._default(z.custom<FrameFormat>(...isFrameFormat), () => checksummedFrames),
+      initialOffset: z._default(integer(0), 0),
+      offsets: z._default(z.enum(['dense', 'sparse']), 'dense'),
+      verify: z._default(z.enum(['tail', 'all']), 'tail'),
+      isNew: z._default(z.boolean(), false),
+      lock: z.optional(z.boolean()),
+      readOnly: z._default(z.boolean(), false),
+      ...settingsShape(),
+    }),
+  invalidOption,
+);
 
 /** Options with all defaults applied. */
-export interface ResolvedOptions {
-  readonly directory: string;
-  readonly format: FrameFormat;
-  readonly initialOffset: number;
-  readonly offsets: 'dense' | 'sparse';
-  readonly verify: 'tail' | 'all';
-  readonly isNew: boolean;
-  readonly lock: boolean;
-  readonly readOnly: boolean;
+export interface ResolvedOptions extends Required<Omit<LogOptions, keyof LogSettings | 'folder'>> {
   readonly settings: ResolvedSettings;
 }
 
 /** Validates options and applies the defaults. @throws LogError `LOG_INVALID_OPTION` */
-export function resolveOptions(options: LogOptions, sharesResources: boolean): ResolvedOptions {
-  const directory = directoryOf(options);
-  const { format = checksummedFrames, initialOffset = 0, offsets = 'dense', verify = 'tail', isNew = false } = options;
-  const { lock = !sharesResources, readOnly = false } = options;
-  requireInteger('initialOffset', initialOffset, 0, Number.MAX_SAFE_INTEGER);
-  const settings = resolveSettings(defaults, options);
+export function resolveOptions(options: LogOptions, sharesResources: boolean, logger?: Logger): ResolvedOptions {
+  const given = readOptions(options, logger);
+  const { format, initialOffset, offsets, verify, isNew, lock = !sharesResources, readOnly } = given;
+  const [directory, settings] = [directoryOf(given), merge(defaults, given)];
   return { directory, format, initialOffset, offsets, verify, isNew, lock: lock && !readOnly, readOnly, settings };
-}
-
-/** The value of the option `directory`, or of its older name. @throws LogError `LOG_INVALID_OPTION` */
-export function directoryOf({ folder, directory = folder }: Pick<LogOptions, 'directory' | 'folder'>): string {
-  if (typeof directory !== 'string' || directory === '') {
-    throw new LogError(
-      'LOG_INVALID_OPTION',
-      `directory is ${directory === '' ? 'empty' : directory}; it must be a path`,
-    );
-  }
-  if (folder === undefined || folder === directory) return directory;
-  throw new LogError(
-    'LOG_INVALID_OPTION',
-    `directory is ${directory}, but its alias folder is ${folder}; give only one`,
-  );
 }
 
 /** Validates changed settings and merges them into the current ones. @throws LogError `LOG_INVALID_OPTION` */
 export function resolveSettings(base: ResolvedSettings, changed: LogSettings): ResolvedSettings {
+  return merge(base, readSettings(changed));
+}
+
+function merge(base: ResolvedSettings, given: GivenSettings): ResolvedSettings {
   const settings = { ...base };
-  for (const name of Object.keys(allowed) as NumberSetting[]) {
-    const value = changed[name];
-    if (value === undefined) continue;
-    requireInteger(name, value, ...allowed[name]);
-    settings[name] = value;
-  }
-  if (changed.sync !== undefined) settings.sync = checkedSyncPolicy(changed.sync);
+  for (const name of Object.keys(base) as (keyof LogSettings)[]) Reflect.set(settings, name, given[name] ?? base[name]);
   return settings;
-}
-
-function checkedSyncPolicy(policy: SyncPolicy): SyncPolicy {
-  if (policy.kind === 'interval') {
-    requireInteger('sync.intervalMs', policy.intervalMs, 1, 2 ** 31 - 1);
-    requireInteger('sync.intervalBytes', policy.intervalBytes, 1, Number.MAX_SAFE_INTEGER);
-  } else if (policy.kind !== 'acked' && policy.kind !== 'os') {
-    const { kind } = policy as { kind: unknown };
-    throw new LogError('LOG_INVALID_OPTION', `sync.kind is ${String(kind)}; it must be acked, interval or os`);
-  }
-  return policy;
-}
-
-function requireInteger(name: string, value: number, min: number, max: number): void {
-  if (Number.isSafeInteger(value) && value >= min && value <= max) return;
-  throw new LogError('LOG_INVALID_OPTION', `${name} is ${value}; it must be an integer from ${min} to ${max}`);
 }

@@ -1,3 +1,5 @@
+import { checkArgument, is } from '@streambus/runtime';
+
 export interface SegmentName {
   readonly baseOffset: number;
   readonly revision: number;
@@ -15,6 +17,7 @@ export function segmentFileName(baseOffset: number, revision = 0): string {
 
 /** Parses a file name. Returns undefined if it is not a segment. */
 export function parseSegmentFileName(name: string): SegmentName | undefined {
+  checkArgument('name', name, is.string);
   const [, digits, number = '0'] = /^(\d{20})(?:\.([1-9]\d*))?\.log$/.exec(name) ?? [];
   if (digits === undefined) return undefined;
   const [baseOffset, revision] = [Number(digits), Number(number)];

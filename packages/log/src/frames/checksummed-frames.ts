@@ -1,4 +1,4 @@
-import { assert, assertSafeCount, requireBytes } from '@streambus/runtime';
+import { assert, assertSafeCount, checkArgument, is, requireBytes } from '@streambus/runtime';
 import { crc32c } from '@streambus/runtime/crc32c';
 import type { AppendFrame, UnnumberedFrame } from './append-frame.ts';
 import { readInt64, readUint32, writeInt64, writeUint32 } from './big-endian.ts';
@@ -18,6 +18,8 @@ const headerBytes = 32;
 const mark = 0x53424631;
 const checksummedFrom = 4;
 const maxSizeBytes = 2 ** 31 - 1;
+const isTimestamp = is.integer(-1);
+const isCount = is.integer(1, 2 ** 32 - 1);
 
 /** The built-in frame format: length, CRC32C (RFC 3720), first offset, count, timestamp, payload. */
 export const checksummedFrames: FrameFormat = {
@@ -51,14 +53,13 @@ export interface ChecksummedFrame extends UnnumberedFrame {
 
 /** Encodes a frame that is ready to be appended. */
 export function encodeChecksummedFrame(frame: ChecksummedFrame): AppendFrame {
+  checkArgument('frame', frame, is.object);
   const { firstOffset, count = 1, timestampMs = -1, payload } = frame;
   assertSafeCount(firstOffset, 'firstOffset');
+  checkArgument('count', count, isCount);
   assertSafeCount(firstOffset + count, 'firstOffset + count');
-  assert(count >= 1 && count < 2 ** 32, () => `count is ${count}; it must be from 1 to 2^32-1`);
-  assert(
-    Number.isSafeInteger(timestampMs) && timestampMs >= -1,
-    () => `timestampMs is ${timestampMs}; it must be -1 or later`,
-  );
+  checkArgument('timestampMs', timestampMs, isTimestamp);
+  checkArgument('payload', payload, is.array);
   for (const chunk of payload) requireBytes(chunk, 'a piece of the payload');
   const sizeBytes = payload.reduce((total, chunk) => total + chunk.length, headerBytes);
   assert(sizeBytes <= maxSizeBytes, () => `a frame of ${sizeBytes} bytes; at most ${maxSizeBytes} are allowed`);
@@ -76,5 +77,6 @@ export function encodeChecksummedFrame(frame: ChecksummedFrame): AppendFrame {
 
 /** Returns the payload of a whole {@link checksummedFrames} frame as a view. */
 export function checksummedFramePayload(frame: Uint8Array): Uint8Array {
+  requireBytes(frame, 'frame');
   return frame.subarray(headerBytes);
 }

@@ -1,3 +1,4 @@
+import { checkArgument, is, type Rule } from '@streambus/runtime';
 import type { AppendFrame, UnnumberedFrame } from './append-frame.ts';
 
 /**
@@ -72,6 +73,33 @@ export interface FrameFormat {
   encode?(frame: UnnumberedFrame & { readonly firstOffset: number }): AppendFrame;
 }
 
+export const isFrameFormat: Rule = [
+  (value) => {
+    if (!is.object[0](value)) return false;
+    const { name, headerBytes, readHeader, verify, verifyResized, correct, isSendable, mend, encode } =
+      value as FrameFormat;
+    return (
+      typeof name === 'string' &&
+      Number.isSafeInteger(headerBytes) &&
+      headerBytes > 0 &&
+      [readHeader, verify].every(is.function[0]) &&
+      [verifyResized, correct, isSendable, mend, encode].every(is.optional(is.function)[0])
+    );
+  },
+  'a FrameFormat with name, headerBytes, readHeader and verify',
+];
+
+/** Recovery truncates what a format calls invalid, so a missing result must not count as false. @throws TypeError */
+export function verdict(callback: string, result: boolean): boolean {
+  if (typeof result !== 'boolean') checkArgument(`the result of ${callback}`, result, is.boolean);
+  return result;
+}
+
+/** Whether the checksum of a whole frame is right. */
+export function verifyFrame(format: FrameFormat, bytes: Uint8Array, position: number, sizeBytes: number): boolean {
+  return verdict('format.verify', format.verify(bytes, position, sizeBytes));
+}
+
 export function createFrameHeader(): FrameHeader {
   return { sizeBytes: 0, firstOffset: 0, nextOffset: 0, maxTimestampMs: -1 };
 }
@@ -79,7 +107,7 @@ export function createFrameHeader(): FrameHeader {
 /** Reads a header and checks the invariants of {@link FrameHeader}. */
 export function readFrameHeader(format: FrameFormat, bytes: Uint8Array, position: number, into: FrameHeader): boolean {
   return (
-    format.readHeader(bytes, position, into) &&
+    verdict('format.readHeader', format.readHeader(bytes, position, into)) &&
     into.sizeBytes >= format.headerBytes &&
     into.firstOffset >= 0 &&
     into.firstOffset < into.nextOffset &&

@@ -1,5 +1,5 @@
 import type { DiskFile } from '@streambus/runtime';
-import { createFrameHeader, type FrameFormat, type FrameHeader, readFrameHeader } from './frame-format.ts';
+import { createFrameHeader, type FrameFormat, type FrameHeader, readFrameHeader, verifyFrame } from './frame-format.ts';
 
 export interface FrameWalk {
   readonly file: Pick<DiskFile, 'read'>;
@@ -65,7 +65,7 @@ export class FrameWalker {
     if (sizeBytes > limit - position) return 'bad';
     if (whole) {
       if (!this.#holds(position, sizeBytes)) return this.#requestBytes(sizeBytes);
-      if (!format.verify(this.#window, position - this.#windowAt, sizeBytes)) return 'bad';
+      if (!verifyFrame(format, this.#window, position - this.#windowAt, sizeBytes)) return 'bad';
     }
     this.#next = position + sizeBytes;
     return 'frame';

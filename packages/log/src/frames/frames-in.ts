@@ -1,5 +1,7 @@
-import { assert } from '@streambus/runtime';
-import { createFrameHeader, type FrameFormat } from './frame-format.ts';
+import { assert, checkArgument, is } from '@streambus/runtime';
+import { createFrameHeader, type FrameFormat, isFrameFormat } from './frame-format.ts';
+
+const arrayOfBytes = is.arrayOf(is.bytes);
 
 /** One whole frame. */
 export interface FrameView {
@@ -15,6 +17,8 @@ export interface FrameView {
  * A frame in a single chunk is a view of it; a frame that spans several chunks is copied.
  */
 export function* framesIn(format: FrameFormat, chunks: readonly Uint8Array[]): Generator<FrameView, void, void> {
+  checkArgument('format', format, isFrameFormat);
+  checkArgument('chunks', chunks, arrayOfBytes);
   const header = createFrameHeader();
   const pieces = chunks.filter((chunk) => chunk.length > 0);
   let next = 0;

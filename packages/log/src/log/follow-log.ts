@@ -1,6 +1,8 @@
-import { assertSafeCount } from '@streambus/runtime';
+import { defineOptions, is, type OptionsReader, type WithDefaults } from '@streambus/runtime';
+import * as z from 'zod/mini';
 import { LogError } from '../context/errors.ts';
 import type { LogContext } from '../context/log-context.ts';
+import { integer, invalidOption } from '../context/option-schemas.ts';
 import { type FrameView, framesIn } from '../frames/frames-in.ts';
 import type { LogRead } from '../segment/log-read.ts';
 import type { Follower } from '../state/followers.ts';
@@ -24,19 +26,28 @@ export interface FollowOptions {
 export interface FollowLogDependencies {
   readonly context: LogContext;
   readonly state: LogState;
-  readonly reader: LogReader;
+  readonly reader: Pick<LogReader, 'read'>;
 }
 
-const defaultMaxBytes = 64 * 1024;
+type FollowSettings = WithDefaults<FollowOptions, 'signal'>;
+
+export const readFollowOptions: OptionsReader<FollowOptions, FollowSettings> = defineOptions(
+  'follow',
+  () =>
+    z.object({
+      signal: z.optional(z.custom<AbortSignal>(...is.signal)),
+      durable: z._default(z.boolean(), false),
+      maxBytes: z._default(integer(0), 64 * 1024),
+    }),
+  invalidOption,
+);
 
 /** Yields the frames from an offset to the end of the log, and then each new one. See {@link Log.follow}. */
 export async function* followLog(
   { context, state, reader }: FollowLogDependencies,
   fromOffset: number,
-  { signal, durable = false, maxBytes = defaultMaxBytes }: FollowOptions,
+  { signal, durable, maxBytes }: FollowSettings,
 ): AsyncGenerator<FrameView, void, void> {
-  assertSafeCount(fromOffset, 'fromOffset');
-  assertSafeCount(maxBytes, 'maxBytes');
   if (state.closing) throw new LogError('LOG_CLOSED', `the log in ${context.directory} is closed`);
   if (fromOffset > state.endOffset) throw beyondEnd(context, state, fromOffset);
   const follower: Follower = { nextOffset: fromOffset, truncatedTo: undefined, wake: undefined };
@@ -73,7 +84,7 @@ export async function* followLog(
 
 /** @returns `retry` when the log changed during the read in a way that explains its failure */
 async function readNext(
-  reader: LogReader,
+  reader: Pick<LogReader, 'read'>,
   state: LogState,
   { nextOffset }: Follower,
   { endOffset, maxBytes }: { readonly endOffset: number; readonly maxBytes: number },

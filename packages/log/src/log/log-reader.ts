@@ -1,4 +1,4 @@
-import { assertSafeCount, reportIfProgrammingError } from '@streambus/runtime';
+import { assertSafeCount, checkArgument, is, reportIfProgrammingError } from '@streambus/runtime';
 import { LogError, toLogError } from '../context/errors.ts';
 import type { LogContext } from '../context/log-context.ts';
 import { nothing, type SegmentReadRequest } from '../segment/frame-region.ts';
@@ -8,6 +8,10 @@ import { findTimestamp, latestTimestampFrom, readSegment } from '../segment/segm
 import { findStored } from '../segment/stored-frames.ts';
 import type { LogState } from '../state/log-state.ts';
 import { ReadAhead } from './read-ahead.ts';
+
+const flag = is.optional(is.boolean);
+const endOffsetRule = is.optional(is.number());
+const timestampRule = is.number(Number.NEGATIVE_INFINITY);
 
 /** Reads frames from memory or from segments, while the log is written, rolled and truncated. */
 export class LogReader {
@@ -95,6 +99,7 @@ export class LogReader {
   }
 
   async offsetForTimestamp(timestampMs: number): Promise<TimestampedFrame | undefined> {
+    checkArgument('timestampMs', timestampMs, timestampRule);
     for (;;) {
       this.#requireOpen();
       const found = await this.#findTimestamp(timestampMs);
@@ -157,10 +162,16 @@ export class LogReader {
 
   #checked(request: ReadRequest): SegmentReadRequest {
     this.#requireOpen();
+    checkArgument('request', request, is.object);
     const { fromOffset, maxBytes, minOneFrame = true, verify = true } = request;
     const { startOffset, endOffset, writtenEndOffset } = this.#state;
     assertSafeCount(fromOffset, 'fromOffset');
     assertSafeCount(maxBytes, 'maxBytes');
+    checkArgument('endOffset', request.endOffset, endOffsetRule);
+    checkArgument('minOneFrame', minOneFrame, flag);
+    checkArgument('verify', verify, flag);
+    checkArgument('readAhead', request.readAhead, flag);
+    checkArgument('toSend', request.toSend, flag);
     if (fromOffset < startOffset || fromOffset > endOffset) {
       throw new LogError(
         'LOG_OFFSET_OUT_OF_RANGE',

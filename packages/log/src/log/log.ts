@@ -20,13 +20,16 @@ export interface LogDependencies {
   readonly clock?: Clock;
   /** Default: no log output. */
   readonly logger?: Logger;
-  /** Open files and memory that are shared with other logs. Default: resources of its own. */
+  /** Open files and memory that are shared with other logs. Default, and always with `readOnly`: its own. */
   readonly resources?: LogResources;
   /** Receives the events of the log. */
   readonly observer?: LogObserver;
 }
 
-/** Events of a log. They are never emitted during a call of the owner. The callbacks must not throw. */
+/**
+ * Events of a log. They are never emitted during a call of the owner. An exception of a callback becomes an uncaught
+ * exception, and does not affect the log.
+ */
 export interface LogObserver {
   /**
    * `replicableEndOffset`, `writtenEndOffset` or `durableEndOffset` has increased. Called once per write and once per

@@ -1,8 +1,20 @@
-import { type Clock, type Disk, type Logger, type Random, silentLogger } from '@streambus/runtime';
+import {
+  type Clock,
+  checkArgument,
+  checkFields,
+  type Disk,
+  defineOptions,
+  is,
+  type Logger,
+  type OptionsReader,
+  type Random,
+  silentLogger,
+  type WithDefaults,
+} from '@streambus/runtime';
 import { nodeClock, nodeRandom } from '@streambus/runtime/node';
+import * as z from 'zod/mini';
 import { defaultDisk } from '../context/default-disk.ts';
-import { LogError } from '../context/errors.ts';
-import { directoryOf } from '../context/log-options.ts';
+import { directoryOf, integer, invalidOption, optionalPath, path } from '../context/option-schemas.ts';
 import type { Journal } from '../journal/journal.ts';
 import { LogJournal } from '../journal/log-journal.ts';
 import { MissingLogs } from '../recovery/missing-logs.ts';
@@ -58,9 +70,25 @@ export interface OpenedJournal {
 }
 
 const kibibyte = 1024;
-const minFileBytes = 64 * kibibyte;
-const defaultFileBytes = 32 * 1024 * kibibyte;
-const defaultMaxWriteBytes = 8 * kibibyte;
+
+const readOptions: OptionsReader<
+  JournalOptions,
+  WithDefaults<JournalOptions, 'directory' | 'folder' | 'expectsLog'>
+> = defineOptions(
+  'openJournal',
+  () =>
+    z.object({
+      directory: optionalPath(),
+      folder: optionalPath(),
+      root: path(),
+      fileBytes: z._default(integer(64 * kibibyte, 2 ** 31 - 1), 32 * 1024 * kibibyte),
+      maxWriteBytes: z._default(z.custom<number>(...is.number()), 8 * kibibyte),
+      segmentWriteDelayMs: z._default(integer(0), 0),
+      strict: z._default(z.boolean(), false),
+      expectsLog: z.optional(z.custom<JournalOptions['expectsLog']>(...is.function)),
+    }),
+  invalidOption,
+);
 
 /**
  * Opens the journal that many logs share. After a crash, it first replays the previous journal into the logs. Call it
@@ -72,22 +100,26 @@ export async function openJournal(
   options: JournalOptions,
   dependencies: JournalDependencies = {},
 ): Promise<OpenedJournal> {
-  const directory = directoryOf(options);
-  const { root, fileBytes = defaultFileBytes, maxWriteBytes = defaultMaxWriteBytes } = options;
-  if (!Number.isSafeInteger(fileBytes) || fileBytes < minFileBytes || fileBytes >= 2 ** 31) {
-    const message = `fileBytes is ${fileBytes}; it must be an integer from ${minFileBytes} to 2^31-1`;
-    throw new LogError('LOG_INVALID_OPTION', message);
-  }
-  const { segmentWriteDelayMs = 0 } = options;
-  if (!Number.isSafeInteger(segmentWriteDelayMs) || segmentWriteDelayMs < 0) {
-    const message = `segmentWriteDelayMs is ${segmentWriteDelayMs}; it must be an integer from 0`;
-    throw new LogError('LOG_INVALID_OPTION', message);
-  }
+  checkArgument('dependencies', dependencies, is.object);
+  checkFields('openJournal', dependencies, {
+    disk: is.optional(is.disk),
+    clock: is.optional(is.clock),
+    random: is.optional(is.random),
+    logger: is.optional(is.logger),
+  });
+  const settings = readOptions(options, dependencies.logger);
+  const { root, fileBytes, maxWriteBytes, segmentWriteDelayMs, strict } = settings;
+  const directory = directoryOf(settings);
   const { disk = defaultDisk(), clock = nodeClock, random = nodeRandom, logger = silentLogger } = dependencies;
   const ports = { disk, clock, random, logger };
-  const { expectsLog = () => false } = options;
+  const expectsLog = (name: string): boolean => {
+    const isExpected = settings.expectsLog === undefined ? false : settings.expectsLog(name);
+    // False discards the log's entries, so a missing result must not count as that.
+    checkArgument('the result of expectsLog', isExpected, is.boolean);
+    return isExpected;
+  };
   const missing = new MissingLogs({ directory, root, expectsLog }, ports);
-  const recovery = await restoreJournal({ directory, root, strict: options.strict === true }, { ...ports, missing });
+  const recovery = await restoreJournal({ directory, root, strict }, { ...ports, missing });
   const journal = new LogJournal(
     { directory, root, fileBytes, maxWriteBytes, segmentWriteDelayMs },
     { ...ports, missing },

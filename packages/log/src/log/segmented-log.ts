@@ -1,4 +1,12 @@
-import { assert, assertSafeCount, DiskError, parentDirectory, reportIfProgrammingError } from '@streambus/runtime';
+import {
+  assert,
+  assertSafeCount,
+  checkArgument,
+  DiskError,
+  is,
+  parentDirectory,
+  reportIfProgrammingError,
+} from '@streambus/runtime';
 import { LogSyncer } from '../append/log-syncer.ts';
 import { LogWriter } from '../append/log-writer.ts';
 import { LogError, toLogError } from '../context/errors.ts';
@@ -21,14 +29,15 @@ import { LogTail } from '../state/log-tail.ts';
 import type { OffsetWaiters } from '../state/offset-waiters.ts';
 import { LogTruncator } from '../truncation/log-truncator.ts';
 import type { RetainOptions } from '../truncation/retention.ts';
-import { type FollowOptions, followLog } from './follow-log.ts';
+import { type FollowOptions, followLog, readFollowOptions } from './follow-log.ts';
+import { GuardedObserver } from './guarded-observer.ts';
 import type { Log, LogObserver } from './log.ts';
 import { LogReader } from './log-reader.ts';
 
 /** Connects the parts of a log. */
 export class SegmentedLog implements Log {
   readonly #context: LogContext;
-  readonly #observer: LogObserver;
+  readonly #observer: GuardedObserver;
   readonly #state: LogState;
   readonly #checkpoints: CheckpointWriter;
   readonly #syncer: LogSyncer;
@@ -48,7 +57,7 @@ export class SegmentedLog implements Log {
 
   constructor(context: LogContext, observer: LogObserver, recovered: Recovered) {
     this.#context = context;
-    this.#observer = observer;
+    this.#observer = new GuardedObserver(observer);
     const { startOffset, endOffset, segments, saved, note } = recovered;
     this.#foundNote = note;
     this.#note = note;
@@ -58,7 +67,7 @@ export class SegmentedLog implements Log {
     this.#checkpoints = new CheckpointWriter(context, this.#state, saved);
     this.#syncer = new LogSyncer(context, this.#state, {
       onDurable: () => this.#onDurable(),
-      onSync: (durationMs, bytes) => this.#observer.onSync?.(durationMs, bytes),
+      onSync: (durationMs, bytes) => this.#observer.onSync(durationMs, bytes),
       onFailed: (error) => this.#onFailed(error),
     });
     const journaledLog = {
@@ -68,10 +77,10 @@ export class SegmentedLog implements Log {
     };
     const parts = { checkpoints: this.#checkpoints, syncer: this.#syncer, journaledLog };
     this.#writer = new LogWriter(context, this.#state, parts, {
-      wantsUnsyncedFrames: () => this.#observer.wantsUnsyncedFrames?.() === true,
+      wantsUnsyncedFrames: () => this.#observer.wantsUnsyncedFrames(),
       onOffered: () => this.#onOffered(),
       onWritten: () => this.#onWritten(),
-      onRejected: (error) => this.#observer.onRejected?.(this, error),
+      onRejected: (error) => this.#observer.onRejected(this, error),
       onFailed: (error) => this.#onFailed(error),
     });
     this.#reader = new LogReader(context, this.#state);
@@ -169,20 +178,27 @@ export class SegmentedLog implements Log {
   }
 
   set note(text: string | undefined) {
+    checkArgument('note', text, is.optional(is.string));
     this.#note = text;
   }
 
   append(frame: AppendFrame | UnnumberedFrame): AppendedFrame {
-    this.#note = undefined;
+    checkArgument('frame', frame, is.object);
     const encoded = 'chunks' in frame ? frame : this.#encoded(frame);
     this.#writer.append(encoded);
+    this.#note = undefined;
     return { firstOffset: encoded.firstOffset, nextOffset: encoded.nextOffset };
   }
 
   #encoded(frame: UnnumberedFrame): AppendFrame {
     const { format, endOffset } = this;
-    if (format.encode !== undefined) return format.encode({ ...frame, firstOffset: endOffset });
-    throw new LogError('LOG_INVALID_OPTION', `the format ${format.name} encodes no payloads; append encoded frames`);
+    if (format.encode === undefined) {
+      throw new LogError('LOG_INVALID_OPTION', `the format ${format.name} encodes no payloads; append encoded frames`);
+    }
+    checkArgument('payload', frame.payload, is.array);
+    const encoded = format.encode({ ...frame, firstOffset: endOffset });
+    checkArgument('the result of format.encode', encoded, is.object);
+    return encoded;
   }
 
   startWriting(): void {
@@ -215,7 +231,12 @@ export class SegmentedLog implements Log {
   }
 
   follow(fromOffset: number, options: FollowOptions = {}): AsyncGenerator<FrameView, void, void> {
-    return followLog({ context: this.#context, state: this.#state, reader: this.#reader }, fromOffset, options);
+    assertSafeCount(fromOffset, 'fromOffset');
+    return followLog(
+      { context: this.#context, state: this.#state, reader: this },
+      fromOffset,
+      readFollowOptions(options),
+    );
   }
 
   offsetForTimestamp(timestampMs: number): Promise<TimestampedFrame | undefined> {
@@ -399,13 +420,13 @@ export class SegmentedLog implements Log {
 
   #onOffered(): void {
     if (this.#isStarting) queueMicrotask(() => this.#onOffered());
-    else this.#observer.onAdvanced?.(this);
+    else this.#observer.onAdvanced(this);
   }
 
   #onWritten(): void {
     this.#state.writtenWaiters.resolveUpTo(this.#state.writtenEndOffset);
     this.#state.followers.wake();
-    this.#observer.onAdvanced?.(this);
+    this.#observer.onAdvanced(this);
   }
 
   #onDurable(): void {
@@ -417,7 +438,7 @@ export class SegmentedLog implements Log {
     this.#state.writtenWaiters.resolveUpTo(writtenEndOffset);
     this.#state.durableWaiters.resolveUpTo(durableEndOffset);
     this.#state.followers.wake();
-    this.#observer.onAdvanced?.(this);
+    this.#observer.onAdvanced(this);
   }
 
   #fail(cause: Error): LogError {
@@ -430,11 +451,14 @@ export class SegmentedLog implements Log {
   #onFailed(error: LogError): void {
     if (this.#state.failure !== undefined) return;
     this.#state.failure = error;
-    this.#context.logger.error({ directory: this.directory, err: error }, 'the log rejects writes until it is reopened');
+    this.#context.logger.error(
+      { directory: this.directory, err: error },
+      'the log rejects writes until it is reopened',
+    );
     this.#state.dropWaiting(error);
     this.#state.durableWaiters.rejectAbove(this.#state.durableEndOffset, error);
     this.#state.followers.wake();
-    this.#observer.onRejected?.(this, error);
+    this.#observer.onRejected(this, error);
   }
 
   #requireOpen(): void {

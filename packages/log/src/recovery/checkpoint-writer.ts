@@ -114,7 +114,10 @@ export class CheckpointWriter {
   saveInBackground(): void {
     this.save().catch((error: unknown) => {
       reportIfProgrammingError(error);
-      this.#context.logger.warn({ directory: this.#context.directory, err: error }, 'cannot save the checkpoint of the log');
+      this.#context.logger.warn(
+        { directory: this.#context.directory, err: error },
+        'cannot save the checkpoint of the log',
+      );
     });
   }
 

@@ -1,4 +1,4 @@
-import { type Disk, DiskError, type DiskFile } from '@streambus/runtime';
+import { checkArgument, type Disk, DiskError, type DiskFile, is } from '@streambus/runtime';
 import { crc32c } from '@streambus/runtime/crc32c';
 import { LogError } from '../context/errors.ts';
 import type { JournalMark } from '../journal/journaled-log.ts';
@@ -64,6 +64,8 @@ export async function loadCheckpoint(disk: Disk, path: string): Promise<SavedChe
  * @throws LogError `LOG_DAMAGED`; DiskError
  */
 export async function wasWrittenUnsynced(disk: Disk, directory: string): Promise<boolean> {
+  checkArgument('disk', disk, is.disk);
+  checkArgument('directory', directory, is.nonEmptyString);
   const saved = await loadCheckpoint(disk, `${directory}/${checkpointFileName}`);
   return saved !== undefined && !saved.checkpoint.syncedInOrder;
 }

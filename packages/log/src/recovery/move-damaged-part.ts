@@ -1,6 +1,19 @@
-import { type Disk, DiskError, makeDurableDirectory, parentDirectory, replaceFile } from '@streambus/runtime';
+import { posix } from 'node:path';
+import {
+  checkArgument,
+  type Disk,
+  DiskError,
+  defineOptions,
+  is,
+  makeDurableDirectory,
+  type OptionsReader,
+  parentDirectory,
+  replaceFile,
+  type WithDefaults,
+} from '@streambus/runtime';
+import * as z from 'zod/mini';
 import { LogError } from '../context/errors.ts';
-import { directoryOf } from '../context/log-options.ts';
+import { directoryOf, integer, invalidOption, optionalPath, path as pathSchema } from '../context/option-schemas.ts';
 import { type Checkpoint, checkpointFileName, encodeCheckpoint, loadCheckpoint } from './checkpoint.ts';
 
 /** The file and the position where the damage of a log starts: {@link LogError.file} and {@link LogError.position}. */
@@ -19,6 +32,21 @@ export interface MoveDamagedPartOptions {
   readonly to: string;
 }
 
+const readOptions: OptionsReader<
+  MoveDamagedPartOptions,
+  { readonly damage: WithDefaults<LogDamage, 'file'>; readonly to: string }
+> = defineOptions(
+  'moveDamagedPart',
+  () =>
+    z.object({
+      directory: optionalPath(),
+      folder: optionalPath(),
+      damage: z.looseObject({ file: optionalPath(), position: z._default(integer(0), 0) }),
+      to: pathSchema(),
+    }),
+  invalidOption,
+);
+
 const copiedBytes = 1024 * 1024;
 
 /**
@@ -30,9 +58,13 @@ const copiedBytes = 1024 * 1024;
  * @throws DiskError
  */
 export async function moveDamagedPart(disk: Disk, options: MoveDamagedPartOptions): Promise<void> {
-  const directory = directoryOf(options);
-  const { damage, to } = options;
+  checkArgument('disk', disk, is.disk);
+  const { damage, to } = readOptions(options);
   const { file, position } = damage;
+  const directory = directoryOf(options);
+  // Files that exist in both are taken for copies, and removed from the log.
+  if (posix.relative(directory, to) === '')
+    throw invalidOption(`to is ${to}, the directory of the log; it must be another`);
   if ((await disk.stat(directory)) === undefined) return;
   if (!(await makeDurableDirectory(disk, to))) await disk.syncDirectory(parentDirectory(to));
   const damagedName = file?.startsWith(`${directory}/`) ? file.slice(directory.length + 1) : undefined;

@@ -1,6 +1,13 @@
 import type { DiskFile } from '@streambus/runtime';
 import { continues, type LogContext } from '../context/log-context.ts';
-import { createFrameHeader, type FrameHeader, readFrameHeader } from '../frames/frame-format.ts';
+import {
+  createFrameHeader,
+  type FrameFormat,
+  type FrameHeader,
+  readFrameHeader,
+  verdict,
+  verifyFrame,
+} from '../frames/frame-format.ts';
 import { FrameWalker, nextFrame } from '../frames/frame-walker.ts';
 import { repairFrame } from '../segment/repair-frame.ts';
 import type { Segment } from '../segment/segment.ts';
@@ -133,11 +140,17 @@ export async function findLaterFrame(
       if (isInside && (distance < format.headerBytes || !continues(context, firstOffset, torn.nextOffset))) continue;
       budgetBytes -= sizeBytes + (isInside ? distance : 0);
       if (budgetBytes < 0) return 'too-costly';
-      if (!format.verify(await readAt(file, at + index, sizeBytes), 0, sizeBytes)) continue;
-      if (!isInside || format.verifyResized?.(await readAt(file, badPosition, distance))) return at + index;
+      if (!verifyFrame(format, await readAt(file, at + index, sizeBytes), 0, sizeBytes)) continue;
+      if (!isInside || (await endsAfter(format, file, badPosition, distance))) return at + index;
     }
   }
   return undefined;
+}
+
+/** Whether the frame at `position` is valid with this size instead of the one in its header. */
+async function endsAfter(format: FrameFormat, file: DiskFile, position: number, sizeBytes: number): Promise<boolean> {
+  if (format.verifyResized === undefined) return false;
+  return verdict('format.verifyResized', format.verifyResized(await readAt(file, position, sizeBytes)));
 }
 
 /** The header of an invalid frame, if it continues the log and the format can check its size. */

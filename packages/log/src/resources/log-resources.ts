@@ -1,5 +1,16 @@
-import { assert, type Clock, type Disk } from '@streambus/runtime';
+import {
+  type Clock,
+  checkArgument,
+  checkFields,
+  type Disk,
+  defineOptions,
+  is,
+  type OptionsReader,
+  type Rule,
+} from '@streambus/runtime';
+import * as z from 'zod/mini';
 import { defaultDisk } from '../context/default-disk.ts';
+import { integer, invalidOption } from '../context/option-schemas.ts';
 import type { Journal } from '../journal/journal.ts';
 import { LogJournal } from '../journal/log-journal.ts';
 import { BlockPool } from './block-pool.ts';
@@ -43,6 +54,22 @@ export interface LogResources {
 
 const mebibyte = 1024 * 1024;
 
+const readOptions: OptionsReader<LogResourcesOptions, Required<LogResourcesOptions>> = defineOptions(
+  'createLogResources',
+  () =>
+    z.object({
+      maxOpenFiles: z._default(integer(0), 256),
+      maxTailCacheBytes: z._default(integer(0), 64 * mebibyte),
+      maxIndexCacheBytes: z._default(integer(0), 16 * mebibyte),
+      maxReadAheadBytes: z._default(integer(0), 16 * mebibyte),
+    }),
+  invalidOption,
+);
+
+const isJournal: Rule = [(value) => value instanceof LogJournal, 'a journal from openJournal'];
+
+export const isLogResources: Rule = [(value) => value instanceof SharedResources, 'the result of createLogResources'];
+
 export interface LogResourcesDependencies {
   /** Default: Node's. */
   readonly disk?: Disk;
@@ -52,11 +79,13 @@ export interface LogResourcesDependencies {
 
 /** Creates resources for many logs on the same disk. They hold no files or memory once the logs are closed. */
 export function createLogResources(
-  { disk = defaultDisk(), journal }: LogResourcesDependencies = {},
+  dependencies: LogResourcesDependencies = {},
   options: LogResourcesOptions = {},
 ): LogResources {
-  assert(journal === undefined || journal instanceof LogJournal, 'a journal must come from openJournal');
-  return new SharedResources(disk, options, journal);
+  checkArgument('dependencies', dependencies, is.object);
+  checkFields('createLogResources', dependencies, { disk: is.optional(is.disk), journal: is.optional(isJournal) });
+  const { disk = defaultDisk(), journal } = dependencies;
+  return new SharedResources(disk, readOptions(options), journal as LogJournal | undefined);
 }
 
 export class SharedResources implements LogResources {
@@ -75,21 +104,8 @@ export class SharedResources implements LogResources {
 
   readonly journal: LogJournal | undefined;
 
-  constructor(disk: Disk, options: LogResourcesOptions, journal?: LogJournal) {
-    const {
-      maxOpenFiles = 256,
-      maxTailCacheBytes = 64 * mebibyte,
-      maxIndexCacheBytes = 16 * mebibyte,
-      maxReadAheadBytes = 16 * mebibyte,
-    } = options;
-    for (const [name, value] of Object.entries({
-      maxOpenFiles,
-      maxTailCacheBytes,
-      maxIndexCacheBytes,
-      maxReadAheadBytes,
-    })) {
-      assert(Number.isSafeInteger(value) && value >= 0, () => `${name} is ${value}; it must be an integer from 0`);
-    }
+  constructor(disk: Disk, options: Required<LogResourcesOptions>, journal?: LogJournal) {
+    const { maxOpenFiles, maxTailCacheBytes, maxIndexCacheBytes, maxReadAheadBytes } = options;
     this.disk = disk;
     this.journal = journal;
     this.dueWrites = new DueWrites(journal);

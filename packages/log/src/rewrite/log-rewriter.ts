@@ -1,4 +1,13 @@
-import { assert, type DiskFile, reportIfProgrammingError, type SerialQueue, toError } from '@streambus/runtime';
+import {
+  assert,
+  checkArgument,
+  checkFields,
+  type DiskFile,
+  is,
+  reportIfProgrammingError,
+  type SerialQueue,
+  toError,
+} from '@streambus/runtime';
 import type { LogSyncer } from '../append/log-syncer.ts';
 import { LogError, toLogError } from '../context/errors.ts';
 import { continues, type LogContext } from '../context/log-context.ts';
@@ -36,7 +45,10 @@ export class LogRewriter {
     this.#parts = parts;
   }
 
-  async begin({ fromOffset, endOffset }: RewriteRange): Promise<LogRewrite | undefined> {
+  async begin(range: RewriteRange): Promise<LogRewrite | undefined> {
+    checkArgument('range', range, is.object);
+    checkFields('rewrite', range, { fromOffset: is.integer(), endOffset: is.integer() });
+    const { fromOffset, endOffset } = range;
     this.#requireOpen();
     const sources = this.#state.segments.between(fromOffset, endOffset);
     const [first, last] = [sources?.[0], sources?.at(-1)];
@@ -171,6 +183,7 @@ class SegmentRewrite implements LogRewrite {
   }
 
   async write(frames: readonly Uint8Array[]): Promise<void> {
+    checkArgument('frames', frames, is.arrayOf(is.bytes));
     const { file, segment } = this.#parts;
     const position = segment.sizeBytes;
     for (const frame of frames) this.#note(segment, frame);

@@ -1,5 +1,5 @@
 import type { LogContext } from '../context/log-context.ts';
-import { createFrameHeader, type FrameFormat, readFrameHeader } from '../frames/frame-format.ts';
+import { createFrameHeader, type FrameFormat, readFrameHeader, verifyFrame } from '../frames/frame-format.ts';
 import type { LogRead } from './log-read.ts';
 import type { Segment } from './segment.ts';
 import { damagedAt, type IndexLookup } from './segment-index.ts';
@@ -66,7 +66,7 @@ export class FrameRegion {
     if (isBeyond && !request.verify) return nothing(request);
     if (sizeBytes > request.maxBytes && !request.minOneFrame) return nothing(request);
     if (start + sizeBytes > this.#bytes.length) return readOn(sizeBytes);
-    if (request.verify && !this.#format.verify(this.#bytes, start, sizeBytes)) {
+    if (request.verify && !verifyFrame(this.#format, this.#bytes, start, sizeBytes)) {
       throw damagedAt(this.#segment.path, this.#at + start, 'the checksum of the frame is wrong');
     }
     if (isBeyond) return nothing(request);
@@ -118,7 +118,7 @@ export class FrameRegion {
    */
   #isRight({ verify }: SegmentReadRequest, position: number, nextOffset: number): boolean {
     if (this.#dense && this.#header.firstOffset !== nextOffset) return false;
-    return !verify || this.#format.verify(this.#bytes, position, this.#header.sizeBytes);
+    return !verify || verifyFrame(this.#format, this.#bytes, position, this.#header.sizeBytes);
   }
 
   #tooLong(position: number): Error {

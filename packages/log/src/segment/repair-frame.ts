@@ -1,6 +1,6 @@
 import { type DiskFile, fallbackTo } from '@streambus/runtime';
 import type { LogContext } from '../context/log-context.ts';
-import { createFrameHeader, readFrameHeader } from '../frames/frame-format.ts';
+import { createFrameHeader, readFrameHeader, verifyFrame } from '../frames/frame-format.ts';
 import { FrameWalker, nextFrame } from '../frames/frame-walker.ts';
 import type { Segment } from './segment.ts';
 
@@ -34,7 +34,7 @@ export async function repairFrame(
   if ((await file.read(bytes, position)) < available || !format.mend(bytes, firstOffset)) return false;
   const header = createFrameHeader();
   const isValid = readFrameHeader(format, bytes, 0, header) && header.firstOffset === firstOffset;
-  if (!isValid || header.sizeBytes > available || !format.verify(bytes, 0, header.sizeBytes)) return false;
+  if (!isValid || header.sizeBytes > available || !verifyFrame(format, bytes, 0, header.sizeBytes)) return false;
   await file.write([bytes.subarray(0, format.headerBytes)], position);
   await file.sync();
   logger.warn(

@@ -1,4 +1,6 @@
-import { LogError } from '../context/errors.ts';
+import { defineOptions, is, type OptionsReader, type WithDefaults } from '@streambus/runtime';
+import * as z from 'zod/mini';
+import { invalidOption } from '../context/option-schemas.ts';
 import type { SegmentSummary } from '../segment/segment.ts';
 
 export interface RetainOptions {
@@ -17,18 +19,23 @@ export interface RetainOptions {
   readonly belowOffset?: number;
 }
 
-/** @throws LogError `LOG_INVALID_OPTION`, because a limit of -1 or `null` would remove everything */
-export function checkRetainOptions(options: RetainOptions): void {
-  const refuse = (key: keyof RetainOptions, allowed: string): never => {
-    throw new LogError('LOG_INVALID_OPTION', `${key} is ${String(options[key])}; it must be ${allowed}`);
-  };
-  if (!Number.isFinite(options.nowMs)) refuse('nowMs', 'a Unix time in milliseconds');
-  for (const key of ['retentionMs', 'retentionBytes', 'belowOffset'] as const) {
-    const value = options[key];
-    if (value !== undefined && !(typeof value === 'number' && value >= 0))
-      refuse(key, 'a number from 0, or undefined for no limit');
-  }
-}
+/** Refuses -1 and `null`, which mean "no limit" elsewhere and would remove everything here. */
+export const checkRetainOptions: OptionsReader<
+  RetainOptions,
+  WithDefaults<RetainOptions, Exclude<keyof RetainOptions, 'nowMs'>>
+> = defineOptions(
+  'retain',
+  () => {
+    const limit = z.optional(z.custom<number>(is.number()[0], 'a number from 0, or undefined for no limit'));
+    return z.object({
+      nowMs: z.number().check(z.gte(0)),
+      retentionMs: limit,
+      retentionBytes: limit,
+      belowOffset: limit,
+    });
+  },
+  invalidOption,
+);
 
 /** Whether all frames of a segment are older than the retention time. */
 export function isExpired(segment: SegmentSummary, { nowMs, retentionMs }: RetainOptions): boolean {

@@ -65,7 +65,7 @@ export class Bench {
     const { clock, logger } = this;
     const disk = withOrderedWrites(diskOfOneLife(this.disk), this.writesInOrder);
     const options = {
-      folder: journalDirectory,
+      directory: journalDirectory,
       root: '/data/logs',
       fileBytes: this.fileBytes,
       maxWriteBytes: this.#maxWriteBytes,
