@@ -1143,6 +1143,14 @@ importers:
 
   packages/object-store:
     dependencies:
+      zod:
+        specifier: ^4.6.7
+        version: 4.6.7
+    devDependencies:
+      '@streambus/runtime':
+        specifier: workspace:^
+        version: link:../runtime
+    optionalDependencies:
       '@aws-sdk/credential-provider-http':
         specifier: ^3.973.2
         version: 3.973.2
@@ -1155,13 +1163,6 @@ importers:
       '@smithy/core':
         specifier: ^3.43.3
         version: 3.43.3
-      zod:
-        specifier: ^4.6.7
-        version: 4.6.7
-    devDependencies:
-      '@streambus/runtime':
-        specifier: workspace:^
-        version: link:../runtime
 
   packages/outbox:
     devDependencies:
@@ -5893,6 +5894,7 @@ snapshots:
       '@smithy/types': 4.21.0
       bowser: 2.15.1
       tslib: 2.9.1
+    optional: true
 
   '@aws-sdk/credential-provider-env@3.972.91':
     dependencies:
@@ -5901,6 +5903,7 @@ snapshots:
       '@smithy/core': 3.43.3
       '@smithy/types': 4.21.0
       tslib: 2.9.1
+    optional: true
 
   '@aws-sdk/credential-provider-http@3.973.2':
     dependencies:
@@ -5911,6 +5914,7 @@ snapshots:
       '@smithy/node-http-handler': 4.14.2
       '@smithy/types': 4.21.0
       tslib: 2.9.1
+    optional: true
 
   '@aws-sdk/credential-provider-ini@3.974.2':
     dependencies:
@@ -5927,6 +5931,7 @@ snapshots:
       '@smithy/credential-provider-imds': 4.6.0
       '@smithy/types': 4.21.0
       tslib: 2.9.1
+    optional: true
 
   '@aws-sdk/credential-provider-login@3.973.2':
     dependencies:
@@ -5936,6 +5941,7 @@ snapshots:
       '@smithy/core': 3.43.3
       '@smithy/types': 4.21.0
       tslib: 2.9.1
+    optional: true
 
   '@aws-sdk/credential-provider-process@3.972.91':
     dependencies:
@@ -5944,6 +5950,7 @@ snapshots:
       '@smithy/core': 3.43.3
       '@smithy/types': 4.21.0
       tslib: 2.9.1
+    optional: true
 
   '@aws-sdk/credential-provider-sso@3.974.2':
     dependencies:
@@ -5954,6 +5961,7 @@ snapshots:
       '@smithy/core': 3.43.3
       '@smithy/types': 4.21.0
       tslib: 2.9.1
+    optional: true
 
   '@aws-sdk/credential-provider-web-identity@3.973.2':
     dependencies:
@@ -5963,6 +5971,7 @@ snapshots:
       '@smithy/core': 3.43.3
       '@smithy/types': 4.21.0
       tslib: 2.9.1
+    optional: true
 
   '@aws-sdk/nested-clients@3.998.10':
     dependencies:
@@ -5974,6 +5983,7 @@ snapshots:
       '@smithy/node-http-handler': 4.14.2
       '@smithy/types': 4.21.0
       tslib: 2.9.1
+    optional: true
 
   '@aws-sdk/signature-v4-multi-region@3.996.53':
     dependencies:
@@ -5981,6 +5991,7 @@ snapshots:
       '@smithy/signature-v4': 5.7.6
       '@smithy/types': 4.21.0
       tslib: 2.9.1
+    optional: true
 
   '@aws-sdk/token-providers@3.1197.0':
     dependencies:
@@ -5990,18 +6001,22 @@ snapshots:
       '@smithy/core': 3.43.3
       '@smithy/types': 4.21.0
       tslib: 2.9.1
+    optional: true
 
   '@aws-sdk/types@3.975.2':
     dependencies:
       '@smithy/types': 4.21.0
       tslib: 2.9.1
+    optional: true
 
   '@aws-sdk/xml-builder@3.972.45':
     dependencies:
       '@smithy/types': 4.21.0
       tslib: 2.9.1
+    optional: true
 
-  '@aws/lambda-invoke-store@0.3.0': {}
+  '@aws/lambda-invoke-store@0.3.0':
+    optional: true
 
   '@babel/code-frame@7.29.20':
     dependencies:
@@ -7610,34 +7625,40 @@ snapshots:
     dependencies:
       '@smithy/types': 4.21.0
       tslib: 2.9.1
+    optional: true
 
   '@smithy/credential-provider-imds@4.6.0':
     dependencies:
       '@smithy/core': 3.43.3
       '@smithy/types': 4.21.0
       tslib: 2.9.1
+    optional: true
 
   '@smithy/fetch-http-handler@5.8.1':
     dependencies:
       '@smithy/core': 3.43.3
       '@smithy/types': 4.21.0
       tslib: 2.9.1
+    optional: true
 
   '@smithy/node-http-handler@4.14.2':
     dependencies:
       '@smithy/core': 3.43.3
       '@smithy/types': 4.21.0
       tslib: 2.9.1
+    optional: true
 
   '@smithy/signature-v4@5.7.6':
     dependencies:
       '@smithy/core': 3.43.3
       '@smithy/types': 4.21.0
       tslib: 2.9.1
+    optional: true
 
   '@smithy/types@4.21.0':
     dependencies:
       tslib: 2.9.1
+    optional: true
 
   '@turbo/darwin-64@2.11.11':
     optional: true
@@ -8068,7 +8089,8 @@ snapshots:
 
   bluebird@3.7.2: {}
 
-  bowser@2.15.1: {}
+  bowser@2.15.1:
+    optional: true
 
   brace-expansion@2.1.8:
     dependencies:

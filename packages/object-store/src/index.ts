@@ -4,7 +4,12 @@
  * @packageDocumentation
  */
 export type { Credentials } from './credentials/credentials.ts';
-export { type FolderStoreDependencies, openFolderStore } from './directory/folder-store.ts';
+export {
+  type DirectoryStoreDependencies,
+  type DirectoryStoreDependencies as FolderStoreDependencies,
+  openDirectoryStore,
+  openDirectoryStore as openFolderStore,
+} from './directory/directory-store.ts';
 export { createMemoryStore } from './memory/memory-store.ts';
 export { openObjectStore, parseLocation } from './opening/open-store.ts';
 export type { S3Options } from './s3/options.ts';

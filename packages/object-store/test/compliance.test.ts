@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { createNodeDisk, nodeClock, nodeRandom } from '@streambus/runtime/node';
 import { createMemoryDisk } from '@streambus/runtime/testing';
 import { describe, it } from 'vitest';
-import { createMemoryStore, type ObjectStore, openFolderStore, openS3Store } from '../src/index.ts';
+import { createMemoryStore, type ObjectStore, openDirectoryStore, openS3Store } from '../src/index.ts';
 import { objectStoreCompliance, startFakeS3 } from '../src/testing/index.ts';
 
 const ports = { clock: nodeClock, random: nodeRandom };
@@ -16,14 +16,14 @@ interface Opened {
 
 const stores: Readonly<Record<string, () => Opened | Promise<Opened>>> = {
   memory: () => ({ store: createMemoryStore(), close: () => {} }),
-  'a folder in memory': () => ({
-    store: openFolderStore('/backup', { ...ports, disk: createMemoryDisk({ directories: ['/backup'] }) }),
+  'a directory in memory': () => ({
+    store: openDirectoryStore('/backup', { ...ports, disk: createMemoryDisk({ directories: ['/backup'] }) }),
     close: () => {},
   }),
-  'a folder on disk': () => {
+  'a directory on disk': () => {
     const directory = mkdtempSync(join(tmpdir(), 'object-store-'));
     return {
-      store: openFolderStore(directory, { ...ports, disk: createNodeDisk() }),
+      store: openDirectoryStore(directory, { ...ports, disk: createNodeDisk() }),
       close: () => rmSync(directory, { recursive: true }),
     };
   },

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { createNodeDisk, nodeClock, nodeRandom } from '@streambus/runtime/node';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { type ObjectStore, openS3Store } from '../src/index.ts';
-import { type FakeS3, type FakeS3Answer, s3Failure, startFakeS3 } from '../src/testing/index.ts';
+import { type FakeS3, type FakeS3Response, s3Failure, startFakeS3 } from '../src/testing/index.ts';
 
 const role = 'arn:aws:iam::123456789012:role/backup';
 let bucket: FakeS3;
@@ -54,7 +54,7 @@ function keyIdsAt({ requests }: FakeS3): readonly string[] {
   return requests.map(({ headers }) => /Credential=([^/]+)/.exec(headers.authorization ?? '')?.[1] ?? 'none');
 }
 
-function stsResponse(action: string, keyId: string): FakeS3Answer {
+function stsResponse(action: string, keyId: string): FakeS3Response {
   const keys = `<AccessKeyId>${keyId}</AccessKeyId><SecretAccessKey>s</SecretAccessKey><SessionToken>t</SessionToken>`;
   const credentials = `<Credentials>${keys}<Expiration>2100-01-01T00:00:00Z</Expiration></Credentials>`;
   return {

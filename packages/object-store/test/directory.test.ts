@@ -5,14 +5,14 @@ import { type Disk, DiskError, defer, nextTurn } from '@streambus/runtime';
 import { createNodeDisk, nodeClock, nodeRandom } from '@streambus/runtime/node';
 import { createMemoryDisk, type DiskLoss, type DiskOperation } from '@streambus/runtime/testing';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { type ObjectStore, openFolderStore } from '../src/index.ts';
+import { type ObjectStore, openDirectoryStore } from '../src/index.ts';
 import { objectStoreCompliance } from '../src/testing/index.ts';
 
 const [one, two] = ['one', 'two'].map((text) => new TextEncoder().encode(text)) as [Uint8Array, Uint8Array];
 const directory = { directories: ['/backup'] };
 
 function open(disk: Disk, wallTimeMs = nodeClock.wallTimeMs): ObjectStore {
-  return openFolderStore('/backup', { disk, clock: { ...nodeClock, wallTimeMs }, random: nodeRandom });
+  return openDirectoryStore('/backup', { disk, clock: { ...nodeClock, wallTimeMs }, random: nodeRandom });
 }
 
 async function keysOf(store: ObjectStore): Promise<readonly string[]> {
@@ -94,7 +94,7 @@ it.each([true, false])('fails while its file system is unmounted (the mount poin
   onTestFinished(() => rmSync(root, { recursive: true }));
   const [mounted, away] = [join(root, 'mounted'), join(root, 'away')];
   mkdirSync(mounted);
-  const store = openFolderStore(mounted, { disk: createNodeDisk(), clock: nodeClock, random: nodeRandom });
+  const store = openDirectoryStore(mounted, { disk: createNodeDisk(), clock: nodeClock, random: nodeRandom });
   await store.put('a/b', one);
   renameSync(mounted, away);
   if (stays) mkdirSync(mounted);

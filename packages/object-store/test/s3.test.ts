@@ -267,7 +267,7 @@ it('does not take a lost multipart upload for a failed condition', async () => {
   await expect(upload.complete({ ifAbsent: true })).rejects.toMatchObject({ code: 'STORE_FAILED' });
 });
 
-it('recognizes its object when a completed multipart upload is completed again', async () => {
+it('returns the same when a completed multipart upload is completed again', async () => {
   const store = await open();
   const upload = await store.startUpload('b');
   await upload.addPart(bytes);

@@ -1,6 +1,5 @@
 import { createHash } from 'node:crypto';
-import { requireBytes } from '@streambus/runtime';
-import { checkKey } from '../store/check-key.ts';
+import { checkedStore } from '../store/checked-store.ts';
 import { ObjectStoreError } from '../store/errors.ts';
 import { pagesOf } from '../store/list-pages.ts';
 import type { ObjectFacts, ObjectStore, WriteCondition } from '../store/object-store.ts';
@@ -14,23 +13,20 @@ export function createMemoryStore(): ObjectStore {
     etag: createHash('sha256').update(bytes).digest('hex'),
   });
   const put = (key: string, body: Uint8Array, condition?: WriteCondition): ObjectFacts => {
-    checkKey(key);
-    requireBytes(body, 'the body');
     const found = objects.get(key);
     if (condition !== undefined && !isMet(condition, found && factsOf(found))) throw conditionFailed(key, 'memory');
     objects.set(key, new Uint8Array(body));
     return factsOf(body);
   };
-  return {
+  return checkedStore({
     location: 'memory',
     async get(key, range) {
-      checkKey(key);
       const bytes = objects.get(key);
       if (bytes === undefined) throw new ObjectStoreError('STORE_NOT_FOUND', `there is no object ${key} in memory`);
-      return { bytes: bytes.slice(range?.from, range?.to), sizeBytes: bytes.length };
+      if (range === undefined) return { bytes: bytes.slice(), ...factsOf(bytes) };
+      return { bytes: bytes.slice(range.from, range.to), sizeBytes: bytes.length };
     },
     async stat(key) {
-      checkKey(key);
       const bytes = objects.get(key);
       return bytes && factsOf(bytes);
     },
@@ -43,9 +39,8 @@ export function createMemoryStore(): ObjectStore {
       for (const key of keys) objects.delete(key);
     },
     async startUpload(key) {
-      checkKey(key);
       return partsInMemory(async (body, condition) => put(key, body, condition));
     },
     async close() {},
-  };
+  });
 }

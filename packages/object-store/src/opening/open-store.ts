@@ -1,9 +1,9 @@
-import { isWindows } from '@streambus/runtime';
-import { openFolderStore } from '../directory/folder-store.ts';
+import { isWindows, showValue } from '@streambus/runtime';
+import { openDirectoryStore } from '../directory/directory-store.ts';
 import { parseEndpoint } from '../s3/endpoint.ts';
 import type { S3Options } from '../s3/options.ts';
 import { openS3Store, type S3Dependencies } from '../s3/s3-store.ts';
-import { ObjectStoreError } from '../store/errors.ts';
+import { invalidArgument, ObjectStoreError } from '../store/errors.ts';
 import type { ObjectStore } from '../store/object-store.ts';
 import { quoteWithoutSecrets } from '../store/without-secrets.ts';
 
@@ -16,13 +16,14 @@ const forms = 's3://BUCKET/PREFIX or file:/DIRECTORY';
  *
  * @throws ObjectStoreError `STORE_INVALID`
  */
-export function openObjectStore(location: string, dependencies: S3Dependencies): ObjectStore {
+export function openObjectStore(location: string, dependencies: S3Dependencies = {}): ObjectStore {
   const place = parseLocation(location);
-  return typeof place === 'string' ? openFolderStore(place, dependencies) : openS3Store(place, dependencies);
+  return typeof place === 'string' ? openDirectoryStore(place, dependencies) : openS3Store(place, dependencies);
 }
 
 /** Parses a location without opening it. @returns a directory or a bucket @throws ObjectStoreError `STORE_INVALID` */
 export function parseLocation(location: string): string | S3Options {
+  if (typeof location !== 'string') throw invalidArgument(`location is ${showValue(location)}; it must be ${forms}`);
   const directory = /^file:(?:\/\/(?=\/))?(.+)$/.exec(location)?.[1];
   // The URL of `C:\backup` is `file:///C:/backup`.
   if (directory !== undefined) return isWindows ? directory.replace(/^\/(?=[a-z]:)/i, '') : directory;

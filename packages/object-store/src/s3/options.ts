@@ -1,3 +1,7 @@
+import { defineOptions, type OptionsReader, type WithDefaults } from '@streambus/runtime';
+import * as z from 'zod/mini';
+import { invalidArgument } from '../store/errors.ts';
+
 /** Options of an S3 bucket. */
 export interface S3Options {
   readonly bucket: string;
@@ -33,3 +37,23 @@ export interface S3Options {
   /** Default 16. */
   readonly maxConnections?: number;
 }
+
+export const readS3Options: OptionsReader<
+  S3Options,
+  WithDefaults<S3Options, 'region' | 'endpoint' | 'addressing' | 'instanceEndpoint'>
+> = defineOptions(
+  'openS3Store',
+  () =>
+    z.object({
+      bucket: z.string(),
+      prefix: z._default(z.string(), ''),
+      region: z.optional(z.string()),
+      endpoint: z.optional(z.string()),
+      addressing: z.optional(z.enum(['path', 'host'])),
+      instanceEndpoint: z.optional(z.string()),
+      silenceMs: z._default(z.int().check(z.gte(1), z.lte(2 ** 31 - 1)), 30_000),
+      maxAttempts: z._default(z.union([z.int().check(z.gte(1)), z.literal(Number.POSITIVE_INFINITY)]), 6),
+      maxConnections: z._default(z.union([z.int().check(z.gte(1)), z.literal(Number.POSITIVE_INFINITY)]), 16),
+    }),
+  invalidArgument,
+);

@@ -1,9 +1,10 @@
-import { assert, type Clock, createLimiter, type Disk, type Random } from '@streambus/runtime';
+import { assert, createLimiter, type Random } from '@streambus/runtime';
 import { CachedCredentials } from '../credentials/credentials.ts';
 import { findCredentials } from '../credentials/find-credentials.ts';
 import { createHttpClient, type HttpClient, type HttpResponse, textOf } from '../http/http.ts';
 import { elementOf } from '../http/xml.ts';
 import { checkKey } from '../store/check-key.ts';
+import { checkedStore } from '../store/checked-store.ts';
 import { ObjectStoreError } from '../store/errors.ts';
 import {
   type ByteRange,
@@ -17,20 +18,14 @@ import {
   type Upload,
   type WriteCondition,
 } from '../store/object-store.ts';
+import { resolvePorts, type StoreDependencies, type StorePorts } from '../store/ports.ts';
 import { conditionFailed } from '../store/writes.ts';
 import { bucketUrl, customEndpoint, parseEndpoint } from './endpoint.ts';
 import { type Listing, parseListing } from './listing.ts';
-import type { S3Options } from './options.ts';
+import { readS3Options, type S3Options } from './options.ts';
 import { S3Client, type S3Response } from './s3-client.ts';
 
-export interface S3Dependencies {
-  readonly clock: Clock;
-  readonly random: Random;
-  /** Used to read credential files. */
-  readonly disk: Disk;
-  /** Such as `process.env`: the variables of the AWS tools, and of proxies. */
-  readonly environment: Readonly<Record<string, string | undefined>>;
-}
+export interface S3Dependencies extends StoreDependencies {}
 
 /** Identifies the write that created an object, so that a writer recognizes its own object after a lost response. */
 const writerHeader = 'x-amz-meta-writer';
@@ -40,8 +35,8 @@ const removedAtOnce = 16;
  * Opens a bucket of Amazon S3 or a compatible store. Nothing is sent before the first call.
  * @throws ObjectStoreError `STORE_INVALID`
  */
-export function openS3Store(options: S3Options, dependencies: S3Dependencies): ObjectStore {
-  return new S3Store(options, dependencies);
+export function openS3Store(options: S3Options, dependencies: S3Dependencies = {}): ObjectStore {
+  return checkedStore(new S3Store(options, resolvePorts('openS3Store', dependencies)));
 }
 
 class S3Store implements ObjectStore {
@@ -53,8 +48,8 @@ class S3Store implements ObjectStore {
   readonly #random: Random;
   readonly #closing = new AbortController();
 
-  constructor(options: S3Options, { clock, random, disk, environment }: S3Dependencies) {
-    const { bucket, prefix = '', silenceMs = 30_000, maxAttempts = 6, maxConnections = 16 } = options;
+  constructor(options: S3Options, { clock, random, disk, environment }: StorePorts) {
+    const { bucket, prefix, silenceMs, maxAttempts, maxConnections } = readS3Options(options);
     this.#prefix = prefix === '' ? '' : `${prefix}/`;
     if (prefix !== '') checkKey(prefix);
     this.location = `s3://${bucket}${prefix && `/${prefix}`}`;
@@ -93,7 +88,8 @@ class S3Store implements ObjectStore {
     const total = Number(/\/(\d+)$/.exec(response.headers['content-range'] ?? '')?.[1] ?? response.body.length);
     // A store that ignores ranges sends everything.
     const bytes = response.status === 200 && range ? response.body.subarray(range.from, range.to) : response.body;
-    return { bytes, sizeBytes: total };
+    const etag = range === undefined ? response.headers['etag'] : undefined;
+    return { bytes, sizeBytes: total, ...(etag !== undefined && { etag }) };
   }
 
   async stat(key: string): Promise<ObjectFacts | undefined> {
@@ -276,7 +272,6 @@ class S3Store implements ObjectStore {
   }
 
   #wholeKey(key: string): string {
-    checkKey(key);
     return `${this.#prefix}${key}`;
   }
 }

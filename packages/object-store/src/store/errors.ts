@@ -11,7 +11,7 @@ import { StreamBusError, type StreamBusErrorOptions } from '@streambus/runtime';
  * - `STORE_UNREACHABLE`: the connection failed or was lost. Retriable.
  * - `STORE_BUSY`: the store kept throttling requests or returning internal errors. Retriable.
  * - `STORE_UNCONDITIONAL`: the store ignores the conditions of writes.
- * - `STORE_INVALID`: a key, a location or an option is invalid.
+ * - `STORE_INVALID`: a key, a location, an option or another argument is invalid.
  * - `STORE_FAILED`: any other response.
  */
 export const objectStoreErrorCodes = [
@@ -43,4 +43,8 @@ export class ObjectStoreError extends StreamBusError<ObjectStoreErrorCode> {
 /** Whether a thrown value is an {@link ObjectStoreError} with this code. */
 export function isStoreError(thrown: unknown, code: ObjectStoreErrorCode): boolean {
   return thrown instanceof ObjectStoreError && thrown.code === code;
+}
+
+export function invalidArgument(message: string): ObjectStoreError {
+  return new ObjectStoreError('STORE_INVALID', message);
 }

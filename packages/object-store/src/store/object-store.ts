@@ -8,6 +8,8 @@ export interface ObjectContent {
   readonly bytes: Uint8Array;
   /** The size of the whole object. */
   readonly sizeBytes: number;
+  /** The {@link ObjectFacts.etag} of these bytes, for a conditional write. Set if no range was given. */
+  readonly etag?: string;
 }
 
 /** The metadata of an object. */
@@ -57,13 +59,15 @@ export interface Upload {
    * at the same time.
    */
   addPart(body: Uint8Array): Promise<void>;
+  /** After a success, another call returns the same and writes nothing. After {@link abort}, it rejects with `STORE_INVALID`. */
   complete(condition?: WriteCondition): Promise<ObjectFacts>;
   /** Removes the parts; has no effect after {@link complete}. Stores keep and bill abandoned parts. */
   abort(): Promise<void>;
 }
 
 /**
- * A bucket. Keys are strings of at most 1,024 bytes, with `/` as the separator.
+ * A bucket. Keys are strings of at most 1,024 bytes, with `/` as the separator. A store may refuse to hold `a` and
+ * `a/b` at the same time, as a directory does.
  *
  * Every method rejects with an {@link ObjectStoreError}. Transient failures have already been retried by then.
  */

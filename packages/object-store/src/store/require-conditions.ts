@@ -1,3 +1,4 @@
+import { checkArgument, is } from '@streambus/runtime';
 import { isStoreError, ObjectStoreError } from './errors.ts';
 import type { ObjectStore, WriteCondition } from './object-store.ts';
 
@@ -16,6 +17,7 @@ export const conditionalStores = 'Use a store with conditional writes, such as A
  * @throws ObjectStoreError `STORE_UNCONDITIONAL`, and as {@link ObjectStore.put}
  */
 export async function requireConditions(store: ObjectStore, key: string): Promise<void> {
+  checkArgument('store', store, is.withMethods('an ObjectStore', 'put'));
   if (await isRefused(store, key, { ifAbsent: true })) return;
   if (await isRefused(store, key, { ifAbsent: true })) return;
   const why = 'it replaced an object although the request had the header If-None-Match: *';

@@ -6,9 +6,14 @@ export function partsInMemory(write: (body: Uint8Array, condition?: WriteConditi
   const parts: Uint8Array[] = [];
   return {
     async addPart(body) {
-      parts.push(body.slice());
+      parts.push(new Uint8Array(body));
     },
-    complete: (condition) => write(Buffer.concat(parts.splice(0)), condition),
+    async complete(condition) {
+      // The parts stay after a failure, so that the call can be repeated.
+      const facts = await write(Buffer.concat(parts), condition);
+      parts.length = 0;
+      return facts;
+    },
     async abort() {
       parts.length = 0;
     },

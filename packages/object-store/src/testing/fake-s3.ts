@@ -5,7 +5,7 @@ import { isStoreError } from '../store/errors.ts';
 import type { ObjectStore, WriteCondition } from '../store/object-store.ts';
 
 /** A response to send instead of the normal one. */
-export interface FakeS3Answer {
+export interface FakeS3Response {
   readonly status: number;
   readonly body?: string;
   readonly headers?: Readonly<Record<string, string>>;
@@ -19,7 +19,7 @@ export interface FakeS3Answer {
  * - `hang`: there is no response.
  * - `lost`: the request takes effect, and its response is lost.
  */
-export type FakeS3Fault = FakeS3Answer | 'away' | 'cut' | 'hang' | 'lost';
+export type FakeS3Fault = FakeS3Response | 'away' | 'cut' | 'hang' | 'lost';
 
 /** A server with one bucket, which is called `bucket`. */
 export interface FakeS3 {
@@ -34,7 +34,11 @@ export interface FakeS3 {
 }
 
 /** A response with an S3 error code, such as 503 and `SlowDown`. */
-export function s3Failure(status: number, code: string, headers: Readonly<Record<string, string>> = {}): FakeS3Answer {
+export function s3Failure(
+  status: number,
+  code: string,
+  headers: Readonly<Record<string, string>> = {},
+): FakeS3Response {
   const body = `<?xml version="1.0"?><Error><Code>${code}</Code><Message>It says &lt;${code}&gt;.</Message></Error>`;
   return { status, body, headers };
 }
@@ -54,7 +58,7 @@ interface Call {
   readonly condition: WriteCondition | undefined;
 }
 
-type Result = Omit<FakeS3Answer, 'body'> & { readonly body?: string | Uint8Array };
+type Result = Omit<FakeS3Response, 'body'> & { readonly body?: string | Uint8Array };
 
 class FakeS3Server implements FakeS3 {
   readonly requests: IncomingMessage[] = [];

@@ -3,5 +3,12 @@
  *
  * @packageDocumentation
  */
-export { type FakeS3, type FakeS3Answer, type FakeS3Fault, s3Failure, startFakeS3 } from './fake-s3.ts';
+export {
+  type FakeS3,
+  type FakeS3Fault,
+  type FakeS3Response,
+  type FakeS3Response as FakeS3Answer,
+  s3Failure,
+  startFakeS3,
+} from './fake-s3.ts';
 export { type ObjectStoreSubject, objectStoreCompliance } from './object-store-cases.ts';

@@ -135,6 +135,90 @@ export const objectStoreCompliance: readonly ComplianceCase<ObjectStoreSubject>[
     }
   }),
 
+  storeCase('get: returns the etag for a compare-and-swap', async (store) => {
+    const written = await store.put('counter', bytes('1'));
+    const { etag = 'none' } = await store.get('counter');
+    requireEqual(etag, written.etag);
+    await store.put('counter', bytes('2'), { ifEtag: etag });
+    await requireCode(store.put('counter', bytes('3'), { ifEtag: etag }), 'STORE_CONDITION_FAILED');
+  }),
+
+  storeCase('keys: may have long names', async (store) => {
+    const keys = ['a'.repeat(240), 'b'.repeat(300), `${'c'.repeat(400)}..`, `d/${'e'.repeat(300)}/f`, 'ü'.repeat(60)];
+    for (const key of keys) await store.put(key, bytes(key), { ifAbsent: true });
+    requireEqual(await listed(store), keys);
+    requireEqual(await listed(store, { prefix: 'd/', inFolders: true }), [`d/${'e'.repeat(300)}/`]);
+    requireEqual(await listed(store, { prefix: 'b'.repeat(250) }), ['b'.repeat(300)]);
+    for (const key of keys) requireEqual(textOf((await store.get(key)).bytes), key);
+    await store.remove(keys);
+    requireEqual(await listed(store, { inFolders: true }), []);
+  }),
+
+  storeCase('keys: a prefix is not an object, and can become one when its objects are removed', async (store) => {
+    await store.put('p/q/r', bytes('below'));
+    await requireCode(store.get('p'), 'STORE_NOT_FOUND');
+    await requireCode(store.get('p', { from: 0, to: 0 }), 'STORE_NOT_FOUND');
+    requireEqual(await store.stat('p'), undefined);
+    await store.remove(['p', 'p/q/r']);
+    await store.put('p', bytes('above'), { ifAbsent: true });
+    requireEqual(await listed(store), ['p']);
+    await store.remove(['p']);
+    await store.put('p/q/r', bytes('below again'));
+    requireEqual(await listed(store), ['p/q/r']);
+  }),
+
+  storeCase('keys: an object and one below it are both kept, or the second is refused', async (store) => {
+    for (const [first, second] of [
+      ['a', 'a/b/c'],
+      ['b/c/d', 'b'],
+    ] as const) {
+      await store.put(first, bytes(first));
+      const written = store.put(second, bytes(second), { ifAbsent: true });
+      const isKept = await written.then(
+        () => true,
+        () => false,
+      );
+      if (isKept) requireEqual(textOf((await store.get(second)).bytes), second);
+      else await requireCode(written, 'STORE_INVALID');
+      requireEqual(textOf((await store.get(first)).bytes), first);
+    }
+  }),
+
+  storeCase('list: a prefix that no key can have matches nothing', async (store) => {
+    await store.put('a/b', bytes('x'));
+    for (const prefix of ['../', './', '/', 'a//', 'a/../']) requireEqual(await listed(store, { prefix }), []);
+  }),
+
+  storeCase('arguments: a call with an invalid one changes nothing', async (store) => {
+    await store.put('a', bytes('kept'));
+    await requireCode(store.remove('abc' as never), 'STORE_INVALID');
+    await requireCode(store.remove(['a', '']), 'STORE_INVALID');
+    for (const condition of [{}, { ifAbsent: false }, { ifEtag: undefined }, { ifMatch: 'x' }]) {
+      await requireCode(store.put('new', bytes('x'), condition as never), 'STORE_INVALID');
+    }
+    await requireCode(store.get('a', { from: -1, to: 2 }), 'STORE_INVALID');
+    await requireCode(listed(store, { pageSize: 0 }), 'STORE_INVALID');
+    requireEqual(await listed(store), ['a']);
+  }),
+
+  storeCase('upload: keeps its parts until it is complete, and ends once', async (store) => {
+    await store.put('large', bytes('old'));
+    const upload = await store.startUpload('large');
+    const part = Buffer.from('new');
+    await upload.addPart(part);
+    part.fill(0);
+    const aborted = await store.startUpload('large');
+    await aborted.abort();
+    await requireCode(aborted.complete(), 'STORE_INVALID');
+    requireEqual(await upload.complete(), await upload.complete());
+    const repeated = await store.startUpload('large');
+    await repeated.addPart(bytes('new'));
+    await requireCode(repeated.complete({ ifAbsent: true }), 'STORE_CONDITION_FAILED');
+    // A service may have discarded the upload, but must not complete it without its parts.
+    await repeated.complete().catch(() => repeated.abort());
+    requireEqual(textOf((await store.get('large')).bytes), 'new');
+  }),
+
   storeCase('upload: appears as a whole, if the condition is met', async (store) => {
     const upload = await store.startUpload('large');
     await Promise.all([upload.addPart(new Uint8Array(partBytes).fill(1)), upload.addPart(bytes('end'))]);

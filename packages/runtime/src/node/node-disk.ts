@@ -100,6 +100,9 @@ export function createNodeDisk(): Disk {
     async remove(path) {
       await call('remove', path, (done) => removeAny(path, done));
     },
+    async removeEmptyDirectory(path) {
+      await call('remove the directory', path, (done) => fs.rmdir(path, done));
+    },
     syncDirectory: (path) =>
       isWindows ? syncWindowsDirectory(syncs, path) : syncDirectory(syncs, path, fs.constants.O_RDONLY),
     lock: lockNodeFile,

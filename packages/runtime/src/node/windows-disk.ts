@@ -30,11 +30,14 @@ export function adaptToWindows(disk: Disk, clock: Clock): Disk {
     return operation();
   };
   const stat: Disk['stat'] = (path) => retried(() => disk.stat(escapePath(path)));
-  const { activity, renameNew, totalBytes } = disk;
+  const { activity, renameNew, removeEmptyDirectory, totalBytes } = disk;
   return {
     ...(activity && { activity }),
     ...(renameNew && {
       renameNew: (from, to) => retried(() => renameNew.call(disk, escapePath(from), escapePath(to))),
+    }),
+    ...(removeEmptyDirectory && {
+      removeEmptyDirectory: (path) => retried(() => removeEmptyDirectory.call(disk, escapePath(path))),
     }),
     ...(totalBytes && { totalBytes: (path) => totalBytes.call(disk, escapePath(path)) }),
     async open(path, mode) {

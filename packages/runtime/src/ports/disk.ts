@@ -180,6 +180,8 @@ export interface Disk {
   renameNew?(from: string, to: string): Promise<boolean>;
   /** Removes a file, or a directory with its contents; has no effect if the path does not exist. */
   remove(path: string): Promise<void>;
+  /** Removes a directory, or rejects if it has entries, atomically (rmdir). Optional. */
+  removeEmptyDirectory?(path: string): Promise<void>;
   /** Resolves when the entries of this directory are durable (fsync of the directory). */
   syncDirectory(path: string): Promise<void>;
   /**

@@ -201,14 +201,23 @@ class DiskOfMemory implements MemoryDisk {
   }
 
   remove(path: string): Promise<void> {
+    return this.perform('remove', path, 0, () => this.#remove(path));
+  }
+
+  removeEmptyDirectory(path: string): Promise<void> {
     return this.perform('remove', path, 0, () => {
-      const node = this.#find(path);
-      if (node === undefined) return;
-      if (node === this.#root) throw refusal('DISK_DENIED', `remove ${path}`, 'the root stays');
-      const directory = this.#directory('remove', parentDirectory(normalize(path)));
-      directory.change(new Map([[this.#nameIn(directory, baseName(path)), undefined]]));
-      this.#unlink(node);
+      if (this.#directory('remove', path).names.size > 0) throw refusal('DISK_IO', `remove ${path}`, 'it is not empty');
+      this.#remove(path);
     });
+  }
+
+  #remove(path: string): void {
+    const node = this.#find(path);
+    if (node === undefined) return;
+    if (node === this.#root) throw refusal('DISK_DENIED', `remove ${path}`, 'the root stays');
+    const directory = this.#directory('remove', parentDirectory(normalize(path)));
+    directory.change(new Map([[this.#nameIn(directory, baseName(path)), undefined]]));
+    this.#unlink(node);
   }
 
   async syncDirectory(path: string): Promise<void> {

@@ -302,6 +302,15 @@ export const diskCompliance: readonly ComplianceCase<DiskSubject>[] = [
     requireEqual(await disk.list(directory), []);
   }),
 
+  diskCase('RemoveEmptyDirectory: never removes an entry', async ({ disk, directory, put, refusalOf }) => {
+    if (disk.removeEmptyDirectory === undefined) return;
+    await disk.makeDirectory(`${directory}/x/y`);
+    await put('x/a', '');
+    await refusalOf(disk.removeEmptyDirectory(`${directory}/x`));
+    await disk.removeEmptyDirectory(`${directory}/x/y`);
+    requireEqual(await disk.list(`${directory}/x`), [{ name: 'a', kind: 'file' }]);
+  }),
+
   diskCase('Remove: an open file can be read to its close', async ({ disk, directory, open, put, refusalOf }) => {
     await put('a', 'still here');
     const file = await open('a', 'read');

@@ -1,20 +1,23 @@
 import {
   type Clock,
+  checkArgument,
   createLimiter,
   type Disk,
   DiskError,
   type DiskErrorCode,
   delay,
+  is,
   makeDurableDirectory,
   parentDirectory,
-  type Random,
   readWholeFile,
 } from '@streambus/runtime';
-import { checkKey } from '../store/check-key.ts';
-import { ObjectStoreError, type ObjectStoreErrorCode } from '../store/errors.ts';
+import { isKey } from '../store/check-key.ts';
+import { checkedStore } from '../store/checked-store.ts';
+import { invalidArgument, ObjectStoreError, type ObjectStoreErrorCode } from '../store/errors.ts';
 import { hashInTurns } from '../store/hash.ts';
 import { pagesOf } from '../store/list-pages.ts';
 import type {
+  ByteRange,
   ListedObject,
   ListOptions,
   ListPage,
@@ -24,18 +27,12 @@ import type {
   Upload,
   WriteCondition,
 } from '../store/object-store.ts';
+import { resolvePorts, type StoreDependencies, type StorePorts } from '../store/ports.ts';
 import { conditionFailed, isMet, partsInMemory } from '../store/writes.ts';
+import { beganMs, listKeyEntries, lockName, pathOf, unfinishedPath } from './key-paths.ts';
 
 const retryMs = 20;
 const lockTimeoutMs = 10_000;
-
-/** Marks the names of files that are not objects. In keys, this character is escaped. */
-const ownMark = '~';
-
-/** The lock that excludes other writers where the file system has no suitable atomic operation. */
-const lockName: string = `writes${ownMark}`;
-
-const plain = /[^\w.=+@,() -]/gu;
 
 /** Longer than any write, and than any plausible clock skew. */
 const leftoverAfterMs = 24 * 3_600_000;
@@ -46,57 +43,70 @@ const leftoverAfterMs = 24 * 3_600_000;
  */
 const maxConcurrent = 8;
 
-export interface FolderStoreDependencies {
-  readonly disk: Disk;
-  readonly clock: Clock;
-  readonly random: Random;
-}
+export interface DirectoryStoreDependencies extends Omit<StoreDependencies, 'environment'> {}
 
 /**
  * Opens an existing directory as a store. Each object is a file that appears atomically, and is synced when
  * {@link ObjectStore.put} resolves. Several machines may share the directory through a network file system.
  *
  * A writer may be killed between the rename and the sync of the directory. Callers delete other copies of an object
- * that they have found, so a listing, a `stat`, a whole `get` and a failed condition sync the directory first.
+ * that they have found, so a listing, a `stat`, a whole `get` and a failed condition sync the directory first. Reads
+ * ignore a failure of that sync. A killed writer may also leave a file whose name ends with `~`, which a listing removes
+ * a day later. For `ifEtag`, and on a file system without hard links, writers take a lock on the directory.
  */
-export function openFolderStore(directory: string, dependencies: FolderStoreDependencies): ObjectStore {
-  return new DirectoryStore(directory.replace(/(?<=.)\/+$/, ''), dependencies);
+export function openDirectoryStore(directory: string, dependencies: DirectoryStoreDependencies = {}): ObjectStore {
+  checkArgument('directory', directory, is.nonEmptyString);
+  const ports = resolvePorts('openDirectoryStore', dependencies);
+  return checkedStore(new DirectoryStore(directory.replace(/(?<=.)\/+$/, ''), ports));
 }
 
 class DirectoryStore implements ObjectStore {
   readonly location: string;
   readonly #directory: string;
-  readonly #dependencies: FolderStoreDependencies;
+  readonly #dependencies: StorePorts;
   readonly #limited = createLimiter(maxConcurrent);
   /**
-   * A subdirectory that has been seen. The store never removes subdirectories, so if this one disappears, the file
-   * system is unmounted rather than empty.
+   * A subdirectory that has been seen. The store removes one only to put an object in its place, so if this one
+   * disappears, the file system is unmounted rather than empty.
    */
   #seenDirectory: string | undefined;
   /** The subdirectories whose names this process has synced. */
   readonly #durableDirectories = new Set<string>();
 
-  constructor(directory: string, dependencies: FolderStoreDependencies) {
+  constructor(directory: string, dependencies: StorePorts) {
     this.#directory = directory;
     this.location = `file:${directory}`;
     this.#dependencies = dependencies;
   }
 
-  get(key: string, range?: { readonly from: number; readonly to: number }): Promise<ObjectContent> {
+  get(key: string, range?: ByteRange): Promise<ObjectContent> {
     return this.#try('read', key, async () => {
-      const file = await this.#dependencies.disk.open(this.#pathOf(key), 'read');
-      try {
-        const sizeBytes = await file.size();
-        const from = Math.min(range?.from ?? 0, sizeBytes);
-        const bytes = new Uint8Array(Math.max(0, Math.min(range?.to ?? sizeBytes, sizeBytes) - from));
-        const length = await file.read(bytes, from);
-        this.#noteDirectoryOf(key);
-        if (range === undefined) await this.#syncFound(parentDirectory(this.#pathOf(key)));
-        return { bytes: bytes.subarray(0, length), sizeBytes };
-      } finally {
-        await file.close();
-      }
+      const path = this.#pathOf(key);
+      const content = await this.#read(path, range).catch(async (thrown: unknown) => {
+        const isDirectory =
+          thrown instanceof DiskError && (await this.#dependencies.disk.stat(path))?.kind === 'directory';
+        throw isDirectory ? new DiskError('DISK_NOT_FOUND', `${path} is a directory`) : thrown;
+      });
+      this.#noteDirectoryOf(key);
+      if (range !== undefined) return content;
+      await this.#syncFound(parentDirectory(path));
+      return { ...content, etag: (await this.#factsOf(content.bytes)).etag };
     });
+  }
+
+  async #read(path: string, range: ByteRange | undefined): Promise<ObjectContent> {
+    const { disk } = this.#dependencies;
+    const file = await disk.open(path, 'read');
+    try {
+      const sizeBytes = await file.size();
+      const from = Math.min(range?.from ?? 0, sizeBytes);
+      const bytes = new Uint8Array(Math.max(0, Math.min(range?.to ?? sizeBytes, sizeBytes) - from));
+      // Linux opens a directory too, and only reading from it fails.
+      const length = await file.read(bytes.length > 0 ? bytes : new Uint8Array(1), from);
+      return { bytes: bytes.subarray(0, length), sizeBytes };
+    } finally {
+      await file.close();
+    }
   }
 
   stat(key: string): Promise<ObjectFacts | undefined> {
@@ -113,6 +123,7 @@ class DirectoryStore implements ObjectStore {
       const path = this.#pathOf(key);
       await this.#requireDirectory();
       const parent = parentDirectory(path);
+      await this.#makeRoomFor(key);
       await this.#makeDirectory(parent);
       const temporary = unfinishedPath(path, clock.wallTimeMs(), random.bytes(8));
       let isPlaced = true;
@@ -143,7 +154,9 @@ class DirectoryStore implements ObjectStore {
     const found: ListedObject[] = [];
     await this.#try('list', prefix, async () => {
       await this.#requireDirectory();
-      await this.#collect(prefix.slice(0, prefix.lastIndexOf('/') + 1), options, found);
+      const start = prefix.slice(0, prefix.lastIndexOf('/') + 1);
+      // A prefix such as `../` matches no key, and must not lead out of the directory.
+      if (start === '' || isKey(start.slice(0, -1))) await this.#collect(start, options, found);
       // The walk skips whatever disappears, so check that the store itself still exists.
       await this.#requireDirectory();
     });
@@ -162,15 +175,45 @@ class DirectoryStore implements ObjectStore {
   }
 
   async startUpload(key: string): Promise<Upload> {
-    checkKey(key);
     return partsInMemory((body, condition) => this.put(key, body, condition));
   }
 
   async close(): Promise<void> {}
 
   #pathOf(key: string): string {
-    checkKey(key);
     return pathOf(this.#directory, key);
+  }
+
+  /** A path cannot be both a file and a directory. Directories whose objects were all removed give way. */
+  async #makeRoomFor(key: string): Promise<void> {
+    const { disk } = this.#dependencies;
+    const path = this.#pathOf(key);
+    const conflict = (other: string): Error =>
+      invalidArgument(`cannot write ${nameOf(key)}: ${this.location} has ${other}, and a directory cannot hold both`);
+    const kind = (await disk.stat(path))?.kind;
+    if (kind === 'directory') {
+      if (await this.#hasObject(path)) throw conflict(`objects below ${nameOf(`${key}/`)}`);
+      await this.#removeEmptyTree(path);
+    }
+    if (kind !== undefined) return;
+    for (let end = key.lastIndexOf('/'); end > 0; end = key.lastIndexOf('/', end - 1)) {
+      const above = (await disk.stat(this.#pathOf(key.slice(0, end))))?.kind;
+      if (above === 'file') throw conflict(`the object ${nameOf(key.slice(0, end))}`);
+      if (above !== undefined) return;
+    }
+  }
+
+  /** Fails without removing a file if another writer has begun one there. */
+  async #removeEmptyTree(path: string): Promise<void> {
+    const { disk } = this.#dependencies;
+    if (disk.removeEmptyDirectory === undefined) throw new DiskError('DISK_IO', `${path} is a directory`);
+    for (const { name, kind } of await disk.list(path)) {
+      if (kind === 'directory') await this.#removeEmptyTree(`${path}/${name}`);
+      else if (this.#isLeftover(name)) await disk.remove(`${path}/${name}`);
+    }
+    await disk.removeEmptyDirectory(path);
+    this.#durableDirectories.delete(path);
+    if (this.#seenDirectory === path) this.#seenDirectory = undefined;
   }
 
   /** A directory that exists may be left by a process that was killed before it synced the name. */
@@ -223,34 +266,39 @@ class DirectoryStore implements ObjectStore {
 
   async #collect(directory: string, options: ListOptions, found: ListedObject[]): Promise<void> {
     const { disk } = this.#dependencies;
-    const { prefix = '', after = '', inFolders = false } = options;
+    const { prefix = '', after = '' } = options;
     const path = directory === '' ? this.#directory : pathOf(this.#directory, directory.slice(0, -1));
     if ((await disk.stat(path))?.kind !== 'directory') return;
-    let hasFound = false;
-    for (const { name, kind } of await disk.list(path)) {
-      const key = keyOf(name);
-      if (key === undefined) {
+    const withObjects = new Set<string>();
+    for (const { name, kind, parent, segment } of await listKeyEntries(disk, path)) {
+      const entry = `${parent}/${name}`;
+      if (segment === undefined) {
         // The process may have read-only access.
-        if (kind === 'file' && this.#isLeftover(name)) await disk.remove(`${path}/${name}`).catch(() => {});
+        if (kind === 'file' && this.#isLeftover(name)) await disk.remove(entry).catch(() => {});
         continue;
       }
-      const whole = `${directory}${key}`;
+      const whole = `${directory}${segment}`;
       if (kind === 'directory') {
-        const inner = `${whole}/`;
-        const mayMatch = inner.startsWith(prefix) || prefix.startsWith(inner);
-        const isAfter = inner > after || after.startsWith(inner);
-        if (!mayMatch || !isAfter || (await this.#isSystemDirectory(whole))) continue;
-        // A single object is enough to list the directory.
-        if (inFolders && inner.length > prefix.length && inner.startsWith(prefix)) {
-          if (await this.#hasObject(`${path}/${name}`)) found.push({ key: `${inner}0`, sizeBytes: 0 });
-        } else await this.#collect(inner, options, found);
+        await this.#collectBelow(whole, options, found);
       } else if (kind === 'file' && whole.startsWith(prefix) && whole > after) {
-        const sizeBytes = (await disk.stat(`${path}/${name}`))?.sizeBytes;
+        const sizeBytes = (await disk.stat(entry))?.sizeBytes;
         if (sizeBytes !== undefined) found.push({ key: whole, sizeBytes });
-        hasFound = true;
+        withObjects.add(parent);
       }
     }
-    if (hasFound) await this.#syncFound(path);
+    for (const parent of withObjects) await this.#syncFound(parent);
+  }
+
+  async #collectBelow(key: string, options: ListOptions, found: ListedObject[]): Promise<void> {
+    const { prefix = '', after = '', inFolders = false } = options;
+    const inner = `${key}/`;
+    const mayMatch = inner.startsWith(prefix) || prefix.startsWith(inner);
+    const isAfter = inner > after || after.startsWith(inner);
+    if (!mayMatch || !isAfter || (await this.#isSystemDirectory(key))) return;
+    // A single object is enough to list the directory.
+    if (inFolders && inner.length > prefix.length && inner.startsWith(prefix)) {
+      if (await this.#hasObject(this.#pathOf(key))) found.push({ key: `${inner}0`, sizeBytes: 0 });
+    } else await this.#collect(inner, options, found);
   }
 
   /** The root of an ext4 file system has `lost+found`, which only the superuser may read. */
@@ -268,9 +316,9 @@ class DirectoryStore implements ObjectStore {
   }
 
   async #hasObject(path: string): Promise<boolean> {
-    for (const { name, kind } of await this.#dependencies.disk.list(path)) {
-      if (keyOf(name) === undefined) continue;
-      if (kind === 'file' || (await this.#hasObject(`${path}/${name}`))) return true;
+    for (const { name, kind, parent, segment } of await listKeyEntries(this.#dependencies.disk, path)) {
+      if (segment === undefined) continue;
+      if (kind === 'file' || (await this.#hasObject(`${parent}/${name}`))) return true;
     }
     return false;
   }
@@ -327,40 +375,9 @@ const codes: Partial<Record<DiskErrorCode, ObjectStoreErrorCode>> = {
   DISK_TOO_MANY_FILES: 'STORE_BUSY',
 };
 
-/** The path for a key. Characters that some file systems forbid are percent-encoded. */
-function pathOf(directory: string, key: string): string {
-  const names = key.split('/').map((name) => name.replace(plain, (character) => encode(character)));
-  return [directory, ...names].join('/');
-}
-
-/** The temporary name of a file while it is written. @param unique - 8 random bytes */
-function unfinishedPath(path: string, nowMs: number, unique: Uint8Array): string {
-  return `${path}.${nowMs}-${Buffer.from(unique).toString('hex')}${ownMark}`;
-}
-
-/** The creation time of a temporary file. Undefined for any other file, such as an editor's `dump.2026-03~`. */
-function beganMs(name: string): number | undefined {
-  const time = /\.(\d+)-[0-9a-f]{16}~$/.exec(name)?.[1];
-  return time === undefined ? undefined : Number(time);
-}
-
-/** Decodes a file name to a key segment. Undefined if the file is not an object. */
-function keyOf(name: string): string | undefined {
-  if (name.includes(ownMark)) return undefined;
-  try {
-    return decodeURIComponent(name);
-  } catch {
-    return undefined;
-  }
-}
-
 /** A key or prefix for messages. */
 function nameOf(key: string): string {
   return key === '' ? 'all objects' : JSON.stringify(key);
-}
-
-function encode(character: string): string {
-  return Array.from(Buffer.from(character), (byte) => `%${byte.toString(16).toUpperCase().padStart(2, '0')}`).join('');
 }
 
 /** Runs `work` under a lock that excludes other processes and other calls. The OS releases it if the process exits. */
