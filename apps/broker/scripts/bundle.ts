@@ -42,6 +42,12 @@ const apiModule = /[\\/]kafka[\\/]src[\\/]apis[\\/]/;
 /** Libraries that every start loads, each in a chunk of its own. */
 const startLibrary = /[\\/]node_modules[\\/](?:pino|commander)[\\/]/;
 
+/** Jest's jsdom environment lacks these globals. */
+const inject: Record<string, [string, string]> = {
+  TextDecoder: ['node:util', 'TextDecoder'],
+  TextEncoder: ['node:util', 'TextEncoder'],
+};
+
 /** On a busy machine, Rolldown would warn about the time of its plugins. */
 const checks = { bundlerTimings: false };
 
@@ -86,7 +92,7 @@ async function bundleCode(): Promise<readonly OutputChunk[]> {
     external,
     onLog: refuseUnresolved,
     // Node 22 cannot parse `using`.
-    transform: { target: 'node22' },
+    transform: { target: 'node22', inject },
     checks,
     plugins: [shakeAwsSdk()],
     // The names of a thousand modules, in comments that every start reads and keeps.

@@ -30,6 +30,12 @@ const withoutNativeCode: Plugin = {
   load: (id) => (id.startsWith('\0') ? (nativeStubs[id.slice(1)] ?? null) : null),
 };
 
+/** Jest's jsdom environment lacks these globals. */
+const inject: Record<string, [string, string]> = {
+  TextDecoder: ['node:util', 'TextDecoder'],
+  TextEncoder: ['node:util', 'TextEncoder'],
+};
+
 /** Some applications replace the global `Promise` with a library that lacks newer methods. */
 const nativePromise = 'const Promise = (async () => {})().constructor;';
 
@@ -99,7 +105,7 @@ async function bundleCode(input: Record<string, string>): Promise<readonly Outpu
     platform: 'node',
     external: optionalPackages,
     // Node 22 cannot parse `using`.
-    transform: { target: 'node22' },
+    transform: { target: 'node22', inject },
     plugins: [withoutNativeCode, withoutExternalRequires],
     resolve: { conditionNames: ['@streambus/source', 'node', 'import', 'default'] },
   });

@@ -31,6 +31,7 @@ export {
   reportIfProgrammingError,
   rethrowProgrammingError,
 } from './base/programming-errors.ts';
+export { isDate, isError, isPromise, isUint8Array } from './base/realms.ts';
 export {
   type Counter,
   createCounter,

@@ -1,3 +1,5 @@
+import { isUint8Array } from '@streambus/runtime';
+
 /**
  * Returns the first error code in a response that is not 0: its own, or the first one of its topics, partitions, groups
  * or resources.
@@ -13,7 +15,7 @@ export function firstErrorCode(response: object): number {
     if (!Array.isArray(value)) continue;
     for (const item of value) {
       // Record bytes and lists of plain values contain no error codes.
-      if (typeof item !== 'object' || item === null || item instanceof Uint8Array) break;
+      if (typeof item !== 'object' || item === null || isUint8Array(item)) break;
       const found = firstErrorCode(item);
       if (found !== 0) return found;
     }
@@ -45,7 +47,7 @@ export function hasMoreElements(response: object, count: number): boolean {
     left -= value.length;
     if (left < 0) return true;
     for (const item of value) {
-      if (typeof item !== 'object' || item === null || item instanceof Uint8Array) break;
+      if (typeof item !== 'object' || item === null || isUint8Array(item)) break;
       for (const name in item) if (Array.isArray(item[name])) left -= item[name].length;
       if (left < 0) return true;
     }

@@ -23,6 +23,7 @@ import {
   checkResult,
   is,
   isJsonObject,
+  isPromise,
   runInTurns,
   type SendablePiece,
 } from '@streambus/runtime';
@@ -130,7 +131,7 @@ export class RequestRouter {
       throw thrown;
     }
     const response = handler.handle(request, context);
-    return response instanceof Promise
+    return isPromise(response)
       ? response.then((response) => this.#encode(handler.api, header, response, usage))
       : this.#encode(handler.api, header, response, usage);
   }

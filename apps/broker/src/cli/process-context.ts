@@ -2,7 +2,7 @@ import { Duplex } from 'node:stream';
 import type { CliContext } from '@streambus/cli';
 import { exitCodes, watchReader } from '@streambus/cli';
 import { onProgrammingError, programmingErrorMessage, reportIfProgrammingError, toError } from '@streambus/runtime';
-import { createNodeDisk, keepYoungGenerationSmall, nodeClock, receiveSignals } from '@streambus/runtime/node';
+import { createNodeDisk, nodeClock, receiveSignals, tuneGarbageCollection } from '@streambus/runtime/node';
 import { version } from '../broker/version.ts';
 import { saveCompiledCode } from '../loading/load-bundle.ts';
 
@@ -71,7 +71,7 @@ process.stderr.on('error', () => {});
 
 /** Runs this process. @param run - resolves with the exit code */
 export function runProcess(run: () => Promise<number>): void {
-  keepYoungGenerationSmall();
+  tuneGarbageCollection();
   void run().then((code) => {
     // The failure of the last write is reported in the next turn.
     nodeClock.nextTurn(() => {

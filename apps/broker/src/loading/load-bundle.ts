@@ -1,6 +1,7 @@
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
+import { setImmediate } from 'node:timers';
 import { constants, runInThisContext, Script } from 'node:vm';
 import { withInitialV8Flags } from '@streambus/runtime/node';
 import { CacheDirectory } from './cache-directory.ts';

@@ -1,4 +1,4 @@
-import { type Clock, type LogFields, type Logger, StreamBusError, type Timer } from '@streambus/runtime';
+import { type Clock, isError, type LogFields, type Logger, StreamBusError, type Timer } from '@streambus/runtime';
 
 /** Interval at which repeated lines are reported. */
 const periodMs = 60_000;
@@ -100,7 +100,7 @@ function shapeOf(text: string): string {
 
 function reasonOf({ err }: LogFields): string {
   if (err instanceof StreamBusError) return err.code;
-  return err instanceof Error ? `${err.name} ${shapeOf(err.message)}` : '';
+  return isError(err) ? `${err.name} ${shapeOf(err.message)}` : '';
 }
 
 /**

@@ -1,4 +1,4 @@
-import { defer, delay, toError } from '@streambus/runtime';
+import { defer, delay, isUint8Array, toError } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { closedError } from '../cluster/connections.ts';
 import { checkHandler, functionRule } from '../handlers/handler-options.ts';
@@ -288,7 +288,7 @@ export class TopicTable implements Table<unknown, unknown> {
 /** Converts a key to a `Map` key that compares by content. Prefixes keep different types apart. */
 function idOf(key: unknown): unknown {
   if (typeof key === 'string') return `s${key}`;
-  if (key instanceof Uint8Array) return `b${Buffer.from(key.buffer, key.byteOffset, key.length).toString('latin1')}`;
+  if (isUint8Array(key)) return `b${Buffer.from(key.buffer, key.byteOffset, key.length).toString('latin1')}`;
   return typeof key === 'object' ? `o${JSON.stringify(key, canonical)}` : key;
 }
 

@@ -21,7 +21,8 @@ export function sumFigures(): FigureSum {
       addCounters(kept, driver);
     },
     sum(drivers): GroupCoordinatorStatistics {
-      const totals = structuredClone(kept);
+      // Jest's jsdom has no structuredClone.
+      const totals: Totals = JSON.parse(JSON.stringify(kept));
       for (const driver of drivers) {
         if (driver.state === 'loading') totals.loadingPartitions++;
         if (driver.state !== 'active') continue;

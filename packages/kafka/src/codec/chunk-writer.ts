@@ -1,4 +1,4 @@
-import { assert, isFileRange, type SendablePiece, uvarintBytes, writeUvarint } from '@streambus/runtime';
+import { assert, isFileRange, isUint8Array, type SendablePiece, uvarintBytes, writeUvarint } from '@streambus/runtime';
 import { Buffer } from '../bytes/buffer.ts';
 import { writeInt32 } from '../bytes/integers.ts';
 import type { RecordsInput } from '../schema/infer.ts';
@@ -131,10 +131,10 @@ export class ChunkWriter {
 
   /** Writes records, as one view or several, with their length. */
   records(value: RecordsInput, flexible: boolean, what: string): void {
-    const length = value instanceof Uint8Array ? value.length : this.#listLength(value, what);
+    const length = isUint8Array(value) ? value.length : this.#listLength(value, what);
     if (flexible) this.uvarint(length + 1);
     else this.int32(length);
-    if (value instanceof Uint8Array) this.raw(value);
+    if (isUint8Array(value)) this.raw(value);
     else for (const view of value) this.raw(view);
   }
 
@@ -156,7 +156,7 @@ export class ChunkWriter {
     if (!Array.isArray(list)) return invalidValue(what, list, 'records');
     let length = 0;
     for (const piece of list) {
-      if (!(piece instanceof Uint8Array || isFileRange(piece))) return invalidValue(what, piece, 'records');
+      if (!(isUint8Array(piece) || isFileRange(piece))) return invalidValue(what, piece, 'records');
       length += piece.length;
     }
     return length;
@@ -177,7 +177,7 @@ export class ChunkWriter {
 
 function withLength<Piece extends SendablePiece>(chunks: Piece[]): Piece[] {
   const [first] = chunks;
-  assert(first instanceof Uint8Array, 'a frame has a first chunk, that of its length');
+  assert(isUint8Array(first), 'a frame has a first chunk, that of its length');
   const length = chunks.reduce((sum, chunk) => sum + chunk.length, -4);
   writeInt32(first, 0, length);
   return chunks;

@@ -1,3 +1,4 @@
+import { isUint8Array } from '@streambus/runtime';
 import { defaultOf, fixedBytes, isInline, minimumItemBytes, taggedFields } from '../schema/field.ts';
 import type { ArrayField, Field, Fields, PrimitiveType } from '../schema/schema.ts';
 import { inVersions } from '../schema/version-range.ts';
@@ -243,5 +244,5 @@ function fixedExpression(type: PrimitiveType, place: string): string {
 
 /** Source text for a default value, which creates a new object for each message. */
 function literal(value: unknown): string {
-  return value instanceof Uint8Array ? 'b.subarray(0, 0)' : JSON.stringify(value);
+  return isUint8Array(value) ? 'b.subarray(0, 0)' : JSON.stringify(value);
 }

@@ -1,4 +1,4 @@
-import { writeUvarint } from '@streambus/runtime';
+import { isUint8Array, writeUvarint } from '@streambus/runtime';
 import { defaultOf, fixedBytes, isInline, isOmissible, taggedFields } from '../schema/field.ts';
 import type { ArrayField, Field, Fields, PrimitiveType } from '../schema/schema.ts';
 import { inVersions } from '../schema/version-range.ts';
@@ -18,7 +18,17 @@ export type Encode = (writer: ChunkWriter, message: unknown) => void;
 /** Encodes in steps. The caller decides when to continue after each one. The writer must not be shared. */
 export type EncodeInSteps = (...parameters: Parameters<Encode>) => Generator<void, void>;
 
-const helpers = { invalidValue, isInt64, writeInt64, isUuid, writeUuid, writeString, writeCompactString, writeUvarint };
+const helpers = {
+  invalidValue,
+  isUint8Array,
+  isInt64,
+  writeInt64,
+  isUuid,
+  writeUuid,
+  writeString,
+  writeCompactString,
+  writeUvarint,
+};
 
 /**
  * Generates the encoder of a message version: values are written directly to the slab, space is reserved once per
@@ -145,7 +155,7 @@ class EncoderSource {
       this.#reserve(`5 + ${value}.length * 3`);
       this.#source.line(`p = ${write}(b, p, ${value}, ${quoted(name)});`);
     } else {
-      const wrong = `!(${value} instanceof Uint8Array)${type === 'records' ? ` && !Array.isArray(${value})` : ''}`;
+      const wrong = `!isUint8Array(${value})${type === 'records' ? ` && !Array.isArray(${value})` : ''}`;
       this.#source.line(`if (${wrong}) invalidValue(${quoted(name)}, ${value}, ${text(type)});`);
       this.#source.line(`w.at = p; w.records(${value}, ${this.#flexible}, ${quoted(name)});`);
       this.#source.line('b = w.bytes; view = w.view; p = w.at;');
@@ -258,7 +268,7 @@ function fixedStatement(type: PrimitiveType, place: string, value: string): stri
 /** Source text for a default value. */
 function literal(field: Field): string {
   const value = defaultOf(field);
-  return value instanceof Uint8Array ? 'new Uint8Array(0)' : JSON.stringify(value);
+  return isUint8Array(value) ? 'new Uint8Array(0)' : JSON.stringify(value);
 }
 
 /** An expression that is true if a tagged field has its default value and is omitted. */

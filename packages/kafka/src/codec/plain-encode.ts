@@ -1,4 +1,4 @@
-import { isFileRange, type SendablePiece } from '@streambus/runtime';
+import { isFileRange, isUint8Array, type SendablePiece } from '@streambus/runtime';
 import { Buffer } from '../bytes/buffer.ts';
 import { defaultOf, fixedBytes, isInline, isOmissible, taggedFields } from '../schema/field.ts';
 import type { Field, Fields, PrimitiveType } from '../schema/schema.ts';
@@ -160,11 +160,9 @@ function givenOrDefault(name: string, field: Field, given: Record<string, unknow
 
 function contentsOf(type: 'string' | 'bytes' | 'records', value: unknown): readonly SendablePiece[] | undefined {
   if (type === 'string') return typeof value === 'string' ? [Buffer.from(value, 'utf8')] : undefined;
-  if (value instanceof Uint8Array) return [value];
+  if (isUint8Array(value)) return [value];
   const isList =
-    type === 'records' &&
-    Array.isArray(value) &&
-    value.every((piece) => piece instanceof Uint8Array || isFileRange(piece));
+    type === 'records' && Array.isArray(value) && value.every((piece) => isUint8Array(piece) || isFileRange(piece));
   return isList ? value : undefined;
 }
 

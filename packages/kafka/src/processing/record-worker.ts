@@ -1,8 +1,6 @@
-import { setFlagsFromString } from 'node:v8';
-import { runInNewContext } from 'node:vm';
 import { parentPort } from 'node:worker_threads';
-import { nextTurn } from '@streambus/runtime';
-import { nodeClock } from '@streambus/runtime/node';
+import { isUint8Array, nextTurn } from '@streambus/runtime';
+import { collectGarbage, nodeClock } from '@streambus/runtime/node';
 import { createCompression } from '../compression/compression.ts';
 import { KafkaError, type KafkaErrorCode } from '../errors/kafka-error.ts';
 import { performLoaded, type Task, type TaskResults } from './tasks.ts';
@@ -21,11 +19,10 @@ export interface TaskReply {
   readonly error?: { readonly code: KafkaErrorCode; readonly message: string };
 }
 
-/** Tasks above this size trigger a garbage collection. They are rare, and V8 would keep their memory for long. */
+/** In a tuned process, tasks above this size trigger a collection. They are rare, and V8 would keep their memory for long. */
 const collectFromBytes = 64 * 1024 * 1024;
 
 const compression = createCompression();
-let collectGarbage: (() => void) | undefined;
 
 parentPort?.on('message', async ({ id, task, maxBytes }: TaskRequest) => {
   let respond: () => void;
@@ -45,21 +42,12 @@ parentPort?.on('message', async ({ id, task, maxBytes }: TaskRequest) => {
 
 /** Native memory is freed one turn after its buffer is garbage-collected. */
 async function collect(): Promise<void> {
-  collectGarbage ??= createCollection();
-  collectGarbage();
+  collectGarbage('all');
   await nextTurn(nodeClock);
 }
 
-/** `gc` is exposed only in a new context, so the globals of this one do not change. */
-function createCollection(): () => void {
-  setFlagsFromString('--expose-gc');
-  const collect: unknown = runInNewContext('typeof gc === "function" ? gc : undefined');
-  setFlagsFromString('--no-expose-gc');
-  return typeof collect === 'function' ? () => collect() : () => {};
-}
-
 function reply(id: number, result: TaskResults[Task['kind']]): void {
-  if (!(result instanceof Uint8Array)) {
+  if (!isUint8Array(result)) {
     const batch = result !== undefined && 'batch' in result ? result.batch : undefined;
     // A new batch has a buffer of its own.
     parentPort?.postMessage(

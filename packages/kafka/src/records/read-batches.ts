@@ -1,3 +1,4 @@
+import { isUint8Array } from '@streambus/runtime';
 import { Buffer } from '../bytes/buffer.ts';
 import { type Compression, type CompressionCodec, createCompression } from '../compression/compression.ts';
 import { KafkaError } from '../errors/kafka-error.ts';
@@ -38,7 +39,7 @@ export async function* readBatches(
   let pieces: Uint8Array[] = [];
   let size = 0;
   let needed = 1;
-  for await (const chunk of source instanceof Uint8Array ? [source] : source) {
+  for await (const chunk of isUint8Array(source) ? [source] : source) {
     pieces.push(chunk);
     size += chunk.length;
     // A large batch arrives in many chunks, which are put together once.

@@ -1,3 +1,4 @@
+import { isUint8Array } from '@streambus/runtime';
 import { readInt16, writeInt16, writeInt32, writeInt64 } from '../bytes/integers.ts';
 import { varlongBytes, writeVarint, writeVarlong } from '../bytes/varints.ts';
 import type { CompressionCodec } from '../compression/compression.ts';
@@ -63,7 +64,7 @@ export function retainRecords(
   let step = steps.next();
   while (step.done !== true) step = steps.next();
   const { value } = step;
-  if (value === undefined || value instanceof Uint8Array) return value;
+  if (value === undefined || isUint8Array(value)) return value;
   return value.intoBatch(codec === undefined ? value.records : codec.compress(value.records));
 }
 

@@ -1,5 +1,5 @@
 import { apiByKey, readCommonRequestHeader } from '@streambus/kafka';
-import { type Clock, type Connection, observeConnection } from '@streambus/runtime';
+import { type Clock, type Connection, isUint8Array, observeConnection } from '@streambus/runtime';
 import type { Emitter } from '../events/emitter.ts';
 
 /** The names of the request events. */
@@ -85,7 +85,7 @@ export function observeRequests(connection: Connection, broker: string, observer
     onData: (chunk) => frames.push(chunk),
     // The client writes one request at a time, and its first chunk has the whole header.
     onWrite([first]) {
-      if (first instanceof Uint8Array) send(first);
+      if (isUint8Array(first)) send(first);
     },
     onClose: close,
   });

@@ -1,6 +1,6 @@
 import { ClientError } from '@streambus/client/parts';
 import { type ErrorName, errorByCode, errorCodes } from '@streambus/kafka';
-import { toError } from '@streambus/runtime';
+import { isError, toError } from '@streambus/runtime';
 import {
   KafkaJSConnectionError,
   KafkaJSError,
@@ -86,7 +86,7 @@ function convertOne(error: ClientError): KafkaJSError {
 
 function connectionError(error: ClientError, message: string): KafkaJSError {
   const codes: string[] = [];
-  for (let cause: unknown = error; cause instanceof Error; cause = cause.cause)
+  for (let cause: unknown = error; isError(cause); cause = cause.cause)
     if ('code' in cause && typeof cause.code === 'string') codes.push(cause.code);
   // The outcome of a connection attempt that timed out is known: nothing was sent.
   if (error.outcome === 'unknown' && codes.includes('NETWORK_TIMEOUT')) return new KafkaJSRequestTimeoutError(message);

@@ -4,6 +4,7 @@ import {
   type ClusterLink,
   TransactionalProducer,
 } from '@streambus/client/parts';
+import { isUint8Array } from '@streambus/runtime';
 import { checkArray, checkString, shown } from '../arguments/check.ts';
 import { copyOffsets } from '../arguments/copy-options.ts';
 import { withDefaults } from '../arguments/with-defaults.ts';
@@ -270,7 +271,7 @@ function problemOf(message: Message): string | undefined {
 }
 
 function isContent(value: unknown): boolean {
-  return value === null || typeof value === 'string' || value instanceof Uint8Array;
+  return value === null || typeof value === 'string' || isUint8Array(value);
 }
 
 /** Loads the compression codec of each send, without changing their order. */

@@ -1,4 +1,4 @@
-import { type Disk, DiskError, parentDirectory } from '@streambus/runtime';
+import { type Disk, DiskError, isError, parentDirectory } from '@streambus/runtime';
 
 /** How fsync(2) refuses a directory on a file system such as squashfs or autofs. */
 const withoutDirectorySync: readonly unknown[] = ['EINVAL', 'ENOTSUP'];
@@ -14,7 +14,7 @@ export async function syncName(disk: Disk, path: string): Promise<void> {
   } catch (thrown) {
     if (!(thrown instanceof DiskError)) throw thrown;
     const { code, cause } = thrown;
-    const isUnsupported = cause instanceof Error && 'code' in cause && withoutDirectorySync.includes(cause.code);
+    const isUnsupported = isError(cause) && 'code' in cause && withoutDirectorySync.includes(cause.code);
     if (code !== 'DISK_DENIED' && code !== 'DISK_NOT_FOUND' && !isUnsupported) throw thrown;
   }
 }

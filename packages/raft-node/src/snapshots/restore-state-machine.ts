@@ -1,4 +1,4 @@
-import { type Clock, createTurns, toError } from '@streambus/runtime';
+import { type Clock, createTurns, isUint8Array, toError } from '@streambus/runtime';
 import { RaftNodeError } from '../errors/errors.ts';
 import type { SessionedStateMachine } from '../sessions/sessioned-state-machine.ts';
 import { snapshotPayloads } from '../storage/snapshot-reading.ts';
@@ -39,7 +39,7 @@ async function restoreFrom(
   // The first item is the metadata, which the reader already has.
   await payloads.next();
   const { value: sessions } = await payloads.next();
-  if (!(sessions instanceof Uint8Array)) return false;
+  if (!isUint8Array(sessions)) return false;
   const restore = guarded(() => machine.beginRestore(sessions));
   const turns = createTurns(clock, turnMs, 1);
   for await (const piece of payloads) {

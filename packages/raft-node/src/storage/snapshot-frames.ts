@@ -1,7 +1,7 @@
 import { CodecError, decodeSnapshotMetadata, encodeSnapshotMetadata } from '@streambus/codec';
 import { checksummedFrames, createFrameHeader, encodeChecksummedFrame } from '@streambus/log';
 import type { SnapshotMetadata } from '@streambus/raft';
-import { requireBytes } from '@streambus/runtime';
+import { isUint8Array, requireBytes } from '@streambus/runtime';
 import { crc32c } from '@streambus/runtime/crc32c';
 import type { StateMachineSnapshot } from '../api/state-machine.ts';
 import { joined } from '../bytes/joined.ts';
@@ -161,7 +161,7 @@ export class SnapshotFrameChecker {
 
 /** The state in pieces, as they go into frames. None is empty. */
 function* statePieces(state: StateMachineSnapshot): Generator<Uint8Array, void, void> {
-  for (const piece of state instanceof Uint8Array ? [state] : state) {
+  for (const piece of isUint8Array(state) ? [state] : state) {
     requireBytes(piece, 'a piece of the snapshot');
     for (let from = 0; from < piece.length; from += maxPieceBytes) yield piece.subarray(from, from + maxPieceBytes);
   }

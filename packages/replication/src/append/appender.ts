@@ -1,6 +1,6 @@
 import { encodeTransactionMarker, type RecordProcessor, type TransactionMarker } from '@streambus/kafka';
 import { LogError } from '@streambus/log';
-import { advancedTimeMs } from '@streambus/runtime';
+import { advancedTimeMs, isUint8Array } from '@streambus/runtime';
 import type { PartitionSettings } from '../settings/partition-settings.ts';
 import type { AppendOptions, InspectOptions } from './append-options.ts';
 import type { AppendRefusalCode, AppendResult } from './append-result.ts';
@@ -138,10 +138,9 @@ export class Appender {
     const { guard, before, after } = options;
     const unavailable = this.#unavailable(leadership);
     if (unavailable !== undefined) return unavailable;
-    const batch =
-      given instanceof Uint8Array
-        ? checkAtOnce(given, this.#settingsFor(options), processor, advancedTimeMs(clock))
-        : given;
+    const batch = isUint8Array(given)
+      ? checkAtOnce(given, this.#settingsFor(options), processor, advancedTimeMs(clock))
+      : given;
     if (batch.kind === 'refused') return batch;
     if (batch.producerId >= 0) {
       const verdict = partitionState.producers.check(batch);

@@ -27,6 +27,7 @@ import {
   validateBatch,
 } from '@streambus/kafka';
 import { inspectRecords } from '@streambus/kafka/broker';
+import { isUint8Array } from '@streambus/runtime';
 import { lastSequenceOf } from '../records/sequences.ts';
 import type { PartitionSettings } from '../settings/partition-settings.ts';
 import type { SequencedBatch } from '../state/producer-state.ts';
@@ -74,7 +75,7 @@ export function checkBatch(
   nowMs: number,
 ): InspectedBatch | Promise<InspectedBatch> {
   const batch = checkHeader(records, settings);
-  return batch instanceof Uint8Array ? checkRecords(batch, settings, processor, nowMs) : batch;
+  return isUint8Array(batch) ? checkRecords(batch, settings, processor, nowMs) : batch;
 }
 
 function checkRecords(
@@ -122,7 +123,7 @@ export function checkAtOnce(
   nowMs: number,
 ): InspectedBatch {
   const batch = checkHeader(records, settings);
-  if (!(batch instanceof Uint8Array)) return batch;
+  if (!isUint8Array(batch)) return batch;
   const isPlain = batchCompression(batch) === 'none';
   if (isPlain && settings.compression === undefined) return checkUncompressed(batch, settings, nowMs);
   const inspected = checkRecords(batch, settings, processor, nowMs);

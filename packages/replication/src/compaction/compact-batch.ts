@@ -17,6 +17,7 @@ import {
   type RecordProcessor,
   retainRecordsInSteps,
 } from '@streambus/kafka';
+import { isUint8Array } from '@streambus/runtime';
 import { isEndOfMirror } from '../records/end-of-mirror.ts';
 import { readMarker } from '../records/read-marker.ts';
 import type { AbortedRanges } from './aborted-ranges.ts';
@@ -133,6 +134,6 @@ async function retain(
   let step = steps.next();
   for (; step.done !== true; step = steps.next()) await rest();
   const { value } = step;
-  if (value === undefined || value instanceof Uint8Array) return value;
+  if (value === undefined || isUint8Array(value)) return value;
   return value.intoBatch(await processor.compress(batchCompression(batch) ?? 'none', value.records));
 }

@@ -6,7 +6,7 @@ import {
   type ItemOf,
   zeroUuid,
 } from '@streambus/kafka';
-import { type Clock, type Deferred, defer, type SendablePiece } from '@streambus/runtime';
+import { type Clock, type Deferred, defer, isUint8Array, type SendablePiece } from '@streambus/runtime';
 import type { PartitionEnds, PartitionFetchAnswer } from '../fetch/partition-fetch.ts';
 import { epochAfter } from '../fetch/session-epoch.ts';
 import type { Partition } from '../partition/partition.ts';
@@ -437,7 +437,7 @@ function sizeOf(response: ResponsePartition): number {
 
 function chunksOf({ records }: ResponsePartition): readonly SendablePiece[] {
   if (records === null || records === undefined) return [];
-  return records instanceof Uint8Array ? [records] : records;
+  return isUint8Array(records) ? [records] : records;
 }
 
 function endsOf({ highWatermark, logStartOffset }: Pick<ServedPartition, 'highWatermark' | 'logStartOffset'>): {

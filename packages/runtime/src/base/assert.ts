@@ -1,3 +1,4 @@
+import { isUint8Array } from './realms.ts';
 import { isInstance } from './same-class.ts';
 
 /**
@@ -50,7 +51,7 @@ export function assertSafeCount(value: number, what: string): void {
  * @throws TypeError
  */
 export function requireBytes(value: unknown, what: string): asserts value is Uint8Array {
-  if (ArrayBuffer.isView(value) && (value as Uint8Array)[Symbol.toStringTag] === 'Uint8Array') return;
+  if (isUint8Array(value)) return;
   const type = Object.prototype.toString.call(value).slice('[object '.length, -1);
   const hint = typeof value === 'string' ? ': encode it with Buffer.from' : '';
   throw new TypeError(`${what} is of type ${type}; it must be a Uint8Array or a Buffer${hint}`);

@@ -1,3 +1,4 @@
+import { isError } from './realms.ts';
 import { isInstance } from './same-class.ts';
 
 /**
@@ -49,16 +50,7 @@ export abstract class StreamBusError<Code extends string = string> extends Error
   }
 }
 
-/**
- * Converts a thrown value to an `Error`.
- *
- * Test runners such as Jest run code in a separate context, where errors of Node's modules are instances of a
- * different class `Error`.
- */
+/** Converts a thrown value to an `Error`. */
 export function toError(thrown: unknown): Error {
   return isError(thrown) ? thrown : new Error(`a value that is not an error was thrown: ${String(thrown)}`);
-}
-
-function isError(thrown: unknown): thrown is Error {
-  return thrown instanceof Error || Object.prototype.toString.call(thrown) === '[object Error]';
 }

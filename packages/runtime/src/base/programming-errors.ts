@@ -1,5 +1,6 @@
 import { InvariantError } from './assert.ts';
 import { toError } from './errors.ts';
+import { isError } from './realms.ts';
 
 /** The message of the log line that reports a programming error. */
 export const programmingErrorMessage: string = 'programming error: this is a bug in StreamBus, please report it';
@@ -38,7 +39,7 @@ function reports(): Reports {
  * Marks an error, such as a RangeError, as caused by input or by a user's callback, so that it is not taken for a bug.
  */
 export function inputError<Thrown>(thrown: Thrown): Thrown {
-  if (thrown instanceof Error) reports().ofInput.add(thrown);
+  if (isError(thrown)) reports().ofInput.add(thrown);
   return thrown;
 }
 

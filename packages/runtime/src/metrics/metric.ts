@@ -1,3 +1,4 @@
+import { isPromise } from '../base/realms.ts';
 import type { Counter, Histogram, HistogramValue, Meters, Sample } from './meters.ts';
 
 /** The series of a metric, produced one by one, so that a long scrape can yield to the event loop. */
@@ -61,7 +62,7 @@ function collectorOf<Meter extends object | number, Value extends object | numbe
   if (typeof source === 'function') {
     return () => {
       const read = source();
-      return read instanceof Promise ? read.then(samplesOf) : samplesOf(read);
+      return isPromise(read) ? read.then(samplesOf) : samplesOf(read);
     };
   }
   if (typeof source === 'object' && 'series' in source) return () => seriesOf(source, valueIn);

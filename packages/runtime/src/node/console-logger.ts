@@ -1,4 +1,5 @@
 import { inspect } from 'node:util';
+import { isError } from '../base/realms.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { LogFields, Logger } from '../ports/logger.ts';
 import { nodeClock } from './node-clock.ts';
@@ -44,8 +45,8 @@ export function createConsoleLogger(options: ConsoleLoggerOptions = {}): Logger 
 /** Formats the fields. Errors follow the other fields, on separate lines. */
 function textOf(fields: LogFields): string {
   const entries = Object.entries(fields).filter(([, value]) => value !== undefined);
-  const plain = entries.filter(([, value]) => !(value instanceof Error));
-  const errors = entries.filter(([, value]) => value instanceof Error);
+  const plain = entries.filter(([, value]) => !isError(value));
+  const errors = entries.filter(([, value]) => isError(value));
   const inline = plain.map(([key, value]) => ` ${key}=${valueText(value)}`).join('');
   const below = errors.map(([key, value]) => {
     const lines = inspect(value).split('\n').map(escapeControls);

@@ -3,6 +3,7 @@ import { toError } from '../base/errors.ts';
 import { reportIfProgrammingError } from '../base/programming-errors.ts';
 import { type FileRange, isFileRange, type SendablePiece } from '../ports/file-range.ts';
 import { returnMemory, takeMemory } from '../tools/reused-memory.ts';
+import { realTimers } from './real-timers.ts';
 import { loadedSystemCalls } from './system-calls.ts';
 
 /**
@@ -99,7 +100,7 @@ export class FileSender {
       // Wait until Node's stream buffer is empty, or the file would overtake its bytes.
       if (this.#socket.writableLength > 0) return;
       if (turnBytes >= maxTurnBytes) {
-        setImmediate(() => this.#continue());
+        realTimers().setImmediate(() => this.#continue());
         return;
       }
       turnBytes += this.#send(piece);

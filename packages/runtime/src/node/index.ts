@@ -6,6 +6,7 @@
  */
 export { type ClientTlsOptions, secureClientConnection } from './client-tls.ts';
 export { type ConsoleLoggerOptions, createConsoleLogger } from './console-logger.ts';
+export { collectGarbage } from './forced-collection.ts';
 export { freePort } from './free-port.ts';
 export { listenForProcesses, type SharedListener, withHandedConnections } from './handed-connections.ts';
 export { nodeClock } from './node-clock.ts';
@@ -17,5 +18,6 @@ export { createNodeTlsServer } from './node-tls-server.ts';
 export { connectWithSocket } from './opened-socket.ts';
 export { createSignalSender, receiveSignals } from './process-signals.ts';
 export type { ResolveName } from './resolve-name.ts';
+export { tuneGarbageCollection } from './tune-garbage-collection.ts';
 export { withInitialV8Flags } from './v8-flags.ts';
 export { keepYoungGenerationSmall } from './young-generation.ts';

@@ -10,6 +10,7 @@ import { nodeClock } from './node-clock.ts';
 import { NodeDiskFile } from './node-disk-file.ts';
 import { lockNodeFile } from './node-disk-lock.ts';
 import { diskErrorCode, systemCode } from './node-errors.ts';
+import { realTimers } from './real-timers.ts';
 import { SmallFiles } from './small-files.ts';
 import { openUncachedFile } from './uncached-file.ts';
 import { adaptToWindows } from './windows-disk.ts';
@@ -46,7 +47,11 @@ export function createNodeDisk(): Disk {
   const [reads, writes] = [new CallTracker(nowMs), new CallTracker(nowMs)];
   const syncs = new CallTracker(nowMs, writes);
   const activity = { reads, writes, syncs };
-  const directWrites = new DirectWrites({ nowMs, nextTurn: setImmediate, pendingMs: () => writes.pendingMs });
+  const directWrites = new DirectWrites({
+    nowMs,
+    nextTurn: (callback) => realTimers().setImmediate(callback),
+    pendingMs: () => writes.pendingMs,
+  });
   const disk: Disk = {
     activity,
     async open(path, mode) {

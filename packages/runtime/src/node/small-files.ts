@@ -1,6 +1,7 @@
 import { extname } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import type { FolderContents } from '../ports/disk.ts';
+import { realTimers } from './real-timers.ts';
 import type {
   DirectoriesReply,
   DirectoriesRequest,
@@ -52,7 +53,7 @@ export class SmallFiles {
   write(path: string, content: Uint8Array): Promise<boolean> {
     return new Promise((resolve) => {
       this.#files.push({ path, content, resolve });
-      if (this.#files.length === 1) setImmediate(() => void this.#writeAll());
+      if (this.#files.length === 1) realTimers().setImmediate(() => void this.#writeAll());
     });
   }
 

@@ -1,6 +1,7 @@
 import { extname } from 'node:path';
 import { getSystemErrorName } from 'node:util';
 import { Worker } from 'node:worker_threads';
+import { realTimers } from './real-timers.ts';
 import type { WriteMemory } from './write-worker.ts';
 
 /** Copying a larger write costs more than a call to the thread pool. */
@@ -96,7 +97,7 @@ export class WriteThread {
     return new Promise((resolve) => {
       this.#waiting.push({ writes, sizeBytes, resolve, beforeLast, announced: 0 });
       if (writes.length > 1) this.#send();
-      else if (this.#waiting.length === 1 && this.#running.length === 0) setImmediate(() => this.#send());
+      else if (this.#waiting.length === 1 && this.#running.length === 0) realTimers().setImmediate(() => this.#send());
     });
   }
 

@@ -1,3 +1,4 @@
+import { collectGarbage } from './forced-collection.ts';
 import { setV8Flag } from './v8-flags.ts';
 
 /**
@@ -22,43 +23,39 @@ const collectEveryMs = 10_000;
  */
 const heapGrowingPercent = 400;
 
+let isEnabled = false;
+let isCollecting = false;
 let uncollectedBytes = 0;
-let collectYoung: (() => void) | undefined;
 
 /** Buffers that were already counted. Refilling one creates no new garbage. */
 const noted = new WeakSet<ArrayBufferLike>();
 
+/** Until this is called, {@link noteBuffers} does nothing. */
+export function collectBuffersEarly(): void {
+  isEnabled = true;
+}
+
 /** Like {@link noteBuffers}, for a buffer that may have been used before. */
 export function noteBuffer({ buffer, length }: Uint8Array): void {
-  if (noted.has(buffer)) return;
+  if (!isEnabled || noted.has(buffer)) return;
   noted.add(buffer);
   noteBuffers(length);
 }
 
 /** Reports that buffers of this many bytes were allocated and, when due, triggers a collection of unused ones. */
 export function noteBuffers(bytes: number): void {
+  if (!isEnabled) return;
   uncollectedBytes += bytes;
   if (uncollectedBytes < collectAfterBytes) return;
   uncollectedBytes = 0;
   // Set up lazily, because an idle process needs neither the timer nor the changed flags.
-  collectYoung ??= beginCollecting();
-  collectYoung();
+  if (!isCollecting) beginCollecting();
+  collectGarbage('young');
 }
 
-function beginCollecting(): () => void {
+function beginCollecting(): void {
+  isCollecting = true;
   // V8 reads the flag at each collection, so it can be set after the start of the process.
   setV8Flag('heap-growing-percent', heapGrowingPercent);
-  const collect = createYoungCollection();
-  setInterval(collect, collectEveryMs).unref();
-  return collect;
-}
-
-function createYoungCollection(): () => void {
-  // A new context has the exposed function; the globals of the process are not changed.
-  const { setFlagsFromString } = process.getBuiltinModule('node:v8');
-  const { runInNewContext } = process.getBuiltinModule('node:vm');
-  setFlagsFromString('--expose-gc');
-  const collect: unknown = runInNewContext('typeof gc === "function" ? gc : undefined');
-  setFlagsFromString('--no-expose-gc');
-  return typeof collect === 'function' ? () => collect({ type: 'minor' }) : () => {};
+  setInterval(collectGarbage, collectEveryMs, 'young').unref();
 }

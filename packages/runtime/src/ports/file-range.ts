@@ -19,7 +19,7 @@ export type SendablePiece = Uint8Array | FileRange;
 
 /** Distinguishes a file range from bytes in memory. */
 export function isFileRange(piece: unknown): piece is FileRange {
-  return !(piece instanceof Uint8Array) && typeof piece === 'object' && piece !== null && 'file' in piece;
+  return !ArrayBuffer.isView(piece) && typeof piece === 'object' && piece !== null && 'file' in piece;
 }
 
 /** Returns the pieces as byte arrays. Use it only where none of them can be a file range. */

@@ -1,3 +1,4 @@
+import { isUint8Array } from '@streambus/runtime';
 import { checkBase64, restoreObject } from '../base/base64.ts';
 import { show, toFloat, toFloat32 } from '../base/json.ts';
 import { enterRecord } from '../base/limits.ts';
@@ -135,7 +136,7 @@ const encodeString: Encode = (value, output) => {
 
 const encodeBytes: Encode = (value, output) => {
   checkBase64(value);
-  if (!(value instanceof Uint8Array)) return refuseData(`${show(value)} is not a Uint8Array`);
+  if (!isUint8Array(value)) return refuseData(`${show(value)} is not a Uint8Array`);
   output.zigzag(value.length);
   output.raw(value);
 };
@@ -165,7 +166,7 @@ function enumEncoder(type: EnumType): Encode {
 function fixedEncoder({ name, size }: FixedType): Encode {
   return (value, output) => {
     checkBase64(value);
-    if (!(value instanceof Uint8Array) || value.length !== size)
+    if (!isUint8Array(value) || value.length !== size)
       refuseData(`${show(value)} is not a Uint8Array of ${size} bytes, which ${name} needs`);
     output.raw(value as Uint8Array);
   };

@@ -1,3 +1,4 @@
+import { isUint8Array } from '@streambus/runtime';
 import { show } from '../base/json.ts';
 import { isRecord } from '../base/objects.ts';
 import { refuseData } from '../base/schema-error.ts';
@@ -108,7 +109,7 @@ function decimal(precision: unknown, scale: unknown, size: number | undefined): 
     family: 'decimal',
     shows: 'string',
     format: (raw) => formatDecimal(raw as Uint8Array, fraction),
-    parse: (value) => (value instanceof Uint8Array ? value : parseDecimal(value, digits, fraction, size)),
+    parse: (value) => (isUint8Array(value) ? value : parseDecimal(value, digits, fraction, size)),
   };
 }
 

@@ -1,3 +1,4 @@
+import { isDate, isUint8Array } from '@streambus/runtime';
 import { checkBase64, restoreObject } from '../base/base64.ts';
 import { exactDigitsOf, isObject, nonFinite, show } from '../base/json.ts';
 import { refuseData } from '../base/schema-error.ts';
@@ -78,8 +79,8 @@ function refuseBranch(value: unknown, names: readonly string[]): never {
 function kindOfValue(value: unknown): ValueKind | undefined {
   if (value === null || value === undefined) return 'null';
   if (Array.isArray(value)) return 'list';
-  if (value instanceof Uint8Array) return 'bytes';
-  if (value instanceof Date) return undefined;
+  if (isUint8Array(value)) return 'bytes';
+  if (isDate(value)) return undefined;
   const kind = typeof value;
   if (kind === 'bigint' || exactDigitsOf(value) !== undefined) return 'number';
   return kind === 'boolean' || kind === 'number' || kind === 'string' || kind === 'object' ? kind : undefined;

@@ -1,3 +1,4 @@
+import { isUint8Array } from '@streambus/runtime';
 import { isObject, own, show } from './json.ts';
 import { refuseData } from './schema-error.ts';
 
@@ -18,7 +19,7 @@ export function toBytes(value: object): Uint8Array | undefined {
 
 /** Undoes {@link toBytes}, where the schema has an object. Other values stay as they are. */
 export function restoreObject(value: unknown): unknown {
-  return value instanceof Uint8Array ? (sources.get(value) ?? value) : value;
+  return isUint8Array(value) ? (sources.get(value) ?? value) : value;
 }
 
 /** @throws SchemaError INVALID_DATA if the value has the JSON form of bytes, but is not valid base64 */

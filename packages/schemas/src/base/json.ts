@@ -1,4 +1,4 @@
-import { isJsonObject, parseExactly } from '@streambus/runtime';
+import { isJsonObject, isUint8Array, parseExactly } from '@streambus/runtime';
 import { refuseData, SchemaError, type SchemaErrorCode } from './schema-error.ts';
 
 /** A parsed JSON value. Integers that a `number` would round are `bigint`. */
@@ -137,7 +137,7 @@ export function show(value: unknown): string {
 
 function showObject(value: unknown): string {
   if (value === undefined) return 'a missing value';
-  if (value instanceof Uint8Array) return `${value.length} bytes`;
+  if (isUint8Array(value)) return `${value.length} bytes`;
   if (Array.isArray(value)) return value.length === 0 ? '[]' : `an array of ${value.length}`;
   const opaque = opaqueClasses.find((type) => value instanceof type);
   if (opaque !== undefined) return `a ${opaque.name}`;

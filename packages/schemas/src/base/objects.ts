@@ -1,3 +1,4 @@
+import { isDate, isError, isUint8Array } from '@streambus/runtime';
 import { restoreObject } from './base64.ts';
 import { exactDigitsOf, isObject, opaqueClasses, show } from './json.ts';
 import type { Place } from './place.ts';
@@ -30,7 +31,7 @@ export function readField(record: Properties, name: string): unknown {
 export function entriesOf(value: unknown): [string, unknown][] | undefined {
   if (!isObject(value) || exactDigitsOf(value) !== undefined) return undefined;
   if (isLiteral(value)) return Object.entries(value);
-  if (isOpaque(value) || value instanceof Error) return undefined;
+  if (isOpaque(value) || isError(value)) return undefined;
   const entries = Object.entries(value);
   if (entries.length > 0) return entries;
   const [lost] =
@@ -44,7 +45,7 @@ export function entriesOf(value: unknown): [string, unknown][] | undefined {
 
 /** Rejects a value for which {@link entriesOf} has no result. */
 export function refuseEntries(value: unknown): never {
-  const isInstance = isObject(value) && !isLiteral(value) && !(value instanceof Uint8Array);
+  const isInstance = isObject(value) && !isLiteral(value) && !isUint8Array(value);
   return refuseData(`${show(value)} is not an object${isInstance ? ' with its entries as properties' : ''}`);
 }
 
@@ -74,8 +75,8 @@ const maxSnapshotDepth = 1000;
  */
 export function snapshot(value: unknown, copies: Map<object, object> = new Map(), depth = 0): unknown {
   if (typeof value !== 'object' || value === null || depth > maxSnapshotDepth) return value;
-  if (value instanceof Date) return new Date(value);
-  if (value instanceof Uint8Array) return restoreObject(value) === value ? new Uint8Array(value) : value;
+  if (isDate(value)) return new Date(value);
+  if (isUint8Array(value)) return restoreObject(value) === value ? new Uint8Array(value) : value;
   if (copies.has(value)) return copies.get(value);
   if (Array.isArray(value)) {
     const items: unknown[] = [];
@@ -108,8 +109,8 @@ function hasOnlyProperties(value: object): boolean {
 
 /** Returns what `JSON.stringify` writes in place of a value. A `Buffer` stays, to be rejected like other bytes. */
 function toSerialized(value: unknown, place: Place): unknown {
-  if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return value;
-  if (value instanceof Date && Number.isNaN(value.getTime())) refuseData('the date is invalid');
+  if (typeof value !== 'object' || value === null || isUint8Array(value)) return value;
+  if (isDate(value) && Number.isNaN(value.getTime())) refuseData('the date is invalid');
   if ('toJSON' in value && typeof value.toJSON === 'function') return value.toJSON(String(place.at(-1) ?? ''));
   return value instanceof Number || value instanceof String || value instanceof Boolean ? value.valueOf() : value;
 }
@@ -122,7 +123,7 @@ function isLiteral(value: object): boolean {
 /** Whether it is a collection or a built-in object, such as `Headers`, whose content is not in its properties. */
 function isOpaque(value: object): boolean {
   if (ArrayBuffer.isView(value) || opaqueClasses.some((type) => value instanceof type)) return true;
-  if (value instanceof Error || Object.keys(value).length > 0) return false;
+  if (isError(value) || Object.keys(value).length > 0) return false;
   return Symbol.iterator in value || Object.prototype.toString.call(value) !== '[object Object]';
 }
 

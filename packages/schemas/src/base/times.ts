@@ -1,3 +1,4 @@
+import { isDate } from '@streambus/runtime';
 import { withoutTrailingZeros } from './digits.ts';
 import { show } from './json.ts';
 import { refuseData } from './schema-error.ts';
@@ -16,7 +17,7 @@ export function formatDate(raw: unknown): unknown {
 }
 
 export function parseDate(value: unknown): unknown {
-  if (value instanceof Date) return Math.floor(checkDate(value) / msPerDay);
+  if (isDate(value)) return Math.floor(checkDate(value) / msPerDay);
   if (typeof value !== 'string') return value;
   return readUtc(value, `${value}T00:00:00Z`, 'a date such as "2027-02-28"') / msPerDay;
 }
@@ -57,7 +58,7 @@ export function formatTimestamp(raw: unknown, digits: number, zone: string): unk
 }
 
 export function parseTimestamp(value: unknown, digits: number, zone: string): unknown {
-  if (value instanceof Date) return scale(BigInt(checkDate(value)), 3, digits);
+  if (isDate(value)) return scale(BigInt(checkDate(value)), 3, digits);
   if (typeof value !== 'string') return value;
   const expected = zone === '' ? 'a local time such as "2027-02-28T17:30:00"' : 'a time such as "2027-02-28T17:30:00Z"';
   const pattern =

@@ -1,3 +1,4 @@
+import { toError } from '@streambus/runtime';
 import type { Place } from '../base/place.ts';
 import { refuseData } from '../base/schema-error.ts';
 
@@ -50,7 +51,7 @@ export class ByteReader {
     try {
       return decoder.decode(this.raw(length));
     } catch (error) {
-      if (error instanceof TypeError) refuseData(`the string at byte ${start} is not UTF-8`);
+      if (toError(error).name === 'TypeError') refuseData(`the string at byte ${start} is not UTF-8`);
       throw error;
     }
   }

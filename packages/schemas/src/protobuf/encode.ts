@@ -1,4 +1,5 @@
 import type { BinaryWriter } from '@bufbuild/protobuf/wire';
+import { isUint8Array } from '@streambus/runtime';
 import { checkBase64, restoreObject } from '../base/base64.ts';
 import { show, toFloat, toFloat32 } from '../base/json.ts';
 import { enterRecord } from '../base/limits.ts';
@@ -82,7 +83,7 @@ function writeList(field: Field, value: unknown, output: Output): void {
 function isDefault({ type }: Field, value: unknown): boolean {
   if (typeof type === 'object') return type.kind === 'enum' && (value === 0 || type.numbers.get(value as string) === 0);
   if (type === 'string') return value === '';
-  if (type === 'bytes') return value instanceof Uint8Array && value.length === 0;
+  if (type === 'bytes') return isUint8Array(value) && value.length === 0;
   return type === 'bool' ? value === false : Object.is(value, 0) || value === 0n;
 }
 
@@ -149,7 +150,7 @@ function writeScalar(type: Scalar, value: unknown, writer: BinaryWriter): void {
       return;
     case 'bytes':
       checkBase64(value);
-      writer.bytes(value instanceof Uint8Array ? value : refuse('not a Uint8Array'));
+      writer.bytes(isUint8Array(value) ? value : refuse('not a Uint8Array'));
       return;
     case 'bool':
       writer.bool(typeof value === 'boolean' ? value : refuse('neither true nor false'));

@@ -1,4 +1,4 @@
-import { formatExactly, parseExactly, rawJson } from '@streambus/runtime';
+import { formatExactly, isUint8Array, parseExactly, rawJson } from '@streambus/runtime';
 import { checkBase64, toBytes } from '../base/base64.ts';
 import { exactDigitsOf, type Json, parseJson, setOwn } from '../base/json.ts';
 import type { Schema } from '../base/schema.ts';
@@ -44,7 +44,7 @@ function plain(value: unknown): unknown {
   if (Object.is(value, -0)) return rawJson('-0.0');
   if (typeof value === 'number') return Number.isFinite(value) ? value : String(value);
   if (typeof value !== 'object' || value === null) return value;
-  if (value instanceof Uint8Array) return { base64: Buffer.from(value).toString('base64') };
+  if (isUint8Array(value)) return { base64: Buffer.from(value).toString('base64') };
   return Array.isArray(value) ? value.map(plain) : mapValues(value, plain);
 }
 

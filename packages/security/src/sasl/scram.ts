@@ -1,4 +1,5 @@
 import { createHash, createHmac, timingSafeEqual } from 'node:crypto';
+import { isPromise } from '@streambus/runtime';
 import type { Principal } from '../principal/principal.ts';
 import type { SaslExchange, SaslStep } from './exchange.ts';
 import { type ScramCredential, type ScramMechanism, scramHash } from './scram-credential.ts';
@@ -45,7 +46,7 @@ export function createScramExchange(options: ScramOptions): SaslExchange {
         return { outcome: 'continue', reply: Buffer.from(challenge.serverFirst) };
       };
       const user = options.findUser(name, first.extensions.get('tokenauth') === 'true');
-      return user instanceof Promise ? user.then(begin) : begin(user);
+      return isPromise(user) ? user.then(begin) : begin(user);
     },
   };
 }

@@ -1,6 +1,7 @@
 import {
   type Clock,
   type Connection,
+  isUint8Array,
   type Listener,
   type Network,
   NetworkError,
@@ -194,7 +195,7 @@ export class Acceptor {
           await Promise.race([this.#dependencies.answer(content, link.remoteAddress, peer), link.untilClosed()])
         : ({ reason: 'malformed', detail: 'a response without a request' } as const);
     if (response === undefined) return;
-    if (!(response instanceof Uint8Array)) {
+    if (!isUint8Array(response)) {
       await this.#refuse(pending, link, response, undefined);
       return;
     }

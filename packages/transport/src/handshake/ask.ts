@@ -1,6 +1,7 @@
 import {
   defineOptions,
   is,
+  isUint8Array,
   type OptionsReader,
   type SocketAddress,
   type TlsCredentials,
@@ -83,11 +84,11 @@ export async function ask(options: AskOptions, dependencies: AskDependencies = {
     { clock, network, security, links },
     {
       attempt: (chosen) => reach(reaching, chosen, (secured) => converse(secured, question)),
-      failureOf: (response) => (response instanceof Uint8Array ? {} : response),
+      failureOf: (response) => (isUint8Array(response) ? {} : response),
     },
   );
   signal.throwIfAborted();
-  if (result instanceof Uint8Array) return result;
+  if (isUint8Array(result)) return result;
   const { host, port } = address;
   throw new TransportError('TRANSPORT_UNANSWERED', `${host}:${port} does not respond: ${result.detail}`, {
     retriable: passing.includes(result.failure),

@@ -1,6 +1,6 @@
 /** An API that the code must not use, and its replacement. */
 export interface Ban {
-  /** A module (`node:fs`), a name of a module (`node:crypto#random*`), a global (`setTimeout`), or a member (`Date.now`). */
+  /** A module (`node:fs`), a name of a module (`node:crypto#random*`), a global (`setTimeout`), a member (`Date.now`), or `instanceof Class`. */
   readonly what: string;
   readonly instead: string;
 }
@@ -46,6 +46,12 @@ export const bans: readonly Ban[] = [
   { what: 'crypto.getRandomValues', instead: random },
   { what: 'console', instead: 'the Logger port of @streambus/runtime' },
 
+  {
+    what: 'instanceof Uint8Array',
+    instead: 'isUint8Array of @streambus/runtime, which knows the buffers of other realms',
+  },
+  { what: 'node:v8#setFlagsFromString', instead: 'tuneGarbageCollection, in the entry point of a program' },
+
   { what: '@streambus/kafka#createProtocolClient', instead: '@streambus/client' },
 ];
 
@@ -61,6 +67,7 @@ export interface Allowance {
 /** An unused allowance is itself a violation, so that this list stays current. */
 export const allowances: readonly Allowance[] = [
   { path: 'packages/runtime/src/node/', what: '*', why: 'the adapters implement the ports' },
+  { path: 'packages/runtime/src/base/realms.ts', what: 'instanceof Uint8Array', why: 'the fast path of isUint8Array' },
   {
     path: 'apps/broker/src/cli/process-context.ts',
     what: 'performance.timeOrigin',

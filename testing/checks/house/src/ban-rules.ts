@@ -52,6 +52,7 @@ function usesIn(file: SourceFile): Use[] {
 /** The globals that an expression names: `setTimeout`, `Date.now`, `console`. */
 function reachOf(visit: Visit): string[] {
   const { node, parent, field } = visit;
+  if (node['operator'] === 'instanceof') return [`instanceof ${nameOf(node['right'])}`];
   if (node.type === 'MemberExpression') {
     const owner = globalName(node['object']);
     const member = memberName(node);

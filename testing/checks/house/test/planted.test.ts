@@ -194,6 +194,7 @@ describe('the ban list, planted', () => {
     Date: 'export const now = new Date();',
     'node:crypto#random*': "import { randomUUID } from 'node:crypto'; randomUUID();",
     'crypto.random*': 'crypto.randomUUID();',
+    'instanceof Uint8Array': '[] instanceof Uint8Array;',
   };
 
   it.each(bans.map(({ what, instead }) => ({ what, instead })))(

@@ -2,7 +2,7 @@
 
 export { startLocalRegistry } from './local-registry.ts';
 export { hasConfluentKafka, startClusterOf, startPythonClient } from './main-job.ts';
-export { install, packBroker, packLibraries, publishAll, root, runIn } from './npm.ts';
+export { install, packBroker, packLibraries, prepareLibraries, publishAll, root, runIn } from './npm.ts';
 export { type PagePlan, scriptOf, stepsOf, type Treatment } from './page-script.ts';
 export { brokerPrograms, copyProgram } from './programs.ts';
 export { readmeExample } from './readme.ts';

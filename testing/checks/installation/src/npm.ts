@@ -79,7 +79,7 @@ export async function publishAll(registry: {
 }
 
 /** Builds the packages. @returns the arguments of npx that run pnpm in all packages */
-async function prepareLibraries(names: readonly string[]): Promise<readonly string[]> {
+export async function prepareLibraries(names: readonly string[]): Promise<readonly string[]> {
   const { packageManager } = JSON.parse(await readFile(join(root, 'package.json'), 'utf8')) as {
     readonly packageManager: string;
   };

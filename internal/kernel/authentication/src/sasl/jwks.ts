@@ -3,6 +3,7 @@ import {
   type Clock,
   type Disk,
   inputError,
+  isError,
   readWholeFile,
   reportIfProgrammingError,
   toError,
@@ -125,5 +126,5 @@ export function rethrowAsInputError(thrown: unknown): never {
 }
 
 function isUnknownKey(thrown: unknown): boolean {
-  return thrown instanceof Error && 'code' in thrown && thrown.code === 'ERR_JWKS_NO_MATCHING_KEY';
+  return isError(thrown) && 'code' in thrown && thrown.code === 'ERR_JWKS_NO_MATCHING_KEY';
 }

@@ -1,4 +1,5 @@
 import { type ErrorName, errorCode } from '@streambus/kafka';
+import { isUint8Array } from '@streambus/runtime';
 import {
   type AccessClient,
   type Authorizer,
@@ -82,7 +83,7 @@ function errorCodesIn(response: object, found = new Set<number>()): ReadonlySet<
   for (const value of Object.values(response)) {
     if (!Array.isArray(value)) continue;
     for (const item of value) {
-      if (typeof item !== 'object' || item === null || item instanceof Uint8Array) break;
+      if (typeof item !== 'object' || item === null || isUint8Array(item)) break;
       errorCodesIn(item, found);
     }
   }

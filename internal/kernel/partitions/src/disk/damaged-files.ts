@@ -1,5 +1,5 @@
 import { type LogDamage, LogError } from '@streambus/log';
-import { type Disk, parentDirectory } from '@streambus/runtime';
+import { type Disk, isError, parentDirectory } from '@streambus/runtime';
 import { unusedPath } from './unused-path.ts';
 
 /** Directory for the damaged files of a replica, until the replica is in sync again. */
@@ -9,7 +9,7 @@ export function damagedDirectoryOf(directory: string): string {
 
 /** Finds the damaged file and position in an error and its causes. */
 export function damageIn(error: unknown): LogDamage {
-  for (let cause = error; cause instanceof Error; cause = cause.cause) {
+  for (let cause = error; isError(cause); cause = cause.cause) {
     if (cause instanceof LogError && cause.file !== undefined)
       return { file: cause.file, position: cause.position ?? 0 };
   }

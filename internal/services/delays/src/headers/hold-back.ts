@@ -6,7 +6,7 @@ import {
   retainRecordsInSteps,
 } from '@streambus/kafka';
 import type { AppendOptions, CheckedBatch, RecordError } from '@streambus/replication';
-import { assert } from '@streambus/runtime';
+import { assert, isUint8Array } from '@streambus/runtime';
 import { encodeHeldBack, encodePlaceholder, type HeldBackRecords } from '../records/held-back.ts';
 import { headerPrefix } from './due-time.ts';
 import { type DelayRules, findDelayed } from './find-delayed.ts';
@@ -83,7 +83,7 @@ async function separate(
   let step = steps.next();
   while (step.done !== true) step = steps.next();
   const { value } = step;
-  assert(value !== undefined && !(value instanceof Uint8Array), 'some records are kept, and some are not');
+  assert(value !== undefined && !isUint8Array(value), 'some records are kept, and some are not');
   const type = batchCompression(batch.bytes) ?? 'none';
   const others = value.intoBatch(await processor.compress(type, value.records));
   const { receivedMs } = content;

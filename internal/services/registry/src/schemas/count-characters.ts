@@ -1,3 +1,4 @@
+import { isUint8Array } from '@streambus/runtime';
 import type { SchemaSource } from './schema-work.ts';
 
 /** Characters that are copied for a child process in one turn of the event loop. */
@@ -20,7 +21,7 @@ export function countCharacters(data: unknown): number {
   const open: unknown[] = [data];
   for (const next of open) {
     if (typeof next === 'string') count += next.length;
-    else if (typeof next === 'object' && next !== null && !(next instanceof Uint8Array))
+    else if (typeof next === 'object' && next !== null && !isUint8Array(next))
       for (const part of Object.values(next)) open.push(part);
   }
   return count;

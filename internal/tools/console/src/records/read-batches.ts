@@ -1,6 +1,6 @@
 import { isRemoteOffset, type PartitionMetadata } from '@streambus/client/admin';
 import { apis } from '@streambus/kafka';
-import { assert, type Clock, delay } from '@streambus/runtime';
+import { assert, type Clock, delay, isUint8Array } from '@streambus/runtime';
 import type { ClusterClient } from '../cluster/cluster-client.ts';
 import { ConsoleError, requireSuccess } from '../http/console-error.ts';
 
@@ -113,5 +113,5 @@ function fetchFrom(
 
 function joined(records: Uint8Array | readonly Uint8Array[] | null): Uint8Array {
   if (records === null) return new Uint8Array();
-  return records instanceof Uint8Array ? records : Buffer.concat(records);
+  return isUint8Array(records) ? records : Buffer.concat(records);
 }

@@ -1,4 +1,4 @@
-import { isJsonObject } from '@streambus/runtime';
+import { isJsonObject, isUint8Array } from '@streambus/runtime';
 import { ConfigError } from '@streambus/settings';
 import { checkValues, type OptionRule, refuseProblems } from '../options/start-options.ts';
 
@@ -58,7 +58,7 @@ export function checkGroup(caller: string, groupId: unknown): void {
 }
 
 function isContent(value: unknown): boolean {
-  return value === null || typeof value === 'string' || value instanceof Uint8Array;
+  return value === null || typeof value === 'string' || isUint8Array(value);
 }
 
 function isOptions(value: unknown): value is object {

@@ -1,3 +1,5 @@
+import { isUint8Array } from '../../base/realms.ts';
+
 /** A behavior that every implementation of a port must have. */
 export interface ComplianceCase<Subject> {
   /** The topic of the case, and the behavior that it checks. */
@@ -51,7 +53,7 @@ function textOf(value: unknown): string {
   // Buffer has its own `toJSON`, so the replacer reads the original value from the parent object.
   return JSON.stringify({ value }, function (this: Record<string, unknown>, key, field: unknown) {
     const own = this[key];
-    return own instanceof Uint8Array ? `bytes ${own.join(' ')}` : field;
+    return isUint8Array(own) ? `bytes ${own.join(' ')}` : field;
   });
 }
 
