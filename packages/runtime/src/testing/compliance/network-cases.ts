@@ -277,7 +277,7 @@ export const networkCompliance: readonly ComplianceCase<NetworkSubject>[] = [
     await serverRecord.untilHeard('end');
     requireEqual(serverRecord.received.length, 300_000);
     server.write([bytesOf('response')]);
-    await clientRecord.until(() => clientRecord.received.length === 6);
+    await clientRecord.until(() => clientRecord.received.length === 'response'.length);
     requireThat(!clientRecord.heard.includes('close'), 'the connection stays open until both have ended');
     server.end();
     await clientRecord.untilHeard('close');
