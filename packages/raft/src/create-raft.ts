@@ -1,4 +1,4 @@
-import { assert } from '@streambus/runtime';
+import { assert, checkArgument, checkFields, is } from '@streambus/runtime';
 import type { RaftOptions } from './api/options.ts';
 import type { Raft, RaftDependencies, SnapshotStatus } from './api/raft.ts';
 import type { Ready, Role } from './api/ready.ts';
@@ -14,6 +14,7 @@ import { encodeConfChange } from './membership/conf-change-codec.ts';
 import { toConfState } from './membership/configuration.ts';
 import { stepMessage } from './step/step.ts';
 import { tickCore } from './step/tick.ts';
+import * as rules from './types/argument-rules.ts';
 import { type ConfChange, type ConfChangeV2, toConfChangeV2 } from './types/conf-change.ts';
 import type { ConfState } from './types/conf-state.ts';
 import { type Entry, EntryType } from './types/entry.ts';
@@ -48,7 +49,12 @@ export function createRaft(options: RaftOptions, dependencies: RaftDependencies)
 
 /** The core that {@link createRaft} uses. */
 export function createStartedCore(options: RaftOptions, dependencies: RaftDependencies): Core {
-  const core = createCore(resolveOptions(options), dependencies);
+  checkFields('createRaft', dependencies, {
+    storage: is.withMethods('a Storage', 'initialState', 'entries', 'term', 'firstIndex', 'lastIndex', 'snapshot'),
+    random: is.withMethods('a Random', 'below'),
+    logger: is.optional(is.logger),
+  });
+  const core = createCore(resolveOptions(options, dependencies.logger), dependencies);
   becomeFollower(core, core.term, noNode);
   return core;
 }
@@ -96,6 +102,7 @@ class CoreRaft implements Raft {
   }
 
   step(message: Message): void {
+    checkArgument('message', message, rules.message);
     const fromThread = isLocalThread(message.from);
     if (isLocalMessage(message.type) && !fromThread) {
       const name = messageTypeName(message.type);
@@ -109,21 +116,25 @@ class CoreRaft implements Raft {
   }
 
   propose(data: readonly Uint8Array[]): void {
+    checkArgument('data', data, rules.proposals);
     if (data.length === 0) return;
     this.#propose(data.map((bytes) => proposedEntry(EntryType.normal, bytes)));
   }
 
   proposeConfChange(change: ConfChange | ConfChangeV2): void {
+    checkArgument('change', change, rules.confChange);
     const { type, data } = encodeConfChange(change);
     this.#propose([proposedEntry(type, data)]);
   }
 
   readIndex(context: Uint8Array): void {
+    checkArgument('context', context, is.bytes);
     assert(context.length > 0, 'the context of a read is empty; it must tell this read from others');
     this.#step(createMessage({ type: MessageType.readIndex, entries: [proposedEntry(EntryType.normal, context)] }));
   }
 
   transferLeadership(to: NodeId): void {
+    checkArgument('to', to, rules.count);
     this.#stepLocal({ type: MessageType.transferLeader, from: to });
   }
 
@@ -151,14 +162,18 @@ class CoreRaft implements Raft {
   }
 
   reportUnreachable(id: NodeId): void {
+    checkArgument('id', id, rules.count);
     this.#stepLocal({ type: MessageType.unreachable, from: id });
   }
 
   reportSnapshot(id: NodeId, status: SnapshotStatus): void {
+    checkArgument('id', id, rules.count);
+    checkArgument('status', status, is.oneOf('finished', 'failed'));
     this.#stepLocal({ type: MessageType.snapshotStatus, from: id, reject: status === 'failed' });
   }
 
   applyConfChange(change: ConfChange | ConfChangeV2): ConfState {
+    checkArgument('change', change, rules.confChange);
     const state = applyConfChange(this.#core, toConfChangeV2(change));
     checkCore(this.#core);
     return state;

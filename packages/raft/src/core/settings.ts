@@ -1,3 +1,4 @@
+import { checkFields, is, type Logger, type Rule } from '@streambus/runtime';
 import type { RaftOptions } from '../api/options.ts';
 import { RaftError } from '../types/errors.ts';
 import { zeroIndex } from '../types/identifiers.ts';
@@ -6,12 +7,44 @@ export type Settings = Required<RaftOptions>;
 
 const mebibyte = 1024 * 1024;
 
+/** Ranges are checked with the defaults filled in. */
+const number: Rule = [(value) => typeof value === 'number', 'an integer'];
+const optionalNumber = is.optional(number);
+const flag = is.optional(is.boolean);
+
+const types: Readonly<Record<keyof RaftOptions, Rule>> = {
+  id: number,
+  electionTimeoutTicks: number,
+  heartbeatTimeoutTicks: number,
+  applied: optionalNumber,
+  maxMessageBytes: optionalNumber,
+  maxCommittedBytesPerReady: optionalNumber,
+  maxUncommittedBytes: optionalNumber,
+  maxInflightMessages: optionalNumber,
+  maxInflightBytes: optionalNumber,
+  probeTimeoutTicks: optionalNumber,
+  maxPendingReads: optionalNumber,
+  asyncStorageWrites: flag,
+  checkQuorum: flag,
+  preVote: flag,
+  guardCommitted: flag,
+  disableProposalForwarding: flag,
+  disableConfChangeValidation: flag,
+  stepDownOnRemoval: flag,
+  readOnlyMode: is.optional(is.oneOf('safe', 'leaseBased')),
+};
+
 /**
  * Adds the defaults and checks the options, also in combination.
  *
  * @throws RaftError `RAFT_OPTIONS_INVALID`
  */
-export function resolveOptions(options: RaftOptions): Settings {
+export function resolveOptions(options: RaftOptions, logger?: Logger): Settings {
+  try {
+    checkFields('createRaft', options, types, logger);
+  } catch (thrown) {
+    refuse((thrown as TypeError).message);
+  }
   const maxMessageBytes = options.maxMessageBytes ?? mebibyte;
   const settings: Settings = {
     id: options.id,
@@ -41,6 +74,7 @@ export function resolveOptions(options: RaftOptions): Settings {
 function checkSettings(settings: Settings): void {
   const { id, electionTimeoutTicks, heartbeatTimeoutTicks, maxMessageBytes, maxInflightBytes } = settings;
   atLeast('id', id, 1);
+  atLeast('applied', settings.applied, 0);
   atLeast('heartbeatTimeoutTicks', heartbeatTimeoutTicks, 1);
   atLeast('electionTimeoutTicks', electionTimeoutTicks, 1);
   atLeast('maxMessageBytes', maxMessageBytes, 0);
@@ -54,7 +88,7 @@ function checkSettings(settings: Settings): void {
       `electionTimeoutTicks is ${electionTimeoutTicks}; it must be above heartbeatTimeoutTicks, ${heartbeatTimeoutTicks}`,
     );
   }
-  if (maxInflightBytes < maxMessageBytes) {
+  if (!(maxInflightBytes >= maxMessageBytes)) {
     refuse(`maxInflightBytes is ${maxInflightBytes}; it must not be below maxMessageBytes, ${maxMessageBytes}`);
   }
   if (settings.readOnlyMode === 'leaseBased' && !settings.checkQuorum) {

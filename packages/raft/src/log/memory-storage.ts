@@ -1,5 +1,6 @@
-import { assert } from '@streambus/runtime';
+import { assert, checkArgument, is } from '@streambus/runtime';
 import type { InitialState, Storage } from '../api/storage.ts';
+import * as rules from '../types/argument-rules.ts';
 import type { ConfState } from '../types/conf-state.ts';
 import { type Entry, limitEntries } from '../types/entry.ts';
 import { RaftError } from '../types/errors.ts';
@@ -23,6 +24,7 @@ export class MemoryStorage implements Storage {
 
   /** @param initial - the first snapshot of a new cluster; omit it on a node that will be added to a cluster */
   constructor(initial?: Snapshot) {
+    checkArgument('initial', initial, is.optional(rules.snapshot));
     if (initial !== undefined) this.applySnapshot(initial);
   }
 
@@ -59,11 +61,13 @@ export class MemoryStorage implements Storage {
 
   /** Stores {@link Ready.hardState}. */
   setHardState(state: HardState): void {
+    checkArgument('state', state, rules.hardState);
     this.#hardState = state;
   }
 
   /** Stores {@link Ready.entries}. They replace all entries from the first one's index on. */
   append(entries: readonly Entry[]): void {
+    checkArgument('entries', entries, rules.entryList);
     const first = entries[0];
     if (first === undefined) return;
     assert(
@@ -83,6 +87,7 @@ export class MemoryStorage implements Storage {
    * @throws RaftError `RAFT_SNAPSHOT_OUT_OF_DATE` when the present snapshot is at least as new
    */
   applySnapshot(snapshot: Snapshot): void {
+    checkArgument('snapshot', snapshot, rules.snapshot);
     this.#refuseOlder(snapshot.metadata.index);
     this.#snapshot = snapshot;
     this.#compactedIndex = snapshot.metadata.index;
@@ -97,6 +102,9 @@ export class MemoryStorage implements Storage {
    *   the log ends before `index`
    */
   createSnapshot(index: LogIndex, confState: ConfState, data: Uint8Array): Snapshot {
+    checkArgument('index', index, rules.count);
+    checkArgument('confState', confState, rules.confState);
+    checkArgument('data', data, is.bytes);
     this.#refuseOlder(index);
     this.#snapshot = { data, metadata: { index, term: this.term(index), confState } };
     return this.#snapshot;
@@ -109,6 +117,7 @@ export class MemoryStorage implements Storage {
    * `index`
    */
   compact(index: LogIndex): void {
+    checkArgument('index', index, rules.count);
     if (index <= this.#compactedIndex) throw compacted(index, this.firstIndex());
     const term = this.term(index);
     this.#entries.splice(0, index - this.#compactedIndex);

@@ -1,0 +1,88 @@
+import { is, isObject, type Rule } from '@streambus/runtime';
+
+/*
+ * The shapes of arguments. They are checked on every call, so each test is a few comparisons. Whether the values fit
+ * the node's state is checked where they are used.
+ */
+
+type Fields = Readonly<Record<string, unknown>>;
+
+const isCount = (value: unknown): boolean => Number.isInteger(value) && (value as number) >= 0;
+const isBytes = (value: unknown): boolean => value instanceof Uint8Array || is.bytes[0](value);
+const isListOf = (value: unknown, test: (item: unknown) => boolean): boolean =>
+  Array.isArray(value) && value.every(test);
+
+function objectWith(test: (fields: Fields) => boolean): (value: unknown) => boolean {
+  return (value) => isObject(value) && test(value as Fields);
+}
+
+const isEntry = objectWith(
+  ({ term, index, type, data }) => isCount(term) && isCount(index) && isCount(type) && isBytes(data),
+);
+
+const isAddresses = objectWith((addresses) => Object.values(addresses).every(is.string[0]));
+
+const isConfState = objectWith(
+  ({ voters, learners, votersOutgoing, learnersNext, autoLeave, addresses }) =>
+    [voters, learners, votersOutgoing, learnersNext].every((ids) => isListOf(ids, isCount)) &&
+    typeof autoLeave === 'boolean' &&
+    (addresses === undefined || isAddresses(addresses)),
+);
+
+const isMetadata = objectWith(
+  ({ index, term, confState }) => isCount(index) && isCount(term) && isConfState(confState),
+);
+const isSnapshot = objectWith(({ data, metadata }) => isBytes(data) && isMetadata(metadata));
+const isSingleChange = objectWith(({ type, nodeId }) => isCount(type) && isCount(nodeId));
+
+const hasMessageNumbers = ({ type, to, from, term, logTerm, index, commit, vote, rejectHint }: Fields): boolean =>
+  isCount(type) &&
+  isCount(to) &&
+  isCount(from) &&
+  isCount(term) &&
+  isCount(logTerm) &&
+  isCount(index) &&
+  isCount(commit) &&
+  isCount(vote) &&
+  isCount(rejectHint);
+
+const isMessage = objectWith((fields) => {
+  const { entries, snapshot, reject, context, responses } = fields;
+  return (
+    hasMessageNumbers(fields) &&
+    isListOf(entries, isEntry) &&
+    (snapshot === undefined || isSnapshot(snapshot)) &&
+    typeof reject === 'boolean' &&
+    isBytes(context) &&
+    Array.isArray(responses)
+  );
+});
+
+const isConfChange = objectWith((fields) => {
+  const { id, transition, changes, context } = fields;
+  if (!isBytes(context)) return false;
+  return 'changes' in fields
+    ? isCount(transition) && isListOf(changes, isSingleChange)
+    : isCount(id) && isSingleChange(fields);
+});
+
+export const count: Rule = is.integer();
+export const proposals: Rule = [(value) => isListOf(value, isBytes), 'an array of Uint8Arrays'];
+export const entryList: Rule = [
+  (value) => isListOf(value, isEntry),
+  'an array of { term, index, type, data }, with data as a Uint8Array',
+];
+export const message: Rule = [
+  isMessage,
+  'a Message with all its fields, as createMessage returns it, and with bytes as Uint8Arrays',
+];
+export const confState: Rule = [isConfState, 'a ConfState, as createConfState and applyConfChange return it'];
+export const snapshot: Rule = [isSnapshot, '{ data, metadata: { index, term, confState } }, with data as a Uint8Array'];
+export const hardState: Rule = [
+  objectWith(({ term, vote, commit }) => isCount(term) && isCount(vote) && isCount(commit)),
+  '{ term, vote, commit }: integers from 0',
+];
+export const confChange: Rule = [
+  isConfChange,
+  '{ transition, changes: [{ type, nodeId }], context } or { id, type, nodeId, context }, with context as a Uint8Array',
+];
