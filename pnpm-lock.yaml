@@ -1209,6 +1209,9 @@ importers:
         specifier: ^4.6.7
         version: 4.6.7
     devDependencies:
+      '@streambus-testing/certificates':
+        specifier: workspace:*
+        version: link:../../testing/libraries/certificates
       '@streambus-testing/namespaces':
         specifier: workspace:*
         version: link:../../testing/libraries/namespaces

@@ -10,6 +10,7 @@ export type { RaftNodeObserver } from './api/observer.ts';
 export type { RaftNodeOptions, RaftNodeStorageOption } from './api/options.ts';
 export type { ProposeOptions, RaftNetwork, RaftNode, RaftNodeDependencies } from './api/raft-node.ts';
 export type { OpenSessionOptions, Session, SessionId, SessionProposal, SessionStamp } from './api/session.ts';
+export type { StartedRaftNode, StartRaftNodeDependencies, StartRaftNodeOptions } from './api/start-options.ts';
 export type { AppliedEntry, StateMachine, StateMachineRestore, StateMachineSnapshot } from './api/state-machine.ts';
 export type { RaftNodePhase, RaftNodeStatus, SnapshotTransfer } from './api/status.ts';
 export { createRaftNode } from './create-raft-node.ts';
@@ -22,6 +23,13 @@ export {
 export type { RaftTransport } from './messages/raft-channels.ts';
 export { createRaftChannels, type RaftChannels } from './messages/raft-channels.ts';
 export { type ConnectMembersOptions, connectMembers } from './peers/connect-members.ts';
+export {
+  type DiscoveryTransport,
+  discoverPeers,
+  type PeerDiscovery,
+  type PeerDiscoveryOptions,
+} from './peers/peer-discovery.ts';
+export { startRaftNode } from './start/start-raft-node.ts';
 export {
   type ForceNewClusterDependencies,
   type ForceNewClusterOptions,

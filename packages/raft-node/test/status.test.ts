@@ -48,7 +48,7 @@ describe('network', () => {
   it('that is the runtime’s is refused, with what it must be', () => {
     const network = createMemoryNetwork({ clock }) as unknown as NonNullable<RaftNodeDependencies['network']>;
     expect(() => createRaftNode(options, { ...ports, network })).toThrow(
-      /network has the keys .*; it must be \{ transport, channels \}/,
+      /network of createRaftNode is an object; it must be \{ transport, channels \}/,
     );
   });
 

@@ -33,5 +33,5 @@ export type RaftNodeEvent =
   /** The node has shut itself down because of an error that only a restart can clear. Stop it. */
   | { readonly type: 'failed'; readonly error: RaftNodeError };
 
-/** Receives events. It must not throw, and should return quickly. */
+/** Receives events. It should return quickly. An error that it throws is logged, and does not affect the node. */
 export type RaftNodeListener = (event: RaftNodeEvent) => void;

@@ -3,7 +3,7 @@ export interface RaftMember {
   readonly id: number;
   /**
    * The node's address, such as `10.0.0.4:7000`: 1 to 1,024 bytes of UTF-8. It is replicated with the membership. Only
-   * {@link connectMembers} interprets it.
+   * {@link startRaftNode} and {@link connectMembers} interpret it.
    */
   readonly address?: string;
 }
@@ -14,7 +14,7 @@ export interface RaftMember {
  * - `addLearner`: adds a node that receives the log and does not vote. Start it with `whenEmpty: 'join'`, before or
  *   after the change.
  * - `promote`: makes a learner a voter, once it is connected and has caught up. A node that is not a member is added as
- *   a voter if it is connected.
+ *   a voter if it is connected, except by {@link startRaftNode} and with `bootstrapQuorum: 'all'`.
  * - `demote`: makes a voter a learner.
  * - `remove`: removes a member. Stop it afterwards; its directory is not deleted. Removing a non-member has no effect,
  *   so a removal can be repeated.

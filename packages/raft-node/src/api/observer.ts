@@ -1,4 +1,4 @@
-/** Receives durations, for histograms. It is called on the hot path, so it must be quick and must not throw. */
+/** Receives durations, for histograms. It is called on the hot path, so it must be quick. Its errors are logged. */
 export interface RaftNodeObserver {
   /** A proposal of this node was committed. The duration begins when it was proposed. */
   onCommit?(durationMs: number): void;

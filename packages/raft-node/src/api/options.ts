@@ -6,7 +6,9 @@ export type RaftNodeStorageOption =
   | 'memory'
   | {
       /** A directory for this node's exclusive use. It is created if it is missing. */
-      readonly folder: string;
+      readonly directory?: string;
+      /** Another name for `directory`. One of the two is required. */
+      readonly folder?: string;
       /**
        * The action when the directory is empty. Default `bootstrap`.
        *
@@ -32,6 +34,14 @@ export interface RaftNodeOptions {
    * it starts a cluster alone, with a warning in the log.
    */
   readonly members?: readonly (number | RaftMember)[];
+  /**
+   * Which of the `members` must run to found the cluster. Give the same value to every node. Default `majority`.
+   *
+   * With `all`, nodes that have lost their directories cannot found it a second time: a node without entries votes only
+   * while all first voters are connected and know no committed entry. Then only a learner can be promoted, and a node
+   * whose options would let it found a cluster alone adds no members.
+   */
+  readonly bootstrapQuorum?: 'majority' | 'all';
   /** Milliseconds between two ticks. Several overdue ticks count as one. Default 100. */
   readonly tickIntervalMs?: number;
   /**

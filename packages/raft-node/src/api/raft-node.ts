@@ -18,10 +18,10 @@ export interface RaftNetwork {
 }
 
 export interface RaftNodeDependencies {
-  /** Not used when `storage` is `memory`. */
-  readonly disk: Disk;
-  readonly clock: Clock;
-  readonly random: Random;
+  /** Not used when `storage` is `memory`. This and the next two default to Node's. */
+  readonly disk?: Disk;
+  readonly clock?: Clock;
+  readonly random?: Random;
   /** Required with more than one member. */
   readonly network?: RaftNetwork;
   /** The state machine of this node. It must be new: the node restores a snapshot and applies the log to it. */

@@ -40,7 +40,8 @@ export interface StateMachineRestore {
  */
 export interface StateMachine {
   /**
-   * Applies one proposal and returns the result for its proposer, which may be empty. The result must not be
+   * Applies one proposal and returns the result for its proposer, which may be empty; no result counts as empty, and
+   * any other type fails the node. The result must not be
    * changed later, because it is kept for retries. One call should take well under a millisecond; the node yields
    * to the event loop between calls.
    */

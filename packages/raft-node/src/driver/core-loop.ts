@@ -17,7 +17,7 @@ import { DiskWatch } from '../election/disk-watch.ts';
 import { EagerElection } from '../election/eager-election.ts';
 import { RaftNodeError } from '../errors/errors.ts';
 import { ConditionWaiters } from '../membership/condition-waiters.ts';
-import { FoundingGuard } from '../membership/founding-guard.ts';
+import { FoundingGuard, initialIndex } from '../membership/founding-guard.ts';
 import { RemovalWatch } from '../membership/removal-watch.ts';
 import { SettledMembers } from '../membership/settled-members.ts';
 import type { ForwardMessage } from '../messages/forward-message.ts';
@@ -43,6 +43,8 @@ export interface CoreLoopDependencies extends AppliedStateDependencies {
    * cluster.
    */
   readonly isAloneByDefault: boolean;
+  /** The option `bootstrapQuorum` is `all`. */
+  readonly needsAll: boolean;
   readonly random: Random;
   readonly thresholds: SnapshotThresholds;
   readonly maxWaitingReads: number;
@@ -115,7 +117,7 @@ export class CoreLoop {
       onDurable: (index, sizeBytes) => parts.emit({ type: 'snapshot', index, sizeBytes }),
       onBroken: (error) => this.#fail(error),
     });
-    this.#router = new ProposalRouter(parts);
+    this.#router = new ProposalRouter({ ...parts, awaited: () => this.#founding.awaited });
     this.#diskWatch = new DiskWatch(parts);
     this.#notices = new CommitNotices({
       send: (message) => parts.network?.send(message),
@@ -146,7 +148,11 @@ export class CoreLoop {
       leader: () => raft.leader,
       members: () => this.members,
       isConnected: (id) => parts.network?.isConnected(id) === true,
-      isAble: () => !this.#founding.isUndecided && !this.#diskWatch.isStalled() && parts.refusal() === undefined,
+      isAble: () =>
+        !this.#founding.isUndecided &&
+        !this.#founding.abstains &&
+        !this.#diskWatch.isStalled() &&
+        parts.refusal() === undefined,
       isWriting: () => this.#diskWatch.isWriting,
       campaign: () => this.enter(() => raft.campaign()),
     });
@@ -164,6 +170,7 @@ export class CoreLoop {
     const { network, identity, raft, random } = this.#parts;
     const state = {
       leader: () => raft.leader,
+      isNew: () => raft.commit <= initialIndex,
       promised: () => `${raft.term} ${raft.commit}`,
       newMark: () => randomUuid(random),
       removedAt: (id: NodeId) => this.#removedAt(id),
@@ -171,6 +178,7 @@ export class CoreLoop {
     network?.start(identity, state, {
       onMessage: (message) => {
         if (message.type === MessageType.append || message.type === MessageType.heartbeat) this.removal.onLeader();
+        if (isVoteRequest(message) && this.#founding.abstains) return;
         this.#enterSoon(() => this.#step(message));
       },
       onForward: (from, message) => this.#enterSoon(() => this.#onForward(from, message)),
@@ -232,7 +240,7 @@ export class CoreLoop {
       // Must run before the core's tick, whose quorum check resets the followers' activity flags. Stepping down needs
       // those flags to choose a successor.
       this.#resignIfStalled();
-      this.#parts.raft.tick();
+      if (!this.#founding.abstains) this.#parts.raft.tick();
       this.reads.onTick();
       if (this.#router.onTick()) this.scheduleTurn();
       this.exchange.onTick();
@@ -474,9 +482,24 @@ export class CoreLoop {
   }
 }
 
-function guardFounding({ raft, isAloneByDefault, network, logger }: CoreLoopDependencies): FoundingGuard {
+function guardFounding(parts: CoreLoopDependencies): FoundingGuard {
+  const { raft, isAloneByDefault, needsAll, identity, network, logger } = parts;
   const failures = (): ReadonlyMap<NodeId, PeerFailure> => network?.failures ?? new Map();
-  return new FoundingGuard({ self: raft.id, isAloneByDefault, term: () => raft.term, failures, logger });
+  return new FoundingGuard({
+    self: raft.id,
+    isAloneByDefault,
+    needsAll,
+    firstVoters: identity.firstVoters,
+    lastIndex: () => raft.lastIndex,
+    isNew: (id) => network?.isNew(id) === true,
+    term: () => raft.term,
+    failures,
+    logger,
+  });
+}
+
+function isVoteRequest({ type }: Message): boolean {
+  return type === MessageType.vote || type === MessageType.preVote;
 }
 
 /** Whether this message grants a vote or pre-vote to another node. */

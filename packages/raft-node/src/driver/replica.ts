@@ -12,14 +12,25 @@ import {
   type Storage,
   term,
 } from '@streambus/raft';
-import { assert, type Logger, silentLogger } from '@streambus/runtime';
+import {
+  assert,
+  checkArgument,
+  checkFields,
+  is,
+  isJsonObject,
+  type Logger,
+  type Rule,
+  requireBytes,
+} from '@streambus/runtime';
+import { optionalSignal, signalOf, synchronous } from '../api/call-options.ts';
 import type { RaftNodeEvent, RaftNodeListener } from '../api/events.ts';
 import type { MembershipChange } from '../api/membership.ts';
-import type { ProposeOptions, RaftNode, RaftNodeDependencies } from '../api/raft-node.ts';
+import type { ProposeOptions, RaftNode } from '../api/raft-node.ts';
 import type { OpenSessionOptions, Session, SessionId, SessionProposal, SessionStamp } from '../api/session.ts';
 import type { RaftNodePhase, RaftNodeStatus } from '../api/status.ts';
 import { RaftNodeError, type RaftNodeErrorCode } from '../errors/errors.ts';
 import { chooseHeir, misnamedChange, toConfChange } from '../membership/membership-changes.ts';
+import { addressExchangeOf } from '../peers/address-exchange.ts';
 import { PeerNetwork } from '../peers/peer-network.ts';
 import { PendingProposals } from '../proposals/pending-proposals.ts';
 import { ClientSession, type ProposalResponse } from '../sessions/client-session.ts';
@@ -31,7 +42,9 @@ import { restoreStateMachine } from '../snapshots/restore-state-machine.ts';
 import { createMemoryStorage } from '../storage/memory-storage.ts';
 import { openDurableStorage } from '../storage/open-durable-storage.ts';
 import type { OpenedStorage, ReplicaStorage, StorageObserver } from '../storage/replica-storage.ts';
+import { isolated, isolateObserver } from './callbacks.ts';
 import { CoreLoop } from './core-loop.ts';
+import type { ReplicaDependencies } from './dependencies.ts';
 import type { RaftNodeSettings } from './settings.ts';
 import { type StopTicker, startTicker } from './ticker.ts';
 
@@ -59,12 +72,12 @@ interface Running {
 /** Implements the public interface of a node: start and stop, proposals, sessions. {@link CoreLoop} does the work. */
 export class Replica implements RaftNode {
   readonly #settings: RaftNodeSettings;
-  readonly #dependencies: RaftNodeDependencies;
+  readonly #dependencies: ReplicaDependencies;
   readonly #logger: Logger;
   readonly #machine: SessionedStateMachine;
   readonly #proposals: PendingProposals;
   readonly #network: PeerNetwork | undefined;
-  readonly #listeners = new Set<RaftNodeListener>();
+  readonly #listeners = new Map<RaftNodeListener, RaftNodeListener>();
   readonly #sharedSession = new SharedSession((options) => this.openSession(options));
   #phase: RaftNodePhase = 'new';
   #failure: RaftNodeError | undefined;
@@ -72,17 +85,24 @@ export class Replica implements RaftNode {
   #starting: Promise<void> | undefined;
   #stopping: Promise<void> | undefined;
 
-  constructor(settings: RaftNodeSettings, dependencies: RaftNodeDependencies) {
+  constructor(settings: RaftNodeSettings, dependencies: ReplicaDependencies) {
     this.#settings = settings;
     this.#dependencies = dependencies;
-    this.#logger = (dependencies.logger ?? silentLogger).child({ nodeId: settings.nodeId });
+    this.#logger = dependencies.logger.child({ nodeId: settings.nodeId });
     this.#machine = new SessionedStateMachine(dependencies.stateMachine);
     this.#proposals = new PendingProposals(
       { ...settings, maxMessageBytes: dependencies.network?.transport.maxMessageBytes },
       dependencies.clock,
     );
     const { network } = dependencies;
-    this.#network = network && new PeerNetwork({ ...network, self: nodeId(settings.nodeId), logger: this.#logger });
+    this.#network =
+      network &&
+      new PeerNetwork({
+        ...network,
+        self: nodeId(settings.nodeId),
+        addresses: addressExchangeOf(this),
+        logger: this.#logger,
+      });
   }
 
   start(): Promise<void> {
@@ -101,22 +121,28 @@ export class Replica implements RaftNode {
     return this.stop();
   }
 
-  async propose(data: Uint8Array, { signal, session }: ProposeOptions = {}): Promise<Uint8Array> {
-    if (session !== undefined) checkStamp(session);
+  async propose(data: Uint8Array, options?: ProposeOptions): Promise<Uint8Array> {
+    if (options !== undefined) checkFields('propose', options, proposeRules);
+    const session = options?.session;
     const bytes = session === undefined ? encodePlain(data) : encodeStamped(session, data);
-    const result = await this.#submit(bytes, data.length, signal);
+    const result = await this.#submit(bytes, data.length, options?.signal);
     return result.data;
   }
 
-  proposeOnce(data: Uint8Array, { signal }: { readonly signal?: AbortSignal } = {}): Promise<Uint8Array> {
-    return proposeOnce(this.#sharedSession, data, this.#dependencies.clock, signal);
+  async proposeOnce(data: Uint8Array, options?: { readonly signal?: AbortSignal }): Promise<Uint8Array> {
+    requireBytes(data, 'the proposal');
+    return proposeOnce(this.#sharedSession, data, this.#dependencies.clock, signalOf('proposeOnce', options));
   }
 
-  prepare(data: Uint8Array, options: { readonly signal?: AbortSignal } = {}): Promise<SessionProposal> {
+  async prepare(data: Uint8Array, options: { readonly signal?: AbortSignal } = {}): Promise<SessionProposal> {
+    requireBytes(data, 'the proposal');
+    signalOf('prepare', options);
     return this.#sharedSession.prepare(data, options);
   }
 
-  async openSession({ signal, maxOutstanding = 64 }: OpenSessionOptions = {}): Promise<Session> {
+  async openSession(options: OpenSessionOptions = {}): Promise<Session> {
+    checkFields('openSession', options, { signal: optionalSignal, maxOutstanding: optionalNumber });
+    const { signal, maxOutstanding = 64 } = options;
     if (!Number.isInteger(maxOutstanding) || maxOutstanding < 1 || maxOutstanding > maxOutstandingLimit) {
       const message = `maxOutstanding is ${maxOutstanding}; it must be an integer from 1 to ${maxOutstandingLimit}`;
       throw new RaftNodeError('RAFT_NODE_OPTIONS_INVALID', message);
@@ -133,7 +159,8 @@ export class Replica implements RaftNode {
     });
   }
 
-  async readBarrier({ signal }: { readonly signal?: AbortSignal } = {}): Promise<LogIndex> {
+  async readBarrier(options?: { readonly signal?: AbortSignal }): Promise<LogIndex> {
+    const signal = signalOf('readBarrier', options);
     const { loop } = this.#assertMember();
     const applied = loop.reads.wait(signal);
     loop.scheduleTurn();
@@ -142,9 +169,11 @@ export class Replica implements RaftNode {
 
   async changeMembership(
     changes: readonly MembershipChange[],
-    { signal }: { readonly signal?: AbortSignal } = {},
+    options?: { readonly signal?: AbortSignal },
   ): Promise<ConfState> {
+    const signal = signalOf('changeMembership', options);
     const change = toConfChange(changes);
+    refuseUnsafeGrowth(changes, this.#settings);
     const { loop, storage, raft } = this.#assertMember();
     const refusal = this.#refusal(storage);
     if (refusal !== undefined) throw refusal;
@@ -162,15 +191,18 @@ export class Replica implements RaftNode {
   /** @throws RaftNodeError `RAFT_NODE_CHANGE_INVALID` */
   async #refuseMisnamed(changes: readonly MembershipChange[], signal: AbortSignal | undefined): Promise<void> {
     const { loop, raft } = this.#assertMember();
-    if (misnamedChange(changes, loop.members) === undefined) return;
+    const promotesOnlyLearners = this.#settings.bootstrapQuorum === 'all';
+    if (misnamedChange(changes, loop.members, promotesOnlyLearners) === undefined) return;
     // A follower may not have applied an earlier change yet.
     if (raft.role === 'follower' && raft.leader !== noNode)
       await this.readBarrier(signal === undefined ? {} : { signal });
-    const refusal = misnamedChange(changes, loop.members);
+    const refusal = misnamedChange(changes, loop.members, promotesOnlyLearners);
     if (refusal !== undefined) throw refusal;
   }
 
-  async transferLeadership(to: number, { signal }: { readonly signal?: AbortSignal } = {}): Promise<void> {
+  async transferLeadership(to: number, options?: { readonly signal?: AbortSignal }): Promise<void> {
+    checkArgument('to', to, anyNumber);
+    const signal = signalOf('transferLeadership', options);
     const { loop, raft } = this.#assertMember();
     if (!loop.members.voters.some((voter) => voter === to)) {
       const message = `node ${to} is not a voter; the voters are ${loop.members.voters.join(', ')}`;
@@ -232,13 +264,15 @@ export class Replica implements RaftNode {
 
   async waitFor(
     condition: (status: RaftNodeStatus) => boolean,
-    { signal }: { readonly signal?: AbortSignal } = {},
+    options?: { readonly signal?: AbortSignal },
   ): Promise<RaftNodeStatus> {
+    checkArgument('condition', condition, is.function);
+    const signal = signalOf('waitFor', options);
     const { loop } = this.#assertRunning();
     let met: RaftNodeStatus | undefined;
     const isMet = (): boolean => {
       const status = this.status();
-      if (met === undefined && condition(status)) met = status;
+      if (met === undefined && synchronous(condition(status), 'the condition of waitFor')) met = status;
       return met !== undefined;
     };
     await loop.waiters.wait({ isMet }, signal);
@@ -251,7 +285,8 @@ export class Replica implements RaftNode {
   }
 
   subscribe(listener: RaftNodeListener): () => void {
-    this.#listeners.add(listener);
+    checkArgument('listener', listener, is.function);
+    this.#listeners.set(listener, isolated(listener, 'a listener', this.#logger));
     return () => this.#listeners.delete(listener);
   }
 
@@ -284,7 +319,7 @@ export class Replica implements RaftNode {
 
   #removedError(): RaftNodeError {
     const { nodeId: self, clusterId } = this.#settings;
-    const remedy = "stop it; to add it again, start it on an empty folder with storage.whenEmpty 'join'";
+    const remedy = "stop it; to add it again, start it on an empty directory with whenEmpty 'join'";
     return new RaftNodeError('RAFT_NODE_REMOVED', `node ${self} was removed from cluster "${clusterId}": ${remedy}`);
   }
 
@@ -331,8 +366,7 @@ export class Replica implements RaftNode {
     };
     return openDurableStorage(
       {
-        folder: storage.folder,
-        whenEmpty: storage.whenEmpty ?? 'bootstrap',
+        ...storage,
         clusterId,
         nodeId: self,
         members,
@@ -365,7 +399,8 @@ export class Replica implements RaftNode {
 
   #run({ storage, storageId, firstVoters, knownPeers, isNew }: OpenedStorage): Running {
     const settings = this.#settings;
-    const { clock, random, observer = {} } = this.#dependencies;
+    const { clock, random } = this.#dependencies;
+    const observer = isolateObserver(this.#dependencies.observer ?? {}, this.#logger);
     const restored = storage.view.snapshot().metadata;
     const raft = createRaft(
       {
@@ -398,6 +433,7 @@ export class Replica implements RaftNode {
       identity: { storageId, firstVoters, knownPeers },
       isNew,
       isAloneByDefault: settings.isAloneByDefault && this.#network !== undefined,
+      needsAll: settings.bootstrapQuorum === 'all',
       random,
       responseTimeoutTicks: settings.electionTimeoutTicks,
       stallAfterTicks: stallElectionTimeouts * settings.electionTimeoutTicks,
@@ -459,7 +495,7 @@ export class Replica implements RaftNode {
   }
 
   #emit(event: RaftNodeEvent): void {
-    for (const listener of [...this.#listeners]) listener(event);
+    for (const listener of [...this.#listeners.values()]) listener(event);
   }
 }
 
@@ -482,11 +518,33 @@ function refusedAfter(failure: RaftNodeError): RaftNodeError {
   return new RaftNodeError(failure.code, `the node has failed: ${failure.message}`, { cause: failure });
 }
 
-function checkStamp({ sequence, firstOutstanding }: SessionStamp): void {
-  const span = sequence - firstOutstanding;
-  assert(
-    Number.isSafeInteger(sequence) && Number.isSafeInteger(firstOutstanding) && firstOutstanding >= 1,
-    () => `sequence is ${sequence}, firstOutstanding ${firstOutstanding}; they must be integers from 1`,
+/** After the loss of its directory, a node that founds a cluster alone could not tell that it had grown. */
+function refuseUnsafeGrowth(changes: readonly MembershipChange[], settings: RaftNodeSettings): void {
+  const { bootstrapQuorum, members, storage, nodeId: self } = settings;
+  const foundsAlone = members.length === 1 && (storage === 'memory' || storage.whenEmpty === 'bootstrap');
+  if (bootstrapQuorum !== 'all' || !foundsAlone || !changes.some(({ type }) => type === 'addLearner')) return;
+  const why = `node ${self} would found a second cluster if it lost its directory`;
+  throw new RaftNodeError(
+    'RAFT_NODE_CHANGE_INVALID',
+    `${why}: restart it with whenEmpty 'join' before it adds members`,
   );
-  assert(span >= 0 && span < maxOutstandingLimit, () => `sequence ${sequence} is ${span} after firstOutstanding`);
 }
+
+const anyNumber: Rule = [(value) => typeof value === 'number', 'a number'];
+const optionalNumber = is.optional(anyNumber);
+const [isPositive] = is.integer(1);
+
+function isStamp(value: unknown): boolean {
+  if (!isJsonObject(value) || !isPositive(value['id'])) return false;
+  const { sequence, firstOutstanding } = value as unknown as SessionStamp;
+  if (!isPositive(sequence) || !isPositive(firstOutstanding)) return false;
+  return sequence >= firstOutstanding && sequence - firstOutstanding < maxOutstandingLimit;
+}
+
+const proposeRules = {
+  signal: optionalSignal,
+  session: is.optional([
+    isStamp,
+    `{ id, sequence, firstOutstanding }: integers from 1, with sequence 0 to ${maxOutstandingLimit - 1} above firstOutstanding`,
+  ]),
+};

@@ -17,17 +17,22 @@ describe('options', () => {
   });
 
   it.each<[Partial<RaftNodeOptions>, string]>([
-    [{ clusterId: '' }, 'clusterId has 0 characters; it must have 1 to 255'],
-    [{ nodeId: 0 }, 'nodeId is 0; it must be an integer from 1 to 9007199254740989'],
-    [{ nodeId: 1.5 }, 'nodeId is 1.5; it must be an integer from 1 to 9007199254740989'],
-    [{ storage: { folder: '' } }, 'storage.folder is empty; it must be a path'],
-    [{ tickIntervalMs: 0 }, 'tickIntervalMs is 0; it must be an integer from 1 to 60000'],
+    [{ clusterId: '' }, 'clusterId of createRaftNode is ""; it must be a string of 1 to 255 characters'],
+    [{ nodeId: 0 }, 'nodeId of createRaftNode is 0; it must be an integer from 1 to 9007199254740989'],
+    [{ nodeId: 1.5 }, 'nodeId of createRaftNode is 1.5; it must be an integer from 1 to 9007199254740989'],
+    [{ storage: { folder: '' } }, 'storage.folder of createRaftNode is ""; it must be a non-empty string'],
+    [{ storage: {} }, 'directory of storage is missing'],
+    [{ storage: { directory: 'a', folder: 'b' } }, 'directory of storage is "a" and folder "b"; give only one of them'],
+    [{ tickIntervalMs: 0 }, 'tickIntervalMs of createRaftNode is 0; it must be an integer from 1 to 60000'],
     [{ heartbeatTimeoutTicks: 10 }, 'heartbeatTimeoutTicks is 10 and electionTimeoutTicks 10; the first must be less'],
     [
       { maxLogBytes: 10, snapshotAfterBytes: 20 },
       'maxLogBytes is 10 and snapshotAfterBytes 20; the first must not be less',
     ],
-    [{ maxProposalBytes: 2 ** 30 }, 'maxProposalBytes is 1073741824; it must be an integer from 1 to 33554432'],
+    [
+      { maxProposalBytes: 2 ** 30 },
+      'maxProposalBytes of createRaftNode is 1073741824; it must be an integer from 1 to 33554432',
+    ],
   ])('%j are refused by name', (wrong, message) => {
     expect(() => resolveOptions({ ...options, ...wrong })).toThrow(message);
   });

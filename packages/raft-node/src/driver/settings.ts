@@ -1,11 +1,17 @@
 import type { MemberAddresses } from '@streambus/raft';
+import { defineOptions, type Logger, type OptionsReader, type WithDefaults } from '@streambus/runtime';
+import * as z from 'zod/mini';
 import type { RaftMember } from '../api/membership.ts';
 import type { RaftNodeOptions } from '../api/options.ts';
-import { RaftNodeError } from '../errors/errors.ts';
+import { invalidOptions } from '../errors/errors.ts';
 import { addressesOf, problemOfAddress } from '../membership/member-addresses.ts';
+import { directoryFields, directoryOf } from '../storage/directory-option.ts';
+
+type WhenEmpty = 'bootstrap' | 'join' | 'refuse';
 
 /** Options with all defaults filled in. */
-export interface RaftNodeSettings extends Required<Omit<RaftNodeOptions, 'members'>> {
+export interface RaftNodeSettings extends Required<Omit<RaftNodeOptions, 'members' | 'storage'>> {
+  readonly storage: 'memory' | { readonly directory: string; readonly whenEmpty: WhenEmpty };
   /** The ids of the first voters. */
   readonly members: readonly number[];
   /** The addresses of the initial voters; undefined if none of them has an address. */
@@ -14,43 +20,95 @@ export interface RaftNodeSettings extends Required<Omit<RaftNodeOptions, 'member
   readonly isAloneByDefault: boolean;
 }
 
+/** The options that `createRaftNode` and `startRaftNode` have in common. Two defaults depend on other options. */
+export type CommonSettings = WithDefaults<
+  Omit<RaftNodeOptions, 'storage' | 'members' | 'bootstrapQuorum'>,
+  'maxLeaderWaitMs' | 'maxLogBytes'
+>;
+
+type Schemas<Settings> = { readonly [Name in keyof Settings]-?: z.ZodMiniType<Settings[Name]> };
+
 const mebibyte = 1024 * 1024;
 const maxInt32 = 2 ** 31 - 1;
+
+/** The two highest safe integers address the core's local threads. */
+export const maxNodeId: number = Number.MAX_SAFE_INTEGER - 2;
 
 /** A leader that stops sending is replaced within two election timeouts. */
 const leaderWaitElectionTimeouts = 3;
 
-/**
- * Fills in defaults and checks.
- * @throws RaftNodeError `RAFT_NODE_OPTIONS_INVALID` naming key, value and what is allowed
- */
-export function resolveOptions(options: RaftNodeOptions): RaftNodeSettings {
-  const tickIntervalMs = options.tickIntervalMs ?? 100;
-  const electionTimeoutTicks = options.electionTimeoutTicks ?? 10;
-  const snapshotAfterBytes = options.snapshotAfterBytes ?? 16 * mebibyte;
+const integer = (min: number, max = maxInt32) => z.int().check(z.gte(min), z.lte(max));
+
+export function commonFields(): Schemas<CommonSettings> {
+  return {
+    clusterId: z.string().check(z.minLength(1), z.maxLength(255)),
+    nodeId: integer(1, maxNodeId),
+    tickIntervalMs: z._default(integer(1, 60_000), 100),
+    electionTimeoutTicks: z._default(integer(2, 1000), 10),
+    heartbeatTimeoutTicks: z._default(integer(1, 1000), 1),
+    maxProposalBytes: z._default(integer(1, 32 * mebibyte), mebibyte),
+    maxQueuedProposalBytes: z._default(integer(1), 32 * mebibyte),
+    maxLeaderWaitMs: z.optional(integer(0)),
+    maxWaitingReads: z._default(integer(1), 100_000),
+    snapshotAfterEntries: z._default(integer(1), 20_000),
+    snapshotAfterBytes: z._default(integer(1), 16 * mebibyte),
+    maxLogBytes: z.optional(integer(1, Number.MAX_SAFE_INTEGER)),
+    maxSessions: z._default(integer(1), 10_000),
+  };
+}
+
+/** Options whose types and ranges are checked. */
+export interface CheckedOptions extends CommonSettings {
+  readonly storage:
+    | 'memory'
+    | {
+        readonly directory?: string | undefined;
+        readonly folder?: string | undefined;
+        readonly whenEmpty?: WhenEmpty | undefined;
+      };
+  readonly members?: readonly (number | { readonly id: number; readonly address?: string | undefined })[] | undefined;
+  readonly bootstrapQuorum: 'majority' | 'all';
+}
+
+export const readOptions: OptionsReader<RaftNodeOptions, CheckedOptions> = defineOptions(
+  'createRaftNode',
+  () => {
+    const id = integer(1, maxNodeId);
+    const whenEmpty = z.optional(z.enum(['bootstrap', 'join', 'refuse']));
+    return z.object({
+      ...commonFields(),
+      storage: z.union([z.literal('memory'), z.object({ ...directoryFields(), whenEmpty })]),
+      members: z.optional(z.array(z.union([id, z.object({ id, address: z.optional(z.string()) })]))),
+      bootstrapQuorum: z._default(z.enum(['majority', 'all']), 'majority'),
+    });
+  },
+  invalidOptions,
+);
+
+/** @throws RaftNodeError `RAFT_NODE_OPTIONS_INVALID` naming key, value and what is allowed */
+export function resolveOptions(options: RaftNodeOptions, logger?: Logger): RaftNodeSettings {
+  return toSettings(readOptions(options, logger));
+}
+
+/** Fills in the defaults that depend on other options, and checks the options in combination. */
+export function toSettings(options: CheckedOptions): RaftNodeSettings {
+  const { storage, electionTimeoutTicks, tickIntervalMs, snapshotAfterBytes } = options;
   const members = (options.members ?? [options.nodeId]).map((member): RaftMember => {
-    return typeof member === 'number' ? { id: member } : member;
+    const { id, address } = typeof member === 'number' ? { id: member, address: undefined } : member;
+    return { id, ...(address !== undefined && { address }) };
   });
   const settings: RaftNodeSettings = {
-    clusterId: options.clusterId,
-    nodeId: options.nodeId,
-    storage: options.storage,
+    ...options,
+    storage:
+      storage === 'memory'
+        ? storage
+        : { directory: directoryOf(storage, 'storage'), whenEmpty: storage.whenEmpty ?? 'bootstrap' },
     members: members.map(({ id }) => id),
     addresses: addressesOf(members),
-    isAloneByDefault: options.members === undefined && !saysWhenEmpty(options.storage),
-    tickIntervalMs,
-    electionTimeoutTicks,
-    heartbeatTimeoutTicks: options.heartbeatTimeoutTicks ?? 1,
-    maxProposalBytes: options.maxProposalBytes ?? mebibyte,
-    maxQueuedProposalBytes: options.maxQueuedProposalBytes ?? 32 * mebibyte,
+    isAloneByDefault: options.members === undefined && (storage === 'memory' || storage.whenEmpty === undefined),
     maxLeaderWaitMs: options.maxLeaderWaitMs ?? leaderWaitElectionTimeouts * electionTimeoutTicks * tickIntervalMs,
-    maxWaitingReads: options.maxWaitingReads ?? 100_000,
-    snapshotAfterEntries: options.snapshotAfterEntries ?? 20_000,
-    snapshotAfterBytes,
     maxLogBytes: options.maxLogBytes ?? 4 * snapshotAfterBytes,
-    maxSessions: options.maxSessions ?? 10_000,
   };
-  checkRanges(settings);
   checkMembers(settings);
   for (const member of members) {
     const problem = problemOfAddress(member);
@@ -60,31 +118,7 @@ export function resolveOptions(options: RaftNodeOptions): RaftNodeSettings {
   return settings;
 }
 
-function saysWhenEmpty(storage: RaftNodeOptions['storage']): boolean {
-  return typeof storage === 'object' && storage.whenEmpty !== undefined;
-}
-
-function checkRanges(settings: RaftNodeSettings): void {
-  const { length } = settings.clusterId;
-  if (length < 1 || length > 255) refuse(`clusterId has ${length} characters; it must have 1 to 255`);
-  if (typeof settings.storage === 'object' && settings.storage.folder === '')
-    refuse('storage.folder is empty; it must be a path');
-  checkInteger('nodeId', settings.nodeId, 1, Number.MAX_SAFE_INTEGER - 2);
-  checkInteger('tickIntervalMs', settings.tickIntervalMs, 1, 60_000);
-  checkInteger('electionTimeoutTicks', settings.electionTimeoutTicks, 2, 1000);
-  checkInteger('heartbeatTimeoutTicks', settings.heartbeatTimeoutTicks, 1, 1000);
-  checkInteger('maxProposalBytes', settings.maxProposalBytes, 1, 32 * mebibyte);
-  checkInteger('maxQueuedProposalBytes', settings.maxQueuedProposalBytes, 1, maxInt32);
-  checkInteger('maxLeaderWaitMs', settings.maxLeaderWaitMs, 0, maxInt32);
-  checkInteger('maxWaitingReads', settings.maxWaitingReads, 1, maxInt32);
-  checkInteger('snapshotAfterEntries', settings.snapshotAfterEntries, 1, maxInt32);
-  checkInteger('snapshotAfterBytes', settings.snapshotAfterBytes, 1, maxInt32);
-  checkInteger('maxLogBytes', settings.maxLogBytes, 1, Number.MAX_SAFE_INTEGER);
-  checkInteger('maxSessions', settings.maxSessions, 1, maxInt32);
-}
-
 function checkMembers({ nodeId, members }: RaftNodeSettings): void {
-  for (const id of members) checkInteger('a member', id, 1, Number.MAX_SAFE_INTEGER - 2);
   if (new Set(members).size < members.length) refuse(`members are ${members.join(', ')}; each must be there once`);
   if (!members.includes(nodeId)) refuse(`members are ${members.join(', ')}; node ${nodeId} must be one of them`);
 }
@@ -100,12 +134,6 @@ function checkTogether(settings: RaftNodeSettings): void {
   }
 }
 
-function checkInteger(key: string, value: number, min: number, max: number): void {
-  if (!Number.isSafeInteger(value) || value < min || value > max) {
-    refuse(`${key} is ${value}; it must be an integer from ${min} to ${max}`);
-  }
-}
-
 function refuse(message: string): never {
-  throw new RaftNodeError('RAFT_NODE_OPTIONS_INVALID', message);
+  throw invalidOptions(message);
 }

@@ -23,12 +23,11 @@ import { StreamBusError, type StreamBusErrorOptions } from '@streambus/runtime';
  *   does not start.
  * - `RAFT_NODE_STORAGE_LOCKED`: another process has opened the directory.
  * - `RAFT_NODE_IDENTITY_MISMATCH`: the directory belongs to another cluster or another node, or has an unknown format.
- *   Also: a node without `members` and `whenEmpty` was about to start a new cluster, and a peer has one already or
- *   refuses its connections.
+ *   Also: a node was about to found a cluster, and a peer has other first voters or refuses its connections.
  * - `RAFT_NODE_IDENTITY_MISSING`: the directory was deleted, in whole or in part, or restored from an older copy. The
  *   node has forgotten votes and must not vote again: remove it from the cluster, and add it on an empty directory.
- * - `RAFT_NODE_STATE_MACHINE_FAILED`: the state machine threw an error. The node has stopped applying entries. Unknown
- *   for proposals in flight.
+ * - `RAFT_NODE_STATE_MACHINE_FAILED`: the state machine threw an error, or returned a value of the wrong type. The node
+ *   has stopped applying entries. Unknown for proposals in flight.
  * - `RAFT_NODE_BROKEN`: an invariant is broken, which is a bug. The node has shut itself down. Unknown for proposals in
  *   flight.
  * - `RAFT_NODE_SESSION_EXPIRED`: the session was closed, or ended to make room for newer ones. Rejected for a first
@@ -95,4 +94,8 @@ export class RaftNodeError extends StreamBusError<RaftNodeErrorCode> {
     this.file = options.file;
     this.position = options.position;
   }
+}
+
+export function invalidOptions(message: string): RaftNodeError {
+  return new RaftNodeError('RAFT_NODE_OPTIONS_INVALID', message);
 }

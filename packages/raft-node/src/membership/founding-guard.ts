@@ -1,4 +1,4 @@
-import type { NodeId } from '@streambus/raft';
+import { type NodeId, nodeId } from '@streambus/raft';
 import type { Logger } from '@streambus/runtime';
 import type { ConnectFailure, PeerFailure } from '@streambus/transport';
 import { RaftNodeError } from '../errors/errors.ts';
@@ -10,6 +10,13 @@ export interface FoundingGuardDependencies {
    * cluster.
    */
   readonly isAloneByDefault: boolean;
+  /** The option `bootstrapQuorum` is `all`. */
+  readonly needsAll: boolean;
+  /** Empty on a node that joins. */
+  readonly firstVoters: readonly number[];
+  readonly lastIndex: () => number;
+  /** Whether this peer is connected and knows no committed entry. */
+  readonly isNew: (id: NodeId) => boolean;
   /** The current term. It is 0 until the first election. */
   readonly term: () => number;
   /** The peers that could not be connected yet. */
@@ -17,8 +24,11 @@ export interface FoundingGuardDependencies {
   readonly logger: Logger;
 }
 
-const remedy = "a node is added to a cluster by starting it on an empty folder with storage.whenEmpty 'join'";
-const alternative = 'to begin another one, give it members';
+const remedy = "a node is added to a cluster by starting it on an empty directory with whenEmpty 'join'";
+const alternative = 'to begin another one, give all its nodes the same members';
+
+/** The index of the first membership. Entries follow it. */
+export const initialIndex = 1;
 
 /** Failures in which a process at the peer's address responded, and rejected the connection permanently. */
 const lastingRefusals: readonly ConnectFailure[] = [
@@ -33,9 +43,7 @@ const lastingRefusals: readonly ConnectFailure[] = [
   'tls',
 ];
 
-/**
- * Keeps a node that was meant to join a cluster from bootstrapping its own, as it does by default without `members`.
- */
+/** Keeps a node with an empty directory from founding a second cluster. */
 export class FoundingGuard {
   readonly #parts: FoundingGuardDependencies;
 
@@ -52,13 +60,32 @@ export class FoundingGuard {
   }
 
   /**
+   * Whether this node neither votes nor campaigns. A node without entries may have lost its directory, so it takes part
+   * only in a cluster's first election, which it recognizes by all first voters being connected and new.
+   */
+  get abstains(): boolean {
+    return this.#isUnproven && (this.#parts.firstVoters.length === 0 || this.awaited.length > 0);
+  }
+
+  /** The first voters that the first election waits for. */
+  get awaited(): readonly number[] {
+    const { self, firstVoters, isNew } = this.#parts;
+    return this.#isUnproven ? firstVoters.filter((id) => id !== self && !isNew(nodeId(id))) : [];
+  }
+
+  get #isUnproven(): boolean {
+    return this.#parts.needsAll && this.#parts.lastIndex() <= initialIndex;
+  }
+
+  /**
    * A peer belongs to a cluster that started with different voters. @throws RaftNodeError `RAFT_NODE_IDENTITY_MISMATCH`
    */
   onForeign(peer: NodeId, itsFirstVoters: readonly number[], ownFirstVoters: readonly number[]): void {
     const { self, logger } = this.#parts;
     const [its, own] = [itsFirstVoters, ownFirstVoters].map((ids) => ids.join(', '));
     const message = `node ${peer} belongs to a cluster that began with the voters ${its}, and node ${self} to one that began with ${own}`;
-    if (this.isUndecided) throw mismatch(`${message}: ${remedy}; ${alternative}`);
+    const isFounding = this.isUndecided || this.awaited.length > 0;
+    if (isFounding) throw mismatch(`${message}: ${remedy}; ${alternative}`);
     logger.error({ peer }, `${message}; they ignore each other: ${remedy}`);
   }
 

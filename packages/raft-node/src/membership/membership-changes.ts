@@ -8,6 +8,7 @@ import {
   nodeId,
   type ProgressStatus,
 } from '@streambus/raft';
+import { is, isJsonObject, type Rule, showValue } from '@streambus/runtime';
 import type { MembershipChange } from '../api/membership.ts';
 import { RaftNodeError } from '../errors/errors.ts';
 import { addressesOf, encodeAddresses, problemOfAddress } from './member-addresses.ts';
@@ -27,12 +28,11 @@ const types: Readonly<Record<MembershipChange['type'], ConfChangeType>> = {
  * @throws RaftNodeError `RAFT_NODE_CHANGE_INVALID`
  */
 export function toConfChange(changes: readonly MembershipChange[]): ConfChangeV2 {
+  checkShapes(changes);
   if (changes.length === 0) throw invalid('the list of changes is empty');
   const ids = changes.map(({ id }) => id);
   const twice = ids.find((id, at) => ids.indexOf(id) !== at);
   if (twice !== undefined) throw invalid(`node ${twice} is changed twice`);
-  const wrong = ids.find((id) => !Number.isSafeInteger(id) || id < 1);
-  if (wrong !== undefined) throw invalid(`node ${wrong} is not a valid id; ids are integers from 1`);
   for (const change of changes) {
     const problem = problemOfAddress(change) ?? misplacedAddress(change);
     if (problem !== undefined) throw invalid(problem);
@@ -42,6 +42,23 @@ export function toConfChange(changes: readonly MembershipChange[]): ConfChangeV2
     changes: changes.map(({ type, id }): ConfChangeSingle => ({ type: types[type], nodeId: nodeId(id) })),
     context: encodeAddresses(addressesOf(changes)),
   };
+}
+
+const fields: Readonly<Record<keyof MembershipChange, Rule>> = {
+  type: is.oneOf(...Object.keys(types)),
+  id: is.integer(1, Number.MAX_SAFE_INTEGER - 2),
+  address: is.optional(is.string),
+};
+
+function checkShapes(changes: unknown): void {
+  if (!Array.isArray(changes)) throw invalid(`changes is ${showValue(changes)}; it must be an array`);
+  for (const [at, change] of changes.entries()) {
+    if (!isJsonObject(change)) throw invalid(`changes[${at}] is ${showValue(change)}; it must be { type, id }`);
+    for (const [name, [test, allowed]] of Object.entries(fields)) {
+      if (!test(change[name]))
+        throw invalid(`changes[${at}].${name} is ${showValue(change[name])}; it must be ${allowed}`);
+    }
+  }
 }
 
 function misplacedAddress({ type, id, address }: MembershipChange): string | undefined {
@@ -54,6 +71,7 @@ function misplacedAddress({ type, id, address }: MembershipChange): string | und
 export function misnamedChange(
   changes: readonly MembershipChange[],
   { voters, learners }: ConfState,
+  promotesOnlyLearners: boolean,
 ): RaftNodeError | undefined {
   for (const { type, id } of changes) {
     const isVoter = voters.some((voter) => voter === id);
@@ -61,6 +79,9 @@ export function misnamedChange(
       return invalid(`node ${id} is a voter, so it cannot be added as a learner; 'demote' takes its vote away`);
     }
     const isMember = isVoter || learners.some((learner) => learner === id);
+    if (type === 'promote' && !isMember && promotesOnlyLearners) {
+      return invalid(`node ${id} is not a member, so it cannot be promoted; first add it with 'addLearner'`);
+    }
     if (type === 'demote' && !isMember) {
       return invalid(`node ${id} is not a member, so it cannot be demoted; the voters are ${voters.join(', ')}`);
     }

@@ -1,3 +1,5 @@
+import type { Peer } from '@streambus/transport';
+
 /**
  * The first messages of two nodes on a new connection.
  *
@@ -6,7 +8,8 @@
  *   connection was made and missed the first introduction. `firstVoters` is absent if the sender does not know them, or
  *   has a version that does not send them. `marks` are the marks of the sender's storage, oldest first; older versions
  *   send none. After a new mark the introduction is repeated. `isAnswer` is true if it answers the introduction of a
- *   node of another cluster, and is not answered itself.
+ *   node of another cluster, and is not answered itself. `isNew` is true if the sender knows no committed entry.
+ *   `addresses` are those of the sender's connected peers; the introduction is repeated when they change.
  * - `accept`: the sender accepts the receiver with this storage. `removedAt` is present if the entry at that index has
  *   removed the receiver from the cluster.
  * - `refuse`: the sender knows another storage of the receiver, or a later state of this one, and ignores its messages.
@@ -19,6 +22,8 @@ export type Introduction =
       readonly firstVoters?: readonly number[];
       readonly marks?: readonly string[];
       readonly isAnswer?: boolean;
+      readonly isNew?: boolean;
+      readonly addresses?: readonly Peer[];
     }
   | { readonly type: 'accept'; readonly removedAt?: number }
   | { readonly type: 'refuse'; readonly knownStorageId: string; readonly isOlderCopy?: boolean };

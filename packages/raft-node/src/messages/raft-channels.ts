@@ -1,5 +1,6 @@
 import { decodeMessage, encodeMessage } from '@streambus/codec';
 import { type Message, MessageType } from '@streambus/raft';
+import { checkArgument, is } from '@streambus/runtime';
 import {
   type AnyChannel,
   bytesCodec,
@@ -40,6 +41,7 @@ const forwardCodec: Codec<ForwardMessage> = { encode: encodeForward, decode: dec
  * @param group - name of the group, when several groups share a transport. Default `raft`
  */
 export function createRaftChannels(group = 'raft'): RaftChannels {
+  checkArgument('group', group, is.string);
   // Raft messages are not queued for a disconnected peer, because the core retransmits what is still needed.
   const whilePeerIsDown = 'drop';
   const introduction = defineChannel({

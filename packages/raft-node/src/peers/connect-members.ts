@@ -1,13 +1,26 @@
 import type { ConfState } from '@streambus/raft';
-import { type Logger, type SocketAddress, silentLogger, toError } from '@streambus/runtime';
-import type { Peer, Transport } from '@streambus/transport';
+import {
+  checkArgument,
+  defineOptions,
+  is,
+  type Logger,
+  type OptionsReader,
+  type SocketAddress,
+  silentLogger,
+  toError,
+} from '@streambus/runtime';
+import type { Peer } from '@streambus/transport';
+import * as z from 'zod/mini';
 import type { RaftNode } from '../api/raft-node.ts';
+import { invalidOptions } from '../errors/errors.ts';
 import { memberIds } from '../storage/member-ids.ts';
+import { parseAddress } from './parse-address.ts';
+import { type DiscoveryTransport, discoverPeers, peerList, unusableAddress } from './peer-discovery.ts';
 
 export interface ConnectMembersOptions {
   /**
-   * The transport's initial peers. They stay until this node knows the membership. After that they are used for members
-   * without a replicated address.
+   * The transport's initial peers. They are tried besides the replicated addresses. Include this node, so that it can
+   * announce its address before it knows the membership, and after it has moved.
    */
   readonly peers?: readonly Peer[];
   /** Reads a member's address. Default: `host:port`, with an IPv6 address in brackets. */
@@ -16,9 +29,21 @@ export interface ConnectMembersOptions {
   readonly logger?: Logger;
 }
 
+const readOptions: OptionsReader<ConnectMembersOptions, Required<ConnectMembersOptions>> = defineOptions(
+  'connectMembers',
+  () =>
+    z.object({
+      peers: z._default(z.custom<readonly Peer[]>(...peerList), []),
+      parse: z._default(z.custom<typeof parseAddress>(...is.function), () => parseAddress),
+      logger: z._default(z.custom<Logger>(...is.logger), () => silentLogger),
+    }),
+  invalidOptions,
+);
+
 /**
- * Keeps a transport connected with the members of a node's cluster, at the addresses that are replicated with the
- * membership. Call it when both run.
+ * Keeps a transport connected with a node's cluster: {@link discoverPeers} with the addresses that are replicated with
+ * the membership. Call it when both run. Any node with the transport's `clusterId`, and with TLS a valid certificate,
+ * can then connect.
  *
  * A removed member stays among the peers for as long as this process lives, so that it can learn that it was removed.
  *
@@ -26,54 +51,33 @@ export interface ConnectMembersOptions {
  */
 export function connectMembers(
   node: Pick<RaftNode, 'status' | 'subscribe'>,
-  transport: Pick<Transport, 'setPeers'>,
-  { peers = [], parse = parseAddress, logger = silentLogger }: ConnectMembersOptions = {},
+  transport: DiscoveryTransport,
+  options?: ConnectMembersOptions,
 ): () => void {
-  let known: ReadonlyMap<number, SocketAddress> = new Map(peers.map(({ id, address }) => [id, address]));
-  const move = (moved: ReadonlyMap<number, SocketAddress>): void => {
-    const next = new Map([...known, ...moved]);
-    transport.setPeers([...next].map(([id, address]) => ({ id, address })));
-    known = next;
-  };
-  const refuse = (member: number, thrown: unknown): void => {
-    const hint = "correct the address with changeMembership([{ type: 'update', id, address }])";
-    logger.error({ err: toError(thrown), member }, `cannot connect with the members: ${hint}`);
-  };
-  /** If a member's address is invalid, keep its previous address and still connect to the other members. */
-  const connect = (members: ConfState): void => {
-    const ids = memberIds(members);
-    if (ids.length === 0) return;
-    const moved = new Map<number, SocketAddress>();
-    for (const id of ids) {
-      const address = members.addresses?.[id];
+  checkArgument('node', node, is.withMethods('a RaftNode', 'status', 'subscribe'));
+  const { peers, parse, logger } = readOptions(options);
+  const recorded = new Map<number, SocketAddress>();
+  /** A member whose address is invalid keeps its previous one. */
+  const record = (members: ConfState): readonly Peer[] => {
+    for (const id of memberIds(members)) {
+      const text = members.addresses?.[id];
+      if (text === undefined) continue;
       try {
-        if (address !== undefined) moved.set(id, parse(address));
+        const address = parse(text);
+        checkArgument('the result of parse', address, is.address);
+        recorded.set(id, address);
       } catch (thrown) {
-        refuse(id, thrown);
+        logger.error({ err: toError(thrown), member: id }, unusableAddress);
       }
     }
-    try {
-      move(moved);
-    } catch {
-      for (const [id, address] of moved) {
-        try {
-          move(new Map([[id, address]]));
-        } catch (thrown) {
-          refuse(id, thrown);
-        }
-      }
-    }
+    return Array.from(recorded, ([id, address]) => ({ id, address }));
   };
-  connect(node.status().members);
-  return node.subscribe((event) => {
-    if (event.type === 'membership') connect(event.members);
+  const discovery = discoverPeers(node, transport, { peers, members: record(node.status().members), logger });
+  const unsubscribe = node.subscribe((event) => {
+    if (event.type === 'membership') discovery.setMembers(record(event.members));
   });
-}
-
-/** @throws Error when it is not `host:port` */
-function parseAddress(address: string): SocketAddress {
-  const match = /^(?:\[([^\]]+)\]|([^:]+)):([0-9]{1,5})$/.exec(address);
-  const host = match?.[1] ?? match?.[2];
-  if (host === undefined) throw new Error(`the address is '${address}'; it must be host:port, or [IPv6 address]:port`);
-  return { host, port: Number(match?.[3]) };
+  return () => {
+    unsubscribe();
+    discovery.stop();
+  };
 }

@@ -3,6 +3,7 @@ import { silentLogger } from '@streambus/runtime';
 import { describe, expect, it } from 'vitest';
 import type { Introduction } from '../messages/introduction.ts';
 import { createKnownPeersInMemory } from '../storage/known-peers.ts';
+import { AddressExchange } from './address-exchange.ts';
 import { Introductions } from './introductions.ts';
 
 const ids = [nodeId(1), nodeId(2)] as const;
@@ -20,6 +21,8 @@ class Pair {
       knownPeers: createKnownPeersInMemory(),
       removedAt: () => undefined,
       onRemoved: () => {},
+      isNew: () => false,
+      addresses: new AddressExchange(),
       logger: silentLogger,
       send: (to, introduction) => this.#deliver(self, to, introduction),
       onIntroduced: () => this.introduced.push(id),
@@ -98,6 +101,8 @@ describe('introductions', () => {
       storageId: 'a',
       removedAt: () => undefined,
       onRemoved: () => {},
+      isNew: () => false,
+      addresses: new AddressExchange(),
       knownPeers: {
         ...knownPeers,
         async remember(peer, storageId) {

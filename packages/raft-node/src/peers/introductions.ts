@@ -1,8 +1,10 @@
 import type { NodeId } from '@streambus/raft';
 import { fallbackTo, type Logger, reportIfProgrammingError } from '@streambus/runtime';
+import type { Peer } from '@streambus/transport';
 import type { Introduce, Introduction, Refusal } from '../messages/introduction.ts';
 import type { KnownPeers } from '../storage/known-peers.ts';
 import { hasMark } from '../storage/storage-marks.ts';
+import type { AddressExchange } from './address-exchange.ts';
 
 export interface IntroductionsDependencies {
   /** The storage id of this node. */
@@ -18,6 +20,9 @@ export interface IntroductionsDependencies {
   readonly newMark: () => string;
   /** The known leader; 0 = none. */
   readonly leader: () => NodeId;
+  /** Whether this node knows no committed entry. */
+  readonly isNew: () => boolean;
+  readonly addresses: AddressExchange;
   readonly knownPeers: KnownPeers;
   /** The entry that removed this peer from the cluster; undefined for members and for nodes that never were one. */
   readonly removedAt: (id: NodeId) => number | undefined;
@@ -52,6 +57,9 @@ const retryTicks = 10;
 /** Minimum ticks between two storage marks. A restore from a backup newer than the latest mark goes undetected. */
 const markTicks = 20;
 
+/** Minimum ticks between two rounds that pass on addresses. */
+const addressTicks = 10;
+
 /** Accepts a peer only if it belongs to the same cluster and still has the storage that it had at first. */
 export class Introductions {
   readonly #parts: IntroductionsDependencies;
@@ -59,10 +67,13 @@ export class Introductions {
   #firstVoters: readonly number[];
   #ticksSinceMark = 0;
   #promisedAtMark = '';
+  #ticksSinceAddresses = 0;
+  #sentAddresses: readonly Peer[];
 
   constructor(parts: IntroductionsDependencies) {
     this.#parts = parts;
     this.#firstVoters = parts.firstVoters;
+    this.#sentAddresses = parts.addresses.connected;
   }
 
   /** Whether messages of this peer are accepted. */
@@ -74,6 +85,11 @@ export class Introductions {
   isIntroduced(id: NodeId): boolean {
     const acquaintance = this.#connected.get(id);
     return acquaintance?.acceptedHere === true && acquaintance.acceptedThere;
+  }
+
+  /** Whether both have accepted each other, and the peer knew no committed entry when it last introduced itself. */
+  isNew(id: NodeId): boolean {
+    return this.isIntroduced(id) && this.#connected.get(id)?.latest?.isNew === true;
   }
 
   onUp(id: NodeId): void {
@@ -117,6 +133,7 @@ export class Introductions {
   onTick(): void {
     if (this.#firstVoters.length === 0) this.#learn(this.#connected.get(this.#parts.leader())?.firstVoters ?? []);
     if (++this.#ticksSinceMark >= markTicks) void this.#mark();
+    if (++this.#ticksSinceAddresses >= addressTicks) this.#passOnAddresses();
     for (const [id, acquaintance] of this.#connected) {
       const { unwritten, latest, isRefused } = acquaintance;
       // The log shows that the peer was removed and added again while this node was down.
@@ -131,9 +148,25 @@ export class Introductions {
 
   #introduce(to: NodeId, hasAccepted: boolean, kind: { readonly isAnswer?: true } = {}): void {
     const firstVoters = this.#firstVoters.length > 0 && { firstVoters: this.#firstVoters };
-    const { storageId, knownPeers } = this.#parts;
+    const { storageId, knownPeers, isNew, addresses } = this.#parts;
+    const state = {
+      ...(isNew() && { isNew: true }),
+      ...(addresses.connected.length > 0 && { addresses: addresses.connected }),
+    };
     const { own: marks } = knownPeers.marks;
-    this.#parts.send(to, { type: 'introduce', storageId, hasAccepted, marks, ...firstVoters, ...kind });
+    this.#parts.send(to, { type: 'introduce', storageId, hasAccepted, marks, ...firstVoters, ...state, ...kind });
+  }
+
+  #introduceAgain(): void {
+    for (const [id, { acceptedHere }] of this.#connected) if (acceptedHere) this.#introduce(id, true);
+  }
+
+  #passOnAddresses(): void {
+    const { connected } = this.#parts.addresses;
+    if (connected === this.#sentAddresses) return;
+    this.#sentAddresses = connected;
+    this.#ticksSinceAddresses = 0;
+    this.#introduceAgain();
   }
 
   /**
@@ -155,7 +188,7 @@ export class Introductions {
       return;
     }
     this.#promisedAtMark = promised;
-    for (const [id, { acceptedHere }] of this.#connected) if (acceptedHere) this.#introduce(id, true);
+    this.#introduceAgain();
   }
 
   async #checkIntroduction(from: NodeId, acquaintance: Acquaintance, introduction: Introduce): Promise<void> {
@@ -204,6 +237,7 @@ export class Introductions {
     this.#accept(from);
     if (!hasAccepted) this.#introduce(from, true);
     this.#accepted(from, acquaintance, { acceptedHere: true });
+    this.#parts.addresses.receive(introduction.addresses);
   }
 
   #accept(to: NodeId): void {

@@ -13,6 +13,7 @@ import type { ForwardMessage } from '../messages/forward-message.ts';
 import type { Refusal } from '../messages/introduction.ts';
 import { channelOf, type RaftChannels, type RaftTransport } from '../messages/raft-channels.ts';
 import type { KnownPeers } from '../storage/known-peers.ts';
+import type { AddressExchange } from './address-exchange.ts';
 import { Introductions, type IntroductionsDependencies } from './introductions.ts';
 
 export interface PeerNetworkHandlers {
@@ -52,6 +53,7 @@ export interface PeerNetworkDependencies {
   readonly self: NodeId;
   readonly transport: RaftTransport;
   readonly channels: RaftChannels;
+  readonly addresses: AddressExchange;
   readonly logger: Logger;
 }
 
@@ -95,13 +97,14 @@ export class PeerNetwork {
   /** Starts to deliver messages. Earlier ones are lost, which Raft allows. */
   start(
     identity: PeerNetworkIdentity,
-    state: Pick<IntroductionsDependencies, 'leader' | 'promised' | 'newMark' | 'removedAt'>,
+    state: Pick<IntroductionsDependencies, 'leader' | 'isNew' | 'promised' | 'newMark' | 'removedAt'>,
     handlers: PeerNetworkHandlers,
   ): void {
-    const { transport, channels, logger } = this.#parts;
+    const { transport, channels, addresses, logger } = this.#parts;
     const introductions = new Introductions({
       ...identity,
       ...state,
+      addresses,
       logger,
       send: (to, introduction) => this.#send(to, channels.introduction, introduction),
       onIntroduced: (id) => handlers.onUp(id),
@@ -149,6 +152,11 @@ export class PeerNetwork {
   /** Whether this node and that one have accepted each other. */
   isConnected(id: NodeId): boolean {
     return this.#running?.introductions.isIntroduced(id) === true;
+  }
+
+  /** Whether that node is connected and knows no committed entry. */
+  isNew(id: NodeId): boolean {
+    return this.#running?.introductions.isNew(id) === true;
   }
 
   /** @returns whether it was queued */

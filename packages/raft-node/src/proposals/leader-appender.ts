@@ -101,7 +101,7 @@ function notMember(id: NodeId): RaftNodeError {
 
 /** Making an unstarted node a voter risks losing the majority, and without a majority the change cannot be undone. */
 function stranger(id: NodeId): RaftNodeError {
-  const message = `node ${id} is not a member and is not connected, so it cannot become a voter: first add it with 'addLearner', and start it with storage.whenEmpty 'join'`;
+  const message = `node ${id} is not a member and is not connected, so it cannot become a voter: first add it with 'addLearner', and start it with whenEmpty 'join'`;
   return new RaftNodeError('RAFT_NODE_NOT_CAUGHT_UP', message, { retriable: true });
 }
 

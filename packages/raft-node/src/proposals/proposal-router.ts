@@ -16,6 +16,8 @@ export interface ProposalRouterDependencies {
   readonly responseTimeoutTicks: number;
   /** How long proposals wait while there is no known, reachable leader. */
   readonly maxLeaderWaitMs: number;
+  /** The first voters that the first election waits for. */
+  readonly awaited: () => readonly number[];
   /** The error for new proposals; undefined while this node accepts them. */
   readonly refusal: () => RaftNodeError | undefined;
 }
@@ -105,7 +107,9 @@ export class ProposalRouter {
     const { raft, proposals, maxLeaderWaitMs } = this.#parts;
     const state = raft.leader === noNode ? 'no leader is known' : `the leader, node ${raft.leader}, cannot be reached`;
     proposals.refuseWaiting(maxLeaderWaitMs, () => {
-      const message = `${state}, after ${maxLeaderWaitMs} ms (maxLeaderWaitMs)`;
+      const awaited = this.#parts.awaited().join(', ');
+      const why = awaited && `; a new cluster starts when all its nodes run and are new, and waits for node ${awaited}`;
+      const message = `${state}, after ${maxLeaderWaitMs} ms (maxLeaderWaitMs)${why}`;
       return new RaftNodeError('RAFT_NODE_NOT_LEADER', message, { retriable: true });
     });
   }

@@ -1,5 +1,6 @@
 import type { LogIndex } from '@streambus/raft';
 import { requireBytes, toError } from '@streambus/runtime';
+import { signalOf } from '../api/call-options.ts';
 import type { Session, SessionId, SessionProposal, SessionStamp } from '../api/session.ts';
 import { RaftNodeError } from '../errors/errors.ts';
 
@@ -61,8 +62,8 @@ export class ClientSession implements Session {
     );
   }
 
-  close(options: { readonly signal?: AbortSignal } = {}): Promise<void> {
-    return this.#parts.close(this.id, options.signal);
+  async close(options?: { readonly signal?: AbortSignal }): Promise<void> {
+    return this.#parts.close(this.id, signalOf('close', options));
   }
 
   /** Call this once for each sequence number. */
@@ -94,14 +95,15 @@ class ClientProposal implements SessionProposal {
     this.#end = end;
   }
 
-  async submit(options: { readonly signal?: AbortSignal } = {}): Promise<Uint8Array> {
+  async submit(options?: { readonly signal?: AbortSignal }): Promise<Uint8Array> {
+    const signal = signalOf('submit', options);
     if (this.#ended) {
       const message = `proposal ${this.sequence} was answered or abandoned before`;
       const outcome = this.#maybeApplied ? 'unknown' : 'rejected';
       throw new RaftNodeError('RAFT_NODE_SESSION_EXPIRED', message, { outcome });
     }
     try {
-      const { data } = await this.#propose(options.signal);
+      const { data } = await this.#propose(signal);
       this.abandon();
       return data;
     } catch (thrown) {

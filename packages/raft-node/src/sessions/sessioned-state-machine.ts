@@ -1,7 +1,9 @@
 import type { Entry } from '@streambus/raft';
-import { requireBytes } from '@streambus/runtime';
-import type { StateMachine, StateMachineRestore, StateMachineSnapshot } from '../api/state-machine.ts';
+import { checkResult, is, isObject, type Rule, toError } from '@streambus/runtime';
+import { synchronous } from '../api/call-options.ts';
+import type { AppliedEntry, StateMachine, StateMachineRestore, StateMachineSnapshot } from '../api/state-machine.ts';
 import { joined } from '../bytes/joined.ts';
+import { RaftNodeError } from '../errors/errors.ts';
 import { decodeEnvelope } from './envelope.ts';
 import { type SessionRefusal, SessionTable } from './session-table.ts';
 
@@ -11,6 +13,12 @@ export interface SessionedSnapshot {
 }
 
 const emptyResult: Uint8Array = new Uint8Array(0);
+
+/** An iterable is read only when it is written, because it may be a generator. */
+export const snapshotRule: Rule = [
+  (value) => is.bytes[0](value) || (isObject(value) && !ArrayBuffer.isView(value) && Symbol.iterator in value),
+  'a Uint8Array, or an iterable of them',
+];
 
 /** Combines the user's state machine with the session table. Both are replicated. */
 export class SessionedStateMachine {
@@ -30,11 +38,9 @@ export class SessionedStateMachine {
     const envelope = decodeEnvelope(bytes);
     switch (envelope.kind) {
       case 'plain':
-        return this.#stateMachine.apply({ index, term, data: envelope.data });
+        return this.#apply({ index, term, data: envelope.data });
       case 'stamped':
-        return this.#sessions.applyOnce(index, envelope.stamp, () =>
-          this.#stateMachine.apply({ index, term, data: envelope.data }),
-        );
+        return this.#sessions.applyOnce(index, envelope.stamp, () => this.#apply({ index, term, data: envelope.data }));
       case 'open':
         this.#sessions.open(index, envelope.maxSessions);
         return emptyResult;
@@ -44,18 +50,31 @@ export class SessionedStateMachine {
     }
   }
 
+  #apply(entry: AppliedEntry): Uint8Array {
+    return checkResult('stateMachine.apply', this.#stateMachine.apply(entry) ?? emptyResult, is.bytes);
+  }
+
   /** Captures the present state. The state machine's pieces can be read later. */
   snapshot(): SessionedSnapshot {
-    return { sessions: this.#sessions.encode(), state: capture(this.#stateMachine.snapshot()) };
+    try {
+      return {
+        sessions: this.#sessions.encode(),
+        state: capture(checkResult('stateMachine.snapshot', this.#stateMachine.snapshot(), snapshotRule)),
+      };
+    } catch (cause) {
+      throw snapshotFailure(cause);
+    }
   }
 
   /** Starts to replace both parts. The change takes effect when the restore is finished. */
   beginRestore(sessions: Uint8Array): StateMachineRestore {
-    const state = this.#stateMachine.beginRestore?.() ?? restoreInOnePiece(this.#stateMachine);
+    const state =
+      synchronous(this.#stateMachine.beginRestore?.(), 'stateMachine.beginRestore') ??
+      restoreInOnePiece(this.#stateMachine);
     return {
-      add: (piece) => state.add(piece),
+      add: (piece) => synchronous(state.add(piece), 'add of stateMachine.beginRestore'),
       finish: () => {
-        state.finish();
+        synchronous(state.finish(), 'finish of stateMachine.beginRestore');
         this.#sessions.restore(sessions);
       },
     };
@@ -64,13 +83,29 @@ export class SessionedStateMachine {
 
 function restoreInOnePiece(stateMachine: StateMachine): StateMachineRestore {
   const pieces: Uint8Array[] = [];
-  return { add: (piece) => pieces.push(piece), finish: () => stateMachine.restore(joined(pieces)) };
+  return {
+    add: (piece) => pieces.push(piece),
+    finish: () => synchronous(stateMachine.restore(joined(pieces)), 'stateMachine.restore'),
+  };
 }
 
 /** A single piece is copied, because it is written while later entries are applied. */
 function capture(state: StateMachineSnapshot): StateMachineSnapshot {
-  if (typeof state === 'object' && state !== null && Symbol.iterator in state && !ArrayBuffer.isView(state))
-    return state;
-  requireBytes(state, 'the snapshot of the state machine');
-  return new Uint8Array(state);
+  return ArrayBuffer.isView(state) ? new Uint8Array(state as Uint8Array) : guardedPieces(state);
+}
+
+/** The pieces are read while a file is written, where their errors would pass for those of the disk. */
+function* guardedPieces(pieces: Iterable<Uint8Array>): Iterable<Uint8Array> {
+  try {
+    for (const piece of pieces) yield checkResult('the iterator of stateMachine.snapshot', piece, is.bytes);
+  } catch (cause) {
+    throw snapshotFailure(cause);
+  }
+}
+
+/** The error of a state machine that could not give or restore a snapshot. */
+export function snapshotFailure(cause: unknown): RaftNodeError {
+  if (cause instanceof RaftNodeError) return cause;
+  const message = `the state machine threw at a snapshot: ${toError(cause).message}`;
+  return new RaftNodeError('RAFT_NODE_STATE_MACHINE_FAILED', message, { cause, outcome: 'unknown' });
 }

@@ -1,6 +1,5 @@
-import { type Clock, createTurns, isUint8Array, toError } from '@streambus/runtime';
-import { RaftNodeError } from '../errors/errors.ts';
-import type { SessionedStateMachine } from '../sessions/sessioned-state-machine.ts';
+import { type Clock, createTurns, isUint8Array } from '@streambus/runtime';
+import { type SessionedStateMachine, snapshotFailure } from '../sessions/sessioned-state-machine.ts';
 import { snapshotPayloads } from '../storage/snapshot-reading.ts';
 import type { SnapshotIdentity, SnapshotReader, SnapshotStore } from '../storage/snapshot-store.ts';
 
@@ -56,8 +55,6 @@ function guarded<T>(act: () => T): T {
   try {
     return act();
   } catch (cause) {
-    if (cause instanceof RaftNodeError) throw cause;
-    const message = `the state machine threw at a snapshot: ${toError(cause).message}`;
-    throw new RaftNodeError('RAFT_NODE_STATE_MACHINE_FAILED', message, { cause, outcome: 'unknown' });
+    throw snapshotFailure(cause);
   }
 }

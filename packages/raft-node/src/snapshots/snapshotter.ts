@@ -159,5 +159,5 @@ export class Snapshotter {
 
 /** Whether the disk caused the error. Then the node continues, because the log is complete without the snapshot. */
 function isOutside(thrown: unknown): boolean {
-  return thrown instanceof StreamBusError;
+  return thrown instanceof StreamBusError && thrown.code !== 'RAFT_NODE_STATE_MACHINE_FAILED';
 }

@@ -17,8 +17,19 @@ import {
   type Raft,
   term,
 } from '@streambus/raft';
-import { type Clock, type Disk, type Logger, type Random, silentLogger } from '@streambus/runtime';
-import { RaftNodeError } from '../errors/errors.ts';
+import {
+  type Clock,
+  type Disk,
+  defineOptions,
+  type Logger,
+  type OptionsReader,
+  type Random,
+  type WithDefaults,
+} from '@streambus/runtime';
+import * as z from 'zod/mini';
+import { invalidOptions, RaftNodeError } from '../errors/errors.ts';
+import { directoryFields, directoryOf } from './directory-option.ts';
+import { defineEnvironment, type Environment } from './environment.ts';
 import { FileSnapshotStore } from './file-snapshot-store.ts';
 import { assertSameIdentity, type Identity, readIdentity, writeIdentity } from './identity.ts';
 import { openKnownPeers } from './known-peers.ts';
@@ -31,7 +42,9 @@ export interface ForceNewClusterOptions {
   /** As in the node's {@link RaftNodeOptions}. */
   readonly clusterId: string;
   readonly nodeId: number;
-  readonly folder: string;
+  readonly directory?: string;
+  /** Another name for `directory`. One of the two is required. */
+  readonly folder?: string;
   /**
    * Every other member that this node knows, voters and learners. Listing them confirms that they are permanently
    * lost and will never be restarted with their old directories.
@@ -40,11 +53,28 @@ export interface ForceNewClusterOptions {
 }
 
 export interface ForceNewClusterDependencies {
-  readonly disk: Disk;
-  readonly clock: Clock;
-  readonly random: Random;
+  /** This and the next two default to Node's. */
+  readonly disk?: Disk;
+  readonly clock?: Clock;
+  readonly random?: Random;
   readonly logger?: Logger;
 }
+
+const readOptions: OptionsReader<
+  ForceNewClusterOptions,
+  WithDefaults<ForceNewClusterOptions, 'directory' | 'folder'>
+> = defineOptions(
+  'forceNewCluster',
+  () =>
+    z.object({
+      clusterId: z.string(),
+      nodeId: z.int().check(z.gte(1)),
+      ...directoryFields(),
+      lostMembers: z.array(z.int().check(z.gte(1))),
+    }),
+  invalidOptions,
+);
+const readDependencies = defineEnvironment('forceNewCluster');
 
 /**
  * Makes a stopped node the only member of its cluster, when so many others are permanently lost that there will never
@@ -62,37 +92,40 @@ export interface ForceNewClusterDependencies {
  */
 export async function forceNewCluster(
   options: ForceNewClusterOptions,
-  dependencies: ForceNewClusterDependencies,
+  dependencies?: ForceNewClusterDependencies,
 ): Promise<{ readonly lastIndex: number }> {
-  const { folder } = options;
-  const { disk } = dependencies;
+  const environment = readDependencies(dependencies);
+  const settings = readOptions(options, dependencies?.logger);
+  const directory = directoryOf(settings, 'forceNewCluster');
+  const { disk } = environment;
   try {
-    const path = `${folder}/identity`;
+    const path = `${directory}/identity`;
     const identity = await readIdentity(disk, path);
-    if (identity === undefined) throw wiped(folder, 'has no identity file');
+    if (identity === undefined) throw wiped(directory, 'has no identity file');
     assertSameIdentity(path, identity, options.clusterId, options.nodeId);
-    const lock = await disk.lock(`${folder}/lock`);
+    const lock = await disk.lock(`${directory}/lock`);
     try {
-      return await force(identity, options, dependencies);
+      return await force(identity, directory, settings.lostMembers, environment);
     } finally {
       await lock.release();
     }
   } catch (thrown) {
-    throw toStorageError(thrown, `force a new cluster in ${folder}`);
+    throw toStorageError(thrown, `force a new cluster in ${directory}`);
   }
 }
 
 async function force(
   identity: Identity,
-  { folder, lostMembers }: ForceNewClusterOptions,
-  { disk, clock, random, logger = silentLogger }: ForceNewClusterDependencies,
+  directory: string,
+  lostMembers: readonly number[],
+  { disk, clock, random, logger }: Environment,
 ): Promise<{ readonly lastIndex: number }> {
   // A killed process may have renamed a snapshot into place without a sync, and the log is about to depend on it.
-  await disk.syncDirectory(folder);
-  const log = await openRecords(folder, { disk, clock, logger });
+  await disk.syncDirectory(directory);
+  const log = await openRecords(directory, { disk, clock, logger });
   try {
-    await assertComplete(log, disk, `${folder}/log-end`);
-    const snapshots = await FileSnapshotStore.open(disk, folder, clock);
+    await assertComplete(log, disk, `${directory}/log-end`);
+    const snapshots = await FileSnapshotStore.open(disk, directory, clock);
     const { view } = await readView(log, identity, snapshots.current?.metadata);
     await snapshots.close();
     const { hardState } = view.initialState();
@@ -111,12 +144,12 @@ async function force(
     });
     // Write the identity first, because it locks the lost members out. After a crash here, this can be run again.
     const forcedMark = 2 ** 40 + random.below(2 ** 31);
-    await writeIdentity(disk, `${folder}/identity`, { ...identity, forcedMark });
-    const knownPeers = await openKnownPeers(disk, `${folder}/peers`);
+    await writeIdentity(disk, `${directory}/identity`, { ...identity, forcedMark });
+    const knownPeers = await openKnownPeers(disk, `${directory}/peers`);
     for (const id of lostMembers) await knownPeers.forget(id);
     const commit = logIndex(lastIndex + entries.length);
     await appendRecord(log, { hardState: { term: ownTerm, vote: self, commit }, entries });
-    logger.warn({ folder, lostMembers, lastIndex }, `node ${self} is the only member of its cluster now`);
+    logger.warn({ directory, lostMembers, lastIndex }, `node ${self} is the only member of its cluster now`);
     return { lastIndex };
   } finally {
     await log.close();

@@ -2,14 +2,22 @@ import { createConfState, emptyHardState, logIndex, nodeId, term } from '@stream
 import {
   type Clock,
   type Disk,
+  defineOptions,
+  is,
   type Logger,
   makeDurableDirectory,
+  type OptionsReader,
   type Random,
   randomUuid,
-  silentLogger,
+  type WithDefaults,
 } from '@streambus/runtime';
+import * as z from 'zod/mini';
 import type { StateMachineSnapshot } from '../api/state-machine.ts';
+import { invalidOptions } from '../errors/errors.ts';
 import { SessionTable } from '../sessions/session-table.ts';
+import { snapshotRule } from '../sessions/sessioned-state-machine.ts';
+import { directoryFields, directoryOf } from './directory-option.ts';
+import { defineEnvironment } from './environment.ts';
 import { FileSnapshotStore } from './file-snapshot-store.ts';
 import { writeIdentity } from './identity.ts';
 import { toStorageError } from './storage-errors.ts';
@@ -21,17 +29,38 @@ export interface FoundClusterOptions {
   readonly clusterId: string;
   readonly nodeId: number;
   /** An empty directory, or one that does not exist. */
-  readonly folder: string;
+  readonly directory?: string;
+  /** Another name for `directory`. One of the two is required. */
+  readonly folder?: string;
   /** The snapshot that the state machine starts from. */
   readonly state: StateMachineSnapshot;
 }
 
 export interface FoundClusterDependencies {
-  readonly disk: Disk;
-  readonly clock: Clock;
-  readonly random: Random;
+  /** This and the next two default to Node's. */
+  readonly disk?: Disk;
+  readonly clock?: Clock;
+  readonly random?: Random;
   readonly logger?: Logger;
 }
+
+const isState = (value: unknown): boolean => (Array.isArray(value) ? value.every(is.bytes[0]) : snapshotRule[0](value));
+
+const readOptions: OptionsReader<
+  FoundClusterOptions,
+  WithDefaults<FoundClusterOptions, 'directory' | 'folder'>
+> = defineOptions(
+  'foundCluster',
+  () =>
+    z.object({
+      clusterId: z.string().check(z.minLength(1), z.maxLength(255)),
+      nodeId: z.int().check(z.gte(1), z.lte(Number.MAX_SAFE_INTEGER - 2)),
+      ...directoryFields(),
+      state: z.custom<StateMachineSnapshot>(isState, snapshotRule[1]),
+    }),
+  invalidOptions,
+);
+const readDependencies = defineEnvironment('foundCluster');
 
 /** The log index of the initial state. Index 1 is the initial membership of a cluster without a snapshot. */
 const stateIndex = logIndex(2);
@@ -46,35 +75,37 @@ const stateTerm = term(1);
  */
 export async function foundCluster(
   options: FoundClusterOptions,
-  dependencies: FoundClusterDependencies,
+  dependencies?: FoundClusterDependencies,
 ): Promise<void> {
-  const { folder, clusterId, nodeId: self, state } = options;
-  const { disk, clock, random, logger = silentLogger } = dependencies;
+  const { disk, clock, random, logger } = readDependencies(dependencies);
+  const settings = readOptions(options, dependencies?.logger);
+  const { clusterId, nodeId: self, state } = settings;
+  const directory = directoryOf(settings, 'foundCluster');
   try {
-    await makeDurableDirectory(disk, folder);
-    const lock = await disk.lock(`${folder}/lock`);
+    await makeDurableDirectory(disk, directory);
+    const lock = await disk.lock(`${directory}/lock`);
     try {
-      const files = await Promise.all(['identity', 'snapshot', 'log'].map((name) => disk.stat(`${folder}/${name}`)));
-      if (files.some((found) => found !== undefined)) throw wiped(folder, 'is not empty');
-      const snapshots = await FileSnapshotStore.open(disk, folder, clock);
+      const files = await Promise.all(['identity', 'snapshot', 'log'].map((name) => disk.stat(`${directory}/${name}`)));
+      if (files.some((found) => found !== undefined)) throw wiped(directory, 'is not empty');
+      const snapshots = await FileSnapshotStore.open(disk, directory, clock);
       const metadata = { index: stateIndex, term: stateTerm, confState: createConfState([nodeId(self)]) };
       await snapshots.save(metadata, { sessions: new SessionTable().encode(), state });
       await snapshots.close();
-      const log = await openRecords(folder, { disk, clock, logger });
+      const log = await openRecords(directory, { disk, clock, logger });
       try {
         const hardState = { ...emptyHardState, term: stateTerm, commit: stateIndex };
         await appendRecord(log, { hardState, entries: [], beginsAfter: { index: stateIndex, term: stateTerm } });
       } finally {
         await log.close();
       }
-      await syncAncestors(disk, folder, logger);
+      await syncAncestors(disk, directory, logger);
       // The identity is written last, because a directory without one is never opened.
       const identity = { clusterId, nodeId: self, firstVoters: [self], storageId: randomUuid(random) };
-      await writeIdentity(disk, `${folder}/identity`, identity);
+      await writeIdentity(disk, `${directory}/identity`, identity);
     } finally {
       await lock.release();
     }
   } catch (thrown) {
-    throw toStorageError(thrown, `found a cluster in ${folder}`);
+    throw toStorageError(thrown, `found a cluster in ${directory}`);
   }
 }

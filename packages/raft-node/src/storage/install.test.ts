@@ -39,7 +39,7 @@ async function open(disk: MemoryDisk, whenEmpty: 'bootstrap' | 'join', mortal = 
   const clock = createManualClock();
   const observer = { onFull: () => {}, onFailed: () => {} };
   const dependencies = { disk: mortal, clock, random: createSeededRandom(1), logger: silentLogger, observer };
-  const options = { folder: '/raft', whenEmpty, clusterId: 'c', nodeId: 1, members: [1, 2, 3] };
+  const options = { directory: '/raft', whenEmpty, clusterId: 'c', nodeId: 1, members: [1, 2, 3] };
   const { storage } = await clock.until(openDurableStorage(options, dependencies));
   return { storage, clock, kill: mortal.kill };
 }
@@ -183,7 +183,7 @@ describe('a leader’s snapshot that takes the place of', () => {
       const { disk, whenEmpty, crashed } = await installAndCrash('a log that ends before it', crashAt, 'none');
       if (!crashed) break;
       const ports = { disk, clock: createManualClock(), random: createSeededRandom(1) };
-      const forcing = forceNewCluster({ folder: '/raft', clusterId: 'c', nodeId: 1, lostMembers: [2] }, ports);
+      const forcing = forceNewCluster({ directory: '/raft', clusterId: 'c', nodeId: 1, lostMembers: [2] }, ports);
       await expect(ports.clock.until(forcing)).rejects.toMatchObject({ code: 'RAFT_NODE_OPTIONS_INVALID' });
       disk.crash('unsynced');
       const { storage, clock } = await open(disk, whenEmpty);

@@ -21,7 +21,7 @@ import { assertComplete, openRecords, readView, wiped } from './stored-log.ts';
 import { syncAncestors } from './sync-ancestors.ts';
 
 export interface DurableStorageOptions {
-  readonly folder: string;
+  readonly directory: string;
   readonly whenEmpty: 'bootstrap' | 'join' | 'refuse';
   readonly clusterId: string;
   readonly nodeId: number;
@@ -56,14 +56,14 @@ export async function openDurableStorage(
   try {
     return await open(options, dependencies);
   } catch (thrown) {
-    throw toStorageError(thrown, `open ${options.folder}`);
+    throw toStorageError(thrown, `open ${options.directory}`);
   }
 }
 
 async function open(options: DurableStorageOptions, dependencies: DurableStorageDependencies): Promise<OpenedStorage> {
   const { disk } = dependencies;
-  await makeDurableDirectory(disk, options.folder);
-  const lock = await disk.lock(`${options.folder}/lock`);
+  await makeDurableDirectory(disk, options.directory);
+  const lock = await disk.lock(`${options.directory}/lock`);
   try {
     return await openLocked(options, dependencies, lock);
   } catch (thrown) {
@@ -77,35 +77,35 @@ async function openLocked(
   dependencies: DurableStorageDependencies,
   lock: DiskLock,
 ): Promise<OpenedStorage> {
-  const { folder } = options;
+  const { directory } = options;
   const { disk, clock, logger } = dependencies;
   const watch = new Stopwatch(clock);
-  const identityPath = `${folder}/identity`;
-  const endPath = `${folder}/log-end`;
+  const identityPath = `${directory}/identity`;
+  const endPath = `${directory}/log-end`;
   // A killed process may have renamed a snapshot into place without a sync, and the log is about to depend on it.
-  await disk.syncDirectory(folder);
+  await disk.syncDirectory(directory);
   const found = await readIdentity(disk, identityPath);
   if (found !== undefined) assertSameIdentity(identityPath, found, options.clusterId, options.nodeId);
-  else if (options.whenEmpty === 'refuse') throw wiped(folder, 'has no identity file');
+  else if (options.whenEmpty === 'refuse') throw wiped(directory, 'has no identity file');
   let storage: DurableStorage | undefined;
   const observer: LogObserver = {
     onAdvanced: () => storage?.onAdvanced(),
     onRejected: (_log, error) => storage?.onRejected(error),
   };
-  const log = await openRecords(folder, { disk, clock, logger, observer });
+  const log = await openRecords(directory, { disk, clock, logger, observer });
   const verifyLogMs = watch.lap();
   try {
-    if (found !== undefined && log.endOffset === 0) throw wiped(folder, 'has an identity file and no log');
+    if (found !== undefined && log.endOffset === 0) throw wiped(directory, 'has an identity file and no log');
     const identity = found ?? (await becomeNew(options, dependencies, log));
     await assertComplete(log, disk, endPath);
-    const snapshots = await FileSnapshotStore.open(disk, folder, clock);
+    const snapshots = await FileSnapshotStore.open(disk, directory, clock);
     const checkSnapshotMs = watch.lap();
     const { view, extent, entryCount } = await readView(log, identity, snapshots.current?.metadata);
-    const knownPeers = await openKnownPeers(disk, `${folder}/peers`);
+    const knownPeers = await openKnownPeers(disk, `${directory}/peers`);
     const acknowledgedEnd = await AcknowledgedEnd.open(endPath, log.endOffset, dependencies);
     storage = new DurableStorage({ ...dependencies, log, view, extent, acknowledgedEnd, snapshots, lock });
     const { logBytes } = storage;
-    const fields = { folder, entries: entryCount, logBytes, verifyLogMs, checkSnapshotMs, replayMs: watch.lap() };
+    const fields = { directory, entries: entryCount, logBytes, verifyLogMs, checkSnapshotMs, replayMs: watch.lap() };
     logger.info(fields, 'opened the storage of the Raft node');
     return {
       storage,
@@ -143,13 +143,13 @@ class Stopwatch {
  * the identity is. So if there is an identity and no record, the log was deleted.
  */
 async function becomeNew(
-  { folder, whenEmpty, clusterId, nodeId: self, members, addresses }: DurableStorageOptions,
+  { directory, whenEmpty, clusterId, nodeId: self, members, addresses }: DurableStorageOptions,
   { disk, random, logger }: DurableStorageDependencies,
   log: Log,
 ): Promise<Identity> {
-  const leftovers = await Promise.all(['snapshot', 'log-end'].map((name) => disk.stat(`${folder}/${name}`)));
+  const leftovers = await Promise.all(['snapshot', 'log-end'].map((name) => disk.stat(`${directory}/${name}`)));
   const used = log.endOffset > 1 || leftovers.some((found) => found !== undefined);
-  if (used) throw wiped(folder, 'has a log and no identity file');
+  if (used) throw wiped(directory, 'has a log and no identity file');
   if (log.endOffset === 0) {
     const payload = [encodeLogRecord({ hardState: emptyHardState, entries: [] })];
     log.append(encodeChecksummedFrame({ firstOffset: 0, payload }));
@@ -162,7 +162,7 @@ async function becomeNew(
     ...(whenEmpty !== 'join' && addresses !== undefined && { firstAddresses: addresses }),
     storageId: randomUuid(random),
   };
-  await syncAncestors(disk, folder, logger);
-  await writeIdentity(disk, `${folder}/identity`, identity);
+  await syncAncestors(disk, directory, logger);
+  await writeIdentity(disk, `${directory}/identity`, identity);
   return identity;
 }

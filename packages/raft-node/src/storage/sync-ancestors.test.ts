@@ -4,8 +4,8 @@ import { describe, expect, it } from 'vitest';
 import { foundCluster } from './found-cluster.ts';
 import { openDurableStorage } from './open-durable-storage.ts';
 
-const options = { folder: '/srv/data/raft', clusterId: 'c', nodeId: 1 };
-const identityPath = `${options.folder}/identity`;
+const options = { directory: '/srv/data/raft', clusterId: 'c', nodeId: 1 };
+const identityPath = `${options.directory}/identity`;
 
 const portsOf = (disk: MemoryDisk) => ({
   disk,
@@ -30,7 +30,7 @@ describe.each([
   ['a new node', bootstrap],
   ['a founded cluster', found],
 ])('%s', (_name, create) => {
-  it.each(['/srv', '/srv/data', options.folder])('survives a power failure if %s was not synced', async (path) => {
+  it.each(['/srv', '/srv/data', options.directory])('survives a power failure if %s was not synced', async (path) => {
     const disk = createMemoryDisk();
     await disk.makeDirectory(path);
     await create(disk);
@@ -39,7 +39,7 @@ describe.each([
   });
 
   it.each(['DISK_DENIED', 'DISK_IO'] as const)('tolerates %s from a directory above it', async (code) => {
-    const disk = createMemoryDisk({ directories: [options.folder] });
+    const disk = createMemoryDisk({ directories: [options.directory] });
     const syncDirectory = disk.syncDirectory.bind(disk);
     disk.syncDirectory = (path) => {
       if (path === '/srv') disk.failNext({ operation: 'syncDirectory', code });

@@ -1,0 +1,19 @@
+import { checkFields, checkResult, is, type Rule } from '@streambus/runtime';
+
+export const optionalSignal: Rule = is.optional(is.signal);
+
+/** Checks the options of a call whose only option is `signal`. @throws TypeError */
+export function signalOf(
+  what: string,
+  options: { readonly signal?: AbortSignal } | undefined,
+): AbortSignal | undefined {
+  if (options !== undefined) checkFields(what, options, { signal: optionalSignal });
+  return options?.signal;
+}
+
+const anything: Rule = [() => true, 'synchronously'];
+
+/** Passes on the result of a callback that must have done its work when it returns. @throws TypeError for a promise */
+export function synchronous<Result>(result: Result, callback: string): Result {
+  return checkResult(callback, result, anything);
+}

@@ -1,0 +1,50 @@
+import type { Clock, Disk, Logger, Network, Random, Tls } from '@streambus/runtime';
+import type { Transport, TransportOptions, TransportTlsOptions } from '@streambus/transport';
+import type { RaftNodeObserver } from './observer.ts';
+import type { RaftNodeOptions } from './options.ts';
+import type { RaftNode } from './raft-node.ts';
+import type { StateMachine } from './state-machine.ts';
+
+export interface StartRaftNodeOptions extends Omit<RaftNodeOptions, 'storage' | 'members' | 'bootstrapQuorum'> {
+  /** A directory for this node's exclusive use. It is created if it is missing. */
+  readonly directory: string;
+  /**
+   * Addresses by node id, as `host:port`, including this node's. The nodes of a new cluster all get the same ones, and
+   * become its voters. Later, this node's address and that of one running member are enough.
+   */
+  readonly peers: Readonly<Record<number, string>>;
+  /** It must be new: the node restores a snapshot and applies the log to it. */
+  readonly stateMachine: StateMachine;
+  /**
+   * The action when the directory is empty. Default `bootstrap`.
+   *
+   * - `bootstrap`: found a cluster of `peers`, once all of them run and none has been part of a cluster.
+   * - `join`: wait until a cluster adds this node.
+   * - `refuse`: fail with `RAFT_NODE_IDENTITY_MISSING`.
+   */
+  readonly whenEmpty?: 'bootstrap' | 'join' | 'refuse';
+  /** The address to bind, such as `0.0.0.0:7000`. Default: this node's address in `peers`. */
+  readonly listen?: string;
+  /** Enables mutual TLS. Any node with a valid certificate and the `clusterId` can connect. */
+  readonly tls?: TransportTlsOptions;
+  /** Where connections without TLS are allowed. Default `loopback-only`. */
+  readonly plaintext?: NonNullable<TransportOptions['plaintext']>;
+  /** Default: silent. */
+  readonly logger?: Logger;
+  readonly observer?: RaftNodeObserver;
+}
+
+/** The environment of a node. The defaults are Node's; a simulation passes its own. */
+export interface StartRaftNodeDependencies {
+  readonly clock?: Clock;
+  readonly random?: Random;
+  readonly disk?: Disk;
+  readonly network?: Network;
+  /** Secures the connections of `network`, so it has a default only if `network` is not given. */
+  readonly tls?: Tls;
+}
+
+/** A running node that owns its transport. `stop` closes both. */
+export interface StartedRaftNode extends RaftNode {
+  readonly transport: Pick<Transport, 'address' | 'connectedPeers' | 'metrics' | 'reloadCredentials'>;
+}

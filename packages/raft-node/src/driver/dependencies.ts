@@ -1,0 +1,50 @@
+import { defineOptions, is, type OptionsReader, type Rule } from '@streambus/runtime';
+import * as z from 'zod/mini';
+import type { RaftNodeObserver } from '../api/observer.ts';
+import type { RaftNetwork, RaftNodeDependencies } from '../api/raft-node.ts';
+import type { StateMachine } from '../api/state-machine.ts';
+import { invalidOptions } from '../errors/errors.ts';
+import { type Environment, environmentFields } from '../storage/environment.ts';
+import { observerMethods } from './callbacks.ts';
+
+export interface ReplicaDependencies extends Environment {
+  readonly stateMachine: StateMachine;
+  readonly network?: RaftNetwork | undefined;
+  readonly observer?: RaftNodeObserver | undefined;
+}
+
+const [isOptionalFunction] = is.optional(is.function);
+const field = (value: unknown, name: string): unknown => Reflect.get(Object(value), name);
+
+/** `restore` is never called beside `beginRestore`, so either is enough. */
+export const stateMachineRule: Rule = [
+  (value) =>
+    is.withMethods('', 'apply', 'snapshot')[0](value) &&
+    is.function[0](field(value, 'beginRestore') ?? field(value, 'restore')),
+  'a StateMachine with the methods apply, snapshot and restore',
+];
+
+export const observerRule: Rule = [
+  (value) => is.object[0](value) && observerMethods.every((name) => isOptionalFunction(field(value, name))),
+  `an object whose ${observerMethods.join(', ')} are functions or missing`,
+];
+
+/** Without types it is easy to pass the runtime's `network` (its sockets) here. */
+export const networkRule: Rule = [
+  (value) =>
+    is.withMethods('', 'send', 'receive', 'subscribe', 'connectedPeers')[0](field(value, 'transport')) &&
+    is.object[0](field(field(value, 'channels'), 'introduction')),
+  '{ transport, channels }: a transport of @streambus/transport, and createRaftChannels()',
+];
+
+export const readDependencies: OptionsReader<RaftNodeDependencies, ReplicaDependencies> = defineOptions(
+  'createRaftNode',
+  () =>
+    z.looseObject({
+      ...environmentFields(),
+      stateMachine: z.custom<StateMachine>(...stateMachineRule),
+      network: z.optional(z.custom<RaftNetwork>(...networkRule)),
+      observer: z.optional(z.custom<RaftNodeObserver>(...observerRule)),
+    }),
+  invalidOptions,
+);

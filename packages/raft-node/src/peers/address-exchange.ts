@@ -1,0 +1,28 @@
+import { is, isJsonObject } from '@streambus/runtime';
+import type { Peer } from '@streambus/transport';
+
+/** Links the peer discovery of a node with its introductions, which carry addresses to and from other nodes. */
+export class AddressExchange {
+  /** The connected peers at the addresses that they have announced. Replaced, never changed. */
+  connected: readonly Peer[] = [];
+  onTold: ((peers: readonly Peer[]) => void) | undefined;
+
+  /** @param told - from a peer's JSON */
+  receive(told: unknown): void {
+    if (Array.isArray(told)) this.onTold?.(told.filter(isPeer));
+  }
+}
+
+const exchanges = new WeakMap<object, AddressExchange>();
+
+export function addressExchangeOf(node: object): AddressExchange {
+  const exchange = exchanges.get(node) ?? new AddressExchange();
+  exchanges.set(node, exchange);
+  return exchange;
+}
+
+const [isId] = is.integer();
+
+export function isPeer(value: unknown): value is Peer {
+  return isJsonObject(value) && isId(value['id']) && is.address[0](value['address']);
+}

@@ -1,0 +1,70 @@
+import { defineOptions, is, type Network, type OptionsReader, type Rule, type Tls } from '@streambus/runtime';
+import type { TransportTlsOptions } from '@streambus/transport';
+import * as z from 'zod/mini';
+import type { RaftNodeObserver } from '../api/observer.ts';
+import type { StartRaftNodeDependencies, StartRaftNodeOptions } from '../api/start-options.ts';
+import type { StateMachine } from '../api/state-machine.ts';
+import { observerRule, stateMachineRule } from '../driver/dependencies.ts';
+import { type CommonSettings, commonFields } from '../driver/settings.ts';
+import { invalidOptions } from '../errors/errors.ts';
+import { tryParseAddress } from '../peers/parse-address.ts';
+import { type Environment, environmentFields } from '../storage/environment.ts';
+
+type Given = 'directory' | 'peers' | 'stateMachine' | 'whenEmpty' | 'plaintext' | 'logger';
+
+export interface StartSettings extends CommonSettings, Required<Pick<StartRaftNodeOptions, Given>> {
+  readonly listen?: string | undefined;
+  readonly tls?: TransportTlsOptions | undefined;
+  readonly observer?: RaftNodeObserver | undefined;
+}
+
+const addressRule: Rule = [
+  (value) => {
+    const port = typeof value === 'string' ? tryParseAddress(value)?.port : undefined;
+    return port !== undefined && port >= 1 && port <= 65_535;
+  },
+  '"host:port", with an IPv6 address in brackets',
+];
+
+export const readStartOptions: OptionsReader<StartRaftNodeOptions, StartSettings> = defineOptions(
+  'startRaftNode',
+  () => {
+    const { clusterId, nodeId, ...limits } = commonFields();
+    const address = z.custom<string>(...addressRule);
+    return z.object({
+      clusterId,
+      nodeId,
+      directory: z.string().check(z.minLength(1)),
+      peers: z.record(z.string(), address, 'an object of addresses by node id'),
+      stateMachine: z.custom<StateMachine>(...stateMachineRule),
+      whenEmpty: z._default(z.enum(['bootstrap', 'join', 'refuse']), 'bootstrap'),
+      listen: z.optional(address),
+      tls: z.optional(z.custom<TransportTlsOptions>(...is.object)),
+      plaintext: z._default(z.enum(['loopback-only', 'anywhere-without-encryption']), 'loopback-only'),
+      logger: environmentFields().logger,
+      observer: z.optional(z.custom<RaftNodeObserver>(...observerRule)),
+      ...limits,
+    });
+  },
+  invalidOptions,
+);
+
+interface StartEnvironment extends Omit<Environment, 'logger'> {
+  readonly network?: Network | undefined;
+  readonly tls?: Tls | undefined;
+}
+
+export const readStartDependencies: OptionsReader<StartRaftNodeDependencies, StartEnvironment> = defineOptions(
+  'startRaftNode',
+  () => {
+    const { disk, clock, random } = environmentFields();
+    return z.looseObject({
+      disk,
+      clock,
+      random,
+      network: z.optional(z.custom<Network>(...is.network)),
+      tls: z.optional(z.custom<Tls>(...is.tls)),
+    });
+  },
+  invalidOptions,
+);

@@ -1,0 +1,107 @@
+import { Closers } from '@streambus/runtime';
+import { createTransport, type Transport } from '@streambus/transport';
+import type { StartedRaftNode, StartRaftNodeDependencies, StartRaftNodeOptions } from '../api/start-options.ts';
+import type { ReplicaDependencies } from '../driver/dependencies.ts';
+import { Replica } from '../driver/replica.ts';
+import { maxNodeId, type RaftNodeSettings, toSettings } from '../driver/settings.ts';
+import { invalidOptions } from '../errors/errors.ts';
+import { createRaftChannels } from '../messages/raft-channels.ts';
+import { connectMembers } from '../peers/connect-members.ts';
+import { parseAddress } from '../peers/parse-address.ts';
+import { readStartDependencies, readStartOptions } from './options.ts';
+import { recordAddress } from './record-address.ts';
+
+/** Holds the largest proposal of any node, whatever its `maxProposalBytes`. */
+const maxMessageBytes = 40 * 1024 * 1024;
+
+/** A cluster has few nodes, so frequent attempts cost little, and it recovers soon after a long outage. */
+const maxBackoffMs = 1000;
+
+/**
+ * Starts a node with its storage, its transport and the discovery of its peers. Resolves when it listens, without
+ * waiting for other nodes: {@link RaftNode.readBarrier} waits for a leader.
+ *
+ * @throws RaftNodeError `RAFT_NODE_OPTIONS_INVALID`, and as {@link RaftNode.start}
+ * @throws TransportError `TRANSPORT_LISTEN`, `TRANSPORT_PLAINTEXT_REFUSED`, `TRANSPORT_CREDENTIALS`
+ */
+export async function startRaftNode(
+  options: StartRaftNodeOptions,
+  dependencies?: StartRaftNodeDependencies,
+): Promise<StartedRaftNode> {
+  const given = readStartOptions(options);
+  const {
+    directory,
+    whenEmpty,
+    peers: addresses,
+    listen,
+    tls,
+    plaintext,
+    stateMachine,
+    logger,
+    observer,
+    ...common
+  } = given;
+  const { clock, random, disk, network, tls: secure } = readStartDependencies(dependencies);
+  const { clusterId, nodeId } = common;
+  const members = Object.entries(addresses).map(([id, address]) => ({ id: parseId(id), address }));
+  const ownAddress = addresses[nodeId];
+  if (ownAddress === undefined) {
+    const ids = members.map(({ id }) => id).join(', ');
+    throw invalidOptions(`peers of startRaftNode has the ids [${ids}]; it must include nodeId, which is ${nodeId}`);
+  }
+  const settings = toSettings({ ...common, members, storage: { directory, whenEmpty }, bootstrapQuorum: 'all' });
+  const peers = members.map(({ id, address }) => ({ id, address: parseAddress(address) }));
+  const channels = createRaftChannels();
+  const transport = createTransport(
+    {
+      clusterId,
+      nodeId,
+      listen: parseAddress(listen ?? ownAddress),
+      peers,
+      channels: channels.all,
+      plaintext,
+      maxMessageBytes,
+      maxBackoffMs,
+      ...(tls !== undefined && { tls }),
+    },
+    { clock, random, logger, ...(network !== undefined && { network }), ...(secure !== undefined && { tls: secure }) },
+  );
+  const parts = { clock, random, disk, logger, stateMachine, observer, network: { transport, channels } };
+  const node = new NodeWithTransport(settings, parts, transport);
+  try {
+    // The directory's lock comes first: a second process must not disturb the peers of the first.
+    await node.start();
+    await transport.start();
+  } catch (thrown) {
+    await node.stop();
+    throw thrown;
+  }
+  node.tasks.add(connectMembers(node, transport, { peers, logger }));
+  node.tasks.add(recordAddress(node, ownAddress, clock, logger));
+  return node;
+}
+
+class NodeWithTransport extends Replica implements StartedRaftNode {
+  readonly transport: Transport;
+  /** Stopped with the node. */
+  readonly tasks: Closers = new Closers();
+  #stopping: Promise<void> | undefined;
+
+  constructor(settings: RaftNodeSettings, dependencies: ReplicaDependencies, transport: Transport) {
+    super(settings, dependencies);
+    this.transport = transport;
+  }
+
+  override stop(): Promise<void> {
+    this.#stopping ??= Promise.all([super.stop(), this.tasks.close()])
+      .then(() => {})
+      .finally(() => this.transport.stop());
+    return this.#stopping;
+  }
+}
+
+function parseId(key: string): number {
+  const id = Number(key);
+  if (/^[1-9][0-9]*$/.test(key) && id <= maxNodeId) return id;
+  throw invalidOptions(`peers of startRaftNode has the key "${key}"; each must be a node id, an integer from 1`);
+}

@@ -1,0 +1,138 @@
+import { type StartRaftNodeOptions, startRaftNode } from '@streambus/raft-node';
+import { freePort } from '@streambus/runtime/node';
+import { createCertificateAuthority } from '@streambus-testing/certificates';
+import { makeTemporaryDirectory } from '@streambus-testing/processes';
+import { describe, expect, it } from 'vitest';
+import { createJournal, encode } from './journal.ts';
+import { addressAt, peersOf, World } from './simulation/world.ts';
+
+const peers = peersOf(1, 2, 3);
+
+async function found(world: World): Promise<void> {
+  for (const id of [1, 2, 3]) await world.start(id, { peers });
+  await write(world, 1, 2, 3);
+}
+
+async function write(world: World, ...ids: readonly number[]): Promise<void> {
+  const writes = ids.map((id) => world.process(id).node.proposeOnce(encode(`on ${id}`)));
+  await world.clock.until(Promise.all(writes), { limitMs: 20_000 });
+}
+
+async function add(world: World, id: number, contact: number): Promise<void> {
+  const node = await world.start(id, { peers: peersOf(id, contact), whenEmpty: 'join' });
+  await world.clock.until(world.process(contact).node.changeMembership([{ type: 'addLearner', id }]));
+  await world.clock.until(node.readBarrier(), { limitMs: 20_000 });
+  await world.clock.until(node.changeMembership([{ type: 'promote', id }]));
+}
+
+const lead = (world: World, id: number) => world.clock.until(world.process(id).node.transferLeadership(id));
+const propose = (world: World, id: number) => world.clock.until(world.process(id).node.propose(encode('x')));
+
+describe('a new cluster', () => {
+  it('waits for all its nodes, and names the missing one', async () => {
+    await using world = new World();
+    for (const id of [1, 2]) await world.start(id, { peers });
+    await expect(propose(world, 1)).rejects.toThrow('waits for node 3');
+    await world.start(3, { peers });
+    await write(world, 1);
+  });
+
+  it('is not founded again by a majority that has lost its directories', async () => {
+    await using world = new World();
+    await found(world);
+    for (const id of [1, 2]) await world.wipe(id);
+    world.partition([3]);
+    for (const id of [1, 2]) await world.start(id, { peers });
+    await expect(propose(world, 1)).rejects.toMatchObject({ code: 'RAFT_NODE_NOT_LEADER' });
+    world.partition([]);
+    await expect(world.clock.until(world.process(1).node.readBarrier())).rejects.toMatchObject({
+      code: 'RAFT_NODE_IDENTITY_MISSING',
+    });
+  });
+
+  it('is not founded by a node that was meant to join', async () => {
+    await using world = new World();
+    await found(world);
+    await world.start(4, { peers: peersOf(1, 2, 3, 4) });
+    await expect(propose(world, 4)).rejects.toThrow("whenEmpty 'join'");
+    await write(world, 1);
+  });
+
+  it('of one node grows only when that node can no longer found another', async () => {
+    await using world = new World();
+    const node = await world.start(1, { peers: peersOf(1) });
+    await write(world, 1);
+    await expect(node.changeMembership([{ type: 'addLearner', id: 2 }])).rejects.toThrow(
+      'would found a second cluster',
+    );
+    await world.stop(1);
+    await world.start(1, { peers: peersOf(1), whenEmpty: 'join' });
+    await add(world, 2, 1);
+    expect(world.process(2).entries()).toEqual(['on 1']);
+  });
+});
+
+describe('nodes find each other', () => {
+  it('when one joins through a follower, leads, and replaces a node while another is down', async () => {
+    await using world = new World();
+    await found(world);
+    await lead(world, 1);
+    await world.stop(3);
+    await add(world, 4, 2);
+    await world.clock.until(world.process(4).node.changeMembership([{ type: 'remove', id: 1 }]));
+    await write(world, 4);
+    for (const id of [1, 2]) await world.stop(id);
+    await world.start(3, { peers });
+    await write(world, 3, 4);
+    expect(world.process(3).node.status().members.voters).toEqual([2, 3, 4]);
+  });
+
+  it('when all have new addresses, which they then record', async () => {
+    await using world = new World();
+    await found(world);
+    for (const id of [1, 2, 3]) await world.stop(id);
+    const moved = { 1: addressAt(8001), 2: addressAt(8002), 3: addressAt(8003) };
+    for (const id of [1, 2, 3]) await world.start(id, { peers: moved });
+    await write(world, 1, 2, 3);
+    await world.clock.advance(4000);
+    expect(world.process(1).node.status().members.addresses).toEqual(moved);
+  });
+});
+
+it('stop leaves no connection and no timer, also after a failed start', async () => {
+  const world = new World();
+  await found(world);
+  await expect(world.start(4, { peers: { 4: addressAt(7001) } })).rejects.toMatchObject({ code: 'TRANSPORT_LISTEN' });
+  await world.start(4, { peers: peersOf(4) });
+  await world[Symbol.asyncDispose]();
+  await world.clock.settle();
+  expect([world.network.openEnds, world.clock.pendingTimers]).toEqual([0, 0]);
+});
+
+it.each<[Partial<StartRaftNodeOptions>, string]>([
+  [{ peers: peersOf(2, 3) }, 'peers of startRaftNode has the ids [2, 3]; it must include nodeId, which is 1'],
+  [{ peers: { 1: 'host' } }, 'peers.1 of startRaftNode is "host"; it must be "host:port"'],
+  [{ peers: { ...peers, 0: 'a:1' } }, 'peers of startRaftNode has the key "0"'],
+  [{ peers: { ...peers, 2: '192.0.2.1:7000' } }, "which is not loopback: give 'tls'"],
+])('%j is refused', async (options, message) => {
+  await expect(new World().start(1, { peers, ...options })).rejects.toThrow(message);
+});
+
+it('runs on Node’s disk and sockets by default, with TLS', async () => {
+  await using temporary = await makeTemporaryDirectory();
+  const ca = createCertificateAuthority({ name: 'Test authority' });
+  const addresses = { 1: addressAt(await freePort()), 2: addressAt(await freePort()) };
+  const start = (nodeId: number) =>
+    startRaftNode({
+      clusterId: 'test',
+      nodeId,
+      directory: `${temporary.path}/${nodeId}`,
+      peers: addresses,
+      stateMachine: createJournal(),
+      tls: { credentials: ca.issue({ names: [`node-${nodeId}`] }) },
+    });
+  await using one = await start(1);
+  await using _two = await start(2);
+  expect(await one.proposeOnce(encode('a'))).toEqual(encode('1'));
+  expect(one.transport.metrics().certificateValidUntilMs).toBeGreaterThan(0);
+});
