@@ -7,12 +7,13 @@ import { type BrokerConfig, formatPeerAddress, formatSocketAddress, type PeerAdd
 import { type Asker, type Transport, TransportError } from '@streambus/transport';
 import type { DataDirectory, DirectoryIdentity, FoundCluster } from '../data-directory/data-directory.ts';
 import type { WaitStatus } from '../diagnostics/wait-status.ts';
+import { BrokerAddresses } from './broker-addresses.ts';
 import { clusterIdOf } from './cluster-id.ts';
 import { findCluster, requestAdmission } from './join-client.ts';
 import { createJoinRequestSender, encodeJoinResponse, type SendJoinRequest } from './join-protocol.ts';
 import { JoinServer } from './join-server.ts';
+import { MembershipCheck } from './membership-check.ts';
 import { MembershipManager, type MembershipManagerDependencies } from './membership-manager.ts';
-import { PeerDiscovery } from './peer-discovery.ts';
 import { maySpeakFor, type PeerSecurity } from './peer-security.ts';
 import { sharedMachineOf } from './shared-machine.ts';
 
@@ -40,7 +41,8 @@ export class ClusterMembership {
   readonly #options: ClusterMembershipOptions;
   readonly #ports: MembershipPorts;
   readonly #send: SendJoinRequest;
-  readonly #discovery: PeerDiscovery;
+  readonly #addresses: BrokerAddresses;
+  readonly #check: MembershipCheck;
   #joinServer: JoinServer | undefined;
   #manager: MembershipManager | undefined;
 
@@ -51,9 +53,10 @@ export class ClusterMembership {
     const { clock, logger } = ports;
     this.#send = createJoinRequestSender(ports, config.listenInsecure, options.security);
     const configured = config.peers ?? [];
-    this.#discovery = new PeerDiscovery({
+    this.#addresses = new BrokerAddresses({ dataDirectory, configured, clock, logger });
+    this.#check = new MembershipCheck({
       dataDirectory,
-      configured,
+      addresses: this.#addresses,
       endpoints,
       send: this.#send,
       clock,
@@ -64,7 +67,7 @@ export class ClusterMembership {
 
   /** Addresses of all brokers, as far as they are known before the metadata has been read. */
   get peers(): readonly PeerAddress[] {
-    return this.#discovery.peers;
+    return this.#addresses.peers;
   }
 
   /** Registers this broker if it joins an existing cluster. @throws BrokerError `BROKER_NOT_ADMITTED`, `BROKER_IDENTITY_MISMATCH` */
@@ -101,16 +104,21 @@ export class ClusterMembership {
   }
 
   /** Finds the current addresses of the other brokers, which may have changed while this one was down. */
-  discoverPeers(transport: Pick<Transport, 'connectedPeers' | 'setPeers'>, node: Pick<RaftNode, 'status'>): void {
-    this.#discovery.start(transport, node);
+  discoverPeers(
+    transport: Pick<Transport, 'connectedPeers' | 'setPeers' | 'subscribe'>,
+    node: Pick<RaftNode, 'status'>,
+    advertise: SocketAddress,
+  ): void {
+    this.#addresses.start(transport, node, { id: this.#options.config.nodeId, address: advertise });
+    this.#check.start(transport, node);
   }
 
   /** Starts to follow the metadata. Call it when the metadata is up to date. */
   start(node: RaftNode, store: MetadataStore): void {
     const { config, dataDirectory, security } = this.#options;
     const { clock, random, logger } = this.#ports;
-    this.#discovery.follow(store, node);
-    const addressOf = (id: number): SocketAddress | undefined => this.#discovery.addressOf(id);
+    this.#addresses.follow(store, node);
+    const addressOf = (id: number): SocketAddress | undefined => this.#addresses.addressOf(id);
     const isTrusted = (nodeId: number, sender: Asker): boolean => maySpeakFor(nodeId, sender, security);
     const { clusterId } = dataDirectory.identity;
     this.#joinServer = new JoinServer({ clusterId, node, store, addressOf, logger, isTrusted });
@@ -133,7 +141,8 @@ export class ClusterMembership {
   stop(): void {
     this.#joinServer = undefined;
     this.#manager?.stop();
-    this.#discovery.stop();
+    this.#check.stop();
+    this.#addresses.stop();
   }
 }
 

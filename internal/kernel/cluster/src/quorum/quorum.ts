@@ -105,7 +105,7 @@ export async function startQuorum(options: QuorumOptions, ports: QuorumPorts, cl
     {
       clusterId,
       nodeId,
-      storage: { folder: dataDirectory.raftDirectory, whenEmpty: formed ? 'refuse' : joined ? 'join' : 'bootstrap' },
+      storage: { directory: dataDirectory.raftDirectory, whenEmpty: formed ? 'refuse' : joined ? 'join' : 'bootstrap' },
       ...(config.peers !== undefined && { members: config.peers.map(({ id }) => id) }),
       maxQueuedProposalBytes: limits.maxQueuedProposalBytes,
     },
@@ -126,7 +126,10 @@ export async function startQuorum(options: QuorumOptions, ports: QuorumPorts, cl
     peers.attach(transport);
     await startTransport(transport, { ...listener, clock, waitStatus, signal });
   }
-  await Promise.race([startNode({ node, transport, membership }, options, ports, closers), notMember.promise]);
+  await Promise.race([
+    startNode({ node, transport, membership, listener }, options, ports, closers),
+    notMember.promise,
+  ]);
   await dataDirectory.markFormed();
   const { maxInflightCommands, maxQueuedCommands } = limits;
   const store = createMetadataStore(
@@ -147,7 +150,12 @@ export async function startQuorum(options: QuorumOptions, ports: QuorumPorts, cl
 
 /** Starts the Raft node and the search for other brokers. Resolves when all entries that were committed before have been applied. */
 async function startNode(
-  { node, transport, membership }: Pick<Quorum, 'node' | 'transport' | 'membership'>,
+  {
+    node,
+    transport,
+    membership,
+    listener,
+  }: Pick<Quorum, 'node' | 'transport' | 'membership'> & { readonly listener: PeerListener | undefined },
   { config, dataDirectory, signal, waitStatus, onEvent, onFailed }: QuorumOptions,
   { clock }: Pick<QuorumPorts, 'clock'>,
   closers: Closers,
@@ -163,8 +171,8 @@ async function startNode(
   try {
     await node.start();
     closers.add(() => membership.stop());
-    if (transport !== undefined) {
-      membership.discoverPeers(transport, node);
+    if (transport !== undefined && listener !== undefined) {
+      membership.discoverPeers(transport, node, listener.advertise);
       const watch = new QuorumWatch({ node, transport, clock, waitStatus });
       closers.add(() => watch.stop());
       watch.start();

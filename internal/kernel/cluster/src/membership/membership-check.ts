@@ -1,11 +1,10 @@
 import { BrokerError } from '@streambus/broker-api';
-import type { BrokerEndpoint, MetadataStore } from '@streambus/metadata';
+import type { BrokerEndpoint } from '@streambus/metadata';
 import type { RaftNode } from '@streambus/raft-node';
 import {
   type Clock,
   type Logger,
   reportIfProgrammingError,
-  type SocketAddress,
   StreamBusError,
   type Timer,
   toError,
@@ -13,13 +12,12 @@ import {
 import { formatSocketAddress, type PeerAddress } from '@streambus/settings';
 import type { Transport } from '@streambus/transport';
 import type { DataDirectory, DirectoryIdentity } from '../data-directory/data-directory.ts';
+import type { BrokerAddresses } from './broker-addresses.ts';
 import type { JoinResponse, SendJoinRequest } from './join-protocol.ts';
-import { memberAddresses } from './members.ts';
 
-export interface PeerDiscoveryDependencies {
-  readonly dataDirectory: Pick<DataDirectory, 'identity' | 'savePeers'>;
-  /** Addresses from the configuration. Registered addresses override them. */
-  readonly configured: readonly PeerAddress[];
+export interface MembershipCheckDependencies {
+  readonly dataDirectory: Pick<DataDirectory, 'identity'>;
+  readonly addresses: Pick<BrokerAddresses, 'add' | 'peers'>;
   /** Addresses of this broker. */
   readonly endpoints: readonly BrokerEndpoint[];
   readonly send: SendJoinRequest;
@@ -32,77 +30,27 @@ export interface PeerDiscoveryDependencies {
 /** Interval of the checks whether this broker has a connection to the leader. */
 const checkIntervalMs = 1_000;
 
-type DiscoveryTransport = Pick<Transport, 'setPeers' | 'connectedPeers'>;
-
 /**
- * Keeps the transport's list of peers up to date. The addresses come from the metadata. A broker that was down for long may know only old addresses,
- * and the current leader may not know this broker's. It then asks the brokers that it can reach for the members.
+ * While this broker has no connection to the leader, it asks the others whether it is still a member. The request and
+ * its response carry addresses too, because brokers of version 0.1.0 neither announce theirs nor read announcements.
  */
-export class PeerDiscovery {
-  readonly #dependencies: PeerDiscoveryDependencies;
+export class MembershipCheck {
+  readonly #dependencies: MembershipCheckDependencies;
   readonly #ending = new AbortController();
-  readonly #subscriptions: (() => void)[] = [];
-  #known: ReadonlyMap<number, SocketAddress>;
-  #transport: DiscoveryTransport | undefined;
   #timer: Timer | undefined;
   #asked = 0;
 
-  constructor(dependencies: PeerDiscoveryDependencies) {
+  constructor(dependencies: MembershipCheckDependencies) {
     this.#dependencies = dependencies;
-    const { dataDirectory, configured } = dependencies;
-    this.#known = new Map([...dataDirectory.identity.peers, ...configured].map(({ id, address }) => [id, address]));
   }
 
-  /** Sorted by id. */
-  get peers(): readonly PeerAddress[] {
-    return Array.from(this.#known, ([id, address]) => ({ id, address })).sort((one, other) => one.id - other.id);
-  }
-
-  addressOf(id: number): SocketAddress | undefined {
-    return this.#known.get(id);
-  }
-
-  /** Asks other brokers for the members whenever this broker has no connection to the leader. */
-  start(transport: DiscoveryTransport, node: Pick<RaftNode, 'status'>): void {
-    this.#transport = transport;
+  start(transport: Pick<Transport, 'connectedPeers'>, node: Pick<RaftNode, 'status'>): void {
     this.#checkLater(() => !isConnectedToLeader(transport, node));
-  }
-
-  /** Follows the metadata. Call it when the metadata is up to date: an older state would remove current peers. */
-  follow(store: Pick<MetadataStore, 'state' | 'subscribe'>, node: Pick<RaftNode, 'status' | 'subscribe'>): void {
-    const update = (): void => this.#replace(memberAddresses(store.state, node, (id) => this.addressOf(id)));
-    this.#subscriptions.push(
-      store.subscribe(({ brokersChanged, brokersRemoved }) => {
-        if (brokersChanged.length + brokersRemoved.length > 0) this.#runSoon(update);
-      }),
-      node.subscribe((event) => {
-        if (event.type === 'membership') this.#runSoon(update);
-      }),
-    );
   }
 
   stop(): void {
     this.#ending.abort(new BrokerError('BROKER_STOPPING', 'the broker is shutting down'));
     this.#timer?.cancel();
-    for (const end of this.#subscriptions) end();
-  }
-
-  /** Runs work after the current change of the metadata has been applied. */
-  #runSoon(work: () => void): void {
-    this.#dependencies.clock.nextTurn(() => {
-      if (!this.#ending.signal.aborted) work();
-    });
-  }
-
-  #replace(next: ReadonlyMap<number, SocketAddress>): void {
-    if (isSame(this.#known, next)) return;
-    this.#known = next;
-    const { dataDirectory, logger } = this.#dependencies;
-    this.#transport?.setPeers(this.peers);
-    dataDirectory.savePeers(this.peers).catch((err: unknown) => {
-      reportIfProgrammingError(err);
-      logger.warn({ err }, 'cannot save the addresses of the brokers: after a restart this broker may not find them');
-    });
   }
 
   /** Acts only after two failed checks in a row, because short interruptions and elections are normal. */
@@ -118,9 +66,9 @@ export class PeerDiscovery {
 
   /** Asks the next known broker for the members of the cluster. */
   async #requestMembers(): Promise<void> {
-    const { dataDirectory, endpoints, send, logger, onNotMember } = this.#dependencies;
+    const { dataDirectory, addresses, endpoints, send, logger, onNotMember } = this.#dependencies;
     const { nodeId, incarnations = [] } = dataDirectory.identity;
-    const others = this.peers.filter(({ id }) => id !== nodeId);
+    const others = addresses.peers.filter(({ id }) => id !== nodeId);
     const contact = others[this.#asked++ % others.length];
     if (contact === undefined) return;
     const { signal } = this.#ending;
@@ -136,8 +84,7 @@ export class PeerDiscovery {
       }
       // Another cluster may use the address by now.
       if (response.clusterId !== dataDirectory.identity.clusterId) return;
-      const told = response.members.map(({ id, address }) => [id, address] as const);
-      this.#replace(new Map([...this.#known, ...told]));
+      addresses.add(response.members);
     } catch (thrown) {
       reportIfProgrammingError(thrown);
       if (signal.aborted) return;
@@ -164,16 +111,9 @@ function whyNotMember(
 }
 
 /** Whether this broker is a member and has a connection to the leader. */
-function isConnectedToLeader(transport: DiscoveryTransport, node: Pick<RaftNode, 'status'>): boolean {
+function isConnectedToLeader(transport: Pick<Transport, 'connectedPeers'>, node: Pick<RaftNode, 'status'>): boolean {
   const { nodeId, leader, members } = node.status();
   if (leader === nodeId) return true;
   const isMember = [...members.voters, ...members.learners].includes(nodeId);
   return isMember && transport.connectedPeers().some(({ id }) => id === leader);
-}
-
-function isSame(one: ReadonlyMap<number, SocketAddress>, other: ReadonlyMap<number, SocketAddress>): boolean {
-  return (
-    one.size === other.size &&
-    [...one].every(([id, { host, port }]) => other.get(id)?.host === host && other.get(id)?.port === port)
-  );
 }

@@ -4,10 +4,11 @@ import type { RaftNodeListener } from '@streambus/raft-node';
 import { silentLogger } from '@streambus/runtime';
 import { createManualClock, createSeededRandom, type ManualClock } from '@streambus/runtime/testing';
 import type { PeerAddress } from '@streambus/settings';
-import type { Peer } from '@streambus/transport';
+import type { Peer, TransportListener } from '@streambus/transport';
 import { describe, expect, it } from 'vitest';
+import { BrokerAddresses } from './broker-addresses.ts';
 import type { JoinResponse } from './join-protocol.ts';
-import { PeerDiscovery } from './peer-discovery.ts';
+import { MembershipCheck } from './membership-check.ts';
 
 const at = (id: number, host = 'noted'): PeerAddress => ({ id, address: { host, port: id } });
 const texts = (peers: readonly PeerAddress[]): string =>
@@ -17,7 +18,8 @@ const texts = (peers: readonly PeerAddress[]): string =>
 class Bench {
   readonly clock: ManualClock = createManualClock();
   readonly store;
-  readonly directory: PeerDiscovery;
+  readonly directory: BrokerAddresses;
+  transportListener: TransportListener = {};
   /** As the transport was told, each time. */
   readonly set: string[] = [];
   readonly noted: string[] = [];
@@ -35,12 +37,14 @@ class Bench {
     const proposer = createLocalProposer(stateMachine);
     this.store = createMetadataStore({}, { proposer, stateMachine, clock, random: createSeededRandom(1) });
     const identity = { nodeId: 1, clusterId: 'orders', formed, peers: [at(1), at(2), at(3)] };
-    this.directory = new PeerDiscovery({
-      dataDirectory: {
-        identity: identity as never,
-        savePeers: async (peers) => void this.noted.push(texts(peers)),
-      },
-      configured,
+    const dataDirectory = {
+      identity: identity as never,
+      savePeers: async (peers: readonly PeerAddress[]) => void this.noted.push(texts(peers)),
+    };
+    this.directory = new BrokerAddresses({ dataDirectory, configured, clock, logger: silentLogger });
+    const check = new MembershipCheck({
+      dataDirectory,
+      addresses: this.directory,
       endpoints: [],
       send: async ({ host, port }) => {
         this.asked.push(`${port}@${host}`);
@@ -64,9 +68,15 @@ class Bench {
     };
     const transport = {
       setPeers: (peers: readonly Peer[]) => void this.set.push(texts(peers)),
+      subscribe: (listener: TransportListener) => {
+        this.transportListener = listener;
+        return () => {};
+      },
       connectedPeers: () => this.connected.map((id) => ({ id, incarnation: 1, features: 0 })),
     };
-    this.directory.start(transport, node as never);
+    this.directory.start(transport, node as never, at(1));
+    this.set.length = 0;
+    check.start(transport, node as never);
     this.directory.follow(this.store, node as never);
   }
 
@@ -116,6 +126,15 @@ describe('addresses of the other brokers', () => {
     expect(bench.set.at(-1)).toBe('1@noted 2@noted');
   });
 
+  it('include an unknown broker that announces itself only while there is no leader', () => {
+    const bench = new Bench();
+    bench.transportListener.onPeerAddress?.(at(4, 'announced'));
+    expect(bench.set).toEqual([]);
+    bench.leader = 0;
+    bench.transportListener.onPeerAddress?.(at(4, 'announced'));
+    expect([bench.set, bench.noted]).toEqual([['1@noted 2@noted 3@noted 4@announced'], []]);
+  });
+
   it('are requested from one known broker after another without a connection to the leader', async () => {
     const bench = new Bench();
     await bench.clock.advance(10_000);
@@ -148,6 +167,6 @@ describe('addresses of the other brokers', () => {
     bench.answer = { type: 'members', clusterId, isMember: false, members: [at(7)] };
     await bench.clock.advance(10_000);
     expect(bench.removals).toEqual([expect.stringContaining(message)]);
-    expect([bench.asked, bench.set]).toEqual([['2@noted'], ['2@noted 3@noted']]);
+    expect([bench.asked, bench.set]).toEqual([['2@noted'], ['1@noted 2@noted 3@noted']]);
   });
 });
