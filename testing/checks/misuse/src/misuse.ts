@@ -45,7 +45,8 @@ export async function misuse(packageName: string, cases: Cases): Promise<void> {
     const idOf = (name: string): string | undefined => callsOf(resolve(shapes, name))[0]?.id;
     const exempt = Object.values(cases.exempt ?? {}).flatMap((names) => names.trim().split(/\s+/));
     const tested = new Set(Object.keys(cases.examples).map(idOf));
-    const covered = new Set([...tested, ...exempt.map(idOf)]);
+    const exemptShapes = new Map(exempt.map((name) => [name, resolve(shapes, name)]));
+    const covered = new Set([...tested, ...reachable(exemptShapes, published).keys()]);
     const missing = [...reachable(shapes, published, (name) => exempt.includes(name))].filter(
       ([id]) => !covered.has(id),
     );

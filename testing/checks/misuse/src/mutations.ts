@@ -52,7 +52,12 @@ function* mutate(shape: Shape, value: unknown, place: Place, opaque: ReadonlySet
   };
   const isOptional = place.isOptional || kinds.has('undefined');
   if (place.isOptional && path.length > 1) yield mutation('default', 'undefined');
-  if (!isOptional) yield mutation('wrong', 'undefined');
+  if (!isOptional) {
+    // A missing options object may count as an empty one. That is valid, or lacks an option that the error names.
+    const isOptions = path.length === 1 && /Options$/.test(shape.name);
+    const required = isOptions ? shape.members.filter((member) => !member.isOptional).map(({ name }) => name) : [];
+    if (!isOptions || required.length > 0) yield { ...mutation('wrong', 'undefined'), names: [...names, ...required] };
+  }
   for (const wrong of wrongValues(kinds))
     yield mutation('wrong', typeof wrong === 'string' ? 'a string' : `${wrong}`, wrong);
   const callback = shape.alternatives.find(({ kind }) => kind === 'function')?.calls[0];

@@ -12,6 +12,8 @@ const ofLanguage =
   /Cannot (read|set|destructure|convert|use 'in')|is not (a function|iterable|async iterable|a constructor)|called on non-object/;
 
 const failure = 'the callback fails on purpose';
+/** Each misspelling and each failure is new, because a process warning appears only once. */
+let failures = 0;
 let misspellings = 0;
 
 interface Attempt {
@@ -68,7 +70,6 @@ const judges: Record<Mutation['kind'], (attempt: Attempt, mutation: Mutation) =>
   },
 
   async misspelled({ target, args, output }, { path }) {
-    // A new one each time, because a process warning appears only once.
     const key = `${path.at(-1)}${String.fromCodePoint(0x100 + misspellings++)}`;
     const failed = await failureOf(target.call(replaced(replaced(args, path, omitted), path.with(-1, key), 1)));
     return `${output()}${failed && textOf(failed.thrown)}`.includes(key) ? undefined : 'ignored';
@@ -76,9 +77,10 @@ const judges: Record<Mutation['kind'], (attempt: Attempt, mutation: Mutation) =>
 
   throws: (attempt, mutation) =>
     judgeCallback(attempt, mutation, () => {
-      throw new Error(failure);
+      throw new Error(`${failure} (${failures++})`);
     }),
-  rejects: (attempt, mutation) => judgeCallback(attempt, mutation, () => Promise.reject(new Error(failure))),
+  rejects: (attempt, mutation) =>
+    judgeCallback(attempt, mutation, () => Promise.reject(new Error(`${failure} (${failures++})`))),
   'returns nothing': (attempt, mutation) => judgeCallback(attempt, mutation, () => undefined),
 };
 
