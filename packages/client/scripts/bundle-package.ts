@@ -36,6 +36,15 @@ const inject: Record<string, [string, string]> = {
   TextEncoder: ['node:util', 'TextEncoder'],
 };
 
+/** zod keeps its configuration in a global variable. The bundled copy must neither set it nor use the application's. */
+const withoutZodGlobals: Plugin = {
+  name: 'without-zod-globals',
+  transform: (code, id) =>
+    /node_modules[\\/]zod[\\/]/.test(id) && code.includes('globalThis.__zod_')
+      ? `const zodGlobals = {};\n${code.replaceAll(/\bglobalThis(?=\)?\.__zod_)/g, 'zodGlobals')}`
+      : null,
+};
+
 /** Some applications replace the global `Promise` with a library that lacks newer methods. */
 const nativePromise = 'const Promise = (async () => {})().constructor;';
 
@@ -106,7 +115,7 @@ async function bundleCode(input: Record<string, string>): Promise<readonly Outpu
     external: optionalPackages,
     // Node 22 cannot parse `using`.
     transform: { target: 'node22', inject },
-    plugins: [withoutNativeCode, withoutExternalRequires],
+    plugins: [withoutNativeCode, withoutZodGlobals, withoutExternalRequires],
     resolve: { conditionNames: ['@streambus/source', 'node', 'import', 'default'] },
   });
   const { output } = await bundle.generate({

@@ -31,6 +31,7 @@ export type { Assign, AssignableMember } from './consumer/group/core/assignors.t
 export type { PartitionSelector } from './consumer/group/core/paused-partitions.ts';
 export type { GroupReadOptions } from './consumer/group/group-options.ts';
 export type { BatchOptions, RunOptions } from './consumer/group/run-options.ts';
+export type { ProcessingTransaction } from './consumer/processing-transactions.ts';
 export type { MissingPart, ReadFrom, ReadLimits, ReadOptions } from './consumer/read/read-options.ts';
 export type { ReceivedHeaders, ReceivedRecord, RecordFrom, RecordOf } from './consumer/read/received-record.ts';
 export type { Reading } from './consumer/readings.ts';
@@ -50,7 +51,6 @@ export type {
   WorkHandle,
 } from './handlers/consumer-handle.ts';
 export type { RetryPolicy } from './handlers/handler-options.ts';
-export type { ProcessingTransaction } from './handlers/transactions/processing-transactions.ts';
 export type { TransactionalRunOptions } from './handlers/transactions/transactional-run.ts';
 export type { SendOptions } from './producer/sending.ts';
 export type { GroupMember, GroupOffset } from './producer/transactions/commit-offsets.ts';

@@ -32,10 +32,10 @@ export {
 export { encodeRecord } from './records/topics/encode-record.ts';
 export { checkTopicName } from './records/topics/topic.ts';
 export { callHandler, isCalledByWork } from './support/closing/current-work.ts';
-export { ClientError } from './support/errors/client-error.ts';
+export { ClientError, invalid } from './support/errors/client-error.ts';
 export { protocolError } from './support/errors/protocol-error.ts';
 export { withinDeadline } from './support/options/callbacks.ts';
 export { readOptions } from './support/options/check-options.ts';
 export type { ClientSettings, Login, LoginExchange, TlsOptions } from './support/options/connect-options.ts';
-export { checkOptions, copyFields, hasMethods, type OptionRule, show } from './support/options/option-rules.ts';
 export { parseBrokers } from './support/options/parse-brokers.ts';
+export { copyFields, hasMethods, show } from './support/options/values.ts';

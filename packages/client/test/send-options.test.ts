@@ -270,11 +270,11 @@ it('warns once of each unknown option, and takes undefined for the default', asy
 
 it.each([
   [{ ssl: true }, 'connect has no option ssl; its name is tls'],
-  [{ keepAliveMs: 5 }, 'keepAliveMs is 5'],
-  [{ autoCreateTopics: 'no' }, 'autoCreateTopics is "no"'],
-  [{ logger: {} }, 'logger is'],
-  [{ openTelemetry: true }, 'openTelemetry is true'],
-  [{ clientId: Object.create(null) }, 'clientId is an object'],
+  [{ keepAliveMs: 5 }, 'keepAliveMs of connect is 5'],
+  [{ autoCreateTopics: 'no' }, 'autoCreateTopics of connect is "no"'],
+  [{ logger: {} }, 'logger of connect is'],
+  [{ openTelemetry: true }, 'openTelemetry of connect is true'],
+  [{ clientId: Object.create(null) }, 'clientId of connect is an object'],
 ])('refuses the options %j', (options, message) => {
   expect(() => connect('localhost:9092', options as object)).toThrow(message);
 });

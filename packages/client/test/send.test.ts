@@ -69,7 +69,7 @@ it.each([
 });
 
 it.each(['timeoutMs', 'patienceMs'])('refuses an invalid %s under that name', (option) => {
-  expect(() => connect('localhost:9092', { [option]: 0 })).toThrow(`${option} is 0; allowed: a number`);
+  expect(() => connect('localhost:9092', { [option]: 0 })).toThrow(`${option} of connect is 0; it must be a number`);
 });
 
 it('keeps the memory of waiting records within its limit', async () => {

@@ -3,18 +3,19 @@ import {
   ClientError,
   checkAddOptions,
   checkFields,
-  checkOptions,
   checkTopicName,
   encodeRecord,
   hasMethods,
+  invalid,
   JobData,
   withinDeadline,
 } from '@streambus/client/parts';
-import { isObject, randomUuid } from '@streambus/runtime';
+import { defineOptions, is, isObject, randomUuid } from '@streambus/runtime';
 import { nodeClock, nodeRandom } from '@streambus/runtime/node';
+import * as z from 'zod/mini';
 import type { Database, Queryable } from './database.ts';
 import { type QueueDefinition, toJobRow } from './jobs.ts';
-import { integerRule, OutboxRelay, type Relay, type RelayOptions } from './relay.ts';
+import { OutboxRelay, type Relay, type RelayOptions } from './relay.ts';
 import { type NewRow, toBase64, toRow } from './rows.ts';
 import { type FailedRow, type OutboxOptions, OutboxTable } from './table.ts';
 
@@ -107,8 +108,8 @@ export function createOutbox(options: OutboxOptions = {}): Outbox {
     },
     relay: (relayOptions) => new OutboxRelay(table, relayOptions, nodeClock, nodeRandom),
     async failed(database, listOptions = {}) {
-      checkOptions('failed', listOptions, { limit: integerRule(1) });
-      return await table.failed(checkQueryable('failed', database), listOptions.limit ?? 100);
+      const { limit = 100 } = readFailedOptions(listOptions);
+      return await table.failed(checkQueryable('failed', database), limit);
     },
     retry: async (database, id) => (await table.retry(checkQueryable('retry', database), String(id))) > 0,
     retryAll: async (database) => table.retry(checkQueryable('retryAll', database), null),
@@ -162,3 +163,9 @@ async function insertInOrder(
     throw thrown;
   }
 }
+
+const readFailedOptions = defineOptions<{ readonly limit?: number | undefined }>(
+  'failed',
+  () => z.object({ limit: z.optional(z.custom<number>(...is.integer(1, 2 ** 31 - 1))) }),
+  invalid,
+);

@@ -1,5 +1,14 @@
-import { ClientError, checkOptions, hasMethods, type OptionRule } from '@streambus/client/parts';
-import { Backoff, type Clock, type Random, reportIfProgrammingError, toError } from '@streambus/runtime';
+import { ClientError, hasMethods, invalid } from '@streambus/client/parts';
+import {
+  Backoff,
+  type Clock,
+  defineOptions,
+  is,
+  type Random,
+  reportIfProgrammingError,
+  toError,
+} from '@streambus/runtime';
+import * as z from 'zod/mini';
 import type { DatabasePool } from './database.ts';
 import { type BatchPlan, FailingTopics, retryBounds } from './failing-topics.ts';
 import type { Row } from './rows.ts';
@@ -35,27 +44,31 @@ export interface Relay extends AsyncDisposable {
   close(options?: { readonly timeoutMs?: number | undefined }): Promise<void>;
 }
 
-export function integerRule(min: number): OptionRule {
-  const max = 2 ** 31 - 1;
-  return {
-    allowed: `an integer from ${min} to ${max}`,
-    isAllowed: (value) => typeof value === 'number' && Number.isInteger(value) && value >= min && value <= max,
-  };
-}
+const integer = (min: number) => z.optional(z.custom<number>(...is.integer(min, 2 ** 31 - 1)));
 
-const rules: Readonly<Record<keyof RelayOptions, OptionRule>> = {
-  // A connection string given by mistake may contain a password.
-  pool: { allowed: 'a Pool of pg', isAllowed: isPool, isSecret: true },
-  cluster: {
-    allowed: 'the result of connect() of @streambus/client',
-    isAllowed: (value) => hasMethods(value, ['send']),
-  },
-  pollIntervalMs: integerRule(1),
-  databaseTimeoutMs: integerRule(1),
-  maxBatchRows: integerRule(1),
-  maxBatchBytes: integerRule(1),
-  onError: { allowed: 'a function', isAllowed: (value) => typeof value === 'function' },
-};
+const readRelayOptions = defineOptions<RelayOptions>(
+  'relay',
+  () =>
+    z.object({
+      pool: z.custom<DatabasePool>(isPool, 'a Pool of pg'),
+      cluster: z.custom<RelayCluster>(
+        (value) => hasMethods(value, ['send']),
+        'the result of connect() of @streambus/client',
+      ),
+      pollIntervalMs: integer(1),
+      databaseTimeoutMs: integer(1),
+      maxBatchRows: integer(1),
+      maxBatchBytes: integer(1),
+      onError: z.optional(z.custom<RelayOptions['onError']>(...is.function)),
+    }),
+  invalid,
+);
+
+const readCloseOptions = defineOptions<{ readonly timeoutMs?: number | undefined }>(
+  'close',
+  () => z.object({ timeoutMs: integer(0) }),
+  invalid,
+);
 
 /** A `Client` of pg has `connect` too. */
 function isPool(value: unknown): boolean {
@@ -85,9 +98,10 @@ export class OutboxRelay implements Relay {
   #wake: (() => void) | undefined;
 
   constructor(table: OutboxTable, options: RelayOptions, clock: Clock, random: Random) {
-    checkOptions('relay', options, rules, ['pool', 'cluster']);
+    // A connection string may contain a password, so it must not be shown.
+    if (typeof options?.pool === 'string') throw invalid('pool of relay is a string; it must be a Pool of pg');
     this.#table = table;
-    this.#options = { ...options };
+    this.#options = readRelayOptions(options);
     this.#clock = clock;
     this.#backoff = new Backoff(retryBounds, random);
     this.#running = this.#run();
@@ -98,7 +112,7 @@ export class OutboxRelay implements Relay {
   }
 
   async close(options: { readonly timeoutMs?: number | undefined } = {}): Promise<void> {
-    checkOptions('close', options, { timeoutMs: integerRule(0) });
+    readCloseOptions(options);
     this.#stop.abort();
     this.#wake?.();
     if (this.#state !== 'active') this.#session?.end();

@@ -1,4 +1,6 @@
-import { checkOptions, type OptionRule } from '@streambus/client/parts';
+import { invalid } from '@streambus/client/parts';
+import { defineOptions } from '@streambus/runtime';
+import * as z from 'zod/mini';
 import type { Database, Queryable } from './database.ts';
 import type { NewRow, Row } from './rows.ts';
 
@@ -27,20 +29,22 @@ interface ReadRow extends Row {
 /** PostgreSQL silently truncates longer names. */
 const maxNameBytes = 63;
 
-const nameRule: OptionRule = {
-  allowed: `a string of 1 to ${maxNameBytes} bytes without NUL`,
-  isAllowed: (value) =>
-    typeof value === 'string' && value !== '' && !value.includes('\0') && Buffer.byteLength(value) <= maxNameBytes,
-};
+const allowedName = `a string of 1 to ${maxNameBytes} bytes without NUL`;
+const isName = (value: unknown): boolean =>
+  typeof value === 'string' && value !== '' && !value.includes('\0') && Buffer.byteLength(value) <= maxNameBytes;
 
-const rules: Readonly<Record<keyof OutboxOptions, OptionRule>> = {
-  table: nameRule,
-  schema: nameRule,
-  channel: {
-    allowed: `false or ${nameRule.allowed}`,
-    isAllowed: (value) => value === false || nameRule.isAllowed(value),
-  },
-};
+const readOutboxOptions = defineOptions<OutboxOptions>(
+  'createOutbox',
+  () =>
+    z.object({
+      table: z.optional(z.custom<string>(isName, allowedName)),
+      schema: z.optional(z.custom<string>(isName, allowedName)),
+      channel: z.optional(
+        z.custom<string | false>((value) => value === false || isName(value), `false or ${allowedName}`),
+      ),
+    }),
+  invalid,
+);
 
 /** The first key of the advisory lock, "SBOX" in ASCII. The second is the OID of the table, or 0 during `install`. */
 const lockClass = 0x53424f58;
@@ -55,8 +59,7 @@ export class OutboxTable {
   readonly #channel: string | false;
 
   constructor(options: OutboxOptions) {
-    checkOptions('createOutbox', options, rules);
-    const { table = 'streambus_outbox', schema, channel = table } = options;
+    const { table = 'streambus_outbox', schema, channel = table } = readOutboxOptions(options);
     const path = schema === undefined ? [table] : [schema, table];
     this.#name = path.map(quoteInStatement).join('.');
     this.#regclass = path.map(quote).join('.');

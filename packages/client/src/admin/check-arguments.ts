@@ -1,7 +1,6 @@
-import { isObject } from '@streambus/runtime';
+import { isObject, warnOnce } from '@streambus/runtime';
 import { ClientError } from '../support/errors/client-error.ts';
-import { show } from '../support/options/option-rules.ts';
-import { warnOnce } from '../support/options/warn-once.ts';
+import { show } from '../support/options/values.ts';
 import type { Admin } from './admin.ts';
 import { type TopicRef, topicName } from './topic-name.ts';
 

@@ -1,8 +1,9 @@
 import { apis } from '@streambus/kafka';
-import { ClientError } from '../support/errors/client-error.ts';
+import { defineOptions, is } from '@streambus/runtime';
+import * as z from 'zod/mini';
+import { ClientError, invalid } from '../support/errors/client-error.ts';
 import { withinDeadline } from '../support/options/callbacks.ts';
-import { timeoutRule } from '../support/options/check-options.ts';
-import { checkOptions, signalRule } from '../support/options/option-rules.ts';
+import { milliseconds, optional } from '../support/options/schemas.ts';
 import type { ClusterLink } from './cluster-link.ts';
 
 export interface PingOptions {
@@ -12,10 +13,15 @@ export interface PingOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
+const readPingOptions = defineOptions<PingOptions>(
+  'ping',
+  () => z.object({ timeoutMs: optional<number>(milliseconds(1)), signal: optional<AbortSignal>(is.signal) }),
+  invalid,
+);
+
 /** Resolves when a broker has responded to a Metadata request without topics. @throws ClientError */
 export async function ping(link: ClusterLink, options: PingOptions = {}): Promise<void> {
-  checkOptions('ping', options, { timeoutMs: timeoutRule, signal: signalRule });
-  const { timeoutMs = link.settings.connectTimeoutMs, signal } = options;
+  const { timeoutMs = link.settings.connectTimeoutMs, signal } = readPingOptions(options);
   signal?.throwIfAborted();
   const ended = new AbortController();
   let last: ClientError | undefined;

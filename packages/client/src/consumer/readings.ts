@@ -1,3 +1,4 @@
+import { warnOnce } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { closedError } from '../cluster/connections.ts';
 import {
@@ -9,8 +10,7 @@ import {
 } from '../handlers/consumer-handle.ts';
 import type { SendRecord } from '../handlers/dead-letter.ts';
 import { checkHandler } from '../handlers/handler-options.ts';
-import { ProcessingTransactions } from '../handlers/transactions/processing-transactions.ts';
-import { acceptTransactionalRun, type TransactionalRunOptions } from '../handlers/transactions/transactional-run.ts';
+import type { TransactionalRunOptions } from '../handlers/transactions/transactional-run.ts';
 import { type TransactionalHandler, TransactionalWorker } from '../handlers/transactions/transactional-worker.ts';
 import { checkTransactionalId, type Transactions } from '../producer/transactions/transactions.ts';
 import type { AnyCodec } from '../records/topics/codec.ts';
@@ -20,19 +20,29 @@ import type { Abandoned } from '../support/closing/close-error.ts';
 import { isCalledByWork } from '../support/closing/current-work.ts';
 import type { Deadline } from '../support/closing/deadline.ts';
 import { ClientError } from '../support/errors/client-error.ts';
+import {
+  readBatchOptions,
+  readLoopOptions,
+  readReadOptions,
+  readRunOptions,
+  readTableOptions,
+  readTransactionalOptions,
+  readWorkOptions,
+} from './consumer-options.ts';
 import { type BatchHandler, BatchWorker } from './group/batch-worker.ts';
 import { GroupConsumer } from './group/group-consumer.ts';
 import { GroupConsumption } from './group/group-consumption.ts';
-import { acceptGroupOptions, type GroupReadOptions } from './group/group-options.ts';
+import type { GroupReadOptions } from './group/group-options.ts';
 import { GroupReading } from './group/group-reading.ts';
 import { GroupWorker, type Handler } from './group/group-worker.ts';
-import { acceptBatchOptions, acceptRunOptions, type BatchOptions, type RunOptions } from './group/run-options.ts';
+import type { BatchOptions, RunOptions } from './group/run-options.ts';
+import { ProcessingTransactions } from './processing-transactions.ts';
 import { PartitionReading } from './read/partition-reading.ts';
-import { acceptReadOptions, type ReadOptions } from './read/read-options.ts';
+import type { ReadOptions } from './read/read-options.ts';
 import type { RecordOf } from './read/received-record.ts';
 import { RecordIterator, type RecordSource } from './read/record-iterator.ts';
 import { consumeRecords } from './share/record-processor.ts';
-import { acceptWorkOptions, type WorkOptions } from './share/work-options.ts';
+import type { WorkOptions } from './share/work-options.ts';
 import { type Table, type TableOptions, TopicTable } from './table.ts';
 
 /** Records to iterate over, once. */
@@ -68,15 +78,20 @@ export class Readings {
   read(topics: Topics, given: ReadOptions | GroupReadOptions = {}): Reading<RecordOf<AnyCodec, AnyCodec>> {
     if (given?.group !== undefined) {
       this.#requireOpen();
-      const options = acceptGroupOptions('read', given);
+      const options = readLoopOptions(given);
+      if (options.until !== undefined)
+        warnOnce('read ignores until: a member of a group does not stop at the end, only a read without a group does');
       const consumer = new GroupConsumer(this.#link, new Subscription(topics), options);
       return this.#iterate(new GroupReading(this.#link, consumer), consumer, true, () => this.#register(consumer));
     }
     this.#requireReadable();
-    const options = acceptReadOptions(given);
+    const options = readReadOptions(given);
     if (Array.isArray(topics) || topics instanceof RegExp)
       throw new ClientError('CLIENT_INVALID', 'read without a group takes one topic, not an array or a pattern');
-    const reading = new PartitionReading(this.#link, toTopic(topics as string), options);
+    const reading = new PartitionReading(this.#link, toTopic(topics as string), {
+      ...options,
+      partitions: options.partitions?.slice(),
+    });
     const closable = closesAtOnce(reading);
     const isEndless = options.until !== 'end';
     // An endless loop ends at once, unless a handler contains it: the handler would return as if it had done its work.
@@ -89,7 +104,7 @@ export class Readings {
 
   run(topics: Topics, given: RunOptions, handler: Handler): ConsumerHandle {
     return this.start('run', given, handler, (link) => {
-      const options = acceptRunOptions(given);
+      const options = readRunOptions(given);
       const consumer = new GroupConsumer(link, new Subscription(topics, options.deadLetterTopic), options);
       return new GroupConsumption(consumer, new GroupWorker({ link, consumer, options, handler, send: this.#send }));
     });
@@ -97,7 +112,7 @@ export class Readings {
 
   runBatches(topics: Topics, given: BatchOptions, handler: BatchHandler): ConsumerHandle {
     return this.start('runBatches', given, handler, (link) => {
-      const options = acceptBatchOptions(given);
+      const options = readBatchOptions(given);
       const consumer = new GroupConsumer(link, new Subscription(topics, options.deadLetterTopic), options);
       return new GroupConsumption(consumer, new BatchWorker({ link, consumer, options, handler, send: this.#send }));
     });
@@ -111,7 +126,7 @@ export class Readings {
   ): ConsumerHandle {
     return this.start('runInTransactions', given, handler, (link) => {
       checkTransactionalId(id);
-      const options = acceptTransactionalRun(given);
+      const options = readTransactionalOptions(given);
       const subscription = new Subscription(topics, options.deadLetterTopic);
       const consumer = new GroupConsumer(link, subscription, { ...options, isTransactional: true });
       const worker = new TransactionalWorker({
@@ -128,7 +143,7 @@ export class Readings {
 
   work(topics: Topics, given: WorkOptions, handler: Handler): ConsumerHandle {
     return this.start('work', given, handler, (link) => {
-      const options = acceptWorkOptions(given);
+      const options = readWorkOptions(given);
       const subscription = new Subscription(topics, options.deadLetterTopic);
       return consumeRecords({ link, subscription, options, handler, send: this.#send });
     });
@@ -136,7 +151,7 @@ export class Readings {
 
   async table(topic: string | Topic<AnyCodec, AnyCodec>, options: TableOptions = {}): Promise<Table<unknown, unknown>> {
     this.#requireReadable();
-    const table = new TopicTable(this.#link, toTopic(topic), options);
+    const table = new TopicTable(this.#link, toTopic(topic), readTableOptions(options));
     void table.ended.then(this.#registerReader(() => void table.close()));
     await table.loaded;
     return table;

@@ -1,15 +1,14 @@
 import { defer, delay, isUint8Array, toError } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { closedError } from '../cluster/connections.ts';
-import { checkHandler, functionRule } from '../handlers/handler-options.ts';
+import { checkHandler } from '../handlers/handler-options.ts';
 import { retryBackoffMs } from '../handlers/retry-policy.ts';
 import { warn } from '../handlers/warn.ts';
 import type { AnyCodec } from '../records/topics/codec.ts';
 import type { Topic } from '../records/topics/topic.ts';
 import { callSafely } from '../support/options/callbacks.ts';
-import { acceptOptions, type OptionRule } from '../support/options/option-rules.ts';
 import { PartitionReading } from './read/partition-reading.ts';
-import { limitRules, type MissingPart, type ReadLimits } from './read/read-options.ts';
+import type { MissingPart, ReadLimits } from './read/read-options.ts';
 import type { DecodedRecord, ReceivedRecord } from './read/received-record.ts';
 
 export interface TableOptions extends Omit<ReadLimits, 'onMissing'> {
@@ -58,9 +57,6 @@ interface Entry extends Origin {
   readonly offset: number;
 }
 
-const { onMissing: _, ...readRules } = limitRules;
-const rules: { readonly [Name in keyof TableOptions]-?: OptionRule } = { ...readRules, onError: functionRule };
-
 /** Reads a topic from its beginning, and keeps the latest value of each key. */
 export class TopicTable implements Table<unknown, unknown> {
   /** Resolves when the table no longer follows its topic. */
@@ -80,10 +76,9 @@ export class TopicTable implements Table<unknown, unknown> {
   #isLoaded = false;
   #failure: { readonly thrown: unknown } | undefined;
 
-  /** @throws ClientError `CLIENT_INVALID` */
   constructor(link: ClusterLink, topic: Topic<AnyCodec, AnyCodec>, options: TableOptions) {
     this.#link = link;
-    this.#options = acceptOptions('table', options, rules);
+    this.#options = options;
     this.#topic = topic;
     this.#reading = this.#createReading();
     this.ended = this.#follow();

@@ -1,9 +1,7 @@
 import type { AnyCodec } from '../records/topics/codec.ts';
-import { isTopic, toTopic } from '../records/topics/subscription.ts';
 import type { Topic } from '../records/topics/topic.ts';
 import { ClientError } from '../support/errors/client-error.ts';
-import { type OptionRule, show } from '../support/options/option-rules.ts';
-import { warnOnce } from '../support/options/warn-once.ts';
+import { show } from '../support/options/values.ts';
 
 /** What happens to a record whose handler threw. */
 export interface RetryPolicy {
@@ -16,33 +14,6 @@ export interface RetryPolicy {
   readonly deadLetterTopic?: string | Topic<AnyCodec, AnyCodec> | undefined;
   /** Only with `deadLetterTopic`. A retriable decoding error uses no attempt. Default 5. */
   readonly maxAttempts?: number | undefined;
-}
-
-export const countRule: OptionRule = {
-  allowed: 'an integer from 1',
-  isAllowed: (value) => Number.isSafeInteger(value) && (value as number) >= 1,
-};
-
-export const functionRule: OptionRule = { allowed: 'a function', isAllowed: (value) => typeof value === 'function' };
-
-export const millisecondsRule = (from: number): OptionRule => ({
-  allowed: `a number of milliseconds from ${from}`,
-  isAllowed: (value) => typeof value === 'number' && value >= from && Number.isFinite(value),
-});
-
-export const retryRules: { readonly [Name in keyof RetryPolicy]-?: OptionRule } = {
-  retryDelayMs: millisecondsRule(0),
-  deadLetterTopic: {
-    allowed: 'a topic name or the result of topic()',
-    isAllowed: isTopic,
-    copy: (value) => (typeof value === 'string' ? value : toTopic(value as Topic)),
-  },
-  maxAttempts: countRule,
-};
-
-export function warnOfIgnoredAttempts(method: string, { maxAttempts, deadLetterTopic }: RetryPolicy): void {
-  if (maxAttempts !== undefined && deadLetterTopic === undefined)
-    warnOnce(`maxAttempts of ${method} has no effect without a deadLetterTopic`);
 }
 
 /** @throws ClientError `CLIENT_INVALID` */

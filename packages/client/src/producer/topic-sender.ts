@@ -1,4 +1,5 @@
-import { isObject } from '@streambus/runtime';
+import { defineOptions, is, isObject } from '@streambus/runtime';
+import * as z from 'zod/mini';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { closedError } from '../cluster/connections.ts';
 import { deliveryHeaders, deliveryOptionOf } from '../records/delivery-options.ts';
@@ -12,9 +13,10 @@ import {
 import type { AnyCodec } from '../records/topics/codec.ts';
 import { encodeRecord } from '../records/topics/encode-record.ts';
 import { checkTopicName, copyTopic, type Topic } from '../records/topics/topic.ts';
-import { ClientError, toClientError } from '../support/errors/client-error.ts';
+import { ClientError, invalid, toClientError } from '../support/errors/client-error.ts';
 import { onAbort } from '../support/options/on-abort.ts';
-import { checkOptions, show, signalRule } from '../support/options/option-rules.ts';
+import { optional } from '../support/options/schemas.ts';
+import { show } from '../support/options/values.ts';
 import type { Inject } from '../support/telemetry/open-telemetry.ts';
 import { recordOverheadBytes } from './core/batch.ts';
 import { bufferFull } from './core/producer-core.ts';
@@ -27,7 +29,11 @@ import type { SendOptions } from './sending.ts';
 type AnyTopic = string | Topic<AnyCodec, AnyCodec>;
 type AnyRecord = OutgoingRecord<unknown, unknown>;
 
-const sendRules = { signal: signalRule };
+const sendSchema = () => z.object({ signal: optional<AbortSignal>(is.signal) });
+const sendReaders = {
+  send: defineOptions<SendOptions>('send', sendSchema, invalid),
+  sendAll: defineOptions<SendOptions>('sendAll', sendSchema, invalid),
+};
 /** `sendAll` lets this many records wait for codecs, because their sizes are not known until they are encoded. */
 const maxPreparedAhead = 64;
 
@@ -178,9 +184,9 @@ export function checkMisplacedDelay(method: string, options: unknown): void {
 }
 
 /** @throws ClientError `CLIENT_INVALID` */
-function checkSendOptions(method: string, options: SendOptions): void {
+function checkSendOptions(method: 'send' | 'sendAll', options: SendOptions): void {
   checkMisplacedDelay(method, options);
-  checkOptions(method, options, sendRules);
+  sendReaders[method](options);
 }
 
 /** @throws ClientError `CLIENT_INVALID` if it is neither a string nor a result of `topic()` */

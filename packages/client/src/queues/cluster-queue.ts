@@ -21,7 +21,7 @@ import type { Consumption, WorkHandle } from '../handlers/consumer-handle.ts';
 import type { OutgoingRecord } from '../records/outgoing-record.ts';
 import type { StandardSchema } from '../records/topics/standard-schema.ts';
 import { ClientError, isTopicMissing } from '../support/errors/client-error.ts';
-import { show } from '../support/options/option-rules.ts';
+import { show } from '../support/options/values.ts';
 import type { CallKind, CallOrder } from './call-order.ts';
 import { JobData, parseLeniently } from './job-data.ts';
 import { defaultAttempts, headersOf, scheduleOf } from './job-headers.ts';
@@ -46,10 +46,10 @@ import type {
 } from './queue.ts';
 import {
   checkAddOptions,
-  checkQueueWorkOptions,
-  checkRateLimit,
   checkScheduleName,
   checkTiming,
+  readQueueWorkOptions,
+  readRateLimit,
 } from './queue-options.ts';
 
 /** Bounds the memory of one listing. */
@@ -130,11 +130,11 @@ export class ClusterQueue implements Queue {
   }
 
   work(first: QueueWorkOptions | JobHandler<unknown>, second?: JobHandler<unknown>): WorkHandle {
-    const [options, handler] = typeof first === 'function' ? [{}, first] : [first, second as JobHandler<unknown>];
+    const [given, handler] = typeof first === 'function' ? [{}, first] : [first, second as JobHandler<unknown>];
     const { readings, ensure, forceLookup } = this.#dependencies;
     const queue = this.name;
-    return readings.start('work', options, handler, (link) => {
-      checkQueueWorkOptions(options);
+    return readings.start('work', given, handler, (link) => {
+      const options = readQueueWorkOptions(given);
       // A worker waits for a missing topic, and the queue may have been deleted since its last use.
       forceLookup();
       const dependencies = { link, queue, data: this.#data, retry: this.#options, options, handler };
@@ -265,10 +265,8 @@ export class ClusterQueue implements Queue {
   }
 
   async setRateLimit(limit: RateLimit | null): Promise<void> {
-    if (limit !== null) checkRateLimit(limit);
-    await this.#call('set the rate limit of', (transport) =>
-      setQueueRateLimit(transport, this.name, limit ?? undefined),
-    );
+    const own = limit === null ? undefined : readRateLimit(limit);
+    await this.#call('set the rate limit of', (transport) => setQueueRateLimit(transport, this.name, own));
   }
 
   /** The names of schedules are unique in the cluster. No topic name contains a slash. */

@@ -1,144 +1,111 @@
-import { isObject } from '@streambus/runtime';
-import { countRule, functionRule, millisecondsRule } from '../handlers/handler-options.ts';
+import { defineOptions, is, type Rule } from '@streambus/runtime';
+import * as z from 'zod/mini';
+import { delayRule, idRule } from '../records/delivery-options.ts';
+import type { StandardSchema } from '../records/topics/standard-schema.ts';
 import { invalid } from '../support/errors/client-error.ts';
-import { checkOptions, hasMethods, type OptionRule, show, signalRule } from '../support/options/option-rules.ts';
-import type {
-  AddOptions,
-  BackoffOptions,
-  JobRetryOptions,
-  QueueOptions,
-  QueueWorkOptions,
-  RateLimit,
-  ScheduleTiming,
-} from './queue.ts';
-
-type Rules<Options> = { readonly [Name in keyof Options]-?: OptionRule };
+import { milliseconds, optional, required, strictly } from '../support/options/schemas.ts';
+import { hasMethods, show } from '../support/options/values.ts';
+import type { AddOptions, BackoffOptions, QueueOptions, QueueWorkOptions, RateLimit, ScheduleTiming } from './queue.ts';
 
 /** The number of attempts is an int16 on the wire. */
 export const attemptsLimit = 32_767;
 export const longestBackoffMs: number = 366 * 86_400_000;
-const maxIdBytes = 255;
 /** As milliseconds this is in 1973, so a lower time is surely in seconds. */
 const earliestUnixMs = 1e11;
 /** The end of the range of a Date. */
 const latestUnixMs = 8.64e15;
 
-const booleanRule: OptionRule = { allowed: 'true or false', isAllowed: (value) => typeof value === 'boolean' };
-const textRule: OptionRule = {
-  allowed: 'a non-empty string',
-  isAllowed: (value) => typeof value === 'string' && value !== '',
-};
-const backoffRule: OptionRule = {
-  allowed: `a number of milliseconds from 0 to ${longestBackoffMs} (a year)`,
-  isAllowed: (value) => typeof value === 'number' && value >= 0 && value <= longestBackoffMs,
-};
-const backoffRules: Rules<BackoffOptions> = { initialMs: backoffRule, maxMs: backoffRule };
+const jobId: Rule = [
+  (value) => idRule[0](value) && (value as string)[0] !== '@' && (value as string).isWellFormed(),
+  `${idRule[1]} that does not start with @`,
+];
+const time: Rule = [
+  (value) =>
+    typeof value === 'number'
+      ? value >= earliestUnixMs && value <= latestUnixMs
+      : hasMethods(value, ['getTime']) && (value as Date).getTime() >= 0,
+  'a valid Date, or Unix time in milliseconds (not seconds)',
+];
+const schema: Rule = [
+  (value) => hasMethods(value, []) && hasMethods(Reflect.get(value as object, '~standard'), ['validate']),
+  'a Standard Schema, such as one of zod, valibot or arktype',
+];
 
-const retryRules: Rules<JobRetryOptions> = {
-  attempts: {
-    allowed: `an integer from 1 to ${attemptsLimit}`,
-    isAllowed: (value) => countRule.isAllowed(value) && (value as number) <= attemptsLimit,
-  },
-  backoff: { allowed: 'an object such as { initialMs: 1000, maxMs: 60_000 }', isAllowed: isObject },
-};
+const count = () => optional<number>(is.integer(1));
+const retrying = () => ({
+  attempts: optional<number>(is.integer(1, attemptsLimit)),
+  backoff: optional<BackoffOptions>([is.object[0], 'an object such as { initialMs: 1000, maxMs: 60_000 }']),
+});
 
-const queueRules: Rules<QueueOptions> = {
-  ...retryRules,
-  schema: {
-    allowed: 'a Standard Schema, such as one of zod, valibot or arktype',
-    isAllowed: (value) => hasMethods(value, []) && hasMethods(Reflect.get(value as object, '~standard'), ['validate']),
-  },
-  partitions: countRule,
-  replicationFactor: countRule,
-  config: { allowed: 'an object of topic settings', isAllowed: isObject },
-};
+/** Refuses unknown options, unlike the rest of the client: with BullMQ's `delay`, a job would run too early. */
+function define<Options>(what: string, build: Parameters<typeof defineOptions<Options>>[1]) {
+  return strictly(what, defineOptions<Options>(what, build, invalid));
+}
 
-const addRules: Rules<AddOptions> = {
-  id: {
-    allowed: `a string of 1 to ${maxIdBytes} bytes that does not start with @`,
-    isAllowed: (value) =>
-      typeof value === 'string' &&
-      value !== '' &&
-      value[0] !== '@' &&
-      Buffer.byteLength(value) <= maxIdBytes &&
-      value.isWellFormed(),
-  },
-  delayMs: {
-    allowed: 'a number of milliseconds from 0',
-    isAllowed: (value) => typeof value === 'number' && value >= 0 && value <= Number.MAX_SAFE_INTEGER,
-  },
-  runAt: {
-    allowed: 'a valid Date, or Unix time in milliseconds (not seconds)',
-    isAllowed: (value) =>
-      typeof value === 'number'
-        ? value >= earliestUnixMs && value <= latestUnixMs
-        : hasMethods(value, ['getTime']) && (value as Date).getTime() >= 0,
-  },
-  replace: booleanRule,
-  ...retryRules,
-};
+const readQueue = define<QueueOptions<never, unknown>>('queue', () =>
+  z.object({
+    ...retrying(),
+    schema: optional<StandardSchema<never, unknown>>(schema),
+    partitions: count(),
+    replicationFactor: count(),
+    config: optional<QueueOptions['config']>([is.object[0], 'an object of topic settings']),
+  }),
+);
+const readAdd = define<AddOptions>('add', () =>
+  z.object({
+    id: optional<string>(jobId),
+    delayMs: optional<number>(delayRule),
+    runAt: optional<Date | number>(time),
+    replace: optional<boolean>(is.boolean),
+    ...retrying(),
+  }),
+);
+const readBackoff = define<BackoffOptions>('backoff', () => {
+  const duration = optional<number>(milliseconds(0, longestBackoffMs));
+  return z.object({ initialMs: duration, maxMs: duration });
+});
+const readTiming = define<{ [Name in 'cron' | 'timeZone' | 'everyMs' | 'skipMissed']?: unknown }>('schedule', () => {
+  const text = optional<string>(is.nonEmptyString);
+  return z.object({ cron: text, timeZone: text, everyMs: count(), skipMissed: optional<boolean>(is.boolean) });
+});
 
-const workRules: Rules<QueueWorkOptions> = {
-  concurrency: countRule,
-  timeoutMs: millisecondsRule(1),
-  prefetch: booleanRule,
-  onError: functionRule,
-  signal: signalRule,
-};
-
-const timingRules = { cron: textRule, timeZone: textRule, everyMs: countRule, skipMissed: booleanRule };
-const rateRules: Rules<RateLimit> = { max: countRule, perMs: countRule };
+export const readQueueWorkOptions: (options: QueueWorkOptions) => QueueWorkOptions = define('work', () =>
+  z.object({
+    concurrency: count(),
+    timeoutMs: optional<number>(milliseconds(1, Number.MAX_VALUE)),
+    prefetch: optional<boolean>(is.boolean),
+    onError: optional<QueueWorkOptions['onError']>(is.function),
+    signal: optional<AbortSignal>(is.signal),
+  }),
+);
+export const readRateLimit: (limit: RateLimit) => RateLimit = define('setRateLimit', () =>
+  z.object({ max: required<number>(is.integer(1)), perMs: required<number>(is.integer(1)) }),
+);
 
 export function checkQueueOptions(options: QueueOptions<never, unknown>): void {
-  checkStrictly('queue', options, queueRules);
-  checkBackoff(options.backoff);
+  checkBackoff(readQueue(options).backoff);
 }
 
 export function checkAddOptions(options: AddOptions): void {
-  checkStrictly('add', options, addRules);
-  checkBackoff(options.backoff);
-  if (options.delayMs !== undefined && options.runAt !== undefined)
-    throw invalid('add takes delayMs or runAt, not both');
-  if (options.replace && options.id === undefined) throw invalid('replace of add needs the id of the job to replace');
-}
-
-export function checkQueueWorkOptions(options: QueueWorkOptions<never>): void {
-  checkStrictly('work', options, workRules);
+  const { backoff, delayMs, runAt, replace, id } = readAdd(options);
+  checkBackoff(backoff);
+  if (delayMs !== undefined && runAt !== undefined) throw invalid('add takes delayMs or runAt, not both');
+  if (replace && id === undefined) throw invalid('replace of add needs the id of the job to replace');
 }
 
 export function checkScheduleName(name: string): void {
-  if (!textRule.isAllowed(name))
+  if (!is.nonEmptyString[0](name))
     throw invalid(`the name of a schedule is ${show(name)}; it must be a non-empty string`);
 }
 
 export function checkTiming(timing: ScheduleTiming): void {
-  checkStrictly('schedule', timing, timingRules);
-  const { cron, everyMs, timeZone } = timing as Partial<Record<keyof typeof timingRules, unknown>>;
+  const { cron, everyMs, timeZone } = readTiming(timing);
   if ((cron === undefined) === (everyMs === undefined)) throw invalid('schedule needs either cron or everyMs');
   if (cron === undefined && timeZone !== undefined) throw invalid('timeZone of schedule applies only to cron');
 }
 
-export function checkRateLimit(limit: RateLimit): void {
-  checkStrictly('setRateLimit', limit, rateRules, ['max', 'perMs']);
-}
-
 function checkBackoff(backoff: BackoffOptions | undefined): void {
   if (backoff === undefined) return;
-  checkStrictly('backoff', backoff, backoffRules);
-  const { initialMs = 0, maxMs = initialMs } = backoff;
+  const { initialMs = 0, maxMs = initialMs } = readBackoff(backoff);
   if (maxMs < initialMs) throw invalid(`maxMs of backoff is ${maxMs}; it must be at least initialMs, ${initialMs}`);
-}
-
-/** Refuses unknown options, unlike the rest of the client: with BullMQ's `delay`, a job would run too early. */
-function checkStrictly(
-  what: string,
-  options: object,
-  rules: Readonly<Record<string, OptionRule>>,
-  required?: readonly string[],
-): void {
-  for (const name in isObject(options) ? options : {}) {
-    if (!Object.hasOwn(rules, name) && Reflect.get(options, name) !== undefined)
-      throw invalid(`${what} has no option ${name}; its options are ${Object.keys(rules).join(', ')}`);
-  }
-  checkOptions(what, options, rules, required);
 }

@@ -1,7 +1,9 @@
 import type { RecordHeaderInput } from '@streambus/kafka';
-import { isObject } from '@streambus/runtime';
-import { ClientError } from '../support/errors/client-error.ts';
-import { checkOptions, type OptionRule, show } from '../support/options/option-rules.ts';
+import { defineOptions, isObject, type Rule } from '@streambus/runtime';
+import * as z from 'zod/mini';
+import { invalid } from '../support/errors/client-error.ts';
+import { milliseconds, optional, required } from '../support/options/schemas.ts';
+import { show } from '../support/options/values.ts';
 
 /** Options of a record that need a StreamBus topic with `streambus.delay.enable=true`. */
 export interface DeliveryOptions {
@@ -18,16 +20,18 @@ const delayHeader = 'streambus.delay-ms';
 const deduplicateHeader = 'streambus.deduplicate';
 const maxIdBytes = 255;
 
-const isDuration = (value: unknown): value is number =>
-  typeof value === 'number' && value >= 0 && value <= Number.MAX_SAFE_INTEGER;
+export const delayRule: Rule = milliseconds(0, Number.MAX_SAFE_INTEGER);
+export const idRule: Rule = [
+  (value) => typeof value === 'string' && value !== '' && Buffer.byteLength(value) <= maxIdBytes,
+  `a string of 1 to ${maxIdBytes} bytes`,
+];
 
-const deduplicationRules: Readonly<Record<string, OptionRule>> = {
-  id: {
-    allowed: `a string of 1 to ${maxIdBytes} bytes`,
-    isAllowed: (value) => typeof value === 'string' && value !== '' && Buffer.byteLength(value) <= maxIdBytes,
-  },
-  windowMs: { allowed: 'a number of milliseconds from 1', isAllowed: (value) => isDuration(value) && value >= 1 },
-};
+const readDeduplication = defineOptions<Exclude<DeliveryOptions['deduplicate'], string | undefined>>(
+  'deduplicate',
+  () =>
+    z.object({ id: required<string>(idRule), windowMs: optional<number>(milliseconds(1, Number.MAX_SAFE_INTEGER)) }),
+  invalid,
+);
 
 /** Returns the name of a delay or deduplication option that this record uses, if any. */
 export function deliveryOptionOf({ delayMs, deduplicate }: DeliveryOptions): keyof DeliveryOptions | undefined {
@@ -41,12 +45,10 @@ export function isDeliveryHeader({ key }: RecordHeaderInput): boolean {
 
 /** Returns the headers that pass the options to the broker. @throws ClientError `CLIENT_INVALID` */
 export function deliveryHeaders({ delayMs = 0, deduplicate }: DeliveryOptions): RecordHeaderInput[] {
-  if (!isDuration(delayMs))
-    throw new ClientError('CLIENT_INVALID', `delayMs is ${show(delayMs)}; it must be a number of milliseconds from 0`);
+  if (!delayRule[0](delayMs)) throw invalid(`delayMs is ${show(delayMs)}; it must be ${delayRule[1]}`);
   const headers = delayMs > 0 ? [{ key: delayHeader, value: String(Math.ceil(delayMs)) }] : [];
   if (deduplicate === undefined) return headers;
-  const options = isObject(deduplicate) ? deduplicate : { id: deduplicate };
-  checkOptions('deduplicate', options, deduplicationRules, ['id']);
+  const options = readDeduplication(isObject(deduplicate) ? deduplicate : { id: deduplicate });
   headers.push({ key: deduplicateHeader, value: options.id });
   if (options.windowMs !== undefined)
     headers.push({ key: 'streambus.deduplicate-ms', value: String(Math.ceil(options.windowMs)) });

@@ -2,7 +2,7 @@ import type { RecordHeaderInput } from '@streambus/kafka';
 import { isObject } from '@streambus/runtime';
 import { invalid } from '../support/errors/client-error.ts';
 import { isThenable } from '../support/options/callbacks.ts';
-import { show } from '../support/options/option-rules.ts';
+import { show } from '../support/options/values.ts';
 
 /** A header whose value is `undefined` is omitted. */
 type HeaderValue = string | Uint8Array | null | undefined;

@@ -1,8 +1,7 @@
 import { isBytes, type RecordInput } from '@streambus/kafka';
-import { isObject } from '@streambus/runtime';
+import { isObject, warnOnce } from '@streambus/runtime';
 import { ClientError } from '../support/errors/client-error.ts';
-import { copyFields, show } from '../support/options/option-rules.ts';
-import { warnOnce } from '../support/options/warn-once.ts';
+import { copyFields, show } from '../support/options/values.ts';
 import { type DeliveryOptions, deliveryHeaders, deliveryOptionOf } from './delivery-options.ts';
 import { listHeaders, type OutgoingHeaders } from './outgoing-headers.ts';
 

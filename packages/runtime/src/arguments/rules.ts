@@ -112,6 +112,7 @@ export function showValue(value: unknown, name = ''): string {
   if (Array.isArray(value)) return value.length === 0 ? 'an empty array' : 'an array';
   if (isObject(value)) {
     const type = Object.prototype.toString.call(value).slice('[object '.length, -1);
+    if (type === 'Date' && Number.isNaN(Number(value))) return 'an invalid Date';
     return type === 'Object' ? 'an object' : `of type ${type}`;
   }
   if (value && secretName.test(name) && typeof value !== 'boolean') return `a ${typeof value}`;

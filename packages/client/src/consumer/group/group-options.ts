@@ -1,7 +1,5 @@
-import { functionRule } from '../../handlers/handler-options.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
-import { acceptOptions, type OptionRule } from '../../support/options/option-rules.ts';
-import { fromRule, limitRules, type ReadFrom, type ReadLimits } from '../read/read-options.ts';
+import type { ReadFrom, ReadLimits } from '../read/read-options.ts';
 import type { Assign } from './core/assignors.ts';
 
 /** Options of all calls that read as a group member. */
@@ -41,24 +39,3 @@ export interface GroupConsumerOptions extends GroupReadOptions {
 }
 
 export const defaultRebalanceTimeoutMs = 300_000;
-
-const isText = (value: unknown): boolean => typeof value === 'string' && value !== '';
-
-export const groupRules: { readonly [Name in keyof GroupReadOptions]-?: OptionRule } = {
-  ...limitRules,
-  group: { allowed: 'a non-empty string', isAllowed: isText },
-  from: fromRule,
-  instanceId: { allowed: 'a non-empty string', isAllowed: isText },
-  assign: functionRule,
-  onAssigned: functionRule,
-  onRevoked: functionRule,
-  rebalanceTimeoutMs: {
-    allowed: 'a number of milliseconds from 1 to 2147483647',
-    isAllowed: (value) => typeof value === 'number' && value >= 1 && value < 2 ** 31,
-  },
-};
-
-/** @returns a copy @throws ClientError `CLIENT_INVALID` that names every problem */
-export function acceptGroupOptions(method: string, options: GroupReadOptions): GroupReadOptions {
-  return acceptOptions(method, options, groupRules, ['group']);
-}

@@ -1,14 +1,6 @@
-import {
-  countRule,
-  functionRule,
-  type RetryPolicy,
-  retryRules,
-  warnOfIgnoredAttempts,
-} from '../../handlers/handler-options.ts';
-import { maxTimerMs } from '../../support/max-timer.ts';
-import { acceptOptions, type OptionRule } from '../../support/options/option-rules.ts';
+import type { RetryPolicy } from '../../handlers/handler-options.ts';
 import type { ReceivedRecord } from '../read/received-record.ts';
-import { type GroupReadOptions, groupRules } from './group-options.ts';
+import type { GroupReadOptions } from './group-options.ts';
 
 /**
  * Options of `run`. Without `deadLetterTopic`, a record is retried until it succeeds, and later records with its key
@@ -33,34 +25,4 @@ export interface BatchOptions extends GroupReadOptions, RetryPolicy {
   readonly concurrency?: number | undefined;
   /** Receives the errors of handlers. Default: they are emitted as process warnings, which Node.js prints. */
   readonly onError?: ((error: unknown, records: readonly ReceivedRecord<unknown, unknown>[]) => void) | undefined;
-}
-
-const runRules: { readonly [Name in keyof RunOptions]-?: OptionRule } = {
-  ...groupRules,
-  ...retryRules,
-  concurrency: countRule,
-  onError: functionRule,
-};
-
-const batchRules: { readonly [Name in keyof BatchOptions]-?: OptionRule } = {
-  ...runRules,
-  maxRecords: countRule,
-  maxWaitMs: {
-    allowed: `a number of milliseconds from 0 to ${maxTimerMs}`,
-    isAllowed: (value) => typeof value === 'number' && value >= 0 && value <= maxTimerMs,
-  },
-};
-
-/** @returns a copy @throws ClientError `CLIENT_INVALID` that names every problem */
-export function acceptRunOptions(options: RunOptions): RunOptions {
-  const own = acceptOptions('run', options, runRules, ['group']);
-  warnOfIgnoredAttempts('run', own);
-  return own;
-}
-
-/** @returns a copy @throws ClientError `CLIENT_INVALID` that names every problem */
-export function acceptBatchOptions(options: BatchOptions): BatchOptions {
-  const own = acceptOptions('runBatches', options, batchRules, ['group']);
-  warnOfIgnoredAttempts('runBatches', own);
-  return own;
 }

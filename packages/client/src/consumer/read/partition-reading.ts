@@ -1,9 +1,8 @@
-import { defer, fallbackTo, type Timer } from '@streambus/runtime';
+import { defer, fallbackTo, type Timer, warnOnce } from '@streambus/runtime';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import { closedError } from '../../cluster/connections.ts';
 import type { AnyCodec } from '../../records/topics/codec.ts';
 import type { Topic } from '../../records/topics/topic.ts';
-import { warnOnce } from '../../support/options/warn-once.ts';
 import { edges, type FetchedBatch, type PartitionFetch, type StartAt } from '../fetch/core/partition-fetch.ts';
 import { Fetcher } from '../fetch/fetcher.ts';
 import { CallbackTimeouts } from './callback-timeouts.ts';

@@ -1,5 +1,4 @@
 import type { TopicPartition } from '../../records/topic-partition.ts';
-import { acceptOptions, type OptionRule, signalRule } from '../../support/options/option-rules.ts';
 import { edges, type MissingRecords, type StartAt } from '../fetch/core/partition-fetch.ts';
 
 /**
@@ -45,55 +44,6 @@ export interface ReadOptions extends ReadLimits {
 }
 
 export const defaultAheadBytes: number = 64 * 1024 * 1024;
-
-const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && (value as number) >= 0;
-const isOffsets = (value: object): boolean =>
-  // The entries of a Map are not properties, so they would be ignored.
-  (Array.isArray(value) || !(Symbol.iterator in value)) &&
-  Object.entries(value).every(([partition, offset]) => /^\d+$/.test(partition) && isCount(offset));
-
-export const limitRules: { readonly [Name in keyof ReadLimits]-?: OptionRule } = {
-  onMissing: { allowed: 'a function', isAllowed: (value) => typeof value === 'function' },
-  uncommitted: { allowed: 'true or false', isAllowed: (value) => typeof value === 'boolean' },
-  checkCrcs: { allowed: 'true or false', isAllowed: (value) => typeof value === 'boolean' },
-  maxAheadBytes: {
-    allowed: 'a number of bytes from 1024',
-    isAllowed: (value) => isCount(value) && Number(value) >= 1024,
-  },
-  rack: { allowed: 'a string', isAllowed: (value) => typeof value === 'string' },
-  signal: signalRule,
-};
-
-export const fromRule: OptionRule = {
-  allowed: "'beginning', 'end', a valid Date, or offsets by partition such as { 0: 17 }",
-  isAllowed: (value) =>
-    value === 'beginning' ||
-    value === 'end' ||
-    (value instanceof Date
-      ? !Number.isNaN(value.getTime())
-      : typeof value === 'object' && value !== null && isOffsets(value)),
-  copy(value) {
-    if (value instanceof Date) return new Date(value);
-    return typeof value === 'object' ? { ...value } : value;
-  },
-};
-
-const readRules: { readonly [Name in Exclude<keyof ReadOptions, 'group'>]-?: OptionRule } = {
-  ...limitRules,
-  from: fromRule,
-  until: { allowed: "'end'", isAllowed: (value) => value === 'end' },
-  partitions: {
-    allowed: 'an array of distinct integers from 0',
-    isAllowed: (value) =>
-      Array.isArray(value) && value.length > 0 && value.every(isCount) && new Set(value).size === value.length,
-    copy: (value) => [...(value as readonly number[])],
-  },
-};
-
-/** @returns a copy @throws ClientError `CLIENT_INVALID` that names every problem */
-export function acceptReadOptions(options: ReadOptions): ReadOptions {
-  return acceptOptions('read', options, readRules);
-}
 
 /** The start position in a partition. */
 export function startAt(from: ReadFrom = 'beginning', partition: number): StartAt {

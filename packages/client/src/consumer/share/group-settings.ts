@@ -1,8 +1,7 @@
 import { apis, errorByCode, errorCodes, errorNameOf } from '@streambus/kafka';
-import { Backoff, delay } from '@streambus/runtime';
+import { Backoff, delay, warnOnce } from '@streambus/runtime';
 import type { BrokerConnection } from '../../connection/broker-connection.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
-import { warnOnce } from '../../support/options/warn-once.ts';
 import type { ErrorReports } from './error-reports.ts';
 import { ShareError, toShareError } from './share-error.ts';
 import type { ShareLink } from './share-link.ts';

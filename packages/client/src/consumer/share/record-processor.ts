@@ -1,4 +1,4 @@
-import { delay } from '@streambus/runtime';
+import { delay, warnOnce } from '@streambus/runtime';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import { type SendRecord, sendDeadLetter } from '../../handlers/dead-letter.ts';
 import { invokeHandler } from '../../handlers/invoke-handler.ts';
@@ -8,7 +8,6 @@ import type { Subscription } from '../../records/topics/subscription.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
 import { NonRetryableError, RetryAfter } from '../../support/errors/handler-errors.ts';
 import { callSafely, messageOf } from '../../support/options/callbacks.ts';
-import { warnOnce } from '../../support/options/warn-once.ts';
 import type { Handler } from '../group/group-worker.ts';
 import { CallbackTimeouts } from '../read/callback-timeouts.ts';
 import { DecodedRecord, type LimitCodec } from '../read/received-record.ts';

@@ -5,6 +5,7 @@ import type { ClientPorts } from '../../connection/ports.ts';
 import { awaitEach } from '../../handlers/invoke-handler.ts';
 import { retryBackoffMs } from '../../handlers/retry-policy.ts';
 import { warn } from '../../handlers/warn.ts';
+import { checkTopicName } from '../../records/topics/topic.ts';
 import { callSafely } from '../../support/options/callbacks.ts';
 import { readOptions } from '../../support/options/check-options.ts';
 import type { ConnectOptions } from '../../support/options/connect-options.ts';
@@ -12,7 +13,7 @@ import type { Signal } from '../../support/options/node-types.ts';
 import { parseBrokers } from '../../support/options/parse-brokers.ts';
 import type { Delivery } from './delivery.ts';
 import { ShareError } from './share-error.ts';
-import { checkShareOptions, type ShareConsumerOptions } from './share-options.ts';
+import { readShareOptions, type ShareConsumerOptions } from './share-options.ts';
 import type { ShareRecord } from './share-record.ts';
 import { ShareWorker } from './share-worker.ts';
 
@@ -58,8 +59,7 @@ export class ShareConsumer implements AsyncIterable<ShareRecord>, AsyncDisposabl
    * @throws ClientError `CLIENT_INVALID` that names every problem
    */
   constructor(options: ShareConsumerOptions, ports?: ClientPorts) {
-    checkShareOptions(options);
-    const { retryDelayMs = 1000, onError = warn } = options;
+    const { retryDelayMs = 1000, onError = warn } = readShareOptions(options);
     const { clientId, tls, sasl, requestTimeoutMs } = options as ConnectOptions;
     const client = readOptions({ clientId, tls, sasl, requestTimeoutMs } as ConnectOptions);
     this.#link = new ClusterLink(parseBrokers(options.brokers), client, ports ?? nodePorts(client.tls));
@@ -67,7 +67,7 @@ export class ShareConsumer implements AsyncIterable<ShareRecord>, AsyncDisposabl
     this.#worker = new ShareWorker({
       link: this.#link,
       groupId: options.groupId,
-      topics: options.topics,
+      topics: options.topics.map(checkTopicName),
       start: { oldest: options.fromBeginning ? 'always' : 'never', alternative: 'leave out fromBeginning' },
       checkCrcs: options.checkCrcs,
       prefetch: options.prefetch,

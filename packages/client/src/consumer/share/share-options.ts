@@ -1,9 +1,9 @@
-import { isObject } from '@streambus/runtime';
-import { isTopicName } from '../../records/topics/topic.ts';
-import { ClientError } from '../../support/errors/client-error.ts';
+import { defineOptions, is } from '@streambus/runtime';
+import * as z from 'zod/mini';
+import { invalid } from '../../support/errors/client-error.ts';
 import type { Login } from '../../support/options/connect-options.ts';
 import type { ShareTlsOptions } from '../../support/options/node-types.ts';
-import { checkOptions, type OptionRule } from '../../support/options/option-rules.ts';
+import { milliseconds, optional, required, strictly } from '../../support/options/schemas.ts';
 import type { ShareError } from './share-error.ts';
 
 /** The SASL credentials of a `ShareConsumer`. */
@@ -21,71 +21,61 @@ export interface ShareConsumerOptions {
    * `share.auto.offset.reset`. This needs permission to change the settings of the group. Default false: the group's
    * setting applies, which is `latest` unless it was changed.
    */
-  readonly fromBeginning?: boolean;
+  readonly fromBeginning?: boolean | undefined;
   /** Names this program in the broker's logs and quotas. Default `streambus`. */
-  readonly clientId?: string;
+  readonly clientId?: string | undefined;
   /** True to use TLS, or options of Node's `tls.connect`: `ca`, `cert`, `key`. Default: no TLS. */
-  readonly tls?: boolean | ShareTlsOptions;
+  readonly tls?: boolean | ShareTlsOptions | undefined;
   /** Default: no authentication. */
-  readonly sasl?: ShareLogin;
+  readonly sasl?: ShareLogin | undefined;
   /** The timeout of a single request, in milliseconds, after which the consumer reconnects. Default 30,000. */
-  readonly requestTimeoutMs?: number;
+  readonly requestTimeoutMs?: number | undefined;
   /**
    * The backoff before a record whose handler threw is redelivered, in milliseconds. It doubles with each delivery, up
    * to 5 minutes. Default 1000; 0 redelivers at once.
    */
-  readonly retryDelayMs?: number;
+  readonly retryDelayMs?: number | undefined;
   /**
    * Verifies the checksum of each batch. The records of a corrupt one are not delivered, and `onError` is called.
    * Default true.
    */
-  readonly checkCrcs?: boolean;
+  readonly checkCrcs?: boolean | undefined;
   /**
    * Fetches records before a handler is free, which is much faster for quick handlers. Default: only from StreamBus,
    * which takes unused records back without counting their delivery. With `true` on Apache Kafka, each prefetched record
    * loses one of its deliveries when the consumer stops.
    */
-  readonly prefetch?: boolean;
+  readonly prefetch?: boolean | undefined;
   /**
    * Receives the errors that the consumer cannot throw: handler errors, and broker problems while it keeps retrying.
    * Default: they are emitted as process warnings, which Node.js prints.
    */
-  readonly onError?: (error: ShareError) => void;
+  readonly onError?: ((error: ShareError) => void) | undefined;
 }
 
-const isText = (value: unknown): boolean => typeof value === 'string' && value !== '';
-/** These are validated together with the connection options. */
-const unchecked: OptionRule = { allowed: 'as for connect', isAllowed: () => true };
+/** These are checked with the options of the connection. */
+const asForConnect = () => optional<never>([() => true, 'as for connect']);
 
-const rules: { readonly [Name in keyof ShareConsumerOptions]-?: OptionRule } = {
-  brokers: unchecked,
-  clientId: unchecked,
-  tls: unchecked,
-  sasl: unchecked,
-  requestTimeoutMs: unchecked,
-  groupId: { allowed: 'a non-empty string', isAllowed: isText },
-  topics: {
-    allowed: "an array of names such as ['orders'], of letters, digits, dots, hyphens and underscores",
-    isAllowed: (value) => Array.isArray(value) && value.length > 0 && value.every(isTopicName),
-  },
-  fromBeginning: { allowed: 'true or false', isAllowed: (value) => typeof value === 'boolean' },
-  checkCrcs: { allowed: 'true or false', isAllowed: (value) => typeof value === 'boolean' },
-  prefetch: { allowed: 'true or false', isAllowed: (value) => typeof value === 'boolean' },
-  retryDelayMs: {
-    allowed: 'a number of milliseconds, 0 or more',
-    isAllowed: (value) => typeof value === 'number' && value >= 0 && Number.isFinite(value),
-  },
-  onError: { allowed: 'a function', isAllowed: (value) => typeof value === 'function' },
-};
-
-/** @throws ClientError `CLIENT_INVALID` that names every problem */
-export function checkShareOptions(options: ShareConsumerOptions): void {
-  // Unlike elsewhere in the client this is an error, because the `streambus` package reports it as CONFIG_UNKNOWN_KEY.
-  const unknown = Object.keys(isObject(options) ? options : {}).find((name) => !Object.hasOwn(rules, name));
-  if (unknown !== undefined)
-    throw new ClientError(
-      'CLIENT_INVALID',
-      `ShareConsumer has no option ${unknown}; allowed: ${Object.keys(rules).join(', ')}`,
-    );
-  checkOptions('ShareConsumer', options, rules, ['brokers', 'groupId', 'topics']);
-}
+/** Unknown options are an error, because the `streambus` package reports them as CONFIG_UNKNOWN_KEY. */
+export const readShareOptions: (options: ShareConsumerOptions) => ShareConsumerOptions = strictly(
+  'ShareConsumer',
+  defineOptions<ShareConsumerOptions>(
+    'ShareConsumer',
+    () =>
+      z.object({
+        brokers: required<string[]>([(value) => value !== undefined, 'an array of HOST:PORT']),
+        groupId: required<string>(is.nonEmptyString),
+        topics: required<string[]>([(value) => Array.isArray(value) && value.length > 0, 'a non-empty array of names']),
+        clientId: asForConnect(),
+        tls: asForConnect(),
+        sasl: asForConnect(),
+        requestTimeoutMs: asForConnect(),
+        fromBeginning: optional<boolean>(is.boolean),
+        checkCrcs: optional<boolean>(is.boolean),
+        prefetch: optional<boolean>(is.boolean),
+        retryDelayMs: optional<number>(milliseconds(0, Number.MAX_VALUE)),
+        onError: optional<ShareConsumerOptions['onError']>(is.function),
+      }),
+    invalid,
+  ),
+);

@@ -1,12 +1,4 @@
-import {
-  countRule,
-  functionRule,
-  type RetryPolicy,
-  retryRules,
-  warnOfIgnoredAttempts,
-} from '../../handlers/handler-options.ts';
-import { acceptOptions, type OptionRule } from '../../support/options/option-rules.ts';
-import { groupRules } from '../group/group-options.ts';
+import type { RetryPolicy } from '../../handlers/handler-options.ts';
 import type { RunOptions } from '../group/run-options.ts';
 
 /**
@@ -34,23 +26,4 @@ export interface WorkOptions extends RetryPolicy, Pick<RunOptions, 'onError' | '
    * loses one of its deliveries when the worker stops.
    */
   readonly prefetch?: boolean | undefined;
-}
-
-const rules: { readonly [Name in keyof WorkOptions]-?: OptionRule } = {
-  ...retryRules,
-  group: groupRules.group,
-  signal: groupRules.signal,
-  checkCrcs: groupRules.checkCrcs,
-  from: { allowed: "'beginning' or 'end'", isAllowed: (value) => value === 'beginning' || value === 'end' },
-  uncommitted: groupRules.uncommitted,
-  concurrency: countRule,
-  prefetch: { allowed: 'true or false', isAllowed: (value) => typeof value === 'boolean' },
-  onError: functionRule,
-};
-
-/** @returns a copy @throws ClientError `CLIENT_INVALID` that names every problem */
-export function acceptWorkOptions(options: WorkOptions): WorkOptions {
-  const own = acceptOptions('work', options, rules, ['group']);
-  warnOfIgnoredAttempts('work', own);
-  return own;
 }

@@ -4,7 +4,7 @@ import type { TopicView } from '../../cluster/cluster-view.ts';
 import type { ChoosePartition } from '../../records/topics/topic.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
 import { isThenable } from '../../support/options/callbacks.ts';
-import { show } from '../../support/options/option-rules.ts';
+import { show } from '../../support/options/values.ts';
 
 /** The backlog of each partition. */
 export interface QueuedRecords {

@@ -4,7 +4,7 @@ import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import { byTopic } from '../../records/by-topic.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
-import { show } from '../../support/options/option-rules.ts';
+import { show } from '../../support/options/values.ts';
 import type { ProducerIdentity } from '../core/partition-queue.ts';
 import type { TransactionCoordinator } from './transaction-coordinator.ts';
 import { requireAllResults, requireSuccess } from './transaction-errors.ts';

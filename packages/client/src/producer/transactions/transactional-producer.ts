@@ -6,7 +6,7 @@ import type { AnyCodec } from '../../records/topics/codec.ts';
 import type { RecordFor, Topic } from '../../records/topics/topic.ts';
 import { callHandler, isCalledByWork } from '../../support/closing/current-work.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
-import { copyFields } from '../../support/options/option-rules.ts';
+import { copyFields } from '../../support/options/values.ts';
 import type { BatchCodec } from '../compress.ts';
 import type { ProducerIdentity } from '../core/partition-queue.ts';
 import { Producer, type ProducerTransaction } from '../producer.ts';

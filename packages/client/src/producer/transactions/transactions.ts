@@ -1,9 +1,11 @@
+import { defineOptions, is } from '@streambus/runtime';
+import * as z from 'zod/mini';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import { closedError } from '../../cluster/connections.ts';
 import type { Deadline } from '../../support/closing/deadline.ts';
-import { ClientError } from '../../support/errors/client-error.ts';
-import { timeoutRule } from '../../support/options/check-options.ts';
-import { checkOptions } from '../../support/options/option-rules.ts';
+import { invalid } from '../../support/errors/client-error.ts';
+import { milliseconds, optional } from '../../support/options/schemas.ts';
+import { show } from '../../support/options/values.ts';
 import { type Transaction, TransactionalProducer } from './transactional-producer.ts';
 
 export interface TransactionOptions {
@@ -13,6 +15,12 @@ export interface TransactionOptions {
    */
   readonly timeoutMs?: number | undefined;
 }
+
+const readTransactionOptions = defineOptions<TransactionOptions>(
+  'transaction',
+  () => z.object({ timeoutMs: optional<number>(milliseconds(1)) }),
+  invalid,
+);
 
 /** Above this limit, the least recently used id is evicted, and is initialized again on its next use. */
 const maxTransactionalIds = 100;
@@ -38,8 +46,8 @@ export class Transactions {
   ): Promise<T> {
     checkTransactionalId(id);
     if (this.#isClosed) throw closedError();
-    checkOptions('transaction', options, { timeoutMs: timeoutRule });
-    const producer = this.#producers.get(id) ?? new TransactionalProducer(this.#link, id, options.timeoutMs ?? 60_000);
+    const { timeoutMs = 60_000 } = readTransactionOptions(options);
+    const producer = this.#producers.get(id) ?? new TransactionalProducer(this.#link, id, timeoutMs);
     // Reinserting keeps the map in least-recently-used order.
     this.#producers.delete(id);
     this.#producers.set(id, producer);
@@ -97,9 +105,5 @@ export class Transactions {
 
 /** @throws ClientError `CLIENT_INVALID` */
 export function checkTransactionalId(id: unknown): void {
-  if (typeof id === 'string' && id !== '') return;
-  throw new ClientError(
-    'CLIENT_INVALID',
-    `the transactional id is ${JSON.stringify(id)}; it must be a non-empty string`,
-  );
+  if (!is.nonEmptyString[0](id)) throw invalid(`the transactional id is ${show(id)}; it must be a non-empty string`);
 }

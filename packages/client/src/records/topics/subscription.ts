@@ -1,5 +1,5 @@
+import { warnOnce } from '@streambus/runtime';
 import { ClientError } from '../../support/errors/client-error.ts';
-import { warnOnce } from '../../support/options/warn-once.ts';
 import type { AnyCodec } from './codec.ts';
 import { copyTopic, topic as describeTopic, isTopicName, type Topic } from './topic.ts';
 

@@ -1,5 +1,8 @@
-import { ClientError } from '../../support/errors/client-error.ts';
-import { checkOptions, hasMethods, type OptionRule, show } from '../../support/options/option-rules.ts';
+import { defineOptions, is, type Rule } from '@streambus/runtime';
+import * as z from 'zod/mini';
+import { ClientError, invalid } from '../../support/errors/client-error.ts';
+import { optional } from '../../support/options/schemas.ts';
+import { hasMethods, show } from '../../support/options/values.ts';
 import type { OutgoingRecord } from '../outgoing-record.ts';
 import type { AnyCodec, InputOf } from './codec.ts';
 import { raw } from './codecs.ts';
@@ -30,15 +33,21 @@ export type RecordFor<Key extends AnyCodec, Value extends AnyCodec> = Omit<Outgo
 } & (undefined extends InputOf<Key> ? { readonly key?: InputOf<Key> } : { readonly key: InputOf<Key> });
 
 /** A program that only sends or only reads may provide just `encode` or `decode`. */
-const codecRule: OptionRule = {
-  allowed: 'a codec with encode and decode, such as json()',
-  isAllowed: (value) => hasMethods(value, ['encode']) || hasMethods(value, ['decode']),
-};
-const rules = {
-  key: codecRule,
-  value: codecRule,
-  choosePartition: { allowed: 'a function', isAllowed: (value: unknown) => typeof value === 'function' },
-};
+const codec: Rule = [
+  (value) => hasMethods(value, ['encode']) || hasMethods(value, ['decode']),
+  'a codec with encode and decode, such as json()',
+];
+
+const readDefinition = defineOptions<TopicDefinition<AnyCodec, AnyCodec>>(
+  'topic',
+  () =>
+    z.object({
+      key: optional<AnyCodec>(codec),
+      value: optional<AnyCodec>(codec),
+      choosePartition: optional<ChoosePartition>(is.function),
+    }),
+  invalid,
+);
 
 /**
  * Describes a topic once, for all of its producers and consumers.
@@ -53,9 +62,8 @@ export function topic<Key extends AnyCodec = typeof raw, Value extends AnyCodec 
   name: string,
   definition: TopicDefinition<Key, Value> = {},
 ): Topic<Key, Value> {
-  checkOptions('topic', definition, rules);
-  const { key = raw as AnyCodec as Key, value = raw as AnyCodec as Value, choosePartition } = definition;
-  return { name: checkTopicName(name), key, value, choosePartition };
+  const { key = raw, value = raw, choosePartition } = readDefinition(definition);
+  return { name: checkTopicName(name), key: key as Key, value: value as Value, choosePartition };
 }
 
 export function copyTopic({ name, key, value, choosePartition }: Topic<AnyCodec, AnyCodec>): Topic<AnyCodec, AnyCodec> {

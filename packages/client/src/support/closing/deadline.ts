@@ -1,7 +1,9 @@
-import { type Clock, defer, type Timer } from '@streambus/runtime';
+import { type Clock, defer, defineOptions, type Timer } from '@streambus/runtime';
+import * as z from 'zod/mini';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
+import { invalid } from '../errors/client-error.ts';
 import { maxTimerMs } from '../max-timer.ts';
-import { checkOptions, type OptionRule } from '../options/option-rules.ts';
+import { milliseconds, optional } from '../options/schemas.ts';
 
 /** Options of `close`. */
 export interface CloseOptions {
@@ -14,10 +16,12 @@ export interface CloseOptions {
   readonly patienceMs?: number | undefined;
 }
 
-const timeout: OptionRule = {
-  allowed: 'a number of milliseconds from 0, or Infinity',
-  isAllowed: (value) => typeof value === 'number' && value >= 0,
-};
+const timeout = milliseconds(0, Infinity);
+const readCloseOptions = defineOptions<CloseOptions>(
+  'close',
+  () => z.object({ timeoutMs: optional<number>(timeout), patienceMs: optional<number>(timeout) }),
+  invalid,
+);
 
 /** Handlers must end early enough that finished work can still be committed. */
 const reservedShare = 0.2;
@@ -44,8 +48,8 @@ export class Deadline {
 
   /** @throws ClientError `CLIENT_INVALID` */
   static of(link: ClusterLink, options: CloseOptions = {}): Deadline {
-    checkOptions('close', options, { timeoutMs: timeout, patienceMs: timeout });
-    return new Deadline(link.ports.clock, options.timeoutMs ?? options.patienceMs ?? link.settings.timeoutMs);
+    const { timeoutMs, patienceMs } = readCloseOptions(options);
+    return new Deadline(link.ports.clock, timeoutMs ?? patienceMs ?? link.settings.timeoutMs);
   }
 
   get remainingMs(): number {

@@ -1,6 +1,5 @@
-import { type Clock, type LogFields, type Logger, toError } from '@streambus/runtime';
+import { type Clock, type LogFields, type Logger, toError, warnOnce } from '@streambus/runtime';
 import { onAbort } from './on-abort.ts';
-import { warnOnce } from './warn-once.ts';
 
 /** Whether a value is a promise, including one from another library or realm. */
 export function isThenable<T>(value: T | PromiseLike<T>): value is PromiseLike<T> {

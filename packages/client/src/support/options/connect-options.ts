@@ -104,14 +104,14 @@ export interface ClientSettings {
   /** Sent in ApiVersions (KIP-511). Default `streambus-client`. */
   readonly softwareName?: string;
   readonly tls: TlsOptions | undefined;
-  readonly sasl: Login | undefined;
+  readonly sasl?: Login | undefined;
   readonly timeoutMs: number;
   readonly connectTimeoutMs: number;
   readonly requestTimeoutMs: number;
   readonly maxBufferedBytes: number;
   readonly maxBatchBytes: number;
-  readonly maxRequestBytes: number | undefined;
+  readonly maxRequestBytes?: number | undefined;
   readonly compression: NonNullable<ConnectOptions['compression']>;
   readonly autoCreateTopics: boolean;
-  readonly openTelemetry: OpenTelemetryApi | undefined;
+  readonly openTelemetry?: OpenTelemetryApi | undefined;
 }

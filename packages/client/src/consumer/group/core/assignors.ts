@@ -1,7 +1,7 @@
 import type { TopicPartition } from '../../../records/topic-partition.ts';
 import { ClientError } from '../../../support/errors/client-error.ts';
 import { isThenable, messageOf } from '../../../support/options/callbacks.ts';
-import { show } from '../../../support/options/option-rules.ts';
+import { show } from '../../../support/options/values.ts';
 
 /** A member of a group, as an assignor sees it. */
 export interface AssignableMember {

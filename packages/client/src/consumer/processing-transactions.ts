@@ -1,19 +1,20 @@
 import { nextTurn } from '@streambus/runtime';
-import type { ClusterLink } from '../../cluster/cluster-link.ts';
-import { closedError } from '../../cluster/connections.ts';
-import { GroupConsumer } from '../../consumer/group/group-consumer.ts';
-import { acceptGroupOptions, type GroupReadOptions } from '../../consumer/group/group-options.ts';
-import type { ReceivedRecord, RecordOf } from '../../consumer/read/received-record.ts';
-import type { Transaction } from '../../producer/transactions/transactional-producer.ts';
-import type { TransactionOptions, Transactions } from '../../producer/transactions/transactions.ts';
-import type { AnyCodec } from '../../records/topics/codec.ts';
-import { toTopic } from '../../records/topics/subscription.ts';
-import type { Topic } from '../../records/topics/topic.ts';
-import { ClientError } from '../../support/errors/client-error.ts';
-import { onAbort } from '../../support/options/on-abort.ts';
-import { checkHandler } from '../handler-options.ts';
-import { awaitEach } from '../invoke-handler.ts';
-import { TransactionInputs } from './transaction-inputs.ts';
+import type { ClusterLink } from '../cluster/cluster-link.ts';
+import { closedError } from '../cluster/connections.ts';
+import { checkHandler } from '../handlers/handler-options.ts';
+import { awaitEach } from '../handlers/invoke-handler.ts';
+import { TransactionInputs } from '../handlers/transactions/transaction-inputs.ts';
+import type { Transaction } from '../producer/transactions/transactional-producer.ts';
+import type { TransactionOptions, Transactions } from '../producer/transactions/transactions.ts';
+import type { AnyCodec } from '../records/topics/codec.ts';
+import { toTopic } from '../records/topics/subscription.ts';
+import type { Topic } from '../records/topics/topic.ts';
+import { ClientError } from '../support/errors/client-error.ts';
+import { onAbort } from '../support/options/on-abort.ts';
+import { readProcessOptions } from './consumer-options.ts';
+import { GroupConsumer } from './group/group-consumer.ts';
+import type { GroupReadOptions } from './group/group-options.ts';
+import type { ReceivedRecord, RecordOf } from './read/received-record.ts';
 
 /** A transaction that can also read. */
 export interface ProcessingTransaction extends Transaction {
@@ -105,7 +106,7 @@ export class ProcessingTransactions {
   #extend(id: string, transaction: Transaction, inputs: TransactionInputs): ProcessingTransaction {
     const process: Process = async (given, givenOptions, handler) => {
       try {
-        const options = acceptGroupOptions('process', givenOptions);
+        const options = readProcessOptions(givenOptions);
         checkHandler('process', handler);
         // An empty transaction does no I/O, so a loop that ignores the result would starve the event loop.
         if (options.signal?.aborted) return await nextTurn(this.#link.ports.clock).then(() => 0);

@@ -1,0 +1,119 @@
+import { defineOptions, is, isObject, type OptionsReader, type Rule, warnOnce } from '@streambus/runtime';
+import * as z from 'zod/mini';
+import type { RetryPolicy } from '../handlers/handler-options.ts';
+import type { TransactionalRunOptions } from '../handlers/transactions/transactional-run.ts';
+import { isTopic } from '../records/topics/subscription.ts';
+import { copyTopic } from '../records/topics/topic.ts';
+import { invalid } from '../support/errors/client-error.ts';
+import { milliseconds, optional, required } from '../support/options/schemas.ts';
+import type { Assign } from './group/core/assignors.ts';
+import type { GroupReadOptions } from './group/group-options.ts';
+import type { BatchOptions, RunOptions } from './group/run-options.ts';
+import type { ReadFrom, ReadOptions } from './read/read-options.ts';
+import type { WorkOptions } from './share/work-options.ts';
+import type { TableOptions } from './table.ts';
+
+const [isIndex] = is.integer();
+
+function isFrom(value: unknown): boolean {
+  if (!isObject(value)) return value === 'beginning' || value === 'end';
+  if (value instanceof Date) return !Number.isNaN(value.getTime());
+  // The entries of a Map are not properties, so they would be ignored.
+  if (Symbol.iterator in value && !Array.isArray(value)) return false;
+  return Object.entries(value).every(([partition, offset]) => /^\d+$/.test(partition) && isIndex(offset));
+}
+
+const from: Rule = [isFrom, "'beginning', 'end', a valid Date, or offsets by partition such as { 0: 17 }"];
+const partitions: Rule = [
+  (value) => Array.isArray(value) && value.length > 0 && value.every(isIndex) && new Set(value).size === value.length,
+  'an array of distinct integers from 0',
+];
+
+const flag = () => optional<boolean>(is.boolean);
+const count = () => optional<number>(is.integer(1));
+const callback = () => optional<(...values: unknown[]) => unknown>(is.function);
+
+const fetching = () => ({
+  uncommitted: flag(),
+  checkCrcs: flag(),
+  signal: optional<AbortSignal>(is.signal),
+});
+const limits = () => ({
+  ...fetching(),
+  maxAheadBytes: optional<number>(is.integer(1024)),
+  rack: optional<string>(is.string),
+});
+const reading = () => ({ from: optional<ReadFrom>(from), onMissing: callback(), ...limits() });
+const member = () => ({
+  group: required<string>(is.nonEmptyString),
+  instanceId: optional<string>(is.nonEmptyString),
+  assign: optional<Assign>(is.function),
+  onAssigned: callback(),
+  onRevoked: callback(),
+  rebalanceTimeoutMs: optional<number>(milliseconds(1)),
+  ...reading(),
+});
+const handling = () => ({
+  retryDelayMs: optional<number>(milliseconds(0, Number.MAX_VALUE)),
+  deadLetterTopic: optional<RetryPolicy['deadLetterTopic']>([isTopic, 'a topic name or the result of topic()']),
+  maxAttempts: count(),
+  onError: callback(),
+});
+
+/** Adds what a schema does not do: copies of the values that the caller could change later, and warnings. */
+function define<Options extends RetryPolicy & { readonly from?: ReadFrom | undefined }>(
+  method: string,
+  build: Parameters<typeof defineOptions<Options>>[1],
+): OptionsReader<Options> {
+  const read = defineOptions<Options>(method, build, invalid);
+  const readCopy = (given: Options | undefined): Options => {
+    const options = read(given);
+    const { from: start, deadLetterTopic, maxAttempts } = options;
+    if (maxAttempts !== undefined && deadLetterTopic === undefined)
+      warnOnce(`maxAttempts of ${method} has no effect without a deadLetterTopic`);
+    return {
+      ...options,
+      ...(isObject(start) && { from: start instanceof Date ? new Date(start) : { ...start } }),
+      ...(isObject(deadLetterTopic) && { deadLetterTopic: copyTopic(deadLetterTopic) }),
+    };
+  };
+  return Object.assign(readCopy, { describe: read.describe });
+}
+
+export const readReadOptions: OptionsReader<Omit<ReadOptions, 'group'>> = define('read', () =>
+  z.object({ until: optional<'end'>(is.oneOf('end')), partitions: optional<number[]>(partitions), ...reading() }),
+);
+export const readLoopOptions: OptionsReader<GroupReadOptions & { readonly until?: unknown }> = define('read', () =>
+  z.object({ ...member(), until: optional<unknown>([() => true, 'left out']) }),
+);
+export const readProcessOptions: OptionsReader<GroupReadOptions> = define('process', () => z.object(member()));
+export const readRunOptions: OptionsReader<RunOptions> = define('run', () =>
+  z.object({ concurrency: count(), ...handling(), ...member() }),
+);
+export const readBatchOptions: OptionsReader<BatchOptions> = define('runBatches', () =>
+  z.object({
+    maxRecords: count(),
+    maxWaitMs: optional<number>(milliseconds(0)),
+    concurrency: count(),
+    ...handling(),
+    ...member(),
+  }),
+);
+export const readTransactionalOptions: OptionsReader<TransactionalRunOptions> = define('runInTransactions', () =>
+  z.object({ timeoutMs: optional<number>(milliseconds(1)), ...handling(), ...member() }),
+);
+export const readWorkOptions: OptionsReader<WorkOptions> = define('work', () =>
+  z.object({
+    group: required<string>(is.nonEmptyString),
+    from: optional<'beginning' | 'end'>(is.oneOf('beginning', 'end')),
+    concurrency: count(),
+    prefetch: flag(),
+    ...handling(),
+    ...fetching(),
+  }),
+);
+export const readTableOptions: OptionsReader<TableOptions> = defineOptions(
+  'table',
+  () => z.object({ onError: callback(), ...limits() }),
+  invalid,
+);

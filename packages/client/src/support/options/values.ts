@@ -1,0 +1,25 @@
+import { isObject } from '@streambus/runtime';
+
+/** Copies those of the named fields that are defined. Unlike a spread, it includes getters and inherited fields. */
+export function copyFields<Fields extends object>(source: Fields, names: readonly string[]): Fields {
+  const entries = names.map((name) => [name, Reflect.get(source, name)]);
+  return Object.fromEntries(entries.filter(([, value]) => value !== undefined));
+}
+
+export function hasMethods(value: unknown, names: readonly string[]): boolean {
+  return (isObject(value) || typeof value === 'function') && names.every((name) => isMethod(value, name));
+}
+
+function isMethod(value: object, name: string): boolean {
+  return typeof Reflect.get(value, name) === 'function';
+}
+
+/** Formats any value for an error message. */
+export function show(value: unknown): string {
+  if (typeof value === 'string') return JSON.stringify(value);
+  if (typeof value === 'function') return 'a function';
+  if (Array.isArray(value) && value.length === 0) return 'an empty array';
+  // An object without a prototype cannot be converted to a string, and a plain one says only [object Object].
+  const isPlain = isObject(value) && (!('toString' in value) || String(value) === '[object Object]');
+  return isPlain ? 'an object' : String(value);
+}
