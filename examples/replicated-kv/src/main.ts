@@ -7,7 +7,7 @@ import { KeyValueMachine } from './key-value-machine.ts';
 import { addRoutes } from './routes.ts';
 
 const { KV_ID = '1', KV_MEMBERS = '127.0.0.1:7001', KV_HTTP = '127.0.0.1:8001' } = process.env;
-const { KV_JOIN, KV_DATA: folder = 'data' } = process.env;
+const { KV_JOIN, KV_DATA: directory = 'data' } = process.env;
 const clusterId = 'replicated-kv';
 const nodeId = Number(KV_ID);
 const members = KV_MEMBERS.split(',').map((address, index) => ({ id: index + 1, address }));
@@ -16,7 +16,7 @@ const peers = members.map(({ id, address }) => ({ id, address: toAddress(address
 const address = KV_JOIN ?? members.find(({ id }) => id === nodeId)?.address;
 if (address === undefined) throw new Error(`KV_ID is ${KV_ID}; KV_MEMBERS has nodes 1 to ${peers.length}`);
 const first =
-  KV_JOIN === undefined ? { members, storage: { folder } } : { storage: { folder, whenEmpty: 'join' as const } };
+  KV_JOIN === undefined ? { members, storage: { directory } } : { storage: { directory, whenEmpty: 'join' as const } };
 
 const http = Fastify({ logger: true, bodyLimit: 256 * 1024 });
 const ports = { clock: nodeClock, random: nodeRandom, logger: http.log };

@@ -5,7 +5,7 @@ import { createManualClock, createMemoryDisk, type ManualClock, type MemoryDisk 
 import { expect, it } from 'vitest';
 import { testSettings } from './settings.ts';
 
-const folder = '/data/orders/0';
+const directory = '/data/orders/0';
 const timestamp = Date.UTC(2025, 0, 1);
 
 /** The record batches that docs/formats/replicas.md describes. Later versions must open them. */
@@ -51,7 +51,7 @@ async function open(disk: MemoryDisk, clock: ManualClock): Promise<OpenedPartiti
   const settings = testSettings({ compacted: true, log: { segmentBytes: 100 } });
   return clock.until(
     openPartition(
-      { topic: 'orders', partition: 0, brokerId: 1, folder, settings },
+      { topic: 'orders', partition: 0, brokerId: 1, folder: directory, settings },
       { disk, clock, logger: silentLogger, compression },
     ),
   );
@@ -76,9 +76,9 @@ it('writes the bytes that are written down', async () => {
   }
   await clock.until(partition.close());
   const written: Record<string, Buffer> = {};
-  for (const { name } of await disk.list(folder)) {
+  for (const { name } of await disk.list(directory)) {
     if (/index$/.test(name)) continue;
-    written[name] = Buffer.from(await readWholeFile(disk, `${folder}/${name}`));
+    written[name] = Buffer.from(await readWholeFile(disk, `${directory}/${name}`));
   }
   expect(written).toEqual(goldenFiles);
 });
@@ -90,10 +90,10 @@ it.each([
 ])('opens the bytes that are written down: %s', async (_, missing: readonly string[]) => {
   const disk = createMemoryDisk({ directories: ['/data'] });
   const clock = createManualClock({ wallTimeMs: timestamp });
-  await disk.makeDirectory(folder);
+  await disk.makeDirectory(directory);
   for (const [name, bytes] of Object.entries(goldenFiles)) {
     if (missing.includes(name)) continue;
-    const file = await disk.open(`${folder}/${name}`, 'create');
+    const file = await disk.open(`${directory}/${name}`, 'create');
     await file.write([bytes], 0);
     await file.close();
   }

@@ -6,8 +6,8 @@ import { describe, expect, it } from 'vitest';
 import { mortalDisk } from './mortal-disk.ts';
 import { testSettings } from './settings.ts';
 
-const folder = '/data/orders/0';
-const stateFile = `${folder}/partition-state.json`;
+const directory = '/data/orders/0';
+const stateFile = `${directory}/partition-state.json`;
 const dayMs = 86_400_000;
 
 interface Bench {
@@ -27,7 +27,7 @@ function createBench(): Bench {
     async open(settings = testSettings(), used = disk) {
       const { partition } = await clock.until(
         openPartition(
-          { topic: 'orders', partition: 0, brokerId: 1, folder, settings },
+          { topic: 'orders', partition: 0, brokerId: 1, folder: directory, settings },
           { disk: used, clock, logger: silentLogger, compression: createCompression() },
         ),
       );
@@ -66,8 +66,8 @@ describe('what a partition knows beside its records', () => {
     for (let sequence = 0; sequence < 4; sequence++) await send(first, sequence);
     await clock.until(first.close());
     // The operator brings back an older copy of the log, and forgets the file beside it.
-    for (const { name } of await disk.list(folder))
-      if (`${folder}/${name}` !== stateFile) await disk.remove(`${folder}/${name}`);
+    for (const { name } of await disk.list(directory))
+      if (`${directory}/${name}` !== stateFile) await disk.remove(`${directory}/${name}`);
     const life = mortalDisk(disk);
     const second = await open(testSettings(), life);
     expect(second.logEndOffset).toBe(0);

@@ -40,7 +40,7 @@ async function createBench({ maxStreamedBytes = 8 * 1024 * 1024 } = {}): Promise
     beforeOperation: ({ path }) => (path.startsWith('/data/journal/') ? bench.journal : undefined),
   });
   const { journal } = await openJournal(
-    { folder: '/data/journal', root: '/data' },
+    { directory: '/data/journal', root: '/data' },
     { disk, clock, random: createSeededRandom(1) },
   );
   journal.start();

@@ -1,5 +1,5 @@
 import { createCompression, encodeRecordBatch } from '@streambus/kafka';
-import { createMemoryStore, ObjectStoreError, openFolderStore } from '@streambus/object-store';
+import { createMemoryStore, ObjectStoreError, openDirectoryStore } from '@streambus/object-store';
 import { type Clock, silentLogger } from '@streambus/runtime';
 import { nodeClock } from '@streambus/runtime/node';
 import { createMemoryDisk, createSeededRandom, type MemoryDisk, type SeededRandom } from '@streambus/runtime/testing';
@@ -133,7 +133,7 @@ export class SimulatedCluster {
     const store =
       this.#disk === undefined
         ? createMemoryStore()
-        : openFolderStore('/backup', { disk: this.#disk, clock: this.#clock, random });
+        : openDirectoryStore('/backup', { disk: this.#disk, clock: this.#clock, random });
     this.#bucket = new FailingBucket(store, this.#random);
     this.#leaders = Array.from({ length: partitionCount }, (_, partition) => [
       { broker: 1 + partition, log: new SimulatedLog(partition, 0, [], 0) },

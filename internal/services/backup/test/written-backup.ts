@@ -141,7 +141,7 @@ export class WrittenBackup {
     );
     const logs: RestoredLogView[] = [];
     for (const partition of [0, 1, 2]) {
-      const options = { folder: `/topics/t/${topicId}/${partition}`, format: recordBatchFormat };
+      const options = { directory: `/topics/t/${topicId}/${partition}`, format: recordBatchFormat };
       const { log } = await openLog(options, ports);
       const { chunks } =
         log.endOffset === log.startOffset

@@ -27,7 +27,7 @@ export async function openPartition(
   options: PartitionOptions,
   dependencies: PartitionDependencies,
 ): Promise<OpenedPartition> {
-  const { topic, partition, folder, settings, memory, isNew = false } = options;
+  const { topic, partition, folder: directory, settings, memory, isNew = false } = options;
   const { disk, clock, resources, observer, compression } = dependencies;
   const logger = dependencies.logger.child({ topic, partition });
   let opened: Log | undefined;
@@ -37,7 +37,7 @@ export async function openPartition(
     const { log, recovery } = await openLog(
       {
         ...settings.log,
-        folder,
+        directory,
         isNew,
         format: recordBatchFormatWith((offset) => partitionState?.epochs.epochOf(offset) ?? -1),
       },
@@ -57,7 +57,7 @@ export async function openPartition(
     opened = log;
     const remembered = Math.min(memory?.highWatermark ?? 0, log.endOffset);
     const highWatermark = (): number => replica?.highWatermark ?? Math.max(remembered, log.startOffset);
-    partitionState = new PartitionState(folder, log, {
+    partitionState = new PartitionState(directory, log, {
       disk,
       clock,
       logger,

@@ -26,7 +26,7 @@ export async function* readFrames(
     next = Math.max(next, log.startOffset);
     if (next >= Math.min(endOffset, log.writtenEndOffset)) return;
     const read = await log.read({ fromOffset: next, maxBytes: readBytes, verify: true });
-    assert(read.nextOffset > next, () => `the log in ${log.folder} returned no frame at offset ${next}`);
+    assert(read.nextOffset > next, () => `the log in ${log.directory} returned no frame at offset ${next}`);
     next = read.nextOffset;
     yield [...framesIn(log.format, read.chunks)].filter(({ firstOffset }) => firstOffset < endOffset);
   }

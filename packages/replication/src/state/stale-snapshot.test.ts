@@ -6,15 +6,15 @@ import { describe, expect, it } from 'vitest';
 import { recordBatchFormat } from '../records/record-batch-format.ts';
 import { PartitionState } from './partition-state.ts';
 
-const folder = '/data/orders/0';
+const directory = '/data/orders/0';
 
 describe('what a partition knows beside its records', () => {
   it('is not saved while records are taken back, and forgets their producers', async () => {
     const disk = createMemoryDisk({ directories: ['/data'] });
     const clock = createManualClock();
-    const options = { folder, format: recordBatchFormat, lock: false };
+    const options = { directory, format: recordBatchFormat, lock: false };
     const { log } = await clock.until(openLog(options, { disk, clock }));
-    const partitionState = new PartitionState(folder, log, {
+    const partitionState = new PartitionState(directory, log, {
       disk,
       clock,
       logger: silentLogger,

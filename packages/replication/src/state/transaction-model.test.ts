@@ -7,7 +7,7 @@ import { describe, expect, it } from 'vitest';
 import { recordBatchFormat } from '../records/record-batch-format.ts';
 import { PartitionState } from './partition-state.ts';
 
-const folder = '/data/orders/0';
+const directory = '/data/orders/0';
 const producerCount = 4;
 
 /** A batch with one record, or a marker. Its offset is its index. */
@@ -71,10 +71,10 @@ class Run {
 
   async open(): Promise<void> {
     const { disk, clock, model } = this;
-    const options = { folder, format: recordBatchFormat, lock: false, segmentBytes: 1000 };
+    const options = { directory, format: recordBatchFormat, lock: false, segmentBytes: 1000 };
     this.log = (await openLog(options, { disk, clock })).log;
     const parts = { disk, clock, logger: silentLogger, highWatermark: () => model.highWatermark };
-    this.state = new PartitionState(folder, this.log, parts);
+    this.state = new PartitionState(directory, this.log, parts);
     await this.state.restore();
   }
 

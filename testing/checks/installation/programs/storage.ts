@@ -19,7 +19,7 @@ for (const { name, run } of diskCompliance) {
 
 for (const offset of [0, 1]) {
   const options = {
-    folder: join(directory, 'new', 'log'),
+    directory: join(directory, 'new', 'log'),
     format: checksummedFrames,
     sync: { kind: 'acked' },
   } as const;
@@ -40,7 +40,7 @@ for (const round of [1, 2]) {
     },
   };
   const node = createRaftNode(
-    { clusterId: 'counter', nodeId: 1, storage: { folder: join(directory, 'raft') } },
+    { clusterId: 'counter', nodeId: 1, storage: { directory: join(directory, 'raft') } },
     { disk, clock: nodeClock, random: nodeRandom, stateMachine },
   );
   await node.start();

@@ -23,8 +23,8 @@ async function inDirectory(use: (directory: string) => Promise<void>): Promise<v
 
 export const uses: Readonly<Record<string, () => Promise<void>>> = {
   '@streambus/log': () =>
-    inDirectory(async (folder) => {
-      const { log } = await openLog({ folder, format: checksummedFrames, sync: { kind: 'acked' } }, ports);
+    inDirectory(async (directory) => {
+      const { log } = await openLog({ directory, format: checksummedFrames, sync: { kind: 'acked' } }, ports);
       for (let offset = 0; offset < count; offset++) {
         log.append({ payload: [bytes] });
         await log.whenDurable(offset + 1);
@@ -34,7 +34,7 @@ export const uses: Readonly<Record<string, () => Promise<void>>> = {
     }),
 
   '@streambus/raft-node': () =>
-    inDirectory(async (folder) => {
+    inDirectory(async (directory) => {
       let state: Uint8Array = Buffer.alloc(0);
       const stateMachine = {
         apply({ data }: { data: Uint8Array }) {
@@ -44,7 +44,7 @@ export const uses: Readonly<Record<string, () => Promise<void>>> = {
         snapshot: () => state,
         restore() {},
       };
-      const node = createRaftNode({ clusterId: 'use', nodeId: 1, storage: { folder } }, { ...ports, stateMachine });
+      const node = createRaftNode({ clusterId: 'use', nodeId: 1, storage: { directory } }, { ...ports, stateMachine });
       await node.start();
       await node.readBarrier();
       for (let sent = 0; sent < count; sent++) assert.equal((await node.propose(bytes))[0], bytes[0]);

@@ -47,7 +47,7 @@ export async function openPartitionJournal(
   };
   // The journal may have the only copy of acknowledged records.
   const options = {
-    folder: journalDirectory,
+    directory: journalDirectory,
     root: topicsDirectory,
     fileBytes,
     segmentWriteDelayMs,

@@ -49,8 +49,12 @@ export class ReplicaLosses {
     const { topic, partition, loss } = replica;
     if (loss?.damage !== undefined) {
       if (loss.isOutdated === true) await memory?.lower(0);
-      const folder = topic.directory.pathOf(partition);
-      await moveDamagedPart(this.#dependencies.disk, { folder, damage: loss.damage, to: damagedDirectoryOf(folder) });
+      const directory = topic.directory.pathOf(partition);
+      await moveDamagedPart(this.#dependencies.disk, {
+        directory,
+        damage: loss.damage,
+        to: damagedDirectoryOf(directory),
+      });
       loss.damage = undefined;
       replica.hasDamagedFiles = true;
     } else if (!isNew) {

@@ -120,9 +120,9 @@ export async function restoreCluster(
     nextProducerId: lastProducerId + 1,
     losses: [...missing, ...uncopied, ...abortedTransactions],
   });
-  const { clusterId: newClusterId, brokerId: nodeId, raftDirectory: folder } = target;
+  const { clusterId: newClusterId, brokerId: nodeId, raftDirectory: directory } = target;
   await foundCluster(
-    { clusterId: newClusterId, nodeId, folder, state: encodeMetadataStatePieces(state) },
+    { clusterId: newClusterId, nodeId, directory, state: encodeMetadataStatePieces(state) },
     dependencies,
   );
   const replicas = Array.from(

@@ -354,9 +354,8 @@ export class RestoredLog {
   async #create(initialOffset: number): Promise<Log> {
     const { directory, segmentBytes } = this.#options;
     const settings = { segmentBytes, maxFrameBytes, sync: { kind: 'os' }, tailCacheBytes: 0 } as const;
-    return (
-      await openLog({ folder: directory, format: recordBatchFormat, initialOffset, ...settings }, this.#dependencies)
-    ).log;
+    return (await openLog({ directory, format: recordBatchFormat, initialOffset, ...settings }, this.#dependencies))
+      .log;
   }
 }
 

@@ -14,7 +14,7 @@ import { createTransport, type Transport } from '@streambus/transport';
 import { beginSubject, createSubject } from '../subjects/subject.ts';
 import { clusterId, hostOf, type Life, type LifeParts, peerPort } from './life.ts';
 
-const folder = '/raft';
+const directory = '/raft';
 
 /** Starts a node of Raft over a transport, with a state machine of the simulation. */
 export function beginNodeLife(parts: LifeParts): Life {
@@ -113,7 +113,7 @@ function createNode(
       ...configuration.node,
       clusterId,
       nodeId: member.id,
-      storage: { folder, whenEmpty: isVoter ? 'bootstrap' : 'join' },
+      storage: { directory, whenEmpty: isVoter ? 'bootstrap' : 'join' },
       ...(isVoter && { members: voters }),
     },
     {
