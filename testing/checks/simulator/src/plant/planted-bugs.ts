@@ -54,8 +54,8 @@ export const plantedBugs: Readonly<Record<string, PlantedBug>> = {
   'snapshot-without-sessions': {
     what: 'a snapshot forgets what was applied in sessions',
     file: 'packages/raft-node/src/sessions/sessioned-state-machine.ts',
-    right: 'sessions: this.#sessions.encode(), state:',
-    wrong: 'sessions: new SessionTable().encode(), state:',
+    right: 'sessions: this.#sessions.encode(),',
+    wrong: 'sessions: new SessionTable().encode(),',
   },
   'read-without-barrier': {
     what: "the metadata's store reads what is there",
