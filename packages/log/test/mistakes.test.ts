@@ -61,7 +61,7 @@ it.each(['verify', 'readHeader'])('recovery truncates nothing if format.%s retur
   await bench.clock.until(log.flush());
   bench.disk.crash('none');
   const format = { ...checksummedFrames, [callback]: () => {} };
-  await expect(bench.open({ format })).rejects.toThrow(`the result of format.${callback} is missing`);
+  await expect(bench.open({ format })).rejects.toThrow(`format.${callback} returned nothing`);
   expect((await bench.open()).log.endOffset).toBe(3);
 });
 

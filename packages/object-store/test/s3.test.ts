@@ -267,13 +267,15 @@ it('does not take a lost multipart upload for a failed condition', async () => {
   await expect(upload.complete({ ifAbsent: true })).rejects.toMatchObject({ code: 'STORE_FAILED' });
 });
 
-it('returns the same when a completed multipart upload is completed again', async () => {
+it('recognizes its object when the response to the completion of a multipart upload is lost', async () => {
   const store = await open();
   const upload = await store.startUpload('b');
   await upload.addPart(bytes);
-  const facts = await upload.complete();
-  server.fault = ({ method }) => (method === 'POST' ? failure(404, 'NoSuchUpload') : undefined);
-  expect(await upload.complete()).toEqual(facts);
+  const faults = ['lost', failure(404, 'NoSuchUpload')] as const;
+  let posts = 0;
+  server.fault = ({ method }) => (method === 'POST' ? faults[posts++] : undefined);
+  expect(await upload.complete()).toEqual(await store.stat('b'));
+  expect(posts).toBe(2);
 });
 
 it('retries an upload that stalled or was damaged', async () => {

@@ -8,7 +8,7 @@
  *
  * @packageDocumentation
  */
-export { callSafely } from './arguments/call-safely.ts';
+export { callListener, callSafely } from './arguments/call-safely.ts';
 export { checkArgument, checkFields, checkResult } from './arguments/check-argument.ts';
 export {
   defineOptions,

@@ -2,6 +2,7 @@ import {
   assert,
   type Clock,
   checkArgument,
+  checkResult,
   inputError,
   is,
   Listeners,
@@ -219,8 +220,11 @@ class SocketTransport implements Transport {
     void left.then(() => this.#leaving.delete(left));
   }
 
+  #notify(call: (listener: TransportListener) => unknown): void {
+    notify(this.#listeners, this.#logger, call);
+  }
+
   #peerDependencies(): RemotePeerDependencies {
-    const listeners = this.#listeners;
     return {
       clock: this.#clock,
       random: this.#dependencies.random,
@@ -229,13 +233,13 @@ class SocketTransport implements Transport {
       handlers: this.#handlers,
       dial: (peer, signal) => this.#dial(peer, signal),
       events: {
-        onUp: (peer) => notify(listeners, (listener) => listener.onPeerUp?.(peer)),
+        onUp: (peer) => this.#notify((listener) => listener.onPeerUp?.(peer)),
         onHello: (hello) => this.#reportAddress(hello),
-        onDown: (id, reason) => notify(listeners, (listener) => listener.onPeerDown?.(id, reason)),
-        onGone: (id) => notify(listeners, (listener) => listener.onPeerGone?.(id)),
-        onUnreachable: (id, cause) => notify(listeners, (listener) => listener.onUnreachable?.(id, cause)),
-        onConnectFailed: (id, failure) => notify(listeners, (listener) => listener.onConnectFailed?.(id, failure)),
-        onRoom: (id, channel) => notify(listeners, (listener) => listener.onRoom?.(id, channel)),
+        onDown: (id, reason) => this.#notify((listener) => listener.onPeerDown?.(id, reason)),
+        onGone: (id) => this.#notify((listener) => listener.onPeerGone?.(id)),
+        onUnreachable: (id, cause) => this.#notify((listener) => listener.onUnreachable?.(id, cause)),
+        onConnectFailed: (id, failure) => this.#notify((listener) => listener.onConnectFailed?.(id, failure)),
+        onRoom: (id, channel) => this.#notify((listener) => listener.onRoom?.(id, channel)),
         onRefused: (refusal, address) => this.#refusals.note(refusal, address, undefined),
       },
     };
@@ -331,7 +335,7 @@ class SocketTransport implements Transport {
 
   #reportAddress({ nodeId: id, address }: Hello): void {
     if (address === undefined || this.#phase !== 'running') return;
-    notify(this.#listeners, (listener) => listener.onPeerAddress?.({ id, address }));
+    this.#notify((listener) => listener.onPeerAddress?.({ id, address }));
   }
 
   #helloTo(meantNodeId: NodeId): Hello {
@@ -396,8 +400,7 @@ async function respondToRequest(
 ): Promise<Uint8Array | Refusal> {
   if (respond === undefined) return { reason: 'unknown-node', detail: 'this node accepts no one-off requests' };
   try {
-    const content = await respond(request, requester);
-    if (!is.bytes[0](content)) throw inputError(new TypeError(`respond must return ${is.bytes[1]}`));
+    const content = checkResult('respond (alias answer)', await respond(request, requester), is.bytes);
     if (content.length <= maxBodyBytes) return content;
     throw inputError(new RangeError(`the response has ${content.length} bytes; at most ${maxBodyBytes} are allowed`));
   } catch (thrown) {

@@ -1,5 +1,6 @@
 import {
   assert,
+  callListener,
   type Deferred,
   DiskError,
   defer,
@@ -11,6 +12,7 @@ import { LogError, toLogError } from '../context/errors.ts';
 import type { LogContext } from '../context/log-context.ts';
 import { joinAdjacent, leadingBytes } from '../frames/adjacent-chunks.ts';
 import type { AppendFrame } from '../frames/append-frame.ts';
+import { isSendableFrame } from '../frames/frame-format.ts';
 import type { JournaledLog } from '../journal/journaled-log.ts';
 import type { CheckpointWriter } from '../recovery/checkpoint-writer.ts';
 import type { FileLease } from '../resources/file-pool.ts';
@@ -312,8 +314,10 @@ export class LogWriter {
   }
 
   #isSendable(chunks: readonly Uint8Array[]): boolean {
-    const { format } = this.#context;
-    return format.isSendable?.(leadingBytes(chunks, format.headerBytes), 0) === true;
+    const { format, logger } = this.#context;
+    // The frame is written already, so a failure of the format must not interrupt this.
+    const isSendable = (): boolean => isSendableFrame(format, leadingBytes(chunks, format.headerBytes), 0);
+    return callListener('format.isSendable', isSendable, logger) === true;
   }
 
   /** @returns false if the sync failed, which the observer already knows */

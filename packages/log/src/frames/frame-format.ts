@@ -1,4 +1,4 @@
-import { checkArgument, is, type Rule } from '@streambus/runtime';
+import { checkResult, is, type Rule } from '@streambus/runtime';
 import type { AppendFrame, UnnumberedFrame } from './append-frame.ts';
 
 /**
@@ -91,8 +91,19 @@ export const isFrameFormat: Rule = [
 
 /** Recovery truncates what a format calls invalid, so a missing result must not count as false. @throws TypeError */
 export function verdict(callback: string, result: boolean): boolean {
-  if (typeof result !== 'boolean') checkArgument(`the result of ${callback}`, result, is.boolean);
-  return result;
+  return typeof result === 'boolean' ? result : checkResult(callback, result, is.boolean);
+}
+
+/** Whether a valid frame can be sent from its file. */
+export function isSendableFrame(format: FrameFormat, bytes: Uint8Array, position: number): boolean {
+  return format.isSendable !== undefined && verdict('format.isSendable', format.isSendable(bytes, position));
+}
+
+const isAnything: Rule = [() => true, 'without waiting'];
+
+export function correctFrame(format: FrameFormat, bytes: Uint8Array, position: number): void {
+  const result = format.correct?.(bytes, position);
+  if (result !== undefined) checkResult('format.correct', result, isAnything);
 }
 
 /** Whether the checksum of a whole frame is right. */

@@ -1,5 +1,5 @@
 import { assert, checkArgument, is } from '@streambus/runtime';
-import { createFrameHeader, type FrameFormat, isFrameFormat } from './frame-format.ts';
+import { createFrameHeader, type FrameFormat, isFrameFormat, readFrameHeader } from './frame-format.ts';
 
 const arrayOfBytes = is.arrayOf(is.bytes);
 
@@ -34,7 +34,10 @@ export function* framesIn(format: FrameFormat, chunks: readonly Uint8Array[]): G
   };
   while (position < bytes.length || next < pieces.length) {
     need(format.headerBytes);
-    assert(format.readHeader(bytes, position, header), `the pieces hold no ${format.name} frame where one must begin`);
+    assert(
+      readFrameHeader(format, bytes, position, header),
+      `the pieces hold no ${format.name} frame where one must begin`,
+    );
     const { sizeBytes, firstOffset, nextOffset, maxTimestampMs } = header;
     need(sizeBytes);
     yield { bytes: bytes.subarray(position, position + sizeBytes), firstOffset, nextOffset, maxTimestampMs };

@@ -27,8 +27,8 @@ export interface LogDependencies {
 }
 
 /**
- * Events of a log. They are never emitted during a call of the owner. An exception of a callback becomes an uncaught
- * exception, and does not affect the log.
+ * Events of a log. They are never emitted during a call of the owner. An exception of a callback is logged, or
+ * becomes a process warning without a logger. It does not affect the log.
  */
 export interface LogObserver {
   /**
@@ -179,7 +179,7 @@ export interface Log extends AsyncDisposable {
   rewrite(range: RewriteRange): Promise<LogRewrite | undefined>;
   /** Saves the recovery point, so that recovery reads only later frames. @throws LogError */
   checkpoint(): Promise<void>;
-  /** Changes settings. @throws LogError `LOG_INVALID_OPTION` */
+  /** Changes the settings that are given. @throws LogError `LOG_INVALID_OPTION` */
   configure(settings: LogSettings): void;
 
   /** Writes and syncs all queued frames, and releases all files and memory. A second call has no effect. */

@@ -2,6 +2,7 @@ import {
   type Clock,
   checkArgument,
   checkFields,
+  checkResult,
   type Disk,
   defineOptions,
   is,
@@ -112,12 +113,9 @@ export async function openJournal(
   const directory = directoryOf(settings);
   const { disk = defaultDisk(), clock = nodeClock, random = nodeRandom, logger = silentLogger } = dependencies;
   const ports = { disk, clock, random, logger };
-  const expectsLog = (name: string): boolean => {
-    const isExpected = settings.expectsLog === undefined ? false : settings.expectsLog(name);
-    // False discards the log's entries, so a missing result must not count as that.
-    checkArgument('the result of expectsLog', isExpected, is.boolean);
-    return isExpected;
-  };
+  // False discards the log's entries, so a missing result must not count as that.
+  const expectsLog = (name: string): boolean =>
+    settings.expectsLog !== undefined && checkResult('expectsLog', settings.expectsLog(name), is.boolean);
   const missing = new MissingLogs({ directory, root, expectsLog }, ports);
   const recovery = await restoreJournal({ directory, root, strict }, { ...ports, missing });
   const journal = new LogJournal(

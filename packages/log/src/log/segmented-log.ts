@@ -1,7 +1,9 @@
 import {
   assert,
   assertSafeCount,
+  callListener,
   checkArgument,
+  checkResult,
   DiskError,
   is,
   parentDirectory,
@@ -30,14 +32,13 @@ import type { OffsetWaiters } from '../state/offset-waiters.ts';
 import { LogTruncator } from '../truncation/log-truncator.ts';
 import type { RetainOptions } from '../truncation/retention.ts';
 import { type FollowOptions, followLog, readFollowOptions } from './follow-log.ts';
-import { GuardedObserver } from './guarded-observer.ts';
 import type { Log, LogObserver } from './log.ts';
 import { LogReader } from './log-reader.ts';
 
 /** Connects the parts of a log. */
 export class SegmentedLog implements Log {
   readonly #context: LogContext;
-  readonly #observer: GuardedObserver;
+  readonly #observer: LogObserver;
   readonly #state: LogState;
   readonly #checkpoints: CheckpointWriter;
   readonly #syncer: LogSyncer;
@@ -57,7 +58,7 @@ export class SegmentedLog implements Log {
 
   constructor(context: LogContext, observer: LogObserver, recovered: Recovered) {
     this.#context = context;
-    this.#observer = new GuardedObserver(observer);
+    this.#observer = observer;
     const { startOffset, endOffset, segments, saved, note } = recovered;
     this.#foundNote = note;
     this.#note = note;
@@ -67,7 +68,7 @@ export class SegmentedLog implements Log {
     this.#checkpoints = new CheckpointWriter(context, this.#state, saved);
     this.#syncer = new LogSyncer(context, this.#state, {
       onDurable: () => this.#onDurable(),
-      onSync: (durationMs, bytes) => this.#observer.onSync(durationMs, bytes),
+      onSync: (durationMs, bytes) => this.#notify(() => this.#observer.onSync?.(durationMs, bytes)),
       onFailed: (error) => this.#onFailed(error),
     });
     const journaledLog = {
@@ -77,10 +78,10 @@ export class SegmentedLog implements Log {
     };
     const parts = { checkpoints: this.#checkpoints, syncer: this.#syncer, journaledLog };
     this.#writer = new LogWriter(context, this.#state, parts, {
-      wantsUnsyncedFrames: () => this.#observer.wantsUnsyncedFrames(),
+      wantsUnsyncedFrames: () => this.#notify(() => this.#observer.wantsUnsyncedFrames?.()) === true,
       onOffered: () => this.#onOffered(),
       onWritten: () => this.#onWritten(),
-      onRejected: (error) => this.#observer.onRejected(this, error),
+      onRejected: (error) => this.#notify(() => this.#observer.onRejected?.(this, error)),
       onFailed: (error) => this.#onFailed(error),
     });
     this.#reader = new LogReader(context, this.#state);
@@ -196,9 +197,7 @@ export class SegmentedLog implements Log {
       throw new LogError('LOG_INVALID_OPTION', `the format ${format.name} encodes no payloads; append encoded frames`);
     }
     checkArgument('payload', frame.payload, is.array);
-    const encoded = format.encode({ ...frame, firstOffset: endOffset });
-    checkArgument('the result of format.encode', encoded, is.object);
-    return encoded;
+    return checkResult('format.encode', format.encode({ ...frame, firstOffset: endOffset }), is.object);
   }
 
   startWriting(): void {
@@ -418,15 +417,20 @@ export class SegmentedLog implements Log {
     return Promise.reject(new LogError('LOG_OFFSET_OUT_OF_RANGE', message));
   }
 
+  /** A failure of the observer is logged, and interrupts no write or sync. */
+  #notify(call: () => unknown): unknown {
+    return callListener('the observer of a log', call, this.#context.logger);
+  }
+
   #onOffered(): void {
     if (this.#isStarting) queueMicrotask(() => this.#onOffered());
-    else this.#observer.onAdvanced(this);
+    else this.#notify(() => this.#observer.onAdvanced?.(this));
   }
 
   #onWritten(): void {
     this.#state.writtenWaiters.resolveUpTo(this.#state.writtenEndOffset);
     this.#state.followers.wake();
-    this.#observer.onAdvanced(this);
+    this.#notify(() => this.#observer.onAdvanced?.(this));
   }
 
   #onDurable(): void {
@@ -438,7 +442,7 @@ export class SegmentedLog implements Log {
     this.#state.writtenWaiters.resolveUpTo(writtenEndOffset);
     this.#state.durableWaiters.resolveUpTo(durableEndOffset);
     this.#state.followers.wake();
-    this.#observer.onAdvanced(this);
+    this.#notify(() => this.#observer.onAdvanced?.(this));
   }
 
   #fail(cause: Error): LogError {
@@ -458,7 +462,7 @@ export class SegmentedLog implements Log {
     this.#state.dropWaiting(error);
     this.#state.durableWaiters.rejectAbove(this.#state.durableEndOffset, error);
     this.#state.followers.wake();
-    this.#observer.onRejected(this, error);
+    this.#notify(() => this.#observer.onRejected?.(this, error));
   }
 
   #requireOpen(): void {

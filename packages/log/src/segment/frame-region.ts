@@ -1,5 +1,12 @@
 import type { LogContext } from '../context/log-context.ts';
-import { createFrameHeader, type FrameFormat, readFrameHeader, verifyFrame } from '../frames/frame-format.ts';
+import {
+  correctFrame,
+  createFrameHeader,
+  type FrameFormat,
+  isSendableFrame,
+  readFrameHeader,
+  verifyFrame,
+} from '../frames/frame-format.ts';
 import type { LogRead } from './log-read.ts';
 import type { Segment } from './segment.ts';
 import { damagedAt, type IndexLookup } from './segment-index.ts';
@@ -82,8 +89,8 @@ export class FrameRegion {
     let sendableFrom = start;
     while (isFollowed && end + header.sizeBytes <= last && header.nextOffset <= request.endOffset) {
       if (end > start && !this.#isRight(request, end, nextOffset)) break;
-      const isSendable = request.verify && this.#format.isSendable?.(this.#bytes, end) === true;
-      this.#format.correct?.(this.#bytes, end);
+      const isSendable = request.verify && isSendableFrame(this.#format, this.#bytes, end);
+      correctFrame(this.#format, this.#bytes, end);
       if (!isSendable) {
         this.#noteChecked(sendableFrom, end);
         sendableFrom = end + header.sizeBytes;

@@ -1,6 +1,6 @@
 import { type DiskFile, fallbackTo } from '@streambus/runtime';
 import type { LogContext } from '../context/log-context.ts';
-import { createFrameHeader, readFrameHeader, verifyFrame } from '../frames/frame-format.ts';
+import { createFrameHeader, readFrameHeader, verdict, verifyFrame } from '../frames/frame-format.ts';
 import { FrameWalker, nextFrame } from '../frames/frame-walker.ts';
 import type { Segment } from './segment.ts';
 
@@ -31,7 +31,8 @@ export async function repairFrame(
   const available = Math.min(limit - position, maxRepairBytes);
   if (format.mend === undefined || offsets !== 'dense' || available < format.headerBytes) return false;
   const bytes = new Uint8Array(available);
-  if ((await file.read(bytes, position)) < available || !format.mend(bytes, firstOffset)) return false;
+  if ((await file.read(bytes, position)) < available || !verdict('format.mend', format.mend(bytes, firstOffset)))
+    return false;
   const header = createFrameHeader();
   const isValid = readFrameHeader(format, bytes, 0, header) && header.firstOffset === firstOffset;
   if (!isValid || header.sizeBytes > available || !verifyFrame(format, bytes, 0, header.sizeBytes)) return false;

@@ -1,5 +1,7 @@
+import { InvariantError } from '../base/assert.ts';
 import { toError } from '../base/errors.ts';
-import type { Logger } from '../ports/logger.ts';
+import { reportIfProgrammingError } from '../base/programming-errors.ts';
+import { type Logger, silentLogger } from '../ports/logger.ts';
 import { is } from './rules.ts';
 import { warnOnce } from './unknown-keys.ts';
 
@@ -10,14 +12,40 @@ const [isThenable] = is.withMethods('a promise', 'then');
  * logged, or else becomes a process warning.
  */
 export function callSafely(name: string, callback: () => unknown, logger?: Pick<Logger, 'error'>): void {
-  const report = (thrown: unknown): void => {
-    if (logger === undefined) warnOnce(`${name} threw: ${toError(thrown).message}`);
-    else logger.error({ err: thrown }, `${name} threw`);
-  };
+  const report = (thrown: unknown): void => reportFailure(name, thrown, logger);
   try {
     const result = callback();
     if (isThenable(result)) (result as PromiseLike<unknown>).then(undefined, report);
   } catch (thrown) {
     report(thrown);
   }
+}
+
+/**
+ * Like {@link callSafely}, for a listener that may be a part of a broker: a programming error is also reported, and a
+ * failed assertion is not caught.
+ *
+ * @returns the listener's result; undefined if it threw
+ */
+export function callListener(name: string, listener: () => unknown, logger: Logger): unknown {
+  try {
+    const result = listener();
+    if (isThenable(result))
+      (result as PromiseLike<unknown>).then(undefined, (thrown) => reportOfListener(name, thrown, logger));
+    return result;
+  } catch (thrown) {
+    reportOfListener(name, thrown, logger);
+    return undefined;
+  }
+}
+
+function reportOfListener(name: string, thrown: unknown, logger: Logger): void {
+  if (thrown instanceof InvariantError) throw thrown;
+  reportIfProgrammingError(thrown);
+  reportFailure(name, thrown, logger === silentLogger ? undefined : logger);
+}
+
+function reportFailure(name: string, thrown: unknown, logger: Pick<Logger, 'error'> | undefined): void {
+  if (logger === undefined) warnOnce(`${name} threw: ${toError(thrown).message}`);
+  else logger.error({ err: thrown }, `${name} threw`);
 }

@@ -1,4 +1,12 @@
-import { checkArgument, checkFields, is, type Listeners, showValue } from '@streambus/runtime';
+import {
+  callListener,
+  checkArgument,
+  checkFields,
+  is,
+  type Listeners,
+  type Logger,
+  showValue,
+} from '@streambus/runtime';
 import type { AnyChannel } from './channel.ts';
 import type { TransportError } from './errors.ts';
 import { invalidOption } from './option-schemas.ts';
@@ -32,15 +40,11 @@ export function unknownChannel(channel: AnyChannel): TransportError {
   return invalidOption(`channel '${channel.name}' was not given at construction`);
 }
 
-/** Calls each listener. An exception is thrown again as an uncaught one, so that it interrupts no change of state. */
-export function notify(listeners: Listeners<TransportListener>, call: (listener: TransportListener) => void): void {
-  listeners.tell((listener) => {
-    try {
-      call(listener);
-    } catch (thrown) {
-      queueMicrotask(() => {
-        throw thrown;
-      });
-    }
-  });
+/** Calls each listener. Its failure is logged, and interrupts no change of state. */
+export function notify(
+  listeners: Listeners<TransportListener>,
+  logger: Logger,
+  call: (listener: TransportListener) => unknown,
+): void {
+  listeners.tell((listener) => callListener('a listener of the transport', () => call(listener), logger));
 }

@@ -13,13 +13,16 @@ export interface Peer {
   readonly fallbackAddresses?: readonly SocketAddress[] | undefined;
 }
 
-/** TLS options. */
+/**
+ * Mutual TLS, version 1.3 only. Sessions are not resumed, the system's CAs are not trusted, and a certificate's name is
+ * compared with the node's, not with the host's.
+ */
 export interface TransportTlsOptions {
   /** The certificate must be valid for clients and servers, because every node dials and is dialled. */
   readonly credentials: TlsCredentials;
   /**
    * The name that the certificate of a node must have (a DNS or URI subject alternative name), or several alternatives.
-   * Default: `node-<id>`.
+   * Default, also if it returns undefined: `node-<id>`.
    */
   readonly certificateName?: (id: NodeId) => string | readonly string[];
   /**

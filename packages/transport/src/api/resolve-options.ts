@@ -1,8 +1,10 @@
 import {
+  checkResult,
   defineOptions,
   is,
   type Logger,
   type OptionsReader,
+  type Rule,
   type SocketAddress,
   type TlsCredentials,
   type WithDefaults,
@@ -131,10 +133,10 @@ export function resolvePeers(
   return peers;
 }
 
+const isNames: Rule = [(value) => [value].flat().every(is.string[0]), 'a string or an array of strings'];
+
 function certificateNamesOf(id: NodeId, certificateName: TransportTlsOptions['certificateName']): readonly string[] {
-  const names = [certificateName?.(id) ?? `node-${id}`].flat();
-  if (names.every(is.string[0])) return names;
-  throw invalidOption(`tls.certificateName must return a string or an array of strings, and did not for node ${id}`);
+  return [checkResult('tls.certificateName', certificateName?.(id) ?? `node-${id}`, isNames)].flat();
 }
 
 /** Any host name other than `localhost` counts as remote, because it may resolve to any address. */

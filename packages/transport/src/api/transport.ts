@@ -17,7 +17,7 @@ export interface PeerUp {
 
 /**
  * Events about peers. Listeners are called synchronously, in the order of their subscription. An exception of one
- * becomes an uncaught exception, and affects neither the transport nor other listeners.
+ * is logged, or becomes a process warning without a logger. It affects neither the transport nor other listeners.
  */
 export interface TransportListener {
   onPeerUp?(peer: PeerUp): void;

@@ -1,5 +1,5 @@
-import { toError } from '@streambus/runtime';
-import type { AnyChannel } from '../api/channel.ts';
+import { checkResult, type Rule, toError } from '@streambus/runtime';
+import type { AnyChannel, Codec } from '../api/channel.ts';
 import type { NodeId } from '../api/options.ts';
 import { type ReceiveDropCause, receiveDropCauses } from '../api/reasons.ts';
 import type { MessageHandler } from '../api/transport.ts';
@@ -8,6 +8,13 @@ import { UnfinishedMessages } from './unfinished-messages.ts';
 
 /** The receivers of all channels, by channel number of this node. All peers share them. */
 export type HandlerTable = (MessageHandler<unknown> | undefined)[];
+
+const isAnything: Rule = [() => true, 'the message, without waiting'];
+
+/** @throws what the codec throws; TypeError if it returns a promise */
+export function decodeMessage(codec: Codec<unknown>, bytes: Uint8Array): unknown {
+  return checkResult('codec.decode', codec.decode(bytes), isAnything);
+}
 
 /** Counts and delivers the messages of one peer on one channel. */
 export class ChannelReceiver {
@@ -43,7 +50,7 @@ export class ChannelReceiver {
     }
     let message: unknown;
     try {
-      message = this.channel.codec.decode(bytes);
+      message = decodeMessage(this.channel.codec, bytes);
     } catch (thrown) {
       this.drops.undecodable++;
       return toError(thrown);

@@ -1,4 +1,4 @@
-import { checkArgument, is, requireBytes } from '@streambus/runtime';
+import { checkResult, is, requireBytes } from '@streambus/runtime';
 import type { Codec } from '../api/channel.ts';
 import type { WriteBatch } from './write-batch.ts';
 
@@ -13,8 +13,7 @@ interface ChunkedMessage {
 /** Encodes a message, without joining its pieces if the codec has several. */
 export function encodeMessage<Message>(codec: Codec<Message>, message: Message): QueuedMessage {
   if (codec.encodeChunks === undefined) return encodeWhole(codec, message);
-  const chunks = codec.encodeChunks(message);
-  checkArgument('the result of encodeChunks', chunks, is.array);
+  const chunks = checkResult('codec.encodeChunks', codec.encodeChunks(message), is.array);
   for (const chunk of chunks) requireBytes(chunk, 'a piece of the encoded message');
   return { chunks, length: chunks.reduce((sum, { length }) => sum + length, 0) };
 }
@@ -22,6 +21,8 @@ export function encodeMessage<Message>(codec: Codec<Message>, message: Message):
 /** Encodes a message in one piece. @throws TypeError if the codec does not return bytes */
 export function encodeWhole<Message>(codec: Codec<Message>, message: Message): Uint8Array {
   const bytes = codec.encode(message);
+  // The rejection of an asynchronous codec must not end the process as well.
+  if (bytes instanceof Promise) checkResult('codec.encode', bytes, is.bytes);
   requireBytes(bytes, 'the encoded message');
   return bytes;
 }

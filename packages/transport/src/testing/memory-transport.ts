@@ -15,6 +15,7 @@ import type { NodeId, Peer, TransportOptions } from '../api/options.ts';
 import { type ConnectFailure, type ReceiveDropCause, type RefusalReason, refusalReasons } from '../api/reasons.ts';
 import { type ResolvedOptions, resolveOptions, resolvePeers } from '../api/resolve-options.ts';
 import type { MessageHandler, PeerUp, SendResult, Transport, TransportListener } from '../api/transport.ts';
+import { decodeMessage } from '../connection/receivers.ts';
 import { encodeWhole } from '../send/queued-message.ts';
 import { countsOf } from '../tools/counts.ts';
 import type { MemoryChannel } from './memory-channel.ts';
@@ -218,7 +219,7 @@ export class MemoryTransport implements Transport, MemoryPeerHost {
     if (handler === undefined) return 'no-handler';
     let message: unknown;
     try {
-      message = channel.codec.decode(bytes);
+      message = decodeMessage(channel.codec, bytes);
     } catch (err) {
       this.logger.warn({ peer: from, channel: channel.name, err }, 'dropped a message that cannot be decoded');
       return 'undecodable';
@@ -228,7 +229,7 @@ export class MemoryTransport implements Transport, MemoryPeerHost {
   }
 
   tell(tellOne: (listener: TransportListener) => void): void {
-    notify(this.#listeners, tellOne);
+    notify(this.#listeners, this.logger, tellOne);
   }
 
   #end(): boolean {
