@@ -66,10 +66,16 @@ function connect(bootstrap: string) {
     async send(values: readonly string[]): Promise<void> {
       const producer = kafka.producer({ createPartitioner: kafkajs.Partitioners.DefaultPartitioner });
       await producer.connect();
-      const messages = partitions.flatMap((partition) =>
-        values.map((value) => ({ partition, key: `key of ${value}`, value, headers: { from: 'kafka' } })),
-      );
-      await producer.send({ topic, messages });
+      // If one partition of a request has no leader yet, kafkajs repeats the records of the others too.
+      for (const partition of partitions) {
+        const messages = values.map((value) => ({
+          partition,
+          key: `key of ${value}`,
+          value,
+          headers: { from: 'kafka' },
+        }));
+        await producer.send({ topic, messages });
+      }
       await producer.disconnect();
     },
     /** Reads so many records in the group, and leaves it. */
