@@ -1,6 +1,8 @@
+import { execFile } from 'node:child_process';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { promisify } from 'node:util';
 
 /**
  * Runs the first TypeScript block of the README.md beside the test's package.json, as a newcomer would paste it: as a module
@@ -30,6 +32,13 @@ export async function runReadmeExample(
   } finally {
     await rm(directory, { recursive: true, force: true });
   }
+}
+
+/** Runs an example as a process in its own temporary directory, until it ends. Resolves with the lines that it prints. */
+export async function runAsProgram(file: string): Promise<string[]> {
+  const args = ['--conditions=@streambus/source', file];
+  const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: dirname(file), timeout: 100_000 });
+  return stdout.trimEnd().split('\n');
 }
 
 async function load(file: string): Promise<void> {

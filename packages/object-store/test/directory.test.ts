@@ -81,6 +81,14 @@ it('does not mistake the backup copies of other programs for its temporary files
   expect(await disk.list('/backup')).toHaveLength(2);
 });
 
+it('keeps a subdirectory in which another writer has begun a file', async () => {
+  const disk = createMemoryDisk({ directories: ['/backup/a'] });
+  const unfinished = `/backup/a/b.${nodeClock.wallTimeMs()}-${'0'.repeat(16)}~`;
+  await (await disk.open(unfinished, 'create')).close();
+  await expect(open(disk).put('a', one)).rejects.toMatchObject({ code: 'STORE_FAILED' });
+  expect(await disk.stat(unfinished)).toBeDefined();
+});
+
 describe('a directory on a file system without hard links', () => {
   it.each(objectStoreCompliance)('$name', async ({ run }) => {
     const disk = createMemoryDisk(directory);

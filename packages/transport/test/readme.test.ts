@@ -1,31 +1,26 @@
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { freePort } from '@streambus/runtime/node';
-import { type LineProcess, startLineProcess } from '@streambus-testing/processes';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { runReadmeExample } from '../../../scripts/readme-example.ts';
+import { withOptionsTables } from '../../../scripts/options-table.ts';
+import { runAsProgram, runReadmeExample } from '../../../scripts/readme-example.ts';
+import { readChannelOptions } from '../src/api/channel.ts';
+import { readTransportOptions } from '../src/api/resolve-options.ts';
 
-async function untilPrinted(line: string, ...members: readonly LineProcess[]): Promise<void> {
-  for (const member of members) await member.until(line, (lines) => lines.includes(line), 120_000);
-}
-
-it('the example in README.md is a chat of three processes', async () => {
+it('in the first example of README.md, two peers exchange a message in at most 12 lines', async () => {
   await runReadmeExample(import.meta.url, async (file) => {
-    const ports = [await freePort(), await freePort(), await freePort()].map(String);
-    const start = (id: string) =>
-      startLineProcess(process.execPath, ['--conditions=@streambus/source', file, id, ...ports]);
-    await using ann = start('1');
-    await using bob = start('2');
-    await using cid = start('3');
-    await untilPrinted('* 1 is connected', bob, cid);
-    await untilPrinted('* 2 is connected', ann, cid);
-    await untilPrinted('* 3 is connected', ann, bob);
-    cid.write('hello');
-    await untilPrinted('3: hello', ann, bob);
-    ann.write('hello, 3');
-    await untilPrinted('1: hello, 3', bob, cid);
-    expect(await bob.end()).toBe(0);
-    await untilPrinted('* 2 disconnected: stopped', ann, cid);
-    expect(await Promise.all([ann.end(), cid.end()])).toEqual([0, 0]);
+    const code = await readFile(file, 'utf8');
+    expect(code.trimEnd().split('\n').length).toBeLessThanOrEqual(12);
+    expect(code.match(/(?<=from ')[^']+/g)).toEqual(['@streambus/transport']);
+    await writeFile(file, code.replace('7100 + id', `id === 1 ? ${await freePort()} : ${await freePort()}`));
+    expect((await runAsProgram(file)).toSorted()).toEqual(['1 says: hello, 2', '2 says: hello, 1']);
   });
+});
+
+it('its tables of options are those of the schemas', async () => {
+  const file = join(import.meta.dirname, '../README.md');
+  const readers = { createTransport: readTransportOptions, defineChannel: readChannelOptions };
+  await expect(withOptionsTables(file, readers)).toMatchFileSnapshot(file);
 });
 
 it('its example under “Test your own transport” runs', async () => {

@@ -137,7 +137,7 @@ const readSettings: OptionsReader<LogSettings, GivenSettings> = defineOptions(
   invalidOption,
 );
 
-const readOptions: OptionsReader<
+export const readLogOptions: OptionsReader<
   LogOptions,
   WithDefaults<LogOptions, keyof LogSettings | 'directory' | 'folder' | 'lock'>
 > = defineOptions(
@@ -165,7 +165,7 @@ export interface ResolvedOptions extends Required<Omit<LogOptions, keyof LogSett
 
 /** Validates options and applies the defaults. @throws LogError `LOG_INVALID_OPTION` */
 export function resolveOptions(options: LogOptions, sharesResources: boolean, logger?: Logger): ResolvedOptions {
-  const given = readOptions(options, logger);
+  const given = readLogOptions(options, logger);
   const { format, initialOffset, offsets, verify, isNew, lock = !sharesResources, readOnly } = given;
   const [directory, settings] = [directoryOf(given), merge(defaults, given)];
   return { directory, format, initialOffset, offsets, verify, isNew, lock: lock && !readOnly, readOnly, settings };

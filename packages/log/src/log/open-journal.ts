@@ -39,7 +39,7 @@ export interface JournalOptions {
   /**
    * How long a journaled write that needs no free space may be missing in its segment file, so that several take one
    * system call. Only the log that made it can read it meanwhile, not a read-only log on the same directory. It needs
-   * `Disk.blockBytes`. Default 0: segments are written first.
+   * `Disk.blockBytes` (ext4, XFS or tmpfs), and has no effect elsewhere. Default 0: segments are written first.
    */
   readonly segmentWriteDelayMs?: number;
   /**
@@ -49,7 +49,8 @@ export interface JournalOptions {
   readonly strict?: boolean;
   /**
    * Whether a log should exist, given the path of its directory below `root`. If its files are missing after a crash, its
-   * entries are kept until they are back, or the log changes. Default: missing logs count as deleted.
+   * entries are kept until they are back, or the log changes; and a log that failed is not opened again without its files.
+   * Default: missing logs count as deleted.
    */
   readonly expectsLog?: (name: string) => boolean;
 }

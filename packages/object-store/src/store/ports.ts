@@ -5,7 +5,7 @@ import { createNodeDisk, nodeClock, nodeRandom } from '@streambus/runtime/node';
 export interface StoreDependencies {
   readonly clock?: Clock;
   readonly random?: Random;
-  /** For a directory, and for credential files. */
+  /** For a directory, and for credential files. The AWS SDK reads profiles and a container's token without it. */
   readonly disk?: Disk;
   /** The variables of the AWS tools, and of proxies. Default `process.env`. */
   readonly environment?: Readonly<Record<string, string | undefined>>;

@@ -53,6 +53,12 @@ const statements = {
     `in the same run | ${p99(ours)} against ${p99(bullmq)} |`,
     `idle broker | ${idleMemory('broker')} against ${idleMemory('Node alone')} |`,
   ],
+  'packages/transport/README.md': () =>
+    ['round trips/s', 'messages/s', 'MB/s'].map((unit) => {
+      const row = new RegExp(`^${unit}, `);
+      const name = cell('between two processes', row);
+      return `| ${name} | ${cell('StreamBus', row)} | ${cell('gRPC-js', row)} |`;
+    }),
   'docs/production.md': () => [`An idle broker takes ${idleMemory('broker')}`],
   'docs/limits.md': () => [
     `| ${cell('200,000', /^memory for each, KB/)} KB of memory each on every broker`,
