@@ -20,6 +20,7 @@ export {
 export { createFrameHeader, type FrameFormat, type FrameHeader } from './frames/frame-format.ts';
 export { type FrameView, framesIn } from './frames/frames-in.ts';
 export type { Journal } from './journal/journal.ts';
+export { createLogResources, type LogResourcesDependencies } from './log/create-resources.ts';
 export type { FollowOptions } from './log/follow-log.ts';
 export type { Log, LogDependencies, LogObserver, OpenedLog } from './log/log.ts';
 export {
@@ -33,12 +34,7 @@ export { wasWrittenUnsynced } from './recovery/checkpoint.ts';
 export { type LogDamage, type MoveDamagedPartOptions, moveDamagedPart } from './recovery/move-damaged-part.ts';
 export type { RecoveryReport } from './recovery/recovery-report.ts';
 export type { JournalRecovery } from './recovery/restore-journal.ts';
-export {
-  createLogResources,
-  type LogResources,
-  type LogResourcesDependencies,
-  type LogResourcesOptions,
-} from './resources/log-resources.ts';
+export type { LogResources, LogResourcesOptions } from './resources/log-resources.ts';
 export type { LogRewrite, RewriteRange } from './rewrite/log-rewrite.ts';
 export type { LogRead, ReadRequest, StoredFrames, TimestampedFrame } from './segment/log-read.ts';
 export type { SegmentSummary } from './segment/segment.ts';

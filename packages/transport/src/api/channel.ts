@@ -1,6 +1,5 @@
 import { defineOptions, is, type OptionsReader, type Rule } from '@streambus/runtime';
 import * as z from 'zod/mini';
-import { maxChannelNameBytes } from '../wire/frame.ts';
 import { integer, invalidOption, isName } from './option-schemas.ts';
 
 /**
@@ -74,6 +73,8 @@ export interface Channel<Message> extends Required<ChannelOptions<Message>> {}
 /** A channel with messages of any type. */
 // biome-ignore lint/suspicious/noExplicitAny: a channel both takes and gives its messages, so no other type stands for all of them
 export type AnyChannel = Channel<any>;
+
+export const maxChannelNameBytes = 64;
 
 const [hasCodecMethods, codecWords] = is.withMethods('a Codec', 'encode', 'decode');
 const isCodec: Rule = [

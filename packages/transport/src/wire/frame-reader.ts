@@ -1,11 +1,11 @@
 import { takeMemory } from '@streambus/runtime';
+import { maxChannelNameBytes } from '../api/channel.ts';
 import {
   carriesMessage,
   counterBytes,
   frameHeaderBytes,
   frameKind,
   goodbyeBytes,
-  maxChannelNameBytes,
   maxChunkBytes,
   messageLengthBytes,
   readCounter,

@@ -35,8 +35,6 @@ export const counterBytes = 8;
 
 export const goodbyeBytes = 1;
 
-export const maxChannelNameBytes = 64;
-
 /** Whether frames of this kind carry messages. Only those are acknowledged. */
 export function carriesMessage(kind: number): boolean {
   return kind >= frameKind.message && kind <= frameKind.nextChunk;

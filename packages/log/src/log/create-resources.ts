@@ -1,0 +1,51 @@
+import {
+  checkArgument,
+  checkFields,
+  type Disk,
+  defineOptions,
+  is,
+  type OptionsReader,
+  type Rule,
+} from '@streambus/runtime';
+import * as z from 'zod/mini';
+import { defaultDisk } from '../context/default-disk.ts';
+import { integer, invalidOption } from '../context/option-schemas.ts';
+import type { Journal } from '../journal/journal.ts';
+import { LogJournal } from '../journal/log-journal.ts';
+import { type LogResources, type LogResourcesOptions, SharedResources } from '../resources/log-resources.ts';
+
+const mebibyte = 1024 * 1024;
+
+const readOptions: OptionsReader<LogResourcesOptions, Required<LogResourcesOptions>> = defineOptions(
+  'createLogResources',
+  () =>
+    z.object({
+      maxOpenFiles: z._default(integer(0), 256),
+      maxTailCacheBytes: z._default(integer(0), 64 * mebibyte),
+      maxIndexCacheBytes: z._default(integer(0), 16 * mebibyte),
+      maxReadAheadBytes: z._default(integer(0), 16 * mebibyte),
+    }),
+  invalidOption,
+);
+
+const isJournal: Rule = [(value) => value instanceof LogJournal, 'a journal from openJournal'];
+
+export const isLogResources: Rule = [(value) => value instanceof SharedResources, 'the result of createLogResources'];
+
+export interface LogResourcesDependencies {
+  /** Default: Node's. */
+  readonly disk?: Disk;
+  /** Makes small writes of all logs durable together. Default: each log syncs its own. */
+  readonly journal?: Journal;
+}
+
+/** Creates resources for many logs on the same disk. They hold no files or memory once the logs are closed. */
+export function createLogResources(
+  dependencies: LogResourcesDependencies = {},
+  options: LogResourcesOptions = {},
+): LogResources {
+  checkArgument('dependencies', dependencies, is.object);
+  checkFields('createLogResources', dependencies, { disk: is.optional(is.disk), journal: is.optional(isJournal) });
+  const { disk = defaultDisk(), journal } = dependencies;
+  return new SharedResources(disk, readOptions(options), journal as LogJournal | undefined);
+}
