@@ -12,7 +12,7 @@ import {
 import { parse } from './syntax.ts';
 
 /** The one file outside of its package that a package's tests may import. */
-const sharedTestHelper = 'scripts/readme-example.ts';
+const sharedTestHelpers = ['scripts/readme-example.ts', 'scripts/options-table.ts'];
 
 /** Checks that every package.json, tsconfig reference and import points down: by directory, and by the table of layers. */
 export function checkLayers(repository: Repository, layers: readonly PackageLayer[]): Violation[] {
@@ -161,7 +161,7 @@ function checkImports(pkg: WorkspacePackage, repository: Repository): Violation[
 function relativeProblem(pkg: WorkspacePackage, file: SourceFile, specifier: string): string | undefined {
   const target = posix.join(posix.dirname(file.path), specifier);
   if (target.startsWith(`${pkg.directory}/`)) return undefined;
-  if (isTestFile(file.path) && target === sharedTestHelper) return undefined;
+  if (isTestFile(file.path) && sharedTestHelpers.includes(target)) return undefined;
   // The rules, the benchmarks and the conformance tests are about the repository itself.
   if (pkg.directory.startsWith('testing/') && target.startsWith('scripts/')) return undefined;
   return `${specifier} leaves the package; import it by its name`;
