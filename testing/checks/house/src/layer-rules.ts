@@ -11,7 +11,7 @@ import {
 } from './repository.ts';
 import { parse } from './syntax.ts';
 
-/** The one file outside of its package that a package's tests may import. */
+/** The files outside of its package that a package's tests may import. */
 const sharedTestHelpers = ['scripts/readme-example.ts', 'scripts/options-table.ts'];
 
 /** Checks that every package.json, tsconfig reference and import points down: by directory, and by the table of layers. */
