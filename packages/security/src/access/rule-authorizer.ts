@@ -1,3 +1,4 @@
+import { checkFields, checkResult, is, isObject, type Rule } from '@streambus/runtime';
 import { formatPrincipal, type Principal } from '../principal/principal.ts';
 import type { AccessRule, Operation, ResourceType } from './access-rule.ts';
 import type { AccessClient, Authorizer } from './authorizer.ts';
@@ -47,8 +48,15 @@ interface KnownClient extends IndexedClient {
  * Every call compares the rules with those of the call before, so that a cached decision is never stale.
  */
 export function createAuthorizer(options: AuthorizerOptions): Authorizer {
+  checkFields('createAuthorizer', options, {
+    rules: is.function,
+    superUsers: is.withMethods('a Set', 'has'),
+    allowsWithoutRule: is.boolean,
+  });
   return new RuleAuthorizer(options);
 }
+
+const areRules: Rule = [(value) => isObject(value) && Symbol.iterator in value, 'an iterable of [key, rule]'];
 
 class RuleAuthorizer implements Authorizer {
   readonly isEnabled = true;
@@ -63,7 +71,7 @@ class RuleAuthorizer implements Authorizer {
 
   constructor(options: AuthorizerOptions) {
     this.#options = options;
-    this.#rules = options.rules();
+    this.#rules = checkResult('rules', options.rules(), areRules);
     // Build the index now, so that the first request does not wait for thousands of ACLs.
     for (const [, rule] of this.#rules) this.#index.add(rule);
   }
@@ -91,7 +99,7 @@ class RuleAuthorizer implements Authorizer {
 
   #known({ principal, remoteAddress: { host } }: AccessClient): KnownClient {
     const rules = this.#options.rules();
-    if (rules !== this.#rules) this.#renew(rules);
+    if (rules !== this.#rules) this.#renew(checkResult('rules', rules, areRules));
     const recent = this.#recent.get(principal);
     if (recent !== undefined && recent.host === host) return recent;
     const text = formatPrincipal(principal);

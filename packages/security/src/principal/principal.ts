@@ -1,3 +1,5 @@
+import { isJsonObject, type Rule } from '@streambus/runtime';
+
 /** The identity of a client, which Kafka writes as `User:alice`. */
 export interface Principal {
   /** `User`, unless an ACL names another type. */
@@ -20,3 +22,8 @@ export function parsePrincipal(text: string): Principal | undefined {
   const colon = text.indexOf(':');
   return colon < 1 ? undefined : { type: text.slice(0, colon), name: text.slice(colon + 1) };
 }
+
+export const isPrincipal: Rule = [
+  (value) => isJsonObject(value) && typeof value['type'] === 'string' && typeof value['name'] === 'string',
+  'a principal, { type, name }',
+];

@@ -1,3 +1,4 @@
+import { checkFields, is } from '@streambus/runtime';
 import type { QuotaName } from './client-quota.ts';
 import { type ConfiguredQuotas, type QuotaLimit, type QuotaMeter, QuotaTable } from './quota-table.ts';
 import { RateLimiter } from './rate-limiter.ts';
@@ -57,6 +58,13 @@ export class ClientQuotas {
   #version = 0;
 
   constructor(options: ClientQuotasOptions = {}) {
+    const limit = is.optional(is.number());
+    checkFields('ClientQuotas', options, {
+      burstMs: limit,
+      mutationBurstMs: limit,
+      longestShortWaitMs: limit,
+      maxClients: limit,
+    });
     const { burstMs = 10_000, mutationBurstMs = 11_000, longestShortWaitMs = 1000, maxClients = 10_000 } = options;
     this.#limiters = {
       producer_byte_rate: new RateLimiter(burstMs, maxClients),

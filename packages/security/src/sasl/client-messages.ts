@@ -1,5 +1,6 @@
 import { createHash, createHmac, timingSafeEqual } from 'node:crypto';
-import { type ScramMechanism, saltPassword, scramHash } from './scram-credential.ts';
+import { checkArgument, checkResult, is } from '@streambus/runtime';
+import { type ScramMechanism, saltPassword, scramHash, scramMechanisms } from './scram-credential.ts';
 
 export type SaslMechanism = 'PLAIN' | 'SCRAM-SHA-256' | 'SCRAM-SHA-512' | 'OAUTHBEARER';
 
@@ -24,12 +25,20 @@ export async function exchangeClientMessages(
   nonce: string,
   send: SendSaslMessage,
 ): Promise<void> {
+  // A misspelled SCRAM mechanism must not send the password as it is.
+  checkArgument('mechanism', mechanism, is.oneOf('PLAIN', ...scramMechanisms, 'OAUTHBEARER'));
+  checkArgument('credentials', credentials, is.object);
+  for (const name of 'token' in credentials ? ['token'] : ['user', 'password'])
+    checkArgument(name, Reflect.get(credentials, name), is.string);
+  checkArgument('nonce', nonce, is.string);
+  checkArgument('send', send, is.function);
+  const request: SendSaslMessage = async (message) => checkResult('send', await send(message), is.bytes);
   if ('token' in credentials) {
     // RFC 7628: an empty response means success. Anything else is an error, which the client must acknowledge.
-    const response = await send(Buffer.from(`n,,\u0001auth=Bearer ${credentials.token}\u0001\u0001`));
+    const response = await request(Buffer.from(`n,,\u0001auth=Bearer ${credentials.token}\u0001\u0001`));
     if (response.length > 0) await send(Buffer.from('\u0001'));
   } else if (mechanism === 'SCRAM-SHA-256' || mechanism === 'SCRAM-SHA-512') {
-    await exchangeScram(mechanism, credentials, nonce, send);
+    await exchangeScram(mechanism, credentials, nonce, request);
   } else {
     await send(Buffer.from(`\0${credentials.user}\0${credentials.password}`));
   }

@@ -1,4 +1,5 @@
-import type { Principal } from '../principal/principal.ts';
+import { checkArgument, checkResult, is, isJsonObject, type Rule } from '@streambus/runtime';
+import { isPrincipal, type Principal } from '../principal/principal.ts';
 import { emptyReply, type SaslExchange, type SaslStep } from './exchange.ts';
 import { decodeUtf8 } from './text.ts';
 
@@ -17,12 +18,14 @@ export type TokenCheck = (token: string) => Promise<CheckedToken | { readonly pr
  * authentication at once, without the JSON error challenge, which some clients mistake for success.
  */
 export function createOAuthBearerExchange(check: TokenCheck): SaslExchange {
+  checkArgument('check', check, is.function);
   return {
     async step(message) {
+      checkArgument('message', message, is.bytes);
       const first = parseClientFirst(message);
       if (first === undefined) return refused('the OAUTHBEARER message cannot be read');
       const { authorizationId, token } = first;
-      const checked = await check(token);
+      const checked = checkResult('check', await check(token), isVerdict);
       if ('problem' in checked) return refused(checked.problem);
       const { principal, expiresMs } = checked;
       if (authorizationId !== '' && authorizationId !== principal.name) {
@@ -50,6 +53,14 @@ function parseClientFirst(
   const { name: authorizationId = '' } = name.groups ?? {};
   return { authorizationId: authorizationId.replaceAll('=2C', ',').replaceAll('=3D', '='), token };
 }
+
+/** Without `expiresMs`, the session would outlive the token. */
+const isVerdict: Rule = [
+  (value) =>
+    isJsonObject(value) &&
+    ('problem' in value || (isPrincipal[0](value['principal']) && is.number()[0](value['expiresMs']))),
+  '{ principal, expiresMs } or { problem }',
+];
 
 function refused(reason: string, user?: string): SaslStep {
   return { outcome: 'refused', reason, user };

@@ -26,3 +26,13 @@ it.each([
   expect(step).toMatchObject({ outcome: 'refused', user });
   expect(JSON.stringify(step)).not.toMatch(/secret/i);
 });
+
+it.each([false, null, undefined])('refuses a client for which the check returns %s', async (verdict) => {
+  const exchange = createPlainExchange(async () => verdict as undefined);
+  expect(await exchange.step(Buffer.from('\0alice\0guess'))).toMatchObject({ outcome: 'refused' });
+});
+
+it('does not take true for a principal', async () => {
+  const exchange = createPlainExchange(async () => true as never);
+  await expect(exchange.step(Buffer.from('\0alice\0secret'))).rejects.toThrow('check returned true');
+});

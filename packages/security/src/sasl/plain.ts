@@ -1,4 +1,5 @@
-import type { Principal } from '../principal/principal.ts';
+import { checkArgument, checkResult, is } from '@streambus/runtime';
+import { isPrincipal, type Principal } from '../principal/principal.ts';
 import { emptyReply, type SaslExchange, type SaslStep } from './exchange.ts';
 import { decodeUtf8 } from './text.ts';
 
@@ -11,8 +12,10 @@ export type PasswordCheck = (user: string, password: string) => Promise<Principa
  * An authorization id that is not the user is refused, because no user may act for another one.
  */
 export function createPlainExchange(check: PasswordCheck): SaslExchange {
+  checkArgument('check', check, is.function);
   return {
     step(message) {
+      checkArgument('message', message, is.bytes);
       const parts = decodeUtf8(message)?.split('\0');
       if (parts?.length !== 3) return refused('the PLAIN message does not have 3 parts in UTF-8');
       const [authorizationId = '', user = '', password = ''] = parts;
@@ -20,13 +23,16 @@ export function createPlainExchange(check: PasswordCheck): SaslExchange {
       if (password === '') return refused('the PLAIN message has no password', user);
       if (authorizationId !== '' && authorizationId !== user)
         return refused('the authorization id is not the user', user);
-      return check(user, password).then((principal) =>
-        principal === undefined
-          ? refused('unknown user or wrong password', user)
-          : { outcome: 'accepted', reply: emptyReply, principal },
-      );
+      return verify(check, user, password);
     },
   };
+}
+
+/** Anything but a principal, such as `false` or `null`, must not authenticate the client. */
+async function verify(check: PasswordCheck, user: string, password: string): Promise<SaslStep> {
+  const principal = await check(user, password);
+  if (!principal) return refused('unknown user or wrong password', user);
+  return { outcome: 'accepted', reply: emptyReply, principal: checkResult('check', principal, isPrincipal) };
 }
 
 function refused(reason: string, user?: string): SaslStep {

@@ -1,5 +1,6 @@
 import { createHash, createHmac, pbkdf2 } from 'node:crypto';
 import { promisify } from 'node:util';
+import { checkArgument, is } from '@streambus/runtime';
 
 /** The SCRAM mechanisms, strongest last. */
 export const scramMechanisms = ['SCRAM-SHA-256', 'SCRAM-SHA-512'] as const;
@@ -21,6 +22,7 @@ export interface ScramCredential extends ScramKeys {
 
 /** Returns the name of a mechanism's hash in `node:crypto`. */
 export function scramHash(mechanism: ScramMechanism): 'sha256' | 'sha512' {
+  checkArgument('mechanism', mechanism, is.oneOf(...scramMechanisms));
   return mechanism === 'SCRAM-SHA-256' ? 'sha256' : 'sha512';
 }
 
@@ -30,12 +32,10 @@ const derive = promisify(pbkdf2);
 /** Hashes a password for {@link scramKeys}. More iterations take longer, which also slows down password guessing. */
 export function saltPassword(
   password: string,
-  {
-    mechanism,
-    salt,
-    iterations,
-  }: Pick<ScramCredential, 'salt' | 'iterations'> & { readonly mechanism: ScramMechanism },
+  options: Pick<ScramCredential, 'salt' | 'iterations'> & { readonly mechanism: ScramMechanism },
 ): Promise<Uint8Array> {
+  checkArgument('options', options, is.object);
+  const { mechanism, salt, iterations } = options;
   const hash = scramHash(mechanism);
   return derive(password, salt, iterations, hash === 'sha256' ? 32 : 64, hash);
 }
@@ -45,6 +45,7 @@ export function saltPassword(
  * length.
  */
 export function scramKeys(mechanism: ScramMechanism, saltedPassword: Uint8Array): ScramKeys {
+  checkArgument('saltedPassword', saltedPassword, is.bytes);
   const hash = scramHash(mechanism);
   const clientKey = createHmac(hash, saltedPassword).update('Client Key').digest();
   return {

@@ -1,8 +1,8 @@
 import { createHash, createHmac, timingSafeEqual } from 'node:crypto';
-import { isPromise } from '@streambus/runtime';
-import type { Principal } from '../principal/principal.ts';
+import { checkArgument, checkFields, checkResult, is, isPromise } from '@streambus/runtime';
+import { isPrincipal, type Principal } from '../principal/principal.ts';
 import type { SaslExchange, SaslStep } from './exchange.ts';
-import { type ScramCredential, type ScramMechanism, scramHash } from './scram-credential.ts';
+import { type ScramCredential, type ScramMechanism, scramHash, scramMechanisms } from './scram-credential.ts';
 import { type ClientFirstMessage, parseClientFinal, parseClientFirst } from './scram-messages.ts';
 
 /** A user who can authenticate with SCRAM. */
@@ -31,9 +31,15 @@ interface Challenge {
 
 /** The server's side of SCRAM without channel binding (RFC 5802, RFC 7677). */
 export function createScramExchange(options: ScramOptions): SaslExchange {
+  checkFields('createScramExchange', options, {
+    mechanism: is.oneOf(...scramMechanisms),
+    nonce: is.nonEmptyString,
+    findUser: is.function,
+  });
   let challenge: Challenge | undefined;
   return {
     step(message) {
+      checkArgument('message', message, is.bytes);
       if (challenge !== undefined) return verify(options.mechanism, challenge, message);
       const first = parseClientFirst(message);
       if (first === undefined) return refused('the first SCRAM message cannot be read');
@@ -41,7 +47,11 @@ export function createScramExchange(options: ScramOptions): SaslExchange {
       if (authorizationId !== '' && authorizationId !== name)
         return refused('the authorization id is not the user', name);
       const begin = (user: ScramUser | undefined): SaslStep => {
-        if (user === undefined) return refused(`the user has no ${options.mechanism} credential`, name);
+        if (!user) return refused(`the user has no ${options.mechanism} credential`, name);
+        checkResult('findUser', user, [
+          () => is.object[0](user.credential) && isPrincipal[0](user.principal),
+          '{ credential, principal } or undefined',
+        ]);
         challenge = challengeOf(first, user, options.nonce);
         return { outcome: 'continue', reply: Buffer.from(challenge.serverFirst) };
       };
