@@ -1016,6 +1016,9 @@ importers:
       '@streambus/supervisor':
         specifier: ^0.0.0
         version: link:../supervisor
+      zod:
+        specifier: ^4.6.7
+        version: 4.6.7
     devDependencies:
       '@platformatic/kafka':
         specifier: ^2.12.1
@@ -1082,6 +1085,9 @@ importers:
       re2js:
         specifier: ^2.10.0
         version: 2.10.0
+      zod:
+        specifier: ^4.6.7
+        version: 4.6.7
     devDependencies:
       '@streambus/runtime':
         specifier: workspace:^
@@ -1136,6 +1142,10 @@ importers:
         version: link:../runtime
 
   packages/metadata:
+    dependencies:
+      zod:
+        specifier: ^4.6.7
+        version: 4.6.7
     devDependencies:
       '@streambus/runtime':
         specifier: workspace:^
@@ -1230,6 +1240,9 @@ importers:
       '@streambus/log':
         specifier: ^0.1.0
         version: link:../log
+      zod:
+        specifier: ^4.6.7
+        version: 4.6.7
     devDependencies:
       '@streambus/runtime':
         specifier: workspace:^
@@ -1256,6 +1269,9 @@ importers:
       re2js:
         specifier: ^2.10.0
         version: 2.10.0
+      zod:
+        specifier: ^4.6.7
+        version: 4.6.7
     devDependencies:
       '@streambus/runtime':
         specifier: workspace:^

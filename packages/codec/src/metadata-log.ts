@@ -1,4 +1,5 @@
 import type { MetadataStateMachine } from '@streambus/metadata';
+import { checkArgument, is } from '@streambus/runtime';
 import { encodeMetadataAnswer } from './metadata-answers.ts';
 import { decodeMetadataCommand } from './metadata-commands.ts';
 import { encodeMetadataStatePieces } from './metadata-state.ts';
@@ -36,6 +37,7 @@ export interface MetadataLogRestore {
 }
 
 export function createMetadataLogStateMachine(machine: MetadataStateMachine): MetadataLogStateMachine {
+  checkArgument('machine', machine, is.withMethods('a MetadataStateMachine', 'apply', 'beginRestore'));
   const beginRestore = (): MetadataLogRestore => {
     const restore = machine.beginRestore();
     const decoder = new MetadataStateDecoder(restore);

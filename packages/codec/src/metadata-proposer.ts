@@ -1,5 +1,5 @@
 import type { CommandAnswer, LeaderStatus, Proposer, ProposerCallOptions } from '@streambus/metadata';
-import { assert } from '@streambus/runtime';
+import { assert, checkArgument, is } from '@streambus/runtime';
 import { CodecError } from './errors.ts';
 import { decodeMetadataAnswer } from './metadata-answers.ts';
 import { encodeMetadataCommand } from './metadata-commands.ts';
@@ -43,6 +43,7 @@ export interface ReplicatedLog {
  * {@link createMetadataLogStateMachine}.
  */
 export function createMetadataProposer(log: ReplicatedLog): Proposer {
+  checkArgument('log', log, is.withMethods('a Raft node', 'status'));
   const prepare = log.prepare?.bind(log) ?? prepareInSession(log);
   const leaderStatus = (): LeaderStatus => {
     const { leader, term } = log.status();

@@ -243,9 +243,15 @@ describe('options', () => {
   };
 
   it.each([
-    [{ partitionCount: 0 }, 'partitionCount is 0; it must be an integer from 1 to 100000'],
-    [{ initialRebalanceDelayMs: -1 }, 'initialRebalanceDelayMs is -1; it must be an integer from 0 to 2147483647'],
-    [{ maxMembersPerGroup: 1.5 }, 'maxMembersPerGroup is 1.5; it must be an integer from 1 to 2147483647'],
+    [{ partitionCount: 0 }, 'partitionCount of createGroupCoordinator is 0; it must be an integer from 1 to 100000'],
+    [
+      { initialRebalanceDelayMs: -1 },
+      'initialRebalanceDelayMs of createGroupCoordinator is -1; it must be an integer from 0 to 2147483647',
+    ],
+    [
+      { maxMembersPerGroup: 1.5 },
+      'maxMembersPerGroup of createGroupCoordinator is 1.5; it must be an integer from 1 to 2147483647',
+    ],
     [{ minSessionTimeoutMs: 10, maxSessionTimeoutMs: 9 }, 'minSessionTimeoutMs 10 is above maxSessionTimeoutMs 9'],
   ])('%o are refused with the name, the value and what is allowed', (options, message) => {
     expect(() => createGroupCoordinator(options, dependencies)).toThrow(message);

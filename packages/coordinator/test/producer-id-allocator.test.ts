@@ -97,7 +97,7 @@ describe('producer ids', () => {
 
   it('options are checked', () => {
     expect(() => createFixture({ prefetchPercent: 101 })).toThrow(
-      'prefetchPercent is 101; it must be an integer from 0 to 100',
+      'prefetchPercent of createProducerIdAllocator is 101; it must be an integer from 0 to 100',
     );
   });
 });

@@ -534,7 +534,9 @@ describe('a store that is closed', () => {
 
 describe('the options of a store', () => {
   it('are refused with their name, their value and what is allowed', () => {
-    expect(() => bench({ timeoutMs: 0 })).toThrow('timeoutMs is 0; it must be an integer from 1 on');
+    expect(() => bench({ timeoutMs: 0 })).toThrow(
+      'timeoutMs of createMetadataStore is 0; it must be an integer of at least 1',
+    );
     expect(() => bench({ minBackoffMs: 100, maxBackoffMs: 99 })).toThrow('maxBackoffMs is 99; it must be at least');
   });
 });

@@ -5,16 +5,16 @@ import {
   checkFields,
   checkTopicName,
   encodeRecord,
-  hasMethods,
   invalid,
   JobData,
   withinDeadline,
 } from '@streambus/client/parts';
-import { defineOptions, is, isObject, randomUuid } from '@streambus/runtime';
+import { defineOptions, is, isObject, type OptionsReader, randomUuid, showValue } from '@streambus/runtime';
 import { nodeClock, nodeRandom } from '@streambus/runtime/node';
 import * as z from 'zod/mini';
 import type { Database, Queryable } from './database.ts';
 import { type QueueDefinition, toJobRow } from './jobs.ts';
+import { integer } from './option-rules.ts';
 import { OutboxRelay, type Relay, type RelayOptions } from './relay.ts';
 import { type NewRow, toBase64, toRow } from './rows.ts';
 import { type FailedRow, type OutboxOptions, OutboxTable } from './table.ts';
@@ -74,6 +74,11 @@ const callbacks = {
   },
 };
 
+const readListOptions: OptionsReader<{ readonly limit?: number | undefined }, { readonly limit: number }> =
+  defineOptions('failed', () => z.object({ limit: integer(100) }), invalid);
+
+const [isQueryable] = is.withMethods('a connection', 'query');
+
 /** Describes an outbox. It does not connect to anything. @throws ClientError `CLIENT_INVALID` */
 export function createOutbox(options: OutboxOptions = {}): Outbox {
   const table = new OutboxTable(options);
@@ -98,6 +103,8 @@ export function createOutbox(options: OutboxOptions = {}): Outbox {
       return await insert(checkQueryable('add', transaction), (id) => {
         const { name, schema } =
           typeof queue === 'object' && queue !== null ? queue : { name: queue, schema: undefined };
+        if (typeof name !== 'string')
+          throw invalid(`queue of add is ${showValue(queue)}; it must be a queue or its name`);
         checkAddOptions(addOptions);
         // The caller may change the options while an asynchronous schema runs.
         const row = toJobRow(id, checkTopicName(name), addOptions);
@@ -108,10 +115,13 @@ export function createOutbox(options: OutboxOptions = {}): Outbox {
     },
     relay: (relayOptions) => new OutboxRelay(table, relayOptions, nodeClock, nodeRandom),
     async failed(database, listOptions = {}) {
-      const { limit = 100 } = readFailedOptions(listOptions);
+      const { limit } = readListOptions(listOptions);
       return await table.failed(checkQueryable('failed', database), limit);
     },
-    retry: async (database, id) => (await table.retry(checkQueryable('retry', database), String(id))) > 0,
+    async retry(database, id) {
+      if (typeof id !== 'string') throw invalid(`id of retry is ${showValue(id)}; it must be a string`);
+      return (await table.retry(checkQueryable('retry', database), id)) > 0;
+    },
     retryAll: async (database) => table.retry(checkQueryable('retryAll', database), null),
   };
 }
@@ -125,8 +135,8 @@ function encode(topic: Topic<AnyCodec, AnyCodec>, record: OutgoingRecord): Outgo
 }
 
 function checkQueryable<T extends Queryable>(call: string, value: T): T {
-  if (hasMethods(value, ['query'])) return value;
-  const message = `the first argument of ${call} has no method query(text, values); the README has adapters for Drizzle and Prisma`;
+  if (isQueryable(value)) return value;
+  const message = `the first argument of ${call}, the database or transaction, has no method query(text, values); the README has adapters for Drizzle and Prisma`;
   throw new ClientError('CLIENT_INVALID', message);
 }
 
@@ -163,9 +173,3 @@ async function insertInOrder(
     throw thrown;
   }
 }
-
-const readFailedOptions = defineOptions<{ readonly limit?: number | undefined }>(
-  'failed',
-  () => z.object({ limit: z.optional(z.custom<number>(...is.integer(1, 2 ** 31 - 1))) }),
-  invalid,
-);

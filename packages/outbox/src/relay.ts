@@ -1,16 +1,19 @@
-import { ClientError, hasMethods, invalid } from '@streambus/client/parts';
+import { ClientError, invalid } from '@streambus/client/parts';
 import {
   Backoff,
   type Clock,
   defineOptions,
   is,
+  type OptionsReader,
   type Random,
   reportIfProgrammingError,
   toError,
+  type WithDefaults,
 } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import type { DatabasePool } from './database.ts';
 import { type BatchPlan, FailingTopics, retryBounds } from './failing-topics.ts';
+import { integer } from './option-rules.ts';
 import type { Row } from './rows.ts';
 import { type BatchResult, type RelayCluster, sendBatch } from './send-batch.ts';
 import { Session } from './session.ts';
@@ -44,35 +47,30 @@ export interface Relay extends AsyncDisposable {
   close(options?: { readonly timeoutMs?: number | undefined }): Promise<void>;
 }
 
-const integer = (min: number) => z.optional(z.custom<number>(...is.integer(min, 2 ** 31 - 1)));
+type RelaySettings = WithDefaults<RelayOptions, 'onError'>;
 
-const readRelayOptions = defineOptions<RelayOptions>(
+const readOptions: OptionsReader<RelayOptions, RelaySettings> = defineOptions(
   'relay',
   () =>
     z.object({
       pool: z.custom<DatabasePool>(isPool, 'a Pool of pg'),
-      cluster: z.custom<RelayCluster>(
-        (value) => hasMethods(value, ['send']),
-        'the result of connect() of @streambus/client',
-      ),
-      pollIntervalMs: integer(1),
-      databaseTimeoutMs: integer(1),
-      maxBatchRows: integer(1),
-      maxBatchBytes: integer(1),
+      cluster: z.custom<RelayCluster>(is.withMethods('', 'send')[0], 'the result of connect() of @streambus/client'),
+      pollIntervalMs: integer(1000),
+      databaseTimeoutMs: integer(30_000),
+      maxBatchRows: integer(500),
+      maxBatchBytes: integer(8 * 1024 * 1024),
       onError: z.optional(z.custom<RelayOptions['onError']>(...is.function)),
     }),
   invalid,
 );
 
-const readCloseOptions = defineOptions<{ readonly timeoutMs?: number | undefined }>(
-  'close',
-  () => z.object({ timeoutMs: integer(0) }),
-  invalid,
-);
+const readCloseOptions: OptionsReader<{ readonly timeoutMs?: number | undefined }, { readonly timeoutMs: number }> =
+  defineOptions('close', () => z.object({ timeoutMs: integer(10_000, 0) }), invalid);
 
 /** A `Client` of pg has `connect` too. */
 function isPool(value: unknown): boolean {
-  return hasMethods(value, ['connect']) && !hasMethods(value, ['escapeIdentifier']);
+  const { connect, escapeIdentifier } = Object(value);
+  return typeof connect === 'function' && typeof escapeIdentifier !== 'function';
 }
 
 /** After these errors the relay releases its lock, because a relay in another process may be able to send. */
@@ -86,7 +84,7 @@ function mayBeOfThisClient(error: Error, { acknowledged }: BatchResult): boolean
 
 export class OutboxRelay implements Relay {
   readonly #table: OutboxTable;
-  readonly #options: RelayOptions;
+  readonly #options: RelaySettings;
   readonly #clock: Clock;
   readonly #backoff: Backoff;
   readonly #stop = new AbortController();
@@ -98,10 +96,8 @@ export class OutboxRelay implements Relay {
   #wake: (() => void) | undefined;
 
   constructor(table: OutboxTable, options: RelayOptions, clock: Clock, random: Random) {
-    // A connection string may contain a password, so it must not be shown.
-    if (typeof options?.pool === 'string') throw invalid('pool of relay is a string; it must be a Pool of pg');
     this.#table = table;
-    this.#options = readRelayOptions(options);
+    this.#options = readOptions(options);
     this.#clock = clock;
     this.#backoff = new Backoff(retryBounds, random);
     this.#running = this.#run();
@@ -112,11 +108,11 @@ export class OutboxRelay implements Relay {
   }
 
   async close(options: { readonly timeoutMs?: number | undefined } = {}): Promise<void> {
-    readCloseOptions(options);
+    const { timeoutMs } = readCloseOptions(options);
     this.#stop.abort();
     this.#wake?.();
     if (this.#state !== 'active') this.#session?.end();
-    const timer = this.#clock.setTimer(options.timeoutMs ?? 10_000, () => this.#session?.end());
+    const timer = this.#clock.setTimer(timeoutMs, () => this.#session?.end());
     await this.#running;
     timer.cancel();
   }
@@ -127,7 +123,7 @@ export class OutboxRelay implements Relay {
 
   async #run(): Promise<void> {
     while (!this.#stop.signal.aborted) {
-      const session = new Session(this.#clock, this.#options.databaseTimeoutMs ?? 30_000);
+      const session = new Session(this.#clock, this.#options.databaseTimeoutMs);
       this.#session = session;
       try {
         const lockedOid = await this.#acquireLock(session);
@@ -166,7 +162,7 @@ export class OutboxRelay implements Relay {
   }
 
   async #relayBatch(session: Session, lockedOid: string): Promise<void> {
-    const { cluster, maxBatchRows = 500, maxBatchBytes = 8 * 1024 * 1024 } = this.#options;
+    const { cluster, maxBatchRows, maxBatchBytes } = this.#options;
     const plan = this.#failingTopics.plan(this.#clock.monotonicMs());
     this.#isNotified = false;
     const rows = await this.#table.read(session, maxBatchRows, maxBatchBytes, plan.skipped);
@@ -203,7 +199,7 @@ export class OutboxRelay implements Relay {
   }
 
   get #pollIntervalMs(): number {
-    return this.#options.pollIntervalMs ?? 1000;
+    return this.#options.pollIntervalMs;
   }
 
   /** Ends early at a notification, at the loss of the connection, and when the relay closes. */

@@ -1,5 +1,5 @@
 import { invalid } from '@streambus/client/parts';
-import { defineOptions } from '@streambus/runtime';
+import { defineOptions, type OptionsReader, type WithDefaults } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import type { Database, Queryable } from './database.ts';
 import type { NewRow, Row } from './rows.ts';
@@ -29,20 +29,20 @@ interface ReadRow extends Row {
 /** PostgreSQL silently truncates longer names. */
 const maxNameBytes = 63;
 
-const allowedName = `a string of 1 to ${maxNameBytes} bytes without NUL`;
-const isName = (value: unknown): boolean =>
-  typeof value === 'string' && value !== '' && !value.includes('\0') && Buffer.byteLength(value) <= maxNameBytes;
-
-const readOutboxOptions = defineOptions<OutboxOptions>(
+const readOptions: OptionsReader<OutboxOptions, WithDefaults<OutboxOptions, 'schema' | 'channel'>> = defineOptions(
   'createOutbox',
-  () =>
-    z.object({
-      table: z.optional(z.custom<string>(isName, allowedName)),
-      schema: z.optional(z.custom<string>(isName, allowedName)),
-      channel: z.optional(
-        z.custom<string | false>((value) => value === false || isName(value), `false or ${allowedName}`),
-      ),
-    }),
+  () => {
+    const name = z.custom<string>(
+      (value) =>
+        typeof value === 'string' && value !== '' && !value.includes('\0') && Buffer.byteLength(value) <= maxNameBytes,
+      `a string of 1 to ${maxNameBytes} bytes without NUL`,
+    );
+    return z.object({
+      table: z._default(name, 'streambus_outbox'),
+      schema: z.optional(name),
+      channel: z.optional(z.union([z.literal(false), name])),
+    });
+  },
   invalid,
 );
 
@@ -59,7 +59,7 @@ export class OutboxTable {
   readonly #channel: string | false;
 
   constructor(options: OutboxOptions) {
-    const { table = 'streambus_outbox', schema, channel = table } = readOutboxOptions(options);
+    const { table, schema, channel = table } = readOptions(options);
     const path = schema === undefined ? [table] : [schema, table];
     this.#name = path.map(quoteInStatement).join('.');
     this.#regclass = path.map(quote).join('.');

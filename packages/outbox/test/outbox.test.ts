@@ -64,7 +64,9 @@ describe('invalid input', () => {
   it('a relay needs a pool, and its error shows no password', () => {
     for (const pool of ['postgres://ann:secret@localhost', new pg.Client()]) {
       const options = { pool: pool as never, cluster: { send: vi.fn(), queue: vi.fn() } };
-      expect(() => createOutbox().relay(options)).toThrow(/^pool of relay is an? \w+; it must be a Pool of pg/);
+      expect(() => createOutbox().relay(options)).toThrow(
+        /^pool of relay is (a string|an object); it must be a Pool of pg$/,
+      );
     }
   });
 });

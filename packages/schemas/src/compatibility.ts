@@ -1,3 +1,6 @@
+import { checkArgument, defineOptions, is, type OptionsReader } from '@streambus/runtime';
+import * as z from 'zod/mini';
+import { isSchema } from './base/check-arguments.ts';
 import type { Incompatibility } from './base/incompatibility.ts';
 import type { Schema } from './base/schema.ts';
 
@@ -34,6 +37,11 @@ export interface CompatibilityOptions {
   readonly maxSteps?: number;
 }
 
+const readOptions: OptionsReader<CompatibilityOptions, { readonly maxSteps?: number | undefined }> = defineOptions(
+  'checkCompatibility',
+  () => z.object({ maxSteps: z.optional(z.custom<number>(...is.number())) }),
+);
+
 /**
  * Lists the reasons why a schema cannot be the next version. Empty if it is compatible.
  *
@@ -44,8 +52,12 @@ export function checkCompatibility(
   level: CompatibilityLevel,
   next: Schema,
   earlier: readonly Schema[],
-  { maxSteps }: CompatibilityOptions = {},
+  options: CompatibilityOptions = {},
 ): VersionProblem[] {
+  checkArgument('level', level, is.oneOf(...compatibilityLevels));
+  checkArgument('next', next, isSchema);
+  checkArgument('earlier', earlier, is.arrayOf(isSchema));
+  const { maxSteps } = readOptions(options);
   if (level === 'NONE') return [];
   const first = level.endsWith('_TRANSITIVE') ? 0 : Math.max(0, earlier.length - 1);
   const isBackward = !level.startsWith('FORWARD');

@@ -1,3 +1,4 @@
+import { checkArgument, is } from '@streambus/runtime';
 import { AvroSchema } from './avro/avro-schema.ts';
 import type { ParseOptions, Schema, SchemaReference, SchemaType } from './base/schema.ts';
 import { SchemaError } from './base/schema-error.ts';
@@ -27,5 +28,6 @@ export function parseSchema(
       `unknown type of schema "${type}"; it must be one of ${Object.keys(parsers).join(', ')}`,
     );
   // Some editors begin a file with a byte-order mark.
+  checkArgument('text', text, is.string);
   return new Parser(text.replace(/^\ufeff/, ''), references, options);
 }

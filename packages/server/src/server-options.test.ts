@@ -38,7 +38,7 @@ describe('defineOptions', () => {
     [{ storage: null }, 'storage of open is null; it must be "memory", or an object'],
     [{ storage: { directory: 7 } }, 'storage.directory of open is 7; it must be a string'],
     [{ peers: [{ id: '1' }] }, 'peers[0].id of open is "1"; it must be an integer'],
-    [{ peers: [{ id: 1, x: 1 }] }, 'open has no option peers[0].x'],
+    [{ peers: [{ id: 1, x: 1 }] }, 'open has no option peers[0].x; its options are id'],
     [{ sasl: { type: 7 } }, 'sasl.type of open is 7; it must be one of "plain", "none"'],
     [
       { sasl: { type: 'plain', password: 'hunter2' } },

@@ -83,8 +83,7 @@ export function readListenerOptions(
 export const readServerOptions: OptionsReader<Partial<KafkaServerOptions>, ServerSettings> = defineOptions(
   'KafkaServer',
   () => {
-    const limit = (min: number, fallback: number) =>
-      z._default(z.union([z.int().check(z.gte(min)), z.literal(Number.POSITIVE_INFINITY)]), fallback);
+    const limit = (min: number, fallback: number) => z._default(z.custom<number>(...is.limit(min)), fallback);
     const defaults = defaultServerOptions;
     return z.object({
       ...listenerShape(),

@@ -1,5 +1,6 @@
-import { CoordinatorError } from './errors.ts';
-import { type OptionRules, resolveOptions } from './option-rules.ts';
+import { defineOptions, type Logger, type OptionsReader } from '@streambus/runtime';
+import * as z from 'zod/mini';
+import { integer, invalidOptions } from './option-rules.ts';
 
 /** Options of a group coordinator. Names and defaults are those of Kafka's broker if it has them. */
 export interface GroupCoordinatorOptions {
@@ -59,39 +60,42 @@ export interface GroupCoordinatorOptions {
 export type ResolvedGroupCoordinatorOptions = Required<GroupCoordinatorOptions>;
 
 const mebibyte = 1024 * 1024;
-const maxTimeMs = 2 ** 31 - 1;
-const maxCount = 2 ** 31 - 1;
 const maxRetentionMs = 2 ** 31 * 60_000;
 
-type OptionName = keyof GroupCoordinatorOptions;
-
-const rules: OptionRules<OptionName> = {
-  partitionCount: [50, 1, 100_000],
-  initialRebalanceDelayMs: [3000, 0, maxTimeMs],
-  minSessionTimeoutMs: [6000, 1, maxTimeMs],
-  maxSessionTimeoutMs: [1_800_000, 1, maxTimeMs],
-  maxOffsetMetadataBytes: [4096, 0, 32_767],
-  offsetsRetentionMs: [7 * 24 * 3_600_000, 1, maxRetentionMs],
-  retentionCheckIntervalMs: [600_000, 1, maxTimeMs],
-  appendTimeoutMs: [5000, 1, maxTimeMs],
-  maxMembersPerGroup: [10_000, 1, maxCount],
-  maxGroupsPerPartition: [100_000, 1, maxCount],
-  maxMetadataBytesPerGroup: [8 * mebibyte, 1, maxCount],
-  maxHeldBytesPerPartition: [256 * mebibyte, 1, Number.MAX_SAFE_INTEGER],
-  assignedPerTurn: [500, 1, maxCount],
-  maxPendingCallsPerPartition: [100_000, 1, maxCount],
-};
+const readOptions: OptionsReader<GroupCoordinatorOptions, ResolvedGroupCoordinatorOptions> = defineOptions(
+  'createGroupCoordinator',
+  () =>
+    z.object({
+      partitionCount: integer(50, 1, 100_000),
+      initialRebalanceDelayMs: integer(3000, 0),
+      minSessionTimeoutMs: integer(6000),
+      maxSessionTimeoutMs: integer(1_800_000),
+      maxOffsetMetadataBytes: integer(4096, 0, 32_767),
+      offsetsRetentionMs: integer(7 * 24 * 3_600_000, 1, maxRetentionMs),
+      retentionCheckIntervalMs: integer(600_000),
+      appendTimeoutMs: integer(5000),
+      maxMembersPerGroup: integer(10_000),
+      maxGroupsPerPartition: integer(100_000),
+      maxMetadataBytesPerGroup: integer(8 * mebibyte),
+      maxHeldBytesPerPartition: integer(256 * mebibyte, 1, Number.MAX_SAFE_INTEGER),
+      assignedPerTurn: integer(500),
+      maxPendingCallsPerPartition: integer(100_000),
+    }),
+  invalidOptions,
+);
 
 /**
  * Validates the options and adds the defaults.
  *
  * @throws CoordinatorError `COORDINATOR_OPTION_INVALID`
  */
-export function resolveGroupCoordinatorOptions(options: GroupCoordinatorOptions): ResolvedGroupCoordinatorOptions {
-  const complete = resolveOptions(rules, options);
+export function resolveGroupCoordinatorOptions(
+  options: GroupCoordinatorOptions,
+  logger?: Logger,
+): ResolvedGroupCoordinatorOptions {
+  const complete = readOptions(options, logger);
   if (complete.minSessionTimeoutMs > complete.maxSessionTimeoutMs) {
-    throw new CoordinatorError(
-      'COORDINATOR_OPTION_INVALID',
+    throw invalidOptions(
       `minSessionTimeoutMs ${complete.minSessionTimeoutMs} is above maxSessionTimeoutMs ${complete.maxSessionTimeoutMs}`,
     );
   }

@@ -1,5 +1,5 @@
 import type { ErrorName } from '@streambus/kafka';
-import { type Logger, silentLogger } from '@streambus/runtime';
+import { callSafely, checkFields, checkResult, is, type Logger, silentLogger } from '@streambus/runtime';
 import type { CallOptions } from '../api/call-options.ts';
 import type { ConsumerGroups } from '../api/consumer-groups.ts';
 import { CoordinatorError, cancelled } from '../api/errors.ts';
@@ -64,7 +64,17 @@ export function createGroupCoordinator(
   options: GroupCoordinatorOptions,
   dependencies: GroupCoordinatorDependencies,
 ): GroupCoordinator {
-  return new DrivenGroupCoordinator(resolveGroupCoordinatorOptions(options), dependencies);
+  checkFields('createGroupCoordinator', dependencies, {
+    clock: is.clock,
+    random: is.random,
+    offsetsLog: is.withMethods('an OffsetsLog', 'append', 'load'),
+    topics: is.optional(is.withMethods('GroupTopics', 'byName', 'byId', 'all')),
+    settingsOf: is.optional(is.function),
+    shareState: is.optional(is.object),
+    onCommitLatency: is.optional(is.function),
+    logger: is.optional(is.logger),
+  });
+  return new DrivenGroupCoordinator(resolveGroupCoordinatorOptions(options, dependencies.logger), dependencies);
 }
 
 /** The input of the state machine for a call. */
@@ -241,7 +251,7 @@ class DrivenGroupCoordinator implements GroupCoordinator {
       random,
       logger: this.#logger,
       log: offsetsLog,
-      surroundings: { topics, settingsOf },
+      surroundings: { topics, settingsOf: (groupId) => checkResult('settingsOf', settingsOf(groupId), is.object) },
       responses: this.#responses,
       onDeadlineMs: (deadlineMs) => this.#timer.notAfter(deadlineMs),
     });
@@ -260,7 +270,8 @@ class DrivenGroupCoordinator implements GroupCoordinator {
     const beganMs = clock.monotonicMs();
     const refusal = (error: Unserved): OffsetCommitResponse => commitError(request, error);
     const response = await this.#call(request.groupId, this.#responses.commits, call, input, refusal);
-    onCommitLatency?.(clock.monotonicMs() - beganMs);
+    if (onCommitLatency)
+      callSafely('onCommitLatency', () => onCommitLatency(clock.monotonicMs() - beganMs), this.#dependencies.logger);
     return response;
   }
 

@@ -1,16 +1,22 @@
 import {
   assert,
   type Clock,
+  checkFields,
+  checkResult,
   type Deferred,
   defer,
+  defineOptions,
+  is,
   type Logger,
+  type OptionsReader,
   reportIfProgrammingError,
   silentLogger,
   type Timer,
   toError,
 } from '@streambus/runtime';
+import * as z from 'zod/mini';
 import { CoordinatorError, cancelled } from '../api/errors.ts';
-import { checkOption } from '../api/option-rules.ts';
+import { integer, invalidOptions } from '../api/option-rules.ts';
 
 /** A range of producer ids that only this broker uses. */
 export interface ProducerIdBlock {
@@ -53,7 +59,16 @@ export interface ProducerIdAllocator {
   close(): void;
 }
 
-const defaults = { prefetchPercent: 10, allocateTimeoutMs: 5000, maxWaitingCallers: 10_000 };
+const readOptions: OptionsReader<ProducerIdAllocatorOptions, Required<ProducerIdAllocatorOptions>> = defineOptions(
+  'createProducerIdAllocator',
+  () =>
+    z.object({
+      prefetchPercent: integer(10, 0, 100),
+      allocateTimeoutMs: integer(5000),
+      maxWaitingCallers: integer(10_000),
+    }),
+  invalidOptions,
+);
 
 /**
  * Makes an allocator without a block. It requests the first one when the first id is needed.
@@ -64,11 +79,12 @@ export function createProducerIdAllocator(
   dependencies: ProducerIdAllocatorDependencies,
   options: ProducerIdAllocatorOptions = {},
 ): ProducerIdAllocator {
-  return new BlockProducerIdAllocator(dependencies, {
-    prefetchPercent: checkOption('prefetchPercent', options.prefetchPercent ?? defaults.prefetchPercent, 0, 100),
-    allocateTimeoutMs: checkOption('allocateTimeoutMs', options.allocateTimeoutMs ?? defaults.allocateTimeoutMs, 1),
-    maxWaitingCallers: checkOption('maxWaitingCallers', options.maxWaitingCallers ?? defaults.maxWaitingCallers, 1),
+  checkFields('createProducerIdAllocator', dependencies, {
+    clock: is.clock,
+    blockSource: is.withMethods('an object', 'allocateBlock'),
+    logger: is.optional(is.logger),
   });
+  return new BlockProducerIdAllocator(dependencies, readOptions(options, dependencies.logger));
 }
 
 interface WaitingCaller {
@@ -159,7 +175,8 @@ class BlockProducerIdAllocator implements ProducerIdAllocator {
   #request(): void {
     if (this.#isRequesting || this.#isClosed) return;
     this.#isRequesting = true;
-    this.#blockSource.allocateBlock().then(
+    const allocate = async () => checkResult('allocateBlock', await this.#blockSource.allocateBlock(), is.object);
+    allocate().then(
       (block) => this.#onBlock(block),
       (thrown: unknown) => {
         reportIfProgrammingError(thrown);

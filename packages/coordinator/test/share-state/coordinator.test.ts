@@ -120,7 +120,7 @@ it('refuses what it does not coordinate, what waits too long, and more states th
   await until(waiting);
   await expect(start(0)).rejects.toMatchObject({ code: 'NOT_COORDINATOR' });
   expect(() => createShareStateCoordinator({ partitionCount: 0 }, { clock: createManualClock(), log: held })).toThrow(
-    'partitionCount is 0; it must be an integer from 1 to 100000',
+    'partitionCount of createShareStateCoordinator is 0; it must be an integer from 1 to 100000',
   );
 });
 

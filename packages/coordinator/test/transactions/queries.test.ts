@@ -116,7 +116,10 @@ describe('limits', () => {
   });
 
   it.each([['partitionCount'], ['markerWaitMs']])('names an option that is out of range: %s', async (name) => {
-    const expected = { code: 'COORDINATOR_OPTION_INVALID', message: expect.stringContaining(`${name} is -1`) };
+    const expected = {
+      code: 'COORDINATOR_OPTION_INVALID',
+      message: expect.stringContaining(`${name} of createTransactionCoordinator is -1`),
+    };
     await expect(createFixture({ [name]: -1 })).rejects.toMatchObject(expected);
   });
 });

@@ -1,4 +1,5 @@
-import { type Clock, type Connection, NetworkError, type Timer, toError } from '@streambus/runtime';
+import { type Clock, type Connection, callSafely, is, NetworkError, type Timer, toError } from '@streambus/runtime';
+import { checkOptions, checkValue } from '../codec/failures.ts';
 import { decodeResponseHeader } from '../codec/headers.ts';
 import { decodeResponse, encodeRequest } from '../codec/messages.ts';
 import { readCorrelationId } from '../codec/rewrite-headers.ts';
@@ -47,8 +48,20 @@ type Call = Pick<PromiseWithResolvers<Uint8Array>, 'resolve' | 'reject'>;
 
 /** Creates a client on a connection that has not been started yet. */
 export function createProtocolClient(connection: Connection, options: ProtocolClientOptions): ProtocolClient {
+  checkValue('connection', connection, is.withMethods('a Connection', 'start', 'write'));
+  const callback = is.optional(is.function);
+  checkOptions('createProtocolClient', options, {
+    clientId: is.optional(is.string),
+    timeoutMs: isTimeout,
+    clock: is.clock,
+    throttledUntilMs: callback,
+    mayArriveSlowly: callback,
+    onUnexpected: callback,
+  });
   return new Client(connection, options);
 }
+
+const isTimeout = is.optional(is.number());
 
 class Client implements ProtocolClient {
   readonly #connection: Connection;
@@ -86,6 +99,7 @@ class Client implements ProtocolClient {
     request: RequestInputOf<A>,
     timeoutMs: number | undefined = this.#options.timeoutMs,
   ): Promise<ResponseOf<A>> {
+    checkValue('timeoutMs', timeoutMs, isTimeout);
     if (this.#reason !== undefined) throw this.#reason;
     const chunks = this.#encode(api, version, request);
     const response = Promise.withResolvers<Uint8Array>();
@@ -149,7 +163,8 @@ class Client implements ProtocolClient {
     const call = this.#calls.get(correlationId);
     this.#calls.delete(correlationId);
     if (call !== undefined) call.resolve(frame);
-    else if (this.#options.onUnexpected !== undefined) this.#options.onUnexpected(frame);
+    else if (this.#options.onUnexpected !== undefined)
+      callSafely('onUnexpected', () => this.#options.onUnexpected?.(frame));
     else
       throw new KafkaError('KAFKA_MALFORMED', `a response has correlation id ${correlationId}, which no request has`);
   }

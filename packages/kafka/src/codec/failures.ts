@@ -1,3 +1,4 @@
+import { checkFields, type Rule, showValue } from '@streambus/runtime';
 import { KafkaError } from '../errors/kafka-error.ts';
 
 /** Maximum length of a string in bytes, because the original length field is an int16. */
@@ -30,4 +31,22 @@ export function invalidValue(what: string, value: unknown, allowed: string): nev
 /** Throws because bytes follow the end of the message. */
 export function trailingBytes(what: string, left: number): never {
   throw new KafkaError('KAFKA_TRAILING_BYTES', `${left} bytes follow the end of ${what}; there must be none`);
+}
+
+/** @throws KafkaError `KAFKA_INVALID_VALUE` */
+export function checkValue(what: string, value: unknown, [test, allowed]: Rule): void {
+  if (!test(value)) throw invalid(`${what} is ${showValue(value)}; it must be ${allowed}`);
+}
+
+/** @throws KafkaError `KAFKA_INVALID_VALUE` */
+export function checkOptions<Options extends object>(
+  what: string,
+  options: Options,
+  rules: { readonly [Name in keyof Options]-?: Rule },
+): void {
+  checkFields(what, options, rules, undefined, invalid);
+}
+
+function invalid(message: string): KafkaError {
+  return new KafkaError('KAFKA_INVALID_VALUE', message);
 }

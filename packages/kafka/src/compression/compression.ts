@@ -53,6 +53,10 @@ class LazyCompression implements Compression {
   }
 
   load(type: CompressionType): Promise<CompressionCodec> {
+    if (!Object.hasOwn(loaders, type)) {
+      const message = `the compression type is ${String(type)}; it must be one of ${Object.keys(loaders).join(', ')}`;
+      return Promise.reject(new KafkaError('KAFKA_COMPRESSION_FAILED', message));
+    }
     const started = this.#loading.get(type) ?? this.#start(type);
     this.#loading.set(type, started);
     return started;

@@ -1,5 +1,6 @@
-import { returnMemory, takeMemory } from '@streambus/runtime';
+import { is, returnMemory, takeMemory } from '@streambus/runtime';
 import { Buffer } from '../bytes/buffer.ts';
+import { checkOptions, checkValue } from '../codec/failures.ts';
 import { KafkaError } from '../errors/kafka-error.ts';
 
 export interface FrameCutterOptions {
@@ -53,6 +54,12 @@ const defaultMaxFrameBytes = 100 * 1024 * 1024;
 
 /** Creates a frame cutter for one connection. */
 export function createFrameCutter(options: FrameCutterOptions = {}): FrameCutter {
+  const size = is.optional(is.number());
+  checkOptions('createFrameCutter', options, {
+    maxFrameBytes: size,
+    copies: is.optional(is.boolean),
+    firstPieceBytes: size,
+  });
   return new Cutter(options);
 }
 
@@ -84,6 +91,7 @@ class Cutter implements FrameCutter {
   }
 
   push(chunk: Uint8Array): Uint8Array[] {
+    checkValue('chunk', chunk, is.bytes);
     if (this.#failure !== undefined) throw this.#failure;
     const frames: Uint8Array[] = [];
     let at = 0;

@@ -1,5 +1,6 @@
 import { availableParallelism } from 'node:os';
-import { type Clock, type Logger, silentLogger } from '@streambus/runtime';
+import { type Clock, is, type Logger, silentLogger } from '@streambus/runtime';
+import { checkOptions, checkValue } from '../codec/failures.ts';
 import { type Compression, type CompressionCodec, createCompression } from '../compression/compression.ts';
 import type { CompressionType } from '../compression/compression-type.ts';
 import { KafkaError } from '../errors/kafka-error.ts';
@@ -20,6 +21,8 @@ import {
   type TaskResults,
   type TimestampSearch,
 } from './tasks.ts';
+
+const isCompression = is.withMethods('a Compression', 'load');
 
 /**
  * Codecs and operations on the records of whole batches. Small batches are processed at once, so the result may not
@@ -63,6 +66,7 @@ export interface RecordProcessor extends Compression {
  * already.
  */
 export function createRecordProcessor(compression: Compression = createCompression()): RecordProcessor {
+  checkValue('compression', compression, isCompression);
   return isProcessor(compression) ? compression : new Processor(compression);
 }
 
@@ -95,9 +99,18 @@ const defaultMaxQueuedBytes = 256 * 1024 * 1024;
  * they are first needed and end with the process. If none can be started, everything is done on the event loop.
  */
 export function createThreadedRecordProcessor(
-  { clock, logger = silentLogger, compression = createCompression() }: ThreadedProcessorDependencies,
-  { threads = defaultThreads(), maxQueuedBytes = defaultMaxQueuedBytes }: ThreadedProcessorOptions = {},
+  dependencies: ThreadedProcessorDependencies,
+  options: ThreadedProcessorOptions = {},
 ): RecordProcessor {
+  const what = 'createThreadedRecordProcessor';
+  checkOptions(what, dependencies, {
+    clock: is.clock,
+    logger: is.optional(is.logger),
+    compression: is.optional(isCompression),
+  });
+  checkOptions(what, options, { threads: is.optional(is.integer()), maxQueuedBytes: is.optional(is.number()) });
+  const { clock, logger = silentLogger, compression = createCompression() } = dependencies;
+  const { threads = defaultThreads(), maxQueuedBytes = defaultMaxQueuedBytes } = options;
   return new Processor(compression, new RecordThreads({ threads, maxQueuedBytes }, clock), logger);
 }
 

@@ -1,11 +1,12 @@
-import { returnMemory, takeMemory } from '@streambus/runtime';
+import { is, returnMemory, takeMemory } from '@streambus/runtime';
 import { Buffer } from '../bytes/buffer.ts';
 import { writeInt16, writeInt32, writeInt64 } from '../bytes/integers.ts';
 import { varintBytes } from '../bytes/varints.ts';
-import { invalidValue } from '../codec/failures.ts';
+import { checkValue, invalidValue } from '../codec/failures.ts';
 import { batchHeaderBytes, batchPlaces, computeBatchCrc } from './batch-header.ts';
 import {
   bodyBytes,
+  checkBatchOptions,
   checkedTimestamp,
   type RecordBatchOptions,
   type RecordInput,
@@ -14,6 +15,9 @@ import {
   writeRecord,
 } from './encode-batch.ts';
 
+const isSize = is.number();
+/** The room that is left may be negative. */
+const isLimit = is.number(Number.NEGATIVE_INFINITY);
 const firstCapacity = 1024;
 /** Buffers from this size on are pooled for reuse. */
 const reusedFromBytes = 16 * 1024;
@@ -47,7 +51,8 @@ export interface RecordBatchBuilder {
  * @param expectedBytes - memory to begin with; a batch that outgrows it is copied
  */
 export function createRecordBatchBuilder(defaultTimestamp = -1, expectedBytes = 0): RecordBatchBuilder {
-  return new Builder(checkedTimestamp(defaultTimestamp), Math.max(firstCapacity, expectedBytes));
+  checkValue('expectedBytes', expectedBytes, isSize);
+  return new Builder(checkedTimestamp(defaultTimestamp, 'defaultTimestamp'), Math.max(firstCapacity, expectedBytes));
 }
 
 /** Sets the producer's fields of a batch in place, and its CRC. */
@@ -83,6 +88,8 @@ class Builder implements RecordBatchBuilder {
   }
 
   add(record: RecordInput, maxBytes: number = Number.POSITIVE_INFINITY): boolean {
+    checkValue('record', record, is.object);
+    checkValue('maxBytes', maxBytes, isLimit);
     const timestamp = checkedTimestamp(record.timestamp ?? this.#defaultTimestamp);
     const delta = this.count === 0 ? 0 : timestamp - this.#baseTimestamp;
     const body = bodyBytes(record, delta, this.count);
@@ -98,6 +105,7 @@ class Builder implements RecordBatchBuilder {
   }
 
   finish(options: RecordBatchOptions = {}): Uint8Array {
+    checkBatchOptions(options);
     if (this.count === 0) return invalidValue('number of records', 0, 'at least 1');
     const { codec } = options;
     const written = this.#bytes.subarray(0, this.byteLength);

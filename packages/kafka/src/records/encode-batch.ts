@@ -1,7 +1,8 @@
+import { is, type Rule } from '@streambus/runtime';
 import { Buffer } from '../bytes/buffer.ts';
 import { writeInt16, writeInt32, writeInt64 } from '../bytes/integers.ts';
 import { varintBytes, varlongBytes, writeVarint, writeVarlong } from '../bytes/varints.ts';
-import { invalidValue } from '../codec/failures.ts';
+import { checkOptions, checkValue, invalidValue } from '../codec/failures.ts';
 import type { CompressionCodec } from '../compression/compression.ts';
 import { type CompressionType, compressionTypes } from '../compression/compression-type.ts';
 import {
@@ -65,7 +66,9 @@ type Content = Uint8Array | string | null | undefined;
  */
 export function encodeRecordBatch(records: readonly RecordInput[], options: RecordBatchOptions = {}): Uint8Array {
   if (!Array.isArray(records)) return invalidValue('records', records, 'an array');
+  checkBatchOptions(options);
   const [first] = records;
+  if (records.length > 0) checkValue('record', first, is.object);
   if (first === undefined) return invalidValue('number of records', 0, 'at least 1');
   const fallback = options.timestamp ?? -1;
   const baseTimestamp = checkedTimestamp(first.timestamp ?? fallback);
@@ -73,7 +76,8 @@ export function encodeRecordBatch(records: readonly RecordInput[], options: Reco
   let sectionBytes = 0;
   const bodies: number[] = new Array(records.length);
   for (let index = 0; index < records.length; index++) {
-    const record = records[index] ?? first;
+    const record = records[index] as RecordInput;
+    checkValue('record', record, is.object);
     const timestamp = checkedTimestamp(record.timestamp ?? fallback);
     if (timestamp > maxTimestamp) maxTimestamp = timestamp;
     const body = bodyBytes(record, timestamp - baseTimestamp, index);
@@ -140,7 +144,12 @@ export function bodyBytes(record: RecordInput, timestampDelta: number, offsetDel
   if (headers === undefined) return bytes + 1;
   if (!Array.isArray(headers)) return invalidValue('headers', headers, 'an array of { key, value }');
   bytes += varintBytes(headers.length);
-  for (const { key, value } of headers) bytes += sizedBytes(key, 'header key') + sizedBytes(value, 'header value');
+  for (const header of headers) {
+    // Consumers in Java fail on a header without a key.
+    if (header?.key === undefined || header.key === null)
+      return invalidValue('header', header, '{ key, value } with a key');
+    bytes += sizedBytes(header.key, 'header key') + sizedBytes(header.value, 'header value');
+  }
   return bytes;
 }
 
@@ -202,7 +211,32 @@ function writeSized(bytes: Buffer, start: number, content: Content): number {
 }
 
 /** Timestamps are limited to half the safe range, so that the difference of two always fits a varint. */
-export function checkedTimestamp(timestamp: number): number {
+export function checkedTimestamp(timestamp: number, name = 'timestamp'): number {
   if (Number.isInteger(timestamp) && timestamp >= -1 && timestamp < 2 ** 51) return timestamp;
-  return invalidValue('timestamp', timestamp, 'an integer from -1 to 2^51-1');
+  return invalidValue(name, timestamp, 'an integer from -1 to 2^51-1');
+}
+
+const flag = is.optional(is.boolean);
+/** The largest int64 is beyond the safe integers. */
+const from = (min: number, max = 2 ** 63): Rule =>
+  is.optional([
+    (value) => Number.isInteger(value) && (value as number) >= min && (value as number) <= max,
+    `an integer from ${min} to ${max}`,
+  ]);
+
+const batchRules = {
+  baseOffset: from(0),
+  partitionLeaderEpoch: from(-1, 2 ** 31 - 1),
+  timestamp: from(-1, 2 ** 51 - 1),
+  timestampType: is.optional(is.oneOf('create', 'append')),
+  codec: is.optional(is.withMethods('a codec', 'compress')),
+  producerId: from(-1),
+  producerEpoch: from(-1, 2 ** 15 - 1),
+  baseSequence: from(-1, 2 ** 31 - 1),
+  isTransactional: flag,
+  isControl: flag,
+};
+
+export function checkBatchOptions(options: RecordBatchOptions): void {
+  checkOptions('a record batch', options, batchRules);
 }

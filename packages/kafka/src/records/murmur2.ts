@@ -1,3 +1,8 @@
+import { is } from '@streambus/runtime';
+import { checkValue } from '../codec/failures.ts';
+
+const isCount = is.integer(1);
+
 const seed = 0x9747b28c;
 const multiplier = 0x5bd1e995;
 
@@ -25,5 +30,8 @@ export function murmur2(bytes: Uint8Array): number {
 
 /** The partition of a key, as Kafka's clients for Java choose it. */
 export function partitionOfKey(key: Uint8Array, partitionCount: number): number {
+  // A string would be hashed as zeros, and so go to the wrong partition.
+  checkValue('key', key, is.bytes);
+  checkValue('partitionCount', partitionCount, isCount);
   return (murmur2(key) & 0x7fffffff) % partitionCount;
 }

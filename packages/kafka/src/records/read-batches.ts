@@ -1,5 +1,6 @@
-import { isUint8Array } from '@streambus/runtime';
+import { is, isObject, isUint8Array } from '@streambus/runtime';
 import { Buffer } from '../bytes/buffer.ts';
+import { checkOptions, checkValue } from '../codec/failures.ts';
 import { type Compression, type CompressionCodec, createCompression } from '../compression/compression.ts';
 import { KafkaError } from '../errors/kafka-error.ts';
 import { batchBytes, batchCompression, batchHeaderBytes, batchMagic, batchPlaces, nextBatch } from './batch-header.ts';
@@ -34,12 +35,19 @@ const defaultMaxBatchBytes = 64 * 1024 * 1024;
  */
 export async function* readBatches(
   source: Uint8Array | AsyncIterable<Uint8Array>,
-  { compression = createCompression(), maxBatchBytes = defaultMaxBatchBytes }: ReadBatchesOptions = {},
+  options: ReadBatchesOptions = {},
 ): AsyncGenerator<ReadBatch, void> {
+  checkValue('source', source, [isObject, 'bytes, or a stream of bytes']);
+  checkOptions('readBatches', options, {
+    compression: is.optional(is.withMethods('a Compression', 'load')),
+    maxBatchBytes: is.optional(is.number()),
+  });
+  const { compression = createCompression(), maxBatchBytes = defaultMaxBatchBytes } = options;
   let pieces: Uint8Array[] = [];
   let size = 0;
   let needed = 1;
   for await (const chunk of isUint8Array(source) ? [source] : source) {
+    checkValue('a chunk of source', chunk, is.bytes);
     pieces.push(chunk);
     size += chunk.length;
     // A large batch arrives in many chunks, which are put together once.

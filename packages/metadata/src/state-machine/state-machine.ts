@@ -1,5 +1,9 @@
 import {
+  checkArgument,
+  checkFields,
   InvariantError,
+  is,
+  isPromise,
   Listeners,
   type Logger,
   reportIfProgrammingError,
@@ -55,6 +59,7 @@ export interface MetadataStateMachineDependencies {
 
 /** Makes a replica with the empty state. */
 export function createMetadataStateMachine(dependencies: MetadataStateMachineDependencies = {}): MetadataStateMachine {
+  checkFields('createMetadataStateMachine', dependencies, { logger: is.optional(is.logger) });
   return new StateMachine(dependencies.logger ?? silentLogger);
 }
 
@@ -106,6 +111,7 @@ class StateMachine implements MetadataStateMachine {
   }
 
   onDelta(listener: DeltaListener): () => void {
+    checkArgument('listener', listener, is.function);
     return this.#listeners.add(listener);
   }
 
@@ -119,13 +125,16 @@ class StateMachine implements MetadataStateMachine {
 
   #publish(delta: MetadataDelta): void {
     const broken: InvariantError[] = [];
+    const log = (error: unknown): void =>
+      this.#logger.error({ err: toError(error), version: delta.version }, 'a metadata listener failed');
     this.#listeners.tell((listener) => {
       try {
-        listener(delta, this.#state);
+        const result: unknown = listener(delta, this.#state);
+        if (isPromise(result)) result.catch(log);
       } catch (error) {
         reportIfProgrammingError(error);
         if (error instanceof InvariantError) broken.push(error);
-        else this.#logger.error({ err: toError(error), version: delta.version }, 'a metadata listener failed');
+        else log(error);
       }
     });
     if (broken[0] !== undefined) throw broken[0];

@@ -1,3 +1,5 @@
+import { defineOptions, type Logger, type OptionsReader } from '@streambus/runtime';
+import * as z from 'zod/mini';
 import { MetadataError } from '../errors/errors.ts';
 
 export interface MetadataStoreOptions {
@@ -27,25 +29,27 @@ export interface MetadataStoreOptions {
   readonly breakerProbeIntervalMs?: number;
 }
 
-const defaults: Required<MetadataStoreOptions> = {
-  timeoutMs: 30_000,
-  attemptTimeoutMs: 5_000,
-  minBackoffMs: 50,
-  maxBackoffMs: 2_000,
-  maxInflightCommands: 256,
-  maxQueuedCommands: 16_384,
-  breakerOpenAfterMs: 10_000,
-  breakerProbeIntervalMs: 1_000,
-};
+const readOptions: OptionsReader<MetadataStoreOptions, Required<MetadataStoreOptions>> = defineOptions(
+  'createMetadataStore',
+  () => {
+    const integer = (fallback: number, min = 1) => z._default(z.int().check(z.gte(min)), fallback);
+    return z.object({
+      timeoutMs: integer(30_000),
+      attemptTimeoutMs: integer(5_000),
+      minBackoffMs: integer(50),
+      maxBackoffMs: integer(2_000),
+      maxInflightCommands: integer(256),
+      maxQueuedCommands: integer(16_384, 0),
+      breakerOpenAfterMs: integer(10_000),
+      breakerProbeIntervalMs: integer(1_000),
+    });
+  },
+  invalid,
+);
 
 /** Adds the defaults. @throws MetadataError `METADATA_OPTIONS_INVALID` */
-export function storeOptions(options: MetadataStoreOptions): Required<MetadataStoreOptions> {
-  const filled = { ...defaults, ...options };
-  for (const [name, value] of Object.entries(filled)) {
-    const least = name === 'maxQueuedCommands' ? 0 : 1;
-    if (Number.isSafeInteger(value) && value >= least) continue;
-    throw invalid(`${name} is ${value}; it must be an integer from ${least} on`);
-  }
+export function storeOptions(options: MetadataStoreOptions, logger?: Logger): Required<MetadataStoreOptions> {
+  const filled = readOptions(options, logger);
   if (filled.maxBackoffMs < filled.minBackoffMs) {
     throw invalid(`maxBackoffMs is ${filled.maxBackoffMs}; it must be at least minBackoffMs, ${filled.minBackoffMs}`);
   }

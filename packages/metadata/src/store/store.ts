@@ -1,4 +1,14 @@
-import { assert, type Clock, type Logger, type Random, silentLogger, type Timer } from '@streambus/runtime';
+import {
+  assert,
+  type Clock,
+  checkArgument,
+  checkFields,
+  is,
+  type Logger,
+  type Random,
+  silentLogger,
+  type Timer,
+} from '@streambus/runtime';
 import type { CommandKind, CommandOf, MetadataCommand } from '../commands/commands.ts';
 import type { CommandAnswer, ResultOf } from '../commands/results.ts';
 import { MetadataError } from '../errors/errors.ts';
@@ -100,8 +110,18 @@ export function createMetadataStore(
   options: MetadataStoreOptions,
   dependencies: MetadataStoreDependencies,
 ): MetadataStore {
-  return new Store(storeOptions(options), dependencies);
+  checkFields('createMetadataStore', dependencies, {
+    proposer: is.withMethods('a Proposer', 'prepare', 'onLeaderChange'),
+    stateMachine: is.withMethods('a MetadataStateMachine', 'onDelta'),
+    clock: is.clock,
+    random: is.random,
+    logger: is.optional(is.logger),
+    explainWait: is.optional(is.function),
+  });
+  return new Store(storeOptions(options, dependencies.logger), dependencies);
 }
+
+const callRules = { timeoutMs: is.optional(is.number()), signal: is.optional(is.signal) };
 
 class Store implements MetadataStore {
   readonly registerBroker = this.#method('registerBroker');
@@ -190,6 +210,7 @@ class Store implements MetadataStore {
   }
 
   async read(options: CallOptions & { readonly barrier?: boolean } = {}): Promise<MetadataState> {
+    checkFields('read', options, { ...callRules, barrier: is.optional(is.boolean) }, this.#dependencies.logger);
     if (options.barrier === true) {
       const { proposer } = this.#dependencies;
       await this.#persist('barrier read', options, { attempt: ({ signal }) => proposer.readBarrier({ signal }) });
@@ -197,9 +218,11 @@ class Store implements MetadataStore {
     return this.state;
   }
 
-  subscribe(listener: DeltaListener, { isFromNow = false }: { readonly isFromNow?: boolean } = {}): () => void {
+  subscribe(listener: DeltaListener, options: { readonly isFromNow?: boolean } = {}): () => void {
+    checkFields('subscribe', options, { isFromNow: is.optional(is.boolean) }, this.#dependencies.logger);
+    checkArgument('listener', listener, is.function);
     const { state } = this;
-    if (state.version > 0 && !isFromNow) listener(this.#deltaToNow(), state);
+    if (state.version > 0 && options.isFromNow !== true) listener(this.#deltaToNow(), state);
     const stop = this.#dependencies.stateMachine.onDelta(listener);
     this.#subscriptions.add(stop);
     return () => {
@@ -218,6 +241,7 @@ class Store implements MetadataStore {
   }
 
   async waitForStableLeader(options: CallOptions & { readonly forMs: number }): Promise<LeaderStatus> {
+    checkArgument('options.forMs', options?.forMs, is.number());
     const { proposer, clock } = this.#dependencies;
     const call = this.#begin(`wait for a leader stable for ${options.forMs} ms`, options);
     try {
@@ -275,7 +299,9 @@ class Store implements MetadataStore {
   }
 
   /** Starts the timeout of a call. Call {@link #end} when it ends. */
-  #begin(what: string, { timeoutMs = this.#options.timeoutMs, signal }: CallOptions): PersistentCall {
+  #begin(what: string, options: CallOptions): PersistentCall {
+    checkFields(what, options, callRules, this.#dependencies.logger);
+    const { timeoutMs = this.#options.timeoutMs, signal } = options;
     const limit = new CallLimit(this.#dependencies.clock, timeoutMs, signal);
     const call = new PersistentCall(what, this.#persistence, limit);
     if (this.#isClosed) limit.end(closed);

@@ -3,14 +3,19 @@ import {
   Backoff,
   ByteRate,
   type Clock,
+  checkFields,
   type Deferred,
   defer,
+  defineOptions,
+  is,
   type Logger,
   nextTurn,
+  type OptionsReader,
   reportIfProgrammingError,
   type Timer,
   toError,
 } from '@streambus/runtime';
+import * as z from 'zod/mini';
 import type { FollowerFetch, LeaderAnswer } from '../fetch/partition-fetch.ts';
 import {
   type FetchPlan,
@@ -114,6 +119,24 @@ type PartitionResponse = ItemOf<ItemOf<FetchResponse['responses']>['partitions']
 
 const mebibyte = 1024 * 1024;
 
+const readOptions: OptionsReader<ReplicaFetcherOptions, Required<ReplicaFetcherOptions>> = defineOptions(
+  'createReplicaFetcher',
+  () => {
+    const id = z.int().check(z.gte(0));
+    const amount = (fallback: number) => z._default(z.number().check(z.gte(0)), fallback);
+    return z.object({
+      leaderId: id,
+      brokerId: id,
+      brokerEpoch: z.union([z.int().check(z.gte(-1)), z.custom<() => number>(...is.function)]),
+      waitMs: amount(500),
+      maxResponseBytes: amount(10 * mebibyte),
+      maxPartitionBytes: amount(mebibyte),
+      backoffMs: amount(10),
+      maxBackoffMs: amount(1000),
+    });
+  },
+);
+
 /** Minimum age of a request before it can be interrupted, so that several changes share one interruption. */
 const undisturbedMs = 5;
 
@@ -141,7 +164,14 @@ export function createReplicaFetcher(
   options: ReplicaFetcherOptions,
   dependencies: ReplicaFetcherDependencies,
 ): ReplicaFetcher {
-  return new Fetcher(options, dependencies);
+  checkFields('createReplicaFetcher', dependencies, {
+    link: is.withMethods('a LeaderLink', 'fetch'),
+    clock: is.clock,
+    logger: is.logger,
+    throttle: is.optional(is.withMethods('a ByteRate', 'charge')),
+    exemptsNewRecords: is.optional(is.function),
+  });
+  return new Fetcher(readOptions(options, dependencies.logger), dependencies);
 }
 
 class Fetcher implements ReplicaFetcher {
@@ -178,18 +208,11 @@ class Fetcher implements ReplicaFetcher {
   /** {@link maxAdded}, unless the leader is known to have no streams. */
   #maxAdded = maxAdded;
 
-  constructor(options: ReplicaFetcherOptions, dependencies: ReplicaFetcherDependencies) {
+  constructor(options: Required<ReplicaFetcherOptions>, dependencies: ReplicaFetcherDependencies) {
     const { link, clock, logger, throttle, exemptsNewRecords } = dependencies;
     this.#exemptsNewRecords = exemptsNewRecords;
     this.leaderId = options.leaderId;
-    this.#options = {
-      waitMs: 500,
-      maxResponseBytes: 10 * mebibyte,
-      maxPartitionBytes: mebibyte,
-      backoffMs: 10,
-      maxBackoffMs: 1000,
-      ...options,
-    };
+    this.#options = options;
     this.#link = link;
     this.#clock = clock;
     this.#logger = logger.child({ leaderId: this.leaderId });

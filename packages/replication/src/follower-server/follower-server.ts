@@ -1,5 +1,6 @@
 import { errorCodes, type FetchRequest, type FetchResponseInput } from '@streambus/kafka';
-import { type Clock, SerialQueue } from '@streambus/runtime';
+import { type Clock, checkFields, defineOptions, is, type OptionsReader, SerialQueue } from '@streambus/runtime';
+import * as z from 'zod/mini';
 import { decodeFollowerMessage, encodeLeaderMessage } from '../fetch/stream-messages.ts';
 import { FetchSession, type FindServed, type ServedFollower } from './fetch-session.ts';
 import { RecordStream } from './record-stream.ts';
@@ -62,7 +63,12 @@ export function createFollowerServer(
   options: FollowerServerOptions,
   dependencies: FollowerServerDependencies,
 ): FollowerServer {
-  return new Server(options, dependencies);
+  checkFields('createFollowerServer', dependencies, {
+    clock: is.clock,
+    find: is.function,
+    stream: is.optional(is.function),
+  });
+  return new Server(readOptions(options), dependencies);
 }
 
 /** The session of one broker. */
@@ -75,6 +81,16 @@ interface Served {
 }
 
 const mebibyte = 1024 * 1024;
+
+const readOptions: OptionsReader<FollowerServerOptions, Required<FollowerServerOptions>> = defineOptions(
+  'createFollowerServer',
+  () =>
+    z.object({
+      maxResponseBytes: z._default(z.custom<number>(...is.number()), 10 * mebibyte),
+      tellsHighWatermarkAtOnce: z._default(z.boolean(), false),
+      maxStreamedBytes: z._default(z.custom<number>(...is.number()), 8 * mebibyte),
+    }),
+);
 
 class Server implements FollowerServer {
   readonly #maxResponseBytes: number;
@@ -89,9 +105,9 @@ class Server implements FollowerServer {
   readonly #sentBytes = new Map<number, number>();
   #sessions = 0;
 
-  constructor(options: FollowerServerOptions, dependencies: FollowerServerDependencies) {
-    const { maxResponseBytes = 10 * mebibyte, tellsHighWatermarkAtOnce = false } = options;
-    this.#maxStreamedBytes = options.maxStreamedBytes ?? 8 * mebibyte;
+  constructor(options: Required<FollowerServerOptions>, dependencies: FollowerServerDependencies) {
+    const { maxResponseBytes, tellsHighWatermarkAtOnce } = options;
+    this.#maxStreamedBytes = options.maxStreamedBytes;
     this.#stream = dependencies.stream;
     this.#maxResponseBytes = maxResponseBytes;
     this.#tellsHighWatermarkAtOnce = tellsHighWatermarkAtOnce;

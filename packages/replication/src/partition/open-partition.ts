@@ -1,11 +1,39 @@
 import { type Compression, compressionTypes } from '@streambus/kafka';
 import { type Log, openLog, type RecoveryReport } from '@streambus/log';
+import { checkFields, is } from '@streambus/runtime';
 import { partitionErrorOf } from '../errors/partition-error.ts';
 import { recordBatchFormatWith } from '../records/record-batch-format.ts';
+import { checkSettings } from '../settings/check-settings.ts';
 import { PartitionState } from '../state/partition-state.ts';
 import type { Partition, PartitionDependencies, PartitionOptions } from './partition.ts';
 import { Replica } from './replica.ts';
 import { type MissingRecords, missingRecords } from './replica-memory.ts';
+
+const optionalObject = is.optional(is.object);
+
+// Plain rules, because a broker opens thousands of partitions at its start.
+const optionRules = {
+  topic: is.string,
+  partition: is.integer(),
+  brokerId: is.integer(),
+  directory: is.optional(is.nonEmptyString),
+  folder: is.optional(is.nonEmptyString),
+  isNew: is.optional(is.boolean),
+  settings: is.object,
+  memory: optionalObject,
+  remote: is.optional(is.function),
+  lagTimeMaxMs: is.optional(is.number()),
+};
+
+const dependencyRules = {
+  disk: is.disk,
+  clock: is.clock,
+  logger: is.logger,
+  compression: is.withMethods('a Compression', 'load'),
+  resources: optionalObject,
+  observer: optionalObject,
+  brokers: optionalObject,
+};
 
 /** The result of {@link openPartition}. */
 export interface OpenedPartition {
@@ -27,7 +55,11 @@ export async function openPartition(
   options: PartitionOptions,
   dependencies: PartitionDependencies,
 ): Promise<OpenedPartition> {
-  const { topic, partition, folder: directory, settings, memory, isNew = false } = options;
+  checkFields('openPartition', dependencies, dependencyRules);
+  checkFields('openPartition', options, optionRules, dependencies.logger);
+  checkSettings(options.settings, dependencies.logger);
+  const { topic, partition, directory = options.folder, settings, memory, isNew = false } = options;
+  if (directory === undefined) throw new TypeError('directory of openPartition is missing; it must be a path');
   const { disk, clock, resources, observer, compression } = dependencies;
   const logger = dependencies.logger.child({ topic, partition });
   let opened: Log | undefined;
@@ -70,7 +102,7 @@ export async function openPartition(
       await partitionState.restore();
     }
     const missing = missingRecords(log, memory);
-    replica = new Replica(options, dependencies, { log, partitionState, logger });
+    replica = new Replica({ ...options, directory }, dependencies, { log, partitionState, logger });
     // Compacted topics need to decompress every batch to check its keys, so the codecs are loaded before the first
     // append.
     if (settings.compacted && !('inspect' in compression)) await loadCodecs(compression);

@@ -46,7 +46,9 @@ export interface PartitionOptions {
   /** The broker of this replica. */
   readonly brokerId: number;
   /** The directory of the partition, created with the first record. */
-  readonly folder: string;
+  readonly directory?: string;
+  /** @deprecated Use `directory`. */
+  readonly folder?: string;
   /** Skips reading the directory. Set it only if the directory is missing. Default false. */
   readonly isNew?: boolean;
   readonly settings: PartitionSettings;
@@ -161,6 +163,8 @@ export interface WaitOptions {
 export interface Partition extends AsyncDisposable {
   readonly topic: string;
   readonly partition: number;
+  readonly directory: string;
+  /** @deprecated Use `directory`. */
   readonly folder: string;
   readonly settings: PartitionSettings;
   /** The first offset that this replica has. */

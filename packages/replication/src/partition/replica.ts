@@ -1,6 +1,6 @@
 import { createRecordProcessor, type TransactionMarker } from '@streambus/kafka';
 import type { Log, LogError } from '@streambus/log';
-import { type Logger, reportIfProgrammingError } from '@streambus/runtime';
+import { checkArgument, is, type Logger, reportIfProgrammingError } from '@streambus/runtime';
 import type { AppendOptions, InspectOptions } from '../append/append-options.ts';
 import type { AppendResult, EndTransactionOptions } from '../append/append-result.ts';
 import { Appender, type Leadership } from '../append/appender.ts';
@@ -32,6 +32,7 @@ import type { PartitionRead } from '../records/partition-reader.ts';
 import { PartitionReader } from '../records/partition-reader.ts';
 import type { TimestampedOffset } from '../records/timestamps.ts';
 import { RemoteLog } from '../remote/remote-log.ts';
+import { checkSettings } from '../settings/check-settings.ts';
 import type { PartitionSettings } from '../settings/partition-settings.ts';
 import type { AbortedTransaction } from '../state/aborted-block.ts';
 import type { EpochStart } from '../state/leader-epochs.ts';
@@ -62,6 +63,7 @@ export interface ReplicaDependencies {
 export class Replica implements Partition {
   readonly topic: string;
   readonly partition: number;
+  readonly directory: string;
   readonly folder: string;
   readonly copies: CopiedLog;
   readonly #name: string;
@@ -81,16 +83,17 @@ export class Replica implements Partition {
   #settings: PartitionSettings;
 
   constructor(
-    options: PartitionOptions,
+    options: PartitionOptions & { readonly directory: string },
     dependencies: PartitionDependencies,
     { log, partitionState, logger }: ReplicaDependencies,
   ) {
-    const { topic, partition, folder, brokerId, settings, memory, lagTimeMaxMs = defaultLagTimeMaxMs } = options;
+    const { topic, partition, directory, brokerId, settings, memory, lagTimeMaxMs = defaultLagTimeMaxMs } = options;
     const { remote: open } = options;
     const { clock, compression, brokers = { find: () => undefined } } = dependencies;
     this.topic = topic;
     this.partition = partition;
-    this.folder = folder;
+    this.directory = directory;
+    this.folder = directory;
     this.#name = `${topic}-${partition}`;
     this.#log = log;
     this.#partitionState = partitionState;
@@ -111,7 +114,7 @@ export class Replica implements Partition {
       gate: this.#gate,
       topic,
       partition,
-      directory: folder,
+      directory,
       brokerId,
       brokers,
       lagTimeMaxMs,
@@ -431,6 +434,7 @@ export class Replica implements Partition {
   }
 
   async deleteRecordsBefore(offset: number): Promise<number> {
+    checkArgument('offset', offset, is.integer());
     if (offset > this.highWatermark) {
       throw new PartitionError(
         'PARTITION_OFFSET_OUT_OF_RANGE',
@@ -474,6 +478,8 @@ export class Replica implements Partition {
   }
 
   configure(settings: PartitionSettings): void {
+    checkArgument('settings', settings, is.object);
+    checkSettings(settings, this.#logger);
     this.#settings = settings;
     this.#appender.configure(settings);
     // An omitted policy means the default here, but leaves the log's policy unchanged.

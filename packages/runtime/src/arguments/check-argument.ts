@@ -1,4 +1,5 @@
 import { inputError } from '../base/programming-errors.ts';
+import { isPromise } from '../base/realms.ts';
 import type { Logger } from '../ports/logger.ts';
 import { is, type Rule, showValue } from './rules.ts';
 import { warnOfUnknownKeys } from './unknown-keys.ts';
@@ -18,9 +19,9 @@ export function checkArgument(name: string, value: unknown, rule: Rule): void {
  * @throws TypeError
  */
 export function checkResult<Result>(callback: string, result: Result, rule: Rule): Result {
-  if (rule[0](result) && !(result instanceof Promise)) return result;
+  if (rule[0](result) && !isPromise(result)) return result;
   // The error below reports the mistake. A rejection would also end the process.
-  if (result instanceof Promise) result.catch(() => {});
+  if (isPromise(result)) result.catch(() => {});
   const shown = result === undefined ? 'nothing' : showValue(result, callback);
   throw inputError(new TypeError(`${callback} returned ${shown}; it must return ${rule[1]}`));
 }
@@ -28,20 +29,22 @@ export function checkResult<Result>(callback: string, result: Result, rule: Rule
 /**
  * Checks an object without zod, and warns of keys that look misspelled.
  *
- * @param what - the call, such as `createNodeDisk`
- * @throws TypeError
+ * @param what - the call, such as `createNodeNetwork`
+ * @param createError - default: a TypeError
  */
 export function checkFields<Options extends object>(
   what: string,
   options: Options,
   rules: { readonly [Name in keyof Options]-?: Rule },
   logger?: Pick<Logger, 'warn'>,
+  createError: (message: string) => Error = (message) => new TypeError(message),
 ): void {
   if (!is.object[0](options))
-    throw new TypeError(`the options of ${what} are ${showValue(options, 'secret')}; they must be an object`);
+    throw createError(`the options of ${what} are ${showValue(options, 'secret')}; they must be an object`);
   warnOfUnknownKeys(options, Object.keys(rules), { what, logger, isOpen: true });
-  for (const [name, rule] of Object.entries<Rule>(rules)) {
+  for (const name in rules) {
+    const rule = rules[name];
     const value: unknown = Reflect.get(options, name);
-    if (!rule[0](value)) throw new TypeError(`${name} of ${what} is ${showValue(value, name)}; it must be ${rule[1]}`);
+    if (!rule[0](value)) throw createError(`${name} of ${what} is ${showValue(value, name)}; it must be ${rule[1]}`);
   }
 }

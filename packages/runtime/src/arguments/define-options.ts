@@ -2,7 +2,7 @@ import type { Logger } from '../ports/logger.ts';
 import { isJsonObject, isObject } from '../tools/values.ts';
 import { describeChoice, showValue } from './rules.ts';
 import { definitionOf, describeSchema, type Schema } from './schema.ts';
-import { warnOfUnknownKeys } from './unknown-keys.ts';
+import { hintFor, warnOfUnknownKeys } from './unknown-keys.ts';
 
 /** Options with their defaults. Those named in `Unset` have none. */
 export type WithDefaults<Options, Unset extends keyof Options = never> = {
@@ -38,13 +38,14 @@ interface Issue {
   readonly message: string;
   /** Of a union: the issues of each alternative. */
   readonly errors?: readonly (readonly Issue[])[];
-  /** Of a `strictObject`: the unknown keys. */
+  /** Of a `strictObject`: the unknown keys. The message then lists the known ones. */
   readonly keys?: readonly string[];
 }
 
 /** An issue before it has a message. A discriminated union lists the values of its discriminator in `options`. */
 interface RawIssue {
   readonly schema?: Schema;
+  readonly keys?: readonly string[];
   readonly options?: readonly unknown[];
 }
 
@@ -56,7 +57,8 @@ interface Parser extends Schema {
 }
 
 const context = {
-  error({ schema, options }: RawIssue): string {
+  error({ schema, keys, options }: RawIssue): string {
+    if (keys && schema) return Object.keys(definitionOf(schema).shape ?? {}).join();
     if (options !== undefined) return describeChoice(options);
     return schema === undefined ? 'given' : describeSchema(schema);
   },
@@ -75,24 +77,25 @@ const context = {
 export function defineOptions<Options, Settings = Options>(
   what: string,
   build: () => NoInfer<OptionsSchema<Options, Settings>>,
-  createError: (message: string) => Error = (message) => new TypeError(message),
+  createError: (message: string, problems: readonly string[]) => Error = (message) => new TypeError(message),
 ): OptionsReader<Options, Settings> {
   let built: Parser | undefined;
   const schema = (): Parser => {
     built ??= build() as unknown as Parser;
     return built;
   };
+  const refusal = (problems: readonly string[]): Error => createError(problems.join('; '), problems);
   const read = (given: Options | undefined, logger?: Pick<Logger, 'warn'>): Settings => {
     const options: unknown = given === undefined ? {} : given;
     if (!isJsonObject(options))
-      throw createError(`the options of ${what} are ${showValue(options, 'secret')}; they must be an object`);
+      throw refusal([`the options of ${what} are ${showValue(options, 'secret')}; they must be an object`]);
     const { data, error } = schema().safeParse(options, context);
     // Also before an error: a required option may be missing because it is misspelled.
     findUnknownKeys(schema(), options, '', (object, known, prefix, isOpen) =>
       warnOfUnknownKeys(object, known, { what, prefix, logger: logger ?? options['logger'], isOpen }),
     );
     if (error === undefined) return data as Settings;
-    throw createError([...new Set(error.issues.flatMap((issue) => explain(what, options, issue)))].join('; '));
+    throw refusal([...new Set(error.issues.flatMap((issue) => explain(what, options, issue)))]);
   };
   const describe = (): OptionDescription[] =>
     Object.entries(definitionOf(schema()).shape ?? {}).map(([name, field]) => {
@@ -108,7 +111,10 @@ function explain(what: string, options: object, issue: Issue): string[] {
   const [inside, ...others] = errors.filter((issues) => issues.every((each) => each.path.length > 0));
   if (inside !== undefined && others.length === 0)
     return inside.flatMap((each) => explain(what, options, { ...each, path: [...path, ...each.path] }));
-  if (keys !== undefined) return keys.map((key) => `${what} has no option ${formatPath([...path, key])}`);
+  if (keys !== undefined)
+    return keys.map(
+      (key) => `${what} has no option ${formatPath([...path, key])}; ${hintFor(key, issue.message.split(','))}`,
+    );
   const name = formatPath(path);
   const value = path.reduce<unknown>((parent, key) => (isObject(parent) ? Reflect.get(parent, key) : parent), options);
   return [`${name} of ${what} is ${showValue(value, name)}; it must be ${issue.message}`];

@@ -50,6 +50,8 @@ interface Rules {
   integer(min?: number, max?: number): Rule;
   /** By default from 0 to `Infinity`. */
   number(min?: number, max?: number): Rule;
+  /** An integer, or `Infinity` for no limit. */
+  limit(min: number): Rule;
   oneOf(...values: readonly unknown[]): Rule;
   arrayOf(rule: Rule): Rule;
   /** @param what - such as `a codec` */
@@ -85,6 +87,10 @@ export const is: Rules = {
   logger: withMethods('a logger', 'debug', 'info', 'warn', 'error'),
   integer,
   number,
+  limit(min) {
+    const [test, allowed] = integer(min);
+    return [(value) => value === Number.POSITIVE_INFINITY || test(value), `${allowed}, or Infinity`];
+  },
   oneOf: (...values) => [(value) => values.includes(value), describeChoice(values)],
   arrayOf: ([test, allowed]) => [
     (value) => Array.isArray(value) && value.every((item) => test(item)),
@@ -98,7 +104,7 @@ export function describeChoice(values: readonly unknown[]): string {
   return `${values.length > 1 ? 'one of ' : ''}${values.map((value) => showValue(value)).join(', ')}`;
 }
 
-const secretName = /passw|passphrase|secret|token$|credential|^(sasl|tls)$|url$|connectionString|key$/i;
+const secretName = /passw|passphrase|secret|token$|credential|^(sasl|tls|pool)$|url$|connectionString|key$/i;
 const maxShownLength = 100;
 
 /**
@@ -118,5 +124,7 @@ export function showValue(value: unknown, name = ''): string {
   if (value && secretName.test(name) && typeof value !== 'boolean') return `a ${typeof value}`;
   if (typeof value === 'bigint') return `${value}n`;
   if (typeof value !== 'string') return String(value);
+  // A URL or a connection string may contain a password.
+  if (/:\/\/[^/]*@|password=/i.test(value)) return 'a string';
   return value.length > maxShownLength ? `a string of ${value.length} characters` : JSON.stringify(value);
 }

@@ -10,7 +10,8 @@ export function warnOnce(message: string): void {
   if (emitted.has(message)) return;
   if (emitted.size >= maxRemembered) emitted.clear();
   emitted.add(message);
-  process.emitWarning(message, 'StreamBusWarning');
+  // Browsers have no `process`.
+  globalThis.process?.emitWarning(message, 'StreamBusWarning');
 }
 
 interface Place {
@@ -28,21 +29,24 @@ export function warnOfUnknownKeys(options: object, known: readonly string[], pla
   const { what, prefix = '', logger, isOpen } = place;
   for (const key of Object.keys(options)) {
     if (known.includes(key) || Reflect.get(options, key) === undefined) continue;
-    const meant = known.find((name) => resembles(key, name) && Reflect.get(options, name) === undefined);
-    if (isOpen && meant === undefined) continue;
-    const hint = meant === undefined ? `its options are ${known.join(', ')}` : `did you mean ${prefix}${meant}?`;
-    const message = `${what} has no option ${prefix}${key}, and ignores it; ${hint}`;
+    if (isOpen && !known.some((name) => resembles(key, name) && Reflect.get(options, name) === undefined)) continue;
+    const message = `${what} has no option ${prefix}${key}, and ignores it; ${hintFor(key, known, prefix)}`;
     if (is.logger[0](logger)) (logger as Logger).warn({}, message);
     else warnOnce(message);
   }
 }
 
-/** Whether two names differ only in case, or in at most two adjacent letters. */
+export function hintFor(key: string, known: readonly string[], prefix = ''): string {
+  const meant = known.find((name) => resembles(key, name));
+  return meant === undefined ? `its options are ${known.join(', ')}` : `did you mean ${prefix}${meant}?`;
+}
+
+/** Whether two names differ only in case, in the order of their letters, or in at most two adjacent ones. */
 function resembles(given: string, known: string): boolean {
   const [a, b] = [given.toLowerCase(), known.toLowerCase()];
   const shorter = Math.min(a.length, b.length);
   let same = 0;
   while (same < shorter && a[same] === b[same]) same++;
   for (let end = 1; same < shorter && a.at(-end) === b.at(-end); end++) same++;
-  return Math.max(a.length, b.length) - same <= Math.min(2, same - 1);
+  return Math.max(a.length, b.length) - same <= Math.min(2, same - 1) || [...a].sort().join() === [...b].sort().join();
 }

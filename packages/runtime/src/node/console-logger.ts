@@ -1,4 +1,7 @@
 import { inspect } from 'node:util';
+import { callSafely } from '../arguments/call-safely.ts';
+import { checkFields } from '../arguments/check-argument.ts';
+import { is } from '../arguments/rules.ts';
 import { isError } from '../base/realms.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { LogFields, Logger } from '../ports/logger.ts';
@@ -23,13 +26,20 @@ export interface ConsoleLoggerOptions {
  *     2026-03-01T12:00:00.000Z warn  cannot connect to a peer  peer=2 failure="refused"
  */
 export function createConsoleLogger(options: ConsoleLoggerOptions = {}): Logger {
+  checkFields('createConsoleLogger', options, {
+    level: is.optional(is.oneOf(...levels)),
+    write: is.optional(is.function),
+    clock: is.optional(is.withMethods('a Clock', 'wallTimeMs')),
+  });
   const { level = 'info', write = (text) => void process.stderr.write(text), clock = nodeClock } = options;
   const lowest = levels.indexOf(level);
   const withFields = (own: LogFields): Logger => {
     const log = (at: (typeof levels)[number]) => (fields: LogFields, message: string) => {
       if (levels.indexOf(at) < lowest) return;
       const time = new Date(clock.wallTimeMs()).toISOString();
-      write(`${time} ${at.padEnd(5)} ${escapeControls(message)}${textOf({ ...own, ...fields })}\n`);
+      const line = `${time} ${at.padEnd(5)} ${escapeControls(message)}${textOf({ ...own, ...fields })}\n`;
+      // Code that logs must not fail because of it.
+      callSafely('write of the logger', () => write(line));
     };
     return {
       debug: log('debug'),

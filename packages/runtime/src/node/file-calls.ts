@@ -1,3 +1,5 @@
+import { checkArgument } from '../arguments/check-argument.ts';
+import { is } from '../arguments/rules.ts';
 import { toError } from '../base/errors.ts';
 import { reportIfProgrammingError } from '../base/programming-errors.ts';
 import { DiskError } from '../ports/disk.ts';
@@ -24,6 +26,7 @@ export function tracked<T = void>(
 
 export function call<T = void>(operation: string, path: string, run: (done: Done<T>) => void): Promise<T> {
   return new Promise((resolve, reject) => {
+    checkArgument('path', path, is.string);
     const fail = (thrown: unknown): void => reject(toDiskError(operation, path, toError(thrown)));
     fileThreads.begin(() => {
       try {

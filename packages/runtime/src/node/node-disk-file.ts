@@ -1,4 +1,6 @@
 import * as fs from 'node:fs';
+import { checkArgument } from '../arguments/check-argument.ts';
+import { is } from '../arguments/rules.ts';
 import { DiskError, type DiskFile, type FileWrite, type OrderedWrites } from '../ports/disk.ts';
 import type { CallTracker } from '../ports/disk-calls.ts';
 import type { DirectWrites } from './direct-writes.ts';
@@ -21,6 +23,10 @@ let pendingSmallWrites = 0;
 
 /** How long a range found in the page cache is assumed to stay there. The kernel evicts colder pages first. */
 const staysCachedMs = 100;
+
+/** Node takes a negative position or NaN for the current one, and truncates to 0. */
+const isPosition = is.integer();
+const areChunks = is.arrayOf(is.bytes);
 
 interface NodeDiskActivity {
   readonly reads: CallTracker;
@@ -111,6 +117,8 @@ export class NodeDiskFile implements DiskFile {
   }
 
   async read(target: Uint8Array, position: number): Promise<number> {
+    checkArgument('target', target, is.bytes);
+    checkArgument('position', position, isPosition);
     noteBuffer(target);
     let filled = 0;
     while (filled < target.length) {
@@ -124,6 +132,9 @@ export class NodeDiskFile implements DiskFile {
   }
 
   async write(chunks: readonly Uint8Array[], position: number, mayBlock = false): Promise<void> {
+    checkArgument('chunks', chunks, areChunks);
+    checkArgument('mayBlock', mayBlock, is.boolean);
+    checkArgument('position', position, isPosition);
     const sizeBytes = sizeOf(chunks);
     if (mayBlock && (await this.#writeDirectly(chunks, sizeBytes, position))) return;
     if (this.#writing.directWrites === undefined || sizeBytes > maxBatchedWriteBytes) {
@@ -190,6 +201,7 @@ export class NodeDiskFile implements DiskFile {
   }
 
   async truncate(sizeBytes: number): Promise<void> {
+    checkArgument('sizeBytes', sizeBytes, isPosition);
     await this.#call('writes', 'truncate', (descriptor, done) => fs.ftruncate(descriptor, sizeBytes, done));
   }
 

@@ -1,5 +1,7 @@
 import * as fs from 'node:fs';
 import { dirname } from 'node:path';
+import { checkArgument } from '../arguments/check-argument.ts';
+import { is } from '../arguments/rules.ts';
 import { toError } from '../base/errors.ts';
 import type { Disk, DiskEntry, DiskOpenMode } from '../ports/disk.ts';
 import { CallTracker } from '../ports/disk-calls.ts';
@@ -33,6 +35,8 @@ const openFlags: Readonly<Record<DiskOpenMode, number>> = {
   durable: writing | (syncingWrite ?? 0),
 };
 
+const isOpenMode = is.oneOf(...Object.keys(openFlags));
+
 /** The types of ext4, XFS and tmpfs in statfs(2). */
 const writesInPlace = [0xef53, 0x58465342, 0x01021994];
 
@@ -55,6 +59,7 @@ export function createNodeDisk(): Disk {
   const disk: Disk = {
     activity,
     async open(path, mode) {
+      checkArgument('mode', mode, isOpenMode);
       const calls = mode === 'read' ? reads : writes;
       const descriptor = await tracked<number>(calls, 'open', path, (done) => openFile(path, mode, done));
       // A new file may be on another file system, such as the backup's, and must not block the thread of the journal.
@@ -80,6 +85,8 @@ export function createNodeDisk(): Disk {
       }
     },
     async writeFile(path, content) {
+      checkArgument('path', path, is.string);
+      checkArgument('content', content, is.bytes);
       if (!(await writeWithOthers(writes, path, content))) await writeAlone(disk, path, content);
     },
     writeInOrder: (sequence, beforeLast) => NodeDiskFile.writeInOrder(sequence, beforeLast),
@@ -97,6 +104,8 @@ export function createNodeDisk(): Disk {
       await tracked(writes, 'create the directory', path, (done) => makeDirectories(path, done));
     },
     async rename(from, to) {
+      checkArgument('from', from, is.string);
+      checkArgument('to', to, is.string);
       await tracked(writes, `rename to ${to}`, from, (done) => fs.rename(from, to, done));
     },
     async renameNew(from, to) {

@@ -1,4 +1,6 @@
 import type * as net from 'node:net';
+import { checkArgument, checkFields, checkResult } from '../arguments/check-argument.ts';
+import { is } from '../arguments/rules.ts';
 import {
   type Connection,
   type ConnectOptions,
@@ -28,10 +30,19 @@ interface DialOptions extends ConnectOptions {
 }
 
 /** Creates a {@link Network} over TCP. */
-export function createNodeNetwork({ resolve, keepAliveMs = 0 }: NodeNetworkOptions = {}): Network {
+export function createNodeNetwork(options: NodeNetworkOptions = {}): Network {
+  checkFields('createNodeNetwork', options, {
+    resolve: is.optional(is.function),
+    keepAliveMs: is.optional(is.number()),
+  });
+  const { resolve: given, keepAliveMs = 0 } = options;
+  const resolve: ResolveName | undefined =
+    given && (async (...args) => checkResult('resolve', await given(...args), is.arrayOf(is.string)));
   const names = new NameLookups(resolve ?? createNameResolver());
   return {
     async listen(address, onConnection) {
+      checkArgument('address', address, is.address);
+      checkArgument('onConnection', onConnection, is.function);
       if (resolve === undefined || loadNet().isIP(address.host) !== 0) return listen(address, onConnection);
       const what = `listen on ${formatAddress(address)}`;
       const [host = address.host] = await resolve(address.host).catch((thrown) =>
@@ -39,7 +50,11 @@ export function createNodeNetwork({ resolve, keepAliveMs = 0 }: NodeNetworkOptio
       );
       return listen({ host, port: address.port }, onConnection);
     },
-    connect: (address, options) => connect(names, address, { ...options, keepAliveMs }),
+    async connect(address, own) {
+      checkArgument('address', address, is.address);
+      checkFields('connect', own, { timeoutMs: is.number(), signal: is.optional(is.signal) });
+      return await connect(names, address, { ...own, keepAliveMs });
+    },
   };
 }
 

@@ -1,9 +1,17 @@
 import type * as tls from 'node:tls';
+import { checkFields } from '../arguments/check-argument.ts';
+import { is, type Rule } from '../arguments/rules.ts';
 import { assert } from '../base/assert.ts';
 import { toError } from '../base/errors.ts';
 import { type Connection, formatAddress } from '../ports/network.ts';
 import { TlsError, type TlsErrorCode } from '../ports/tls.ts';
-import type { SecuredClient, TlsServer, TlsServerCredentials, TlsServerOptions } from '../ports/tls-server.ts';
+import {
+  type SecuredClient,
+  type TlsServer,
+  type TlsServerCredentials,
+  type TlsServerOptions,
+  tlsProtocols,
+} from '../ports/tls-server.ts';
 import { HandshakeQueue, type QueuedHandshake } from './handshake-queue.ts';
 import { nodeClock } from './node-clock.ts';
 import { NodeConnection } from './node-connection.ts';
@@ -14,12 +22,21 @@ import { TlsAcceptor } from './tls-acceptor.ts';
 /** The first byte of a TLS connection: the content type of its first record (RFC 8446 section 5.1). */
 const handshakeRecord = 0x16;
 
+const pem: Rule = [(value) => typeof value === 'string' || is.bytes[0](value), 'a string in PEM format'];
+
 /**
  * Creates a {@link TlsServer} with OpenSSL for connections of `createNodeNetwork`.
  *
  * @throws TlsError `TLS_CREDENTIALS`
  */
 export function createNodeTlsServer(options: TlsServerOptions): TlsServer {
+  checkFields('createNodeTlsServer', options, {
+    credentials: is.object,
+    clientCertificates: is.oneOf('none', 'requested', 'required'),
+    protocols: is.arrayOf(is.oneOf(...tlsProtocols)),
+    handshakeTimeoutMs: is.number(),
+    maxHandshakes: is.number(1),
+  });
   return new NodeTlsServer(options);
 }
 
@@ -55,6 +72,14 @@ class NodeTlsServer implements TlsServer {
 }
 
 function createAcceptor(options: TlsServerOptions, credentials: TlsServerCredentials): TlsAcceptor {
+  // Node would take a missing certificate for none, and missing CAs for those of the system.
+  checkFields(
+    'credentials',
+    credentials,
+    { certificate: pem, privateKey: pem, authorities: is.optional(pem) },
+    undefined,
+    (message) => new TlsError('TLS_CREDENTIALS', message),
+  );
   const { clientCertificates, protocols } = options;
   const versions = [...protocols].sort();
   try {

@@ -1,3 +1,5 @@
+import { checkArgument } from '../arguments/check-argument.ts';
+import { is } from '../arguments/rules.ts';
 import { StreamBusError, type StreamBusErrorOptions } from '../base/errors.ts';
 import type { DiskActivity } from './disk-calls.ts';
 import { parentDirectory } from './paths.ts';
@@ -218,6 +220,8 @@ export function openToVerify(disk: Disk, path: string): Promise<DiskFile> {
 
 /** Reads a whole file. */
 export async function readWholeFile(disk: Disk, path: string): Promise<Uint8Array> {
+  checkArgument('disk', disk, is.disk);
+  checkArgument('path', path, is.string);
   const file = await disk.open(path, 'read');
   try {
     const content = new Uint8Array(await file.size());
@@ -233,6 +237,9 @@ export async function readWholeFile(disk: Disk, path: string): Promise<Uint8Arra
  * The new content is written to a temporary file and synced, the file is renamed, and the directory is synced.
  */
 export async function replaceFile(disk: Disk, path: string, content: Uint8Array): Promise<void> {
+  checkArgument('disk', disk, is.disk);
+  checkArgument('path', path, is.string);
+  checkArgument('content', content, is.bytes);
   const temporary = `${path}.tmp`;
   await disk.remove(temporary);
   const file = await disk.open(temporary, 'create');
@@ -257,6 +264,8 @@ const unsyncedDirectories = new WeakMap<Disk, Set<string>>();
  * killed while creating it.
  */
 export async function makeDurableDirectory(disk: Disk, path: string): Promise<boolean> {
+  checkArgument('disk', disk, is.disk);
+  checkArgument('path', path, is.string);
   const unsynced = unsyncedDirectories.get(disk) ?? new Set();
   unsyncedDirectories.set(disk, unsynced);
   if ((await disk.stat(path)) !== undefined && !unsynced.has(path)) return false;

@@ -1,3 +1,5 @@
+import { checkFields } from '../arguments/check-argument.ts';
+import { is } from '../arguments/rules.ts';
 import { assert } from '../base/assert.ts';
 import { nodeClock } from '../node/node-clock.ts';
 import type { Clock, Timer } from '../ports/clock.ts';
@@ -46,6 +48,8 @@ export interface ManualClock extends Clock {
 
 /** Creates a {@link ManualClock}. */
 export function createManualClock(options: ManualClockOptions = {}): ManualClock {
+  const time = is.optional(is.number());
+  checkFields('createManualClock', options, { wallTimeMs: time, monotonicMs: time, msPerLook: time });
   return new VirtualClock(options);
 }
 

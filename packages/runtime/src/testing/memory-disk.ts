@@ -1,3 +1,5 @@
+import { checkFields } from '../arguments/check-argument.ts';
+import { is } from '../arguments/rules.ts';
 import { assert, assertSafeCount } from '../base/assert.ts';
 import {
   type Disk,
@@ -82,6 +84,17 @@ function activityOf(kind: DiskOperationKind): 'reads' | 'writes' | 'syncs' {
 
 /** Creates a {@link MemoryDisk}. */
 export function createMemoryDisk(options: MemoryDiskOptions = {}): MemoryDisk {
+  const [size, flag] = [is.optional(is.number()), is.optional(is.boolean)];
+  checkFields('createMemoryDisk', options, {
+    random: is.optional(is.random),
+    capacityBytes: size,
+    blockBytes: size,
+    directories: is.optional(is.arrayOf(is.string)),
+    beforeOperation: is.optional(is.function),
+    sendsFiles: flag,
+    syncsOnKill: flag,
+    fileSystem: is.optional(is.oneOf('posix', 'ntfs')),
+  });
   return new DiskOfMemory(options);
 }
 

@@ -1,3 +1,5 @@
+import { checkFields } from '../arguments/check-argument.ts';
+import { is } from '../arguments/rules.ts';
 import type { Clock } from '../ports/clock.ts';
 import {
   type Connection,
@@ -37,6 +39,13 @@ export interface MemoryNetwork extends Network {
 
 /** Creates a {@link MemoryNetwork}. */
 export function createMemoryNetwork(options: MemoryNetworkOptions): MemoryNetwork {
+  const size = is.optional(is.number());
+  checkFields('createMemoryNetwork', options, {
+    clock: is.clock,
+    random: is.optional(is.random),
+    highWaterMarkBytes: size,
+    transitBytes: size,
+  });
   return new NetworkOfMemory(options);
 }
 

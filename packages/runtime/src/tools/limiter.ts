@@ -1,8 +1,12 @@
+import { checkArgument } from '../arguments/check-argument.ts';
+import { is } from '../arguments/rules.ts';
+
 /** Limits how many tasks run concurrently; the others are queued. */
 export type Limiter = <T>(work: () => Promise<T>) => Promise<T>;
 
 /** Creates a {@link Limiter}. */
 export function createLimiter(maxConcurrent: number): Limiter {
+  checkArgument('maxConcurrent', maxConcurrent, is.number(1));
   const waiting: (() => void)[] = [];
   let running = 0;
   return async (work) => {

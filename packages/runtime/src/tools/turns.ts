@@ -1,3 +1,5 @@
+import { checkArgument } from '../arguments/check-argument.ts';
+import { is } from '../arguments/rules.ts';
 import type { Clock } from '../ports/clock.ts';
 import { turnTimeCounter } from './turn-time.ts';
 
@@ -94,6 +96,10 @@ export async function mapLimited<Item, Result>(
   maxConcurrent: number,
   work: (item: Item) => Promise<Result>,
 ): Promise<Result[]> {
+  checkArgument('clock', clock, is.clock);
+  checkArgument('items', items, is.array);
+  checkArgument('maxConcurrent', maxConcurrent, is.number(1));
+  checkArgument('work', work, is.function);
   const results: Result[] = [];
   for (let at = 0; at < items.length; at += maxConcurrent) {
     // A promise that resolves immediately stays within the same turn.

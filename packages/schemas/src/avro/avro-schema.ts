@@ -1,3 +1,5 @@
+import { requireBytes } from '@streambus/runtime';
+import { checkSource } from '../base/check-arguments.ts';
 import { defaultRoles, type Incompatibility, type Roles } from '../base/incompatibility.ts';
 import type { DecodeOptions, ParseOptions, Schema, SchemaReference } from '../base/schema.ts';
 import { SchemaError } from '../base/schema-error.ts';
@@ -25,7 +27,8 @@ export class AvroSchema implements Schema {
   private readonly decoders = new WeakMap<AvroSchema, (bytes: Uint8Array) => unknown>();
 
   /** @throws SchemaError */
-  constructor(text: string, references: readonly SchemaReference[] = [], { lenient = false }: ParseOptions = {}) {
+  constructor(text: string, references: readonly SchemaReference[] = [], options: ParseOptions = {}) {
+    const { lenient } = checkSource(text, references, options);
     const { type, named, external, wrongDefaults, unenforced } = parseAvro(text, references, lenient);
     if (!lenient && wrongDefaults[0] !== undefined) throw new SchemaError('INVALID_SCHEMA', wrongDefaults[0]);
     this.warnings = [...wrongDefaults.map((problem) => `${problem}, and is ignored`), ...unenforced];
@@ -73,6 +76,7 @@ export class AvroSchema implements Schema {
   }
 
   decode(bytes: Uint8Array, { writer = this }: DecodeOptions = {}): unknown {
+    requireBytes(bytes, 'bytes');
     const schema = sameType(writer);
     let decode = this.decoders.get(schema);
     if (decode === undefined) {
@@ -83,6 +87,7 @@ export class AvroSchema implements Schema {
   }
 
   validate(bytes: Uint8Array): void {
+    requireBytes(bytes, 'bytes');
     this.#validator ??= createValidator(this.root);
     this.#validator(bytes);
   }

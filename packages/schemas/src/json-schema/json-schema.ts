@@ -1,4 +1,5 @@
-import { formatExactly } from '@streambus/runtime';
+import { formatExactly, requireBytes } from '@streambus/runtime';
+import { checkSource } from '../base/check-arguments.ts';
 import { defaultRoles, type Incompatibility, type Roles } from '../base/incompatibility.ts';
 import { isObject, type Json, own, parseJson, sortKeys } from '../base/json.ts';
 import { checkExpressible } from '../base/objects.ts';
@@ -26,7 +27,8 @@ export class JsonSchema implements Schema {
   #plan: ScanPlan | undefined;
 
   /** @throws SchemaError */
-  constructor(text: string, references: readonly SchemaReference[] = [], { lenient = false }: ParseOptions = {}) {
+  constructor(text: string, references: readonly SchemaReference[] = [], options: ParseOptions = {}) {
+    const { lenient } = checkSource(text, references, options);
     this.json = parseJson(text);
     const { root, findWarnings } = parseJsonSchema(this.json, references, lenient);
     this.root = root;
@@ -65,12 +67,14 @@ export class JsonSchema implements Schema {
 
   /** Parses a record and validates it against this schema, regardless of the schema it was written with. */
   decode(bytes: Uint8Array): unknown {
+    requireBytes(bytes, 'bytes');
     const value = parseJson(decodeText(bytes), 'INVALID_DATA');
     validate(this.root, value, bytes.length);
     return value;
   }
 
   validate(bytes: Uint8Array): void {
+    requireBytes(bytes, 'bytes');
     // `decode` skips the mark, so that stored records stay readable, but other deserializers throw.
     if (bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf)
       refuseData('the record begins with a byte order mark');

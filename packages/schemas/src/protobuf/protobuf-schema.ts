@@ -1,4 +1,6 @@
 import type { DescFile, DescMessage } from '@bufbuild/protobuf';
+import { requireBytes } from '@streambus/runtime';
+import { checkSource } from '../base/check-arguments.ts';
 import { ExampleBudget } from '../base/example-budget.ts';
 import { defaultRoles, type Incompatibility, type Roles } from '../base/incompatibility.ts';
 import { setOwn } from '../base/json.ts';
@@ -37,7 +39,8 @@ export class ProtobufSchema implements Schema {
   #validated: { readonly name: string | undefined; readonly message: Message } | undefined;
 
   /** @throws SchemaError */
-  constructor(text: string, references: readonly SchemaReference[] = [], { lenient = false }: ParseOptions = {}) {
+  constructor(text: string, references: readonly SchemaReference[] = [], options: ParseOptions = {}) {
+    const { lenient } = checkSource(text, references, options);
     this.#compiled = compile(text, references, lenient);
     this.#references = references;
     this.#recordFile = recordFileOf(this.#compiled);
@@ -109,6 +112,7 @@ export class ProtobufSchema implements Schema {
 
   /** Checks a record without building its value. Unlike `decode`, it needs `required` fields. @throws SchemaError INVALID_DATA */
   validate(bytes: Uint8Array, { message }: MessageOptions = {}): void {
+    requireBytes(bytes, 'bytes');
     if (this.#validated === undefined || this.#validated.name !== message)
       this.#validated = { name: message, message: messageOf(this.#findMessage(message)) };
     const type = this.#validated.message;
@@ -117,6 +121,7 @@ export class ProtobufSchema implements Schema {
 
   /** Protobuf's wire format is self-describing enough that decoding does not need the writer's schema. */
   decode(bytes: Uint8Array, { message }: DecodeOptions & MessageOptions = {}): unknown {
+    requireBytes(bytes, 'bytes');
     return decodeMessage(bytes, messageOf(this.#findMessage(message)));
   }
 

@@ -1,3 +1,4 @@
+import { checkArgument, is, requireBytes } from '@streambus/runtime';
 import { refuseData } from '../base/schema-error.ts';
 
 /** Identifies a record's schema by numeric id or by GUID. */
@@ -13,6 +14,7 @@ export interface SchemaFrame {
 }
 
 const idBytes = 5;
+const isId = is.integer(0, 2 ** 31 - 1);
 const guidBytes = 17;
 
 /**
@@ -23,7 +25,9 @@ const guidBytes = 17;
  * @returns undefined for content without a schema
  */
 export function readFrame(content: Uint8Array, header?: Uint8Array | null): SchemaFrame | undefined {
+  requireBytes(content, 'content');
   if (header === undefined || header === null) return readPrefix(content);
+  requireBytes(header, 'header');
   const prefix = readPrefix(header);
   return prefix && { id: prefix.id, content, place: prefix.content };
 }
@@ -42,6 +46,9 @@ function readPrefix(bytes: Uint8Array): SchemaFrame | undefined {
 
 /** Prefixes a record's content with the schema id. @param place - Protobuf message indexes, see {@link formatPlace} */
 export function writeFrame(id: number, content: Uint8Array, place: Uint8Array = new Uint8Array()): Uint8Array {
+  checkArgument('id', id, isId);
+  requireBytes(content, 'content');
+  requireBytes(place, 'place');
   const bytes = new Uint8Array(idBytes + place.length + content.length);
   new DataView(bytes.buffer).setInt32(1, id);
   bytes.set(place, idBytes);

@@ -1,3 +1,5 @@
+import { checkArgument } from '@streambus/runtime';
+import { isSchema } from '../base/check-arguments.ts';
 import type { Schema } from '../base/schema.ts';
 import { refuseData } from '../base/schema-error.ts';
 import { ByteWriter } from '../binary/byte-writer.ts';
@@ -59,6 +61,7 @@ export function openFrame(schema: Schema, { content, place }: SchemaFrame): Fram
  * @throws SchemaError INVALID_DATA if the value does not match the schema
  */
 export function encodeFramed(schema: Schema, id: number, value: unknown, options: MessageOptions = {}): Uint8Array {
+  checkArgument('schema', schema, isSchema);
   if (!(schema instanceof ProtobufSchema)) return writeFrame(id, toContent(schema, schema.encode(value)));
   return writeFrame(id, schema.encode(value, options), formatPlace(schema.placeOf(options.message)));
 }

@@ -1,4 +1,15 @@
+import {
+  checkArgument,
+  defineOptions,
+  is,
+  isJsonObject,
+  type OptionsReader,
+  type Rule,
+  requireBytes,
+  type WithDefaults,
+} from '@streambus/runtime';
 import { nodeClock } from '@streambus/runtime/node';
+import * as z from 'zod/mini';
 import { AvroSchema } from '../avro/avro-schema.ts';
 import { snapshot } from '../base/objects.ts';
 import type { Schema } from '../base/schema.ts';
@@ -31,6 +42,20 @@ export interface SubjectOptions {
   readonly unknownIdTimeoutMs?: number;
 }
 
+type SubjectSettings = WithDefaults<SubjectOptions, 'subject' | 'message'>;
+
+const readOptions: OptionsReader<SubjectOptions, SubjectSettings> = defineOptions('fromSubject', () =>
+  z.object({
+    registry: z.union([z.string(), z.array(z.string())], 'a URL or an array of URLs'),
+    subject: z.optional(z.string()),
+    message: z.optional(z.string()),
+    headers: z._default(z.record(z.string(), z.string()), {}),
+    ignoreRules: z._default(z.boolean(), false),
+    timeoutMs: z._default(z.custom<number>(...is.number(1)), 30_000),
+    unknownIdTimeoutMs: z._default(z.custom<number>(...is.number()), 30_000),
+  }),
+);
+
 /** The topic of a record, and whether the key or the value is being processed. */
 export interface RecordPlace {
   readonly topic: string;
@@ -50,6 +75,12 @@ const subjectNotFound = 40401;
 const versionNotFound = 40402;
 const schemaNotFound = 40403;
 
+const isPlace: Rule = [
+  (value) =>
+    isJsonObject(value) && typeof value['topic'] === 'string' && (value['part'] === 'key' || value['part'] === 'value'),
+  "{ topic, part: 'key' or 'value' }",
+];
+
 const maxUnknownIds = 10_000;
 
 /** An error of a request. It has a status if the registry has responded. */
@@ -67,7 +98,8 @@ type Ask = (path: string, isExpected?: (body: unknown, path: string) => boolean)
  * const orders = topic('orders', { value: fromSubject<Order>({ registry: 'http://localhost:9092' }) });
  * ```
  */
-export function fromSubject<Value = unknown>(options: SubjectOptions): SubjectCodec<Value> {
+export function fromSubject<Value = unknown>(given: SubjectOptions): SubjectCodec<Value> {
+  const options = readOptions(given);
   const ask = createRegistryRequest(options);
   const context = contextPrefixOf(options.subject ?? '');
   const known = new Map<string, Promise<unknown>>();
@@ -80,7 +112,11 @@ export function fromSubject<Value = unknown>(options: SubjectOptions): SubjectCo
   };
   const read = (path: string, within = context): Promise<Registered> =>
     cached(path, () => readRegistered(ask, path, within));
-  const subjectOf = (place: RecordPlace): string => options.subject ?? `${place.topic}-${place.part}`;
+  const subjectOf = (place: RecordPlace): string => {
+    if (options.subject !== undefined) return options.subject;
+    checkArgument('place', place, isPlace);
+    return `${place.topic}-${place.part}`;
+  };
   const latestPath = (place: RecordPlace): string => latestPathOf(subjectOf(place));
   // Records outlive a soft delete of their subject.
   const readReader = (path: string): Promise<Registered> =>
@@ -142,19 +178,20 @@ export function fromSubject<Value = unknown>(options: SubjectOptions): SubjectCo
   };
   const forEncoding = new Map<string, Registered>();
   return {
-    async encode(given, place) {
+    async encode(original, place) {
       // The caller may change the value once this call has returned, so it is encoded or copied before any `await`.
       let latest = forEncoding.get(subjectOf(place));
-      const value = latest === undefined ? snapshot(given) : given;
+      const value = latest === undefined ? snapshot(original) : original;
       if (latest === undefined) {
         latest = await read(latestPath(place));
         forEncoding.set(subjectOf(place), latest);
       }
       const { id, schema, ruleSet } = latest;
-      if (options.ignoreRules !== true) assertNoWriteTransforms(ruleSet);
+      if (!options.ignoreRules) assertNoWriteTransforms(ruleSet);
       return encodeFramed(schema, id, value, options.message === undefined ? {} : { message: options.message });
     },
     async decode(bytes, place) {
+      if (bytes !== null) requireBytes(bytes, 'bytes');
       const frame = bytes === null ? undefined : readFrame(bytes);
       if (frame === undefined) throw new TypeError('it does not begin with the id of a schema');
       const { writer, reader } = await readSchemas(frame.id, place);
@@ -184,8 +221,8 @@ export function fromSubject<Value = unknown>(options: SubjectOptions): SubjectCo
  * error, and a refused request says nothing about the record. Only an id that stays unknown shows that it is invalid.
  */
 function createFailureClassifier({
-  unknownIdTimeoutMs = 30_000,
-}: SubjectOptions): (failure: Failure, id: SchemaId, key: string) => Failure {
+  unknownIdTimeoutMs,
+}: SubjectSettings): (failure: Failure, id: SchemaId, key: string) => Failure {
   const unknownSince = new Map<string, number>();
   return (failure, id, key) => {
     const { status, errorCode, message } = failure;
@@ -289,8 +326,8 @@ function toFailure(url: string, { ok, status }: Response, body: unknown): Error 
   return Object.assign(new Error(`${url}: ${message ?? `status ${status}`}`), { status, errorCode, retriable });
 }
 
-function createRegistryRequest({ registry, headers = {}, timeoutMs = 30_000 }: SubjectOptions): Ask {
-  const targets = new Set([registry ?? []].flat().map(splitCredentials));
+function createRegistryRequest({ registry, headers, timeoutMs }: SubjectSettings): Ask {
+  const targets = new Set([registry].flat().map(splitCredentials));
   return async (path, isExpected = isSchemaResponse) => {
     const failures: Failure[] = [];
     for (const target of [...targets]) {

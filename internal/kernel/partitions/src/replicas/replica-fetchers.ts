@@ -77,9 +77,9 @@ export class ReplicaFetchers implements PartitionFollowers {
     const known = this.#fetchers.get(leaderId);
     if (known !== undefined) return known;
     const { linkTo, clock, logger } = this.#dependencies;
-    const { exemptsNewRecords = () => false, ...options } = this.#options;
+    const { exemptsNewRecords = () => false, brokerId, brokerEpoch } = this.#options;
     const fetcher = createReplicaFetcher(
-      { leaderId, ...options },
+      { leaderId, brokerId, brokerEpoch },
       { link: linkTo(leaderId), clock, logger, throttle: this.#throttle, exemptsNewRecords },
     );
     this.#fetchers.set(leaderId, fetcher);

@@ -1,4 +1,6 @@
-import { type OptionRules, resolveOptions } from '../../api/option-rules.ts';
+import { defineOptions, type OptionsReader } from '@streambus/runtime';
+import * as z from 'zod/mini';
+import { integer, invalidOptions } from '../../api/option-rules.ts';
 
 /** Options of a share state coordinator. Names and defaults are those of Kafka's broker if it has them. */
 export interface ShareStateCoordinatorOptions {
@@ -26,23 +28,16 @@ export interface ShareStateCoordinatorOptions {
 /** {@link ShareStateCoordinatorOptions} with the defaults. */
 export type ResolvedShareStateOptions = Required<ShareStateCoordinatorOptions>;
 
-const maxCount = 2 ** 31 - 1;
-
-type OptionName = keyof ShareStateCoordinatorOptions;
-
-const rules: OptionRules<OptionName> = {
-  partitionCount: [50, 1, 100_000],
-  maxUpdatesPerSnapshot: [500, 0, maxCount],
-  appendTimeoutMs: [5000, 1, maxCount],
-  maxStatesPerPartition: [1_000_000, 1, maxCount],
-  maxPendingCallsPerPartition: [100_000, 1, maxCount],
-};
-
-/**
- * Validates the options and adds the defaults.
- *
- * @throws CoordinatorError `COORDINATOR_OPTION_INVALID`
- */
-export function resolveShareStateOptions(options: ShareStateCoordinatorOptions): ResolvedShareStateOptions {
-  return resolveOptions(rules, options);
-}
+export const resolveShareStateOptions: OptionsReader<ShareStateCoordinatorOptions, ResolvedShareStateOptions> =
+  defineOptions(
+    'createShareStateCoordinator',
+    () =>
+      z.object({
+        partitionCount: integer(50, 1, 100_000),
+        maxUpdatesPerSnapshot: integer(500, 0),
+        appendTimeoutMs: integer(5000),
+        maxStatesPerPartition: integer(1_000_000),
+        maxPendingCallsPerPartition: integer(100_000),
+      }),
+    invalidOptions,
+  );

@@ -1,4 +1,4 @@
-import { assert, type Clock, type Logger, PacedCalls, silentLogger } from '@streambus/runtime';
+import { assert, type Clock, checkFields, is, type Logger, PacedCalls, silentLogger } from '@streambus/runtime';
 import { CoordinatorError } from '../../api/errors.ts';
 import type { SharePartitionKey, ShareState, ShareStateSummary } from '../../api/share-state.ts';
 import { DeadlineTimer } from '../../driver/deadline-timer.ts';
@@ -34,7 +34,12 @@ export function createShareStateCoordinator(
   options: ShareStateCoordinatorOptions,
   dependencies: ShareStateCoordinatorDependencies,
 ): ShareStateCoordinator {
-  return new DrivenShareStateCoordinator(resolveShareStateOptions(options), dependencies);
+  checkFields('createShareStateCoordinator', dependencies, {
+    clock: is.clock,
+    log: is.withMethods('an OffsetsLog', 'append', 'load'),
+    logger: is.optional(is.logger),
+  });
+  return new DrivenShareStateCoordinator(resolveShareStateOptions(options, dependencies.logger), dependencies);
 }
 
 class DrivenShareStateCoordinator implements ShareStateCoordinator {

@@ -1,4 +1,6 @@
-import { type OptionRules, resolveOptions } from '../../api/option-rules.ts';
+import { defineOptions, type OptionsReader } from '@streambus/runtime';
+import * as z from 'zod/mini';
+import { integer, invalidOptions } from '../../api/option-rules.ts';
 
 /** Options of a transaction coordinator. Names and defaults are those of Kafka's broker if it has them. */
 export interface TransactionCoordinatorOptions {
@@ -41,31 +43,24 @@ export interface TransactionCoordinatorOptions {
 /** {@link TransactionCoordinatorOptions} with the defaults. */
 export type ResolvedTransactionCoordinatorOptions = Required<TransactionCoordinatorOptions>;
 
-const maxTimeMs = 2 ** 31 - 1;
-const maxCount = 2 ** 31 - 1;
 const dayMs = 24 * 3_600_000;
 
-type OptionName = keyof TransactionCoordinatorOptions;
-
-const rules: OptionRules<OptionName> = {
-  partitionCount: [50, 1, 100_000],
-  maxTransactionTimeoutMs: [900_000, 1, maxTimeMs],
-  transactionalIdExpirationMs: [7 * dayMs, 1, maxTimeMs],
-  expirationCheckIntervalMs: [3_600_000, 1, maxTimeMs],
-  appendTimeoutMs: [5000, 1, maxTimeMs],
-  markerWaitMs: [1000, 0, maxTimeMs],
-  maxTransactionalIdsPerPartition: [1_000_000, 1, maxCount],
-  maxPartitionsPerTransaction: [10_000, 1, maxCount],
-  maxPendingCallsPerPartition: [100_000, 1, maxCount],
-};
-
-/**
- * Validates the options and adds the defaults.
- *
- * @throws CoordinatorError `COORDINATOR_OPTION_INVALID`
- */
-export function resolveTransactionCoordinatorOptions(
-  options: TransactionCoordinatorOptions,
-): ResolvedTransactionCoordinatorOptions {
-  return resolveOptions(rules, options);
-}
+export const resolveTransactionCoordinatorOptions: OptionsReader<
+  TransactionCoordinatorOptions,
+  ResolvedTransactionCoordinatorOptions
+> = defineOptions(
+  'createTransactionCoordinator',
+  () =>
+    z.object({
+      partitionCount: integer(50, 1, 100_000),
+      maxTransactionTimeoutMs: integer(900_000),
+      transactionalIdExpirationMs: integer(7 * dayMs),
+      expirationCheckIntervalMs: integer(3_600_000),
+      appendTimeoutMs: integer(5000),
+      markerWaitMs: integer(1000, 0),
+      maxTransactionalIdsPerPartition: integer(1_000_000),
+      maxPartitionsPerTransaction: integer(10_000),
+      maxPendingCallsPerPartition: integer(100_000),
+    }),
+  invalidOptions,
+);

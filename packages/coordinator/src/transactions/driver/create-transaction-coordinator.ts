@@ -1,4 +1,4 @@
-import { createTurns, type Logger, PacedCalls, silentLogger } from '@streambus/runtime';
+import { checkFields, createTurns, is, type Logger, PacedCalls, silentLogger } from '@streambus/runtime';
 import type { CallOptions } from '../../api/call-options.ts';
 import { CoordinatorError, cancelled } from '../../api/errors.ts';
 import { DeadlineTimer } from '../../driver/deadline-timer.ts';
@@ -44,7 +44,18 @@ export function createTransactionCoordinator(
   options: TransactionCoordinatorOptions,
   dependencies: TransactionCoordinatorDependencies,
 ): TransactionCoordinator {
-  return new DrivenTransactionCoordinator(resolveTransactionCoordinatorOptions(options), dependencies);
+  checkFields('createTransactionCoordinator', dependencies, {
+    clock: is.clock,
+    log: is.withMethods('an OffsetsLog', 'append', 'load'),
+    producerIds: is.withMethods('a ProducerIdAllocator', 'allocate'),
+    writeMarkers: is.function,
+    onCommitLatency: is.optional(is.function),
+    logger: is.optional(is.logger),
+  });
+  return new DrivenTransactionCoordinator(
+    resolveTransactionCoordinatorOptions(options, dependencies.logger),
+    dependencies,
+  );
 }
 
 class DrivenTransactionCoordinator implements TransactionCoordinator {

@@ -1,4 +1,4 @@
-import { Backoff, type Logger, nextTurn, reportIfProgrammingError, toError } from '@streambus/runtime';
+import { Backoff, callSafely, type Logger, nextTurn, reportIfProgrammingError, toError } from '@streambus/runtime';
 import { StatePartition } from '../../driver/state-partition.ts';
 import type { CallToken } from '../../state/effects.ts';
 import type { ResolvedTransactionCoordinatorOptions } from '../api/options.ts';
@@ -83,7 +83,7 @@ export class TransactionPartition extends StatePartition<TransactionCore, Transa
         void this.#allocateProducerId();
         return;
       case 'committed':
-        onCommitLatency?.(effect.latencyMs);
+        callSafely('onCommitLatency', () => onCommitLatency?.(effect.latencyMs), logger);
         return;
       case 'notice':
         logNotice(logger, partition, effect);
