@@ -48,6 +48,9 @@ const inject: Record<string, [string, string]> = {
   TextEncoder: ['node:util', 'TextEncoder'],
 };
 
+const zodMiniSuffix = '?mini';
+const zodMiniModule = /\?mini$/;
+
 /** On a busy machine, Rolldown would warn about the time of its plugins. */
 const checks = { bundlerTimings: false };
 
@@ -94,7 +97,7 @@ async function bundleCode(): Promise<readonly OutputChunk[]> {
     // Node 22 cannot parse `using`.
     transform: { target: 'node22', inject },
     checks,
-    plugins: [shakeAwsSdk()],
+    plugins: [shakeAwsSdk(), separateZodMini()],
     // The names of a thousand modules, in comments that every start reads and keeps.
     experimental: { attachDebugInfo: 'none' },
     resolve: { conditionNames: ['@streambus/source', 'node', 'import', 'default'] },
@@ -113,7 +116,14 @@ async function generateChunks(bundle: RolldownBuild, groups: readonly CodeSplitt
     dynamicImportInCjs: false,
     // Every start reads them; the licences are in a file of their own.
     comments: false,
-    codeSplitting: { groups: [{ name: 'wire', test: wireModule }, { name: 'apis', test: apiModule }, ...groups] },
+    codeSplitting: {
+      groups: [
+        { name: 'zod-mini', test: zodMiniModule, priority: 2 },
+        { name: 'wire', test: wireModule },
+        { name: 'apis', test: apiModule },
+        ...groups,
+      ],
+    },
   });
   return output.filter((each) => each.type === 'chunk');
 }
@@ -132,8 +142,31 @@ function shakeAwsSdk(): Plugin {
   };
 }
 
+/**
+ * Gives `zod/mini` a copy of its own of zod's core. Unused code is removed by module, so every start would otherwise
+ * load all that the console uses.
+ */
+function separateZodMini(): Plugin {
+  return {
+    name: 'separate-zod-mini',
+    resolveId: {
+      filter: { id: /^zod\/mini$|^\.\.?\/.*\.js$/ },
+      async handler(source, importer = '') {
+        if (source !== 'zod/mini' && !zodMiniModule.test(importer)) return null;
+        const resolved = await this.resolve(source, importer.replace(zodMiniModule, ''));
+        return resolved && { id: resolved.id + zodMiniSuffix, moduleSideEffects: false };
+      },
+    },
+    load: { filter: { id: zodMiniModule }, handler: (id) => readFileSync(id.replace(zodMiniModule, ''), 'utf8') },
+  };
+}
+
 function removeWhitespace({ fileName, code, moduleIds }: OutputChunk): string {
-  if (!moduleIds.some((id) => [awsModule, wireModule, apiModule, startLibrary].some((pattern) => pattern.test(id))))
+  if (
+    !moduleIds.some((id) =>
+      [awsModule, wireModule, apiModule, startLibrary, zodMiniModule].some((pattern) => pattern.test(id)),
+    )
+  )
     return code;
   // Names stay, for stack traces and because the SDK compares those of classes.
   return minifySync(fileName, code, { mangle: false, compress: false }).code;

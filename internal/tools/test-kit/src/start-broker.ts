@@ -1,4 +1,4 @@
-import { type Logger, type SocketAddress, silentLogger } from '@streambus/runtime';
+import { type SocketAddress, silentLogger } from '@streambus/runtime';
 import { nodeClock, nodeRandom } from '@streambus/runtime/node';
 import {
   type BrokerConfig,
@@ -11,7 +11,8 @@ import { createTemporaryDirectory } from '@streambus/supervisor';
 import { BrokerControls, type TestControls } from './controls/test-controls.ts';
 import type { AgentObserver, LocalAgent } from './faults/broker-agent.ts';
 import { FaultLedger } from './faults/fault-ledger.ts';
-import { checkOptions, configRule, isDirectoryChoice, portRule } from './options/start-options.ts';
+import type { StartBrokerOptions } from './options/broker-options.ts';
+import { checkSettingNames, readBrokerOptions } from './options/start-options.ts';
 
 /** A broker in this process, with faults to test. */
 export interface TestBroker extends RunningBroker, TestControls {
@@ -21,44 +22,7 @@ export interface TestBroker extends RunningBroker, TestControls {
   resume(): Promise<void>;
 }
 
-/** Options of `startBroker`, with defaults for tests. */
-export interface StartBrokerOptions {
-  /** Port for Kafka clients, on 127.0.0.1. Default 0: any free port. */
-  readonly port?: number;
-  /** Port for health checks and metrics, on 127.0.0.1; 0 is any free port. Default: none. */
-  readonly adminPort?: number;
-  /**
-   * Records are stored in `memory`, in a `temp` directory that is removed when the broker is closed, or in a directory
-   * that persists. Default `memory`.
-   */
-  readonly storage?: 'memory' | 'temp' | { readonly dir: string };
-  /**
-   * Any other setting, by its property: `{ numPartitions: 6 }`. Defaults are those of `streambus dev`: topics are created on
-   * first use, groups do not wait for more members.
-   */
-  readonly config?: Partial<BrokerConfig>;
-  /** Receives the broker's log lines, such as a pino logger. Default: they are dropped. */
-  readonly logger?: Logger;
-}
-
-const loggerMethods = ['debug', 'info', 'warn', 'error', 'child'];
-
-const rules = {
-  port: portRule,
-  adminPort: portRule,
-  storage: {
-    allowed: "'memory', 'temp' or { dir: 'a path' }",
-    isAllowed: (value: unknown) => value === 'memory' || value === 'temp' || isDirectoryChoice(value),
-  },
-  config: configRule,
-  logger: {
-    allowed: `an object with the functions ${loggerMethods.join(', ')}`,
-    isAllowed: (value: unknown) =>
-      typeof value === 'object' &&
-      value !== null &&
-      loggerMethods.every((name) => typeof Reflect.get(value, name) === 'function'),
-  },
-};
+export type { StartBrokerOptions };
 
 /** Starts a broker in this process, with the agent's observer. */
 export type RunObservedBroker = (
@@ -67,15 +31,16 @@ export type RunObservedBroker = (
 ) => Promise<RunningBroker>;
 
 /** Implements `startBroker` of the `streambus` package, which documents it. */
-export async function startTestBroker(options: StartBrokerOptions, runBroker: RunObservedBroker): Promise<TestBroker> {
-  checkOptions('startBroker', options, rules, ['processes']);
-  const { port = 0, adminPort, storage = 'memory', logger = silentLogger } = options;
+export async function startTestBroker(given: StartBrokerOptions, runBroker: RunObservedBroker): Promise<TestBroker> {
+  const options = readBrokerOptions(given);
+  checkSettingNames('startBroker', options.config, ['processes']);
+  const { port = 0, adminPort, storage, logger = silentLogger } = options;
   const directory = storage === 'temp' ? await createTemporaryDirectory() : undefined;
   const dataDir = directory?.path ?? (typeof storage === 'object' ? storage.dir : undefined);
   try {
     const config = makeBrokerConfig(
       {
-        ...((options.port !== undefined || options.config?.listeners === undefined) && {
+        ...((options.port !== undefined || options.config.listeners === undefined) && {
           kafkaListen: { host: '127.0.0.1', port },
         }),
         adminListen: adminPort === undefined ? undefined : { host: '127.0.0.1', port: adminPort },

@@ -4,26 +4,9 @@ import { createTemporaryDirectory, maxLocalBrokers, startReaper } from '@streamb
 import { reserveAddresses } from './cluster/free-addresses.ts';
 import { ProcessCluster } from './cluster/process-cluster.ts';
 import type { RunningCluster, StartClusterOptions } from './cluster/running-cluster.ts';
-import { checkOptions, configRule, isDirectoryChoice, type OptionRule } from './options/start-options.ts';
+import { checkSettingNames, readClusterOptions } from './options/start-options.ts';
 
 export type { RunningCluster, StartClusterOptions } from './cluster/running-cluster.ts';
-
-const functionRule: OptionRule = { allowed: 'a function', isAllowed: (value) => typeof value === 'function' };
-
-const rules = {
-  // Validated separately, with a RangeError.
-  brokers: { allowed: '', isAllowed: () => true },
-  storage: {
-    allowed: "'temp' or { dir: 'a path' }",
-    isAllowed: (value: unknown) => value === 'temp' || isDirectoryChoice(value),
-  },
-  config: configRule,
-  onLine: functionRule,
-  readyTimeoutMs: {
-    allowed: 'a number of milliseconds above 0',
-    isAllowed: (value: unknown) => typeof value === 'number' && value > 0,
-  },
-};
 
 /** Settings of a broker that the cluster chooses. */
 const taken = [
@@ -48,9 +31,10 @@ const taken = [
  *
  * @param script - runs one broker, whose faults this process controls
  */
-export async function startTestCluster(options: StartClusterOptions, script: string): Promise<RunningCluster> {
-  checkOptions('startCluster', options, rules, taken);
-  const { brokers = 3, storage = 'temp' } = options;
+export async function startTestCluster(given: StartClusterOptions, script: string): Promise<RunningCluster> {
+  const options = readClusterOptions(given);
+  checkSettingNames('startCluster', options.config, taken);
+  const { brokers, storage } = options;
   if (!Number.isInteger(brokers) || brokers < 1 || brokers > maxLocalBrokers) {
     throw new RangeError(`brokers is ${brokers}; allowed: an integer from 1 to ${maxLocalBrokers}`);
   }

@@ -104,7 +104,7 @@ it('says why it cannot advance or drain', async () => {
   const { broker, cluster } = await start();
   await expect(broker.advanceTime(-1)).rejects.toThrow('durationMs of advanceTime is -1');
   await expect(broker.advanceTime(1e300)).rejects.toThrow('before the year 10000');
-  await expect(broker.drain('')).rejects.toThrow('allowed: a queue or its name');
+  await expect(broker.drain('')).rejects.toThrow('it must be a queue or its name');
   await expect(broker.drain('typo', { timeoutMs: 0 })).rejects.toThrow('the queue typo does not exist');
   await expect(broker.drain(await broker.topic())).rejects.toThrow('is not a queue');
   const mails = cluster.queue('mails');

@@ -289,12 +289,16 @@ describe('what there is not is refused', () => {
       ['Produce', 'MESSAGE_TOO_LARGE', { time: 3 }],
       /failRequests has no option time; did you mean times/,
     ],
-    ['loseAnswers', ['Produce', { times: 0 }], /times of loseAnswers is 0; allowed: an integer from 1, or Infinity/],
+    [
+      'loseAnswers',
+      ['Produce', { times: 0 }],
+      /times of loseAnswers is 0; it must be an integer of at least 1, or Infinity/,
+    ],
     ['loseAnswers', ['Produce', { groupId: 'a' }], /Produce names no group, such as "a"; those that do: .*Heartbeat/],
-    ['delayAnswers', ['Produce', -1], /delayMs of delayAnswers is -1; allowed: a number of milliseconds/],
+    ['delayAnswers', ['Produce', -1], /delayMs of delayAnswers is -1; it must be a number of milliseconds/],
     ['applyRetention', ['1 day'], /afterMs of applyRetention is "1 day"/],
     ['topic', [{ partition: 3 }], /topic has no option partition; did you mean partitions/],
-    ['topic', [{ partitions: 0 }], /partitions of topic is 0; allowed: an integer from 1/],
+    ['topic', [{ partitions: 0 }], /partitions of topic is 0; it must be an integer of at least 1/],
     ['topic', [{ settings: { 'retention.m': 1 } }], /retention\.m/],
   ])('%s(%j)', async (name, parameters, message) => {
     await expect(call(name, ...parameters)).rejects.toThrow(message);

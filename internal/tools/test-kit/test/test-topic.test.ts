@@ -55,11 +55,11 @@ it.each<[label: string, record: unknown, message: string]>([
   [
     'an object as value',
     { value: { id: 1 } },
-    'value of send is {"id":1}; allowed: a string, bytes or null; use JSON.stringify',
+    'value of send is an object; it must be a string, bytes or null; use JSON.stringify',
   ],
-  ['a number in a header', { headers: { trace: 7 } }, 'headers of send is {"trace":7}; allowed: an object of strings'],
-  ['a list', ['a', 'b'], 'send was given ["a","b"]; allowed: a string, or { key, value, headers }'],
-  ['a number', 7, 'send was given 7; allowed: a string, or { key, value, headers }'],
+  ['a number in a header', { headers: { trace: 7 } }, 'headers.trace of send is 7; it must be a string'],
+  ['a list', ['a', 'b'], 'a record of send is an array; it must be a string, or { key, value, headers }'],
+  ['a number', 7, 'a record of send is 7; it must be a string, or { key, value, headers }'],
 ])('writes nothing for %s, and says what is allowed', async (_, record, message) => {
   await using topic = await broker.topic();
   await expect(topic.send('good', record as string)).rejects.toThrow(message);
@@ -81,15 +81,17 @@ it('counts the records that a share group has not finished', async () => {
 it('says where the name of a group is missing', async () => {
   await using topic = await broker.topic();
   const options = { groupId: 'billing' } as unknown as string;
-  await expect(topic.lag(options)).rejects.toThrow('lag was given the group {"groupId":"billing"}; allowed: a name');
-  await expect(broker.expireSession('')).rejects.toThrow('expireSession was given the group ""; allowed: a name');
+  await expect(topic.lag(options)).rejects.toThrow('groupId of lag is an object; it must be a non-empty string');
+  await expect(broker.expireSession('')).rejects.toThrow(
+    'groupId of expireSession is ""; it must be a non-empty string',
+  );
 });
 
 it('refuses options of a read that it would ignore', async () => {
   await using topic = await broker.topic();
   const refused = (options: object) => expect(topic.records(options)).rejects;
   await refused({ atleast: 2 }).toThrow('records has no option atleast; did you mean atLeast?');
-  await refused({ atLeast: '2' }).toThrow('atLeast of records is "2"; allowed: an integer from 0');
+  await refused({ atLeast: '2' }).toThrow('atLeast of records is "2"; it must be an integer of at least 0');
 });
 
 it('reads committed records alone, and counts those that a group has not processed', async () => {

@@ -1,5 +1,13 @@
 import { BrokerError } from '@streambus/broker-api';
-import type { Clock, Network, SocketAddress } from '@streambus/runtime';
+import {
+  type Clock,
+  callSafely,
+  checkArgument,
+  is,
+  type Network,
+  type SocketAddress,
+  type WithDefaults,
+} from '@streambus/runtime';
 import { nodeRandom } from '@streambus/runtime/node';
 import {
   type BrokerConfig,
@@ -11,6 +19,7 @@ import {
 } from '@streambus/settings';
 import type { Reaper, TemporaryDirectory } from '@streambus/supervisor';
 import { type ChildBroker, maxLocalBrokers, PeerLinks, startChildBroker } from '@streambus/supervisor';
+import { readRestartOptions } from '../controls/option-rules.ts';
 import { BrokerControls } from '../controls/test-controls.ts';
 import { ClusterAgents } from './cluster-agents.ts';
 import { type BrokerAddresses, reserveAddresses } from './free-addresses.ts';
@@ -18,7 +27,7 @@ import type { RunningCluster, StartClusterOptions } from './running-cluster.ts';
 
 export interface ProcessClusterDependencies {
   readonly script: string;
-  readonly options: StartClusterOptions;
+  readonly options: WithDefaults<StartClusterOptions, 'onLine'>;
   readonly directory: TemporaryDirectory | undefined;
   readonly reaper: Reaper;
   readonly dataDir: string;
@@ -111,7 +120,8 @@ export class ProcessCluster extends BrokerControls implements RunningCluster {
     this.#agents.resume(id);
   }
 
-  async restart(id: number, { onNewDisk = false }: { readonly onNewDisk?: boolean } = {}): Promise<void> {
+  async restart(id: number, options?: { readonly onNewDisk?: boolean }): Promise<void> {
+    const { onNewDisk } = readRestartOptions(options);
     await this.kill(id);
     if (onNewDisk) {
       this.#lostDisks.set(id, (this.#lostDisks.get(id) ?? 0) + 1);
@@ -151,6 +161,8 @@ export class ProcessCluster extends BrokerControls implements RunningCluster {
   }
 
   async moveLeader(topic: string, partition = 0, to?: number): Promise<void> {
+    checkArgument('topic', topic, is.nonEmptyString);
+    checkArgument('partition', partition, is.integer());
     if (to !== undefined) this.#addressesOf(to);
     await this.giveLeadership(topic, partition, to);
   }
@@ -191,10 +203,10 @@ export class ProcessCluster extends BrokerControls implements RunningCluster {
         args: this.#settings(id),
         isTested: true,
         environment: process.env,
-        secrets: secretVariablesOf(options.config ?? {}),
+        secrets: secretVariablesOf(options.config),
         reaper,
-        readyTimeoutMs: options.readyTimeoutMs ?? 30_000,
-        onLine: (line) => options.onLine?.(id, line),
+        readyTimeoutMs: options.readyTimeoutMs,
+        onLine: (line) => callSafely('onLine', () => options.onLine?.(id, line)),
       },
       clock,
     );

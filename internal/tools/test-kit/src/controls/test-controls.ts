@@ -1,16 +1,17 @@
 import { describeQueue, type QueueDescription } from '@streambus/client/admin';
 import { apiList, type ErrorName, errorTable } from '@streambus/kafka';
-import { type Clock, isJsonObject, type Random } from '@streambus/runtime';
-import { ConfigError, didYouMean } from '@streambus/settings';
+import { type Clock, defineOptions, is, type OptionsReader, type Random, type WithDefaults } from '@streambus/runtime';
+import { didYouMean } from '@streambus/settings';
+import * as z from 'zod/mini';
 import type { Fault, FaultLedger } from '../faults/fault-ledger.ts';
 import type { FaultEffect } from '../faults/fault-rule.ts';
 import { canName } from '../faults/request-names.ts';
-import { checkValues, refuseProblems } from '../options/start-options.ts';
+import { invalidOptions } from '../options/start-options.ts';
 import { type FaultApiName, faultApiNames } from './api-names.ts';
 import { BrokerCalls, type TestedBrokers } from './broker-calls.ts';
 import { expireSessions } from './expire-session.ts';
 import { moveLeader } from './move-leader.ts';
-import { checkGroup, durationRule, nameRule } from './option-rules.ts';
+import { checkValue, isDuration, optionalName, timeout } from './option-rules.ts';
 import { createTestTopic, type TestTopic, type TestTopicOptions } from './test-topic.ts';
 
 /** The requests that a fault affects. */
@@ -97,32 +98,33 @@ const maxTimeMs = Date.UTC(10_000);
 const drainTimeoutMs = 4_000;
 const catchUpTimeoutMs = 30_000;
 
-const topicRules = {
-  prefix: nameRule,
-  partitions: {
-    allowed: 'an integer from 1',
-    isAllowed: (value: unknown) => Number.isInteger(value) && Number(value) > 0,
-  },
-  settings: {
-    allowed: "an object of topic settings, such as { 'retention.ms': 1000 }",
-    isAllowed: isJsonObject,
-  },
-};
+const faultShape = () => ({
+  times: z.optional(z.custom(...is.limit(1))),
+  clientId: optionalName(),
+  topic: optionalName(),
+  groupId: optionalName(),
+});
 
-const faultRules = {
-  times: {
-    allowed: 'an integer from 1, or Infinity',
-    isAllowed: (value: unknown) => (Number.isInteger(value) || value === Number.POSITIVE_INFINITY) && Number(value) > 0,
-  },
-  clientId: nameRule,
-  topic: nameRule,
-  groupId: nameRule,
-};
+const checkFailOptions: OptionsReader<FailOptions, unknown> = defineOptions(
+  'failRequests',
+  () => z.strictObject({ ...faultShape(), isCarriedOut: z.optional(z.boolean()) }),
+  invalidOptions,
+);
 
-const failRules = {
-  ...faultRules,
-  isCarriedOut: { allowed: 'true or false', isAllowed: (value: unknown) => typeof value === 'boolean' },
-};
+const checkFaultOptions = (what: string): OptionsReader<FaultOptions, unknown> =>
+  defineOptions(what, () => z.strictObject(faultShape()), invalidOptions);
+
+const readExpireOptions: OptionsReader<ExpireOptions, WithDefaults<ExpireOptions, 'clientId'>> = defineOptions(
+  'expireSession',
+  () => z.strictObject({ clientId: optionalName(), timeoutMs: timeout(defaultTimeoutMs) }),
+  invalidOptions,
+);
+
+const readDrainOptions: OptionsReader<DrainOptions, Required<DrainOptions>> = defineOptions(
+  'drain',
+  () => z.strictObject({ timeoutMs: timeout(drainTimeoutMs) }),
+  invalidOptions,
+);
 
 /** The controls of one broker or several. */
 export class BrokerControls implements TestControls {
@@ -136,24 +138,23 @@ export class BrokerControls implements TestControls {
   }
 
   async topic(options: TestTopicOptions = {}): Promise<TestTopic> {
-    refuseProblems(checkValues('topic', options, topicRules));
     return createTestTopic(options, this.#calls, this.#dependencies.random);
   }
 
   async failRequests(api: FaultApiName, error: ErrorName, options: FailOptions = {}): Promise<Fault> {
-    refuseProblems(checkValues('failRequests', options, failRules));
+    checkFailOptions(options);
     requireOneOf('error', error, errorNames);
     return this.#add(api, { kind: 'fail', error }, options);
   }
 
   async delayAnswers(api: FaultApiName, delayMs: number, options: FaultOptions = {}): Promise<Fault> {
-    refuseProblems(checkValues('delayAnswers', options, faultRules));
-    requireDuration('delayAnswers', { delayMs });
+    checkFaultOptions('delayAnswers')(options);
+    checkValue('delayMs of delayAnswers', delayMs, isDuration);
     return this.#add(api, { kind: 'delay', delayMs }, { ...options, isCarriedOut: true });
   }
 
   async loseAnswers(api: FaultApiName, options: FaultOptions = {}): Promise<Fault> {
-    refuseProblems(checkValues('loseAnswers', options, faultRules));
+    checkFaultOptions('loseAnswers')(options);
     return this.#add(api, { kind: 'disconnect' }, { ...options, isCarriedOut: true });
   }
 
@@ -166,18 +167,18 @@ export class BrokerControls implements TestControls {
   }
 
   async expireSession(groupId: string, options: ExpireOptions = {}): Promise<void> {
-    checkGroup('expireSession', groupId);
-    refuseProblems(checkValues('expireSession', options, { clientId: nameRule, timeoutMs: durationRule }));
-    await expireSessions(this.#calls, groupId, options.clientId, options.timeoutMs ?? defaultTimeoutMs);
+    checkValue('groupId of expireSession', groupId, is.nonEmptyString);
+    const { clientId, timeoutMs } = readExpireOptions(options);
+    await expireSessions(this.#calls, groupId, clientId, timeoutMs);
   }
 
   async applyRetention(afterMs: number): Promise<void> {
-    requireDuration('applyRetention', { afterMs });
+    checkValue('afterMs of applyRetention', afterMs, isDuration);
     await Promise.all(this.#dependencies.brokers.agents.map((agent) => agent.applyRetention(afterMs)));
   }
 
   async advanceTime(durationMs: number): Promise<void> {
-    requireDuration('advanceTime', { durationMs });
+    checkValue('durationMs of advanceTime', durationMs, isDuration);
     const { brokers } = this.#dependencies;
     // Timestamps are integers.
     const wholeMs = Math.ceil(durationMs);
@@ -202,10 +203,9 @@ export class BrokerControls implements TestControls {
   }
 
   async drain(queue: string | { readonly name: string }, options: DrainOptions = {}): Promise<void> {
-    const name = typeof queue === 'string' ? queue : queue?.name;
-    if (!nameRule.isAllowed(name)) refuse(`drain was given ${JSON.stringify(queue)}; allowed: a queue or its name`);
-    refuseProblems(checkValues('drain', options, { timeoutMs: durationRule }));
-    await drainQueue(this.#calls, name, options.timeoutMs ?? drainTimeoutMs);
+    const queueName = typeof queue === 'string' ? queue : queue?.name;
+    checkValue('queue of drain', queueName ?? queue, [is.nonEmptyString[0], 'a queue or its name']);
+    await drainQueue(this.#calls, queueName, readDrainOptions(options).timeoutMs);
   }
 
   /** Makes another broker the leader of a partition. */
@@ -222,13 +222,8 @@ export class BrokerControls implements TestControls {
   }
 }
 
-function requireDuration(caller: string, durations: Readonly<Record<string, number>>): void {
-  const rules = Object.fromEntries(Object.keys(durations).map((name) => [name, durationRule]));
-  refuseProblems(checkValues(caller, durations, rules));
-}
-
 function refuse(message: string): never {
-  throw new ConfigError({ code: 'CONFIG_BAD_VALUE', message });
+  throw invalidOptions(message);
 }
 
 function requireOneOf(what: string, name: string, allowed: readonly string[]): void {

@@ -18,9 +18,11 @@ import {
   partitionOfKey,
   type RecordInput,
 } from '@streambus/kafka';
-import { type Random, randomUuid } from '@streambus/runtime';
+import { defineOptions, is, type OptionsReader, type Random, type Rule, randomUuid } from '@streambus/runtime';
+import * as z from 'zod/mini';
+import { invalidOptions } from '../options/start-options.ts';
 import { type BrokerCalls, isPassing, type TopicMetadata } from './broker-calls.ts';
-import { checkGroup, checkReadOptions, checkRecord } from './option-rules.ts';
+import { checkValue, timeout } from './option-rules.ts';
 import { readPartition } from './read-partition.ts';
 
 /** `Buffer` in programs that have the type definitions of Node.js, and `Uint8Array` in others. */
@@ -95,15 +97,63 @@ const operationTimeoutMs = 15_000;
 const allKnowWithinMs = 2_000;
 /** The default timeout for a test that waits for its application. */
 const defaultTimeoutMs = 5_000;
+
+const readTopicOptions: OptionsReader<TestTopicOptions, Required<TestTopicOptions>> = defineOptions(
+  'topic',
+  () =>
+    z.strictObject({
+      prefix: z._default(z.string().check(z.minLength(1)), 'test'),
+      partitions: z._default(z.int().check(z.gte(1)), 1),
+      settings: z._default(
+        z.custom<Required<TestTopicOptions>['settings']>(
+          is.object[0],
+          "an object of topic settings, such as { 'retention.ms': 1000 }",
+        ),
+        {},
+      ),
+    }),
+  invalidOptions,
+);
+
+const readReadOptions: OptionsReader<ReadOptions, Required<ReadOptions>> = defineOptions(
+  'records',
+  () => z.strictObject({ atLeast: z._default(z.int().check(z.gte(0)), 0), timeoutMs: timeout(defaultTimeoutMs) }),
+  invalidOptions,
+);
+
+/** Anything else would be written as a record without a value. */
+const isRecord: Rule = [
+  (value) => is.object[0](value) && !ArrayBuffer.isView(value),
+  'a string, or { key, value, headers }',
+];
+
+const checkRecordFields: OptionsReader<TestRecordInput, unknown> = defineOptions(
+  'send',
+  () => {
+    const content = z.custom(
+      (value) => value === null || typeof value === 'string' || is.bytes[0](value),
+      'a string, bytes or null; use JSON.stringify for other values',
+    );
+    return z.strictObject({
+      key: z.optional(content),
+      value: z.optional(content),
+      headers: z.optional(z.record(z.string(), content)),
+      partition: z.optional(z.int().check(z.gte(0))),
+      timestamp: z.optional(z.int('an integer, Unix time in milliseconds')),
+    });
+  },
+  invalidOptions,
+);
 // A byte-order mark is a part of what the application has sent.
 const text = new TextDecoder('utf-8', { ignoreBOM: true });
 
 /** Creates a topic; resolves when clients of all brokers can use it. @throws Error for a name or setting that is not allowed */
 export async function createTestTopic(
-  { prefix = 'test', partitions = 1, settings = {} }: TestTopicOptions,
+  options: TestTopicOptions,
   calls: BrokerCalls,
   random: Random,
 ): Promise<TestTopic> {
+  const { prefix, partitions, settings } = readTopicOptions(options);
   const name = `${prefix}-${randomUuid(random).slice(0, 13)}`;
   const configs = Object.entries(settings).map(([key, value]) => [key, String(value)] as const);
   await calls.until(
@@ -151,7 +201,11 @@ class Topic implements TestTopic {
   }
 
   async send(...records: readonly (string | TestRecordInput)[]): Promise<void> {
-    for (const record of records) checkRecord(record);
+    for (const record of records) {
+      if (typeof record === 'string') continue;
+      checkValue('a record of send', record, isRecord);
+      checkRecordFields(record);
+    }
     const inputs = records.map((record) => (typeof record === 'string' ? { value: record } : record));
     const { length } = await this.#partitions();
     const batches = Map.groupBy(inputs, (input) => input.partition ?? partitionOf(input, length));
@@ -159,8 +213,7 @@ class Topic implements TestTopic {
   }
 
   async records(options: ReadOptions = {}): Promise<readonly TestRecord[]> {
-    checkReadOptions(options);
-    const { atLeast = 0, timeoutMs = defaultTimeoutMs } = options;
+    const { atLeast, timeoutMs } = readReadOptions(options);
     let records = await this.#readAll();
     return this.#calls.until(
       timeoutMs,
@@ -173,7 +226,7 @@ class Topic implements TestTopic {
   }
 
   async lag(groupId: string): Promise<number> {
-    checkGroup('lag', groupId);
+    checkValue('groupId of lag', groupId, is.nonEmptyString);
     return this.#calls.until(
       operationTimeoutMs,
       () => this.#lag(groupId),

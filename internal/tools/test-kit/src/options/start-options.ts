@@ -1,58 +1,87 @@
-import { isJsonObject } from '@streambus/runtime';
+import { defineOptions, is, type OptionsReader, type WithDefaults } from '@streambus/runtime';
 import {
   type BrokerConfig,
   ConfigError,
   type ConfigProblem,
   configKeys,
-  didYouMean,
   propertyOf,
   unknownKeyHint,
 } from '@streambus/settings';
+import * as z from 'zod/mini';
+import type { StartClusterOptions } from '../cluster/running-cluster.ts';
+import type { StartBrokerOptions } from './broker-options.ts';
 
-/** The allowed values of an option, as text and as a check. */
-export interface OptionRule {
-  readonly allowed: string;
-  /** Whether messages must not contain the value. Default false. */
-  readonly isSecret?: boolean;
-  isAllowed(value: unknown): boolean;
+/** Unknown options are errors here: a test with a mistyped option would pass without testing what it should. */
+export function invalidOptions(message: string, problems: readonly string[] = []): ConfigError {
+  const toProblem = (text: string): ConfigProblem => ({
+    code: /^\w+ has no option/.test(text) ? 'CONFIG_UNKNOWN_KEY' : 'CONFIG_BAD_VALUE',
+    message: text,
+  });
+  const [first = message, ...others] = problems;
+  return new ConfigError(toProblem(first), ...others.map(toProblem));
 }
 
-/** A port number, 0 for any that is free. */
-export const portRule: OptionRule = {
-  allowed: 'an integer from 0 to 65535',
-  isAllowed: (value) => Number.isInteger(value) && Number(value) >= 0 && Number(value) <= 65_535,
-};
+const directory = () => z.strictObject({ dir: z.string().check(z.minLength(1)) });
+const config = () =>
+  z._default(z.custom<Partial<BrokerConfig>>(is.object[0], 'an object of settings, such as { numPartitions: 6 }'), {});
 
-/** Whether a value is an object with a path in `dir`. */
-export function isDirectoryChoice(value: unknown): boolean {
-  return (
-    typeof value === 'object' && value !== null && 'dir' in value && typeof value.dir === 'string' && value.dir !== ''
-  );
-}
+export const readBrokerOptions: OptionsReader<
+  StartBrokerOptions,
+  WithDefaults<StartBrokerOptions, 'port' | 'adminPort' | 'logger'>
+> = defineOptions(
+  'startBroker',
+  () => {
+    const port = z.optional(z.int().check(z.gte(0), z.lte(65_535)));
+    return z.strictObject({
+      port,
+      adminPort: port,
+      storage: z._default(
+        z.union([z.enum(['memory', 'temp']), directory()], "'memory', 'temp' or { dir: 'a path' }"),
+        'memory',
+      ),
+      config: config(),
+      logger: z.optional(
+        z.custom<StartBrokerOptions['logger']>(
+          ...is.withMethods('a logger', 'debug', 'info', 'warn', 'error', 'child'),
+        ),
+      ),
+    });
+  },
+  invalidOptions,
+);
 
-/** An object of settings, whose values are checked like those of the command line. */
-export const configRule: OptionRule = {
-  allowed: 'an object of settings, such as { numPartitions: 6 }',
-  isAllowed: isJsonObject,
-};
+export const readClusterOptions: OptionsReader<
+  StartClusterOptions,
+  WithDefaults<StartClusterOptions, 'onLine'>
+> = defineOptions(
+  'startCluster',
+  () =>
+    z.strictObject({
+      // Checked separately, with a RangeError.
+      brokers: z._default(z.custom<number>(), 3),
+      storage: z._default(z.union([z.literal('temp'), directory()], "'temp' or { dir: 'a path' }"), 'temp'),
+      config: config(),
+      onLine: z.optional(z.custom<StartClusterOptions['onLine']>(...is.function)),
+      readyTimeoutMs: z._default(z.custom<number>(...is.number(1)), 30_000),
+    }),
+  invalidOptions,
+);
 
 /**
- * Refuses unknown options and invalid values: a mistyped option would otherwise be ignored.
+ * Checks the names of settings. Their values are checked like those of the command line.
  *
- * @param caller - name of the function with these options
- * @param taken - settings of `config` that the caller sets itself
+ * @param taken - settings that the caller sets itself
  * @throws ConfigError with all problems
  */
-export function checkOptions<Options extends { readonly config?: Partial<BrokerConfig> }>(
+export function checkSettingNames(
   caller: string,
-  options: Options,
-  rules: { readonly [Name in keyof Options]-?: OptionRule },
-  taken: readonly (keyof BrokerConfig)[] = [],
+  settings: Partial<BrokerConfig>,
+  taken: readonly (keyof BrokerConfig)[],
 ): void {
-  const problems = checkValues(caller, options, rules);
+  const problems: ConfigProblem[] = [];
   const properties = configKeys.map(propertyOf);
   const names: readonly string[] = [...properties, ...configKeys];
-  for (const name of Object.keys(options.config ?? {})) {
+  for (const name of Object.keys(settings)) {
     if (!names.includes(name)) {
       const message = `config has no setting ${name}${unknownKeyHint(name, properties)}`;
       problems.push({ code: 'CONFIG_UNKNOWN_KEY', message });
@@ -61,47 +90,6 @@ export function checkOptions<Options extends { readonly config?: Partial<BrokerC
     if (own === undefined) continue;
     problems.push({ code: 'CONFIG_CONFLICT', message: `config.${own} is set; allowed: none, as ${caller} chooses it` });
   }
-  refuseProblems(problems);
-}
-
-/** @throws ConfigError if there are any problems */
-export function refuseProblems([first, ...others]: readonly ConfigProblem[]): void {
+  const [first, ...others] = problems;
   if (first !== undefined) throw new ConfigError(first, ...others);
-}
-
-/**
- * Compares options with their rules.
- *
- * @returns the problems
- * @throws ConfigError if `options` is not an object
- */
-export function checkValues<Options extends object>(
-  caller: string,
-  options: Options,
-  rules: { readonly [Name in keyof Options]-?: OptionRule },
-): ConfigProblem[] {
-  if (typeof options !== 'object' || options === null) {
-    const message = `${caller} was given ${JSON.stringify(options)}; allowed: an object of options`;
-    throw new ConfigError({ code: 'CONFIG_BAD_VALUE', message });
-  }
-  const problems: ConfigProblem[] = [];
-  const known = new Map<string, OptionRule>(Object.entries(rules));
-  for (const [name, value] of Object.entries(options)) {
-    const rule = known.get(name);
-    if (rule === undefined) problems.push(unknown(`${caller} has no option ${name}`, name, [...known.keys()]));
-    else if (value !== undefined && !rule.isAllowed(value)) problems.push(badValue(caller, name, value, rule));
-  }
-  return problems;
-}
-
-function unknown(what: string, name: string, candidates: readonly string[]): ConfigProblem {
-  const hint = didYouMean(name, candidates) || `; allowed: ${candidates.slice(0, 10).join(', ')}`;
-  return { code: 'CONFIG_UNKNOWN_KEY', message: `${what}${hint}` };
-}
-
-function badValue(caller: string, name: string, value: unknown, { allowed, isSecret }: OptionRule): ConfigProblem {
-  if (isSecret === true)
-    return { code: 'CONFIG_BAD_VALUE', message: `${name} of ${caller} is invalid; allowed: ${allowed}` };
-  const shown = typeof value === 'function' ? 'a function' : (JSON.stringify(value) ?? String(value));
-  return { code: 'CONFIG_BAD_VALUE', message: `${name} of ${caller} is ${shown}; allowed: ${allowed}` };
 }
