@@ -37,5 +37,6 @@ export const reasons = {
   errorClass: 'the constructor of an error, which only stores its arguments',
   pure: 'a synchronous function of its arguments alone: a mistake stays in its result or its exception',
   brokerPart: 'a part that the broker assembles and calls with values that it has checked',
+  notCalled: 'a callback that only the broker supplies, and that the example does not reach',
   testTool: 'a tool for tests, where a mistake fails the test that makes it',
 } as const;

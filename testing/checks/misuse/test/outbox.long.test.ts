@@ -1,0 +1,36 @@
+import { misuse, type Trial } from '../src/misuse.ts';
+
+/** A connection of a database without rows. */
+class Database {
+  query = async () => ({ rows: [] });
+}
+
+/** Its connections fail, so that `onError` is called. */
+class Pool {
+  async connect(): Promise<never> {
+    throw new Error('the database is down');
+  }
+}
+
+class Cluster {
+  send() {}
+}
+
+const relay = (t: Trial) => [{ pool: new Pool(), cluster: new Cluster(), onError: t.report }];
+
+await misuse('@streambus/outbox', {
+  examples: {
+    createOutbox: () => [],
+    'createOutbox().install': () => [new Database()],
+    'createOutbox().send': () => [new Database(), 'orders', { key: 'key', value: 'value', headers: { name: 'value' } }],
+    'createOutbox().add': () => [new Database(), 'emails', { to: 'ann' }],
+    'createOutbox().failed': () => [new Database()],
+    'createOutbox().retry': () => [new Database(), 'id'],
+    'createOutbox().retryAll': () => [new Database()],
+    'createOutbox().relay': { args: relay, use: () => new Promise(setImmediate) },
+    'createOutbox().relay().close': () => [],
+  },
+  documented: {
+    'null means now, as in the client': ['*(record.timestamp: null)'],
+  },
+});
