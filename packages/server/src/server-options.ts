@@ -1,8 +1,10 @@
 import {
   defineOptions,
   is,
+  isJsonObject,
   type Logger,
   type OptionsReader,
+  type Rule,
   type SocketAddress,
   type WithDefaults,
 } from '@streambus/runtime';
@@ -44,24 +46,22 @@ export const defaultServerOptions: KafkaServerOptions = {
   maxBufferedBytes: 256 * mebibyte,
 };
 
+const isLoginService: Rule = [
+  (value) =>
+    isJsonObject(value) &&
+    is.arrayOf(is.string)[0](value['mechanisms']) &&
+    is.number()[0](value['failureDelayMs']) &&
+    is.optional(is.number())[0](value['maxSessionMs']) &&
+    typeof value['start'] === 'function',
+  'a LoginService with mechanisms, failureDelayMs, start and optionally maxSessionMs',
+];
+
 function listenerShape() {
-  const login = z.looseObject({
-    mechanisms: z.array(z.string()),
-    failureDelayMs: z.number().check(z.gte(0)),
-    maxSessionMs: z.optional(z.custom(...is.number())),
-    start: z.custom(...is.function),
-  });
   return {
-    listener: z.optional(z.string().check(z.minLength(1))),
+    listener: z.optional(z.custom<string>(...is.nonEmptyString)),
     advertised: z.optional(z.custom<SocketAddress>(...is.address)),
     secure: z.optional(z.custom<ListenerOptions['secure']>(...is.function)),
-    // The service itself is kept, because a copy would lose its getters and its `this`.
-    login: z.optional(
-      z.custom<LoginService>(
-        (value) => login.safeParse(value).success,
-        'a LoginService with mechanisms, failureDelayMs, start and optionally maxSessionMs',
-      ),
-    ),
+    login: z.optional(z.custom<LoginService>(...isLoginService)),
     serveHttp: z.optional(z.custom<ServeHttp>(...is.function)),
   };
 }
@@ -87,17 +87,17 @@ export const readServerOptions: OptionsReader<Partial<KafkaServerOptions>, Serve
     const defaults = defaultServerOptions;
     return z.object({
       ...listenerShape(),
-      listener: z._default(z.string().check(z.minLength(1)), 'PLAINTEXT'),
+      listener: z._default(z.custom<string>(...is.nonEmptyString), 'PLAINTEXT'),
       maxConnections: limit(0, defaults.maxConnections),
       maxConnectionsPerIp: limit(0, defaults.maxConnectionsPerIp),
       maxIdleMs: limit(1, defaults.maxIdleMs),
-      maxFrameBytes: z._default(z.int().check(z.gte(1)), defaults.maxFrameBytes),
+      maxFrameBytes: z._default(z.custom<number>(...is.integer(1)), defaults.maxFrameBytes),
       maxInflightRequests: limit(1, defaults.maxInflightRequests),
       maxInflightBytes: limit(1, defaults.maxInflightBytes),
       maxBufferedBytes: limit(1, defaults.maxBufferedBytes),
       maxLogins: limit(1, 1000),
       maxLoginMs: limit(1, 10_000),
-      maxLoginFrameBytes: z._default(z.int().check(z.gte(1)), 64 * 1024),
+      maxLoginFrameBytes: z._default(z.custom<number>(...is.integer(1)), 64 * 1024),
     });
   },
 );

@@ -1,3 +1,4 @@
+import { is } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import { LogError } from './errors.ts';
 
@@ -5,8 +6,8 @@ export function invalidOption(message: string): LogError {
   return new LogError('LOG_INVALID_OPTION', message);
 }
 
-export function integer(min: number, max: number = Number.MAX_SAFE_INTEGER): z.ZodMiniInt {
-  return z.int().check(z.gte(min), z.lte(max));
+export function integer(min: number, max: number = Number.MAX_SAFE_INTEGER): z.ZodMiniCustom<number, number> {
+  return z.custom<number>(...is.integer(min, max));
 }
 
 export function path(): z.ZodMiniString<string> {

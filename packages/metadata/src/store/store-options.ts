@@ -1,4 +1,4 @@
-import { defineOptions, type Logger, type OptionsReader } from '@streambus/runtime';
+import { defineOptions, is, type Logger, type OptionsReader } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import { MetadataError } from '../errors/errors.ts';
 
@@ -32,7 +32,7 @@ export interface MetadataStoreOptions {
 const readOptions: OptionsReader<MetadataStoreOptions, Required<MetadataStoreOptions>> = defineOptions(
   'createMetadataStore',
   () => {
-    const integer = (fallback: number, min = 1) => z._default(z.int().check(z.gte(min)), fallback);
+    const integer = (fallback: number, min = 1) => z._default(z.custom<number>(...is.integer(min)), fallback);
     return z.object({
       timeoutMs: integer(30_000),
       attemptTimeoutMs: integer(5_000),

@@ -1,5 +1,5 @@
 import type { MemberAddresses } from '@streambus/raft';
-import { defineOptions, type Logger, type OptionsReader, type WithDefaults } from '@streambus/runtime';
+import { defineOptions, is, type Logger, type OptionsReader, type WithDefaults } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import type { RaftMember } from '../api/membership.ts';
 import type { RaftNodeOptions } from '../api/options.ts';
@@ -37,7 +37,7 @@ export const maxNodeId: number = Number.MAX_SAFE_INTEGER - 2;
 /** A leader that stops sending is replaced within two election timeouts. */
 const leaderWaitElectionTimeouts = 3;
 
-const integer = (min: number, max = maxInt32) => z.int().check(z.gte(min), z.lte(max));
+const integer = (min: number, max = maxInt32) => z.custom<number>(...is.integer(min, max));
 
 export function commonFields(): Schemas<CommonSettings> {
   return {

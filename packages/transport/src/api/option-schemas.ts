@@ -16,8 +16,8 @@ export function integer(
   fallback: number,
   min: number,
   max: number = Number.MAX_SAFE_INTEGER,
-): z.ZodMiniDefault<z.ZodMiniInt> {
-  return z._default(z.int().check(z.gte(min), z.lte(max)), fallback);
+): z.ZodMiniDefault<z.ZodMiniCustom<number, number>> {
+  return z._default(z.custom<number>(...is.integer(min, max)), fallback);
 }
 
 /** A name that is sent to peers. Half of a surrogate pair would arrive as another character. */

@@ -43,7 +43,7 @@ export interface ResolvedOptions extends Omit<TransportSettings, 'answer'> {
 /** Enough for thousands of Raft groups. Above 64, all but the first 61 share three wire channels. */
 const maxChannels = 16_384;
 
-const nodeIdSchema = () => z.int().check(z.gte(0));
+const nodeIdSchema = () => z.custom<number>(...is.integer());
 const peersSchema = () => {
   const address = z.custom<SocketAddress>(...isDialAddress);
   return z.array(z.looseObject({ id: nodeIdSchema(), address, fallbackAddresses: z.optional(z.array(address)) }));

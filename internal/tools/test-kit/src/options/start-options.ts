@@ -31,7 +31,7 @@ export const readBrokerOptions: OptionsReader<
 > = defineOptions(
   'startBroker',
   () => {
-    const port = z.optional(z.int().check(z.gte(0), z.lte(65_535)));
+    const port = z.optional(z.custom<number>(...is.integer(0, 65_535)));
     return z.strictObject({
       port,
       adminPort: port,
