@@ -27,8 +27,11 @@ function formatTable(reader: Described, old: string): string {
     const shown = isRequired ? 'required' : (formatDefault(name, defaultValue) ?? cells?.[2] ?? '');
     return [`\`${name}\``, shown, allowed, cells?.at(-2) ?? ''];
   });
-  const lines = [['option', 'default', 'allowed', 'meaning'], ['---', '---', '---', '---'], ...rows];
-  return lines.map((cells) => `| ${cells.join(' | ')} |\n`).join('');
+  const header = ['option', 'default', 'allowed', 'meaning'];
+  const widths = header.map((title, column) => Math.max(title.length, ...rows.map((row) => row[column]?.length ?? 0)));
+  return [header, widths.map((width) => '-'.repeat(width)), ...rows]
+    .map((cells) => `| ${cells.map((cell, column) => cell.padEnd(widths[column] ?? 0)).join(' | ')} |\n`)
+    .join('');
 }
 
 function formatDefault(name: string, value: unknown): string | undefined {

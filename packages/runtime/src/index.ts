@@ -21,6 +21,7 @@ export { warnOnce } from './arguments/unknown-keys.ts';
 export { assert, assertNever, assertSafeCount, InvariantError, requireBytes } from './base/assert.ts';
 export type { Brand } from './base/brand.ts';
 export { type Outcome, StreamBusError, type StreamBusErrorOptions, toError } from './base/errors.ts';
+export { type LogFields, type Logger, silentLogger } from './base/logger.ts';
 export { manualPage } from './base/manual.ts';
 export {
   fallbackTo,
@@ -32,6 +33,7 @@ export {
   rethrowProgrammingError,
 } from './base/programming-errors.ts';
 export { isDate, isError, isPromise, isUint8Array } from './base/realms.ts';
+export { isJsonObject, isObject, joinBytes, lowerBound } from './base/values.ts';
 export {
   type Counter,
   createCounter,
@@ -65,7 +67,6 @@ export {
 } from './ports/disk.ts';
 export { CallTracker, type DiskActivity, type PendingCalls } from './ports/disk-calls.ts';
 export { type FileRange, inMemory, isFileRange, type SendablePiece } from './ports/file-range.ts';
-export { type LogFields, type Logger, silentLogger } from './ports/logger.ts';
 export {
   type Connection,
   type ConnectionHandlers,
@@ -119,5 +120,4 @@ export { tableCrc32c } from './tools/table-crc32c.ts';
 export { type CountTime, withTurnTime } from './tools/turn-time.ts';
 export { createTurns, mapInTurns, mapLimited, nextTurn, runInTurns, type Turns } from './tools/turns.ts';
 export { uvarintBytes, writeUvarint } from './tools/uvarint.ts';
-export { isJsonObject, isObject, joinBytes, lowerBound } from './tools/values.ts';
 export { type Deferred, defer, delay, untilAborted } from './tools/waiting.ts';

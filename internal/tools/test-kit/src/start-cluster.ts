@@ -1,10 +1,11 @@
 import { randomUuid } from '@streambus/runtime';
 import { createNodeNetwork, nodeClock, nodeRandom } from '@streambus/runtime/node';
 import { createTemporaryDirectory, maxLocalBrokers, startReaper } from '@streambus/supervisor';
+import { readClusterOptions } from './cluster/cluster-options.ts';
 import { reserveAddresses } from './cluster/free-addresses.ts';
 import { ProcessCluster } from './cluster/process-cluster.ts';
 import type { RunningCluster, StartClusterOptions } from './cluster/running-cluster.ts';
-import { checkSettingNames, readClusterOptions } from './options/start-options.ts';
+import { checkSettingNames } from './options/start-options.ts';
 
 export type { RunningCluster, StartClusterOptions } from './cluster/running-cluster.ts';
 

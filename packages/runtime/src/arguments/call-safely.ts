@@ -1,7 +1,7 @@
 import { InvariantError } from '../base/assert.ts';
 import { toError } from '../base/errors.ts';
+import { type Logger, silentLogger } from '../base/logger.ts';
 import { reportIfProgrammingError } from '../base/programming-errors.ts';
-import { type Logger, silentLogger } from '../ports/logger.ts';
 import { is } from './rules.ts';
 import { warnOnce } from './unknown-keys.ts';
 

@@ -1,6 +1,6 @@
+import type { Logger } from '../base/logger.ts';
 import { inputError } from '../base/programming-errors.ts';
 import { isPromise } from '../base/realms.ts';
-import type { Logger } from '../ports/logger.ts';
 import { is, type Rule, showValue } from './rules.ts';
 import { warnOfUnknownKeys } from './unknown-keys.ts';
 

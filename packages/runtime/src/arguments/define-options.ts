@@ -1,5 +1,5 @@
-import type { Logger } from '../ports/logger.ts';
-import { isJsonObject, isObject } from '../tools/values.ts';
+import type { Logger } from '../base/logger.ts';
+import { isJsonObject, isObject } from '../base/values.ts';
 import { describeChoice, showValue } from './rules.ts';
 import { definitionOf, describeSchema, type Schema } from './schema.ts';
 import { hintFor, warnOfUnknownKeys } from './unknown-keys.ts';

@@ -1,4 +1,4 @@
-import { isJsonObject, isObject } from '../tools/values.ts';
+import { isJsonObject, isObject } from '../base/values.ts';
 
 /** A test for a value, and the words that complete "it must be". `z.custom(...rule)` makes it a zod schema. */
 export type Rule = readonly [test: (value: unknown) => boolean, allowed: string];

@@ -1,4 +1,4 @@
-import type { Logger } from '../ports/logger.ts';
+import type { Logger } from '../base/logger.ts';
 import { is } from './rules.ts';
 
 /** Above this many different messages, earlier ones may be repeated. */

@@ -2,9 +2,9 @@ import { inspect } from 'node:util';
 import { callSafely } from '../arguments/call-safely.ts';
 import { checkFields } from '../arguments/check-argument.ts';
 import { is } from '../arguments/rules.ts';
+import type { LogFields, Logger } from '../base/logger.ts';
 import { isError } from '../base/realms.ts';
 import type { Clock } from '../ports/clock.ts';
-import type { LogFields, Logger } from '../ports/logger.ts';
 import { nodeClock } from './node-clock.ts';
 
 /** Levels of log lines, the least important first. */

@@ -1,4 +1,4 @@
-import type { LogFields, Logger } from '../ports/logger.ts';
+import type { LogFields, Logger } from '../base/logger.ts';
 
 /** A recorded log line. */
 export interface LogLine {

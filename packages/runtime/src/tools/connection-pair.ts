@@ -1,5 +1,5 @@
+import { joinBytes } from '../base/values.ts';
 import type { Connection, ConnectionHandlers, NetworkError, SocketAddress } from '../ports/network.ts';
-import { joinBytes } from './values.ts';
 
 /**
  * Creates two connected ends within this process. What one writes is copied, and arrives at the other in a later

@@ -8,7 +8,6 @@ import {
   unknownKeyHint,
 } from '@streambus/settings';
 import * as z from 'zod/mini';
-import type { StartClusterOptions } from '../cluster/running-cluster.ts';
 import type { StartBrokerOptions } from './broker-options.ts';
 
 /** Unknown options are errors here: a test with a mistyped option would pass without testing what it should. */
@@ -21,8 +20,9 @@ export function invalidOptions(message: string, problems: readonly string[] = []
   return new ConfigError(toProblem(first), ...others.map(toProblem));
 }
 
-const directory = () => z.strictObject({ dir: z.string().check(z.minLength(1)) });
-const config = () =>
+export const directory = (): z.ZodMiniType<{ dir: string }> =>
+  z.strictObject({ dir: z.string().check(z.minLength(1)) });
+export const config = (): z.ZodMiniDefault<z.ZodMiniType<Partial<BrokerConfig>>> =>
   z._default(z.custom<Partial<BrokerConfig>>(is.object[0], 'an object of settings, such as { numPartitions: 6 }'), {});
 
 export const readBrokerOptions: OptionsReader<
@@ -47,23 +47,6 @@ export const readBrokerOptions: OptionsReader<
       ),
     });
   },
-  invalidOptions,
-);
-
-export const readClusterOptions: OptionsReader<
-  StartClusterOptions,
-  WithDefaults<StartClusterOptions, 'onLine'>
-> = defineOptions(
-  'startCluster',
-  () =>
-    z.strictObject({
-      // Checked separately, with a RangeError.
-      brokers: z._default(z.custom<number>(), 3),
-      storage: z._default(z.union([z.literal('temp'), directory()], "'temp' or { dir: 'a path' }"), 'temp'),
-      config: config(),
-      onLine: z.optional(z.custom<StartClusterOptions['onLine']>(...is.function)),
-      readyTimeoutMs: z._default(z.custom<number>(...is.number(1)), 30_000),
-    }),
   invalidOptions,
 );
 
