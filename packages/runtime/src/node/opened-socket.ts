@@ -44,10 +44,10 @@ export function connectWithSocket(
       if (!('encrypted' in socket)) socket.pause();
       resolve(new NodeConnection(socket));
     });
-    // The timer starts after `open`, which may throw and leave no socket to destroy.
+    socket.once('error', onError).once('close', onClose);
+    // The timer starts last, because `open` may throw or return no socket, which leaves nothing to destroy.
     const timer = nodeClock.setTimer(timeoutMs, () =>
       fail(new NetworkError('NETWORK_TIMEOUT', `${what}: no response within ${timeoutMs} ms`, { retriable: true })),
     );
-    socket.once('error', onError).once('close', onClose);
   });
 }
