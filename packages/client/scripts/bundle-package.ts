@@ -88,13 +88,14 @@ const withoutExternalRequires: Plugin = {
  * Jest all get the same classes and state.
  *
  * @param packageUrl - the directory of the package
+ * @param footer - code for the end of the entry file
  */
-export async function bundlePackage(packageUrl: URL): Promise<void> {
+export async function bundlePackage(packageUrl: URL, footer = ''): Promise<void> {
   const packageDirectory = fileURLToPath(packageUrl);
   const bundleDirectory = join(packageDirectory, 'dist', 'bundle');
   const input = { index: join(packageDirectory, 'src/index.ts') };
   mkdirSync(bundleDirectory, { recursive: true });
-  const chunks = [...(await bundleTypes(input)), ...(await bundleCode(input))];
+  const chunks = [...(await bundleTypes(input)), ...(await bundleCode(input, footer))];
   for (const { fileName, code } of chunks) {
     // In one step, so that no program reads half of it.
     const temporary = join(bundleDirectory, `${fileName}.${process.pid}.tmp`);
@@ -108,7 +109,7 @@ export async function bundlePackage(packageUrl: URL): Promise<void> {
   }
 }
 
-async function bundleCode(input: Record<string, string>): Promise<readonly OutputChunk[]> {
+async function bundleCode(input: Record<string, string>, footer: string): Promise<readonly OutputChunk[]> {
   const bundle = await rolldown({
     input,
     platform: 'node',
@@ -126,6 +127,7 @@ async function bundleCode(input: Record<string, string>): Promise<readonly Outpu
     strict: true,
     dynamicImportInCjs: false,
     intro: nativePromise,
+    footer: ({ isEntry }) => (isEntry ? footer : ''),
   });
   return output.filter((each) => each.type === 'chunk');
 }

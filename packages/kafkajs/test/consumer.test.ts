@@ -1,3 +1,4 @@
+import type { TestTopic } from 'streambus/testing';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import {
   type Consumer,
@@ -415,4 +416,31 @@ it('keeps an offset of commitOffsets at a seek in another partition', async () =
   await expect.poll(() => commits).toHaveLength(4);
   await consumer.disconnect();
   expect(await committed()).toBe('2');
+});
+
+describe('minBytes', () => {
+  /** Runs a consumer up to its first batch, which does not wait. @returns the sizes of its batches */
+  async function consume(testTopic: TestTopic, maxWaitTimeInMs: number): Promise<number[]> {
+    const consumer = await clients.consumer(testTopic.name, { minBytes: 10_000, maxWaitTimeInMs });
+    const sizes: number[] = [];
+    await testTopic.send('first');
+    await consumer.run({ eachBatch: async ({ batch }) => void sizes.push(batch.messages.length) });
+    await expect.poll(() => sizes).toEqual([1]);
+    return sizes;
+  }
+
+  it('collects messages into one batch', async () => {
+    const testTopic = await clients.broker.topic();
+    const sizes = await consume(testTopic, 3_600_000);
+    for (const value of ['a', 'b', 'c', 'x'.repeat(10_000)]) await testTopic.send(value);
+    await expect.poll(() => sizes.length).toBeGreaterThan(1);
+    expect(sizes).toEqual([1, 4]);
+  });
+
+  it('holds messages back only for maxWaitTimeInMs', async () => {
+    const testTopic = await clients.broker.topic();
+    const sizes = await consume(testTopic, 50);
+    await testTopic.send('a');
+    await expect.poll(() => sizes).toEqual([1, 1]);
+  });
 });

@@ -82,9 +82,28 @@ describe('send', () => {
 });
 
 describe('failedMessages', () => {
+  const withMessage = (fields: object) => ({
+    topicMessages: [{ topic: 'orders', messages: [{ value: 'b', ...fields }] }],
+  });
+
+  it('has all messages if a partition does not exist', async () => {
+    const testTopic = await clients.broker.topic();
+    const producer = await clients.producer();
+    await producer.send({ topic: testTopic.name, messages: messagesOf('a') });
+    const messages = [0, 7].map((partition) => ({ partition, value: 'b' }));
+    await expect(producer.send({ topic: testTopic.name, messages })).rejects.toMatchObject({
+      type: 'UNKNOWN_TOPIC_OR_PARTITION',
+      failedMessages: messages.map((message) => ({ message })),
+    });
+    expect(await testTopic.records()).toMatchObject([{ value: 'a' }]);
+  });
+
   it.for([
     ['a topic is not usable', { topicMessages: [{ topic: 'no spaces', messages: messagesOf('b') }] }],
     ['a message is invalid', { topicMessages: [{ topic: 'orders', messages: [{ key: 'b' } as never] }] }],
+    ['a header is a number', withMessage({ headers: { attempt: 1 } })],
+    ['a timestamp is a fraction', withMessage({ timestamp: '1.5' })],
+    ['a partition is negative', withMessage({ partition: -1 })],
     ['the codec is unknown', { topicMessages: [], compression: 9 as never }],
   ] as const)('has all messages if %s', async ([, batch]) => {
     const testTopic = await clients.broker.topic();
@@ -109,6 +128,15 @@ describe('failedMessages', () => {
     expect(await testTopic.records()).toMatchObject([{ value: 'a' }]);
   });
 });
+
+it.for([{ requestTimeout: 0, enforceRequestTimeout: false }, { requestTimeout: Number.POSITIVE_INFINITY }])(
+  'a producer works with %o',
+  async (config) => {
+    const { name: topic } = await clients.broker.topic();
+    const producer = await clients.producer({}, clients.kafka(config));
+    expect(await producer.send({ topic, messages: messagesOf('a') })).toMatchObject([{ baseOffset: '0' }]);
+  },
+);
 
 describe('brokers as a function', () => {
   it('is called again when the cluster has moved', async () => {

@@ -1,6 +1,7 @@
 import { connect } from '@streambus/client';
+import { startBroker } from 'streambus/testing';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { type EachBatchPayload, KafkaJSProtocolError } from '../src/index.ts';
+import { type EachBatchPayload, KafkaJSProtocolError, logLevel } from '../src/index.ts';
 import { disconnectLater, payloadsOf, useBroker } from './support/use-broker.ts';
 
 const clients = useBroker();
@@ -51,6 +52,49 @@ describe('a consumer rejoins', () => {
     });
     expect(events).toEqual({ joins: 2, crashes: [] });
     expect(error).toMatchObject({ type: 'ILLEGAL_GENERATION', code: 22 });
+  });
+});
+
+describe('in an outage', () => {
+  it('a consumer logs and crashes, and connect rejects', async () => {
+    await using broker = await startBroker();
+    const { name: topic } = await broker.topic();
+    const lines: string[] = [];
+    const kafka = clients.kafka({
+      brokers: [broker.bootstrap],
+      retry: { retries: 1, initialRetryTime: 1 },
+      logLevel: logLevel.WARN,
+      logCreator: () => (entry) => lines.push(entry.log.message),
+    });
+    const producer = await clients.producer({}, kafka);
+    const retry = { restartOnFailure: async () => false };
+    const consumer = await clients.consumer(topic, { heartbeatInterval: 10, retry }, kafka);
+    const crashes = payloadsOf(consumer, 'CRASH');
+    await consumer.run({ eachMessage: async () => {} });
+    await broker.close();
+    const error = { name: 'KafkaJSNumberOfRetriesExceeded' };
+    await expect.poll(() => crashes).toMatchObject([{ error, restart: false }]);
+    expect(lines).toContainEqual(expect.stringContaining('A heartbeat has failed'));
+    await expect(producer.connect()).rejects.toMatchObject(error);
+  });
+
+  it('no handler starts while heartbeats fail', async () => {
+    const testTopic = await clients.broker.topic();
+    const consumer = await clients.consumer(testTopic.name, { heartbeatInterval: 10 });
+    const events: string[] = [];
+    let heartbeats = 0;
+    consumer.on(consumer.events.REQUEST, ({ payload }) => void (payload.apiName === 'Heartbeat' && heartbeats++));
+    consumer.on(consumer.events.HEARTBEAT, () => void events.push('heartbeat'));
+    await consumer.run({ eachMessage: async () => void events.push('message') });
+    await clients.broker.failRequests('Heartbeat', 'NOT_COORDINATOR', { groupId: testTopic.name, times: 1000 });
+    const failAgain = (count: number, from = heartbeats) => expect.poll(() => heartbeats).toBeGreaterThan(from + count);
+    await failAgain(1);
+    events.length = 0;
+    await testTopic.send('a');
+    await failAgain(0);
+    await clients.broker.clearFaults();
+    await expect.poll(() => events).toContain('message');
+    expect(events[0]).toBe('heartbeat');
   });
 });
 

@@ -21,7 +21,7 @@ const kafkaFields: Fields<KafkaConfig> = {
   logCreator: true,
 };
 
-const producerFields: Fields<ProducerConfig> = {
+export const producerFields: Fields<ProducerConfig> = {
   createPartitioner: true,
   retry: true,
   metadataMaxAge: true,
@@ -32,7 +32,7 @@ const producerFields: Fields<ProducerConfig> = {
   maxInFlightRequests: true,
 };
 
-const consumerFields: Fields<ConsumerConfig> = {
+export const consumerFields: Fields<ConsumerConfig> = {
   groupId: true,
   partitionAssigners: true,
   metadataMaxAge: true,
@@ -76,14 +76,6 @@ export function copyKafkaConfig(config: KafkaConfig): KafkaConfig {
   const copy = snapshot(config, kafkaFields);
   if (copy.retry) copy.retry = { ...copy.retry };
   return copy;
-}
-
-export function copyProducerConfig(config: ProducerConfig): ProducerConfig {
-  return snapshot(config, producerFields);
-}
-
-export function copyConsumerConfig(config: ConsumerConfig): ConsumerConfig {
-  return snapshot(config, consumerFields);
 }
 
 /** @throws KafkaJSNonRetriableError if a commit option is not a number */

@@ -9,8 +9,9 @@ import {
   toError,
 } from '@streambus/runtime';
 import { connectWithSocket, nodeClock } from '@streambus/runtime/node';
+import { invalid } from '../arguments/check.ts';
 import { withDefaults } from '../arguments/with-defaults.ts';
-import { convertError, converting } from '../errors/convert-error.ts';
+import { convertError } from '../errors/convert-error.ts';
 import { KafkaJSNonRetriableError } from '../errors/errors.ts';
 import type { Emitter } from '../events/emitter.ts';
 import type { KafkaConfig, RetryOptions } from '../types/connection.ts';
@@ -70,16 +71,18 @@ export class Session {
     return opening;
   }
 
-  /** Resolves when a broker has responded, or at once if one did earlier. */
+  /** Resolves when a broker has responded, or at once if a connection is still open. */
   async connect(): Promise<ClusterLink> {
     const link = await this.link();
-    if (link.view.brokers.size > 0) return link;
+    const isNew = (): boolean => link.view.brokers.size === 0;
+    const attempt = (): Promise<unknown> => (isNew() ? link.refresh() : link.connect('any'));
     try {
-      await converting(() => link.retry('connect to the cluster', () => link.refresh()));
+      await link.retry('connect to the cluster', attempt, { timeoutMs: link.settings.connectTimeoutMs });
       return link;
     } catch (thrown) {
-      if (this.#link === link) this.close();
-      throw thrown;
+      // Pending sends keep using a link that has worked.
+      if (this.#link === link && isNew()) this.close();
+      throw convertError(thrown);
     }
   }
 
@@ -92,7 +95,11 @@ export class Session {
 
   async #open(): Promise<ClusterLink> {
     const { config, retry, logger } = this.#dependencies;
-    const { brokers, sasl, requestTimeout, connectionTimeout } = withDefaults(defaults, config);
+    const { brokers, sasl, requestTimeout: given, connectionTimeout } = withDefaults(defaults, config);
+    // A request without any timeout would never be retried on another broker.
+    const least = config.enforceRequestTimeout === false ? defaults.requestTimeout : 0;
+    const requestTimeout = Math.min(Math.max(given, least), maxTimerMs);
+    if (requestTimeout < 1) throw invalid('requestTimeout', given, 'at least 1');
     const closeCount = this.#closeCount;
     const addresses = await resolveBrokers(brokers, this.clock, requestTimeout);
     if (closeCount !== this.#closeCount) throw new KafkaJSNonRetriableError('disconnect() was called while connecting');

@@ -9,7 +9,7 @@ import { KafkaJSNonRetriableError, KafkaJSNumberOfRetriesExceeded } from '../err
 import type { Emitter } from '../events/emitter.ts';
 import { consumerEvents } from '../events/event-names.ts';
 import { describeTopics } from '../topics/describe-topics.ts';
-import type { Assigner } from '../types/cluster.ts';
+import type { Assigner, PartitionAssigner } from '../types/cluster.ts';
 import type { RetryOptions } from '../types/connection.ts';
 import type { Consumer, ConsumerConfig, ConsumerRunConfig, GroupDescription } from '../types/consumer.ts';
 import type { Logger } from '../types/logger.ts';
@@ -32,36 +32,21 @@ export interface ConsumerDependencies {
   readonly retry: RetryOptions;
 }
 
-type Defaulted = Required<
-  Pick<
-    ConsumerConfig,
-    | 'sessionTimeout'
-    | 'rebalanceTimeout'
-    | 'heartbeatInterval'
-    | 'metadataMaxAge'
-    | 'maxBytesPerPartition'
-    | 'maxBytes'
-    | 'rackId'
-    | 'maxWaitTimeInMs'
-    | 'allowAutoTopicCreation'
-    | 'partitionAssigners'
-  >
->;
-
-const defaults: Defaulted = {
+const defaults = {
   sessionTimeout: 30_000,
   rebalanceTimeout: 60_000,
   heartbeatInterval: 3000,
   metadataMaxAge: 300_000,
   maxBytesPerPartition: 1_048_576,
+  minBytes: 1,
   maxBytes: 10_485_760,
   rackId: '',
   maxWaitTimeInMs: 5000,
   allowAutoTopicCreation: true,
-  partitionAssigners: [PartitionAssigners.roundRobin],
+  partitionAssigners: [PartitionAssigners.roundRobin] as PartitionAssigner[],
 };
 
-export function consumerSettings(config: ConsumerConfig): ConsumerConfig & Defaulted {
+export function consumerSettings(config: ConsumerConfig): ConsumerConfig & typeof defaults {
   return withDefaults(defaults, config);
 }
 
@@ -229,6 +214,8 @@ export class ConsumerLifecycle {
         rebalanceTimeoutMs: settings.rebalanceTimeout,
       },
       reader: {
+        minBytes: settings.minBytes,
+        maxWaitMs: settings.maxWaitTimeInMs,
         maxBytes: settings.maxBytes,
         maxBytesPerPartition: settings.maxBytesPerPartition,
         isCommittedOnly: !settings.readUncommitted,
@@ -237,7 +224,6 @@ export class ConsumerLifecycle {
       },
       paused,
       seeks,
-      maxWaitMs: settings.maxWaitTimeInMs,
       heartbeatMs: settings.heartbeatInterval,
       metadataMaxAgeMs: settings.metadataMaxAge,
       onCrash: (error) => void this.#crash(error, attempt),

@@ -38,7 +38,6 @@ export interface ConsumerRunDependencies {
   readonly seeks: Map<string, number>;
   readonly retry: RetryOptions;
   readonly heartbeatMs: number;
-  readonly maxWaitMs: number;
   readonly metadataMaxAgeMs: number;
   /** Called at most once, and not after the application has stopped the consumer. */
   onCrash(error: Error): void;
@@ -266,13 +265,15 @@ export class ConsumerRun implements RunningMember {
     const growth = new TopicGrowth(link, clock, generation.joined.partitionCounts, metadataMaxAgeMs);
     generation.heartbeats = new Heartbeats(clock, heartbeatMs, async () => {
       try {
-        await this.#membership.heartbeat();
+        // As in kafkajs, no handler starts during the retries, and the consumer crashes after them.
+        await (generation.isOver ? this.#membership.heartbeat() : this.#membership.retryHeartbeat(generation.signal));
         const { groupId, memberId, generation: groupGenerationId } = this.#membership.identity;
         emitter.emit(consumerEvents.HEARTBEAT, { groupId, memberId, groupGenerationId });
         // New partitions need a rebalance to be assigned.
         if (growth.check()) generation.end();
       } catch (thrown) {
         this.#handleHeartbeatError(thrown, generation);
+        if (!generation.isOver) this.#parts.onCrash(convertError(thrown));
       }
     });
   }
@@ -309,11 +310,10 @@ export class ConsumerRun implements RunningMember {
   async #work(generation: Generation, context: ProcessingContext): Promise<void> {
     try {
       for (;;) {
-        const taken = await generation.reader.take();
+        const taken = await generation.reader.take(context.keepAlive);
         if (taken === undefined) return;
         await this.#process(generation, context, taken);
         this.#failures = 0;
-        await context.keepAlive();
       }
     } catch (thrown) {
       generation.end(thrown);

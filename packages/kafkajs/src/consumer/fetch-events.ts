@@ -16,7 +16,7 @@ export function emitFetchEvent(emitter: Emitter, broker: number, duration?: numb
 interface IdleFetchDependencies {
   readonly link: ClusterLink;
   readonly emitter: Emitter;
-  readonly maxWaitMs: number;
+  readonly reader: { readonly maxWaitMs: number };
 }
 
 /** Keeps an idle consumer from spinning if `maxWaitTimeInMs` is 0. */
@@ -28,11 +28,11 @@ const minIntervalMs = 10;
  * @param isIdle - whether all assigned partitions are paused, or there are none
  */
 export async function emitIdleFetchEvents(
-  { link, emitter, maxWaitMs }: IdleFetchDependencies,
+  { link, emitter, reader }: IdleFetchDependencies,
   isIdle: () => boolean,
   signal: AbortSignal,
 ): Promise<void> {
-  const intervalMs = Math.max(minIntervalMs, maxWaitMs);
+  const intervalMs = Math.max(minIntervalMs, reader.maxWaitMs);
   while (!signal.aborted) {
     const brokers = isIdle() ? [...link.view.brokers.keys()] : [];
     for (const broker of brokers) emitFetchEvent(emitter, broker);

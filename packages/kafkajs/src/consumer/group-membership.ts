@@ -27,11 +27,8 @@ export interface JoinedGroup {
   readonly partitionCounts: PartitionCounts;
 }
 
-/** Why the coordinator rejected a member's request. */
-export type MembershipProblem = 'rebalancing' | 'unknown member' | undefined;
-
 /** Classifies an error that requires the member to rejoin; undefined for any other error. */
-export function membershipProblem(thrown: unknown): MembershipProblem {
+export function membershipProblem(thrown: unknown): 'rebalancing' | 'unknown member' | undefined {
   if (!(thrown instanceof ClientError) || thrown.kafkaError === undefined) return undefined;
   if (thrown.kafkaError === 'UNKNOWN_MEMBER_ID') return 'unknown member';
   const isRebalancing = thrown.kafkaError === 'REBALANCE_IN_PROGRESS' || thrown.kafkaError === 'ILLEGAL_GENERATION';
@@ -98,6 +95,17 @@ export class GroupMembership {
   /** @throws ClientError */
   heartbeat(): Promise<void> {
     return this.#protocol.heartbeat();
+  }
+
+  /** Retries as long as `connect` does. @throws ClientError */
+  retryHeartbeat(signal: AbortSignal): Promise<void> {
+    const { groupId } = this.#settings;
+    const onRetry = (err: Error): void => {
+      this.#link.ports.logger.warn({ err, groupId }, 'A heartbeat has failed');
+      this.#link.forgetCoordinator('group', groupId);
+    };
+    const options = { signal, timeoutMs: this.#link.settings.connectTimeoutMs, onRetry };
+    return this.#link.retry(`reach the coordinator of the group ${groupId}`, () => this.heartbeat(), options);
   }
 
   async leave(): Promise<void> {

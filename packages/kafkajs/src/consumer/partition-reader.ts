@@ -1,4 +1,5 @@
 import { type ClusterLink, type FetchedBatch, Fetcher, type PartitionFetch } from '@streambus/client/parts';
+import type { Timer } from '@streambus/runtime';
 import type { KafkaMessage } from '../types/messages.ts';
 import type { AssignedPartition } from './assigned-partition.ts';
 import { findEdge } from './find-edge.ts';
@@ -7,6 +8,8 @@ import type { PausedPartitions } from './paused-partitions.ts';
 import { readMessages } from './read-messages.ts';
 
 export interface ReaderSettings {
+  readonly minBytes: number;
+  readonly maxWaitMs: number;
   readonly maxBytes: number;
   readonly maxBytesPerPartition: number;
   readonly isCommittedOnly: boolean;
@@ -28,6 +31,9 @@ export class PartitionReader {
   readonly #paused: PausedPartitions;
   readonly #fetcher: Fetcher;
   readonly #partitions = new Map<PartitionFetch, AssignedPartition>();
+  /** The partitions that need not wait for `minBytes` before their next batch. */
+  #due = new Set<PartitionFetch>();
+  #maxWait: Timer | undefined;
   #isOver = false;
 
   constructor(link: ClusterLink, settings: ReaderSettings, paused: PausedPartitions) {
@@ -80,21 +86,25 @@ export class PartitionReader {
   /**
    * Waits for the next batch of a partition that is not busy. Returns undefined after {@link end}.
    *
+   * @param keepAlive - awaited before a batch is handed out
    * @throws ClientError or KafkaError
    */
-  async take(): Promise<TakenBatch | undefined> {
+  async take(keepAlive: () => Promise<void>): Promise<TakenBatch | undefined> {
     while (!this.#isOver) {
-      const first = this.#fetcher.take((fetch) => this.#partitions.get(fetch)?.isBusy === false);
+      const isDue = this.#linger();
+      const first = this.#fetcher.take((fetch) => isDue(fetch) && this.#partitions.get(fetch)?.isBusy === false);
       const partition = first && this.#partitions.get(first.source);
       if (first === undefined || partition === undefined) {
         await this.#fetcher.arrival();
         continue;
       }
       partition.isBusy = true;
+      this.#due.delete(first.source);
       const taken = await this.#collect(first, partition);
+      await keepAlive();
       if (!partition.isStale && !this.#isOver) {
         if (!this.#paused.has(partition.topic, partition.partition)) return taken;
-        // The partition was paused while its batch was being decoded.
+        // The partition was paused in the meantime.
         this.begin(partition);
       }
       this.release(partition);
@@ -111,7 +121,24 @@ export class PartitionReader {
 
   end(): void {
     this.#isOver = true;
+    this.#maxWait?.cancel();
     this.#fetcher.close();
+  }
+
+  /** Holds messages back until `minBytes` are fetched or `maxWaitMs` have passed, except those of a backlog. */
+  #linger(): (fetch: PartitionFetch) => boolean {
+    const { minBytes, maxWaitMs } = this.#settings;
+    if (minBytes <= 1 || maxWaitMs <= 0) return () => true;
+    const all = [...this.#partitions.keys()];
+    if (this.#maxWait === undefined || all.reduce((sum, one) => sum + one.bufferedBytes, 0) >= minBytes) {
+      this.#due = new Set(all);
+      this.#maxWait?.cancel();
+      this.#maxWait = this.#link.ports.clock.setTimer(maxWaitMs, () => {
+        this.#maxWait = undefined;
+        this.#fetcher.wake();
+      });
+    }
+    return (fetch) => this.#due.has(fetch) || !fetch.isCaughtUp;
   }
 
   #drop(partition: AssignedPartition): void {

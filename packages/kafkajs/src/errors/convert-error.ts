@@ -51,11 +51,6 @@ const codesOfClient: { readonly [Code in ClientError['code']]?: number } = {
   CLIENT_TOO_LARGE: errorCodes.MESSAGE_TOO_LARGE,
 };
 
-/** Brokers respond with the second code to the older request versions of kafkajs. */
-const olderCodes: ReadonlyMap<number, number> = new Map([
-  [errorCodes.PRODUCER_FENCED, errorCodes.INVALID_PRODUCER_EPOCH],
-]);
-
 /** Whether a commit was refused because the member's group no longer exists. */
 export function isGroupMissing(thrown: unknown): thrown is ClientError {
   return thrown instanceof ClientError && thrown.kafkaError === 'GROUP_ID_NOT_FOUND';
@@ -68,14 +63,16 @@ export function convertCommitError(thrown: unknown): Error {
 }
 
 function convertOne(error: ClientError): KafkaJSError {
-  const { kafkaError, retriable, code } = error;
+  const { retriable, code } = error;
+  // Brokers respond with the second code to the older request versions of kafkajs.
+  const kafkaError = error.kafkaError === 'PRODUCER_FENCED' ? 'INVALID_PRODUCER_EPOCH' : error.kafkaError;
   // kafkajs calls the `tls` option `ssl`.
   const message = error.message.replaceAll('option tls', 'option ssl');
   const kafkaCode = kafkaError === undefined ? codesOfClient[code] : errorCodes[kafkaError];
   if (kafkaCode !== undefined) {
     // The client gives up on a missing topic, while kafkajs reports it as retriable.
     const options = { retriable: retriable || code === 'CLIENT_TOPIC_MISSING', cause: error };
-    return new KafkaJSProtocolError({ ...describeCode(olderCodes.get(kafkaCode) ?? kafkaCode), message }, options);
+    return new KafkaJSProtocolError({ ...describeCode(kafkaCode), message }, options);
   }
   if (code === 'CLIENT_LOGIN') return new KafkaJSSASLAuthenticationError(message, { cause: error });
   if (code === 'CLIENT_UNREACHABLE' || code === 'CLIENT_TLS') return connectionError(error, message);

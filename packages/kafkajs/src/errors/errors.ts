@@ -27,7 +27,7 @@ export class KafkaJSError extends Error {
   /** For `send` and `sendBatch`: the messages that were not written, or may not have been. All others were written. */
   declare readonly failedMessages?: readonly FailedMessage[];
 
-  constructor(e: Error | string, { retriable = true, cause }: KafkaJSErrorMetadata & { cause?: unknown } = {}) {
+  constructor(e: Error | string = '', { retriable = true, cause }: KafkaJSErrorMetadata & { cause?: unknown } = {}) {
     super(textOf(e), cause === undefined ? undefined : { cause });
     Error.captureStackTrace(this, this.constructor);
     this.message = textOf(e);
@@ -38,7 +38,7 @@ export class KafkaJSError extends Error {
 export class KafkaJSNonRetriableError extends KafkaJSError {
   override readonly name: string = 'KafkaJSNonRetriableError';
 
-  constructor(e: Error | string, { cause }: { cause?: unknown } = {}) {
+  constructor(e: Error | string = '', { cause }: { retriable?: boolean; cause?: unknown } = {}) {
     super(e, { retriable: false, cause });
   }
 }

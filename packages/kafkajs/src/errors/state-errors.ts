@@ -1,13 +1,7 @@
 import { KafkaJSError, KafkaJSNonRetriableError, type KafkaJSProtocolError } from './errors.ts';
 
-type Options = { retriable?: boolean; cause?: unknown };
-
 export class KafkaJSMetadataNotLoaded extends KafkaJSError {
   override readonly name: string = 'KafkaJSMetadataNotLoaded';
-
-  constructor(e: Error | string = '', options?: Options) {
-    super(e, options);
-  }
 }
 
 export interface KafkaJSTopicMetadataNotLoadedMetadata {
@@ -64,51 +58,27 @@ export class KafkaJSServerDoesNotSupportApiKey extends KafkaJSNonRetriableError 
 
 export class KafkaJSBrokerNotFound extends KafkaJSError {
   override readonly name: string = 'KafkaJSBrokerNotFound';
-
-  constructor(e: Error | string = '', options?: Options) {
-    super(e, options);
-  }
 }
 
 export class KafkaJSPartialMessageError extends KafkaJSNonRetriableError {
   override readonly name: string = 'KafkaJSPartialMessageError';
-
-  constructor(e: Error | string = '', options?: Options) {
-    super(e, options);
-  }
 }
 
 /** A broker requires authentication, or rejected the credentials. */
 export class KafkaJSSASLAuthenticationError extends KafkaJSNonRetriableError {
   override readonly name: string = 'KafkaJSSASLAuthenticationError';
-
-  constructor(e: Error | string = '', options?: Options) {
-    super(e, options);
-  }
 }
 
 export class KafkaJSGroupCoordinatorNotFound extends KafkaJSNonRetriableError {
   override readonly name: string = 'KafkaJSGroupCoordinatorNotFound';
-
-  constructor(e: Error | string = '', options?: Options) {
-    super(e, options);
-  }
 }
 
 export class KafkaJSNotImplemented extends KafkaJSNonRetriableError {
   override readonly name: string = 'KafkaJSNotImplemented';
-
-  constructor(e: Error | string = '', options?: Options) {
-    super(e, options);
-  }
 }
 
 export class KafkaJSTimeout extends KafkaJSNonRetriableError {
   override readonly name: string = 'KafkaJSTimeout';
-
-  constructor(e: Error | string = '', options?: Options) {
-    super(e, options);
-  }
 }
 
 export class KafkaJSLockTimeout extends KafkaJSTimeout {
@@ -117,10 +87,6 @@ export class KafkaJSLockTimeout extends KafkaJSTimeout {
 
 export class KafkaJSUnsupportedMagicByteInMessageSet extends KafkaJSNonRetriableError {
   override readonly name: string = 'KafkaJSUnsupportedMagicByteInMessageSet';
-
-  constructor(e: Error | string = '', options?: Options) {
-    super(e, options);
-  }
 }
 
 export class KafkaJSInvariantViolation extends KafkaJSNonRetriableError {

@@ -23,11 +23,10 @@ import type {
   ProducerConfig,
   ProducerRecord,
   RecordMetadata,
-  TopicMessages,
   Transaction,
 } from '../types/producer.ts';
 import { detachMessages } from './copy-batch.ts';
-import { MessageSender, reportingFailures } from './message-sender.ts';
+import { MessageSender, type MessageSenderDependencies, reportingFailures } from './message-sender.ts';
 import { OpenTransaction } from './open-transaction.ts';
 import { PartitionLogs } from './partition-logs.ts';
 import { Partitioners } from './partitioners.ts';
@@ -79,9 +78,8 @@ function toBatch(record: ProducerRecord): ProducerBatch {
 
 class RunningProducer {
   readonly #parts: ProducerDependencies;
-  readonly #window = new SendWindow();
-  readonly #logs = new PartitionLogs();
-  readonly #partitioner;
+  /** What the producer and its transactions share. */
+  readonly #shared: Omit<MessageSenderDependencies, 'link' | 'send'>;
   #connected: Connected | undefined;
   #isDisconnecting = false;
   /** Resolves when all calls of `disconnect` so far have ended. */
@@ -92,9 +90,10 @@ class RunningProducer {
 
   constructor(parts: ProducerDependencies) {
     this.#parts = parts;
-    this.#partitioner = (parts.config.createPartitioner ?? Partitioners.DefaultPartitioner)();
+    const partitioner = (parts.config.createPartitioner ?? Partitioners.DefaultPartitioner)();
+    this.#shared = { logger: parts.logger, partitioner, window: new SendWindow(), logs: new PartitionLogs() };
     parts.session.mayCreateTopics = Boolean(parts.config.allowAutoTopicCreation ?? true);
-    parts.session.onProduced = (topic, partition, response) => this.#logs.update(topic, partition, response);
+    parts.session.onProduced = (topic, partition, response) => this.#shared.logs.update(topic, partition, response);
   }
 
   async connect(): Promise<void> {
@@ -222,16 +221,8 @@ class RunningProducer {
     };
   }
 
-  #senderFor(link: ClusterLink, send: ConstructorParameters<typeof MessageSender>[0]['send']): MessageSender {
-    const { logger } = this.#parts;
-    return new MessageSender({
-      link,
-      logger,
-      send,
-      partitioner: this.#partitioner,
-      window: this.#window,
-      logs: this.#logs,
-    });
+  #senderFor(link: ClusterLink, send: MessageSenderDependencies['send']): MessageSender {
+    return new MessageSender({ ...this.#shared, link, send });
   }
 
   #requireConnected(): Connected {
@@ -247,31 +238,31 @@ function checkBatch({ topicMessages = [], acks = allAcks }: ProducerBatch, isIde
     throw new KafkaJSNonRetriableError(
       `acks is ${acks}; an idempotent producer needs -1, acknowledgement by all in-sync replicas`,
     );
-  for (const { topic, messages } of checkArray(topicMessages, 'topicMessages')) checkTopic(topic, messages);
-}
-
-function checkTopic(topic: TopicMessages['topic'], messages: TopicMessages['messages']): void {
-  checkString(topic, 'topic');
-  for (const message of checkArray(messages, `messages for the topic ${topic}`)) {
-    const problem = problemOf(message);
-    if (problem !== undefined)
+  for (const { topic, messages } of checkArray(topicMessages, 'topicMessages')) {
+    checkString(topic, 'topic');
+    for (const message of checkArray(messages, `messages for the topic ${topic}`)) {
+      const problem = problemOf(message);
+      if (problem === undefined) continue;
       throw new KafkaJSNonRetriableError(`a message for the topic ${topic} is invalid: ${problem}: ${shown(message)}`);
+    }
   }
 }
 
 function problemOf(message: Message): string | undefined {
   if (typeof message !== 'object' || message === null) return 'it must be an object such as { value }';
-  const { key, value, timestamp } = message;
+  const { key, value, headers, timestamp } = message;
   if (value === undefined) return 'it has no value; use null for an empty value';
   if (!isContent(value)) return 'the value must be a string, a Buffer or null';
-  if (key !== undefined && !isContent(key)) return 'the key must be a string, a Buffer or null';
-  if (timestamp !== undefined && timestamp !== null && !Number.isFinite(Number(timestamp)))
+  if (!isContent(key)) return 'the key must be a string, a Buffer or null';
+  const timeMs = Number(timestamp ?? 0);
+  if (!Number.isInteger(timeMs) || timeMs < -1 || timeMs >= 2 ** 51)
     return 'the timestamp must be Unix time in milliseconds';
+  if (headers && !Object.values(headers).flat().every(isContent)) return 'headers must be strings or Buffers';
   return undefined;
 }
 
 function isContent(value: unknown): boolean {
-  return value === null || typeof value === 'string' || isUint8Array(value);
+  return value === undefined || value === null || typeof value === 'string' || isUint8Array(value);
 }
 
 /** Loads the compression codec of each send, without changing their order. */

@@ -10,7 +10,9 @@ const half = Buffer.alloc(maxWindowBytes / 2);
 it.each([{ trace: half }, { trace: [half] }])('counts headers toward the send window', (headers) => {
   const window = new SendWindow();
   const sender = new MessageSender({
-    link: { view: { version: 1, topic: () => ({ partitions: [] }) } } as unknown as ClusterLink,
+    link: {
+      view: { version: 1, topic: () => ({ partitions: [{ leader: 1, replicas: [1], inSync: [1], offline: [] }] }) },
+    } as unknown as ClusterLink,
     logger: {} as Logger,
     partitioner: () => 0,
     window,
@@ -18,5 +20,5 @@ it.each([{ trace: half }, { trace: [half] }])('counts headers toward the send wi
     send: () => new Promise(() => {}),
   });
   void sender.send({ topicMessages: [{ topic: 'orders', messages: [{ value: 'a', headers }] }] }, undefined);
-  expect(window.take(half.length)).toBe(false);
+  expect(window.fits(half.length)).toBe(false);
 });

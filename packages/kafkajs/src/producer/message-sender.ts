@@ -6,7 +6,8 @@ import {
   type SentRecord,
 } from '@streambus/client/parts';
 import { toError } from '@streambus/runtime';
-import { convertError } from '../errors/convert-error.ts';
+import { invalid } from '../arguments/check.ts';
+import { convertError, converting } from '../errors/convert-error.ts';
 import type { FailedMessage, KafkaJSError } from '../errors/errors.ts';
 import { KafkaJSNonRetriableError, KafkaJSNumberOfRetriesExceeded, KafkaJSProtocolError } from '../errors/errors.ts';
 import { partitionMetadataOf } from '../topics/partition-metadata.ts';
@@ -31,11 +32,14 @@ export interface MessageSenderDependencies {
   send(topic: string, record: OutgoingRecord, codec: BatchCodec | undefined): Promise<SentRecord>;
 }
 
-interface PendingSend {
+interface Planned {
   readonly topic: string;
+  readonly partition: number;
   readonly message: Message;
-  readonly result: Promise<SentRecord>;
+  readonly bytes: number;
 }
+
+type PendingSend = Pick<Planned, 'topic' | 'message'> & { readonly result: Promise<SentRecord> };
 
 /** Partitions and sends the messages of one call, and waits for all results. */
 export class MessageSender {
@@ -67,8 +71,11 @@ export class MessageSender {
     if (batches.some(({ topic }) => this.#queued.has(topic) || link.view.topic(topic) === undefined)) return undefined;
     let bytes = 0;
     for (const { messages } of batches) for (const message of messages) bytes += sizeOf(message);
-    if (bytes > maxWindowBytes || !window.take(bytes)) return undefined;
-    return batches.flatMap(({ topic, messages }) => messages.map((message) => this.#start(topic, message, codec)));
+    if (bytes > maxWindowBytes || !window.fits(bytes)) return undefined;
+    const planned = this.#partition(batches);
+    if (planned.some((one) => this.#isUnknown(one))) return undefined;
+    window.take(bytes);
+    return planned.map((one) => this.#start(one, codec));
   }
 
   #enqueue(batches: readonly TopicMessages[], codec: BatchCodec | undefined): Promise<PendingSend[]> {
@@ -82,7 +89,7 @@ export class MessageSender {
     return started;
   }
 
-  /** As in kafkajs, nothing is sent unless all topics of the call exist. */
+  /** Nothing is sent unless all topics and partitions of the call exist. */
   async #startAfter(
     earlier: Promise<unknown>,
     batches: readonly TopicMessages[],
@@ -96,35 +103,45 @@ export class MessageSender {
     } finally {
       await earlier;
     }
+    const planned = this.#partition(batches);
+    for (const one of planned)
+      if (this.#isUnknown(one)) await converting(() => link.topic(one.topic, { partition: one.partition }));
     const sends: PendingSend[] = [];
-    for (const { topic, messages } of batches) {
-      for (const message of messages) {
-        const bytes = sizeOf(message);
-        if (!window.take(bytes)) await window.wait(bytes);
-        sends.push(this.#start(topic, message, codec));
-      }
+    for (const one of planned) {
+      if (window.fits(one.bytes)) window.take(one.bytes);
+      else await window.wait(one.bytes);
+      sends.push(this.#start(one, codec));
     }
     return sends;
   }
 
+  /** Chooses all partitions before anything is sent, so that a failure leaves no gap. */
+  #partition(batches: readonly TopicMessages[]): Planned[] {
+    const { link, partitioner } = this.#parts;
+    return batches.flatMap(({ topic, messages }) =>
+      messages.map((message) => {
+        const chosen: unknown = partitioner({ topic, partitionMetadata: partitionMetadataOf(link, topic), message });
+        const partition = Number(chosen);
+        if (Number.isInteger(partition) && partition >= 0) return { topic, partition, message, bytes: sizeOf(message) };
+        throw invalid(`the partition of a message for ${topic}`, chosen, 'an integer from 0');
+      }),
+    );
+  }
+
+  #isUnknown({ topic, partition }: Planned): boolean {
+    return this.#parts.link.view.topic(topic)?.partitions[partition] === undefined;
+  }
+
   /** The caller has reserved the size of the message in the window. */
-  #start(topic: string, message: Message, codec: BatchCodec | undefined): PendingSend {
-    const bytes = sizeOf(message);
-    const result = this.#sendOne(topic, message, codec);
+  #start(planned: Planned, codec: BatchCodec | undefined): PendingSend {
+    const { topic, message, bytes } = planned;
+    const result = this.#sendOne(planned, codec);
     const free = (): void => this.#parts.window.free(bytes);
     result.then(free, free);
     return { topic, message, result };
   }
 
-  async #sendOne(topic: string, message: Message, codec: BatchCodec | undefined): Promise<SentRecord> {
-    const { link, partitioner, send } = this.#parts;
-    const partitionMetadata = partitionMetadataOf(link, topic);
-    const chosen: unknown = partitioner({ topic, partitionMetadata, message });
-    const partition = Number(chosen);
-    if (!Number.isInteger(partition) || partition < 0)
-      throw new KafkaJSNonRetriableError(
-        `the partition of a message for ${topic} is ${String(chosen)}; it must be an integer from 0`,
-      );
+  async #sendOne({ topic, partition, message }: Planned, codec: BatchCodec | undefined): Promise<SentRecord> {
     const { key = null, value, headers, timestamp } = message;
     const record = {
       key,
@@ -134,27 +151,24 @@ export class MessageSender {
       // As in kafkajs, the number 0 means now. Retention would delete a message from 1970 at once.
       timestamp: timestamp ? Number(timestamp) : undefined,
     };
-    return send(topic, record, codec);
+    return this.#parts.send(topic, record, codec);
   }
 
   async #collectResults(sends: readonly PendingSend[]): Promise<RecordMetadata[]> {
     const results = await Promise.allSettled(sends.map(({ result }) => result));
-    const written = new Map<string, Map<number, SentRecord>>();
+    const written: SentRecord[] = [];
     const failed: FailedMessage<Message>[] = [];
     let failure: unknown;
     for (const [at, result] of results.entries()) {
       const { topic, message } = sends[at] as PendingSend;
-      if (result.status === 'fulfilled') keepFirst(written, result.value);
+      if (result.status === 'fulfilled') written.push(result.value);
       else {
         failure ??= result.reason;
         const outcome = result.reason instanceof ClientError ? result.reason.outcome : 'rejected';
         failed.push({ topic, message: originalOf(message), outcome });
       }
     }
-    if (failed.length === 0)
-      return [...written.values()]
-        .flatMap((partitions) => [...partitions.values()].sort((one, other) => one.partition - other.partition))
-        .map((first) => this.#parts.logs.metadataOf(first));
+    if (failed.length === 0) return firstOfEach(written).map((first) => this.#parts.logs.metadataOf(first));
     const error = convertError(failure) as KafkaJSError;
     this.#parts.logger.error(`Messages were not written: ${error.message}`, {
       failed: failed.length,
@@ -197,11 +211,13 @@ function lookupError(error: Error): Error {
     : new KafkaJSNonRetriableError(error, { cause: error });
 }
 
-/** Keeps the first record of each partition, which has the lowest offset. */
-function keepFirst(written: Map<string, Map<number, SentRecord>>, record: SentRecord): void {
-  const partitions = written.get(record.topic) ?? new Map<number, SentRecord>();
-  written.set(record.topic, partitions);
-  if (!partitions.has(record.partition)) partitions.set(record.partition, record);
+/** The first record of each partition, which has the lowest offset. They are grouped by topic, and sorted by partition. */
+function firstOfEach(written: readonly SentRecord[]): SentRecord[] {
+  return [...Map.groupBy(written, ({ topic }) => topic).values()].flatMap((records) =>
+    records
+      .sort((one, other) => one.partition - other.partition)
+      .filter(({ partition }, at, sorted) => partition !== sorted[at - 1]?.partition),
+  );
 }
 
 function headersOf(headers: NonNullable<Message['headers']>): NonNullable<OutgoingRecord['headers']> {

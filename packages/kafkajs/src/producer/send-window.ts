@@ -6,11 +6,13 @@ export class SendWindow {
   #bytes = 0;
   readonly #waiting: (() => void)[] = [];
 
-  /** Reserves the bytes if they fit. @returns false if the caller has to {@link wait} */
-  take(bytes: number): boolean {
-    if (this.#waiting.length > 0 || !this.#hasCapacity(bytes)) return false;
+  /** Whether the caller may {@link take} the bytes. Otherwise it has to {@link wait}. */
+  fits(bytes: number): boolean {
+    return this.#waiting.length === 0 && this.#hasCapacity(bytes);
+  }
+
+  take(bytes: number): void {
     this.#bytes += bytes;
-    return true;
   }
 
   /** Queues behind earlier callers, then reserves the bytes. */

@@ -12,6 +12,7 @@ import { Controller, Module } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { ClientKafka, EventPattern, MessagePattern, type MicroserviceOptions, Payload, Transport } from '@nestjs/microservices';
 import { logLevel } from 'kafkajs';
+import type { KafkaConfig } from 'kafkajs/types';
 import { firstValueFrom } from 'rxjs';
 
 const closed = Promise.withResolvers<string>();
@@ -32,7 +33,7 @@ class Kitchen {
 @Module({ controllers: [Kitchen] })
 class KitchenModule {}
 
-const client = { clientId: 'restaurant', brokers: [process.argv[2] ?? ''], logLevel: logLevel.ERROR };
+const client = { clientId: 'restaurant', brokers: [process.argv[2] ?? ''], logLevel: logLevel.ERROR } satisfies KafkaConfig;
 const server = await NestFactory.createMicroservice<MicroserviceOptions>(KitchenModule, {
   logger: ['error'],
   transport: Transport.KAFKA,
@@ -53,18 +54,7 @@ await waiter.close();
 await server.close();
 `;
 
-const tracedApplication = `
-const { KafkaJsInstrumentation } = require('@opentelemetry/instrumentation-kafkajs');
-const { InMemorySpanExporter, NodeTracerProvider, SimpleSpanProcessor } = require('@opentelemetry/sdk-trace-node');
-
-const exporter = new InMemorySpanExporter();
-const tracerProvider = new NodeTracerProvider({ spanProcessors: [new SimpleSpanProcessor(exporter)] });
-tracerProvider.register();
-const instrumentation = new KafkaJsInstrumentation();
-instrumentation.setTracerProvider(tracerProvider);
-const { Kafka, logLevel } = require('kafkajs');
-
-(async () => {
+const roundTrip = `
   const kafka = new Kafka({ brokers: [process.argv[2]], logLevel: logLevel.ERROR });
   const producer = kafka.producer();
   await producer.connect();
@@ -76,10 +66,36 @@ const { Kafka, logLevel } = require('kafkajs');
   const received = Promise.withResolvers();
   await consumer.run({ eachMessage: async () => received.resolve() });
   await received.promise;
-  await consumer.disconnect();
+  await consumer.disconnect();`;
+
+const tracedApplication = `
+const { KafkaJsInstrumentation } = require('@opentelemetry/instrumentation-kafkajs');
+const { InMemorySpanExporter, NodeTracerProvider, SimpleSpanProcessor } = require('@opentelemetry/sdk-trace-node');
+
+const exporter = new InMemorySpanExporter();
+const tracerProvider = new NodeTracerProvider({ spanProcessors: [new SimpleSpanProcessor(exporter)] });
+tracerProvider.register();
+const instrumentation = new KafkaJsInstrumentation();
+instrumentation.setTracerProvider(tracerProvider);
+const { Kafka, logLevel } = require('kafkajs');
+
+(async () => {${roundTrip}
   const spans = exporter.getFinishedSpans();
   console.log(spans.map(({ name }) => name).join(', '));
   console.log(new Set(spans.map((span) => span.spanContext().traceId)).size, 'trace');
+})();
+`;
+
+/** Loads the hooks of Datadog's tracer without starting the tracer, so that nothing connects to an agent. */
+const datadogApplication = `
+require('dd-trace');
+require('dd-trace/packages/datadog-instrumentations');
+const { subscribe } = require('node:diagnostics_channel');
+subscribe('dd-trace:instrumentation:load', () => {});
+for (const name of ['produce', 'consume']) subscribe('apm:kafkajs:' + name + ':start', () => console.log(name));
+const { Kafka, logLevel } = require('kafkajs');
+
+(async () => {${roundTrip}
 })();
 `;
 
@@ -105,6 +121,7 @@ beforeAll(async () => {
   await install(
     directory,
     `kafkajs@file:${packed}`,
+    'dd-trace@5',
     ...['@nestjs/common@12', '@nestjs/core@12', '@nestjs/microservices@12', 'reflect-metadata', 'rxjs'],
     ...['@opentelemetry/api@1.9', '@opentelemetry/instrumentation-kafkajs@0.32', '@opentelemetry/sdk-trace-node@2.12'],
   );
@@ -127,5 +144,11 @@ describe('@streambus/kafkajs, installed under the name kafkajs', () => {
     await using broker = await startBroker();
     const output = await runIn({ directory }, process.execPath, 'traced.cjs', broker.bootstrap);
     expect(output.trim().split('\n')).toEqual(['send traced, process traced', '1 trace']);
+  });
+
+  it("is found by the hooks of Datadog's tracer", async () => {
+    await writeFile(join(directory, 'datadog.cjs'), datadogApplication);
+    await using broker = await startBroker();
+    expect(await runIn({ directory }, process.execPath, 'datadog.cjs', broker.bootstrap)).toBe('produce\nconsume\n');
   });
 });
