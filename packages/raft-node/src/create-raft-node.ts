@@ -1,3 +1,4 @@
+import { checkArgument, is } from '@streambus/runtime';
 import type { RaftNodeOptions } from './api/options.ts';
 import type { RaftNode, RaftNodeDependencies } from './api/raft-node.ts';
 import { networkRule, readDependencies } from './driver/dependencies.ts';
@@ -12,6 +13,7 @@ import { invalidOptions } from './errors/errors.ts';
  * @throws RaftNodeError `RAFT_NODE_OPTIONS_INVALID`
  */
 export function createRaftNode(options: RaftNodeOptions, dependencies: RaftNodeDependencies): RaftNode {
+  checkArgument('dependencies', dependencies, is.object);
   const resolved = readDependencies(dependencies);
   const settings = resolveOptions(options, dependencies.logger);
   if (resolved.network === undefined && settings.members.length > 1) {

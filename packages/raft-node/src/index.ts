@@ -26,6 +26,7 @@ export { type ConnectMembersOptions, connectMembers } from './peers/connect-memb
 export {
   type DiscoveryTransport,
   discoverPeers,
+  type PeerAddress,
   type PeerDiscovery,
   type PeerDiscoveryOptions,
 } from './peers/peer-discovery.ts';

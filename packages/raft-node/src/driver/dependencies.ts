@@ -17,10 +17,13 @@ const [isOptionalFunction] = is.optional(is.function);
 const field = (value: unknown, name: string): unknown => Reflect.get(Object(value), name);
 
 /** `restore` is never called beside `beginRestore`, so either is enough. */
+const restoreMethods = ['restore', 'beginRestore'];
+
 export const stateMachineRule: Rule = [
   (value) =>
     is.withMethods('', 'apply', 'snapshot')[0](value) &&
-    is.function[0](field(value, 'beginRestore') ?? field(value, 'restore')),
+    restoreMethods.every((name) => isOptionalFunction(field(value, name))) &&
+    restoreMethods.some((name) => field(value, name) !== undefined),
   'a StateMachine with the methods apply, snapshot and restore',
 ];
 

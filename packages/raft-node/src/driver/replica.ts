@@ -130,12 +130,12 @@ export class Replica implements RaftNode {
   }
 
   async proposeOnce(data: Uint8Array, options?: { readonly signal?: AbortSignal }): Promise<Uint8Array> {
-    requireBytes(data, 'the proposal');
+    requireBytes(data, 'the data of the proposal');
     return proposeOnce(this.#sharedSession, data, this.#dependencies.clock, signalOf('proposeOnce', options));
   }
 
   async prepare(data: Uint8Array, options: { readonly signal?: AbortSignal } = {}): Promise<SessionProposal> {
-    requireBytes(data, 'the proposal');
+    requireBytes(data, 'the data of the proposal');
     signalOf('prepare', options);
     return this.#sharedSession.prepare(data, options);
   }
@@ -201,7 +201,7 @@ export class Replica implements RaftNode {
   }
 
   async transferLeadership(to: number, options?: { readonly signal?: AbortSignal }): Promise<void> {
-    checkArgument('to', to, anyNumber);
+    checkArgument('to', to, is.integer());
     const signal = signalOf('transferLeadership', options);
     const { loop, raft } = this.#assertMember();
     if (!loop.members.voters.some((voter) => voter === to)) {
@@ -530,8 +530,7 @@ function refuseUnsafeGrowth(changes: readonly MembershipChange[], settings: Raft
   );
 }
 
-const anyNumber: Rule = [(value) => typeof value === 'number', 'a number'];
-const optionalNumber = is.optional(anyNumber);
+const optionalNumber: Rule = is.optional([(value) => typeof value === 'number', 'a number']);
 const [isPositive] = is.integer(1);
 
 function isStamp(value: unknown): boolean {

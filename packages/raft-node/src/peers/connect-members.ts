@@ -1,6 +1,7 @@
 import type { ConfState } from '@streambus/raft';
 import {
   checkArgument,
+  checkResult,
   defineOptions,
   is,
   type Logger,
@@ -9,20 +10,25 @@ import {
   silentLogger,
   toError,
 } from '@streambus/runtime';
-import type { Peer } from '@streambus/transport';
 import * as z from 'zod/mini';
 import type { RaftNode } from '../api/raft-node.ts';
 import { invalidOptions } from '../errors/errors.ts';
 import { memberIds } from '../storage/member-ids.ts';
 import { parseAddress } from './parse-address.ts';
-import { type DiscoveryTransport, discoverPeers, peerList, unusableAddress } from './peer-discovery.ts';
+import {
+  type DiscoveryTransport,
+  discoverPeers,
+  type PeerAddress,
+  peerList,
+  unusableAddress,
+} from './peer-discovery.ts';
 
 export interface ConnectMembersOptions {
   /**
    * The transport's initial peers. They are tried besides the replicated addresses. Include this node, so that it can
    * announce its address before it knows the membership, and after it has moved.
    */
-  readonly peers?: readonly Peer[];
+  readonly peers?: readonly PeerAddress[];
   /** Reads a member's address. Default: `host:port`, with an IPv6 address in brackets. */
   readonly parse?: (address: string) => SocketAddress;
   /** Gets an error when an address cannot be used. Default: silent. */
@@ -33,7 +39,7 @@ const readOptions: OptionsReader<ConnectMembersOptions, Required<ConnectMembersO
   'connectMembers',
   () =>
     z.object({
-      peers: z._default(z.custom<readonly Peer[]>(...peerList), []),
+      peers: z._default(z.custom<readonly PeerAddress[]>(...peerList), []),
       parse: z._default(z.custom<typeof parseAddress>(...is.function), () => parseAddress),
       logger: z._default(z.custom<Logger>(...is.logger), () => silentLogger),
     }),
@@ -58,14 +64,12 @@ export function connectMembers(
   const { peers, parse, logger } = readOptions(options);
   const recorded = new Map<number, SocketAddress>();
   /** A member whose address is invalid keeps its previous one. */
-  const record = (members: ConfState): readonly Peer[] => {
+  const record = (members: ConfState): readonly PeerAddress[] => {
     for (const id of memberIds(members)) {
       const text = members.addresses?.[id];
       if (text === undefined) continue;
       try {
-        const address = parse(text);
-        checkArgument('the result of parse', address, is.address);
-        recorded.set(id, address);
+        recorded.set(id, checkResult('parse', parse(text), is.address));
       } catch (thrown) {
         logger.error({ err: toError(thrown), member: id }, unusableAddress);
       }

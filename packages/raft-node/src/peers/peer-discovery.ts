@@ -1,5 +1,6 @@
 import {
   checkArgument,
+  checkResult,
   defineOptions,
   formatAddress,
   is,
@@ -16,12 +17,15 @@ import type { RaftNode } from '../api/raft-node.ts';
 import { invalidOptions } from '../errors/errors.ts';
 import { type AddressExchange, addressExchangeOf, isPeer } from './address-exchange.ts';
 
+/** A node at one address. */
+export type PeerAddress = Pick<Peer, 'id' | 'address'>;
+
 export interface PeerDiscoveryOptions {
   /** Addresses from the configuration. They are never forgotten. This node's own is announced to its peers. */
-  readonly peers?: readonly Peer[];
+  readonly peers?: readonly PeerAddress[];
   /** The first argument for {@link PeerDiscovery.setMembers}. */
-  readonly members?: readonly Peer[];
-  /** Whether a node that is in neither list may connect at this moment. Only `true` admits it. Default: always. */
+  readonly members?: readonly PeerAddress[];
+  /** Whether a node that is in neither list may connect at this moment. Default: always. */
   readonly admitsUnknown?: () => boolean;
   /** Gets an error when an address cannot be used. Default: silent. */
   readonly logger?: Logger;
@@ -30,7 +34,7 @@ export interface PeerDiscoveryOptions {
 /** Maintains the peers of a transport. */
 export interface PeerDiscovery {
   /** Replaces the members and their recorded addresses. Former members are disconnected. */
-  setMembers(members: readonly Peer[]): void;
+  setMembers(members: readonly PeerAddress[]): void;
   /** The peers stay as they are. */
   stop(): void;
 }
@@ -44,8 +48,8 @@ const readOptions: OptionsReader<PeerDiscoveryOptions, Required<PeerDiscoveryOpt
   'discoverPeers',
   () =>
     z.object({
-      peers: z._default(z.custom<readonly Peer[]>(...peerList), []),
-      members: z._default(z.custom<readonly Peer[]>(...peerList), []),
+      peers: z._default(z.custom<readonly PeerAddress[]>(...peerList), []),
+      members: z._default(z.custom<readonly PeerAddress[]>(...peerList), []),
       admitsUnknown: z._default(z.custom<() => boolean>(...is.function), () => () => true),
       logger: z._default(z.custom<Logger>(...is.logger), () => silentLogger),
     }),
@@ -119,7 +123,7 @@ class Discovery implements PeerDiscovery {
     if (options.peers.length + options.members.length > 0) this.setMembers(options.members);
   }
 
-  setMembers(members: readonly Peer[]): void {
+  setMembers(members: readonly PeerAddress[]): void {
     checkArgument('members', members, peerList);
     if (this.#isStopped) return;
     const ids = new Set(members.map(({ id }) => id));
@@ -154,9 +158,9 @@ class Discovery implements PeerDiscovery {
   /** Whether an unknown node is admitted. It replaces the oldest one that is not connected, if there are too many. */
   #hasRoom(id: number): boolean {
     try {
-      if (this.#options.admitsUnknown() !== true) return false;
+      if (!checkResult('admitsUnknown', this.#options.admitsUnknown(), is.boolean)) return false;
     } catch (thrown) {
-      this.#options.logger.error({ err: toError(thrown), peer: id }, 'admitsUnknown threw: the node is not admitted');
+      this.#options.logger.error({ err: toError(thrown), peer: id }, 'admitsUnknown failed: the node is not admitted');
       return false;
     }
     const unknown = [...this.#book].filter(([, addresses]) => isUnknown(addresses));

@@ -44,7 +44,7 @@ export class ClientSession implements Session {
   }
 
   prepare(data: Uint8Array): SessionProposal {
-    requireBytes(data, 'the proposal');
+    requireBytes(data, 'the data of the proposal');
     const { maxOutstanding } = this.#parts;
     const sequence = this.#nextSequence;
     if (sequence - this.#firstOutstanding >= maxOutstanding) {

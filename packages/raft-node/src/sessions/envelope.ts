@@ -21,7 +21,7 @@ export type Envelope =
 
 /** Encodes a proposal without a session. The data are copied. */
 export function encodePlain(data: Uint8Array): Uint8Array {
-  requireBytes(data, 'the proposal');
+  requireBytes(data, 'the data of the proposal');
   const bytes = allocate(1 + data.length);
   bytes[0] = kinds.plain;
   bytes.set(data, 1);
@@ -30,7 +30,7 @@ export function encodePlain(data: Uint8Array): Uint8Array {
 
 /** Encodes a proposal of a session. The data are copied. */
 export function encodeStamped(stamp: SessionStamp, data: Uint8Array): Uint8Array {
-  requireBytes(data, 'the proposal');
+  requireBytes(data, 'the data of the proposal');
   return encode(kinds.stamped, [stamp.id, stamp.sequence, stamp.firstOutstanding], data);
 }
 

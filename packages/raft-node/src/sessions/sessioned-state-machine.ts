@@ -68,9 +68,15 @@ export class SessionedStateMachine {
 
   /** Starts to replace both parts. The change takes effect when the restore is finished. */
   beginRestore(sessions: Uint8Array): StateMachineRestore {
+    const machine = this.#stateMachine;
     const state =
-      synchronous(this.#stateMachine.beginRestore?.(), 'stateMachine.beginRestore') ??
-      restoreInOnePiece(this.#stateMachine);
+      machine.beginRestore === undefined
+        ? restoreInOnePiece(machine)
+        : checkResult(
+            'stateMachine.beginRestore',
+            machine.beginRestore(),
+            is.withMethods('an object', 'add', 'finish'),
+          );
     return {
       add: (piece) => synchronous(state.add(piece), 'add of stateMachine.beginRestore'),
       finish: () => {

@@ -80,13 +80,15 @@ export class Snapshotter {
   /** Call this whenever no batch is partly applied. */
   onApplied(applied: LogIndex): void {
     if (this.#underWay !== undefined || !this.#isDue(applied)) return;
+    // If the state machine throws, the request must still be here, so that the failing node rejects it.
+    const captured = applied > this.#parts.storage.snapshotIndex ? this.#parts.capture() : undefined;
     const wanted = this.#wanted;
     this.#wanted = undefined;
-    if (applied <= this.#parts.storage.snapshotIndex) {
+    if (captured === undefined) {
       wanted?.resolve(applied);
       return;
     }
-    this.#underWay = this.#save(this.#parts.capture(), wanted).finally(() => {
+    this.#underWay = this.#save(captured, wanted).finally(() => {
       this.#underWay = undefined;
     });
   }

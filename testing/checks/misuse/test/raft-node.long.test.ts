@@ -1,0 +1,152 @@
+import {
+  createRaftChannels,
+  createRaftNode,
+  foundCluster,
+  type RaftNode,
+  type StateMachine,
+} from '@streambus/raft-node';
+import { delay } from '@streambus/runtime';
+import { freePort } from '@streambus/runtime/node';
+import { createTransport } from '@streambus/transport';
+import { misuse, reasons, type Trial } from '../src/misuse.ts';
+
+const bytes = Uint8Array.of(1);
+const address = (id: number) => ({ host: '127.0.0.1', port: 7000 + id });
+const peers = [1, 2].map((id) => ({ id, address: address(id) }));
+const ports = (t: Trial) => ({ clock: t.clock, random: t.random, disk: t.disk, network: t.network });
+const environment = (t: Trial) => ({ clock: t.clock, random: t.random, disk: t.disk, logger: t.logger });
+const machine = (): StateMachine => ({ apply: ({ data }) => data, snapshot: () => bytes, restore() {} });
+const identity = { clusterId: 'test', nodeId: 1 };
+const signal = () => ({ signal: new AbortController().signal });
+
+/** Paths and ports are free in reality too, because an omitted disk or network is Node's. */
+const ownAddress = `127.0.0.1:${await freePort()}`;
+
+/** The directory of a cluster of one, with a snapshot to restore. */
+async function founded(t: Trial): Promise<string> {
+  const directory = `${t.directory()}/raft`;
+  await foundCluster({ ...identity, directory, state: bytes }, environment(t));
+  return directory;
+}
+
+async function write(node: RaftNode): Promise<void> {
+  await node.propose(bytes);
+  await node.takeSnapshot();
+}
+
+const nodes = new WeakMap<Trial, ReturnType<typeof startAlone>>();
+
+/** A running cluster of one, whose member has an address. */
+function running(t: Trial): ReturnType<typeof startAlone> {
+  const started = nodes.get(t) ?? startAlone(t);
+  nodes.set(t, started);
+  return started;
+}
+
+async function startAlone(t: Trial) {
+  const channels = createRaftChannels();
+  const transport = createTransport({ ...identity, listen: address(1), channels: channels.all }, ports(t));
+  const options = { ...identity, storage: 'memory', members: [{ id: 1, address: '127.0.0.1:7001' }] } as const;
+  const node = createRaftNode(options, {
+    ...environment(t),
+    stateMachine: machine(),
+    network: { transport, channels },
+  });
+  t.defer(() => Promise.all([node.stop(), transport.stop()]));
+  await transport.start();
+  await node.start();
+  return [node, transport] as const;
+}
+
+/** A node that is not among the peers dials node 1. */
+async function dialAsStranger(_: unknown, t: Trial): Promise<void> {
+  const known = [1, 9].map((id) => ({ id, address: address(id) }));
+  const options = { ...identity, nodeId: 9, peers: known, channels: createRaftChannels().all };
+  await using stranger = createTransport(options, ports(t));
+  await stranger.start();
+  await delay(t.clock, 10);
+}
+
+await misuse('@streambus/raft-node', {
+  opaque: ['RaftChannels', 'Pick', 'RaftTransport', 'DiscoveryTransport', 'TlsCredentials'],
+  examples: {
+    startRaftNode: {
+      async args(t) {
+        const own = {
+          directory: await founded(t),
+          peers: { 1: ownAddress },
+          stateMachine: machine(),
+          logger: t.logger,
+        };
+        return [{ ...identity, ...own }, ports(t)];
+      },
+      use: write,
+    },
+    createRaftNode: {
+      args: async (t) => [
+        { ...identity, storage: { directory: await founded(t) }, members: [1] },
+        { ...environment(t), stateMachine: machine() },
+      ],
+      complete: (node: RaftNode) => node.start().then(() => node.readBarrier()),
+      use: write,
+    },
+    'createRaftNode().propose': () => [bytes, signal()],
+    'createRaftNode().proposeOnce': () => [bytes, signal()],
+    'createRaftNode().prepare': () => [bytes, signal()],
+    'createRaftNode().prepare().submit': () => [signal()],
+    'createRaftNode().openSession': () => [signal()],
+    'createRaftNode().openSession().prepare': () => [bytes],
+    'createRaftNode().openSession().prepare().submit': () => [signal()],
+    'createRaftNode().openSession().close': () => [signal()],
+    'createRaftNode().readBarrier': () => [signal()],
+    'createRaftNode().changeMembership': () => [[{ type: 'addLearner', id: 2, address: 'a:1' }], signal()],
+    'createRaftNode().transferLeadership': () => [1, signal()],
+    'createRaftNode().waitFor': (t) => [() => true, { signal: abortsSoon(t) }],
+    'createRaftNode().subscribe': {
+      args: () => [() => {}],
+      use: (_: unknown, _t, node: RaftNode) => write(node),
+    },
+    createRaftChannels: () => ['shard'],
+    connectMembers: {
+      args: async (t) => [...(await running(t)), { peers, logger: t.logger }],
+      close: (stop: () => void) => stop(),
+    },
+    discoverPeers: {
+      args: async (t) => [...(await running(t)), { peers, members: peers, logger: t.logger }],
+      use: dialAsStranger,
+    },
+    'discoverPeers().setMembers': () => [peers],
+    foundCluster: (t) => [{ ...identity, directory: `${t.directory()}/raft`, state: [bytes] }, environment(t)],
+    forceNewCluster: async (t) => {
+      const directory = await founded(t);
+      const options = { ...identity, storage: { directory } };
+      await using node = createRaftNode(options, { ...environment(t), stateMachine: machine() });
+      await node.start();
+      await node.changeMembership([{ type: 'addLearner', id: 2 }]);
+      return [{ ...identity, directory, lostMembers: [2] }, environment(t)];
+    },
+  },
+  documented: {
+    'counts as false': ['createRaftNode().waitFor(condition: returns nothing)'],
+    'no result counts as an empty one': ['*stateMachine.apply: returns nothing)'],
+    'called only for snapshots between nodes; all observers are isolated in one place': [
+      '*observer.onSnapshotSent: throws)',
+      '*observer.onSnapshotSent: rejects)',
+      '*observer.onSnapshotReceived: throws)',
+      '*observer.onSnapshotReceived: rejects)',
+      '*observer.onRestore: throws)',
+      '*observer.onRestore: rejects)',
+    ],
+  },
+  exempt: {
+    [reasons.errorClass]: 'RaftNodeError',
+    [reasons.testTool]: 'testing:startTestNode testing:startTestCluster testing:lookInside testing:createMortalDisk',
+  },
+});
+
+/** Ends a wait whose condition never holds. */
+function abortsSoon(t: Trial): AbortSignal {
+  const controller = new AbortController();
+  t.clock.setTimer(1000, () => controller.abort());
+  return controller.signal;
+}
