@@ -92,7 +92,11 @@ describe('nodes find each other', () => {
     await found(world);
     for (const id of [1, 2, 3]) await world.stop(id);
     const moved = { 1: addressAt(8001), 2: addressAt(8002), 3: addressAt(8003) };
+    // The first attempts fail, so that the replicated addresses are in use before a connection exists.
+    world.cut(() => true);
     for (const id of [1, 2, 3]) await world.start(id, { peers: moved });
+    await world.clock.advance(6000);
+    world.cut(() => false);
     await write(world, 1, 2, 3);
     await world.clock.advance(4000);
     expect(world.process(1).node.status().members.addresses).toEqual(moved);
