@@ -216,12 +216,6 @@ importers:
       '@streambus/raft-node':
         specifier: workspace:^
         version: link:../../packages/raft-node
-      '@streambus/runtime':
-        specifier: workspace:^
-        version: link:../../packages/runtime
-      '@streambus/transport':
-        specifier: workspace:^
-        version: link:../../packages/transport
       fastify:
         specifier: ^5.12.8
         version: 5.12.8
@@ -1398,6 +1392,9 @@ importers:
       '@streambus/raft':
         specifier: workspace:^
         version: link:../../packages/raft
+      '@streambus/raft-node':
+        specifier: workspace:^
+        version: link:../../packages/raft-node
       '@streambus/runtime':
         specifier: workspace:^
         version: link:../../packages/runtime

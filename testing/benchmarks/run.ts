@@ -12,6 +12,7 @@ const benchmarks: Readonly<Record<string, () => Promise<unknown>>> = {
   mirror: () => import('./mirror/bench.ts'),
   queues: () => import('./queues/bench.ts'),
   raft: () => import('./raft/bench.ts'),
+  'raft-node': () => import('./raft-node/bench.ts'),
   scale: () => import('./scale/bench.ts'),
   schemas: () => import('./schemas/bench.ts'),
   'small-requests': () => import('./small-requests/bench.ts'),
