@@ -10,10 +10,10 @@ export interface Example {
   readonly file: string;
   readonly code: string;
   /**
-   * What its README starts it with. Such a program may run until it is stopped. Undefined: it takes no arguments and ends
-   * without being stopped.
+   * The arguments of each process that its README starts. They run together, each until it has printed a line. Empty: it
+   * takes no arguments and ends without being stopped.
    */
-  readonly args: readonly string[] | undefined;
+  readonly processes: readonly (readonly string[])[];
 }
 
 /** The programs of a README: `ts` blocks, and `js` blocks that import something. Other `js` blocks, and `ts excerpt`, are not run. */
@@ -25,8 +25,9 @@ export function examplesOf(directory: string): Example[] {
     .filter(([, language, code = '']) => language === 'ts' || /^import /m.test(code))
     .map((block, index) => {
       const [, language = '', code = ''] = block;
-      const args = /`node [\w-]+\.ts ([^`]+)`/.exec(sectionAt(text, block.index))?.[1]?.split(' ');
-      return { readme, file: `${name}-${index + 1}.${language === 'ts' ? 'ts' : 'mjs'}`, code, args };
+      const commands = sectionAt(text, block.index).matchAll(/`node [\w-]+\.ts ([^`]+)`/g);
+      const processes = Array.from(commands, ([, args = '']) => args.split(' '));
+      return { readme, file: `${name}-${index + 1}.${language === 'ts' ? 'ts' : 'mjs'}`, code, processes };
     });
 }
 

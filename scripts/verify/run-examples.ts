@@ -33,16 +33,24 @@ async function runClients(project: string, node: string, clients: readonly Examp
   const problems: string[] = [];
   for (const client of clients) {
     const file = `${address.replace(/.*:/, 'port-')}-${client.file}`;
-    await writeFile(join(project, file), client.code.replaceAll(usualBroker, address));
-    problems.push(...(await runExample(project, node, { ...client, file, args: [] })));
+    const code = client.code.replaceAll(usualBroker, address);
+    problems.push(...(await runExample(project, node, { ...client, file, code, processes: [[]] })));
   }
   return problems;
 }
 
-async function runExample(project: string, node: string, { readme, file, args }: Example): Promise<string[]> {
-  await using program = start(project, node, [file, ...(await withFreePorts(args ?? []))]);
-  const { end, output } = await (args === undefined ? program.end : program.line);
-  return end === 0 || end === 'running' ? [] : [`${file} of ${readme} fails with ${node} (${end}):\n${output}`];
+async function runExample(project: string, node: string, example: Example): Promise<string[]> {
+  const { readme, file, code, processes } = example;
+  const ports = await freePortsFor([...(code.match(portInCode) ?? []), ...processes.flat().filter(isPort)]);
+  const relocate = (port: string): string => ports.get(port) ?? port;
+  await writeFile(join(project, file), code.replace(portInCode, relocate));
+  const ends = processes.length === 0;
+  const programs = (ends ? [[]] : processes).map((args) => start(project, node, [file, ...args.map(relocate)]));
+  const results = await Promise.all(programs.map((program) => (ends ? program.end : program.line)));
+  for (const program of programs) await program[Symbol.asyncDispose]();
+  return results
+    .filter(({ end }) => end !== 0 && end !== 'running')
+    .map(({ end, output }) => `${file} of ${readme} fails with ${node} (${end}):\n${output}`);
 }
 
 /** How far a program has come: its exit code or signal, or `running`. */
@@ -80,11 +88,14 @@ function start(project: string, node: string, args: readonly string[]): Program 
   };
 }
 
-/** Replaces ports, by which the processes of an example find each other. */
-async function withFreePorts(args: readonly string[]): Promise<string[]> {
-  const result: string[] = [];
-  for (const arg of args) result.push(/^\d{4,5}$/.test(arg) ? String(await freePort()) : arg);
-  return result;
+/** The ports by which the processes of an example find each other. */
+const portInCode = /\b700\d\b/g;
+const isPort = (arg: string): boolean => /^\d{4,5}$/.test(arg);
+
+async function freePortsFor(used: readonly string[]): Promise<ReadonlyMap<string, string>> {
+  const ports = new Map<string, string>();
+  for (const port of new Set(used)) ports.set(port, String(await freePort()));
+  return ports;
 }
 
 async function freePort(): Promise<number> {

@@ -10,6 +10,6 @@ it('its example under “Test your own storage” runs', async () => {
   expect(log).toHaveBeenCalledWith(expect.stringMatching(/^ok Compaction/));
 });
 
-it('its example under “Compact the log and change the membership” runs', async () => {
-  await runReadmeExample(import.meta.url, undefined, 'Compact the log and change the membership');
+it('its example of compaction and membership changes runs', async () => {
+  await import('./examples/compaction-and-membership.ts');
 });

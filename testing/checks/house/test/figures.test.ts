@@ -59,6 +59,12 @@ const statements = {
       const name = cell('between two processes', row);
       return `| ${name} | ${cell('StreamBus', row)} | ${cell('gRPC-js', row)} |`;
     }),
+  'packages/raft-node/README.md': () =>
+    ['1', '64', '1,024'].map((inFlight) => {
+      const columns = ['raft-node, per second', 'etcd, per second', 'raft-node, p99', 'etcd, p99'];
+      const figures = columns.map((column) => cell(column, new RegExp(`^${inFlight} \\|`)));
+      return `| ${[inFlight, ...figures].join(' | ')} |`;
+    }),
   'docs/production.md': () => [`An idle broker takes ${idleMemory('broker')}`],
   'docs/limits.md': () => [
     `| ${cell('200,000', /^memory for each, KB/)} KB of memory each on every broker`,

@@ -15,29 +15,6 @@ const client = (declarations: string, then = ''): Treatment => ({
 });
 const handler = (name: string): string => `const ${name} = (value) => (console.log('handled', value), value);`;
 
-const raftNode = (code: string): string => `
-  import { createRaftChannels, createRaftNode, forceNewCluster } from '@streambus/raft-node';
-  import { createNodeDisk, createNodeNetwork, nodeClock, nodeRandom } from '@streambus/runtime/node';
-  import { createTransport } from '@streambus/transport';
-  const [clock, random, disk, network] = [nodeClock, nodeRandom, createNodeDisk(), createNodeNetwork()];
-  const stateMachine = { apply: ({ data }) => data, snapshot: () => Uint8Array.of(0), restore() {} };
-  const clusterId = 'bank';
-  const peers = [1, 2, 3].map((id) => ({ id, address: { host: '127.0.0.1', port: 7000 + id } }));
-  async function start(nodeId, members, folder, machine = stateMachine) {
-    const channels = createRaftChannels();
-    const listen = peers[nodeId - 1].address;
-    const transport = createTransport({ clusterId, nodeId, listen, peers, channels: channels.all }, { clock, random, network });
-    const node = createRaftNode(
-      { clusterId, nodeId, members, storage: { folder } },
-      { disk, clock, random, stateMachine: machine, network: { transport, channels } },
-    );
-    await transport.start();
-    await node.start();
-    return { node, stop: () => node.stop().then(() => transport.stop()) };
-  }
-  ${code}
-  process.exit();`;
-
 export const packagePlans: Readonly<Record<string, PagePlan>> = {
   'packages/client/README.md': {
     setUp: 'broker; streambus topics create mails --config streambus.delay.enable=true',
@@ -87,43 +64,6 @@ export const packagePlans: Readonly<Record<string, PagePlan>> = {
           const messages = [{ key: 'too-large', value: 'x'.repeat(20_000_000) }];
           EXCERPT`,
         until: 'rejected too-large',
-      },
-    },
-  },
-  'packages/raft-node/README.md': {
-    setUp: '',
-    steps: {
-      'node:assert': { skip: '`pnpm verify` runs it' },
-      'nodeId: 2, listen': {
-        within: raftNode(`
-          await start(1, [1, 2, 3], 'node-1');
-          const [listen, folder] = [peers[1].address, 'node-2'];
-          EXCERPT
-          await node.readBarrier();`),
-      },
-      'node.waitFor(({ leader })': {
-        within: raftNode("const { node } = await start(1, [1], 'alone');\nawait node.readBarrier();\nEXCERPT"),
-      },
-      'await forceNewCluster': {
-        replace: { '/var/lib/bank/raft': 'node-1' },
-        within: raftNode("EXCERPT\nawait (await start(1, [1], 'node-1')).node.readBarrier();"),
-      },
-      beginRestore: {
-        within: raftNode(`
-          let chunks = [];
-          const pieces = (all) => all.values();
-          const machine = {
-            ...stateMachine,
-            apply: ({ data }) => (chunks.push(data.slice()), data),
-            EXCERPT
-          };
-          const first = await start(1, [1], 'large', machine);
-          await first.node.propose(Uint8Array.of(7));
-          await first.node.takeSnapshot();
-          await first.stop();
-          chunks = [];
-          await (await start(1, [1], 'large', machine)).node.readBarrier();
-          if (chunks[0][0] !== 7) throw new Error('the state was not restored');`),
       },
     },
   },
