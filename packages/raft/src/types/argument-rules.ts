@@ -1,4 +1,4 @@
-import { is, isObject, type Rule } from '@streambus/runtime';
+import { is, isObject, isUint8Array, type Rule } from '@streambus/runtime';
 
 /*
  * The shapes of arguments. They are checked on every call, so each test is a few comparisons. Whether the values fit
@@ -8,7 +8,6 @@ import { is, isObject, type Rule } from '@streambus/runtime';
 type Fields = Readonly<Record<string, unknown>>;
 
 const isCount = (value: unknown): boolean => Number.isInteger(value) && (value as number) >= 0;
-const isBytes = (value: unknown): boolean => value instanceof Uint8Array || is.bytes[0](value);
 const isListOf = (value: unknown, test: (item: unknown) => boolean): boolean =>
   Array.isArray(value) && value.every(test);
 
@@ -17,7 +16,7 @@ function objectWith(test: (fields: Fields) => boolean): (value: unknown) => bool
 }
 
 const isEntry = objectWith(
-  ({ term, index, type, data }) => isCount(term) && isCount(index) && isCount(type) && isBytes(data),
+  ({ term, index, type, data }) => isCount(term) && isCount(index) && isCount(type) && isUint8Array(data),
 );
 
 const isAddresses = objectWith((addresses) => Object.values(addresses).every(is.string[0]));
@@ -32,7 +31,7 @@ const isConfState = objectWith(
 const isMetadata = objectWith(
   ({ index, term, confState }) => isCount(index) && isCount(term) && isConfState(confState),
 );
-const isSnapshot = objectWith(({ data, metadata }) => isBytes(data) && isMetadata(metadata));
+const isSnapshot = objectWith(({ data, metadata }) => isUint8Array(data) && isMetadata(metadata));
 const isSingleChange = objectWith(({ type, nodeId }) => isCount(type) && isCount(nodeId));
 
 const hasMessageNumbers = ({ type, to, from, term, logTerm, index, commit, vote, rejectHint }: Fields): boolean =>
@@ -53,21 +52,21 @@ const isMessage = objectWith((fields) => {
     isListOf(entries, isEntry) &&
     (snapshot === undefined || isSnapshot(snapshot)) &&
     typeof reject === 'boolean' &&
-    isBytes(context) &&
+    isUint8Array(context) &&
     Array.isArray(responses)
   );
 });
 
 const isConfChange = objectWith((fields) => {
   const { id, transition, changes, context } = fields;
-  if (!isBytes(context)) return false;
+  if (!isUint8Array(context)) return false;
   return 'changes' in fields
     ? isCount(transition) && isListOf(changes, isSingleChange)
     : isCount(id) && isSingleChange(fields);
 });
 
 export const count: Rule = is.integer();
-export const proposals: Rule = [(value) => isListOf(value, isBytes), 'an array of Uint8Arrays'];
+export const proposals: Rule = [(value) => isListOf(value, isUint8Array), 'an array of Uint8Arrays'];
 export const entryList: Rule = [
   (value) => isListOf(value, isEntry),
   'an array of { term, index, type, data }, with data as a Uint8Array',

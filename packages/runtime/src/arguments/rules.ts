@@ -1,3 +1,4 @@
+import { isUint8Array } from '../base/realms.ts';
 import { isJsonObject, isObject } from '../base/values.ts';
 
 /** A test for a value, and the words that complete "it must be". `z.custom(...rule)` makes it a zod schema. */
@@ -70,10 +71,7 @@ export const is: Rules = {
   function: [(value) => typeof value === 'function', 'a function'],
   object: [isJsonObject, 'an object'],
   array: [Array.isArray, 'an array'],
-  bytes: [
-    (value) => ArrayBuffer.isView(value) && (value as Uint8Array)[Symbol.toStringTag] === 'Uint8Array',
-    'a Uint8Array or a Buffer',
-  ],
+  bytes: [isUint8Array, 'a Uint8Array or a Buffer'],
   signal: [(value) => hasMethods(value, ['addEventListener']) && 'aborted' in (value as object), 'an AbortSignal'],
   address: [
     (value) => isJsonObject(value) && typeof value['host'] === 'string' && isPort(value['port']),

@@ -8,7 +8,6 @@ import { beforeAll, expect, it } from 'vitest';
 import { prepareLibraries, root, runIn } from '../src/index.ts';
 
 const require = createRequire(import.meta.url);
-const { resolve } = require;
 const programs = join(import.meta.dirname, '..', 'programs');
 const bundles = ['@streambus/client', '@streambus/kafkajs', '@streambus/outbox'];
 
@@ -57,20 +56,26 @@ it.each([
   const config = {
     rootDir: project.path,
     cacheDirectory: join(project.path, 'cache'),
-    testEnvironment: resolve('jest-environment-jsdom'),
+    testEnvironment: require.resolve('jest-environment-jsdom'),
     moduleNameMapper: Object.fromEntries(external.map((id) => [`^${id}$`, publishedFile(id)])),
     transform: {},
     testTimeout: 120_000,
   };
   const test = `${setup}\nfor (const [name, use] of Object.entries(require('./uses.js').uses)) test(name, use);`;
   await writeFile(join(project.path, 'uses.test.js'), test);
-  const args = [resolve('jest/bin/jest'), '--watchman=false', '--forceExit', '--config', JSON.stringify(config)];
+  const args = [
+    require.resolve('jest/bin/jest'),
+    '--watchman=false',
+    '--forceExit',
+    '--config',
+    JSON.stringify(config),
+  ];
   expect(await runIn({ directory: project.path }, process.execPath, ...args)).toMatch(/Tests: +(\d+) passed, \1 total/);
 });
 
 /** This process would resolve a package to its sources. */
 function publishedFile(id: string): string {
   const [, name = '', subpath = ''] = /^((?:@streambus\/)?[^/]+)(.*)/.exec(id) ?? [];
-  const manifest = resolve(`${name}/package.json`);
+  const manifest = require.resolve(`${name}/package.json`);
   return join(manifest, '..', require(manifest).publishConfig.exports[`.${subpath}`].default);
 }
