@@ -1,4 +1,5 @@
 import { errorCodes } from '@streambus/kafka';
+import { isDate } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { ClientError } from '../support/errors/client-error.ts';
 import { protocolError } from '../support/errors/protocol-error.ts';
@@ -162,7 +163,7 @@ async function groupRef(transport: AdminTransport, group: string): Promise<Group
 function toTarget(position: ResetPosition, nowMs: number): OffsetTarget {
   if (position === 'earliest') return { kind: 'beginning' };
   if (position === 'latest') return { kind: 'end' };
-  if (position instanceof Date && position.getTime() >= 0) return { kind: 'time', timestamp: position.getTime() };
+  if (isDate(position) && position.getTime() >= 0) return { kind: 'time', timestamp: position.getTime() };
   const [[key, value] = [], ...others] = Object.entries(position ?? {});
   if (others.length === 0 && typeof value === 'number' && Number.isSafeInteger(value)) {
     if (key === 'by') return { kind: 'byRecords', records: value };
@@ -171,7 +172,7 @@ function toTarget(position: ResetPosition, nowMs: number): OffsetTarget {
     if (key === 'last' && value >= 0) return { kind: 'last', records: value };
   }
   const allowed = "'earliest', 'latest', a Date, { offset } or { last } from 0, or { by } or { byMs } with an integer";
-  const isInvalidDate = position instanceof Date && Number.isNaN(position.getTime());
+  const isInvalidDate = isDate(position) && Number.isNaN(position.getTime());
   const shown = isInvalidDate ? 'an invalid Date' : JSON.stringify(position);
   throw new ClientError('CLIENT_INVALID', `the position is ${shown}; it must be ${allowed}`);
 }

@@ -1,3 +1,4 @@
+import { isDate } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import type { TopicPartition } from '../records/topic-partition.ts';
 import { ClientError } from '../support/errors/client-error.ts';
@@ -30,7 +31,7 @@ export async function findOffsets(
   { committed }: Pick<ListOffsetsOptions, 'committed'> = {},
 ): Promise<readonly PartitionOffset[]> {
   // Negative timestamps have special meanings in the protocol.
-  const timestamp = position instanceof Date ? Math.max(0, position.getTime()) : timestamps[position];
+  const timestamp = isDate(position) ? Math.max(0, position.getTime()) : timestamps[position];
   if (timestamp === undefined || Number.isNaN(timestamp))
     throw new ClientError(
       'CLIENT_INVALID',
@@ -42,7 +43,7 @@ export async function findOffsets(
   const find = (time: number) => listAtLeaders(link, `find offsets of the topic ${topic}`, partitions, time, options);
   // If no record is that recent, the result is the end. It is read first, so that no record that arrives between the
   // two requests lies before it.
-  const ends = position instanceof Date ? await find(logEnd) : undefined;
+  const ends = isDate(position) ? await find(logEnd) : undefined;
   const found = await find(timestamp);
   return partitions.map((partition) => {
     const name = partitionName(partition);

@@ -1,4 +1,4 @@
-import { backoffMs } from '@streambus/runtime';
+import { backoffMs, isError } from '@streambus/runtime';
 import { ClientError } from '../support/errors/client-error.ts';
 import { NonRetryableError } from '../support/errors/handler-errors.ts';
 import { maxTimerMs } from '../support/max-timer.ts';
@@ -24,7 +24,7 @@ export interface FailureCounts {
  */
 export function isCodecOutage(thrown: unknown): boolean {
   let error = thrown;
-  for (let depth = 0; depth < maxCauseDepth && error instanceof Error; depth++, error = error.cause) {
+  for (let depth = 0; depth < maxCauseDepth && isError(error); depth++, error = error.cause) {
     if (error instanceof NonRetryableError) return false;
     if (error instanceof ClientError && error.code === 'CLIENT_SCHEMA') return error.retriable;
   }

@@ -1,5 +1,5 @@
 import { isBytes, type RecordInput } from '@streambus/kafka';
-import { isObject, warnOnce } from '@streambus/runtime';
+import { isDate, isObject, warnOnce } from '@streambus/runtime';
 import { ClientError } from '../support/errors/client-error.ts';
 import { copyFields, show } from '../support/options/values.ts';
 import { type DeliveryOptions, deliveryHeaders, deliveryOptionOf } from './delivery-options.ts';
@@ -62,7 +62,7 @@ export function detachRecord<Key, Value>(
   record: OutgoingRecord<Key, Value>,
 ): OutgoingRecord<Key | Uint8Array, Value | Uint8Array> {
   const headers = listHeaders(record.headers ?? []).map(({ key, value }) => [key, copyBytes(value)] as const);
-  const timestamp = record.timestamp instanceof Date ? record.timestamp.getTime() : record.timestamp;
+  const timestamp = isDate(record.timestamp) ? record.timestamp.getTime() : record.timestamp;
   const deduplicate = isObject(record.deduplicate)
     ? copyFields(record.deduplicate, ['id', 'windowMs'])
     : record.deduplicate;
@@ -106,7 +106,7 @@ export function toRecordInput(
     );
   if (!Number.isInteger(partition) || partition < 0)
     throw new ClientError('CLIENT_INVALID', `partition is ${show(partition)}; it must be an integer from 0`);
-  const sentAtMs = timestamp instanceof Date ? timestamp.getTime() : (timestamp ?? wallTimeMs);
+  const sentAtMs = isDate(timestamp) ? timestamp.getTime() : (timestamp ?? wallTimeMs);
   const input = { key: typeof key === 'string' ? Buffer.from(key) : key, value, timestamp: sentAtMs };
   if (deliveryOptionOf(record) !== undefined)
     return { ...input, headers: [...listHeaders(headers ?? []), ...deliveryHeaders(record)] };

@@ -1,4 +1,4 @@
-import { delay } from '@streambus/runtime';
+import { delay, isDate } from '@streambus/runtime';
 import { fetchGroupOffsets } from '../../admin/operations/group-offsets.ts';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import { edges, type StartAt } from '../fetch/core/partition-fetch.ts';
@@ -42,7 +42,7 @@ export class GroupBeginning {
     let committed = await this.#fetch(member, partitions);
     const begin = (start: (partition: number) => StartAt): ReadonlyMap<number, StartAt> =>
       new Map(partitions.map((partition) => [partition, committed.get(partition) ?? start(partition)]));
-    if (!(from instanceof Date) && isOutdated(this.#link.view, this.#topic, this.#topicId))
+    if (!isDate(from) && isOutdated(this.#link.view, this.#topic, this.#topicId))
       return begin(() => ({ timestamp: edges.beginning }));
     if (from !== 'end' || committed.size === partitions.length) return begin((partition) => startAt(from, partition));
     const { id, partitions: all } = await this.#link.topic(this.#topic);

@@ -1,3 +1,4 @@
+import { isDate } from '@streambus/runtime';
 import type { TopicPartition } from '../../records/topic-partition.ts';
 import { edges, type MissingRecords, type StartAt } from '../fetch/core/partition-fetch.ts';
 
@@ -49,7 +50,7 @@ export const defaultAheadBytes: number = 64 * 1024 * 1024;
 export function startAt(from: ReadFrom = 'beginning', partition: number): StartAt {
   if (typeof from === 'string') return { timestamp: edges[from] };
   // Negative timestamps have special meanings in ListOffsets.
-  if (from instanceof Date) return { timestamp: from.getTime() < 0 ? edges.beginning : from.getTime() };
+  if (isDate(from)) return { timestamp: from.getTime() < 0 ? edges.beginning : from.getTime() };
   const offset = (from as Readonly<Record<number, number>>)[partition];
   return offset === undefined ? { timestamp: edges.beginning } : { offset };
 }
