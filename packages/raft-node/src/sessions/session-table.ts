@@ -13,7 +13,7 @@ export type SessionRefusal = 'expired' | 'forgotten';
 interface SessionState {
   lastUsedIndex: number;
   firstOutstanding: number;
-  readonly answers: Map<number, Uint8Array>;
+  readonly responses: Map<number, Uint8Array>;
 }
 
 /**
@@ -33,7 +33,7 @@ export class SessionTable {
 
   /** Opens a session. Its id is `index`. */
   open(index: number, maxSessions: number): void {
-    this.#sessions.set(index as SessionId, { lastUsedIndex: index, firstOutstanding: 1, answers: new Map() });
+    this.#sessions.set(index as SessionId, { lastUsedIndex: index, firstOutstanding: 1, responses: new Map() });
     for (const id of this.#sessions.keys()) {
       if (this.#sessions.size <= Math.max(1, maxSessions)) break;
       this.#sessions.delete(id);
@@ -56,10 +56,10 @@ export class SessionTable {
     this.#touch(stamp.id, session, index);
     forgetBelow(session, stamp.firstOutstanding);
     if (stamp.sequence < session.firstOutstanding) return 'forgotten';
-    const known = session.answers.get(stamp.sequence);
+    const known = session.responses.get(stamp.sequence);
     if (known !== undefined) return known;
     const result = apply();
-    session.answers.set(stamp.sequence, result);
+    session.responses.set(stamp.sequence, result);
     return result;
   }
 
@@ -67,8 +67,8 @@ export class SessionTable {
   encode(): Uint8Array {
     const numbers: (number | Uint8Array)[] = [this.#sessions.size];
     for (const [id, session] of [...this.#sessions].sort(([a], [b]) => a - b)) {
-      numbers.push(id, session.lastUsedIndex, session.firstOutstanding, session.answers.size);
-      for (const [sequence, result] of [...session.answers].sort(([a], [b]) => a - b)) {
+      numbers.push(id, session.lastUsedIndex, session.firstOutstanding, session.responses.size);
+      for (const [sequence, result] of [...session.responses].sort(([a], [b]) => a - b)) {
         numbers.push(sequence, result.length, result);
       }
     }
@@ -95,21 +95,21 @@ export class SessionTable {
 
 function forgetBelow(session: SessionState, firstOutstanding: number): void {
   if (firstOutstanding <= session.firstOutstanding) return;
-  const { answers, firstOutstanding: before } = session;
+  const { responses, firstOutstanding: before } = session;
   session.firstOutstanding = firstOutstanding;
   // Usually only the next number is dropped, so do not search all results.
-  if (firstOutstanding - before <= answers.size) {
-    for (let sequence = before; sequence < firstOutstanding; sequence++) answers.delete(sequence);
+  if (firstOutstanding - before <= responses.size) {
+    for (let sequence = before; sequence < firstOutstanding; sequence++) responses.delete(sequence);
     return;
   }
-  for (const sequence of answers.keys()) if (sequence < firstOutstanding) answers.delete(sequence);
+  for (const sequence of responses.keys()) if (sequence < firstOutstanding) responses.delete(sequence);
 }
 
 function readSession(reader: VarintReader): [SessionId, SessionState] {
   const id = reader.varint() as SessionId;
-  const session = { lastUsedIndex: reader.varint(), firstOutstanding: reader.varint(), answers: new Map() };
+  const session = { lastUsedIndex: reader.varint(), firstOutstanding: reader.varint(), responses: new Map() };
   for (let left = reader.varint(); left > 0 && !reader.broken; left--) {
-    session.answers.set(reader.varint(), reader.take(reader.varint()).slice());
+    session.responses.set(reader.varint(), reader.take(reader.varint()).slice());
   }
   return [id, session];
 }

@@ -171,7 +171,7 @@ export class DurableStorage implements ReplicaStorage {
     } catch (thrown) {
       // No acknowledged data is lost: the next start recovers it.
       const err = toStorageError(thrown, 'close the log');
-      logger.warn({ err, folder: log.folder }, 'the log was not closed cleanly');
+      logger.warn({ err, directory: log.directory }, 'the log was not closed cleanly');
     }
   }
 
@@ -277,7 +277,7 @@ export class DurableStorage implements ReplicaStorage {
     log.truncatePrefix(offset).catch((thrown: unknown) => {
       // Remaining records are ignored at the next start, and deleted with the next snapshot.
       const err = toStorageError(thrown, 'remove what a snapshot has replaced');
-      logger.warn({ err, folder: log.folder }, 'cannot delete log entries that a snapshot covers');
+      logger.warn({ err, directory: log.directory }, 'cannot delete log entries that a snapshot covers');
     });
   }
 
@@ -315,10 +315,10 @@ export class DurableStorage implements ReplicaStorage {
     const { log, logger, observer } = this.#parts;
     if (full)
       logger.error(
-        { folder: log.folder, err },
+        { directory: log.directory, err },
         'cannot write to the log: new entries are rejected until the disk accepts writes',
       );
-    else logger.info({ folder: log.folder }, 'the log accepts writes again');
+    else logger.info({ directory: log.directory }, 'the log accepts writes again');
     observer.onFull(full);
   }
 

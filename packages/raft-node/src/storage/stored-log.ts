@@ -35,7 +35,7 @@ export async function openRecords(directory: string, dependencies: LogDependenci
   const { log } = await openLog(
     // Records are not read again while the node is running.
     {
-      folder: `${directory}/log`,
+      directory: `${directory}/log`,
       format: checksummedFrames,
       segmentBytes,
       maxFrameBytes,
@@ -135,6 +135,6 @@ async function resetLog(log: Log, extent: LogExtent, hardState: HardState, base:
 }
 
 function damaged(log: Log, offset: number, what: string): RaftNodeError {
-  const message = `${log.folder} ${what}, at record ${offset}`;
-  return new RaftNodeError('RAFT_NODE_STORAGE_DAMAGED', message, { file: log.folder });
+  const message = `${log.directory} ${what}, at record ${offset}`;
+  return new RaftNodeError('RAFT_NODE_STORAGE_DAMAGED', message, { file: log.directory });
 }

@@ -214,7 +214,7 @@ class ClusterOfMemory<Machine extends StateMachine> implements TestCluster<Machi
     const machine = this.#createMachine();
     const mortalDisk = createMortalDisk(disk);
     const whenEmpty = joins ? ('join' as const) : ('bootstrap' as const);
-    const onDisk = byDefault ? { folder: '/raft' } : { folder: '/raft', whenEmpty };
+    const onDisk = byDefault ? { directory: '/raft' } : { directory: '/raft', whenEmpty };
     const storage = this.#storage === 'memory' ? ('memory' as const) : onDisk;
     const { members: given = this.#ids, ...options } = this.#options;
     const members = joins || byDefault ? {} : { members: given };

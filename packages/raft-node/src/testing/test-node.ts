@@ -8,7 +8,7 @@ import { createRaftNode } from '../create-raft-node.ts';
 export interface TestNodeOptions extends Partial<RaftNodeOptions> {
   /** Default: a new clock. */
   readonly clock?: ManualClock;
-  /** Used with `storage: { folder }`. Pass the same disk again to restart a node. Default: an empty in-memory disk. */
+  /** Used with `storage: { directory }`. Pass the same disk again to restart a node. Default: an empty in-memory disk. */
   readonly disk?: Disk;
   readonly logger?: Logger;
 }

@@ -207,7 +207,7 @@ function createPeerTransport(
       nodeId: config.nodeId,
       listen: listener.listen,
       peers: membership.peers,
-      answer: (request, sender) => membership.respond(request, sender),
+      respond: (request, sender) => membership.respond(request, sender),
       ...transportTls(security),
       channels,
       features,
