@@ -3,6 +3,7 @@ import { createAdmin } from './admin/create-admin.ts';
 import { ClusterLink } from './cluster/cluster-link.ts';
 import { ping } from './cluster/ping.ts';
 import type { ClientPorts } from './connection/ports.ts';
+import { portsRule } from './connection/ports.ts';
 import { type Consuming, consumingOf } from './consumer/consuming.ts';
 import type { ProcessingTransaction } from './consumer/processing-transactions.ts';
 import { Readings } from './consumer/readings.ts';
@@ -21,6 +22,7 @@ import type { CloseOptions, Deadline } from './support/closing/deadline.ts';
 import { readOptions } from './support/options/check-options.ts';
 import type { ConnectOptions } from './support/options/connect-options.ts';
 import { parseBrokers } from './support/options/parse-brokers.ts';
+import { check } from './support/options/schemas.ts';
 
 /** A cluster that speaks the Kafka protocol. Connections are opened when they are needed. */
 export interface Cluster extends Consuming, Sending, AsyncDisposable {
@@ -67,6 +69,7 @@ export function createCluster(
   options: ConnectOptions,
   ports: ClientPorts,
 ): Cluster {
+  check('ports of createCluster', ports, portsRule);
   const link = new ClusterLink(parseBrokers(brokers), readOptions(options), ports);
   const producer = new Producer(link);
   const sender = new TopicSender(link, producer);

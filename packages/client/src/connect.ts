@@ -1,6 +1,13 @@
+import { type Logger, silentLogger } from '@streambus/runtime';
 import { type Cluster, createCluster } from './cluster.ts';
 import { nodePorts } from './connection/node-ports.ts';
 import type { ConnectOptions } from './support/options/connect-options.ts';
+
+/** An outage must be visible also in a program that has no logger. */
+const warningLogger: Logger = {
+  ...silentLogger,
+  warn: (_fields, message) => process.emitWarning(message, 'StreamBusWarning'),
+};
 
 /**
  * Connects to a cluster. Returns at once: the first call opens a connection.
@@ -10,5 +17,5 @@ import type { ConnectOptions } from './support/options/connect-options.ts';
  */
 export function connect(brokers: string | readonly string[], options: ConnectOptions = {}): Cluster {
   const tls = options?.tls === true ? {} : options?.tls || undefined;
-  return createCluster(brokers, options, nodePorts(tls, options?.logger, options?.keepAliveMs));
+  return createCluster(brokers, options, nodePorts(tls, options?.logger ?? warningLogger, options?.keepAliveMs));
 }

@@ -47,10 +47,12 @@ export type {
   ConsumerState,
   ConsumerStatus,
   PartitionStatus,
+  RunningConsumer,
+  RunningWorker,
   SeekTarget,
   WorkHandle,
 } from './handlers/consumer-handle.ts';
-export type { RetryPolicy } from './handlers/handler-options.ts';
+export type { HandlerOptions, RetryPolicy } from './handlers/handler-options.ts';
 export type { TransactionalRunOptions } from './handlers/transactions/transactional-run.ts';
 export type { SendOptions } from './producer/sending.ts';
 export type { GroupMember, GroupOffset } from './producer/transactions/commit-offsets.ts';
@@ -102,6 +104,7 @@ export {
 export { NonRetryableError, RetryAfter } from './support/errors/handler-errors.ts';
 export type { ConnectOptions, Login, LoginExchange, TlsOptions } from './support/options/connect-options.ts';
 export type { OpenTelemetryApi } from './support/options/open-telemetry-api.ts';
+export type { ConsumerProblem } from './support/outage.ts';
 export type {
   ConnectionEvent,
   ProcessEvent,

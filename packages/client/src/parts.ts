@@ -13,6 +13,7 @@ export { edges, type FetchedBatch, type PartitionFetch } from './consumer/fetch/
 export { Fetcher } from './consumer/fetch/fetcher.ts';
 export { ClassicProtocol } from './consumer/group/classic-protocol.ts';
 export { isOutdated } from './consumer/group/group-offsets.ts';
+export { Lease } from './consumer/group/lease.ts';
 export { findPlaces } from './consumer/read/find-ends.ts';
 export type { BatchCodec } from './producer/compress.ts';
 export { Producer } from './producer/producer.ts';

@@ -64,7 +64,7 @@ const withFields =
   };
 
 const any: Check = () => {};
-const group = string('the group');
+const group = string('the group id');
 const user = string('the user');
 const topic = is(
   'the topic',
@@ -73,18 +73,22 @@ const topic = is(
 );
 const isId = (value: unknown): boolean => Number.isInteger(value) && (value as number) >= 0;
 const partition = is('partition', 'an integer from 0', isId);
-const partitionList = arrayOf('the list of partitions', (item, call) => {
-  if (!isRecord(item)) throw invalid('a partition', call, item, 'an object');
-  topic(item['topic'], call);
-  partition(item['partition'], call);
-});
+const partitionsIn = (name: string): Check =>
+  arrayOf(name, (item, call) => {
+    if (!isRecord(item)) throw invalid(`an item of ${name}`, call, item, 'an object');
+    topic(item['topic'], call);
+    partition(item['partition'], call);
+  });
+/** -1 stands for the cluster's default. */
+const count = (name: string): Check => optional(is(name, 'an integer from 1', (value) => value === -1 || isId(value)));
+const flag = (name: string): Check => optional(is(name, 'true or false', (value) => typeof value === 'boolean'));
 const offset = is(
   'offset',
   'an integer from 0, or -1 to remove the committed offset',
   (value) => typeof value !== 'number' || value >= -1,
 );
 const offsetList: Check = (list, call) => {
-  partitionList(list, call);
+  partitionsIn('offsets')(list, call);
   for (const item of list as readonly { readonly offset?: unknown }[]) offset(item.offset, call);
 };
 const oneResource = is(
@@ -101,20 +105,32 @@ const resource: Check = (value, call) => {
 const changes = object('the argument changes');
 const topicOptions = withFields(
   'the argument options',
-  { partitions: any, replicas: any, config: optional(object('config')) },
+  {
+    partitions: count('partitions'),
+    replicationFactor: count('replicationFactor'),
+    replicas: count('replicas'),
+    ifNotExists: flag('ifNotExists'),
+    config: optional(object('config')),
+  },
   'warn',
 );
 const resetOptions = withFields(
   'the argument options',
   {
     topics: optional(arrayOf('topics', topic)),
-    dryRun: optional(is('dryRun', 'true or false', (value) => typeof value === 'boolean')),
+    dryRun: flag('dryRun'),
   },
   'reject',
 );
 const passwordOptions = withFields('the argument options', { mechanisms: any, iterations: any }, 'warn');
-const entityFields = { user: any, clientId: any, ip: any, values: any };
-const quotaEntity = withFields('the entity', entityFields, 'reject');
+const entityName = (field: string): Check =>
+  optional(is(field, 'a name, or null for the default', (value) => value === null || typeof value === 'string'));
+const entityFields = { user: entityName('user'), clientId: entityName('clientId'), ip: entityName('ip'), values: any };
+const quotaChanges: Check = (values, call) => {
+  changes(values, call);
+  for (const [name, value] of Object.entries(values as object))
+    if (typeof (value ?? 0) !== 'number') throw invalid(name, call, value, 'a number, or undefined to remove it');
+};
 const aclFields = {
   principal: any,
   permission: any,
@@ -140,7 +156,7 @@ function presentFields(value: unknown, fields: object): readonly (readonly [stri
 
 /** An omitted field selects another entity, so an undefined variable must not count as omitted. */
 const changedEntity: Check = (entity, call) => {
-  quotaEntity(entity, call);
+  withFields('the entity', entityFields, 'reject')(entity, call);
   for (const [field, value] of presentFields(entity, entityFields)) {
     if (value === undefined)
       throw invalid(`${field} in the entity`, call, value, 'a name, null for the default, or omitted');
@@ -168,11 +184,11 @@ const checks: { readonly [Method in keyof Admin]: readonly Check[] } = {
   topics: [],
   createTopic: [topic, optional(topicOptions)],
   deleteTopic: [topic],
-  growTopic: [topic],
+  growTopic: [topic, is('total', 'an integer from 1', isId)],
   config: [resource],
   configure: [resource, changes],
   offsets: [topic],
-  deleteRecords: [partitionList],
+  deleteRecords: [partitionsIn('offsets')],
   groups: [],
   group: [group],
   deleteGroup: [group],
@@ -186,11 +202,11 @@ const checks: { readonly [Method in keyof Admin]: readonly Check[] } = {
   users: [],
   setPassword: [user, any, optional(passwordOptions)],
   deleteUser: [user],
-  quotas: [optional(quotaEntity)],
-  setQuotas: [changedEntity, changes],
+  quotas: [optional(withFields('the filter', entityFields, 'reject'))],
+  setQuotas: [changedEntity, quotaChanges],
   reassignments: [],
-  reassign: [partitionList],
-  electLeaders: [optional(partitionList)],
+  reassign: [partitionsIn('partitions')],
+  electLeaders: [optional(partitionsIn('partitions'))],
 };
 
 /** Other surplus arguments are accepted, because `names.map(admin.deleteTopic)` passes some. */

@@ -2,7 +2,7 @@ import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { checkTopicName } from '../records/topics/topic.ts';
 import { type ConfigChanges, toEntries } from './configs.ts';
 import { readMetadata } from './operations/metadata.ts';
-import { throwIfAny } from './operations/results.ts';
+import { kafkaErrorOf, throwIfAny } from './operations/results.ts';
 import type { ChangeOptions } from './operations/transport.ts';
 import { refreshCached } from './refresh-cached.ts';
 import { creationAttempt, deletionAttempt, growthAttempt, type TopicAttempt } from './topic-attempts.ts';
@@ -24,8 +24,12 @@ export interface TopicSummary {
 export interface TopicOptions {
   /** Default: the cluster's default. */
   readonly partitions?: number;
-  /** The replication factor. Default: the cluster's default. */
+  /** Default: the cluster's default. */
+  readonly replicationFactor?: number;
+  /** Another name of `replicationFactor`, which takes precedence. */
   readonly replicas?: number;
+  /** Succeeds if the topic exists, and leaves it as it is. Default false. */
+  readonly ifNotExists?: boolean;
   /** Settings such as `{ 'retention.ms': 86_400_000 }`. */
   readonly config?: ConfigChanges;
 }
@@ -53,10 +57,12 @@ export async function listTopics(link: ClusterLink): Promise<readonly TopicSumma
 export async function createTopic(
   link: ClusterLink,
   name: string,
-  { partitions, replicas, config = {} }: TopicOptions = {},
+  { partitions, replicas, replicationFactor = replicas, ifNotExists, config = {} }: TopicOptions = {},
 ): Promise<void> {
-  const topic = { name: checkTopicName(name), partitions, replicas, configs: toEntries(config) };
-  await change(link, `create the topic ${name}`, creationAttempt([topic], optionsOf(link)));
+  const topic = { name: checkTopicName(name), partitions, replicas: replicationFactor, configs: toEntries(config) };
+  await change(link, `create the topic ${name}`, creationAttempt([topic], optionsOf(link))).catch((thrown) => {
+    if (!ifNotExists || kafkaErrorOf(thrown) !== 'TOPIC_ALREADY_EXISTS') throw thrown;
+  });
   await refreshCached(link, [name]);
   // The topic was created, so a slow metadata propagation is not an error.
   await link.topic(name, { newTopicMs: link.settings.requestTimeoutMs });

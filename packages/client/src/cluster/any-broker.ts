@@ -1,6 +1,6 @@
-import { type Clock, formatAddress, type SocketAddress } from '@streambus/runtime';
+import type { Clock, SocketAddress } from '@streambus/runtime';
 import type { BrokerConnection } from '../connection/broker-connection.ts';
-import { ClientError } from '../support/errors/client-error.ts';
+import { type ClientError, copyError } from '../support/errors/client-error.ts';
 
 /** The next address is tried when the current one has not responded for this long. */
 const headStartMs = 300;
@@ -32,7 +32,7 @@ export function connectToAny(
         (thrown: ClientError) => {
           timer.cancel();
           failures.push(thrown);
-          if (failures.length === addresses.length) reject(combine(addresses, failures));
+          if (failures.length === addresses.length) reject(combine(failures));
           else begin();
         },
       );
@@ -41,12 +41,11 @@ export function connectToAny(
   });
 }
 
-function combine(addresses: readonly SocketAddress[], failures: readonly ClientError[]): ClientError {
+function combine(failures: readonly ClientError[]): ClientError {
   const final = failures.find(({ retriable }) => !retriable);
   if (final !== undefined) return final;
   // The addresses come in random order. Sorting gives the same problem the same message each time.
-  const [first] = failures.toSorted((one, other) => (one.message < other.message ? -1 : 1));
-  if (first !== undefined && failures.length === 1) return first;
-  const message = `no broker responds at ${addresses.map(formatAddress).toSorted().join(', ')}: ${first?.message}`;
-  return new ClientError(first?.code ?? 'CLIENT_UNREACHABLE', message, { cause: first, retriable: true });
+  const messages = [...new Set(failures.map(({ message }) => message))].toSorted();
+  const first = failures.find(({ message }) => message === messages[0]) as ClientError;
+  return messages.length === 1 ? first : copyError(first, { message: messages.join('; ') });
 }

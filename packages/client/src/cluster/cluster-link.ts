@@ -282,7 +282,7 @@ export class ClusterLink {
     this.#loadedMs = nowMs;
     this.refresh().catch((thrown) => {
       reportIfProgrammingError(thrown);
-      this.ports.logger.warn({ err: thrown }, 'cannot refresh the metadata');
+      this.ports.logger.debug({ err: thrown }, 'cannot refresh the metadata');
     });
   }
 

@@ -1,6 +1,5 @@
-import { errorCodes } from '@streambus/kafka';
 import { backoffMs, type Clock, delay, type Random } from '@streambus/runtime';
-import { ClientError } from '../support/errors/client-error.ts';
+import { ClientError, copyError } from '../support/errors/client-error.ts';
 
 /** The backoff between attempts. A failover takes a few attempts. */
 export const retryBounds = { minMs: 50, maxMs: 1000 } as const;
@@ -60,7 +59,8 @@ export async function retryUntilDeadline<T>(
       if (!(thrown instanceof ClientError) || !thrown.retriable) throw thrown;
       isUnknown ||= thrown.outcome === 'unknown';
       missingSinceMs = thrown.code === 'CLIENT_TOPIC_MISSING' ? (missingSinceMs ?? clock.monotonicMs()) : undefined;
-      if (missingSinceMs !== undefined && clock.monotonicMs() - missingSinceMs >= newTopicMs) throw asFinal(thrown);
+      if (missingSinceMs !== undefined && clock.monotonicMs() - missingSinceMs >= newTopicMs)
+        throw copyError(thrown, { retriable: false });
       const waitMs = backoffMs(failures, retryBounds, random);
       if (clock.monotonicMs() + waitMs >= deadline.endsMs) throw timeout(what, deadline, thrown, isUnknown);
       onRetry?.(thrown);
@@ -69,17 +69,7 @@ export async function retryUntilDeadline<T>(
   }
 }
 
-function asFinal(error: ClientError): ClientError {
-  const { code, message, outcome, kafkaError } = error;
-  return new ClientError(code, message, { cause: error, outcome, kafkaCode: kafkaError && errorCodes[kafkaError] });
-}
-
 function timeout(what: string, { givenMs }: RetryDeadline, last: ClientError, isUnknown: boolean): ClientError {
   const message = `cannot ${what} within ${givenMs} ms: ${last.message}`;
-  return new ClientError(last.code, message, {
-    cause: last,
-    kafkaCode: last.kafkaError && errorCodes[last.kafkaError],
-    outcome: isUnknown ? 'unknown' : 'rejected',
-    retriable: true,
-  });
+  return copyError(last, { message, outcome: isUnknown ? 'unknown' : 'rejected' });
 }

@@ -11,7 +11,11 @@ import type { ClientPorts } from './ports.ts';
  *
  * @throws ClientError `CLIENT_UNSUPPORTED` on a version of Node that is too old
  */
-export function nodePorts(tls: TlsOptions | undefined, logger?: Logger, keepAliveMs = 60_000): ClientPorts {
+export function nodePorts(
+  tls: TlsOptions | undefined,
+  logger?: Omit<Logger, 'child'>,
+  keepAliveMs = 60_000,
+): ClientPorts {
   if (Number.parseInt(process.versions.node, 10) < 22 && !('bun' in process.versions || 'deno' in process.versions))
     throw new ClientError('CLIENT_UNSUPPORTED', `this client needs Node 22 or later; this is ${process.versions.node}`);
   const network = createNodeNetwork({ keepAliveMs });

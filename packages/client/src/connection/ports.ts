@@ -1,4 +1,5 @@
 import type { Clock, Connection, Logger, Random, SocketAddress } from '@streambus/runtime';
+import { is, type Rule } from '@streambus/runtime';
 import type { Signal } from '../support/options/node-types.ts';
 
 /** Fields of a Produce response that a `SentRecord` does not have. */
@@ -23,3 +24,5 @@ export interface ClientPorts {
   /** Observes each successful Produce response of a partition, before its sends resolve. */
   onProduced?(topic: string, partition: number, response: ProducedBatch): void;
 }
+
+export const portsRule: Rule = [is.withMethods('', 'dial')[0], 'an object with clock, random, logger and dial'];

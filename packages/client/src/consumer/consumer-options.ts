@@ -54,6 +54,7 @@ const member = () => ({
   ...reading(),
 });
 const handling = () => ({
+  handlerTimeoutMs: optional<number>(milliseconds(1, Infinity)),
   retryDelayMs: optional<number>(milliseconds(0, Number.MAX_VALUE)),
   deadLetterTopic: optional<RetryPolicy['deadLetterTopic']>([isTopic, 'a topic name or the result of topic()']),
   maxAttempts: count(),

@@ -2,7 +2,6 @@ import { nextTurn } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { closedError } from '../cluster/connections.ts';
 import { checkHandler } from '../handlers/handler-options.ts';
-import { awaitEach } from '../handlers/invoke-handler.ts';
 import { TransactionInputs } from '../handlers/transactions/transaction-inputs.ts';
 import type { Transaction } from '../producer/transactions/transactional-producer.ts';
 import type { TransactionOptions, Transactions } from '../producer/transactions/transactions.ts';
@@ -10,6 +9,7 @@ import type { AnyCodec } from '../records/topics/codec.ts';
 import { toTopic } from '../records/topics/subscription.ts';
 import type { Topic } from '../records/topics/topic.ts';
 import { ClientError } from '../support/errors/client-error.ts';
+import { awaitEach } from '../support/options/callbacks.ts';
 import { onAbort } from '../support/options/on-abort.ts';
 import { readProcessOptions } from './consumer-options.ts';
 import { GroupConsumer } from './group/group-consumer.ts';
@@ -70,7 +70,7 @@ export class ProcessingTransactions {
     work: (transaction: ProcessingTransaction) => Promise<T>,
     options?: TransactionOptions,
   ): Promise<T> {
-    checkHandler('transaction', work);
+    checkHandler('the work of transaction', work);
     const complete = async (transaction: Transaction, inputs: TransactionInputs): Promise<T> =>
       (await awaitEach(work(this.#extend(id, transaction, inputs)))) as T;
     return await this.transact(id, complete, options);
@@ -107,7 +107,7 @@ export class ProcessingTransactions {
     const process: Process = async (given, givenOptions, handler) => {
       try {
         const options = readProcessOptions(givenOptions);
-        checkHandler('process', handler);
+        checkHandler('the handler of process', handler);
         // An empty transaction does no I/O, so a loop that ignores the result would starve the event loop.
         if (options.signal?.aborted) return await nextTurn(this.#link.ports.clock).then(() => 0);
         const topic = toTopic(given);

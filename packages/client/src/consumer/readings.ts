@@ -10,6 +10,7 @@ import {
 } from '../handlers/consumer-handle.ts';
 import type { SendRecord } from '../handlers/dead-letter.ts';
 import { checkHandler } from '../handlers/handler-options.ts';
+import { type Handler, Runner, type RunnerOptions } from '../handlers/runner.ts';
 import type { TransactionalRunOptions } from '../handlers/transactions/transactional-run.ts';
 import { type TransactionalHandler, TransactionalWorker } from '../handlers/transactions/transactional-worker.ts';
 import { checkTransactionalId, type Transactions } from '../producer/transactions/transactions.ts';
@@ -34,7 +35,7 @@ import { GroupConsumer } from './group/group-consumer.ts';
 import { GroupConsumption } from './group/group-consumption.ts';
 import type { GroupReadOptions } from './group/group-options.ts';
 import { GroupReading } from './group/group-reading.ts';
-import { GroupWorker, type Handler } from './group/group-worker.ts';
+import { GroupWorker } from './group/group-worker.ts';
 import type { BatchOptions, RunOptions } from './group/run-options.ts';
 import { ProcessingTransactions } from './processing-transactions.ts';
 import { PartitionReading } from './read/partition-reading.ts';
@@ -103,19 +104,27 @@ export class Readings {
   }
 
   run(topics: Topics, given: RunOptions, handler: Handler): ConsumerHandle {
-    return this.start('run', given, handler, (link) => {
-      const options = readRunOptions(given);
-      const consumer = new GroupConsumer(link, new Subscription(topics, options.deadLetterTopic), options);
-      return new GroupConsumption(consumer, new GroupWorker({ link, consumer, options, handler, send: this.#send }));
-    });
+    return this.start(
+      'run',
+      () => readRunOptions(given),
+      handler,
+      (runner) => {
+        const consumer = this.#join(topics, runner);
+        return new GroupConsumption(runner, consumer, new GroupWorker(runner, consumer, handler));
+      },
+    );
   }
 
   runBatches(topics: Topics, given: BatchOptions, handler: BatchHandler): ConsumerHandle {
-    return this.start('runBatches', given, handler, (link) => {
-      const options = readBatchOptions(given);
-      const consumer = new GroupConsumer(link, new Subscription(topics, options.deadLetterTopic), options);
-      return new GroupConsumption(consumer, new BatchWorker({ link, consumer, options, handler, send: this.#send }));
-    });
+    return this.start(
+      'runBatches',
+      () => readBatchOptions(given),
+      handler,
+      (runner) => {
+        const consumer = this.#join(topics, runner);
+        return new GroupConsumption(runner, consumer, new BatchWorker(runner, consumer, handler));
+      },
+    );
   }
 
   runInTransactions(
@@ -124,28 +133,38 @@ export class Readings {
     given: TransactionalRunOptions,
     handler: TransactionalHandler,
   ): ConsumerHandle {
-    return this.start('runInTransactions', given, handler, (link) => {
-      checkTransactionalId(id);
-      const options = readTransactionalOptions(given);
-      const subscription = new Subscription(topics, options.deadLetterTopic);
-      const consumer = new GroupConsumer(link, subscription, { ...options, isTransactional: true });
-      const worker = new TransactionalWorker({
-        link,
-        consumer,
-        options,
-        handler,
-        retainId: () => this.#transactions.retain(id),
-        transact: (work) => this.processing.transact(id, work, { timeoutMs: options.timeoutMs }),
-      });
-      return new GroupConsumption(consumer, worker);
-    });
+    return this.start(
+      'runInTransactions',
+      () => readTransactionalOptions(given),
+      handler,
+      (runner) => {
+        checkTransactionalId(id);
+        const consumer = this.#join(topics, runner, true);
+        const worker = new TransactionalWorker({
+          runner,
+          consumer,
+          handler,
+          retainId: () => this.#transactions.retain(id),
+          transact: (work) => this.processing.transact(id, work, { timeoutMs: runner.options.timeoutMs }),
+        });
+        return new GroupConsumption(runner, consumer, worker);
+      },
+    );
   }
 
   work(topics: Topics, given: WorkOptions, handler: Handler): ConsumerHandle {
-    return this.start('work', given, handler, (link) => {
-      const options = readWorkOptions(given);
-      const subscription = new Subscription(topics, options.deadLetterTopic);
-      return consumeRecords({ link, subscription, options, handler, send: this.#send });
+    return this.start(
+      'work',
+      () => readWorkOptions(given),
+      handler,
+      (runner) => consumeRecords(runner, new Subscription(topics, runner.options.deadLetterTopic), handler),
+    );
+  }
+
+  #join(topics: Topics, { options }: Runner<RunnerOptions & GroupReadOptions>, isTransactional = false): GroupConsumer {
+    return new GroupConsumer(this.#link, new Subscription(topics, options.deadLetterTopic), {
+      ...options,
+      isTransactional,
     });
   }
 
@@ -203,18 +222,18 @@ export class Readings {
     return () => void this.#open.delete(closable);
   }
 
-  /** Starts a consumer that the client closes. Errors of `create` reject the handle. */
-  start(
+  /** Starts a consumer that the client closes. Errors of `readOptions` and `create` reject the handle. */
+  start<Options extends RunnerOptions & Pick<RunOptions, 'signal'>>(
     method: string,
-    options: { readonly signal?: AbortSignal | undefined },
+    readOptions: () => Options,
     handler: unknown,
-    create: (link: ClusterLink) => Consumption,
+    create: (runner: Runner<Options>) => Consumption,
   ): ConsumerHandle {
     try {
-      const consumption = create(this.#link);
-      checkHandler(method, handler);
-      const onEnd = this.#register(consumption);
-      return startConsumption(consumption, { link: this.#link, signal: options.signal, onEnd });
+      const options = readOptions();
+      checkHandler(`the handler of ${method}`, handler);
+      const consumption = create(new Runner(this.#link, method, options, this.#send));
+      return startConsumption(consumption, options.signal, this.#register(consumption));
     } catch (thrown) {
       return failedHandle(thrown);
     }

@@ -118,7 +118,7 @@ export class TopicTable implements Table<unknown, unknown> {
   }
 
   watch(listener: (change: TableChange<unknown, unknown>) => void): () => void {
-    checkHandler('watch', listener);
+    checkHandler('the listener of watch', listener);
     const own = (change: TableChange<unknown, unknown>): void => listener(change);
     this.#listeners.add(own);
     return () => void this.#listeners.delete(own);
@@ -274,9 +274,10 @@ export class TopicTable implements Table<unknown, unknown> {
   }
 
   #report(thrown: unknown, record?: DecodedRecord): void {
-    const { onError = warn } = this.#options;
+    const { onError } = this.#options;
     record?.markReported();
-    callSafely('onError', () => onError(thrown, record));
+    if (onError === undefined) warn(thrown);
+    else callSafely('onError', () => onError(thrown, record));
   }
 }
 

@@ -8,8 +8,8 @@ export interface Attempt {
   /** Whether another member may have the record by now, because this one has taken too long. */
   readonly isLost: boolean;
   /**
-   * Aborted when the result is no longer wanted: the record was lost to another member, or the deadline of `close` has
-   * passed. A graceful close does not abort it.
+   * Aborted when the result is no longer wanted: the record was lost to another member, or `handlerTimeoutMs` or the
+   * deadline of `close` has passed. A graceful close does not abort it.
    */
   readonly signal: AbortSignal;
 }
@@ -17,15 +17,12 @@ export interface Attempt {
 /** One instance exists per call of a handler, so the signal is created only if it is used. */
 export class CurrentAttempt implements Attempt {
   readonly attempt: number;
+  isLost = false;
   #controller: AbortController | undefined;
   #reason: Error | undefined;
 
   constructor(attempt: number) {
     this.attempt = attempt;
-  }
-
-  get isLost(): boolean {
-    return this.#reason !== undefined;
   }
 
   get signal(): AbortSignal {
@@ -35,6 +32,11 @@ export class CurrentAttempt implements Attempt {
   }
 
   abort(reason: Error): void {
+    this.isLost = true;
+    this.timeOut(reason);
+  }
+
+  timeOut(reason: Error): void {
     this.#reason ??= reason;
     this.#controller?.abort(this.#reason);
   }

@@ -4,6 +4,8 @@ import type { TopicPartition } from '../records/topic-partition.ts';
 import { type Abandoned, toCloseError } from '../support/closing/close-error.ts';
 import { isCalledByWork } from '../support/closing/current-work.ts';
 import { type CloseOptions, Deadline } from '../support/closing/deadline.ts';
+import type { ConsumerProblem } from '../support/outage.ts';
+import type { Runner } from './runner.ts';
 import { warn } from './warn.ts';
 
 /**
@@ -30,17 +32,21 @@ export interface ConsumerStatus {
   readonly partitions: readonly PartitionStatus[];
   /** The total lag of the partitions. Undefined if any partition's lag is unknown. */
   readonly lag: number | undefined;
-  /**
-   * The latest error of a handler, a hook or the consumer itself, which stays after the consumer has recovered. Without
-   * one, the error of a join or a fetch that is being retried.
-   */
+  /** The error of a request that is being retried. Otherwise the latest error of a handler, a hook or the consumer. */
   readonly lastError: unknown;
+  /** What keeps the consumer from making progress now; of several problems, the one that has lasted longest. */
+  readonly problem: ConsumerProblem | undefined;
+  /** Whether it is `running` or `disconnected`, and has no problem that has lasted 30 seconds. */
+  readonly isHealthy: boolean;
 }
 
-/** A running consumer. As a promise, it resolves when it was closed, and rejects when it fails or abandons work. */
-export interface WorkHandle extends Promise<void>, AsyncDisposable {
-  /** Resolves when the consumer has joined its group. Rejects if it ends before that. */
-  readonly ready: Promise<void>;
+/** A failover takes less time than this. */
+const unhealthyAfterMs = 30_000;
+
+/** A running consumer. Unlike its {@link WorkHandle} it is not a promise, so an async function can return it. */
+export interface RunningWorker extends AsyncDisposable {
+  /** Resolves when the consumer was closed, and rejects when it fails or abandons work. */
+  readonly done: Promise<void>;
   status(): ConsumerStatus;
   /** Takes no further records until {@link resume}. The consumer stays in its group. */
   pause(): void;
@@ -53,11 +59,17 @@ export interface WorkHandle extends Promise<void>, AsyncDisposable {
   close(options?: CloseOptions): Promise<void>;
 }
 
+/** A consumer from its start. As a promise, it settles like `done`. */
+export interface WorkHandle extends RunningWorker, Promise<void> {
+  /** Resolves when the consumer has joined its group. Rejects if it ends before that. */
+  readonly ready: Promise<RunningWorker>;
+}
+
 /** Where `seek` continues: an offset, an end of the partition, or the first record at or after a time. */
 export type SeekTarget = number | 'beginning' | 'end' | Date;
 
 /** A running member of a consumer group. */
-export interface ConsumerHandle extends WorkHandle {
+export interface RunningConsumer extends RunningWorker {
   /**
    * Starts no further handler for these partitions or topics, also if they are assigned later. Default: all. In
    * `runInTransactions`, a record that an asynchronous codec is decoding still reaches its handler.
@@ -67,13 +79,18 @@ export interface ConsumerHandle extends WorkHandle {
   pause(partitions?: readonly PartitionSelector[]): void;
   resume(partitions?: readonly PartitionSelector[]): void;
   /**
-   * Continues an assigned partition elsewhere. Handlers that are running finish, but no longer move its position. An
-   * offset is committed at once, any other target with the first record after it. In `runInTransactions`, only the next
-   * transaction commits it, and `close` starts none.
+   * Continues an assigned partition elsewhere. Handlers that are running finish, but no longer move its position. The
+   * target is committed at once. In `runInTransactions`, only the next transaction commits it, and `close` starts none.
    *
    * @throws ClientError `CLIENT_INVALID` if the partition is not assigned to this consumer
    */
   seek(partition: TopicPartition, target: SeekTarget): void;
+}
+
+/** A member of a consumer group from its start. As a promise, it settles like `done`. */
+export interface ConsumerHandle extends RunningConsumer, Promise<void> {
+  /** Resolves when the consumer has joined its group. Rejects if it ends before that. */
+  readonly ready: Promise<RunningConsumer>;
 }
 
 /** A consumer or reader that the client's `close` waits for. */
@@ -91,36 +108,37 @@ export interface Closable {
 
 /** The consumer behind a handle. */
 export interface Consumption extends Closable {
+  readonly runner: Runner;
   readonly ready: Promise<void>;
   /** Resolves when the consumer takes no more records. @throws when it cannot continue */
   run(): Promise<void>;
-  status(): ConsumerStatus;
+  status(): Pick<ConsumerStatus, 'state' | 'partitions' | 'lag'> & {
+    readonly problems: readonly (ConsumerProblem | undefined)[];
+  };
   setPaused(partitions: readonly PartitionSelector[] | undefined, isPaused: boolean): void;
   seek(partition: TopicPartition, target: SeekTarget): void;
 }
 
-export interface HandleDependencies {
-  readonly link: ClusterLink;
-  readonly signal: AbortSignal | undefined;
-  /** Called when the consumer has ended. */
-  onEnd(): void;
-}
-
-/** Runs a consumer until it is closed or fails. */
+/** Runs a consumer until it is closed or fails. @param onEnd - called when it has ended */
 export function startConsumption(
   consumption: Consumption,
-  { link, signal, onEnd }: HandleDependencies,
+  signal: AbortSignal | undefined,
+  onEnd: () => void,
 ): ConsumerHandle {
+  const { runner } = consumption;
   let failure: { readonly thrown: unknown } | undefined;
+  const checked = runner.checkDeadLetterTopic();
   const stop = (): void => void consumption.close();
   const run = async (): Promise<void> => {
     signal?.addEventListener('abort', stop, { once: true });
     if (signal?.aborted) stop();
-    await consumption.run().catch((thrown: unknown) => {
+    const running = consumption.run();
+    await Promise.race([running, checked.then(() => running)]).catch((thrown: unknown) => {
       failure = { thrown };
     });
     signal?.removeEventListener('abort', stop);
     const error = toCloseError([await consumption.close()]);
+    runner.end();
     onEnd();
     if (failure !== undefined) throw failure.thrown;
     if (error === undefined) return;
@@ -129,13 +147,27 @@ export function startConsumption(
     throw error;
   };
   const done = run();
-  return toHandle(done, () => consumption.ready, {
-    status: () => ({ ...consumption.status(), ...(failure && { state: 'failed', lastError: failure.thrown }) }),
+  return toHandle(done, () => Promise.all([checked, consumption.ready]), {
+    status: () => (failure === undefined ? statusOf(consumption) : failedStatus(failure.thrown)),
     pause: (partitions) => consumption.setPaused(partitions, true),
     resume: (partitions) => consumption.setPaused(partitions, false),
     seek: (partition, target) => consumption.seek(partition, target),
-    close: (options) => closeWithin(link, options, async (deadline) => [await consumption.close(deadline)]),
+    close: (options) => closeWithin(runner.link, options, async (deadline) => [await consumption.close(deadline)]),
   });
+}
+
+function statusOf(consumption: Consumption): ConsumerStatus {
+  const { runner } = consumption;
+  const { problems, ...status } = consumption.status();
+  const present = status.state === 'closed' ? [] : [...problems, runner.problem].filter((each) => each !== undefined);
+  const lastError = present.find(({ type }) => type === 'cluster')?.error ?? runner.lastError;
+  const [problem] = present.toSorted((one, other) => other.durationMs - one.durationMs);
+  const isMember = status.state === 'running' || status.state === 'disconnected';
+  return { ...status, lastError, problem, isHealthy: isMember && (problem?.durationMs ?? 0) < unhealthyAfterMs };
+}
+
+function failedStatus(lastError: unknown): ConsumerStatus {
+  return { state: 'failed', partitions: [], lag: undefined, lastError, problem: undefined, isHealthy: false };
 }
 
 /** The handle of a consumer that could not be created. It rejects, as any other async function would. */
@@ -143,15 +175,8 @@ export function failedHandle(thrown: unknown): ConsumerHandle {
   const fail = (): never => {
     throw thrown;
   };
-  const ready = Promise.reject(thrown);
-  ready.catch(() => {});
-  return toHandle(Promise.reject(thrown), () => ready, {
-    status: () => ({ state: 'failed', partitions: [], lag: undefined, lastError: thrown }),
-    pause: fail,
-    resume: fail,
-    seek: fail,
-    close: async () => {},
-  });
+  const methods = { status: () => failedStatus(thrown), pause: fail, resume: fail, seek: fail, close: async () => {} };
+  return toHandle(Promise.reject(thrown), () => Promise.reject(thrown), methods);
 }
 
 /**
@@ -176,18 +201,21 @@ export async function closeWithin(
 
 function toHandle(
   done: Promise<void>,
-  getReady: () => Promise<void>,
-  methods: Pick<ConsumerHandle, 'status' | 'pause' | 'resume' | 'seek' | 'close'>,
+  getReady: () => Promise<unknown>,
+  methods: Pick<RunningConsumer, 'status' | 'pause' | 'resume' | 'seek' | 'close'>,
 ): ConsumerHandle {
-  let ready: Promise<void> | undefined;
-  const get = (): Promise<void> => {
-    // A program that awaits `ready` gets a startup failure there, and may never await the handle.
-    ready ??= getReady().catch((thrown: unknown) => {
-      done.catch(() => {});
-      throw thrown;
-    });
+  const running: RunningConsumer = { ...methods, done, [Symbol.asyncDispose]: () => methods.close() };
+  let ready: Promise<RunningConsumer> | undefined;
+  const get = (): Promise<RunningConsumer> => {
+    ready ??= getReady().then(
+      () => running,
+      (thrown: unknown) => {
+        // A program that awaits `ready` gets a startup failure there, and may never await the handle.
+        done.catch(() => {});
+        throw thrown;
+      },
+    );
     return ready;
   };
-  const handle = Object.assign(done, methods, { ready: done, [Symbol.asyncDispose]: () => methods.close() });
-  return Object.defineProperty(handle, 'ready', { get, enumerable: false });
+  return Object.defineProperty(Object.assign(done, running), 'ready', { get }) as ConsumerHandle;
 }

@@ -1,7 +1,8 @@
+import { is } from '@streambus/runtime';
 import type { AnyCodec } from '../records/topics/codec.ts';
 import type { Topic } from '../records/topics/topic.ts';
 import { ClientError } from '../support/errors/client-error.ts';
-import { show } from '../support/options/values.ts';
+import { check } from '../support/options/schemas.ts';
 
 /** What happens to a record whose handler threw. */
 export interface RetryPolicy {
@@ -16,14 +17,19 @@ export interface RetryPolicy {
   readonly maxAttempts?: number | undefined;
 }
 
-/** @throws ClientError `CLIENT_INVALID` */
-export function checkHandler(method: string, handler: unknown): void {
-  if (typeof handler !== 'function')
-    throw new ClientError('CLIENT_INVALID', `the handler of ${method} is ${show(handler)}; it must be a function`);
+/** Options of all calls that run a handler. */
+export interface HandlerOptions extends RetryPolicy {
+  /**
+   * Fails an attempt with `CLIENT_TIMEOUT` after this many milliseconds, and aborts its `signal`. A handler that ignores
+   * the signal may overlap later ones. Default: none, and `status()` reports a handler that has run for five minutes.
+   */
+  readonly handlerTimeoutMs?: number | undefined;
+}
+
+/** @param name - such as `the handler of run` @throws ClientError `CLIENT_INVALID` */
+export function checkHandler(name: string, handler: unknown): void {
+  check(name, handler, is.function);
   // Calling a generator runs none of its code, so its records would be committed without being processed.
   if (Object.prototype.toString.call(handler).endsWith('GeneratorFunction]'))
-    throw new ClientError(
-      'CLIENT_INVALID',
-      `the handler of ${method} is a generator; it must be a plain or async function`,
-    );
+    throw new ClientError('CLIENT_INVALID', `${name} is a generator; it must be a plain or async function`);
 }

@@ -9,6 +9,7 @@ import { type OutgoingRecord, type SentRecord, toRecordInput } from '../records/
 import type { TopicPartition } from '../records/topic-partition.ts';
 import { type ChoosePartition, checkTopicName } from '../records/topics/topic.ts';
 import { asNeverSent, ClientError, toClientError } from '../support/errors/client-error.ts';
+import { Outage } from '../support/outage.ts';
 import { type BatchCodec, compressAhead, EncodingTurns, loadCodec } from './compress.ts';
 import type { Batch } from './core/batch.ts';
 import type { ProducerIdentity } from './core/partition-queue.ts';
@@ -42,6 +43,7 @@ export class Producer {
   readonly #transaction: ProducerTransaction | undefined;
   readonly #core: ProducerCore<Receipt>;
   readonly #partitioner: Partitioner;
+  readonly #outage: Outage;
   readonly #results = new Results();
   readonly #early = new EarlyRecords();
   readonly #missingSince = new Map<string, number>();
@@ -69,6 +71,7 @@ export class Producer {
     this.delays = new DelaySupport(link);
     this.#transaction = transaction;
     this.#acks = acks;
+    this.#outage = new Outage(link.ports, 'send records');
     const limits = endsAtFailure === true ? { ...link.settings, endsAtFailure } : link.settings;
     this.#core = new ProducerCore(limits, link.view, link.ports.random, transaction !== undefined);
     this.#partitioner = new Partitioner(this.#core, link.ports.random);
@@ -293,6 +296,7 @@ export class Producer {
     if (plan.needsProducerId) void this.#identify();
     if (plan.unregistered.length > 0) void this.#register(plan.unregistered);
     if (plan.needsMetadata) void this.#refresh();
+    if (plan.needsMetadata || this.#outage.error !== undefined) this.#outage.note(this.#core.retryError);
     // The deadline of a record that `close` has abandoned must not keep the process alive.
     this.#wakeAt(this.#isClosed && this.#isIdle ? Number.POSITIVE_INFINITY : plan.wakeAtMs);
     if (this.#isIdle) {

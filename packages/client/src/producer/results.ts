@@ -44,7 +44,7 @@ function deliver({
   error,
 }: Settlement<Receipt>): void {
   if (error !== undefined) {
-    for (const receipt of receipts) receipt.failed(error);
+    for (const receipt of receipts) receipt?.failed(error);
     return;
   }
   const batch = { topic, partition, offset: baseOffset, timestamp: appendTimeMs };
@@ -52,7 +52,8 @@ function deliver({
   const dropped = duplicates?.length ? new Set(duplicates) : undefined;
   let index = 0;
   for (const receipt of receipts) {
-    receipt.written(dropped?.has(index++) ? { ...batch, isDuplicate: true } : batch, offset);
+    const isDuplicate = dropped?.has(index++);
+    receipt?.written(isDuplicate ? { ...batch, isDuplicate } : batch, offset);
     if (baseOffset >= 0) offset++;
   }
 }

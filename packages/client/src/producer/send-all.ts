@@ -1,6 +1,5 @@
-import { errorCodes } from '@streambus/kafka';
 import { type Clock, nextTurn, untilAborted } from '@streambus/runtime';
-import { ClientError } from '../support/errors/client-error.ts';
+import { asUnknown, type ClientError } from '../support/errors/client-error.ts';
 import { isThenable } from '../support/options/callbacks.ts';
 import { onAbort } from '../support/options/on-abort.ts';
 import type { Receipt } from './receipt.ts';
@@ -35,19 +34,6 @@ export function sendAll<Item>(
   return signal === undefined ? sending : untilAborted(sending, signal);
 }
 
-/** The outcome of one record does not apply to a call that may have written others. */
-function asPartial(error: ClientError): ClientError {
-  if (error.outcome === 'unknown') return error;
-  const { code, message, retriable, kafkaError, kafkaMessage } = error;
-  return new ClientError(code, `${message}; other records of sendAll may have been written`, {
-    cause: error,
-    outcome: 'unknown',
-    retriable,
-    kafkaCode: kafkaError && errorCodes[kafkaError],
-    kafkaMessage,
-  });
-}
-
 /** One call of `sendAll`. It is the receipt of all its records, which saves a promise for each. */
 class BulkSend<Item> implements Receipt {
   timestamp = -1;
@@ -73,7 +59,10 @@ class BulkSend<Item> implements Receipt {
     const [taken] = await Promise.allSettled([this.#takeAll(records)]);
     while (this.#pending > 0) await this.#nextResult();
     // The error of the source alone tells the caller that all earlier records were written.
-    if (this.#failure !== undefined) throw this.#rejected === this.#count ? this.#failure : asPartial(this.#failure);
+    if (this.#failure !== undefined)
+      throw this.#rejected === this.#count
+        ? this.#failure
+        : asUnknown(this.#failure, 'other records of sendAll may have been written');
     if (taken.status === 'rejected') throw taken.reason;
     return this.#count;
   }

@@ -18,9 +18,11 @@ import { withRetries } from '../admin/with-retries.ts';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { ShareConsumption } from '../consumer/share/share-consumption.ts';
 import type { Consumption, WorkHandle } from '../handlers/consumer-handle.ts';
+import type { Runner } from '../handlers/runner.ts';
 import type { OutgoingRecord } from '../records/outgoing-record.ts';
 import type { StandardSchema } from '../records/topics/standard-schema.ts';
 import { ClientError, isTopicMissing } from '../support/errors/client-error.ts';
+import { check } from '../support/options/schemas.ts';
 import { show } from '../support/options/values.ts';
 import type { CallKind, CallOrder } from './call-order.ts';
 import { JobData, parseLeniently } from './job-data.ts';
@@ -55,13 +57,15 @@ import {
 /** Bounds the memory of one listing. */
 const maxRememberedRefs = 500_000;
 
+type WorkerOptions = QueueWorkOptions & { readonly group: string };
+
 /** Starts consumers that the client closes. */
 export interface ConsumerStarter {
   start(
     method: string,
-    options: QueueWorkOptions,
+    readOptions: () => WorkerOptions,
     handler: unknown,
-    create: (link: ClusterLink) => Consumption,
+    create: (runner: Runner<WorkerOptions>) => Consumption,
   ): WorkHandle;
 }
 
@@ -133,13 +137,17 @@ export class ClusterQueue implements Queue {
     const [given, handler] = typeof first === 'function' ? [{}, first] : [first, second as JobHandler<unknown>];
     const { readings, ensure, forceLookup } = this.#dependencies;
     const queue = this.name;
-    return readings.start('work', given, handler, (link) => {
-      const options = readQueueWorkOptions(given);
+    const readOptions = (): WorkerOptions => {
+      const own = readQueueWorkOptions(given);
+      return { ...own, group: queue, handlerTimeoutMs: own.handlerTimeoutMs ?? own.timeoutMs };
+    };
+    return readings.start('work', readOptions, handler, (runner) => {
+      const { options } = runner;
       // A worker waits for a missing topic, and the queue may have been deleted since its last use.
       forceLookup();
-      const dependencies = { link, queue, data: this.#data, retry: this.#options, options, handler };
+      const dependencies = { runner, queue, data: this.#data, retry: this.#options, handler };
       return new ShareConsumption({
-        link,
+        runner,
         concurrency: options.concurrency,
         worker: {
           groupId: queue,
@@ -265,6 +273,7 @@ export class ClusterQueue implements Queue {
   }
 
   async setRateLimit(limit: RateLimit | null): Promise<void> {
+    check('the limit of setRateLimit', limit, [(value) => value !== undefined, '{ max, perMs }, or null']);
     const own = limit === null ? undefined : readRateLimit(limit);
     await this.#call('set the rate limit of', (transport) => setQueueRateLimit(transport, this.name, own));
   }

@@ -1,25 +1,21 @@
 import { jobHeaders, jobRef, jobRefHeader } from '@streambus/kafka';
-import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { DecodedRecord } from '../consumer/read/received-record.ts';
 import { type Delivery, DeliveryAttempt } from '../consumer/share/delivery.ts';
 import type { Processor, ProcessorHost } from '../consumer/share/share-consumption.ts';
-import { awaitEach, invokeHandler } from '../handlers/invoke-handler.ts';
-import { warn } from '../handlers/warn.ts';
+import type { Runner } from '../handlers/runner.ts';
 import { type Topic, topic } from '../records/topics/topic.ts';
 import { ClientError } from '../support/errors/client-error.ts';
 import { NonRetryableError, RetryAfter } from '../support/errors/handler-errors.ts';
-import { callSafely, withinDeadline } from '../support/options/callbacks.ts';
 import type { JobData } from './job-data.ts';
 import { encodeFailure } from './job-failure.ts';
 import { backoffOf, lastHeader, maxAttemptsOf, scheduleOf } from './job-headers.ts';
-import type { Job, JobHandler, JobRetryOptions, QueueWorkOptions } from './queue.ts';
+import type { Job, JobHandler, JobRetryOptions } from './queue.ts';
 
 export interface JobProcessorDependencies {
-  readonly link: ClusterLink;
+  readonly runner: Runner;
   readonly queue: string;
   readonly data: JobData;
   readonly retry: JobRetryOptions;
-  readonly options: QueueWorkOptions;
   readonly handler: JobHandler<unknown>;
 }
 
@@ -76,31 +72,15 @@ export class JobProcessor implements Processor {
   }
 
   #run(delivery: Delivery, job: Job): Promise<unknown> {
-    const { link, queue, handler, options } = this.#dependencies;
+    const { runner, handler } = this.#dependencies;
     const { partition, offset, timestamp, key, value, headers } = delivery;
     const attempt = new DeliveryAttempt(delivery);
-    // Only telemetry reads the record.
-    const records = link.telemetry.isActive
-      ? [new DecodedRecord(this.#topic, partition, offset, timestamp, key, value, headers)]
-      : [];
-    const invocation = { method: 'work', group: queue, records, attempt: job.attempt } as const;
-    const { timeoutMs } = options;
-    if (timeoutMs === undefined) return invokeHandler(link, invocation, () => handler(job, attempt));
-    const timeoutError = (): Error => {
-      const error = new ClientError(
-        'CLIENT_TIMEOUT',
-        `the job ${job.id} of ${queue} has not finished within ${timeoutMs} ms`,
-      );
-      // Later, so that the timeout is the result even if the handler returns when it is aborted.
-      queueMicrotask(() => delivery.abort(error));
-      return error;
-    };
-    const deadline = { clock: link.ports.clock, timeoutMs, timeoutError, signal: this.#host.abandoned };
-    return invokeHandler(link, invocation, () => withinDeadline(awaitEach(handler(job, attempt)), deadline));
+    const recordOf = () => new DecodedRecord(this.#topic, partition, offset, timestamp, key, value, headers);
+    return runner.call(job, attempt, () => handler(job, attempt), recordOf);
   }
 
   #fail(delivery: Delivery, job: Job, thrown: unknown, isInvalid: boolean): void {
-    const { retry, options } = this.#dependencies;
+    const { retry, runner } = this.#dependencies;
     this.#host.worker.finish(delivery, false);
     // The handler of a lost job has probably only obeyed its signal.
     if (delivery.isLost) delivery.handBack();
@@ -109,8 +89,7 @@ export class JobProcessor implements Processor {
     else {
       const isFinal = isInvalid || thrown instanceof NonRetryableError || job.attempt >= job.maxAttempts;
       delivery.fail(encodeFailure(thrown), isFinal ? undefined : backoffOf(delivery, retry));
-      this.#host.onError(thrown);
-      callSafely('onError', () => (options.onError ?? warn)(thrown, job));
+      runner.report(thrown, job);
     }
   }
 }

@@ -2,9 +2,10 @@ import { defineOptions, is, type Rule } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import { delayRule, idRule } from '../records/delivery-options.ts';
 import type { StandardSchema } from '../records/topics/standard-schema.ts';
+import { schemaRule } from '../records/topics/standard-schema.ts';
 import { invalid } from '../support/errors/client-error.ts';
-import { milliseconds, optional, required, strictly } from '../support/options/schemas.ts';
-import { hasMethods, show } from '../support/options/values.ts';
+import { check, milliseconds, optional, required, strictly } from '../support/options/schemas.ts';
+import { hasMethods } from '../support/options/values.ts';
 import type { AddOptions, BackoffOptions, QueueOptions, QueueWorkOptions, RateLimit, ScheduleTiming } from './queue.ts';
 
 /** The number of attempts is an int16 on the wire. */
@@ -19,16 +20,20 @@ const jobId: Rule = [
   (value) => idRule[0](value) && (value as string)[0] !== '@' && (value as string).isWellFormed(),
   `${idRule[1]} that does not start with @`,
 ];
+const settings: Rule = [
+  (value) =>
+    is.object[0](value) &&
+    Object.values(value as object).every(
+      (each) => typeof each === 'string' || typeof each === 'boolean' || Number.isFinite(each),
+    ),
+  'an object of topic settings, each a string, a number or a boolean',
+];
 const time: Rule = [
   (value) =>
     typeof value === 'number'
       ? value >= earliestUnixMs && value <= latestUnixMs
       : hasMethods(value, ['getTime']) && (value as Date).getTime() >= 0,
   'a valid Date, or Unix time in milliseconds (not seconds)',
-];
-const schema: Rule = [
-  (value) => hasMethods(value, []) && hasMethods(Reflect.get(value as object, '~standard'), ['validate']),
-  'a Standard Schema, such as one of zod, valibot or arktype',
 ];
 
 const count = () => optional<number>(is.integer(1));
@@ -45,10 +50,10 @@ function define<Options>(what: string, build: Parameters<typeof defineOptions<Op
 const readQueue = define<QueueOptions<never, unknown>>('queue', () =>
   z.object({
     ...retrying(),
-    schema: optional<StandardSchema<never, unknown>>(schema),
+    schema: optional<StandardSchema<never, unknown>>(schemaRule),
     partitions: count(),
     replicationFactor: count(),
-    config: optional<QueueOptions['config']>([is.object[0], 'an object of topic settings']),
+    config: optional<QueueOptions['config']>(settings),
   }),
 );
 const readAdd = define<AddOptions>('add', () =>
@@ -72,7 +77,8 @@ const readTiming = define<{ [Name in 'cron' | 'timeZone' | 'everyMs' | 'skipMiss
 export const readQueueWorkOptions: (options: QueueWorkOptions) => QueueWorkOptions = define('work', () =>
   z.object({
     concurrency: count(),
-    timeoutMs: optional<number>(milliseconds(1, Number.MAX_VALUE)),
+    handlerTimeoutMs: optional<number>(milliseconds(1, Infinity)),
+    timeoutMs: optional<number>(milliseconds(1, Infinity)),
     prefetch: optional<boolean>(is.boolean),
     onError: optional<QueueWorkOptions['onError']>(is.function),
     signal: optional<AbortSignal>(is.signal),
@@ -94,11 +100,11 @@ export function checkAddOptions(options: AddOptions): void {
 }
 
 export function checkScheduleName(name: string): void {
-  if (!is.nonEmptyString[0](name))
-    throw invalid(`the name of a schedule is ${show(name)}; it must be a non-empty string`);
+  check('the name of a schedule', name, is.nonEmptyString);
 }
 
 export function checkTiming(timing: ScheduleTiming): void {
+  check('the timing of schedule', timing, is.object);
   const { cron, everyMs, timeZone } = readTiming(timing);
   if ((cron === undefined) === (everyMs === undefined)) throw invalid('schedule needs either cron or everyMs');
   if (cron === undefined && timeZone !== undefined) throw invalid('timeZone of schedule applies only to cron');

@@ -1,5 +1,6 @@
 import type { Attempt } from '../handlers/attempt.ts';
 import type { WorkHandle } from '../handlers/consumer-handle.ts';
+import type { HandlerOptions } from '../handlers/handler-options.ts';
 import type { StandardSchema } from '../records/topics/standard-schema.ts';
 
 /** An exponential backoff: it doubles after each failed attempt. For a fixed one, set both to the same value. */
@@ -64,10 +65,10 @@ export interface Job<Data = unknown> {
 }
 
 /** Options of `queue.work`. */
-export interface QueueWorkOptions<Data = unknown> {
+export interface QueueWorkOptions<Data = unknown> extends Pick<HandlerOptions, 'handlerTimeoutMs'> {
   /** The number of jobs that this worker runs at the same time. Default 1. */
   readonly concurrency?: number | undefined;
-  /** Fails an attempt after this many milliseconds, and aborts its `signal`. Default: none. */
+  /** Another name of `handlerTimeoutMs`, which takes precedence. */
   readonly timeoutMs?: number | undefined;
   /** Fetches the jobs of the next 100 ms before a handler is free. They count as active. Default true. */
   readonly prefetch?: boolean | undefined;

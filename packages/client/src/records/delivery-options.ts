@@ -2,8 +2,7 @@ import type { RecordHeaderInput } from '@streambus/kafka';
 import { defineOptions, isObject, type Rule } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import { invalid } from '../support/errors/client-error.ts';
-import { milliseconds, optional, required } from '../support/options/schemas.ts';
-import { show } from '../support/options/values.ts';
+import { check, milliseconds, optional, required } from '../support/options/schemas.ts';
 
 /** Options of a record that need a StreamBus topic with `streambus.delay.enable=true`. */
 export interface DeliveryOptions {
@@ -45,7 +44,7 @@ export function isDeliveryHeader({ key }: RecordHeaderInput): boolean {
 
 /** Returns the headers that pass the options to the broker. @throws ClientError `CLIENT_INVALID` */
 export function deliveryHeaders({ delayMs = 0, deduplicate }: DeliveryOptions): RecordHeaderInput[] {
-  if (!delayRule[0](delayMs)) throw invalid(`delayMs is ${show(delayMs)}; it must be ${delayRule[1]}`);
+  check('delayMs', delayMs, delayRule);
   const headers = delayMs > 0 ? [{ key: delayHeader, value: String(Math.ceil(delayMs)) }] : [];
   if (deduplicate === undefined) return headers;
   const options = readDeduplication(isObject(deduplicate) ? deduplicate : { id: deduplicate });

@@ -230,7 +230,7 @@ it('names a wrong option, warns of an unknown one, and takes undefined as the de
   );
   await expect(cluster.work(name, { group, from: 'now' as never }, handler)).rejects.toThrow('from of work is "now"');
   await expect(cluster.work(/a/ as never, { group }, handler)).rejects.toThrow('a topic of work is a pattern');
-  expect(() => new RetryAfter(Number.NaN)).toThrow('the delay of RetryAfter is NaN');
+  expect(() => new RetryAfter(Number.NaN)).toThrow('delayMs of RetryAfter is NaN');
   const options = { group, concurrency: undefined, from: undefined, concurency: 3 };
   await cluster.run(name, options, handler).ready;
   expect(warnings).toEqual([expect.stringContaining('concurency')]);

@@ -114,7 +114,14 @@ it('reports its state and lag, pauses, resumes and seeks', async () => {
   const consumer = cluster.run(topic(name, { value: text }), { group, concurrency: 3 }, ({ value }) => {
     if (seen.push(value) === 2) consumer.pause([zero]);
   });
-  expect(consumer.status()).toEqual({ state: 'joining', partitions: [], lag: undefined, lastError: undefined });
+  expect(consumer.status()).toEqual({
+    state: 'joining',
+    partitions: [],
+    lag: undefined,
+    lastError: undefined,
+    problem: undefined,
+    isHealthy: false,
+  });
   await expect.poll(() => seen).toEqual(['0', '1']);
   await cluster.send(name, { value: 'other', partition: 1 });
   await expect
@@ -195,21 +202,15 @@ it.each(['run', 'runInTransactions'] as const)(
   },
 );
 
-it('outlasts hooks that throw or hang', async () => {
+it('outlasts an onRevoked that hangs', async () => {
   const warnings = collectWarnings();
   const [name, cluster] = [await real.topic(), real.connect()];
   await cluster.send(name, { value: 'coffee' });
   const done = defer<void>();
-  const onAssigned = (): never => {
-    throw new Error('no cache');
-  };
-  cluster.run(name, { group: unique('g'), onAssigned, onRevoked: forever }, () => done.resolve());
+  cluster.run(name, { group: unique('g'), onRevoked: forever }, () => done.resolve());
   await done.promise;
   await expect(cluster.close({ timeoutMs: 500 })).rejects.toThrow('running handlers');
-  expect(warnings).toEqual([
-    'onAssigned failed: no cache',
-    expect.stringContaining('onRevoked failed: it did not finish'),
-  ]);
+  expect(warnings).toEqual([expect.stringContaining('onRevoked failed: it did not finish')]);
 });
 
 it('aborts a handler that keeps a partition from moving', async () => {

@@ -12,6 +12,7 @@ import {
   type ResponseInputOf,
 } from '@streambus/kafka';
 import { type Clock, type Connection, delay, type Listener, type Network, type Random } from '@streambus/runtime';
+import { groupApis, SimulatedGroup } from './simulated-group.ts';
 import { SimulatedPartition } from './simulated-partition.ts';
 
 const topicId = '11111111-2222-3333-4444-555555555555';
@@ -20,6 +21,7 @@ const firstPort = 9092;
 const served = [
   ...[apis.apiVersions, apis.metadata, apis.initProducerId, apis.produce],
   ...[apis.fetch, apis.listOffsets, apis.offsetForLeaderEpoch],
+  ...groupApis,
 ];
 
 interface Broker {
@@ -41,6 +43,7 @@ export class SimulatedBrokers {
   readonly topic = 'orders';
   readonly partitions: readonly SimulatedPartition[];
   readonly addresses: readonly string[];
+  readonly group: SimulatedGroup;
   readonly #parts: SimulatedBrokersDependencies;
   readonly #brokers: readonly Broker[];
   #producers = 0;
@@ -54,6 +57,8 @@ export class SimulatedBrokers {
       connections: new Set<Connection>(),
       listener: undefined,
     }));
+    const coordinator = { nodeId: 1, host, port: firstPort + 1 };
+    this.group = new SimulatedGroup(parts.clock, coordinator, topicId, partitions);
     this.addresses = this.#brokers.map(({ port }) => `${host}:${port}`);
     this.partitions = Array.from({ length: partitions }, (_, at) => new SimulatedPartition((at % 3) + 1));
   }
@@ -125,7 +130,11 @@ export class SimulatedBrokers {
   }
 
   async #respond({ id }: Broker, api: Api, request: unknown): Promise<object> {
-    if (api === apis.apiVersions) return { errorCode: 0, apiKeys: apiVersionsRows(served) };
+    if (api === apis.apiVersions) {
+      const finalizedFeatures = [{ name: 'group.version', minVersionLevel: 1, maxVersionLevel: 1 }];
+      return { errorCode: 0, apiKeys: apiVersionsRows(served), finalizedFeaturesEpoch: 1, finalizedFeatures };
+    }
+    if (groupApis.includes(api)) return this.group.respond(api, request);
     if (api === apis.metadata) return this.#metadata();
     if (api === apis.initProducerId) return { errorCode: 0, producerId: 1000 + this.#producers++, producerEpoch: 0 };
     if (api === apis.produce) return await this.#produce(id, request as RequestOf<typeof apis.produce>);

@@ -5,6 +5,7 @@ import { retryBounds } from '../../cluster/retry-deadline.ts';
 import { watchBroker } from '../../cluster/watch-broker.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
+import { Outage } from '../../support/outage.ts';
 import { type FetchAction, FetchCore, type FetchLimits, type PositionAction } from './core/fetch-core.ts';
 import { FetchSession } from './core/fetch-session.ts';
 import { edges, type FetchedBatch, PartitionFetch, type StartAt } from './core/partition-fetch.ts';
@@ -18,6 +19,7 @@ export interface FetcherOptions extends FetchLimits {
 
 /** Prefetches partitions by executing the plans of a {@link FetchCore}. */
 export class Fetcher {
+  readonly outage: Outage;
   readonly #link: ClusterLink;
   readonly #core: FetchCore;
   readonly #parts: FetchDependencies;
@@ -33,6 +35,7 @@ export class Fetcher {
 
   constructor(link: ClusterLink, { rack, ...limits }: FetcherOptions) {
     this.#link = link;
+    this.outage = new Outage(link.ports, 'fetch records');
     this.#core = new FetchCore(link.view, link.ports.random, limits);
     this.#connectionId = link.reserveConnection('fetch');
     this.#refreshBackoff = new Backoff(retryBounds, link.ports.random);
@@ -55,6 +58,7 @@ export class Fetcher {
   /** Stops reading a partition and drops its prefetched records. */
   delete(partition: PartitionFetch): void {
     this.#core.delete(partition);
+    if (this.outage.error !== undefined) this.#schedule();
   }
 
   /** Stops delivering the records of a partition until it is resumed. */
@@ -82,6 +86,11 @@ export class Fetcher {
     // A caller that collects batches until there is none must be able to deliver them before it fails.
     else if (this.#core.failure !== undefined && !isCollecting) throw this.#core.failure;
     return batch;
+  }
+
+  /** Whether {@link take} would return a batch. */
+  has(mayTake: (partition: PartitionFetch) => boolean): boolean {
+    return this.#core.nextPartition(mayTake) !== undefined;
   }
 
   /** Resolves when {@link take} may return a different result. */
@@ -116,6 +125,7 @@ export class Fetcher {
   #run(): void {
     const { clock } = this.#link.ports;
     const plan = this.#core.plan(clock.monotonicMs());
+    this.outage.note(this.#core.retryError);
     for (const action of plan.fetches) void this.#fetch(action);
     for (const action of plan.positions) void this.#position(action);
     if (this.#core.failure !== undefined) this.wake();

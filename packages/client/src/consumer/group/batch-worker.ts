@@ -1,17 +1,13 @@
 import type { Timer } from '@streambus/runtime';
-import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import { type Attempt, abandonedError, CurrentAttempt } from '../../handlers/attempt.ts';
-import { type SendRecord, sendDeadLetter } from '../../handlers/dead-letter.ts';
-import { invokeHandler } from '../../handlers/invoke-handler.ts';
 import { countFailure, type FailureCounts, isFinalFailure, retryBackoffMs } from '../../handlers/retry-policy.ts';
-import { warn } from '../../handlers/warn.ts';
+import type { Runner } from '../../handlers/runner.ts';
 import type { AnyCodec } from '../../records/topics/codec.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
 import { RetryAfter } from '../../support/errors/handler-errors.ts';
-import { callSafely } from '../../support/options/callbacks.ts';
 import type { DecodedRecord, RecordOf } from '../read/received-record.ts';
 import type { PartitionFilter } from '../read/record-reader.ts';
-import { RetryAlternation } from './core/retry-alternation.ts';
+import { alternate } from './core/alternate.ts';
 import type { GroupConsumer, TakenRun } from './group-consumer.ts';
 import type { GroupWork } from './group-work.ts';
 import type { HeldPartition } from './held-partition.ts';
@@ -20,12 +16,15 @@ import type { BatchOptions } from './run-options.ts';
 /** Processes records of one or more partitions, each in offset order. If it throws, they are retried. */
 export type BatchHandler = (records: RecordOf<AnyCodec, AnyCodec>[], attempt: Attempt) => unknown;
 
-export interface BatchWorkerDependencies {
-  readonly link: ClusterLink;
+/** What the loops of a worker share. */
+interface Shared {
+  readonly runner: Runner<BatchOptions>;
   readonly consumer: GroupConsumer;
-  readonly options: BatchOptions;
   readonly handler: BatchHandler;
-  readonly send: SendRecord;
+  /** The loop that collects or processes records of each partition. */
+  readonly owners: Map<HeldPartition, BatchLoop>;
+  /** Parts that wait for a retry, or for their partition to be resumed. */
+  readonly waiting: Set<Part>;
 }
 
 /** The records of one partition in a batch. */
@@ -47,20 +46,15 @@ const notStarted: Outcome = { thrown: new RetryAfter(0) };
 /** A batch takes no more records once it has about this size. */
 const maxBatchBytes = 16 * 1024 * 1024;
 
-/** Calls a handler for batches of records. Each of `concurrency` loops has its own share of the partitions. */
+/** Calls a handler for batches of records. Each of `concurrency` loops takes partitions that no other one has. */
 export class BatchWorker {
   readonly #consumer: GroupConsumer;
   readonly #loops: readonly BatchLoop[];
 
-  constructor(dependencies: BatchWorkerDependencies) {
-    const { consumer, options } = dependencies;
-    const { concurrency = 1 } = options;
+  constructor(runner: Runner<BatchOptions>, consumer: GroupConsumer, handler: BatchHandler) {
+    const shared: Shared = { runner, consumer, handler, owners: new Map(), waiting: new Set() };
     this.#consumer = consumer;
-    const filterOf = (index: number): PartitionFilter | undefined =>
-      concurrency === 1
-        ? undefined
-        : (source) => (consumer.partitions.of(source)?.ordinal ?? 0) % concurrency === index;
-    this.#loops = Array.from({ length: concurrency }, (_, index) => new BatchLoop(dependencies, filterOf(index)));
+    this.#loops = Array.from({ length: runner.options.concurrency ?? 1 }, () => new BatchLoop(shared));
     consumer.onChange = () => {
       for (const loop of this.#loops) loop.review();
     };
@@ -69,10 +63,10 @@ export class BatchWorker {
   /** Resolves when the consumer takes no more records. @throws ClientError when reading cannot continue */
   async run(): Promise<void> {
     await this.#consumer.start();
-    let corruption: ClientError | undefined;
+    let corruption: unknown;
     const onFailure = (thrown: unknown): void => {
-      if (!(thrown instanceof ClientError) || thrown.code !== 'CLIENT_CORRUPT') throw thrown;
-      // Fetching has stopped, so each loop gets this error once it has delivered the earlier records of its partitions.
+      if (!isCorruption(thrown)) throw thrown;
+      // Fetching has stopped, so each loop gets this error once the earlier records of the free partitions are delivered.
       corruption = thrown;
     };
     await Promise.all(this.#loops.map((loop) => loop.run().catch(onFailure)));
@@ -85,17 +79,13 @@ export class BatchWorker {
  * meanwhile, so that a bad record blocks only its own partition.
  */
 class BatchLoop {
-  readonly #dependencies: BatchWorkerDependencies;
-  readonly #filter: PartitionFilter | undefined;
+  readonly #shared: Shared;
   /** The next batch. */
   #collected = new Map<HeldPartition, Part>();
-  /** Parts that wait for a retry, or for their partition to be resumed. */
-  readonly #waiting = new Set<Part>();
-  readonly #alternation = new RetryAlternation<readonly Part[]>({
-    takeNew: () => this.#collect(),
-    takeDue: () => this.#takeWaiting(),
-    isRetry: (parts) => parts.some(({ attempts }) => attempts > 0),
-  });
+  readonly #next = alternate(
+    () => this.#takeWaiting(),
+    () => this.#collect(),
+  );
   #running: { readonly parts: readonly Part[]; readonly attempt: CurrentAttempt } | undefined;
   #collectedCount = 0;
   #collectedBytes = 0;
@@ -105,17 +95,19 @@ class BatchLoop {
   /** Ends the loop, after the records that it has collected. */
   #readFailure: { readonly thrown: unknown } | undefined;
 
-  constructor(dependencies: BatchWorkerDependencies, filter: PartitionFilter | undefined) {
-    this.#dependencies = dependencies;
-    this.#filter = filter;
+  constructor(shared: Shared) {
+    this.#shared = shared;
   }
 
   async run(): Promise<void> {
-    const { consumer } = this.#dependencies;
+    const { consumer } = this.#shared;
     while (!consumer.isOver) {
-      const parts = consumer.yieldIfDue() ? undefined : this.#alternation.next();
+      const parts = consumer.yieldIfDue() ? undefined : this.#next();
       if (parts === undefined) await consumer.wait();
-      else await this.#process(parts);
+      else {
+        await this.#process(parts);
+        for (const { held } of parts) this.#disown(held);
+      }
       if (this.#readFailure !== undefined) throw this.#readFailure.thrown;
     }
   }
@@ -125,19 +117,22 @@ class BatchLoop {
     for (const part of this.#collected.values()) {
       if (mayStart(part)) continue;
       this.#collected.delete(part.held);
+      this.#disown(part.held);
       this.#collectedCount -= part.records.length;
       this.#hold(part);
     }
     if (this.#collected.size === 0) this.#resetBatch();
-    for (const part of this.#waiting) if (isObsolete(part)) this.#end(part, false);
+    for (const part of this.#shared.waiting) if (isObsolete(part)) this.#end(part, false);
     const abandoned = this.#running?.parts.find(({ held }) => held.isAbandoned);
     if (abandoned !== undefined) this.#running?.attempt.abort(abandonedError(abandoned.held));
   }
 
   #takeWaiting(): readonly Part[] | undefined {
-    for (const part of this.#waiting) {
-      if (part.retry !== undefined || part.held.isPaused) continue;
-      this.#waiting.delete(part);
+    const { waiting, owners } = this.#shared;
+    for (const part of waiting) {
+      if (part.retry !== undefined || part.held.isPaused || owners.has(part.held)) continue;
+      waiting.delete(part);
+      owners.set(part.held, this);
       return [part];
     }
     return undefined;
@@ -145,30 +140,52 @@ class BatchLoop {
 
   /** @returns the next batch, once it is full or has waited long enough */
   #collect(): readonly Part[] | undefined {
-    const { link, consumer, options } = this.#dependencies;
-    const { maxRecords = 500, maxWaitMs = 0 } = options;
+    const { runner, consumer } = this.#shared;
+    const { maxRecords = 500, maxWaitMs = 0 } = runner.options;
+    const filter = this.#filter();
     const isFull = (): boolean => this.#collectedCount >= maxRecords || this.#collectedBytes >= maxBatchBytes;
+    let hasFailed = false;
     try {
       while (!isFull()) {
-        const run = consumer.takeRun(maxRecords - this.#collectedCount, this.#filter);
+        const run = consumer.takeRun(maxRecords - this.#collectedCount, filter);
         if (run === undefined) break;
         this.#add(run);
       }
     } catch (thrown) {
       if (this.#collected.size === 0) throw thrown;
-      this.#readFailure = { thrown };
+      hasFailed = true;
+      // The fetcher repeats this error, and the partitions beyond the share of this batch may have earlier records.
+      if (!isCorruption(thrown)) this.#readFailure = { thrown };
     }
     if (this.#collected.size === 0) return undefined;
-    if (isFull() || this.#readFailure !== undefined || ((this.#isDue || maxWaitMs === 0) && !consumer.isInterrupted)) {
+    if (isFull() || hasFailed || ((this.#isDue || maxWaitMs === 0) && !consumer.isInterrupted)) {
       const parts = [...this.#collected.values()];
       this.#resetBatch();
       return parts;
     }
-    this.#linger ??= link.ports.clock.setTimer(maxWaitMs, () => {
+    this.#linger ??= runner.link.ports.clock.setTimer(maxWaitMs, () => {
       this.#isDue = true;
       consumer.wake();
     });
     return undefined;
+  }
+
+  /** A batch takes only its share of the partitions, so that the other loops have work. */
+  #filter(): PartitionFilter | undefined {
+    const { runner, consumer, owners } = this.#shared;
+    const { concurrency = 1 } = runner.options;
+    if (concurrency === 1) return undefined;
+    const share = consumer.partitions.size / concurrency;
+    return (source) => {
+      const held = consumer.partitions.of(source);
+      const owner = held && owners.get(held);
+      return owner === undefined ? this.#collected.size < share : owner === this;
+    };
+  }
+
+  #disown(held: HeldPartition): void {
+    this.#shared.owners.delete(held);
+    this.#shared.consumer.wake();
   }
 
   #add({ records, work, bytes }: TakenRun): void {
@@ -177,6 +194,7 @@ class BatchLoop {
     this.#collectedBytes += bytes;
     const part = this.#collected.get(held);
     if (part === undefined) {
+      this.#shared.owners.set(held, this);
       this.#collected.set(held, {
         held,
         works: [work],
@@ -203,7 +221,7 @@ class BatchLoop {
   }
 
   async #process(parts: readonly Part[]): Promise<void> {
-    const { options } = this.#dependencies;
+    const { options } = this.#shared.runner;
     for (const part of parts) if (++part.attempts > 1) part.records = copyAll(part.records);
     const outcome = await this.#call(parts, concatenate(parts));
     for (const part of parts) {
@@ -217,22 +235,24 @@ class BatchLoop {
 
   /** @returns what the handler threw, if anything */
   async #call(parts: readonly Part[], records: DecodedRecord[]): Promise<Outcome> {
-    const { link, consumer, handler, options } = this.#dependencies;
+    const { runner, consumer, handler } = this.#shared;
     const attempt = new CurrentAttempt(parts[0]?.attempts ?? 1);
     this.#running = { parts, attempt };
     try {
       const decoding = decodeAll(records, consumer);
       if (decoding.length > 0) await Promise.all(decoding);
       if (attempt.isLost || !parts.every(mayStart)) return notStarted;
-      const invocation = { method: 'runBatches', group: options.group, records, attempt: attempt.attempt } as const;
       // The handler gets its own array, which it may change.
-      await invokeHandler(link, invocation, () => handler(records.slice(), attempt));
+      await runner.call(records, attempt, () => handler(records.slice(), attempt));
       // An aborted handler may return early, also for the partitions that this member keeps.
       return attempt.isLost ? { thrown: new RetryAfter(0) } : undefined;
     } catch (thrown) {
       // The failure of an aborted handler says nothing about its records.
       if (attempt.isLost) return { thrown: new RetryAfter(0) };
-      if (!(thrown instanceof RetryAfter)) this.#report(thrown, records);
+      if (thrown instanceof RetryAfter) return { thrown };
+      for (const { held, records: own } of parts.filter(mayStart))
+        held.noteFailure(own[0]?.offset ?? 0, thrown, runner.link.ports.clock.monotonicMs());
+      runner.report(thrown, records);
       return { thrown };
     } finally {
       this.#running = undefined;
@@ -245,7 +265,7 @@ class BatchLoop {
    * @param known - the failure of exactly these records, if they were tried without others
    */
   async #isolate(part: Part, known: Outcome): Promise<void> {
-    const { consumer } = this.#dependencies;
+    const { consumer } = this.#shared;
     const lengths = [part.records.length];
     for (
       let length = lengths.pop(), failure = known;
@@ -269,59 +289,45 @@ class BatchLoop {
 
   /** @returns false if the record must be retried */
   async #deadLetter(part: Part, [record]: readonly DecodedRecord[], cause: unknown): Promise<boolean> {
-    const { send, options } = this.#dependencies;
-    const { deadLetterTopic, group } = options;
-    if (record === undefined || cause instanceof RetryAfter || !isFinalFailure(options, cause, part.failures))
-      return false;
-    try {
-      if (deadLetterTopic !== undefined)
-        await sendDeadLetter(send, deadLetterTopic, { record, group, attempts: part.attempts, cause });
-      return true;
-    } catch (thrown) {
-      this.#report(thrown, [record]);
-      return false;
-    }
-  }
-
-  #report(thrown: unknown, records: readonly DecodedRecord[]): void {
-    const { consumer, options } = this.#dependencies;
-    const { onError = warn } = options;
-    consumer.lastError = thrown;
-    for (const record of records) record.markReported();
-    // The array may be that of the part, which must still have all of its records for the retry.
-    callSafely('onError', () => onError(thrown, records.slice()));
+    const { runner } = this.#shared;
+    const isFinal = !(cause instanceof RetryAfter) && isFinalFailure(runner.options, cause, part.failures);
+    return record !== undefined && isFinal && (await runner.deadLetter(record, part.attempts, cause));
   }
 
   #postpone(
     part: Part,
-    delayMs: number = retryBackoffMs(this.#dependencies.options, part.failures + part.outages),
+    delayMs: number = retryBackoffMs(this.#shared.runner.options, part.failures + part.outages),
   ): void {
-    const { link, consumer } = this.#dependencies;
+    const { runner, consumer } = this.#shared;
     if (isObsolete(part)) {
       this.#end(part, false);
       return;
     }
     this.#hold(part);
-    part.retry = link.ports.clock.setTimer(delayMs, () => {
+    part.retry = runner.link.ports.clock.setTimer(delayMs, () => {
       part.retry = undefined;
       consumer.wake();
     });
   }
 
   #hold(part: Part): void {
-    this.#waiting.add(part);
-    this.#dependencies.consumer.partitions.throttle(part.held, true);
+    this.#shared.waiting.add(part);
+    this.#shared.consumer.partitions.throttle(part.held, true);
   }
 
   #end(part: Part, isProcessed: boolean): void {
     part.retry?.cancel();
-    this.#waiting.delete(part);
+    this.#shared.waiting.delete(part);
     for (const work of part.works) {
       if (isProcessed) work.finish();
       else work.abandon();
     }
-    this.#dependencies.consumer.partitions.throttle(part.held, false);
+    this.#shared.consumer.partitions.throttle(part.held, false);
   }
+}
+
+function isCorruption(thrown: unknown): boolean {
+  return thrown instanceof ClientError && thrown.code === 'CLIENT_CORRUPT';
 }
 
 function isObsolete({ works }: Part): boolean {

@@ -1,5 +1,5 @@
 import { errorCodes, type JoinGroupResponse } from '@streambus/kafka';
-import { Backoff, reportIfProgrammingError } from '@streambus/runtime';
+import { Backoff, delay, fallbackTo, reportIfProgrammingError } from '@streambus/runtime';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import type { ConnectionId } from '../../cluster/connections.ts';
 import { retryBounds } from '../../cluster/retry-deadline.ts';
@@ -16,13 +16,13 @@ import {
   withoutMoving,
 } from './core/assignors.ts';
 import { decodeAssignment, encodeAssignment, encodeSubscription, readMembers } from './core/consumer-protocol.ts';
+import { Lease } from './lease.ts';
 import {
   type MemberIdentity,
   type MemberSettings,
   type Membership,
   type PartitionOwner,
   sessionTimeoutMs,
-  watchSession,
 } from './membership.ts';
 import { Pause } from './pause.ts';
 
@@ -68,6 +68,7 @@ const lostErrors: ReadonlySet<number> = new Set([errorCodes.UNKNOWN_MEMBER_ID, e
  * other.
  */
 export class ClassicMembership implements Membership {
+  readonly lease: Lease;
   readonly #link: ClusterLink;
   readonly #protocol: ClassicProtocol;
   readonly #settings: MemberSettings;
@@ -84,8 +85,6 @@ export class ClassicMembership implements Membership {
   #leaderId = '';
   /** Set until a static member has checked the assignment that it may have inherited from its previous process. */
   #mayHaveInherited: boolean;
-  /** When the coordinator last confirmed the membership. */
-  #confirmedAtMs = 0;
   #mustJoin = true;
   #isLeaving = false;
 
@@ -102,6 +101,7 @@ export class ClassicMembership implements Membership {
     this.#owner = owner;
     this.#mayHaveInherited = instanceId !== null;
     this.#pause = new Pause(link.ports.clock);
+    this.lease = new Lease(link.ports.clock, { onDue: () => this.poke(), onExpired: () => this.#lose() });
     this.#backoff = new Backoff(retryBounds, link.ports.random);
     this.#strategy =
       assign === undefined
@@ -139,6 +139,7 @@ export class ClassicMembership implements Membership {
 
   async leave(): Promise<void> {
     this.#isLeaving = true;
+    this.lease.end();
     this.#pause.poke();
     await this.#protocol.leave();
   }
@@ -148,7 +149,7 @@ export class ClassicMembership implements Membership {
     if (!(thrown instanceof ClientError) || this.#link.isClosed) throw thrown;
     const code = thrown.kafkaError === undefined ? 0 : errorCodes[thrown.kafkaError];
     if (code === errorCodes.REBALANCE_IN_PROGRESS) {
-      this.#confirm();
+      this.#owner.onContact();
       this.#mustJoin = true;
       return 0;
     }
@@ -167,13 +168,11 @@ export class ClassicMembership implements Membership {
     this.#link.ports.logger.debug({ err: thrown }, 'the group coordinator does not respond; retrying');
     this.#owner.onContact(thrown);
     this.#link.forgetCoordinator('group', this.#settings.groupId);
-    const silentMs = this.#link.ports.clock.monotonicMs() - this.#confirmedAtMs;
-    if (silentMs >= sessionTimeoutMs && this.identity.generation >= 0) this.#lose();
     return this.#backoff.next();
   }
 
-  #confirm(): void {
-    this.#confirmedAtMs = this.#link.ports.clock.monotonicMs();
+  #confirm(sentAtMs: number): void {
+    if (!this.#isLeaving) this.lease.renew(sentAtMs, sessionTimeoutMs);
     this.#owner.onContact();
   }
 
@@ -184,10 +183,21 @@ export class ClassicMembership implements Membership {
     await this.#checkGrowth();
   }
 
-  async #heartbeat(): Promise<void> {
-    const expiresAtMs = this.#confirmedAtMs + sessionTimeoutMs;
-    await watchSession(this.#link.ports.clock, expiresAtMs, this.#protocol.heartbeat(), () => this.#lose());
-    this.#confirm();
+  async #heartbeat(connectionId?: ConnectionId): Promise<void> {
+    const sentAtMs = this.#link.ports.clock.monotonicMs();
+    await this.#protocol.heartbeat(connectionId).catch((thrown: unknown) => {
+      if (thrown instanceof ClientError && thrown.kafkaError === 'REBALANCE_IN_PROGRESS') this.#confirm(sentAtMs);
+      throw thrown;
+    });
+    this.#confirm(sentAtMs);
+  }
+
+  /** A join waits for the slowest member, and blocks its connection. Silence there does not show that it is alive. */
+  async #beatWhileJoining(ended: AbortSignal): Promise<void> {
+    while (!ended.aborted) {
+      await delay(this.#link.ports.clock, 3 * heartbeatMs, ended).catch(() => {});
+      if (!ended.aborted) await this.#heartbeat('requests').catch(fallbackTo(undefined));
+    }
   }
 
   /**
@@ -219,11 +229,16 @@ export class ClassicMembership implements Membership {
     const { topics, rack } = this.#settings;
     const owned = this.#strategy.isCooperative ? this.#owned : [];
     const metadata = encodeSubscription({ topics, owned, generation: this.identity.generation, rack });
-    const { joined, assignment } = await this.#protocol.rebalance({
-      protocols: Array.from(this.#strategy.assignors.keys(), (name) => ({ name, metadata })),
-      assign: (response) => this.#computeAssignment(response),
-    });
-    this.#confirm();
+    const sentAtMs = this.#link.ports.clock.monotonicMs();
+    const ended = new AbortController();
+    if (owned.length > 0) void this.#beatWhileJoining(ended.signal);
+    const { joined, assignment } = await this.#protocol
+      .rebalance({
+        protocols: Array.from(this.#strategy.assignors.keys(), (name) => ({ name, metadata })),
+        assign: (response) => this.#computeAssignment(response),
+      })
+      .finally(() => ended.abort());
+    this.#confirm(sentAtMs);
     this.#hasSwitched = false;
     this.#leaderId = joined.leader;
     if (joined.leader !== joined.memberId) this.#led = undefined;
@@ -283,6 +298,7 @@ export class ClassicMembership implements Membership {
     if (moving.length === 0) return;
     await this.#whileBeating(this.#owner.revoke(moving));
     this.#owned = [];
+    this.lease.end();
   }
 
   /** Keeps sending heartbeats while a handler is busy. @throws ClientError if the group does not accept this member */
@@ -322,6 +338,7 @@ export class ClassicMembership implements Membership {
   }
 
   #lose(): void {
+    this.lease.end();
     this.#owned = [];
     this.#protocol.forgetGeneration();
     this.#mustJoin = true;

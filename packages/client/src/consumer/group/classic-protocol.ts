@@ -67,12 +67,10 @@ export class ClassicProtocol {
   }
 
   /** @throws ClientError */
-  async heartbeat(): Promise<void> {
+  async heartbeat(connectionId: ConnectionId = this.#connectionId): Promise<void> {
     const { groupId, instanceId: groupInstanceId } = this.#settings;
     const request = { groupId, memberId: this.#memberId, generationId: this.#generation, groupInstanceId };
-    const { errorCode } = await this.#link.call(this.#coordinator, apis.heartbeat, request, {
-      connectionId: this.#connectionId,
-    });
+    const { errorCode } = await this.#link.call(this.#coordinator, apis.heartbeat, request, { connectionId });
     this.#throwOnError(errorCode);
   }
 

@@ -10,10 +10,11 @@ import type { Topic } from '../../records/topics/topic.ts';
 import type { Abandoned } from '../../support/closing/close-error.ts';
 import { Deadline } from '../../support/closing/deadline.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
+import type { ConsumerProblem } from '../../support/outage.ts';
 import { edges, type FetchedBatch, type StartAt } from '../fetch/core/partition-fetch.ts';
 import { Fetcher } from '../fetch/fetcher.ts';
 import { CallbackTimeouts } from '../read/callback-timeouts.ts';
-import { findEnds } from '../read/find-ends.ts';
+import { findPlaces } from '../read/find-ends.ts';
 import { reportMissing } from '../read/missing-records.ts';
 import { defaultAheadBytes } from '../read/read-options.ts';
 import type { DecodedRecord, LimitCodec } from '../read/received-record.ts';
@@ -47,19 +48,19 @@ export interface TakenRun {
 /** Reads topics in a group. */
 export class GroupConsumer implements Subscriber, Closable {
   readonly options: GroupConsumerOptions;
+  readonly subscription: Subscription;
   readonly partitions: HeldPartitions;
   /** Called when work in progress may have become obsolete, lost or resumed. It must not start handlers itself. */
   onChange: () => void = () => {};
   /** Called before a seek. It returns true if the worker has taken the seek over. */
   defersSeek: (held: HeldPartition, start: StartAt) => boolean = () => false;
-  /** The latest error of a handler, a hook or the consumer itself. */
-  lastError: unknown;
+  /** Called with the errors of hooks and of the consumer itself. */
+  onError: (thrown: unknown) => void = () => {};
   /** The latest failure of the reader in {@link take}, including an error that `onMissing` has thrown. */
   readFailure: { readonly thrown: unknown } | undefined;
   /** The partitions that the latest {@link rewind} has restarted. */
   rewound: ReadonlySet<HeldPartition> = new Set();
   readonly #link: ClusterLink;
-  readonly #subscription: Subscription;
   readonly #fetcher: Fetcher;
   readonly #reader: RecordReader;
   readonly #commits: CommitLoop;
@@ -81,7 +82,7 @@ export class GroupConsumer implements Subscriber, Closable {
   constructor(link: ClusterLink, topics: Subscription | Topic<AnyCodec, AnyCodec>, options: GroupConsumerOptions) {
     const subscription = topics instanceof Subscription ? topics : new Subscription(topics);
     this.#link = link;
-    this.#subscription = subscription;
+    this.subscription = subscription;
     this.options = options;
     this.#ready.promise.catch(() => {});
     this.#codecTimeouts = new CallbackTimeouts(link.ports.clock);
@@ -99,6 +100,7 @@ export class GroupConsumer implements Subscriber, Closable {
       topicOf: (name) => subscription.topic(name),
       isOver: () => this.isOver,
       onEnd: (batch) => this.#finishBatch(batch),
+      suspension: (nowMs) => this.#member?.membership?.lease.suspension(nowMs),
     });
     this.#commits = new CommitLoop({
       link,
@@ -114,9 +116,8 @@ export class GroupConsumer implements Subscriber, Closable {
       partitions: this.partitions,
       commit: (partitions) => this.#commit(partitions),
       onChange: () => this.notifyChange(),
-      onHookError: (thrown) => {
-        this.lastError = thrown;
-      },
+      onHookError: (thrown) => this.onError(thrown),
+      onFailure: (error) => this.fail(error),
     });
     this.#shutdown = new GroupShutdown({
       clock: link.ports.clock,
@@ -131,7 +132,7 @@ export class GroupConsumer implements Subscriber, Closable {
   /** Begins to join the group. @throws ClientError if a topic does not exist, or no broker responds */
   async start(): Promise<void> {
     const link = this.#link;
-    const subscription = this.#subscription;
+    const subscription = this.subscription;
     if (this.isOver) return;
     try {
       await Promise.race([loadTopics(link, subscription), this.#stopped.promise]);
@@ -177,7 +178,7 @@ export class GroupConsumer implements Subscriber, Closable {
   }
 
   get topics(): readonly string[] {
-    return this.#subscription.names;
+    return this.subscription.names;
   }
 
   get hasFailed(): boolean {
@@ -190,8 +191,12 @@ export class GroupConsumer implements Subscriber, Closable {
   }
 
   /** Set while the group coordinator is unreachable. */
-  get contactError(): ClientError | undefined {
-    return this.#member?.contactError;
+  get groupProblem(): ConsumerProblem | undefined {
+    return this.#member?.outage.problem;
+  }
+
+  get fetchProblem(): ConsumerProblem | undefined {
+    return this.#fetcher.outage.problem;
   }
 
   /**
@@ -231,7 +236,7 @@ export class GroupConsumer implements Subscriber, Closable {
 
   /** Whether the consumer fails when this topic is deleted. A match of a pattern is not required. */
   isRequired(topic: string): boolean {
-    return this.#subscription.isRequired(topic);
+    return this.subscription.isRequired(topic);
   }
 
   refuseReady(thrown: unknown): void {
@@ -312,11 +317,11 @@ export class GroupConsumer implements Subscriber, Closable {
     held.sought = start;
     held.soughtTopicId = this.#link.view.topic(held.topic)?.id;
     held.seekCheck = undefined;
+    held.forgetFailure();
     this.#restart([held]);
-    if (!('offset' in start)) return;
-    const position = { offset: start.offset, leaderEpoch: -1, topicId: held.soughtTopicId };
-    if (start.offset <= knownEnd) this.#pass(held, position);
-    else held.seekCheck = this.#passIfExists(held, position);
+    if ('offset' in start && start.offset <= knownEnd)
+      this.#pass(held, { offset: start.offset, leaderEpoch: -1, topicId: held.soughtTopicId });
+    else if ('offset' in start || !this.options.isTransactional) held.seekCheck = this.#passIfExists(held, start);
   }
 
   /** Continues at `origin` instead of the target of a seek, or at the committed offset if it is undefined. */
@@ -384,7 +389,7 @@ export class GroupConsumer implements Subscriber, Closable {
 
   fail(thrown: unknown): void {
     if (!this.isOver) this.#failure = thrown;
-    this.lastError = thrown;
+    this.onError(thrown);
     this.refuseReady(thrown);
     this.#stopTaking();
     this.loseAll();
@@ -434,13 +439,20 @@ export class GroupConsumer implements Subscriber, Closable {
     if (!this.options.isTransactional) this.#commits.schedule();
   }
 
-  /** Committing an offset beyond the end would make the group skip the records that are written up to it. */
-  async #passIfExists(held: HeldPartition, position: ProgressPosition): Promise<void> {
-    const { topic, partition, progress } = held;
-    const ends = await findEnds(this.#link, topic, [partition], 0, seekCheckMs).catch(fallbackTo(undefined));
-    if (held.progress !== progress || progress.last !== undefined || position.offset > (ends?.get(partition) ?? -1))
-      return;
-    this.#pass(held, position);
+  /** Looks up the target of a seek. Committing an offset beyond the end would make the group skip records. */
+  async #passIfExists(held: HeldPartition, start: StartAt): Promise<void> {
+    const { topic, partition, progress, soughtTopicId: topicId } = held;
+    const find = async (timestamp: number, isolationLevel: number): Promise<number> => {
+      const query = { timestamp, isolationLevel, partialAfterMs: seekCheckMs };
+      return (
+        (await findPlaces(this.#link, topic, [partition], query).catch(fallbackTo(undefined)))?.get(partition) ?? -1
+      );
+    };
+    let offset: number;
+    if ('offset' in start) offset = start.offset <= (await find(edges.end, 0)) ? start.offset : -1;
+    else offset = await find(start.timestamp, this.options.uncommitted === true ? 0 : 1);
+    if (held.progress !== progress || progress.last !== undefined || offset < 0) return;
+    this.#pass(held, { offset, leaderEpoch: -1, topicId });
     this.wake();
   }
 

@@ -1,22 +1,31 @@
 import { inspect } from 'node:util';
-import type { ConsumerStatus, Consumption, PartitionStatus, SeekTarget } from '../../handlers/consumer-handle.ts';
+import { is, isObject, warnOnce } from '@streambus/runtime';
+import type { Consumption, PartitionStatus, SeekTarget } from '../../handlers/consumer-handle.ts';
+import type { Runner } from '../../handlers/runner.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
 import { isTopicName } from '../../records/topics/topic.ts';
 import type { Abandoned } from '../../support/closing/close-error.ts';
 import type { Deadline } from '../../support/closing/deadline.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
+import { messageOf } from '../../support/options/callbacks.ts';
+import type { ConsumerProblem } from '../../support/outage.ts';
 import { edges, type StartAt } from '../fetch/core/partition-fetch.ts';
-import type { PartitionSelector } from './core/paused-partitions.ts';
+import type { NamedSelector, PartitionSelector } from './core/paused-partitions.ts';
 import type { GroupConsumer } from './group-consumer.ts';
 import type { HeldPartition } from './held-partition.ts';
 
 /** A member of a consumer group together with the worker that processes its records, as its handle sees them. */
 export class GroupConsumption implements Consumption {
+  readonly runner: Runner;
   readonly #consumer: GroupConsumer;
   readonly #worker: { run(): Promise<void> };
 
   /** @param worker - starts the consumer */
-  constructor(consumer: GroupConsumer, worker: { run(): Promise<void> }) {
+  constructor(runner: Runner, consumer: GroupConsumer, worker: { run(): Promise<void> }) {
+    this.runner = runner;
+    consumer.onError = (thrown) => {
+      runner.lastError = thrown;
+    };
     this.#consumer = consumer;
     this.#worker = worker;
   }
@@ -43,33 +52,45 @@ export class GroupConsumption implements Consumption {
     return this.#consumer.close(deadline, flushed);
   }
 
-  status(): ConsumerStatus {
-    const { state, contactError, lastError } = this.#consumer;
+  status(): ReturnType<Consumption['status']> {
+    const { state, groupProblem, fetchProblem } = this.#consumer;
     const partitions = Array.from(this.#consumer.partitions, describe);
     // Only a member in good standing knows that an empty assignment leaves it nothing to read.
-    const isIdle = state === 'running' && contactError === undefined;
+    const isIdle = state === 'running' && groupProblem === undefined;
     const isReading = (state === 'running' || state === 'closing') && partitions.length > 0;
-    const isKnown = (isIdle || isReading) && partitions.every(({ lag }) => lag !== undefined);
+    // While fetches fail, the end may have moved.
+    const isKnown =
+      (isIdle || isReading) && fetchProblem === undefined && partitions.every(({ lag }) => lag !== undefined);
     const lag = isKnown ? partitions.reduce((sum, partition) => sum + (partition.lag ?? 0), 0) : undefined;
-    if (state === 'running' && contactError !== undefined)
-      return { state: 'disconnected', partitions, lag, lastError: contactError };
-    const failing = Array.from(this.#consumer.partitions).find(({ source }) => source?.lastError !== undefined);
-    return { state, partitions, lag, lastError: lastError ?? contactError ?? failing?.source?.lastError };
+    const nowMs = this.runner.link.ports.clock.monotonicMs();
+    const problems = [
+      groupProblem,
+      fetchProblem,
+      ...Array.from(this.#consumer.partitions, (held) => problemOf(held, nowMs)),
+    ];
+    return { state: state === 'running' && !isIdle ? 'disconnected' : state, partitions, lag, problems };
   }
 
   setPaused(partitions: readonly PartitionSelector[] | undefined, isPaused: boolean): void {
-    if (partitions !== undefined && !(Array.isArray(partitions) && partitions.every(isSelector))) {
+    const method = isPaused ? 'pause' : 'resume';
+    const selectors = Array.isArray(partitions) ? partitions.map(toSelector) : undefined;
+    if (partitions !== undefined && !selectors?.every((each) => each !== undefined)) {
       const allowed = "an array such as [{ topic: 'orders', partition: 0 }], in which partition is optional";
-      throw invalid(`the argument of ${isPaused ? 'pause' : 'resume'}`, partitions, allowed);
+      throw invalid(`the argument of ${method}`, partitions, allowed);
     }
-    this.#consumer.partitions.setPaused(partitions, isPaused);
+    const own = selectors?.filter((each) => each !== undefined);
+    for (const { topic } of own ?? [])
+      if (!this.#consumer.subscription.covers(topic))
+        warnOnce(`${method} names the topic ${topic}, which its consumer does not read`);
+    this.#consumer.partitions.setPaused(own, isPaused);
     this.#consumer.notifyChange();
   }
 
   seek(partition: TopicPartition, target: SeekTarget): void {
-    if (!isSelector(partition) || partition.partition === undefined)
+    const { topic, partition: index } = toSelector(partition) ?? {};
+    if (topic === undefined || index === undefined)
       throw invalid('the partition of seek', partition, "an object such as { topic: 'orders', partition: 0 }");
-    this.#consumer.seek(partition, toStart(target));
+    this.#consumer.seek({ topic, partition: index }, toStart(target));
   }
 }
 
@@ -78,12 +99,23 @@ function describe({ topic, partition, offset, endOffset, isPaused }: HeldPartiti
   return { topic, partition, offset, lag, isPaused };
 }
 
-const isIndex = (value: unknown): boolean => Number.isSafeInteger(value) && (value as number) >= 0;
+/** A record that keeps failing holds back the commits of its partition. */
+function problemOf({ topic, partition, failure, isPaused }: HeldPartition, nowMs: number): ConsumerProblem | undefined {
+  if (failure === undefined || isPaused) return undefined;
+  const { offset, sinceMs, error } = failure;
+  const message = `partition ${partition} of ${topic} keeps failing at offset ${offset}: ${messageOf(error)}`;
+  return { type: 'handler', message, durationMs: Math.round(nowMs - sinceMs), error };
+}
 
-function isSelector(value: PartitionSelector | null): boolean {
-  if (!isTopicName(value?.topic)) return false;
+const [isIndex] = is.integer();
+
+/** @returns undefined if it is invalid */
+function toSelector(value: PartitionSelector | null): NamedSelector | undefined {
+  const topic = typeof value?.topic === 'object' ? value.topic?.name : value?.topic;
+  if (!isObject(value) || !isTopicName(topic)) return undefined;
+  const { partition } = value;
   // The form of kafkajs, `{ topic, partitions }`, would select the whole topic.
-  return value.partition === undefined ? !('partitions' in value) : isIndex(value.partition);
+  return (partition === undefined ? !('partitions' in value) : isIndex(partition)) ? { topic, partition } : undefined;
 }
 
 function toStart(target: SeekTarget): StartAt {

@@ -19,7 +19,10 @@ export interface GroupReadOptions extends ReadLimits {
    * 300,000.
    */
   readonly rebalanceTimeoutMs?: number | undefined;
-  /** Called when this consumer gets partitions. Their records are delivered once it has finished, so it can `seek`. */
+  /**
+   * Called when this consumer gets partitions. Their records are delivered once it has finished, so it can `seek`. If it
+   * throws, the consumer fails with `CLIENT_ABORTED`.
+   */
   readonly onAssigned?: ((partitions: readonly TopicPartition[]) => unknown) | undefined;
   /**
    * Called when partitions are taken away, also by `close`: after their handlers have finished, and before the last

@@ -1,31 +1,15 @@
 import type { Timer } from '@streambus/runtime';
-import type { ClusterLink } from '../../cluster/cluster-link.ts';
-import { type Attempt, abandonedError, CurrentAttempt } from '../../handlers/attempt.ts';
-import { type SendRecord, sendDeadLetter } from '../../handlers/dead-letter.ts';
-import { invokeHandler } from '../../handlers/invoke-handler.ts';
+import { abandonedError, CurrentAttempt } from '../../handlers/attempt.ts';
 import { countFailure, retryBackoffMs } from '../../handlers/retry-policy.ts';
-import { warn } from '../../handlers/warn.ts';
-import type { AnyCodec } from '../../records/topics/codec.ts';
+import type { Handler, Runner } from '../../handlers/runner.ts';
 import { RetryAfter } from '../../support/errors/handler-errors.ts';
-import { callSafely } from '../../support/options/callbacks.ts';
-import type { DecodedRecord, RecordOf } from '../read/received-record.ts';
+import type { DecodedRecord } from '../read/received-record.ts';
+import { alternate } from './core/alternate.ts';
 import { KeyedQueue } from './core/keyed-queue.ts';
-import { RetryAlternation } from './core/retry-alternation.ts';
 import type { GroupConsumer } from './group-consumer.ts';
 import type { GroupWork } from './group-work.ts';
 import type { HeldPartition } from './held-partition.ts';
 import type { RunOptions } from './run-options.ts';
-
-/** Processes a record. If it throws, the record is retried. */
-export type Handler = (record: RecordOf<AnyCodec, AnyCodec>, attempt: Attempt) => unknown;
-
-export interface GroupWorkerDependencies {
-  readonly link: ClusterLink;
-  readonly consumer: GroupConsumer;
-  readonly options: RunOptions;
-  readonly handler: Handler;
-  readonly send: SendRecord;
-}
 
 /** The unfinished records of one partition. */
 interface Backlog {
@@ -77,19 +61,19 @@ class Task {
  * partition.
  */
 export class GroupWorker {
-  readonly #dependencies: GroupWorkerDependencies;
+  readonly #runner: Runner<RunOptions>;
+  readonly #consumer: GroupConsumer;
+  readonly #handler: Handler;
   readonly #concurrency: number;
   readonly #queue = new KeyedQueue<Task>();
   readonly #tasks = new Set<Task>();
   /** Tasks that are next for their key, but whose partition is paused. */
   readonly #parked = new Set<Task>();
-  /** Tasks whose backoff has ended. */
-  readonly #due: Task[] = [];
-  readonly #alternation = new RetryAlternation<Task>({
-    takeNew: () => this.#take(),
-    takeDue: () => this.#due.shift(),
-    isRetry: ({ isRetrying }) => isRetrying,
-  });
+  /** If handlers fail slowly or a key has a backlog, the queue is never empty, and would starve other partitions. */
+  readonly #next = alternate(
+    () => this.#queue.take(),
+    () => this.#take(),
+  );
   readonly #backlogs = new WeakMap<HeldPartition, Backlog>();
   #totalBytes = 0;
   #running = 0;
@@ -97,15 +81,17 @@ export class GroupWorker {
   #onFreeSlot: (() => void) | undefined;
   #failure: { readonly thrown: unknown } | undefined;
 
-  constructor(dependencies: GroupWorkerDependencies) {
-    this.#dependencies = dependencies;
-    this.#concurrency = dependencies.options.concurrency ?? 1;
-    dependencies.consumer.onChange = () => this.#review();
+  constructor(runner: Runner<RunOptions>, consumer: GroupConsumer, handler: Handler) {
+    this.#runner = runner;
+    this.#consumer = consumer;
+    this.#handler = handler;
+    this.#concurrency = runner.options.concurrency ?? 1;
+    consumer.onChange = () => this.#review();
   }
 
   /** Resolves when the consumer takes no more records. @throws ClientError when reading cannot continue */
   async run(): Promise<void> {
-    const { consumer } = this.#dependencies;
+    const consumer = this.#consumer;
     await consumer.start();
     for (this.#fill(); this.#failure === undefined && !consumer.isOver; this.#fill()) {
       if (this.#running < this.#concurrency) await consumer.wait();
@@ -116,10 +102,10 @@ export class GroupWorker {
 
   /** Starts handlers until all slots are used, or no record can start. */
   #fill(): void {
-    const { consumer } = this.#dependencies;
+    const consumer = this.#consumer;
     try {
       while (this.#running < this.#concurrency && this.#failure === undefined && !consumer.yieldIfDue()) {
-        const task = this.#alternation.next();
+        const task = this.#next();
         if (task === undefined) break;
         this.#start(task);
       }
@@ -130,32 +116,22 @@ export class GroupWorker {
 
   /** Takes records until one is next for its key. */
   #take(): Task | undefined {
-    for (;;) {
-      const task = this.#queue.take();
-      if (task !== undefined) return task;
-      const work = this.#dependencies.consumer.take();
-      if (work === undefined) return undefined;
-      this.#add(work);
+    for (let work = this.#consumer.take(); work !== undefined; work = this.#consumer.take()) {
+      const backlog = this.#backlogs.get(work.held) ?? { bytes: 0, retrying: 0 };
+      if (backlog.bytes === 0) this.#backlogs.set(work.held, backlog);
+      const task = new Task(work, backlog);
+      this.#tasks.add(task);
+      this.#account(task, task.bytes);
+      if (this.#queue.add(task.key, task)) return task;
     }
-  }
-
-  #add(work: GroupWork): void {
-    const backlog = this.#backlogs.get(work.held) ?? { bytes: 0, retrying: 0 };
-    if (backlog.bytes === 0) this.#backlogs.set(work.held, backlog);
-    const task = new Task(work, backlog);
-    this.#tasks.add(task);
-    this.#account(task, task.bytes);
-    this.#queue.add(task.key, task);
+    return undefined;
   }
 
   #account({ work, backlog }: Task, bytes: number): void {
     backlog.bytes += bytes;
     this.#totalBytes += bytes;
     const maxBytes = this.#totalBytes < maxTotalBytes ? maxPartitionBytes : 1;
-    this.#dependencies.consumer.partitions.throttle(
-      work.held,
-      backlog.bytes >= maxBytes || backlog.retrying >= maxRetrying,
-    );
+    this.#consumer.partitions.throttle(work.held, backlog.bytes >= maxBytes || backlog.retrying >= maxRetrying);
   }
 
   #start(task: Task): void {
@@ -165,7 +141,8 @@ export class GroupWorker {
   }
 
   async #try(task: Task): Promise<void> {
-    const { link, consumer, handler, options } = this.#dependencies;
+    const consumer = this.#consumer;
+    const handler = this.#handler;
     if (task.attempts > 0) task.record = task.record.copy();
     const { record } = task;
     const current = new CurrentAttempt(++task.attempts);
@@ -174,13 +151,12 @@ export class GroupWorker {
     try {
       const decoding = record.decode(consumer.limitCodec);
       if (decoding !== undefined) await decoding;
-      const invocation = { method: 'run', group: options.group, records: [record], attempt: task.attempts } as const;
       if (task.work.isObsolete) this.#end(task, false);
       else if (task.work.held.isPaused) {
         task.attempts--;
         this.#parked.add(task);
       } else {
-        await invokeHandler(link, invocation, () => handler(record, current));
+        await this.#runner.call(record, current, () => handler(record, current));
         this.#end(task, true);
       }
     } catch (thrown) {
@@ -197,39 +173,19 @@ export class GroupWorker {
   }
 
   async #handleFailure(task: Task, thrown: unknown): Promise<void> {
-    const { options } = this.#dependencies;
-    if (task.work.held.isAbandoned) return this.#end(task, false);
+    const runner = this.#runner;
+    const { work, record, attempts } = task;
+    if (work.held.isAbandoned) return this.#end(task, false);
     if (thrown instanceof RetryAfter) return this.#postpone(task, thrown.delayMs);
-    this.#report(task, thrown);
-    if (countFailure(options, thrown, task) && (await this.#deadLetter(task, thrown))) this.#end(task, true);
-    else this.#postpone(task, retryBackoffMs(options, task.failures + task.outages));
-  }
-
-  #report({ record }: Task, thrown: unknown): void {
-    const { consumer, options } = this.#dependencies;
-    const { onError = warn } = options;
-    consumer.lastError = thrown;
-    record.markReported();
-    callSafely('onError', () => onError(thrown, record));
-  }
-
-  /** @returns false if the dead letter could not be sent */
-  async #deadLetter(task: Task, cause: unknown): Promise<boolean> {
-    const { send, options } = this.#dependencies;
-    const { deadLetterTopic, group } = options;
-    const failed = { record: task.record, group, attempts: task.attempts, cause };
-    try {
-      if (deadLetterTopic !== undefined) await sendDeadLetter(send, deadLetterTopic, failed);
-      return true;
-    } catch (thrown) {
-      this.#report(task, thrown);
-      return false;
-    }
+    if (!work.isObsolete) work.held.noteFailure(record.offset, thrown, runner.link.ports.clock.monotonicMs());
+    runner.report(thrown, record);
+    if (countFailure(runner.options, thrown, task) && (await runner.deadLetter(record, attempts, thrown)))
+      this.#end(task, true);
+    else this.#postpone(task, retryBackoffMs(runner.options, task.failures + task.outages));
   }
 
   /** Schedules a retry. Other records may start meanwhile, except those with the same key. */
   #postpone(task: Task, delayMs: number): void {
-    const { link, consumer } = this.#dependencies;
     if (task.work.isObsolete) {
       this.#end(task, false);
       return;
@@ -237,10 +193,10 @@ export class GroupWorker {
     if (!task.isRetrying) task.backlog.retrying++;
     task.isRetrying = true;
     this.#account(task, 0);
-    task.retry = link.ports.clock.setTimer(delayMs, () => {
+    task.retry = this.#runner.link.ports.clock.setTimer(delayMs, () => {
       task.retry = undefined;
-      this.#due.push(task);
-      consumer.wake();
+      this.#queue.again(task);
+      this.#consumer.wake();
     });
   }
 

@@ -8,12 +8,16 @@ interface Fallback extends ProgressPosition {
   readonly requested: StartAt;
 }
 
+interface Failure {
+  readonly offset: number;
+  readonly sinceMs: number;
+  readonly error: unknown;
+}
+
 /** A partition that a consumer owns, from assignment to revocation. */
 export class HeldPartition implements TopicPartition {
   readonly topic: string;
   readonly partition: number;
-  /** Counts the partitions of a consumer in the order of their assignment. */
-  readonly ordinal: number;
   /** Replaced when reading restarts at another offset. */
   progress: PartitionProgress = new PartitionProgress();
   /** Undefined until the committed offset is known. */
@@ -51,14 +55,14 @@ export class HeldPartition implements TopicPartition {
   released: Promise<void> | undefined;
   /** The end before reading restarted. A fetch session omits a partition until it changes (KIP-227). */
   #earlierEnd = -1;
+  #failure: Failure | undefined;
   #inProgress = 0;
   #idle: Deferred<void> | undefined;
   #ended: Deferred<void> | undefined;
 
-  constructor({ topic, partition }: TopicPartition, ordinal: number) {
+  constructor({ topic, partition }: TopicPartition) {
     this.topic = topic;
     this.partition = partition;
-    this.ordinal = ordinal;
   }
 
   /** The offset of the first record that has not been processed; undefined while it is unknown. */
@@ -96,6 +100,22 @@ export class HeldPartition implements TopicPartition {
 
   get isBusy(): boolean {
     return this.#inProgress > 0;
+  }
+
+  /** The first record that has failed, and was neither processed since nor skipped. */
+  get failure(): Failure | undefined {
+    const failure = this.#failure;
+    return failure !== undefined && (this.offset ?? 0) <= failure.offset ? failure : undefined;
+  }
+
+  noteFailure(offset: number, error: unknown, nowMs: number): void {
+    const { failure } = this;
+    if (failure === undefined || offset <= failure.offset)
+      this.#failure = { offset, error, sinceMs: failure?.sinceMs ?? nowMs };
+  }
+
+  forgetFailure(): void {
+    this.#failure = undefined;
   }
 
   begin(offset: number, leaderEpoch: number, topicId: string | undefined): WorkStep {
@@ -141,6 +161,7 @@ export class HeldPartition implements TopicPartition {
   /** Forgets the position. Records in progress still delay a revocation, but no longer move the position. */
   reset(): void {
     this.#earlierEnd = this.endOffset;
+    this.#failure = this.failure;
     this.progress = new PartitionProgress();
     this.source = undefined;
     this.firstOffset = undefined;

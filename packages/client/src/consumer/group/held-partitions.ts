@@ -2,7 +2,7 @@ import type { TopicPartition } from '../../records/topic-partition.ts';
 import type { PartitionFetch, StartAt } from '../fetch/core/partition-fetch.ts';
 import type { Fetcher } from '../fetch/fetcher.ts';
 import { partitionName } from './core/assignors.ts';
-import { type PartitionSelector, PausedPartitions } from './core/paused-partitions.ts';
+import { type NamedSelector, PausedPartitions } from './core/paused-partitions.ts';
 import { HeldPartition } from './held-partition.ts';
 
 /** Above this limit, a partition is paused until its oldest unfinished record is finished. */
@@ -15,7 +15,6 @@ export class HeldPartitions implements Iterable<HeldPartition> {
   readonly #bySource = new Map<PartitionFetch, HeldPartition>();
   readonly #lostButBusy = new Set<HeldPartition>();
   readonly #paused = new PausedPartitions();
-  #assignedCount = 0;
 
   constructor(fetcher: Fetcher) {
     this.#fetcher = fetcher;
@@ -23,6 +22,10 @@ export class HeldPartitions implements Iterable<HeldPartition> {
 
   [Symbol.iterator](): Iterator<HeldPartition> {
     return this.#byName.values();
+  }
+
+  get size(): number {
+    return this.#byName.size;
   }
 
   /** The partitions that are no longer held, but whose handlers are still running. */
@@ -39,7 +42,7 @@ export class HeldPartitions implements Iterable<HeldPartition> {
   }
 
   add(partition: TopicPartition): HeldPartition {
-    const held = new HeldPartition(partition, this.#assignedCount++);
+    const held = new HeldPartition(partition);
     held.isPaused = this.#paused.has(held);
     this.#byName.set(partitionName(held), held);
     return held;
@@ -66,7 +69,7 @@ export class HeldPartitions implements Iterable<HeldPartition> {
   }
 
   /** @param selectors - undefined for all partitions, including future ones */
-  setPaused(selectors: readonly PartitionSelector[] | undefined, isPaused: boolean): void {
+  setPaused(selectors: readonly NamedSelector[] | undefined, isPaused: boolean): void {
     this.#paused.set(selectors, isPaused);
     for (const held of this) {
       held.isPaused = this.#paused.has(held);

@@ -1,28 +1,13 @@
-import type { Clock } from '@streambus/runtime';
 import type { TopicPartition } from '../../records/topic-partition.ts';
 import type { ClientError } from '../../support/errors/client-error.ts';
 import type { Assign } from './core/assignors.ts';
+import type { Lease } from './lease.ts';
 
 /**
  * How long a coordinator keeps a silent member. The classic protocol requests it, and it is the default with KIP-848. A
  * member that has had no response for this long gives up its partitions, because others may have them by now.
  */
 export const sessionTimeoutMs = 45_000;
-
-/** After a blocked event loop, the session may have survived, so a heartbeat gets at least this long. */
-const minHeartbeatWaitMs = 5000;
-
-/** Calls `onExpired` if the session ends while a heartbeat has no response, which can be long before its timeout. */
-export function watchSession<T>(
-  clock: Clock,
-  expiresAtMs: number,
-  heartbeat: Promise<T>,
-  onExpired: () => void,
-): Promise<T> {
-  if (!Number.isFinite(expiresAtMs)) return heartbeat;
-  const timer = clock.setTimer(Math.max(expiresAtMs - clock.monotonicMs(), minHeartbeatWaitMs), onExpired);
-  return heartbeat.finally(() => timer.cancel());
-}
 
 /** The rebalance callbacks of a member. */
 export interface PartitionOwner {
@@ -46,6 +31,7 @@ export interface MemberIdentity {
 /** Takes part in a group. */
 export interface Membership {
   readonly identity: MemberIdentity;
+  readonly lease: Lease;
   /** Resolves after {@link leave}. @throws ClientError when the group does not accept this member */
   run(): Promise<void>;
   /** Triggers an early heartbeat, because the coordinator refused a commit. */

@@ -8,13 +8,13 @@ import type { TopicPartition } from '../../records/topic-partition.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
 import { protocolError } from '../../support/errors/protocol-error.ts';
 import { partitionName } from './core/assignors.ts';
+import { Lease } from './lease.ts';
 import {
   type MemberIdentity,
   type MemberSettings,
   type Membership,
   type PartitionOwner,
   sessionTimeoutMs,
-  watchSession,
 } from './membership.ts';
 import { Pause } from './pause.ts';
 import { sendLeave } from './send-leave.ts';
@@ -35,6 +35,7 @@ const unreleasedMs = 120_000;
 
 /** Membership in a group whose coordinator assigns the partitions (KIP-848). */
 export class ModernMembership implements Membership {
+  readonly lease: Lease;
   readonly #link: ClusterLink;
   readonly #connectionId: ConnectionId;
   readonly #settings: MemberSettings;
@@ -52,8 +53,6 @@ export class ModernMembership implements Membership {
   /** The next heartbeat interval while the member expects partitions. */
   #quickMs = firstBeatsMs;
   #unreleasedSinceMs: number | undefined;
-  /** When the session must be assumed to have expired, unless the coordinator responds before. */
-  #expiresAtMs = Number.POSITIVE_INFINITY;
   /** The assigned topic ids that were unknown before the last completed metadata refresh. */
   #lookedUp: ReadonlySet<string> = new Set();
   #hasResubscribed = false;
@@ -68,6 +67,14 @@ export class ModernMembership implements Membership {
     this.#pause = new Pause(link.ports.clock);
     this.#backoff = new Backoff(retryBounds, link.ports.random);
     this.#memberId = randomUuid(link.ports.random);
+    this.lease = new Lease(link.ports.clock, {
+      onDue: () => this.poke(),
+      onExpired: () => {
+        // The epoch stays: if the session has survived, the response to a full heartbeat assigns the partitions again.
+        this.#pendingUpdate = 'all';
+        this.#lose();
+      },
+    });
   }
 
   get identity(): MemberIdentity {
@@ -97,6 +104,7 @@ export class ModernMembership implements Membership {
 
   async leave(): Promise<void> {
     this.#isLeaving = true;
+    this.lease.end();
     this.#pause.poke();
     // The coordinator may be accepting the first heartbeat right now, and would keep partitions for this member.
     if (this.#epoch === 0 && !this.#isBeating) return;
@@ -116,13 +124,8 @@ export class ModernMembership implements Membership {
     };
     const fields = { ...(pendingChanges === 'all' && all), ...(pendingChanges !== undefined && partitions) };
     try {
-      const heartbeat = this.#call({ memberEpoch: this.#epoch, ...fields });
-      const response = await watchSession(this.#link.ports.clock, this.#expiresAtMs, heartbeat, () => {
-        // If the session has survived, the response to a full heartbeat assigns the partitions again.
-        this.#pendingUpdate = 'all';
-        this.#lose();
-      });
-      return this.#handleResponse(response);
+      const sentAtMs = this.#link.ports.clock.monotonicMs();
+      return this.#handleResponse(await this.#call({ memberEpoch: this.#epoch, ...fields }), sentAtMs);
     } catch (thrown) {
       if (!(thrown instanceof ClientError) || !thrown.retriable || this.#link.isClosed) throw thrown;
       this.#link.ports.logger.debug({ err: thrown }, 'the group coordinator does not respond; retrying');
@@ -130,8 +133,6 @@ export class ModernMembership implements Membership {
       // The coordinator may or may not have received the last heartbeat.
       this.#pendingUpdate = 'all';
       this.#link.forgetCoordinator('group', this.#settings.groupId);
-      // The epoch stays: if the session has survived, the next response assigns the partitions again.
-      if (this.#link.ports.clock.monotonicMs() >= this.#expiresAtMs) this.#lose();
       return this.#backoff.next();
     }
   }
@@ -143,7 +144,7 @@ export class ModernMembership implements Membership {
     return this.#link.call(target, apis.consumerGroupHeartbeat, request, { connectionId: this.#connectionId });
   }
 
-  #handleResponse({ errorCode, errorMessage, ...response }: ConsumerGroupHeartbeatResponse): number {
+  #handleResponse({ errorCode, errorMessage, ...response }: ConsumerGroupHeartbeatResponse, sentAtMs: number): number {
     if (this.#isLeaving) return 0;
     if (errorCode !== 0) return this.#handleError(errorCode, errorMessage);
     this.#owner.onContact();
@@ -152,7 +153,7 @@ export class ModernMembership implements Membership {
     this.#epoch = response.memberEpoch;
     const intervalMs = response.heartbeatIntervalMs || defaultIntervalMs;
     // The coordinator does not tell its session timeout. A long interval implies a long one.
-    this.#expiresAtMs = this.#link.ports.clock.monotonicMs() + Math.max(sessionTimeoutMs, 3 * intervalMs);
+    this.lease.renew(sentAtMs, Math.max(sessionTimeoutMs, 3 * intervalMs));
     if (response.assignment !== null) {
       const { target, unknown } = this.#read(response.assignment.topicPartitions);
       if (unknown.length > 0) return Math.min(this.#learnTopics(unknown, target), intervalMs);
@@ -164,7 +165,7 @@ export class ModernMembership implements Membership {
   }
 
   #lose(): void {
-    this.#expiresAtMs = Number.POSITIVE_INFINITY;
+    this.lease.end();
     this.#quickMs = firstBeatsMs;
     this.#owned = new Map();
     this.#target = undefined;

@@ -1,10 +1,10 @@
 import { type Clock, defer } from '@streambus/runtime';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
-import { awaitEach } from '../../handlers/invoke-handler.ts';
 import { warn } from '../../handlers/warn.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
 import { callHandler } from '../../support/closing/current-work.ts';
-import { callSafely, messageOf } from '../../support/options/callbacks.ts';
+import { ClientError } from '../../support/errors/client-error.ts';
+import { awaitEach, callSafely, messageOf } from '../../support/options/callbacks.ts';
 import { CallbackTimeouts } from '../read/callback-timeouts.ts';
 import { defaultRebalanceTimeoutMs, type GroupReadOptions } from './group-options.ts';
 import type { HeldPartition } from './held-partition.ts';
@@ -19,6 +19,8 @@ export interface RebalancingDependencies {
   /** Called when partitions have begun to move, or were lost. */
   onChange(): void;
   onHookError(thrown: unknown): void;
+  /** Called when the consumer cannot continue. */
+  onFailure(error: ClientError): void;
 }
 
 /** The steps by which a consumer takes over and hands over partitions, with the application's hooks between them. */
@@ -108,7 +110,7 @@ export class Rebalancing {
   }
 
   #callHook(name: string, hook: () => unknown): Promise<void> {
-    const { link, onHookError } = this.#dependencies;
+    const { link, onHookError, onFailure } = this.#dependencies;
     const call = (): Promise<unknown> => callHandler(link, () => awaitEach(hook()));
     this.#lastHook = this.#lastHook
       .then(async () => {
@@ -116,7 +118,10 @@ export class Rebalancing {
         else await this.#timeouts.limit('the hook', this.#timeoutMs, call());
       })
       .catch((thrown: unknown) => {
-        warn(new Error(`${name} failed: ${messageOf(thrown)}`, { cause: thrown }));
+        const error = new ClientError('CLIENT_ABORTED', `${name} failed: ${messageOf(thrown)}`, { cause: thrown });
+        // Without the seeks of `onAssigned`, the consumer would read from the wrong place.
+        if (name === 'onAssigned' && !this.#isExpired) return onFailure(error);
+        warn(error);
         onHookError(thrown);
       });
     return this.#lastHook;

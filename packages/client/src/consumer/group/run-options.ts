@@ -1,4 +1,4 @@
-import type { RetryPolicy } from '../../handlers/handler-options.ts';
+import type { HandlerOptions } from '../../handlers/handler-options.ts';
 import type { ReceivedRecord } from '../read/received-record.ts';
 import type { GroupReadOptions } from './group-options.ts';
 
@@ -6,7 +6,7 @@ import type { GroupReadOptions } from './group-options.ts';
  * Options of `run`. Without `deadLetterTopic`, a record is retried until it succeeds, and later records with its key
  * wait.
  */
-export interface RunOptions extends GroupReadOptions, RetryPolicy {
+export interface RunOptions extends GroupReadOptions, HandlerOptions {
   /**
    * The number of records processed concurrently. Records with the same key run sequentially and in order. Default 1.
    */
@@ -16,7 +16,7 @@ export interface RunOptions extends GroupReadOptions, RetryPolicy {
 }
 
 /** Options of `runBatches`. */
-export interface BatchOptions extends GroupReadOptions, RetryPolicy {
+export interface BatchOptions extends GroupReadOptions, HandlerOptions {
   /** The largest number of records in a batch. Default 500. */
   readonly maxRecords?: number | undefined;
   /** How long the first record of a batch waits for more, in milliseconds. Default 0: a batch has what was fetched. */

@@ -4,6 +4,7 @@ import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import type { ConnectionId } from '../../cluster/connections.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
+import { Outage } from '../../support/outage.ts';
 import { ClassicMembership } from './classic-membership.ts';
 import { type Assign, assignSticky, partitionName } from './core/assignors.ts';
 import { defaultRebalanceTimeoutMs, type GroupConsumerOptions } from './group-options.ts';
@@ -36,8 +37,7 @@ const membersOfClients = new WeakMap<ClusterLink, Map<string, SharedMember>>();
  * kafkajs as the group leader would give them partitions of each other's topics.
  */
 export class SharedMember implements PartitionOwner {
-  /** Set while the coordinator is unreachable. */
-  contactError: ClientError | undefined;
+  readonly outage: Outage;
   readonly #link: ClusterLink;
   readonly #connectionId: ConnectionId;
   readonly #options: GroupConsumerOptions;
@@ -53,6 +53,7 @@ export class SharedMember implements PartitionOwner {
 
   private constructor(link: ClusterLink, options: GroupConsumerOptions, unregister: () => void) {
     this.#link = link;
+    this.outage = new Outage(link.ports, `reach the coordinator of the group ${options.group}`);
     this.#connectionId = link.reserveConnection('group');
     this.#options = options;
     this.#unregister = unregister;
@@ -133,7 +134,7 @@ export class SharedMember implements PartitionOwner {
   }
 
   onContact(error?: ClientError): void {
-    this.contactError = error;
+    this.outage.note(error);
   }
 
   /** Gives each partition to one subscriber of its topic. A partition that has a holder is revoked there first. */
@@ -196,8 +197,9 @@ export class SharedMember implements PartitionOwner {
 
   async #takePart(Protocol: typeof ModernMembership | typeof ClassicMembership): Promise<void> {
     if (this.#isOver) return;
-    this.#membership = new Protocol(this.#link, this.#connectionId, this.#settings(), this);
-    await this.#membership.run();
+    const membership = new Protocol(this.#link, this.#connectionId, this.#settings(), this);
+    this.#membership = membership;
+    await membership.run().finally(() => membership.lease.end());
   }
 
   #settings(): MemberSettings {

@@ -66,6 +66,10 @@ export class BatchRecords {
     this.#left = batchRecordCount(bytes);
   }
 
+  get byteLength(): number {
+    return this.#section.length;
+  }
+
   /** @returns undefined after the last one @throws KafkaError for damaged records */
   next(): DecodedRecord | undefined {
     const cursor = this.#cursor;

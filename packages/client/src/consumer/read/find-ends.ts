@@ -1,6 +1,6 @@
 import { fallbackTo } from '@streambus/runtime';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
-import { ClientError } from '../../support/errors/client-error.ts';
+import { ClientError, noLeaderError } from '../../support/errors/client-error.ts';
 import { edges } from '../fetch/core/partition-fetch.ts';
 import { findOffsets } from '../fetch/find-positions.ts';
 
@@ -48,8 +48,7 @@ export async function findPlaces(
     let failure: ClientError | undefined;
     for (const [broker, group] of byLeader) {
       if (broker === undefined) {
-        const message = `partition ${group[0]} of ${topic} has no leader`;
-        failure = new ClientError('CLIENT_UNREACHABLE', message, { retriable: true });
+        failure = noLeaderError({ topic, partition: group[0] ?? 0 });
         continue;
       }
       const queries = group.map((partition) => {

@@ -16,6 +16,8 @@ export interface RecordReaderDependencies {
   onEnd(batch: FetchedBatch): void;
   /** Whether reading has ended. */
   isOver(): boolean;
+  /** Returns a promise while no record may be delivered, which resolves when that ends. */
+  suspension?(nowMs: number): Promise<void> | undefined;
 }
 
 export interface TakenRecord {
@@ -33,13 +35,21 @@ const timedSteps = 64;
 /** After that many fast steps, reading the clock for each would cost throughput. */
 const stepsPerClockRead = 16;
 
-/** Splits fetched batches into records. Taking a record never costs a promise. */
+/** Above this size of partly read batches, the next batch waits until one of them is finished. */
+const maxOpenBytes = 64 * 1024 * 1024;
+
+/**
+ * Splits fetched batches into records. Taking a record never costs a promise. Partitions take turns: the reader leaves
+ * one at the end of a batch or of an event-loop turn, so with slow handlers after each record.
+ */
 export class RecordReader {
   readonly #dependencies: RecordReaderDependencies;
   readonly #compression = createCompression();
   #records: BatchRecords | undefined;
-  /** Partly read batches whose partition was paused or filtered out. */
-  readonly #suspended = new Set<BatchRecords>();
+  /** The other partly read batches, in the order of their next turns. */
+  readonly #suspended = new Map<PartitionFetch, BatchRecords>();
+  /** Unread batches take turns with partly read ones. */
+  #prefersUnread = false;
   /** Set while the reader waits for the next turn of the event loop, or for a decompressor. */
   #interruption: Promise<void> | undefined;
   #failure: unknown;
@@ -63,8 +73,7 @@ export class RecordReader {
    * @returns {@link isInterrupted}
    */
   yieldIfDue(): boolean {
-    if (this.#interruption === undefined && --this.#untilClockRead <= 0 && this.#isTurnOver())
-      this.#interrupt(this.#nextTurn());
+    if (this.#interruption === undefined && --this.#untilClockRead <= 0) this.#readClock();
     return this.#interruption !== undefined;
   }
 
@@ -73,9 +82,9 @@ export class RecordReader {
     const { onEnd, isOver } = this.#dependencies;
     while (!isOver() && !this.yieldIfDue()) {
       if (this.#failure !== undefined) throw this.#failure;
-      const records = this.#select(filter);
-      if (records === undefined) {
-        if (this.#openNext(filter)) continue;
+      const records = this.#records;
+      if (records === undefined || !isReadable(records, filter)) {
+        if (this.#changePartition(filter)) continue;
         return undefined;
       }
       const record = this.#read(records);
@@ -102,27 +111,30 @@ export class RecordReader {
     return this.#interruption ?? this.#dependencies.fetcher.arrival();
   }
 
-  /** The open batch to continue with. */
-  #select(filter: PartitionFilter | undefined): BatchRecords | undefined {
-    const current = this.#records;
-    if (current !== undefined) {
-      if (isReadable(current, filter)) return current;
-      this.#suspended.add(current);
-      this.#records = undefined;
-    }
-    for (const records of this.#suspended) {
-      if (records.batch.source.isOver) this.#suspended.delete(records);
-      if (!isReadable(records, filter)) continue;
-      this.#suspended.delete(records);
-      this.#records = records;
-      return records;
-    }
-    return undefined;
+  #suspend(): void {
+    if (this.#records !== undefined) this.#suspended.set(this.#records.batch.source, this.#records);
+    this.#records = undefined;
   }
 
-  /** @returns false if no batch was fetched */
-  #openNext(filter: PartitionFilter | undefined): boolean {
-    const batch = this.#dependencies.fetcher.take(filter);
+  /** @returns false if no partition has a batch */
+  #changePartition(filter: PartitionFilter | undefined): boolean {
+    const { fetcher } = this.#dependencies;
+    this.#suspend();
+    let next: BatchRecords | undefined;
+    let openBytes = 0;
+    for (const [source, records] of this.#suspended) {
+      if (source.isOver) this.#suspended.delete(source);
+      else openBytes += records.byteLength;
+      if (next === undefined && isReadable(records, filter)) next = records;
+    }
+    const mayOpen: PartitionFilter = (source) => !this.#suspended.has(source) && filter?.(source) !== false;
+    this.#prefersUnread = !this.#prefersUnread;
+    if (next !== undefined && !(this.#prefersUnread && openBytes < maxOpenBytes && fetcher.has(mayOpen))) {
+      this.#suspended.delete(next.batch.source);
+      this.#records = next;
+      return true;
+    }
+    const batch = fetcher.take(mayOpen);
     if (batch === undefined) return false;
     if (batch.bytes === undefined) this.#dependencies.onEnd(batch);
     else if (!this.#open(batch, batch.bytes)) this.#interrupt(this.#load(batch, batch.bytes));
@@ -139,16 +151,19 @@ export class RecordReader {
       });
   }
 
-  #isTurnOver(): boolean {
-    const nowMs = this.#dependencies.clock.monotonicMs();
+  #readClock(): void {
+    const { clock, suspension } = this.#dependencies;
+    const nowMs = clock.monotonicMs();
     // A turn begins with its first step, so a caller that returns late after an interruption still makes progress.
     if (this.#clockReads++ === 0) this.#turnBeganMs = nowMs;
     this.#untilClockRead = this.#clockReads < timedSteps ? 1 : stepsPerClockRead;
-    return nowMs - this.#turnBeganMs > maxTurnMs;
+    const wait = nowMs - this.#turnBeganMs > maxTurnMs ? this.#nextTurn() : suspension?.(nowMs);
+    if (wait !== undefined) this.#interrupt(wait);
   }
 
   async #nextTurn(): Promise<void> {
     const { clock } = this.#dependencies;
+    this.#suspend();
     await new Promise<void>((resolve) => clock.nextTurn(resolve));
     this.#clockReads = 0;
     this.#untilClockRead = 1;

@@ -211,13 +211,8 @@ export class Delivery implements ShareRecord {
   /** Called when this consumer has lost the record's lock. */
   lose(error: ShareError): void {
     this.#isLost = true;
-    this.abort(error);
-  }
-
-  /** Aborts {@link signal}. */
-  abort(reason: Error): void {
-    this.#abortReason ??= reason;
-    this.#controller?.abort(reason);
+    this.#abortReason ??= error;
+    this.#controller?.abort(error);
   }
 
   /** The first acknowledgement counts; further calls return its result. */
@@ -254,6 +249,8 @@ function toBuffer(bytes: Uint8Array | null): Buffer | null {
 export class DeliveryAttempt implements Attempt {
   readonly attempt: number;
   readonly #delivery: Delivery;
+  #controller: AbortController | undefined;
+  #signal: AbortSignal | undefined;
 
   constructor(delivery: Delivery, attempt: number = delivery.deliveryCount) {
     this.attempt = attempt;
@@ -264,7 +261,15 @@ export class DeliveryAttempt implements Attempt {
     return this.#delivery.checkLost();
   }
 
+  /** A delivery can have several attempts, so a timeout must not abort its own signal. */
   get signal(): AbortSignal {
-    return this.#delivery.signal;
+    this.#controller ??= new AbortController();
+    this.#signal ??= AbortSignal.any([this.#delivery.signal, this.#controller.signal]);
+    return this.#signal;
+  }
+
+  timeOut(reason: Error): void {
+    this.#controller ??= new AbortController();
+    this.#controller.abort(reason);
   }
 }

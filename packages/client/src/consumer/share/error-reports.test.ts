@@ -1,3 +1,4 @@
+import { silentLogger } from '@streambus/runtime';
 import { createManualClock } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import { corruptBatchError } from '../../support/errors/corrupt-batch.ts';
@@ -6,7 +7,9 @@ import { ShareError } from './share-error.ts';
 
 it('reports a corrupt batch at once, unlike a failure that a failover ends', () => {
   const reported: ShareError[] = [];
-  const reports = new ErrorReports(createManualClock(), (error) => reported.push(error));
+  const reports = new ErrorReports({ clock: createManualClock(), logger: silentLogger }, (error) =>
+    reported.push(error),
+  );
   reports.reached();
   const cause = corruptBatchError({ topic: 'mails', partition: 0 }, 7);
   const corrupt = new ShareError('SHARE_BROKER_FAILED', cause.message, { cause });

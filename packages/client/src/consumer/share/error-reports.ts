@@ -1,6 +1,8 @@
 import type { Clock } from '@streambus/runtime';
+import type { ClientPorts } from '../../connection/ports.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
 import { messageOf } from '../../support/options/callbacks.ts';
+import { Outage } from '../../support/outage.ts';
 import { acknowledgeTypes } from './acknowledgements.ts';
 import type { Delivery, SharedPartition } from './delivery.ts';
 import { ShareError, type ShareErrorCode } from './share-error.ts';
@@ -11,6 +13,9 @@ const reportAfterMs = 5000;
 /** A problem that recurs after this long is reported again. */
 const forgetMs = 30_000;
 
+/** A failure that persists recurs within this time. */
+const longestBackoffMs = 6000;
+
 interface Problem {
   readonly sinceMs: number;
   lastMs: number;
@@ -19,16 +24,19 @@ interface Problem {
 
 /** Decides which errors the application sees: each problem once, and none that is only transient. */
 export class ErrorReports {
+  readonly outage: Outage;
   readonly #clock: Clock;
   readonly #report: (error: ShareError) => void;
   readonly #problems = new Map<string, Problem>();
   #lost = new Map<ShareError, ShareRecord[]>();
   #wasReached = false;
+  #failedAtMs = 0;
   /** The group archives a record after this many deliveries. Undefined if unknown. */
   maxDeliveries: number | undefined;
 
-  constructor(clock: Clock, report: (error: ShareError) => void) {
-    this.#clock = clock;
+  constructor(ports: Pick<ClientPorts, 'clock' | 'logger'>, report: (error: ShareError) => void) {
+    this.outage = new Outage(ports, 'read as a worker');
+    this.#clock = ports.clock;
     this.#report = report;
   }
 
@@ -37,9 +45,16 @@ export class ErrorReports {
     this.#wasReached = true;
   }
 
+  /** Called while the worker is connected to its coordinator and all leaders. A paused one sends no fetch that could tell. */
+  connected(): void {
+    if (this.#clock.monotonicMs() - this.#failedAtMs > longestBackoffMs) this.outage.note(undefined);
+  }
+
   /** Called when an attempt failed and will be retried. */
   failed(error: ShareError): void {
     const nowMs = this.#clock.monotonicMs();
+    this.#failedAtMs = nowMs;
+    this.outage.note(error);
     for (const [message, { lastMs }] of this.#problems) {
       if (nowMs - lastMs > forgetMs) this.#problems.delete(message);
     }

@@ -100,6 +100,9 @@ export class GroupReader implements RecordTaker {
         this.#fetched.clear();
         return this.#restoreSettings();
       },
+      onContact: () => {
+        if ([...this.#leaders.values()].every(({ isConnected }) => isConnected)) reports.connected();
+      },
       onFailure: (error) => reports.failed(error),
     });
   }
@@ -281,7 +284,10 @@ export class GroupReader implements RecordTaker {
     const { groupId, start, reports } = this.#options;
     if (start === undefined) return;
     // What an operator has set since the start stays.
-    const missing = { ...start, oldest: start.oldest === 'never' ? 'never' : 'unless-set' } as const;
+    const missing = {
+      ...start,
+      oldest: start.oldest === 'never' || start.oldest === 'end' ? 'never' : 'unless-set',
+    } as const;
     const { signal } = this.#stop;
     this.#group = await prepareGroup(this.#link, groupId, { start: mayReplace ? start : missing, reports, signal });
   }

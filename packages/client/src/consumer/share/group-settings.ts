@@ -26,8 +26,8 @@ interface GroupConfig {
 
 /** Where a new group starts, and which records it reads. */
 export interface StartSetting {
-  /** When to set the group to start at the oldest records. */
-  readonly oldest: 'always' | 'unless-set' | 'never';
+  /** When to set the group to start at the oldest records. `end` also undoes that setting, which outlives a deleted group. */
+  readonly oldest: 'always' | 'unless-set' | 'never' | 'end';
   /** The workaround to suggest to a user who lacks the permission. */
   readonly alternative: string;
   /** Whether to set the group to `read_committed`, unless it has its own isolation level. Default false. */
@@ -85,21 +85,20 @@ export async function prepareGroup(
       }
       // All workers of a group run this, but only the first one needs to change the setting.
       const reset = present.get(offsetReset);
-      const isWanted =
-        start.oldest === 'always' || (start.oldest === 'unless-set' && reset?.configSource !== ownSource);
-      const mustChange = isWanted && reset?.value !== oldest;
-      if (mustChange) {
-        await startAtOldest(link, groupId, start);
-        settings.set(offsetReset, oldest);
+      const value = startToSet(start, reset);
+      if (value !== undefined) {
+        const advice = `; ${start.alternative}, or let an operator set it and grant DescribeConfigs on the group`;
+        await change(link, groupId, { name: offsetReset, value, advice });
+        settings.set(offsetReset, value);
       }
       if (start.isCommittedOnly && (await readCommitted(link, groupId, present.get(isolationLevel))))
         settings.set(isolationLevel, committed);
       return {
         maxDeliveries: Number(present.get(deliveryLimit)?.value) || undefined,
         maxReleaseDelayMs: Number(present.get(releaseDelayLimit)?.value ?? 0),
-        startsAtOldest: isWanted || reset?.value === oldest,
+        startsAtOldest: (value ?? reset?.value) === oldest,
         settings,
-        hasReplacedStart: mustChange && reset?.configSource === ownSource,
+        hasReplacedStart: value !== undefined && reset?.configSource === ownSource,
       };
     } catch (thrown) {
       if (!(thrown instanceof ShareError) || !thrown.retriable) throw thrown;
@@ -114,6 +113,13 @@ export async function prepareGroup(
     settings: new Map(),
     hasReplacedStart: false,
   };
+}
+
+/** @returns undefined if the group's start setting stays */
+function startToSet(start: StartSetting, reset: GroupConfig | undefined): string | undefined {
+  if (reset?.value === oldest) return start.oldest === 'end' ? 'latest' : undefined;
+  const isWanted = start.oldest === 'always' || (start.oldest === 'unless-set' && reset?.configSource !== ownSource);
+  return isWanted ? oldest : undefined;
 }
 
 /**
@@ -172,14 +178,6 @@ async function describe(broker: Pick<ShareLink, 'call'>, groupId: string): Promi
       `cannot read the settings of the group ${groupId}: ${errorNameOf(errorCode)}`,
     );
   return new Map(results[0]?.configs.map((config) => [config.name, config]));
-}
-
-function startAtOldest(link: ShareLink, groupId: string, { alternative }: StartSetting): Promise<void> {
-  return change(link, groupId, {
-    name: offsetReset,
-    value: oldest,
-    advice: `; ${alternative}, or let an operator set it and grant DescribeConfigs on the group`,
-  });
 }
 
 /** Only the group has an isolation level, so a worker that cannot set it can only warn. @returns whether it set it */

@@ -39,6 +39,10 @@ export class LeaderLink {
     this.#backoff = new Backoff(retryBounds, options.link.ports.random);
   }
 
+  get isConnected(): boolean {
+    return this.#session !== undefined;
+  }
+
   /** Holds a session until {@link end}, or until the connection closes and no partition is assigned. */
   start(): void {
     this.#running ??= this.#run().catch((thrown: unknown) => this.#options.onFatal(toError(thrown)));

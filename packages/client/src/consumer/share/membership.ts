@@ -14,6 +14,8 @@ export interface MembershipOptions {
   onAssignment(assignment: Assignment): void;
   /** Awaited before it joins again, after the group has lost this member. @throws ShareError */
   beforeRejoin?(): Promise<void>;
+  /** Called after each successful heartbeat. */
+  onContact(): void;
   /** Called when an attempt failed and will be retried. */
   onFailure(error: ShareError): void;
 }
@@ -57,6 +59,7 @@ export class Membership {
         waitMs = await this.#beat();
         this.#backoff.reset();
         this.contactError = undefined;
+        this.#options.onContact();
       } catch (thrown) {
         if (!(thrown instanceof ShareError) || !thrown.retriable) throw toError(thrown);
         this.contactError = thrown;

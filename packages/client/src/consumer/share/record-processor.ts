@@ -1,14 +1,10 @@
 import { delay, warnOnce } from '@streambus/runtime';
-import type { ClusterLink } from '../../cluster/cluster-link.ts';
-import { type SendRecord, sendDeadLetter } from '../../handlers/dead-letter.ts';
-import { invokeHandler } from '../../handlers/invoke-handler.ts';
 import { defaultMaxAttempts, isCodecOutage, isFinalFailure, retryBackoffMs } from '../../handlers/retry-policy.ts';
-import { warn } from '../../handlers/warn.ts';
+import type { Handler, Runner } from '../../handlers/runner.ts';
 import type { Subscription } from '../../records/topics/subscription.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
 import { NonRetryableError, RetryAfter } from '../../support/errors/handler-errors.ts';
-import { callSafely, messageOf } from '../../support/options/callbacks.ts';
-import type { Handler } from '../group/group-worker.ts';
+import { messageOf } from '../../support/options/callbacks.ts';
 import { CallbackTimeouts } from '../read/callback-timeouts.ts';
 import { DecodedRecord, type LimitCodec } from '../read/received-record.ts';
 import { type Delivery, DeliveryAttempt, keyOf } from './delivery.ts';
@@ -17,14 +13,6 @@ import type { WorkOptions } from './work-options.ts';
 
 /** Above this limit, the oldest records are forgotten, and their counts restart. */
 const maxRecords = 10_000;
-
-export interface RecordProcessorDependencies {
-  readonly link: ClusterLink;
-  readonly subscription: Subscription;
-  readonly options: WorkOptions;
-  readonly handler: Handler;
-  readonly send: SendRecord;
-}
 
 interface Failure {
   readonly record: DecodedRecord;
@@ -36,35 +24,41 @@ interface Failure {
 const deliveryLimits = { default: 5, lowest: 2 } as const;
 
 /** Creates the consumer behind `cluster.work`. @throws ClientError `CLIENT_INVALID` for a pattern */
-export function consumeRecords(dependencies: RecordProcessorDependencies): ShareConsumption {
-  const { link, subscription, options } = dependencies;
+export function consumeRecords(
+  runner: Runner<WorkOptions>,
+  subscription: Subscription,
+  handler: Handler,
+): ShareConsumption {
+  const { options } = runner;
   if (subscription.hasPatterns)
     throw new ClientError(
       'CLIENT_INVALID',
       'a topic of work is a pattern; a share group needs the names of its topics',
     );
   return new ShareConsumption({
-    link,
+    runner,
     concurrency: options.concurrency,
     worker: {
       groupId: options.group,
       topics: subscription.names,
       start: {
-        oldest: ({ beginning: 'always', end: 'never', unset: 'unless-set' } as const)[options.from ?? 'unset'],
-        alternative: "set from: 'end'",
+        oldest: ({ beginning: 'always', end: 'end', unset: 'unless-set' } as const)[options.from ?? 'unset'],
+        alternative: options.from === 'end' ? 'leave out from' : "set from: 'end'",
         isCommittedOnly: options.uncommitted !== true,
       },
       checkCrcs: options.checkCrcs,
       prefetch: options.prefetch,
       maxAttempts: options.deadLetterTopic === undefined ? undefined : (options.maxAttempts ?? defaultMaxAttempts),
     },
-    createProcessor: (host) => new RecordProcessor(dependencies, host),
+    createProcessor: (host) => new RecordProcessor(runner, subscription, handler, host),
   });
 }
 
 /** Calls a handler for each record of a share group. Records and errors behave as in `run`. */
 class RecordProcessor implements Processor {
-  readonly #dependencies: RecordProcessorDependencies;
+  readonly #runner: Runner<WorkOptions>;
+  readonly #subscription: Subscription;
+  readonly #handler: Handler;
   readonly #host: ProcessorHost;
   readonly #codecTimeouts: CallbackTimeouts;
   /** The records in progress that the group may archive unless they are accepted. */
@@ -74,19 +68,21 @@ class RecordProcessor implements Processor {
   /** The deliveries that were handed back because a codec was unavailable. They lengthen the backoff. */
   readonly #outages = new Postponements();
 
-  constructor(dependencies: RecordProcessorDependencies, host: ProcessorHost) {
-    this.#dependencies = dependencies;
+  constructor(runner: Runner<WorkOptions>, subscription: Subscription, handler: Handler, host: ProcessorHost) {
+    this.#runner = runner;
+    this.#subscription = subscription;
+    this.#handler = handler;
     this.#host = host;
-    this.#codecTimeouts = new CallbackTimeouts(dependencies.link.ports.clock);
+    this.#codecTimeouts = new CallbackTimeouts(runner.link.ports.clock);
     host.abandoned.addEventListener('abort', () => this.#codecTimeouts.expire(), { once: true });
   }
 
   readonly #limitCodec: LimitCodec = (result) =>
-    this.#codecTimeouts.limit('the codec', this.#dependencies.link.settings.requestTimeoutMs, result);
+    this.#codecTimeouts.limit('the codec', this.#runner.link.settings.requestTimeoutMs, result);
 
   async process(delivery: Delivery): Promise<void> {
     const { topic, partition, offset, timestamp, key, value, headers } = delivery;
-    const codecs = this.#dependencies.subscription.topic(topic);
+    const codecs = this.#subscription.topic(topic);
     let record = new DecodedRecord(codecs, partition, offset, timestamp, key, value, headers);
     if (this.#mayBeLast(delivery)) this.#lastDeliveries.set(delivery, record);
     for (let attempt = delivery.deliveryCount; ; attempt++) {
@@ -116,19 +112,19 @@ class RecordProcessor implements Processor {
 
   /** @returns false if the handler was not called, and the record has to be handed back */
   async #attempt(delivery: Delivery, first: DecodedRecord, number: number): Promise<boolean> {
-    const { link, handler, options } = this.#dependencies;
+    const { options } = this.#runner;
+    const handler = this.#handler;
     const attempt = new DeliveryAttempt(delivery, number);
     for (let record = first, outages = 0; ; record = record.copy()) {
-      const invocation = { method: 'work', group: options.group, records: [record], attempt: number } as const;
       try {
         await record.decode(this.#limitCodec);
         if (this.#host.worker.mustHandBack(delivery)) return false;
-        await invokeHandler(link, invocation, () => handler(record, attempt));
+        await this.#runner.call(record, attempt, () => handler(record, attempt));
         return true;
       } catch (thrown) {
         if (isCodecOutage(thrown) && !delivery.canHandBack && !delivery.isLost) {
           // Each release would use up a delivery, so the record waits here.
-          this.#report(thrown, record);
+          this.#runner.report(thrown, record);
           if ((await this.#sleep(retryBackoffMs(options, ++outages))) && !delivery.isLost) continue;
         }
         // Releasing a record on its last delivery would archive it although it has not failed, so hold it locally.
@@ -140,7 +136,7 @@ class RecordProcessor implements Processor {
 
   /** @returns true if the worker keeps the record for another attempt; otherwise it is acknowledged */
   async #handleFailure(delivery: Delivery, failure: Failure): Promise<boolean> {
-    const { options } = this.#dependencies;
+    const { options } = this.#runner;
     const { record, attempts, cause } = failure;
     const mayBeLast = this.#mayBeLast(delivery);
     // A suspect gets no extra attempts, because its handler may be skipped. A reset of the group restarts the count.
@@ -152,7 +148,7 @@ class RecordProcessor implements Processor {
       this.#postpone(delivery, cause.delayMs);
       return false;
     }
-    if (!delivery.isLost) this.#report(cause, record);
+    if (!delivery.isLost) this.#runner.report(cause, record);
     if (isCodecOutage(cause) && delivery.canHandBack) {
       const outages = this.#outages.countOf(delivery) + 1;
       this.#outages.set(delivery, outages);
@@ -185,16 +181,9 @@ class RecordProcessor implements Processor {
     if (record === undefined || delivery.canHandBack) return;
     // An abandoned handler may still end later.
     this.#lastDeliveries.delete(delivery);
-    const { send, options } = this.#dependencies;
-    const { deadLetterTopic, group } = options;
-    if (deadLetterTopic !== undefined) {
-      try {
-        return await sendDeadLetter(send, deadLetterTopic, { record, group, attempts: delivery.deliveryCount, cause });
-      } catch (thrown) {
-        this.#report(thrown, record);
-      }
-    }
-    this.#report(archivedError(delivery, group, cause, false), record);
+    const { deadLetterTopic, group } = this.#runner.options;
+    if (deadLetterTopic !== undefined && (await this.#runner.deadLetter(record, delivery.deliveryCount, cause))) return;
+    this.#runner.report(archivedError(delivery, group, cause, false), record);
   }
 
   /** A record gets here in its last delivery only if it can be handed back. */
@@ -210,7 +199,7 @@ class RecordProcessor implements Processor {
 
   /** Gives up a failed record that has no dead letter. */
   #release(delivery: Delivery, { record, attempts, cause }: Failure): void {
-    const { options } = this.#dependencies;
+    const { options } = this.#runner;
     const { worker } = this.#host;
     const wantsDeadLetter = options.deadLetterTopic !== undefined;
     const limit = worker.reports.maxDeliveries ?? deliveryLimits[wantsDeadLetter ? 'lowest' : 'default'];
@@ -219,7 +208,10 @@ class RecordProcessor implements Processor {
     else if (delivery.deliveryCount < limit) void worker.retry(delivery, retryBackoffMs(options, attempts));
     else if (wantsDeadLetter && delivery.canHandBack) delivery.handBack();
     else {
-      this.#report(archivedError(delivery, options.group, cause, worker.reports.maxDeliveries !== undefined), record);
+      this.#runner.report(
+        archivedError(delivery, options.group, cause, worker.reports.maxDeliveries !== undefined),
+        record,
+      );
       void delivery.release();
     }
   }
@@ -229,7 +221,7 @@ class RecordProcessor implements Processor {
    * attempts are made in this worker. @returns whether the backoff has passed and the record is still locked
    */
   async #holdForRetry(delivery: Delivery, attempts: number): Promise<boolean> {
-    const { options } = this.#dependencies;
+    const { options } = this.#runner;
     const isLimitKnown = this.#host.worker.reports.maxDeliveries !== undefined;
     if (isLimitKnown || options.deadLetterTopic === undefined || delivery.isLost) return false;
     warnOnce(
@@ -242,17 +234,11 @@ class RecordProcessor implements Processor {
    * Sends a record to the dead-letter topic. In the last delivery it keeps retrying, because the record would not be
    * redelivered. @returns whether it was sent
    */
-  async #deadLetter(delivery: Delivery, failure: Failure): Promise<boolean> {
-    const { send, options } = this.#dependencies;
-    const { deadLetterTopic, group } = options;
-    for (let failures = 1; deadLetterTopic !== undefined && !delivery.isLost; failures++) {
-      try {
-        await sendDeadLetter(send, deadLetterTopic, { ...failure, group });
-        return true;
-      } catch (thrown) {
-        this.#report(thrown, failure.record);
-        if (!this.#mayBeLast(delivery) || !(await this.#sleep(retryBackoffMs(options, failures)))) break;
-      }
+  async #deadLetter(delivery: Delivery, { record, attempts, cause }: Failure): Promise<boolean> {
+    const { options } = this.#runner;
+    for (let failures = 1; options.deadLetterTopic !== undefined && !delivery.isLost; failures++) {
+      if (await this.#runner.deadLetter(record, attempts, cause)) return true;
+      if (!this.#mayBeLast(delivery) || !(await this.#sleep(retryBackoffMs(options, failures)))) break;
     }
     return false;
   }
@@ -264,17 +250,10 @@ class RecordProcessor implements Processor {
 
   /** @returns false if the worker is closing */
   #sleep(delayMs: number): Promise<boolean> {
-    return delay(this.#dependencies.link.ports.clock, delayMs, this.#host.closing).then(
+    return delay(this.#runner.link.ports.clock, delayMs, this.#host.closing).then(
       () => true,
       () => false,
     );
-  }
-
-  #report(thrown: unknown, record: DecodedRecord): void {
-    const { onError = warn } = this.#dependencies.options;
-    this.#host.onError(thrown);
-    record.markReported();
-    callSafely('onError', () => onError(thrown, record));
   }
 }
 

@@ -1,19 +1,22 @@
-import { defer } from '@streambus/runtime';
+import { defer, is } from '@streambus/runtime';
 import { ClusterLink } from '../../cluster/cluster-link.ts';
 import { nodePorts } from '../../connection/node-ports.ts';
 import type { ClientPorts } from '../../connection/ports.ts';
-import { awaitEach } from '../../handlers/invoke-handler.ts';
+import { portsRule } from '../../connection/ports.ts';
+import { checkHandler } from '../../handlers/handler-options.ts';
 import { retryBackoffMs } from '../../handlers/retry-policy.ts';
 import { warn } from '../../handlers/warn.ts';
 import { checkTopicName } from '../../records/topics/topic.ts';
-import { callSafely } from '../../support/options/callbacks.ts';
+import { maxTimerMs } from '../../support/max-timer.ts';
+import { awaitEach, callSafely } from '../../support/options/callbacks.ts';
 import { readOptions } from '../../support/options/check-options.ts';
 import type { ConnectOptions } from '../../support/options/connect-options.ts';
 import type { Signal } from '../../support/options/node-types.ts';
 import { parseBrokers } from '../../support/options/parse-brokers.ts';
+import { check } from '../../support/options/schemas.ts';
 import type { Delivery } from './delivery.ts';
 import { ShareError } from './share-error.ts';
-import { readShareOptions, type ShareConsumerOptions } from './share-options.ts';
+import { readRunOptions, readShareOptions, readStopOptions, type ShareConsumerOptions } from './share-options.ts';
 import type { ShareRecord } from './share-record.ts';
 import { ShareWorker } from './share-worker.ts';
 
@@ -62,6 +65,7 @@ export class ShareConsumer implements AsyncIterable<ShareRecord>, AsyncDisposabl
     const { retryDelayMs = 1000, onError = warn } = readShareOptions(options);
     const { clientId, tls, sasl, requestTimeoutMs } = options as ConnectOptions;
     const client = readOptions({ clientId, tls, sasl, requestTimeoutMs } as ConnectOptions);
+    check('ports of ShareConsumer', ports, is.optional(portsRule));
     this.#link = new ClusterLink(parseBrokers(options.brokers), client, ports ?? nodePorts(client.tls));
     this.#retryDelayMs = retryDelayMs;
     this.#worker = new ShareWorker({
@@ -81,12 +85,11 @@ export class ShareConsumer implements AsyncIterable<ShareRecord>, AsyncDisposabl
    * returned, and delivered again when it throws.
    *
    * @throws ShareError `SHARE_ACCESS_DENIED`, `SHARE_UNSUPPORTED`, `SHARE_GROUP_REFUSED`, `SHARE_STOPPED`; RangeError
-   * for an invalid concurrency
+   * for an invalid option
    */
   async run(handler: (record: ShareRecord) => unknown, options: ShareRunOptions = {}): Promise<void> {
-    const { concurrency = 1, signal } = options;
-    if (!Number.isInteger(concurrency) || concurrency < 1)
-      throw new RangeError(`concurrency is ${concurrency}; allowed: an integer of 1 or more`);
+    checkHandler('the handler of run', handler);
+    const { concurrency = 1, signal } = readRunOptions(options);
     this.#start();
     const stop = (): void => void this.stop();
     signal?.addEventListener('abort', stop, { once: true });
@@ -134,10 +137,11 @@ export class ShareConsumer implements AsyncIterable<ShareRecord>, AsyncDisposabl
    * is aborted. Brokers have 2 seconds more to respond. Default: none
    */
   stop(options: { readonly timeoutMs?: number } = {}): Promise<void> {
+    const { timeoutMs = Infinity } = readStopOptions(options);
     this.#stopped ??= this.#shutDown();
-    if (options.timeoutMs !== undefined) {
+    if (timeoutMs <= maxTimerMs) {
       const { clock } = this.#link.ports;
-      let timer = clock.setTimer(options.timeoutMs, () => {
+      let timer = clock.setTimer(timeoutMs, () => {
         this.#worker.abandon();
         timer = clock.setTimer(leaveMs, () => this.#due.resolve());
       });

@@ -1,7 +1,7 @@
 import { defer } from '@streambus/runtime';
-import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import { closedError } from '../../cluster/connections.ts';
-import type { ConsumerStatus, Consumption } from '../../handlers/consumer-handle.ts';
+import type { Consumption } from '../../handlers/consumer-handle.ts';
+import type { Runner } from '../../handlers/runner.ts';
 import { warn } from '../../handlers/warn.ts';
 import type { Abandoned, GroupPartition } from '../../support/closing/close-error.ts';
 import { Deadline } from '../../support/closing/deadline.ts';
@@ -25,12 +25,10 @@ export interface ProcessorHost {
   readonly closing: AbortSignal;
   /** Aborted when the consumer no longer waits for any handler. */
   readonly abandoned: AbortSignal;
-  /** Sets the `lastError` of the status. */
-  onError(thrown: unknown): void;
 }
 
 export interface ShareConsumptionDependencies {
-  readonly link: ClusterLink;
+  readonly runner: Runner;
   readonly concurrency: number | undefined;
   readonly worker: Omit<ShareWorkerOptions, 'link' | 'onError' | 'onAssigned' | 'onAbandoned'>;
   createProcessor(host: ProcessorHost): Processor;
@@ -38,6 +36,7 @@ export interface ShareConsumptionDependencies {
 
 /** The consumer behind the handle of `cluster.work` and `queue.work`. Its status and closing behave as in `run`. */
 export class ShareConsumption implements Consumption {
+  readonly runner: Runner;
   readonly #dependencies: ShareConsumptionDependencies;
   readonly #worker: ShareWorker;
   readonly #ready = defer<void>();
@@ -49,19 +48,19 @@ export class ShareConsumption implements Consumption {
   readonly #abandoning: (Promise<void> | undefined)[] = [];
   #processor: Processor | undefined;
   #state: 'joining' | 'running' | 'closing' | 'closed' = 'joining';
-  #lastError: unknown;
   #closing: Promise<Partial<Abandoned>> | undefined;
 
   constructor(dependencies: ShareConsumptionDependencies) {
     this.#dependencies = dependencies;
+    this.runner = dependencies.runner;
     this.#ready.promise.catch(() => {});
     this.#worker = new ShareWorker({
       ...dependencies.worker,
-      link: dependencies.link,
+      link: this.runner.link,
       onError: (error) => {
-        this.#lastError = toClientError(error);
+        this.runner.lastError = toClientError(error);
         if (this.#state === 'joining' && isMisconfigured(error)) this.#worker.fail(error);
-        else if (this.#closing === undefined) warn(this.#lastError);
+        else if (this.#closing === undefined) warn(this.runner.lastError);
       },
       onAssigned: () => {
         if (this.#state === 'joining') this.#state = 'running';
@@ -84,14 +83,7 @@ export class ShareConsumption implements Consumption {
     const worker = this.#worker;
     worker.start();
     const { concurrency = 1, createProcessor } = this.#dependencies;
-    const processor = createProcessor({
-      worker,
-      closing: this.#stop.signal,
-      abandoned: this.#abandoned.signal,
-      onError: (thrown) => {
-        this.#lastError = thrown;
-      },
-    });
+    const processor = createProcessor({ worker, closing: this.#stop.signal, abandoned: this.#abandoned.signal });
     this.#processor = processor;
     const loops = worker.runLoops(concurrency, (delivery) => processor.process(delivery));
     await Promise.race([loops, worker.failed]);
@@ -103,14 +95,14 @@ export class ShareConsumption implements Consumption {
 
   close(shared?: Deadline, flushed?: Promise<void>): Promise<Partial<Abandoned>> {
     if (shared === undefined && this.#closing !== undefined) return this.#closing;
-    const deadline = shared ?? Deadline.of(this.#dependencies.link);
+    const deadline = shared ?? Deadline.of(this.runner.link);
     void deadline.handlersDue.then(() => this.#worker.abandon());
     void deadline.due.then(() => this.#due.resolve());
     this.#closing ??= this.#close(flushed).finally(() => shared ?? deadline.cancel());
     return this.#closing;
   }
 
-  status(): ConsumerStatus {
+  status(): ReturnType<Consumption['status']> {
     const { isPaused, contactError } = this.#worker;
     const assigned = this.#state === 'closed' ? [] : this.#worker.partitions;
     const partitions = assigned.map(({ topic, partition }) => ({
@@ -120,9 +112,14 @@ export class ShareConsumption implements Consumption {
       lag: undefined,
       isPaused,
     }));
-    if (this.#state === 'running' && contactError !== undefined)
-      return { state: 'disconnected', partitions, lag: undefined, lastError: toClientError(contactError) };
-    return { state: this.#state, partitions, lag: undefined, lastError: this.#lastError };
+    const { problem } = this.#worker.reports.outage;
+    const state = this.#state === 'running' && contactError !== undefined ? 'disconnected' : this.#state;
+    return {
+      state,
+      partitions,
+      lag: undefined,
+      problems: [problem && { ...problem, error: toClientError(problem.error as Error) }],
+    };
   }
 
   setPaused(partitions: unknown, isPaused: boolean): void {

@@ -1,4 +1,4 @@
-import { defineOptions, is } from '@streambus/runtime';
+import { defineOptions, is, type OptionsReader } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import { invalid } from '../../support/errors/client-error.ts';
 import type { Login } from '../../support/options/connect-options.ts';
@@ -78,4 +78,17 @@ export const readShareOptions: (options: ShareConsumerOptions) => ShareConsumerO
       }),
     invalid,
   ),
+);
+
+export const readRunOptions: OptionsReader<{ concurrency?: number | undefined; signal?: AbortSignal | undefined }> =
+  defineOptions(
+    'run',
+    () => z.object({ concurrency: optional<number>(is.integer(1)), signal: optional<AbortSignal>(is.signal) }),
+    (message) => new RangeError(message),
+  );
+
+export const readStopOptions: OptionsReader<{ timeoutMs?: number | undefined }> = defineOptions(
+  'stop',
+  () => z.object({ timeoutMs: optional<number>(milliseconds(0, Infinity)) }),
+  invalid,
 );

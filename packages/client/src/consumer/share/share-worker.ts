@@ -70,7 +70,7 @@ export class ShareWorker {
     this.#isQueue = options.queue !== undefined;
     this.#maxAttempts = maxAttempts;
     this.#onAbandoned = onAbandoned;
-    this.reports = new ErrorReports(this.#clock, onError);
+    this.reports = new ErrorReports(link.ports, onError);
     this.#reader = new GroupReader({
       ...options,
       cluster: link,

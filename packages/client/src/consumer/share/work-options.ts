@@ -1,16 +1,17 @@
-import type { RetryPolicy } from '../../handlers/handler-options.ts';
+import type { HandlerOptions } from '../../handlers/handler-options.ts';
 import type { RunOptions } from '../group/run-options.ts';
 
 /**
  * Options of `work`. Each attempt is a delivery, and the group archives a record after `share.delivery.count.limit`
  * deliveries (5 by default). The last of them is therefore the last attempt, even if `maxAttempts` is higher.
  */
-export interface WorkOptions extends RetryPolicy, Pick<RunOptions, 'onError' | 'signal' | 'checkCrcs'> {
+export interface WorkOptions extends HandlerOptions, Pick<RunOptions, 'onError' | 'signal' | 'checkCrcs'> {
   /** The share group. Each record is given to one of its workers. */
   readonly group: string;
   /**
    * Where a new group begins. `beginning` sets the group's `share.auto.offset.reset`, which needs the AlterConfigs
-   * permission on the group; `end` leaves that setting alone. Default: `beginning`, unless the group has the setting.
+   * permission on the group; `end` changes it only from `earliest`.
+   * Default: `beginning`, unless the group has the setting.
    */
   readonly from?: 'beginning' | 'end' | undefined;
   /**

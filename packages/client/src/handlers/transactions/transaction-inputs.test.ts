@@ -11,7 +11,7 @@ import { TransactionInputs } from './transaction-inputs.ts';
 
 /** Processes a record in a transaction whose offsets are refused, or else accepted after the partition was lost. */
 function process(kafkaCode?: number): Promise<number> {
-  const held = new HeldPartition({ topic: 'orders', partition: 0 }, 0);
+  const held = new HeldPartition({ topic: 'orders', partition: 0 });
   held.begin(8, 0, undefined);
   const record = { decode() {} };
   const consumer = {

@@ -1,9 +1,9 @@
 import type { GroupReadOptions } from '../../consumer/group/group-options.ts';
 import type { ReceivedRecord } from '../../consumer/read/received-record.ts';
-import type { RetryPolicy } from '../handler-options.ts';
+import type { HandlerOptions } from '../handler-options.ts';
 
 /** Options of `runInTransactions`. A dead letter is written in a transaction, like any other result. */
-export interface TransactionalRunOptions extends GroupReadOptions, RetryPolicy {
+export interface TransactionalRunOptions extends GroupReadOptions, HandlerOptions {
   /** The transaction timeout, after which the cluster aborts a transaction, in milliseconds. Default 60,000. */
   readonly timeoutMs?: number | undefined;
   /**

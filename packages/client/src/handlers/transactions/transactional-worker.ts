@@ -1,19 +1,16 @@
 import { delay, type Timer } from '@streambus/runtime';
-import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import type { GroupConsumer } from '../../consumer/group/group-consumer.ts';
 import type { GroupWork } from '../../consumer/group/group-work.ts';
 import type { HeldPartition } from '../../consumer/group/held-partition.ts';
-import type { DecodedRecord, RecordOf } from '../../consumer/read/received-record.ts';
+import type { RecordOf } from '../../consumer/read/received-record.ts';
 import type { Transaction } from '../../producer/transactions/transactional-producer.ts';
 import type { AnyCodec } from '../../records/topics/codec.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
 import { RetryAfter } from '../../support/errors/handler-errors.ts';
-import { callSafely } from '../../support/options/callbacks.ts';
 import { type Attempt, abandonedError, CurrentAttempt } from '../attempt.ts';
 import { asRawTopic, isTooLarge, omissions, toDeadLetter } from '../dead-letter.ts';
-import { invokeHandler } from '../invoke-handler.ts';
 import { countFailure, type FailureCounts, retryBackoffMs } from '../retry-policy.ts';
-import { warn } from '../warn.ts';
+import type { Runner } from '../runner.ts';
 import { DeferredSeeks, type RecordPlace } from './deferred-seeks.ts';
 import { maxTransactionRecords, type TransactionInputs } from './transaction-inputs.ts';
 import type { TransactionalRunOptions } from './transactional-run.ts';
@@ -26,9 +23,8 @@ export type TransactionalHandler = (
 ) => unknown;
 
 export interface TransactionalWorkerDependencies {
-  readonly link: ClusterLink;
+  readonly runner: Runner<TransactionalRunOptions>;
   readonly consumer: GroupConsumer;
-  readonly options: TransactionalRunOptions;
   readonly handler: TransactionalHandler;
   /** Keeps the transactional id initialized until the returned function is called. */
   retainId(): () => void;
@@ -48,6 +44,7 @@ interface Retry extends FailureCounts, RecordPlace {
 /** Processes records in one transaction after the other. A failing record delays only its own partition. */
 export class TransactionalWorker {
   readonly #dependencies: TransactionalWorkerDependencies;
+  readonly #runner: Runner<TransactionalRunOptions>;
   /** By {@link GroupWork.id}. */
   readonly #retries = new WeakMap<HeldPartition, Map<string, Retry>>();
   /** The partitions that wait for the retry of a record. */
@@ -71,7 +68,8 @@ export class TransactionalWorker {
 
   constructor(dependencies: TransactionalWorkerDependencies) {
     this.#dependencies = dependencies;
-    this.#seeks = new DeferredSeeks(dependencies.link, dependencies.consumer);
+    this.#runner = dependencies.runner;
+    this.#seeks = new DeferredSeeks(dependencies.runner.link, dependencies.consumer);
     dependencies.consumer.onChange = () => {
       this.#seeks.update();
       const held = this.#current?.work.held;
@@ -93,7 +91,8 @@ export class TransactionalWorker {
   }
 
   async #run(): Promise<void> {
-    const { link, consumer, options, transact } = this.#dependencies;
+    const { consumer, transact } = this.#dependencies;
+    const { link, options } = this.#runner;
     for (let failures = 0; !consumer.isOver; ) {
       this.#processed.clear();
       try {
@@ -119,7 +118,7 @@ export class TransactionalWorker {
           this.#handleFailure(failed, thrown);
           this.#forgetSkipped();
         } else if (!consumer.isOver) {
-          this.#report(thrown);
+          this.#runner.report(thrown);
           await delay(link.ports.clock, retryBackoffMs(options, ++failures), consumer.signal).catch(() => {});
         }
       }
@@ -136,7 +135,7 @@ export class TransactionalWorker {
     const hasFailed = isFromHandler ? isFatal(thrown, true) : this.#processed.size > 0;
     if (consumer.state !== 'closing' || !hasFailed) return false;
     consumer.noteFailedCommit(this.#processed);
-    this.#report(thrown);
+    this.#runner.report(thrown);
     return true;
   }
 
@@ -160,8 +159,7 @@ export class TransactionalWorker {
   }
 
   async #handle(work: GroupWork, transaction: Transaction): Promise<void> {
-    const { link, handler, options } = this.#dependencies;
-    const { group, deadLetterTopic } = options;
+    const { group, deadLetterTopic } = this.#runner.options;
     const { record, held } = work;
     const retry = this.#retries.get(held)?.get(work.id);
     if (retry !== undefined) this.#retried.push(work);
@@ -174,9 +172,13 @@ export class TransactionalWorker {
     // The partition may have been lost while the record was being decoded.
     if (held.isAbandoned) throw abandonedError(held);
     if (retry?.final === undefined) {
-      const invocation = { method: 'runInTransactions', group, records: [record], attempt: attempt.attempt } as const;
-      const own = this.#attributeTo(work, transaction);
-      await invokeHandler(link, invocation, () => handler(record, own, attempt));
+      const calls = new Set<unknown>();
+      const own = this.#attributeTo(work, transaction, calls);
+      await this.#runner.call(record, attempt, () => {
+        const result = this.#dependencies.handler(record, own, attempt);
+        // The commit waits for a returned `send` anyway. Waiting here would cost a request for each record.
+        return calls.has(result) ? undefined : result;
+      });
     } else if (deadLetterTopic !== undefined) {
       const failed = { record, group, attempts: retry.attempts, cause: retry.final.cause };
       await transaction.send(asRawTopic(deadLetterTopic), toDeadLetter(failed, omissions[retry.omission]));
@@ -186,13 +188,14 @@ export class TransactionalWorker {
     this.#seeks.finish(work);
   }
 
-  #attributeTo(work: GroupWork, transaction: Transaction): Transaction {
+  #attributeTo(work: GroupWork, transaction: Transaction, calls: Set<unknown>): Transaction {
     const failedCalls = this.#failedCalls;
     const watch = <T>(result: Promise<T>): Promise<T> => {
+      calls.add(result);
       const isLate = this.#completed.has(transaction);
       result.catch((thrown) => {
         // No abort can report this failure, and the record counts as processed.
-        if (isLate) this.#report(lateCallError(thrown), work.record);
+        if (isLate) this.#runner.report(lateCallError(thrown), work.record);
         if (!failedCalls.has(thrown)) failedCalls.set(thrown, work);
       });
       return result;
@@ -204,7 +207,7 @@ export class TransactionalWorker {
   }
 
   #handleFailure({ held, record, id }: GroupWork, thrown: unknown): void {
-    const { options } = this.#dependencies;
+    const { link, options } = this.#runner;
     if (held.isAbandoned) return;
     this.#maxRecords = Math.ceil(this.#maxRecords / 4);
     const retries = this.#retries.get(held) ?? new Map<string, Retry>();
@@ -228,7 +231,8 @@ export class TransactionalWorker {
       this.#postpone(held, retry, thrown.delayMs);
       return;
     }
-    this.#report(thrown, record);
+    if (!this.#seeks.maySkip(held, retry)) held.noteFailure(offset, thrown, link.ports.clock.monotonicMs());
+    this.#runner.report(thrown, record);
     const isFinal = countFailure(options, thrown, retry);
     if (retry.final === undefined && isFinal) retry.final = { cause: thrown };
     else this.#postpone(held, retry, retryBackoffMs(options, retry.failures + retry.outages));
@@ -244,7 +248,8 @@ export class TransactionalWorker {
   }
 
   #postpone(held: HeldPartition, retry: Retry, delayMs: number): void {
-    const { link, consumer } = this.#dependencies;
+    const { consumer } = this.#dependencies;
+    const { link } = this.#runner;
     if (consumer.isOver || this.#seeks.maySkip(held, retry)) return;
     consumer.partitions.throttle(held, true);
     this.#backoffs.set(held, { retry, timer: link.ports.clock.setTimer(delayMs, () => this.#endBackoff(held)) });
@@ -254,14 +259,6 @@ export class TransactionalWorker {
     this.#backoffs.get(held)?.timer.cancel();
     this.#backoffs.delete(held);
     this.#dependencies.consumer.partitions.throttle(held, false);
-  }
-
-  #report(thrown: unknown, record?: DecodedRecord): void {
-    const { consumer, options } = this.#dependencies;
-    const { onError = warn } = options;
-    consumer.lastError = thrown;
-    record?.markReported();
-    callSafely('onError', () => (record === undefined ? onError(thrown) : onError(thrown, record)));
   }
 }
 

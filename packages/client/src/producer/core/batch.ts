@@ -12,6 +12,8 @@ import type { ClientError } from '../../support/errors/client-error.ts';
 /** The memory that a record needs in addition to its bytes: its promise and the caller's callbacks. */
 export const recordOverheadBytes = 256;
 
+const maxDeltaBytes = 16;
+
 /** The producer of a batch, and the batch's sequence number for this producer and partition. */
 export interface BatchIdentity {
   readonly producerId: number;
@@ -23,19 +25,22 @@ export interface BatchIdentity {
 export class Batch<Receipt> {
   readonly topic: string;
   readonly partition: number;
-  readonly createdMs: number;
+  /** When the oldest record with a receipt was taken. */
+  createdMs: number;
   /** Overrides the client's compression codec. */
   readonly codec: CompressionCodec | undefined;
-  /** One per record. Empty once the results have been delivered. */
-  receipts: Receipt[] = [];
+  /** One per record; undefined for one that was withdrawn or has timed out. Empty once all have their result. */
+  receipts: (Receipt | undefined)[] = [];
   /** An attempt may have written the batch, although no broker has said so. */
   isMaybeWritten = false;
   lastError: ClientError | undefined;
-  /** The indexes of records that are removed before the batch is sent. */
-  withdrawn: Set<number> | undefined;
+  /** Whether the records without a receipt must be removed before the batch is sent. */
+  hasWithdrawn = false;
   /** The indexes of records that their topic must delay or deduplicate. */
   delayed: Set<number> | undefined;
   readonly #builder: RecordBatchBuilder;
+  /** By index, when the records of other batches were taken. */
+  #takenMs: number[] | undefined;
   #finished: Uint8Array | undefined;
   #identity: BatchIdentity | undefined;
 
@@ -84,6 +89,29 @@ export class Batch<Receipt> {
     return true;
   }
 
+  /** Appends the records of the next batch. They keep their own timeouts. @returns false if they do not fit */
+  absorb(next: Batch<Receipt>, maxBytes: number): boolean {
+    // Offsets and timestamps are deltas from the first record, which may need more bytes here.
+    const fits = this.byteLength + next.byteLength + next.count * maxDeltaBytes <= maxBytes;
+    if (!fits || this.isEncoded || this.isMaybeWritten || next.isMaybeWritten || next.codec !== this.codec)
+      return false;
+    next.#copyTo(() => this);
+    return true;
+  }
+
+  /** Removes the receipts of the records that `isDue` selects by their time, oldest first. */
+  takeReceipts(isDue: (takenMs: number) => boolean): Receipt[] {
+    const { receipts } = this;
+    const count = receipts.findIndex((receipt, index) => receipt !== undefined && !isDue(this.#timeOf(index)));
+    const taken = (count < 0 ? receipts : receipts.slice(0, count)).filter((receipt) => receipt !== undefined);
+    if (count < 0) this.receipts = [];
+    else {
+      receipts.fill(undefined, 0, count);
+      this.createdMs = this.#timeOf(count);
+    }
+    return taken;
+  }
+
   /** Returns the bytes to send. The first call seals the batch. */
   encode(identity: BatchIdentity, isTransactional: boolean, codec: CompressionCodec | undefined): Uint8Array {
     if (this.#finished === undefined) {
@@ -107,14 +135,28 @@ export class Batch<Receipt> {
       new Batch<Receipt>(topic, partition, createdMs, codec),
       new Batch<Receipt>(topic, partition, createdMs, codec),
     ] as const;
+    this.#copyTo((index) => parts[isInFirst(index) ? 0 : 1]);
+    for (const part of parts) {
+      part.isMaybeWritten = this.isMaybeWritten;
+      part.lastError = this.lastError;
+    }
+    return parts;
+  }
+
+  /** Copies the records that have a receipt. */
+  #copyTo(targetOf: (index: number) => Batch<Receipt>): void {
     let index = 0;
     for (const record of decodeRecords(this.#builder.finish())) {
-      const receipt = this.receipts[index];
-      const part = parts[isInFirst(index) ? 0 : 1];
-      if (receipt !== undefined) part.add(record, receipt, Number.POSITIVE_INFINITY);
-      index++;
+      const [receipt, takenMs, target] = [this.receipts[index], this.#timeOf(index), targetOf(index++)];
+      if (receipt === undefined) continue;
+      if (target.count === 0) target.createdMs = takenMs;
+      target.#takenMs ??= [];
+      target.#takenMs[target.count] = takenMs;
+      target.add(record, receipt, Number.POSITIVE_INFINITY);
     }
-    for (const part of parts) part.isMaybeWritten = this.isMaybeWritten;
-    return parts;
+  }
+
+  #timeOf(index: number): number {
+    return this.#takenMs?.[index] ?? this.createdMs;
   }
 }

@@ -42,8 +42,8 @@ export class PartitionQueue<Receipt> {
 
   /** The number of records whose callers wait for a result. */
   get pendingRecords(): number {
-    const count = (batch: Batch<Receipt>): number => batch.receipts.length - (batch.withdrawn?.size ?? 0);
-    return this.waiting.reduce((sum, batch) => sum + count(batch), this.inFlight?.receipts.length ?? 0);
+    const count = (batch?: Batch<Receipt>): number => batch?.receipts.filter((each) => each !== undefined).length ?? 0;
+    return this.waiting.reduce((sum, batch) => sum + count(batch), count(this.inFlight));
   }
 
   /** The batch that still accepts records. */

@@ -1,4 +1,4 @@
-import { batchProducerId, errorCodes } from '@streambus/kafka';
+import { batchProducerId, decodeRecords, errorCodes } from '@streambus/kafka';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { ClientError } from '../../support/errors/client-error.ts';
@@ -28,7 +28,8 @@ it.each(seeds)(
     const step = (nowMs: number): void => {
       const plan = core.plan(nowMs);
       if (plan.needsProducerId) core.identify({ producerId: producerId++, producerEpoch: 0 });
-      for (const { partition, receipts } of plan.settled) settled[partition]?.push(...receipts);
+      for (const { partition, receipts } of plan.settled)
+        settled[partition]?.push(...receipts.filter((receipt) => receipt !== undefined));
       underWay.push(...plan.requests);
     };
     for (let nowMs = 0; nowMs < 100_000 && !(nowMs > 20_000 && core.isIdle); nowMs += 50) {
@@ -63,6 +64,66 @@ it('spreads large batches over the request slots of a broker, and puts the rest 
   for (let partition = 0; partition < 14; partition++)
     core.append('orders', partition, { value: new Uint8Array(200_000), timestamp: 0 }, partition, 0);
   expect(core.plan(0).requests.map(({ batches }) => batches.length)).toEqual([2, 2, 2, 2, 6]);
+});
+
+describe('a backlog', () => {
+  const written = { baseOffset: 0, appendTimeMs: -1 };
+
+  /** One record in each of ten seconds, of which the first is in flight until then. */
+  function start() {
+    const roomy = { maxBatchBytes: 1_000_000, maxBufferedBytes: 100_000_000, timeoutMs: 16_000 };
+    const core = new ProducerCore<number>(roomy, { leaderOf: () => ({ id: 1, epoch: 0 }) }, createSeededRandom(1));
+    core.identify({ producerId: 1, producerEpoch: 0 });
+    const sent: Batch<number>[] = [];
+    const plan = (nowMs: number) => {
+      const { requests, settled } = core.plan(nowMs);
+      sent.push(...requests.flatMap(({ batches }) => batches));
+      return settled.map(({ receipts, error }) => [error?.outcome ?? 'written', receipts]);
+    };
+    const respond = (result: BatchResult, nowMs: number): void => {
+      core.endRequest(1);
+      core.handleResponse(sent.at(-1) as Batch<number>, result, nowMs);
+    };
+    for (let second = 0; second < 10; second++) {
+      core.append('orders', 0, { value: `${second}`, timestamp: second }, second, second * 1000);
+      plan(second * 1000);
+    }
+    respond(written, 10_000);
+    const values = () =>
+      Array.from(decodeRecords(core.encode(sent.at(-1) as Batch<number>, undefined)), ({ value }) =>
+        Buffer.from(value ?? []).toString(),
+      ).join('');
+    return { core, plan, respond, values };
+  }
+
+  it('leaves in one request, without its withdrawn records', () => {
+    const { core, plan, respond, values } = start();
+    expect(core.withdraw('orders', 4)).toBe(true);
+    plan(10_000);
+    expect(values()).toBe('12356789');
+    respond(written, 11_000);
+    expect(plan(11_000)).toEqual([['written', [1, 2, 3, 5, 6, 7, 8, 9]]]);
+    expect(core.bufferedBytes).toBe(0);
+  });
+
+  it('keeps the timeout and the position of each record while it is in flight', () => {
+    const { plan, respond } = start();
+    plan(10_000);
+    expect(plan(18_000)).toEqual([['unknown', [1, 2]]]);
+    respond(written, 18_500);
+    expect(plan(18_500)).toEqual([['written', [undefined, undefined, 3, 4, 5, 6, 7, 8, 9]]]);
+  });
+
+  it('does not send the records that it has reported as not written', () => {
+    const { core, plan, respond, values } = start();
+    plan(10_000);
+    respond({ kafkaCode: errorCodes.NOT_ENOUGH_REPLICAS, message: null }, 16_900);
+    expect(plan(18_000)).toEqual([['rejected', [1, 2]]]);
+    expect(values()).toBe('3456789');
+    respond(written, 18_500);
+    plan(18_500);
+    expect(core.bufferedBytes).toBe(0);
+  });
 });
 
 describe('records of concurrent callers', () => {

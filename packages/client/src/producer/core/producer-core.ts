@@ -1,8 +1,8 @@
-import { type CompressionCodec, errorCodes, type RecordInput } from '@streambus/kafka';
+import type { CompressionCodec, RecordInput } from '@streambus/kafka';
 import { backoffMs, type Random } from '@streambus/runtime';
 import { retryBounds } from '../../cluster/retry-deadline.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
-import { asNeverSent, ClientError } from '../../support/errors/client-error.ts';
+import { asNeverSent, asUnknown, ClientError, noLeaderError } from '../../support/errors/client-error.ts';
 import { protocolError } from '../../support/errors/protocol-error.ts';
 import { Batch, recordOverheadBytes } from './batch.ts';
 import { classifyError, mayBeWritten } from './classify-error.ts';
@@ -44,7 +44,8 @@ export type BatchResult =
 export interface Settlement<Receipt> {
   readonly topic: string;
   readonly partition: number;
-  readonly receipts: readonly Receipt[];
+  /** Undefined for a written record that has timed out before. */
+  readonly receipts: readonly (Receipt | undefined)[];
   /** Set for written records; -1 if the broker did not return it. */
   readonly baseOffset: number;
   readonly appendTimeMs: number;
@@ -80,7 +81,7 @@ const maxRequestsPerBroker = 5;
 const pipelinedRequestBytes = 512 * 1024;
 /** Brokers close the connection at 100 MiB by default. */
 const defaultRequestBytes = 8 * 1024 * 1024;
-/** A batch is closed after this time, so that its records have about the same age. */
+/** A batch is closed after this time, so that an outage fails whole batches. They are joined again for a request. */
 const maxBatchAgeMs = 1000;
 /** The remaining partitions are planned in the next event-loop turn. */
 const maxPlannedPartitions = 2000;
@@ -153,6 +154,13 @@ export class ProducerCore<Receipt> {
     return this.#bufferedBytes;
   }
 
+  /** Why a partition's records are being retried, if any are. */
+  get retryError(): ClientError | undefined {
+    for (const { failures, inFlight, waiting, topic, partition } of this.#active)
+      if (failures > 0) return (inFlight ?? waiting[0])?.lastError ?? noLeaderError({ topic, partition });
+    return undefined;
+  }
+
   /** Whether every record has its result. */
   get isIdle(): boolean {
     return this.#active.size === 0 && this.#settled.length === 0;
@@ -217,7 +225,8 @@ export class ProducerCore<Receipt> {
         const index = batch.receipts.indexOf(receipt);
         if (index < 0) continue;
         if (batch.isMaybeWritten) return false;
-        batch.withdrawn = (batch.withdrawn ?? new Set()).add(index);
+        batch.receipts[index] = undefined;
+        batch.hasWithdrawn = true;
         this.#ready.add(queue);
         return true;
       }
@@ -269,7 +278,7 @@ export class ProducerCore<Receipt> {
       count += queue.pendingRecords;
       for (const batch of queue.waiting.splice(0)) this.#fail(queue, batch, asNeverSent(error));
       if (queue.inFlight !== undefined)
-        this.#rejectRecords(queue.inFlight, this.#isTransactional ? error : asUnknown(error));
+        this.#rejectRecords(queue.inFlight, this.#isTransactional ? error : asUnknown(error, maybeWritten));
       this.#ready.add(queue);
     }
     return count;
@@ -292,7 +301,7 @@ export class ProducerCore<Receipt> {
     for (const queue of this.#ready) {
       if (left-- === 0) break;
       this.#ready.delete(queue);
-      this.#removeWithdrawn(queue);
+      this.#prepareNext(queue);
       const [batch] = queue.waiting;
       if (queue.isIdle) this.#forget(queue);
       if (batch === undefined || queue.inFlight !== undefined) continue;
@@ -373,15 +382,23 @@ export class ProducerCore<Receipt> {
     }
   }
 
-  /** Rebuilds a partition's next batch without its withdrawn records, in a single pass. */
-  #removeWithdrawn(queue: PartitionQueue<Receipt>): void {
-    for (let [batch] = queue.waiting; batch?.withdrawn !== undefined; [batch] = queue.waiting) {
-      const { withdrawn } = batch;
-      queue.waiting.shift();
-      const [removed, kept] = this.#replace(queue, batch, (index) => withdrawn.has(index));
-      queue.waiting.splice(0, kept.count === 0 ? 2 : 1);
-      this.#drop(queue, removed);
-      if (kept.count === 0) this.#drop(queue, kept);
+  /**
+   * Removes the withdrawn records of a partition's next batch, and adds the batches behind it as far as they fit.
+   * Otherwise a backlog would take one round trip for each second in which it grew.
+   */
+  #prepareNext(queue: PartitionQueue<Receipt>): void {
+    const { waiting } = queue;
+    for (let [batch] = waiting; batch?.hasWithdrawn; [batch] = waiting) {
+      waiting.shift();
+      this.#replace(queue, batch, () => true);
+    }
+    if (queue.failures > 0 || queue.inFlight !== undefined) return;
+    const maxBytes = Math.min(this.#limits.maxBatchBytes, queue.maxBatchBytes);
+    for (let [batch, next] = waiting; batch !== undefined && next !== undefined; [, next] = waiting) {
+      const before = batch.bufferedBytes + next.bufferedBytes;
+      if (!batch.absorb(next, maxBytes)) return;
+      this.#bufferedBytes += batch.bufferedBytes - before;
+      waiting.splice(1, 1);
     }
   }
 
@@ -482,6 +499,7 @@ export class ProducerCore<Receipt> {
       return;
     }
     const [bad] = this.#replace(queue, batch, (index) => indexes.has(index));
+    if (bad.count === 0) return;
     queue.waiting.shift();
     this.#fail(queue, bad, error);
   }
@@ -493,7 +511,8 @@ export class ProducerCore<Receipt> {
   ): readonly [Batch<Receipt>, Batch<Receipt>] {
     const parts = batch.split(isInFirst);
     this.#bufferedBytes += parts[0].bufferedBytes + parts[1].bufferedBytes - batch.bufferedBytes;
-    queue.waiting.unshift(...parts);
+    queue.waiting.unshift(...parts.filter(({ count }) => count > 0));
+    for (const part of parts) if (part.count === 0) this.#bufferedBytes -= part.bufferedBytes;
     return parts;
   }
 
@@ -548,7 +567,7 @@ export class ProducerCore<Receipt> {
 
   #fail(queue: PartitionQueue<Receipt>, batch: Batch<Receipt>, error: ClientError): void {
     // The transaction will be aborted, so its records are never visible even if they were written.
-    this.#rejectRecords(batch, batch.isMaybeWritten && !this.#isTransactional ? asUnknown(error) : error);
+    this.#rejectRecords(batch, batch.isMaybeWritten && !this.#isTransactional ? asUnknown(error, maybeWritten) : error);
     this.#drop(queue, batch);
     if (this.#limits.endsAtFailure !== true) return;
     for (const next of queue.waiting.splice(0)) {
@@ -563,11 +582,11 @@ export class ProducerCore<Receipt> {
     if (batch.isMaybeWritten) this.#restart(queue, false);
   }
 
-  #rejectRecords(batch: Batch<Receipt>, error: ClientError): void {
-    const { topic, partition, receipts } = batch;
-    batch.receipts = [];
-    if (receipts.length === 0) return;
-    this.#settled.push({ topic, partition, receipts, baseOffset: -1, appendTimeMs: -1, error });
+  #rejectRecords(batch: Batch<Receipt>, error: ClientError, isDue = (_takenMs: number) => true): void {
+    const { topic, partition } = batch;
+    const receipts = batch.takeReceipts(isDue);
+    if (receipts.length > 0)
+      this.#settled.push({ topic, partition, receipts, baseOffset: -1, appendTimeMs: -1, error });
   }
 
   #expireAll(nowMs: number): void {
@@ -583,12 +602,15 @@ export class ProducerCore<Receipt> {
   #expire(queue: PartitionQueue<Receipt>, nowMs: number): number {
     const { timeoutMs } = this.#limits;
     const { inFlight, waiting } = queue;
-    const isOver = (batch: Batch<Receipt>): boolean => nowMs >= batch.createdMs + timeoutMs;
+    const isDue = (takenMs: number): boolean => nowMs >= takenMs + timeoutMs;
     // The batch stays in flight, because only its response shows how the sequence continues.
-    if (inFlight !== undefined && isOver(inFlight)) this.#rejectRecords(inFlight, expired(inFlight, timeoutMs, true));
-    while (waiting[0] !== undefined && isOver(waiting[0])) {
-      const batch = waiting.shift();
-      if (batch !== undefined) this.#fail(queue, batch, expired(batch, timeoutMs, batch.isMaybeWritten));
+    if (inFlight !== undefined && isDue(inFlight.createdMs))
+      this.#rejectRecords(inFlight, expired(inFlight, timeoutMs, true), isDue);
+    for (let [batch] = waiting; batch !== undefined && isDue(batch.createdMs); [batch] = waiting) {
+      const error = expired(batch, timeoutMs, batch.isMaybeWritten);
+      if (!this.#isTransactional && !this.#limits.endsAtFailure) this.#rejectRecords(batch, error, isDue);
+      batch.hasWithdrawn = !batch.isMaybeWritten;
+      if (isDue(batch.createdMs)) this.#fail(queue, waiting.shift() ?? batch, error);
     }
     const next = inFlight !== undefined && inFlight.receipts.length > 0 ? inFlight : waiting[0];
     return next === undefined ? Number.POSITIVE_INFINITY : next.createdMs + timeoutMs;
@@ -610,6 +632,7 @@ export class ProducerCore<Receipt> {
   }
 }
 
+const maybeWritten = 'an earlier attempt may have written the record';
 const noProducer: ProducerIdentity = { producerId: -1, producerEpoch: -1 };
 
 function onGrid(ms: number): number {
@@ -619,18 +642,6 @@ function onGrid(ms: number): number {
 export function bufferFull(maxBufferedBytes: number): ClientError {
   const message = `the records that wait to be sent have reached maxBufferedBytes (${maxBufferedBytes}); wait for earlier ones, or raise it`;
   return new ClientError('CLIENT_BUFFER_FULL', message, { retriable: true });
-}
-
-/** The same error for a record that an earlier attempt may have written. */
-function asUnknown(error: ClientError): ClientError {
-  if (error.outcome === 'unknown') return error;
-  const { code, message, retriable, kafkaError } = error;
-  return new ClientError(code, `${message}; an earlier attempt may have written the record`, {
-    cause: error,
-    outcome: 'unknown',
-    retriable,
-    kafkaCode: kafkaError && errorCodes[kafkaError],
-  });
 }
 
 function expired<Receipt>(batch: Batch<Receipt>, timeoutMs: number, isUnknown: boolean): ClientError {

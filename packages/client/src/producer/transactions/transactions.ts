@@ -4,8 +4,7 @@ import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import { closedError } from '../../cluster/connections.ts';
 import type { Deadline } from '../../support/closing/deadline.ts';
 import { invalid } from '../../support/errors/client-error.ts';
-import { milliseconds, optional } from '../../support/options/schemas.ts';
-import { show } from '../../support/options/values.ts';
+import { check, milliseconds, optional } from '../../support/options/schemas.ts';
 import { type Transaction, TransactionalProducer } from './transactional-producer.ts';
 
 export interface TransactionOptions {
@@ -105,5 +104,5 @@ export class Transactions {
 
 /** @throws ClientError `CLIENT_INVALID` */
 export function checkTransactionalId(id: unknown): void {
-  if (!is.nonEmptyString[0](id)) throw invalid(`the transactional id is ${show(id)}; it must be a non-empty string`);
+  check('the transactional id', id, is.nonEmptyString);
 }

@@ -1,3 +1,5 @@
+import type { Rule } from '@streambus/runtime';
+import { hasMethods } from '../../support/options/values.ts';
 import type { Content } from '../outgoing-record.ts';
 
 /** Serializes and deserializes values. */
@@ -27,3 +29,9 @@ export type InputOf<C extends AnyCodec> = C extends Codec<infer Input, unknown> 
 
 /** The type that a codec decodes to. */
 export type OutputOf<C extends AnyCodec> = C extends Codec<never, infer Output> ? Output : never;
+
+/** A program that only sends or only reads may provide just `encode` or `decode`. */
+export const codecRule: Rule = [
+  (value) => hasMethods(value, ['encode']) || hasMethods(value, ['decode']),
+  'a codec with encode and decode, such as json()',
+];

@@ -1,3 +1,6 @@
+import type { Rule } from '@streambus/runtime';
+import { hasMethods } from '../../support/options/values.ts';
+
 /** A schema of any library that follows https://standardschema.dev, such as zod, valibot or arktype. */
 export interface StandardSchema<Input = unknown, Output = Input> {
   readonly '~standard': {
@@ -27,3 +30,8 @@ export function describeIssues(issues: readonly StandardIssue[]): string {
     })
     .join('; ');
 }
+
+export const schemaRule: Rule = [
+  (value) => hasMethods(value, []) && hasMethods(Reflect.get(value as object, '~standard'), ['validate']),
+  'a Standard Schema, such as one of zod, valibot or arktype',
+];

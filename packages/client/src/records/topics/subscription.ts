@@ -1,4 +1,4 @@
-import { warnOnce } from '@streambus/runtime';
+import { is, isObject, warnOnce } from '@streambus/runtime';
 import { ClientError } from '../../support/errors/client-error.ts';
 import type { AnyCodec } from './codec.ts';
 import { copyTopic, topic as describeTopic, isTopicName, type Topic } from './topic.ts';
@@ -9,8 +9,8 @@ export type TopicSelector = string | RegExp | Topic<AnyCodec, AnyCodec>;
 /** Whether a value is a valid topic name, or the result of `topic()`. */
 export function isTopic(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return isTopicName(value);
-  const { name, key, value: codec } = value as Partial<Topic>;
-  return isTopicName(name) && typeof key === 'object' && typeof codec === 'object';
+  const { name, key, value: codec, choosePartition } = value as Partial<Topic>;
+  return isTopicName(name) && isObject(key) && isObject(codec) && is.optional(is.function)[0](choosePartition);
 }
 
 /** @returns a copy, because the caller may change its object @throws ClientError `CLIENT_INVALID` */
@@ -52,6 +52,11 @@ export class Subscription {
   /** Whether the application has named the topic, so that it is an error if it does not exist. */
   isRequired(name: string): boolean {
     return this.#named.has(name);
+  }
+
+  /** Whether the topic is read, or would be if it existed. */
+  covers(name: string): boolean {
+    return this.#named.has(name) || this.match([name]).length > 0;
   }
 
   /** Returns the topic with its codecs. Topics matched by a pattern have none. */

@@ -1,10 +1,11 @@
-import { defineOptions, is, type Rule } from '@streambus/runtime';
+import { defineOptions, is } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import { ClientError, invalid } from '../../support/errors/client-error.ts';
 import { optional } from '../../support/options/schemas.ts';
-import { hasMethods, show } from '../../support/options/values.ts';
+import { show } from '../../support/options/values.ts';
 import type { OutgoingRecord } from '../outgoing-record.ts';
 import type { AnyCodec, InputOf } from './codec.ts';
+import { codecRule } from './codec.ts';
 import { raw } from './codecs.ts';
 
 /** Chooses the partition of a record, from 0 to `partitionCount` - 1. */
@@ -32,18 +33,12 @@ export type RecordFor<Key extends AnyCodec, Value extends AnyCodec> = Omit<Outgo
   readonly value: InputOf<Value>;
 } & (undefined extends InputOf<Key> ? { readonly key?: InputOf<Key> } : { readonly key: InputOf<Key> });
 
-/** A program that only sends or only reads may provide just `encode` or `decode`. */
-const codec: Rule = [
-  (value) => hasMethods(value, ['encode']) || hasMethods(value, ['decode']),
-  'a codec with encode and decode, such as json()',
-];
-
 const readDefinition = defineOptions<TopicDefinition<AnyCodec, AnyCodec>>(
   'topic',
   () =>
     z.object({
-      key: optional<AnyCodec>(codec),
-      value: optional<AnyCodec>(codec),
+      key: optional<AnyCodec>(codecRule),
+      value: optional<AnyCodec>(codecRule),
       choosePartition: optional<ChoosePartition>(is.function),
     }),
   invalid,

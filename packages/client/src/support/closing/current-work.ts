@@ -15,6 +15,7 @@ const begin = (client: object): CurrentWork => ({ client, isOver: false, outer: 
 export async function callHandler<Result>(
   client: object,
   handler: () => Result | Promise<Result>,
+  onEnd?: () => unknown,
 ): Promise<Awaited<Result>> {
   const work = begin(client);
   try {
@@ -23,6 +24,7 @@ export async function callHandler<Result>(
     throw toInspectable(thrown);
   } finally {
     work.isOver = true;
+    onEnd?.();
   }
 }
 

@@ -76,12 +76,35 @@ export function toClientError(thrown: unknown): ClientError {
   return new ClientError('CLIENT_INVALID', `${prefix}${toError(thrown).message}`, { cause: thrown });
 }
 
-/** Copies an error for a record that was never sent, so that its outcome is `rejected` whatever the request's was. */
-export function asNeverSent(error: ClientError): ClientError {
-  if (error.outcome === 'rejected') return error;
-  const { code, message, retriable, kafkaError } = error;
+/** Copies an error, which becomes the cause of the copy. */
+export function copyError(
+  error: ClientError,
+  { message = error.message, ...changes }: Pick<ClientErrorOptions, 'outcome' | 'retriable'> & { message?: string },
+): ClientError {
+  const { code, outcome, retriable, kafkaError, kafkaMessage } = error;
   const kafkaCode = kafkaError && errorCodes[kafkaError];
-  return new ClientError(code, message, { cause: error, outcome: 'rejected', retriable, kafkaCode });
+  return new ClientError(code, message, { cause: error, outcome, retriable, kafkaCode, kafkaMessage, ...changes });
+}
+
+/** The error for a record that was never sent, whose outcome is `rejected` whatever the request's was. */
+export function asNeverSent(error: ClientError): ClientError {
+  return error.outcome === 'rejected' ? error : copyError(error, { outcome: 'rejected' });
+}
+
+/** The error for a call that may have had an effect although its last request had none. */
+export function asUnknown(error: ClientError, why: string): ClientError {
+  if (error.outcome === 'unknown') return error;
+  return copyError(error, { message: `${error.message}; ${why}`, outcome: 'unknown' });
+}
+
+export function noLeaderError({
+  topic,
+  partition,
+}: {
+  readonly topic: string;
+  readonly partition: number;
+}): ClientError {
+  return new ClientError('CLIENT_UNREACHABLE', `partition ${partition} of ${topic} has no leader`, { retriable: true });
 }
 
 export function invalid(message: string): ClientError {

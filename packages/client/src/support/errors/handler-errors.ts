@@ -22,7 +22,7 @@ export class RetryAfter extends Error {
     super(`the handler asked for a retry after ${String(delayMs)} ms`, options);
     if (typeof delayMs !== 'number' || !(delayMs >= 0 && delayMs <= maxTimerMs)) {
       const allowed = `a number of milliseconds from 0 to ${maxTimerMs}`;
-      throw new ClientError('CLIENT_INVALID', `the delay of RetryAfter is ${String(delayMs)}; it must be ${allowed}`);
+      throw new ClientError('CLIENT_INVALID', `delayMs of RetryAfter is ${String(delayMs)}; it must be ${allowed}`);
     }
     this.delayMs = delayMs;
   }

@@ -63,7 +63,7 @@ function catchEach(result: unknown, onRejected: (thrown: unknown) => void): void
 }
 
 /** Wraps the application's logger, so that it never throws. */
-export function guardLogger(logger: Logger, bound?: LogFields): Logger {
+export function guardLogger(logger: Omit<Logger, 'child'>, bound?: LogFields): Logger {
   const guard = (level: Exclude<keyof Logger, 'child'>) => (fields: LogFields, message: string) =>
     void callSafely(`logger.${level}`, () => logger[level](bound ? { ...bound, ...fields } : fields, message));
   return {
@@ -78,4 +78,22 @@ export function guardLogger(logger: Logger, bound?: LogFields): Logger {
 /** Whether a callback has thrown a value with `retriable: true`. It may throw anything. */
 export function isMarkedRetriable(thrown: unknown): boolean {
   return (thrown as { readonly retriable?: unknown } | null | undefined)?.retriable === true;
+}
+
+/**
+ * A handler that returns `items.map(async …)` has succeeded only when all promises are fulfilled. Other synchronous
+ * results pass through, which saves a promise for each record.
+ */
+export function awaitEach(result: unknown): unknown {
+  return isThenable(result) ? Promise.resolve(result).then(awaitIfArray) : awaitIfArray(result);
+}
+
+function awaitIfArray(result: unknown): unknown {
+  return Array.isArray(result) ? awaitAll(result) : result;
+}
+
+async function awaitAll(result: readonly unknown[]): Promise<unknown> {
+  const outcomes = await Promise.allSettled(result.filter(isThenable));
+  for (const outcome of outcomes) if (outcome.status === 'rejected') throw outcome.reason;
+  return result;
 }

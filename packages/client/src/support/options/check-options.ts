@@ -1,4 +1,4 @@
-import { defineOptions, is, isObject, type Logger, type OptionsReader, type WithDefaults } from '@streambus/runtime';
+import { defineOptions, is, isObject, type OptionsReader, type Rule, type WithDefaults } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import { invalid } from '../errors/client-error.ts';
 import type { ClientSettings, ConnectOptions, Login, TlsOptions } from './connect-options.ts';
@@ -58,9 +58,29 @@ export const readConnectOptions: OptionsReader<
         is.oneOf('none', 'gzip', 'zstd', 'snappy', 'lz4'),
         'none',
       ),
-      logger: optional<Logger>(is.logger),
+      logger: optional<ConnectOptions['logger']>(is.logger),
       openTelemetry: optional<OpenTelemetryApi>([isOpenTelemetry, 'the module @opentelemetry/api']),
     }),
+  invalid,
+);
+
+/** Other options of Node's `tls.connect` pass unchecked. As there, `null` means the default. */
+const readTlsOptions = defineOptions<{ readonly [Name in keyof TlsOptions]?: unknown }>(
+  'tls',
+  () => {
+    const orNull = ([test, allowed]: Rule) => optional([(value) => value === null || test(value), allowed]);
+    const pem = orNull([
+      (value) => typeof value === 'string' || isObject(value),
+      'a string, bytes, or an array of them',
+    ]);
+    const text = orNull(is.string);
+    return z.looseObject({
+      ...{ ca: pem, cert: pem, key: pem, pfx: pem, passphrase: text, servername: text, ciphers: text },
+      checkServerIdentity: orNull(is.function),
+      minVersion: orNull(is.oneOf('TLSv1', 'TLSv1.1', 'TLSv1.2', 'TLSv1.3')),
+      rejectUnauthorized: orNull(is.boolean),
+    });
+  },
   invalid,
 );
 
@@ -70,6 +90,7 @@ export function readOptions(options: ConnectOptions): ClientSettings {
   if (isObject(options) && Reflect.get(options, 'ssl') !== undefined)
     throw invalid('connect has no option ssl; its name is tls');
   const { patienceMs, keepAliveMs: _, logger: __, ...own } = readConnectOptions(options);
+  if (isObject(own.tls)) readTlsOptions(own.tls);
   return {
     ...own,
     tls: own.tls === true ? {} : own.tls || undefined,

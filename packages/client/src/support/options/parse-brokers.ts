@@ -14,7 +14,10 @@ export function parseBrokers(brokers: string | readonly string[]): readonly Sock
   const texts = typeof brokers === 'string' ? [brokers] : brokers;
   if (!Array.isArray(texts)) throw invalid(String(brokers));
   const addresses = texts
-    .flatMap((text) => (typeof text === 'string' ? text.split(',') : [String(text)]))
+    .flatMap((text) => {
+      if (typeof text !== 'string') throw invalid(String(text));
+      return text.split(',');
+    })
     .map((text) => text.trim())
     .filter((text) => text !== '')
     .map(parseOne);

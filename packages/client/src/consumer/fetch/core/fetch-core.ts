@@ -8,7 +8,7 @@ import {
 import { backoffMs, type Random, toError } from '@streambus/runtime';
 import type { ClusterView, NamedLeader } from '../../../cluster/cluster-view.ts';
 import { retryBounds } from '../../../cluster/retry-deadline.ts';
-import { ClientError } from '../../../support/errors/client-error.ts';
+import { ClientError, noLeaderError } from '../../../support/errors/client-error.ts';
 import { corruptBatchError } from '../../../support/errors/corrupt-batch.ts';
 import { protocolError } from '../../../support/errors/protocol-error.ts';
 import { edges, type FetchedBatch, type MissingRecords, type PartitionFetch } from './partition-fetch.ts';
@@ -121,6 +121,13 @@ export class FetchCore {
     return this.#failure;
   }
 
+  /** Why a partition is being retried, if one is. A paused one is not fetched, so its last failure says nothing. */
+  get retryError(): ClientError | undefined {
+    for (const partition of this.#partitions)
+      if (partition.failures > 0 && !partition.isPaused) return partition.lastError ?? noLeaderError(partition);
+    return undefined;
+  }
+
   get topics(): readonly string[] {
     return [...new Set(Array.from(this.#partitions, ({ topic }) => topic))];
   }
@@ -139,13 +146,16 @@ export class FetchCore {
 
   /** Takes the next batch, round-robin across partitions. */
   take(mayTake: (partition: PartitionFetch) => boolean = () => true): FetchedBatch | undefined {
-    for (const partition of this.#filled) {
-      if (partition.isPaused || !mayTake(partition)) continue;
-      this.#filled.delete(partition);
-      const batch = partition.take(this.#memory);
-      if (partition.nextBatch !== undefined) this.#filled.add(partition);
-      return batch;
-    }
+    const partition = this.nextPartition(mayTake);
+    if (partition === undefined) return undefined;
+    this.#filled.delete(partition);
+    const batch = partition.take(this.#memory);
+    if (partition.nextBatch !== undefined) this.#filled.add(partition);
+    return batch;
+  }
+
+  nextPartition(mayTake: (partition: PartitionFetch) => boolean): PartitionFetch | undefined {
+    for (const partition of this.#filled) if (!partition.isPaused && mayTake(partition)) return partition;
     return undefined;
   }
 

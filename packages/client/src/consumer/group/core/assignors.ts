@@ -163,8 +163,8 @@ function callAssignor(assign: Assign, ...input: Parameters<Assign>): readonly (r
       id,
       [...chosen].map(({ topic, partition }) => ({ topic, partition })),
     ]);
-  } catch (cause) {
-    throw new ClientError('CLIENT_INVALID', `assign returned ${show(result)}; ${allowed}`, { cause });
+  } catch {
+    throw new ClientError('CLIENT_INVALID', `assign returned ${show(result)}; ${allowed}`);
   }
 }
 

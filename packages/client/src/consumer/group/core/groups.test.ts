@@ -124,9 +124,8 @@ it('commits up to the first record that is not finished', () => {
 
 it('begins records with one key one after the other, and others at once', () => {
   const queue = new KeyedQueue<string>();
-  for (const item of ['a1', 'a2', 'b1', 'a3']) queue.add(item[0], item);
-  queue.add(undefined, 'x');
-  expect([queue.take(), queue.take(), queue.take(), queue.take()]).toEqual(['a1', 'b1', 'x', undefined]);
+  expect(['a1', 'a2', 'b1', 'a3'].filter((item) => queue.add(item[0], item))).toEqual(['a1', 'b1']);
+  expect([queue.add(undefined, 'x'), queue.take()]).toEqual([true, undefined]);
   queue.again('a1');
   expect([queue.take(), queue.take()]).toEqual(['a1', undefined]);
   queue.finish('a');
@@ -134,8 +133,7 @@ it('begins records with one key one after the other, and others at once', () => 
   queue.finish('a');
   expect(queue.take()).toBe('a3');
   queue.finish('a');
-  queue.add('a', 'a4');
-  expect(queue.take()).toBe('a4');
+  expect(queue.add('a', 'a4')).toBe(true);
 });
 
 it('asks an assignor of the application for each topic, and refuses one that forgets or repeats a partition', () => {

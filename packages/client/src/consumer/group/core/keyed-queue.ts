@@ -5,15 +5,15 @@ export class KeyedQueue<Item> {
   /** For each key in progress, the items that wait for it. */
   readonly #behind = new Map<string, Item[]>();
 
-  /** @param key - undefined for items that need no ordering */
-  add(key: string | undefined, item: Item): void {
+  /** @param key - undefined for items that need no ordering @returns true if the item may begin now, and is not queued */
+  add(key: string | undefined, item: Item): boolean {
     const behind = key === undefined ? undefined : this.#behind.get(key);
     if (behind !== undefined) {
       behind.push(item);
-      return;
+      return false;
     }
     if (key !== undefined) this.#behind.set(key, []);
-    this.#ready.push(item);
+    return true;
   }
 
   /** The next item that may begin. */

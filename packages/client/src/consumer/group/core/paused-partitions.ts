@@ -2,9 +2,12 @@ import type { TopicPartition } from '../../../records/topic-partition.ts';
 
 /** One partition, or all partitions of a topic. */
 export interface PartitionSelector {
-  readonly topic: string;
+  /** A name, or the result of `topic()`. */
+  readonly topic: string | { readonly name: string };
   readonly partition?: number | undefined;
 }
+
+export type NamedSelector = PartitionSelector & { readonly topic: string };
 
 /** What the application has paused, whether or not it is assigned. The latest call that covers a partition decides. */
 export class PausedPartitions {
@@ -18,7 +21,7 @@ export class PausedPartitions {
   }
 
   /** @param selectors - undefined for everything */
-  set(selectors: readonly PartitionSelector[] | undefined, isPaused: boolean): void {
+  set(selectors: readonly NamedSelector[] | undefined, isPaused: boolean): void {
     if (selectors === undefined) {
       this.#areAllPaused = isPaused;
       this.#topics.clear();

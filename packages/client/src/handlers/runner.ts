@@ -1,0 +1,168 @@
+import type { ClusterLink } from '../cluster/cluster-link.ts';
+import type { DecodedRecord, RecordOf } from '../consumer/read/received-record.ts';
+import type { AnyCodec } from '../records/topics/codec.ts';
+import { callHandler } from '../support/closing/current-work.ts';
+import { ClientError } from '../support/errors/client-error.ts';
+import { maxTimerMs } from '../support/max-timer.ts';
+import { awaitEach, callSafely, isThenable, withinDeadline } from '../support/options/callbacks.ts';
+import type { ConsumerProblem } from '../support/outage.ts';
+import type { Attempt } from './attempt.ts';
+import { type SendRecord, sendDeadLetter } from './dead-letter.ts';
+import type { HandlerOptions } from './handler-options.ts';
+import { warn } from './warn.ts';
+
+/** Processes a record. If it throws, the record is retried. */
+export type Handler = (record: RecordOf<AnyCodec, AnyCodec>, attempt: Attempt) => unknown;
+
+/** What one call of a handler works on. */
+export type Subject = DecodedRecord | readonly DecodedRecord[] | { readonly id: string; readonly queue: string };
+
+/** The source's side of an {@link Attempt}. */
+export interface AbortableAttempt {
+  readonly attempt: number;
+  timeOut(reason: Error): void;
+}
+
+export interface RunnerOptions extends HandlerOptions {
+  readonly group: string;
+  readonly onError?: ((error: unknown, subject: never) => unknown) | undefined;
+}
+
+/** Without `handlerTimeoutMs`, a handler that takes longer is a problem in the status. Kafka's `max.poll.interval.ms`. */
+const stuckAfterMs = 300_000;
+
+/**
+ * Calls the handler of `run`, `runBatches`, `runInTransactions`, `work` and `queue.work`. It owns telemetry, the timeout,
+ * error reports and dead letters. A worker decides which record is next, and what its source is told afterwards.
+ */
+export class Runner<Options extends RunnerOptions = RunnerOptions> {
+  readonly link: ClusterLink;
+  readonly options: Options;
+  /** The latest error of a handler, a hook or the consumer itself. */
+  lastError: unknown;
+  readonly #method: string;
+  readonly #send: SendRecord;
+  /** The oldest first. */
+  readonly #running = new Set<{ readonly subject: Subject; readonly sinceMs: number }>();
+  readonly #ended = new AbortController();
+
+  /** @param send - sends dead letters */
+  constructor(link: ClusterLink, method: string, options: Options, send: SendRecord) {
+    this.link = link;
+    this.options = options;
+    this.#method = method;
+    this.#send = send;
+  }
+
+  get problem(): ConsumerProblem | undefined {
+    const [oldest] = this.#running;
+    if (oldest === undefined || this.options.handlerTimeoutMs !== undefined) return undefined;
+    const durationMs = Math.round(this.link.ports.clock.monotonicMs() - oldest.sinceMs);
+    if (durationMs < stuckAfterMs) return undefined;
+    return { type: 'handler', message: `${nameOf(oldest.subject)} has not finished`, durationMs, error: undefined };
+  }
+
+  /** Otherwise, the first dead letter would reveal a missing topic, and block its partition. @throws ClientError */
+  async checkDeadLetterTopic(): Promise<void> {
+    const { deadLetterTopic: topic } = this.options;
+    if (topic === undefined) return;
+    const options = { mayCreate: true, timeoutMs: Infinity, signal: this.#ended.signal };
+    await this.link.topic(typeof topic === 'string' ? topic : topic.name, options).catch((thrown: unknown) => {
+      if (!(thrown instanceof ClientError)) throw thrown;
+      // Other failures are not those of this topic, and the source handles them.
+      if (thrown.code === 'CLIENT_TOPIC_MISSING' || thrown.code === 'CLIENT_DENIED')
+        throw new ClientError(thrown.code, `cannot use the deadLetterTopic: ${thrown.message}`, { cause: thrown });
+    });
+  }
+
+  /** Called when the consumer has ended. Abandoned handlers must not keep the process alive by their timeouts. */
+  end(): void {
+    this.#ended.abort(new ClientError('CLIENT_CLOSED', 'the consumer was closed'));
+  }
+
+  /**
+   * Rejects with what the handler throws, or with `CLIENT_TIMEOUT`. It never throws synchronously.
+   *
+   * @param recordOf - the record of a job, which only telemetry needs
+   */
+  call(
+    subject: Subject,
+    attempt: AbortableAttempt,
+    handler: () => unknown,
+    recordOf?: () => DecodedRecord,
+  ): Promise<unknown> {
+    const { link } = this;
+    const running = { subject, sinceMs: link.ports.clock.monotonicMs() };
+    const complete = (): unknown => {
+      const result = awaitEach(handler());
+      if (!isThenable(result)) return result;
+      this.#running.add(running);
+      return this.#limit(result, subject, attempt);
+    };
+    const onEnd = (): unknown => this.#running.delete(running);
+    if (!link.telemetry.isActive) return callHandler(link, complete, onEnd);
+    const records = recordOf === undefined ? recordsOf(subject) : [recordOf()];
+    const call = { method: this.#method, group: this.options.group, records, attempt: attempt.attempt };
+    return callHandler(link, () => link.telemetry.process(call, complete), onEnd);
+  }
+
+  /** Passes a failure to `onError`, or else emits a warning that names its subject. */
+  report(thrown: unknown, subject?: Subject): void {
+    const { onError, group } = this.options;
+    this.lastError = thrown;
+    if (onError === undefined) {
+      warn(
+        thrown,
+        `${this.#method} of the group ${group} failed${subject === undefined ? '' : ` on ${nameOf(subject)}`}`,
+      );
+      return;
+    }
+    const records = subject === undefined ? [] : recordsOf(subject);
+    for (const record of records) record.markReported();
+    // The application may change its array.
+    const given = subject === undefined ? [] : [Array.isArray(subject) ? records.slice() : subject];
+    callSafely('onError', () => Reflect.apply(onError, undefined, [thrown, ...given]));
+  }
+
+  /** Sends a record to the `deadLetterTopic`, if there is one. @returns false after it has reported a failure */
+  async deadLetter(record: DecodedRecord, attempts: number, cause: unknown): Promise<boolean> {
+    const { deadLetterTopic, group } = this.options;
+    try {
+      if (deadLetterTopic !== undefined)
+        await sendDeadLetter(this.#send, deadLetterTopic, { record, group, attempts, cause });
+      return true;
+    } catch (thrown) {
+      this.report(thrown, this.#method === 'runBatches' ? [record] : record);
+      return false;
+    }
+  }
+
+  #limit(result: PromiseLike<unknown>, subject: Subject, attempt: AbortableAttempt): PromiseLike<unknown> {
+    const { handlerTimeoutMs: timeoutMs = Infinity } = this.options;
+    if (timeoutMs > maxTimerMs) return result;
+    const timeoutError = (): Error => {
+      const error = new ClientError('CLIENT_TIMEOUT', `${nameOf(subject)} has not finished within ${timeoutMs} ms`);
+      // Later, so that the timeout is the result even if the handler returns when it is aborted.
+      queueMicrotask(() => attempt.timeOut(error));
+      return error;
+    };
+    return withinDeadline(result, {
+      clock: this.link.ports.clock,
+      timeoutMs,
+      timeoutError,
+      signal: this.#ended.signal,
+    });
+  }
+}
+
+function recordsOf(subject: Subject): readonly DecodedRecord[] {
+  if ('queue' in subject) return [];
+  return 'offset' in subject ? [subject] : subject;
+}
+
+function nameOf(subject: Subject): string {
+  if ('queue' in subject) return `the job ${subject.id} of ${subject.queue}`;
+  const [first, ...others] = recordsOf(subject);
+  const name = `the record at offset ${first?.offset} of partition ${first?.partition} of ${first?.topic}`;
+  return others.length === 0 ? name : `the batch of ${name} and ${others.length} more`;
+}

@@ -1,0 +1,51 @@
+import type { Clock, Logger } from '@streambus/runtime';
+import { messageOf } from './options/callbacks.ts';
+
+/** What keeps a consumer from making progress. */
+export interface ConsumerProblem {
+  /** `cluster`: requests keep failing. `handler`: a record keeps failing, or a handler does not finish. */
+  readonly type: 'cluster' | 'handler';
+  readonly message: string;
+  /** How long it has lasted, in milliseconds. */
+  readonly durationMs: number;
+  /** The latest error; undefined for a handler that does not finish. */
+  readonly error: unknown;
+}
+
+/** A failover takes less time than this, and is not worth a warning. */
+const warnAfterMs = 10_000;
+
+/** The time in which one kind of request keeps failing. It logs when that has lasted, and when it is over. */
+export class Outage {
+  error: Error | undefined;
+  readonly #ports: { readonly clock: Clock; readonly logger: Logger };
+  readonly #what: string;
+  #sinceMs = 0;
+  #isLogged = false;
+
+  /** @param what - completes "cannot", such as `fetch records` */
+  constructor(ports: { readonly clock: Clock; readonly logger: Logger }, what: string) {
+    this.#ports = ports;
+    this.#what = what;
+  }
+
+  get problem(): ConsumerProblem | undefined {
+    const { error } = this;
+    if (error === undefined) return undefined;
+    const durationMs = Math.round(this.#ports.clock.monotonicMs() - this.#sinceMs);
+    return { type: 'cluster', message: `cannot ${this.#what}: ${messageOf(error)}`, durationMs, error };
+  }
+
+  /** @param error - undefined after a success */
+  note(error: Error | undefined): void {
+    const { clock, logger } = this.#ports;
+    if (error === undefined && this.#isLogged) logger.info({}, `can ${this.#what} again`);
+    if (error !== undefined && this.error === undefined) this.#sinceMs = clock.monotonicMs();
+    this.error = error;
+    this.#isLogged &&= error !== undefined;
+    const problem = this.#isLogged ? undefined : this.problem;
+    if (problem === undefined || problem.durationMs < warnAfterMs) return;
+    this.#isLogged = true;
+    logger.warn({ err: error, durationMs: problem.durationMs }, `${problem.message}; still retrying`);
+  }
+}

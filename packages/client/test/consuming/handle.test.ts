@@ -1,0 +1,236 @@
+import { apis } from '@streambus/kafka';
+import { defer } from '@streambus/runtime';
+import { createRecordingLogger } from '@streambus/runtime/testing';
+import { expect, it } from 'vitest';
+import { type Attempt, type Cluster, topic, type WorkHandle } from '../../src/index.ts';
+import { Interceptor } from '../support/intercept.ts';
+import {
+  collectWarnings,
+  createSkippingClock,
+  forever,
+  numbered,
+  unique,
+  useRealCluster,
+} from '../support/real-cluster.ts';
+
+const real = useRealCluster();
+const ignore = (): void => {};
+
+/** Skipped time must not make a fetch that waits for records time out. */
+const noRequestTimeout = { requestTimeoutMs: 1_000_000_000 };
+
+type Handler = (attempt: Attempt) => unknown;
+
+/** Each starts a consumer that gets one record or job. */
+const ways: Record<string, (cluster: Cluster, options: object, handler: Handler) => Promise<[WorkHandle]>> = {
+  run: async (cluster, options, handler) => [
+    cluster.run(await filled(cluster), { group: unique('g'), ...options }, (_, attempt) => handler(attempt)),
+  ],
+  runBatches: async (cluster, options, handler) => [
+    cluster.runBatches(await filled(cluster), { group: unique('g'), ...options }, (_, attempt) => handler(attempt)),
+  ],
+  runInTransactions: async (cluster, options, handler) => [
+    cluster.runInTransactions(
+      unique('t'),
+      await filled(cluster),
+      { group: unique('g'), ...options },
+      (_, __, attempt) => handler(attempt),
+    ),
+  ],
+  work: async (cluster, options, handler) => [
+    cluster.work(await filled(cluster), { group: unique('g'), ...options }, (_, attempt) => handler(attempt)),
+  ],
+  async 'queue.work'(cluster, options, handler) {
+    const queue = cluster.queue(unique('mails'));
+    await queue.add({}, { id: 'welcome' });
+    return [queue.work(options, (_, attempt) => handler(attempt))];
+  },
+};
+
+async function filled(cluster: Cluster): Promise<string> {
+  const name = await real.topic();
+  await cluster.send(name, { value: 'coffee' });
+  return name;
+}
+
+/** Only StreamBus has queues, and older versions of Apache Kafka have no share groups. */
+const isExternal = process.env['TEST_KAFKA_BOOTSTRAP'] !== undefined;
+const eachWay = it.each(Object.entries(ways).filter(([name]) => !isExternal || name.startsWith('run')));
+const subject = 'the (record at offset 0 of partition 0 of orders|job welcome of mails)-\\w+';
+
+eachWay('%s times out a handler, names its record in the warning, and tries again', async (_, start) => {
+  const [clock, warnings] = [createSkippingClock(), collectWarnings()];
+  const attempts: Attempt[] = [];
+  await start(
+    real.connect(noRequestTimeout, { clock }),
+    { handlerTimeoutMs: 50 },
+    (attempt) => attempts.push(attempt) === 1 && forever(),
+  );
+  await expect.poll(() => attempts[0]?.signal.reason).toMatchObject({ code: 'CLIENT_TIMEOUT' });
+  await expect.poll(clock.skipping(200, () => attempts[1]?.attempt)).toBe(2);
+  expect(attempts.map(({ isLost }) => isLost)).toEqual([false, false]);
+  expect(warnings).toEqual([expect.stringMatching(`of the group .+ failed on ${subject}: .+ within 50 ms`)]);
+});
+
+eachWay('%s is not healthy while a handler without a timeout does not finish', async (_, start) => {
+  const [clock, started, finished] = [createSkippingClock(), defer<void>(), defer<void>()];
+  const [handle] = await start(real.connect(noRequestTimeout, { clock }), { onError: ignore }, () => {
+    started.resolve();
+    return finished.promise;
+  });
+  // An async function can return it.
+  const consumer = await (async () => await handle.ready)();
+  await started.promise;
+  expect(consumer.status()).toMatchObject({ isHealthy: true, problem: undefined });
+  clock.skip(300_000);
+  expect(consumer.status()).toMatchObject({
+    isHealthy: false,
+    problem: { type: 'handler', message: expect.stringMatching(`${subject} has not finished`) },
+  });
+  finished.resolve();
+  await expect.poll(clock.skipping(1000, () => consumer.status().isHealthy)).toBe(true);
+  await consumer.close().catch(ignore);
+  expect(consumer.done).toBe(handle);
+});
+
+it.each(['run', 'runBatches', 'runInTransactions'])('%s reports a record for as long as it fails', async (way) => {
+  const clock = createSkippingClock();
+  let isBroken = true;
+  const [consumer] = await (ways[way] as (typeof ways)[string])(
+    real.connect(noRequestTimeout, { clock }),
+    { onError: ignore },
+    () => {
+      if (isBroken) throw new Error('503');
+    },
+  );
+  const problem = { type: 'handler', message: expect.stringContaining('keeps failing at offset 0: 503') };
+  await expect.poll(() => consumer.status()).toMatchObject({ isHealthy: true, problem });
+  await expect.poll(clock.skipping(8000, () => consumer.status())).toMatchObject({ isHealthy: false, problem });
+  isBroken = false;
+  await expect
+    .poll(clock.skipping(8000, () => consumer.status()))
+    .toMatchObject({ isHealthy: true, problem: undefined });
+});
+
+it.each(isExternal ? ['run'] : ['run', 'work'])(
+  '%s shows and logs that its fetches fail, and that they work again',
+  async (way) => {
+    const [clock, logger, broker] = [createSkippingClock(), createRecordingLogger(), new Interceptor()];
+    collectWarnings();
+    const [consumer] = await (ways[way] as (typeof ways)[string])(
+      real.connect(noRequestTimeout, { clock, logger, dial: broker.dial }),
+      {},
+      ignore,
+    );
+    await consumer.ready;
+    for (const api of [apis.fetch, apis.shareFetch]) broker.on(api, () => 'drop');
+    await expect.poll(() => consumer.status().problem).toBeDefined();
+    await expect
+      .poll(clock.skipping(3000, () => consumer.status()))
+      .toMatchObject({ state: 'running', isHealthy: false, lag: undefined, problem: { type: 'cluster' } });
+    for (const api of [apis.fetch, apis.shareFetch]) broker.off(api);
+    await expect.poll(clock.skipping(3000, () => consumer.status().problem)).toBeUndefined();
+    expect(logger.lines.map(({ level }) => level).filter((level) => level !== 'debug')).toEqual(['warn', 'info']);
+  },
+);
+
+it('gives a partition to a free slot of runBatches while a batch of another one runs', async () => {
+  const [name, cluster, finished] = [await real.topic(4), real.connect(), defer<void>()];
+  const seen = new Set<number>();
+  await cluster.send(name, { value: 'slow', partition: 0 });
+  cluster.runBatches(name, { group: unique('g'), concurrency: 2 }, (records) => {
+    for (const { partition } of records) seen.add(partition);
+    return records[0]?.partition === 0 && finished.promise;
+  });
+  await expect.poll(() => seen.size).toBe(1);
+  for (const partition of [1, 2, 3]) await cluster.send(name, { value: 'quick', partition });
+  await expect.poll(() => seen.size).toBe(4);
+  finished.resolve();
+});
+
+it('sends the results of a transaction together if its handlers return their send', async () => {
+  let requests = 0;
+  const { dial } = new Interceptor().on(apis.produce, (response) => {
+    requests++;
+    return response;
+  });
+  const [input, output] = [await real.topic(), await real.topic()];
+  await real.connect().sendAll(input, numbered(100));
+  real
+    .connect({}, { dial })
+    .runInTransactions(unique('t'), input, { group: unique('g') }, ({ value }, { send }) => send(output, { value }));
+  await expect.poll(async () => (await real.values(output)).length).toBe(100);
+  expect(requests).toBeLessThan(50);
+});
+
+it('fails at its start if the dead-letter topic does not exist', async () => {
+  const clock = createSkippingClock();
+  const options = { group: unique('g'), deadLetterTopic: unique('missing') };
+  const consumer = real.connect({ autoCreateTopics: false }, { clock }).run(await real.topic(), options, ignore);
+  const failed = consumer.ready.catch((thrown) => thrown);
+  await expect.poll(clock.skipping(1000, () => consumer.status().state)).toBe('failed');
+  expect(await failed).toMatchObject({
+    code: 'CLIENT_TOPIC_MISSING',
+    message: expect.stringContaining('deadLetterTopic'),
+  });
+});
+
+it('fails without calling the handler if onAssigned throws', async () => {
+  const cluster = real.connect();
+  const onAssigned = () => Promise.reject(new Error('no database'));
+  let calls = 0;
+  const consumer = cluster.run(await filled(cluster), { group: unique('g'), onAssigned }, () => calls++);
+  await expect(consumer).rejects.toThrow('onAssigned failed: no database');
+  expect(calls).toBe(0);
+});
+
+it('commits a seek to the end, past a failing record', async () => {
+  const [cluster, group, failed] = [real.connect(), unique('g'), defer<void>()];
+  const name = await filled(cluster);
+  const consumer = cluster.run(name, { group, onError: () => failed.resolve() }, () =>
+    Promise.reject(new Error('503')),
+  );
+  await failed.promise;
+  consumer.seek({ topic: name, partition: 0 }, 'end');
+  await consumer.close();
+  expect(await real.committed(group, name)).toEqual({ 0: 1 });
+});
+
+it('checks the arguments of its methods, and pauses a topic()', async () => {
+  const [name, warnings] = [await real.topic(), collectWarnings()];
+  const consumer = await real.connect().run(name, { group: unique('g') }, ignore).ready;
+  for (const wrong of ['wrong', null, -1, [null], [{ topic: name, partition: -1 }], [{ topic: null }]] as never[]) {
+    expect(() => consumer.pause(wrong)).toThrow('the argument of pause');
+    expect(() => consumer.resume(wrong)).toThrow('the argument of resume');
+    expect(() => consumer.seek(wrong, 0)).toThrow('the partition of seek');
+    expect(() => consumer.seek({ topic: name, partition: 0 }, wrong)).toThrow('the target of seek');
+    await expect(consumer.close(wrong)).rejects.toThrow('the options of close');
+  }
+  consumer.pause([{ topic: topic(name) }, { topic: 'odrers' }]);
+  expect(consumer.status().partitions).toMatchObject([{ isPaused: true }]);
+  expect(warnings).toEqual(['pause names the topic odrers, which its consumer does not read']);
+});
+
+it.skipIf(isExternal)("starts at the end with from: 'end' after its share group was deleted", async () => {
+  const [cluster, group] = [real.connect(), unique('g')];
+  const name = await filled(cluster);
+  const seen: string[] = [];
+  const first = cluster.work(name, { group }, ({ value }) => seen.push(`${value}`));
+  await expect.poll(() => seen).toEqual(['coffee']);
+  await first.close();
+  await cluster.admin.deleteGroup(group);
+  await cluster.work(name, { group, from: 'end' }, ({ value }) => seen.push(`${value}`)).ready;
+  await cluster.send(name, { value: 'tea' });
+  await expect.poll(() => seen).toEqual(['coffee', 'tea']);
+});
+
+it('creates a topic unless it exists, and takes replicationFactor', async () => {
+  const [{ admin }, name] = [real.connect(), unique('orders')];
+  await Promise.all([1, 2].map(() => admin.createTopic(name, { ifNotExists: true })));
+  await expect(admin.createTopic(name)).rejects.toMatchObject({ kafkaError: 'TOPIC_ALREADY_EXISTS' });
+  await expect(admin.createTopic(unique('orders'), { replicationFactor: 99, ifNotExists: true })).rejects.toMatchObject(
+    {
+      kafkaError: 'INVALID_REPLICATION_FACTOR',
+    },
+  );
+});

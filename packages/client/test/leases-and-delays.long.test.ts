@@ -1,0 +1,2 @@
+process.env['CLIENT_FAULT_SEEDS'] ??= '60';
+await import('./leases-and-delays.test.ts');
