@@ -1672,15 +1672,9 @@ importers:
 
   testing/checks/misuse:
     dependencies:
-      '@streambus-testing/broker':
-        specifier: workspace:*
-        version: link:../../libraries/broker
       '@streambus-testing/certificates':
         specifier: workspace:*
         version: link:../../libraries/certificates
-      '@streambus-testing/processes':
-        specifier: workspace:*
-        version: link:../../libraries/processes
       '@streambus/client':
         specifier: workspace:^
         version: link:../../../packages/client
