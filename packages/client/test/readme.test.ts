@@ -1,10 +1,17 @@
 import { readFile, writeFile } from 'node:fs/promises';
-import { pathToFileURL } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 import { formatAddress } from '@streambus/runtime';
 import { createNodeNetwork } from '@streambus/runtime/node';
 import { expect, it } from 'vitest';
+import { withOptionsTables } from '../../../scripts/options-table.ts';
 import { runReadmeExample } from '../../../scripts/readme-example.ts';
+import { readConnectOptions } from '../src/support/options/check-options.ts';
 import { FakeCluster } from './support/fake-cluster.ts';
+
+it('the table of options in the reference follows the schema', async () => {
+  const page = fileURLToPath(new URL('../../../docs/client.md', import.meta.url));
+  await expect(withOptionsTables(page, { connect: readConnectOptions })).toMatchFileSnapshot(page);
+});
 
 it('the example of the README runs', async () => {
   const cluster = new FakeCluster('orders', 3);

@@ -9,6 +9,8 @@ const keyTypes: Readonly<Record<CoordinatorType, number>> = { group: 0, transact
 /** From this version on, a request has an array of keys. */
 const listVersion = 4;
 
+const maxCoordinators = 1000;
+
 /** Caches the group and transaction coordinators that have been looked up. */
 export class Coordinators {
   readonly #known = new Map<string, SocketAddress>();
@@ -37,6 +39,8 @@ export class Coordinators {
       );
     if (found.errorCode !== 0) throw protocolError(what, found.errorCode, found.errorMessage);
     const address = { host: found.host, port: found.port };
+    const [oldest = name] = this.#known.keys();
+    if (this.#known.size >= maxCoordinators) this.#known.delete(oldest);
     this.#known.set(name, address);
     return address;
   }

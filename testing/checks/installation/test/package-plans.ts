@@ -1,7 +1,7 @@
 /** Plans for the package READMEs that show excerpts. `pnpm verify` runs the complete programs of every README. */
 import type { PagePlan, Treatment } from '../src/index.ts';
 
-/** Puts an excerpt of the client's README between the declarations that it assumes and the code that follows it. */
+/** Puts an excerpt of the client's reference between the declarations that it assumes and the code that follows it. */
 const client = (declarations: string, then = ''): Treatment => ({
   within: `
     import { connect, json, text, topic } from '@streambus/client';
@@ -16,7 +16,8 @@ const client = (declarations: string, then = ''): Treatment => ({
 const handler = (name: string): string => `const ${name} = (value) => (console.log('handled', value), value);`;
 
 export const packagePlans: Readonly<Record<string, PagePlan>> = {
-  'packages/client/README.md': {
+  'docs/client-service.md': { steps: { 'bakery-orders': { until: 'health check on port' } } },
+  'docs/client.md': {
     setUp: 'broker; streambus topics create mails --config streambus.delay.enable=true',
     steps: {
       'request.headers': client(
