@@ -123,6 +123,8 @@ async function bundleCode(input: Record<string, string>, footer: string): Promis
     format: 'cjs',
     entryFileNames: '[name].cjs',
     chunkFileNames: '[name]-[hash].cjs',
+    // Everything that an import loads is in one file, because each further one costs about a percent of its time.
+    codeSplitting: { groups: [{ name: 'shared', tags: ['$initial'] }] },
     comments: false,
     strict: true,
     dynamicImportInCjs: false,

@@ -132,20 +132,24 @@ const quotaChanges: Check = (values, call) => {
     if (typeof (value ?? 0) !== 'number') throw invalid(name, call, value, 'a number, or undefined to remove it');
 };
 const aclFields = {
-  principal: any,
+  principal: optional(string('principal')),
   permission: any,
   operation: any,
   resource: any,
-  name: any,
-  pattern: any,
-  host: any,
+  name: optional(string('name')),
+  pattern: optional(string('pattern')),
+  host: optional(string('host')),
 };
 
 /** The defaults of `host` and `pattern` can grant more than was meant, so a misspelling of them is not ignored. */
 const newAcl: Check = (acl, call) => {
   const isMisspelling = (field: string): boolean =>
     !Object.hasOwn(aclFields, field) && /host|pattern|prefix/i.test(field);
-  withFields('an ACL', aclFields, Object.keys(acl ?? {}).some(isMisspelling) ? 'reject' : 'warn')(acl, call);
+  withFields(
+    'an item of rules',
+    { ...aclFields, name: string('name') },
+    Object.keys(acl ?? {}).some(isMisspelling) ? 'reject' : 'warn',
+  )(acl, call);
 };
 
 /** Like `Object.entries` for known fields, but includes getters and inherited fields. */
@@ -197,7 +201,7 @@ const checks: { readonly [Method in keyof Admin]: readonly Check[] } = {
   resetGroupOffsets: [group, any, optional(resetOptions)],
   lag: [group],
   accessRules: [optional(withFields('the filter', aclFields, 'warn'))],
-  addAccessRules: [arrayOf('the list of ACLs', newAcl)],
+  addAccessRules: [arrayOf('rules', newAcl)],
   deleteAccessRules: [deletionFilter],
   users: [],
   setPassword: [user, any, optional(passwordOptions)],

@@ -42,8 +42,9 @@ export class Runner<Options extends RunnerOptions = RunnerOptions> {
   lastError: unknown;
   readonly #method: string;
   readonly #send: SendRecord;
-  /** The oldest first. */
-  readonly #running = new Set<{ readonly subject: Subject; readonly sinceMs: number }>();
+  /** The calls in progress, in reused slots: a `Set` would cost a fifth of the CPU time of a quick handler. */
+  readonly #running: ({ readonly subject: Subject; readonly sinceMs: number } | undefined)[] = [];
+  readonly #freeSlots: number[] = [];
   readonly #ended = new AbortController();
 
   /** @param send - sends dead letters */
@@ -55,7 +56,9 @@ export class Runner<Options extends RunnerOptions = RunnerOptions> {
   }
 
   get problem(): ConsumerProblem | undefined {
-    const [oldest] = this.#running;
+    const [oldest] = this.#running
+      .filter((each) => each !== undefined)
+      .sort((one, other) => one.sinceMs - other.sinceMs);
     if (oldest === undefined || this.options.handlerTimeoutMs !== undefined) return undefined;
     const durationMs = Math.round(this.link.ports.clock.monotonicMs() - oldest.sinceMs);
     if (durationMs < stuckAfterMs) return undefined;
@@ -92,14 +95,17 @@ export class Runner<Options extends RunnerOptions = RunnerOptions> {
     recordOf?: () => DecodedRecord,
   ): Promise<unknown> {
     const { link } = this;
-    const running = { subject, sinceMs: link.ports.clock.monotonicMs() };
+    const slot = this.#freeSlots.pop() ?? this.#running.push(undefined) - 1;
     const complete = (): unknown => {
       const result = awaitEach(handler());
       if (!isThenable(result)) return result;
-      this.#running.add(running);
+      this.#running[slot] = { subject, sinceMs: link.ports.clock.monotonicMs() };
       return this.#limit(result, subject, attempt);
     };
-    const onEnd = (): unknown => this.#running.delete(running);
+    const onEnd = (): void => {
+      this.#running[slot] = undefined;
+      this.#freeSlots.push(slot);
+    };
     if (!link.telemetry.isActive) return callHandler(link, complete, onEnd);
     const records = recordOf === undefined ? recordsOf(subject) : [recordOf()];
     const call = { method: this.#method, group: this.options.group, records, attempt: attempt.attempt };

@@ -36,10 +36,19 @@ const time: Rule = [
   'a valid Date, or Unix time in milliseconds (not seconds)',
 ];
 
+const addRules: { readonly [Name in keyof AddOptions]-?: Rule } = {
+  id: jobId,
+  delayMs: delayRule,
+  runAt: time,
+  replace: is.boolean,
+  attempts: is.integer(1, attemptsLimit),
+  backoff: [is.object[0], 'an object such as { initialMs: 1000, maxMs: 60_000 }'],
+};
+
 const count = () => optional<number>(is.integer(1));
 const retrying = () => ({
-  attempts: optional<number>(is.integer(1, attemptsLimit)),
-  backoff: optional<BackoffOptions>([is.object[0], 'an object such as { initialMs: 1000, maxMs: 60_000 }']),
+  attempts: optional<number>(addRules.attempts),
+  backoff: optional<BackoffOptions>(addRules.backoff),
 });
 
 /** Refuses unknown options, unlike the rest of the client: with BullMQ's `delay`, a job would run too early. */
@@ -58,10 +67,10 @@ const readQueue = define<QueueOptions<never, unknown>>('queue', () =>
 );
 const readAdd = define<AddOptions>('add', () =>
   z.object({
-    id: optional<string>(jobId),
-    delayMs: optional<number>(delayRule),
-    runAt: optional<Date | number>(time),
-    replace: optional<boolean>(is.boolean),
+    id: optional<string>(addRules.id),
+    delayMs: optional<number>(addRules.delayMs),
+    runAt: optional<Date | number>(addRules.runAt),
+    replace: optional<boolean>(addRules.replace),
     ...retrying(),
   }),
 );
@@ -93,7 +102,11 @@ export function checkQueueOptions(options: QueueOptions<never, unknown>): void {
 }
 
 export function checkAddOptions(options: AddOptions): void {
-  const { backoff, delayMs, runAt, replace, id } = readAdd(options);
+  // This runs for each job, so the schema only explains a mistake.
+  let isValid = is.object[0](options);
+  for (const name in options)
+    isValid &&= addRules[name as keyof AddOptions]?.[0]?.(Reflect.get(options, name)) === true;
+  const { backoff, delayMs, runAt, replace, id } = isValid ? options : readAdd(options);
   checkBackoff(backoff);
   if (delayMs !== undefined && runAt !== undefined) throw invalid('add takes delayMs or runAt, not both');
   if (replace && id === undefined) throw invalid('replace of add needs the id of the job to replace');

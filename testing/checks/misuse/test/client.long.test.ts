@@ -18,7 +18,8 @@ import { afterAll, vi } from 'vitest';
 import type { Example } from '../src/cases.ts';
 import { allowPort, misuse, reasons, type Trial } from '../src/misuse.ts';
 
-const broker = await startBroker();
+const authorizerClassName = 'org.apache.kafka.metadata.authorizer.StandardAuthorizer';
+const broker = await startBroker({ config: { authorizerClassName, superUsers: 'User:ANONYMOUS' } });
 const { bootstrap } = broker;
 allowPort(Number(bootstrap.split(':').at(-1)));
 const own = connect(bootstrap);
@@ -91,7 +92,7 @@ const roundTrip = async (codec: Codec<unknown>) =>
 /** Its first record is not JSON. */
 const broken = topic('parcels', { value: json() });
 const clusters = new WeakMap<Trial, Cluster>();
-const acl = { principal: 'User:ann', operation: 'read', resource: 'topic', name: 'orders' };
+const acl = { principal: 'User:ann', permission: 'allow', operation: 'read', resource: 'topic', name: 'orders' };
 
 await misuse('@streambus/client', {
   opaque: ['OpenTelemetryApi', 'StandardSchema', 'ClientPorts', 'Codec', 'AnyCodec'],
@@ -222,6 +223,9 @@ await misuse('@streambus/client', {
     ],
     'an omitted field selects another entity, so undefined is refused': [
       'connect().admin.setQuotas(entity.*: undefined)',
+    ],
+    'an omitted field matches every ACL, so undefined is refused': [
+      'connect().admin.deleteAccessRules(filter.*: undefined)',
     ],
     'removes the quota': ['connect().admin.setQuotas(changes.*: null)'],
     'the broker knows the ids, and names this one': ['connect().admin.reassign(partitions[0].replicas[0]: -1)'],
