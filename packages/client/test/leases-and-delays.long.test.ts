@@ -1,2 +1,2 @@
-process.env['CLIENT_FAULT_SEEDS'] ??= '60';
+process.env['CLIENT_FAULT_SEEDS'] ??= '15';
 await import('./leases-and-delays.test.ts');

@@ -67,6 +67,7 @@ it.each(cases.flatMap(([way, seed]) => ['cut off', 'frozen', 'restarted'].map((f
       if (fault === 'cut off' && faultMs > 60_000)
         expect(first.logger.lines.map(({ level }) => level)).toContain('warn');
       heal();
+      await clock.advance(10_000);
     }
     const left = backlog + 1 - new Set(started).size;
     const endMs = clock.monotonicMs() + 2 * left * workMs + sessionMs;
@@ -85,7 +86,8 @@ it.each(seeds.flatMap((seed) => ['slow', 'cut off'].map((fault) => [fault, seed]
     const sender = spawn();
     const send = () => sender.cluster.send('orders', { partition: 0, value: 'coffee' });
     await clock.until(send());
-    const roundTripMs = 1500 + random.below(5000);
+    // A handshake that takes longer than `connectTimeoutMs` fails.
+    const roundTripMs = 1500 + random.below(3400);
     const heal = fault === 'cut off' ? sender.cutOff() : undefined;
     sender.latencyMs = roundTripMs;
     const written: Promise<number>[] = [];
