@@ -22,6 +22,7 @@ export type { PlannedOffset } from './admin/operations/reset.ts';
 export type { PasswordOptions, UserSummary } from './admin/operations/users.ts';
 export type { TopicRef } from './admin/topic-name.ts';
 export type { TopicOptions, TopicSummary } from './admin/topics.ts';
+export type { ConsumerProblem } from './cluster/outage.ts';
 export type { PingOptions } from './cluster/ping.ts';
 export { type Cluster, createCluster } from './cluster.ts';
 export { connect } from './connect.ts';
@@ -104,7 +105,6 @@ export {
 export { NonRetryableError, RetryAfter } from './support/errors/handler-errors.ts';
 export type { ConnectOptions, Login, LoginExchange, TlsOptions } from './support/options/connect-options.ts';
 export type { OpenTelemetryApi } from './support/options/open-telemetry-api.ts';
-export type { ConsumerProblem } from './support/outage.ts';
 export type {
   ConnectionEvent,
   ProcessEvent,

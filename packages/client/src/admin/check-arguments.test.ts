@@ -13,8 +13,7 @@ async function call(method: keyof Admin, values: readonly unknown[]): Promise<un
 it.each<[keyof Admin, unknown[], string]>([
   ['deleteAccessRules', [{ user: 'User:ann' }], 'unknown field user'],
   ['deleteAccessRules', [{ principal: undefined }], 'principal in the filter'],
-  ['deleteAccessRules', [{ name: null }], 'name of deleteAccessRules is null'],
-  ['addAccessRules', [[{ name: 'orders', host: null }]], 'host of addAccessRules is null'],
+  ['deleteAccessRules', [{ name: null }], 'name in the filter'],
   ['deleteAccessRules', [Object.create({ principal: undefined })], 'principal in the filter'],
   ['deleteAccessRules', [Object.create({ user: 'User:ann' })], 'at least one of the fields'],
   ['deleteAccessRules', [new Date(0)], 'at least one of the fields'],

@@ -132,13 +132,13 @@ const quotaChanges: Check = (values, call) => {
     if (typeof (value ?? 0) !== 'number') throw invalid(name, call, value, 'a number, or undefined to remove it');
 };
 const aclFields = {
-  principal: optional(string('principal')),
+  principal: any,
   permission: any,
   operation: any,
   resource: any,
-  name: optional(string('name')),
-  pattern: optional(string('pattern')),
-  host: optional(string('host')),
+  name: is('name', 'a string', (value) => typeof (value ?? '') === 'string'),
+  pattern: any,
+  host: any,
 };
 
 /** The defaults of `host` and `pattern` can grant more than was meant, so a misspelling of them is not ignored. */

@@ -1,10 +1,10 @@
 import type { ClusterLink } from '../cluster/cluster-link.ts';
+import type { ConsumerProblem } from '../cluster/outage.ts';
 import type { PartitionSelector } from '../consumer/group/core/paused-partitions.ts';
 import type { TopicPartition } from '../records/topic-partition.ts';
 import { type Abandoned, toCloseError } from '../support/closing/close-error.ts';
 import { isCalledByWork } from '../support/closing/current-work.ts';
 import { type CloseOptions, Deadline } from '../support/closing/deadline.ts';
-import type { ConsumerProblem } from '../support/outage.ts';
 import type { Runner } from './runner.ts';
 import { warn } from './warn.ts';
 

@@ -1,11 +1,11 @@
 import type { ClusterLink } from '../cluster/cluster-link.ts';
+import type { ConsumerProblem } from '../cluster/outage.ts';
 import type { DecodedRecord, RecordOf } from '../consumer/read/received-record.ts';
 import type { AnyCodec } from '../records/topics/codec.ts';
 import { callHandler } from '../support/closing/current-work.ts';
 import { ClientError } from '../support/errors/client-error.ts';
 import { maxTimerMs } from '../support/max-timer.ts';
 import { awaitEach, callSafely, isThenable, withinDeadline } from '../support/options/callbacks.ts';
-import type { ConsumerProblem } from '../support/outage.ts';
 import type { Attempt } from './attempt.ts';
 import { type SendRecord, sendDeadLetter } from './dead-letter.ts';
 import type { HandlerOptions } from './handler-options.ts';

@@ -3,13 +3,13 @@ import { Backoff, delay, reportIfProgrammingError, type Timer } from '@streambus
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import type { TopicView } from '../cluster/cluster-view.ts';
 import { closedError } from '../cluster/connections.ts';
+import { Outage } from '../cluster/outage.ts';
 import { retryBounds } from '../cluster/retry-deadline.ts';
 import { watchBroker } from '../cluster/watch-broker.ts';
 import { type OutgoingRecord, type SentRecord, toRecordInput } from '../records/outgoing-record.ts';
 import type { TopicPartition } from '../records/topic-partition.ts';
 import { type ChoosePartition, checkTopicName } from '../records/topics/topic.ts';
 import { asNeverSent, ClientError, toClientError } from '../support/errors/client-error.ts';
-import { Outage } from '../support/outage.ts';
 import { type BatchCodec, compressAhead, EncodingTurns, loadCodec } from './compress.ts';
 import type { Batch } from './core/batch.ts';
 import type { ProducerIdentity } from './core/partition-queue.ts';

@@ -227,6 +227,10 @@ await misuse('@streambus/client', {
     'an omitted field matches every ACL, so undefined is refused': [
       'connect().admin.deleteAccessRules(filter.*: undefined)',
     ],
+    'null stands for an omitted field of an ACL': [
+      'connect().admin.accessRules(filter.*: null)',
+      'connect().admin.addAccessRules(rules[0].*: null)',
+    ],
     'removes the quota': ['connect().admin.setQuotas(changes.*: null)'],
     'the broker knows the ids, and names this one': ['connect().admin.reassign(partitions[0].replicas[0]: -1)'],
     'a string is an address, as for connect': ['ShareConsumer(options.brokers: a string)'],

@@ -1,11 +1,11 @@
 import { Backoff, type Deferred, defer, delay, reportIfProgrammingError, type Timer } from '@streambus/runtime';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import { type ConnectionId, closedError } from '../../cluster/connections.ts';
+import { Outage } from '../../cluster/outage.ts';
 import { retryBounds } from '../../cluster/retry-deadline.ts';
 import { watchBroker } from '../../cluster/watch-broker.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
-import { Outage } from '../../support/outage.ts';
 import { type FetchAction, FetchCore, type FetchLimits, type PositionAction } from './core/fetch-core.ts';
 import { FetchSession } from './core/fetch-session.ts';
 import { edges, type FetchedBatch, PartitionFetch, type StartAt } from './core/partition-fetch.ts';

@@ -1,6 +1,7 @@
 import { assert, defer, fallbackTo, type Timer, toError } from '@streambus/runtime';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import { closedError } from '../../cluster/connections.ts';
+import type { ConsumerProblem } from '../../cluster/outage.ts';
 import type { Closable } from '../../handlers/consumer-handle.ts';
 import type { GroupMember } from '../../producer/transactions/commit-offsets.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
@@ -10,7 +11,6 @@ import type { Topic } from '../../records/topics/topic.ts';
 import type { Abandoned } from '../../support/closing/close-error.ts';
 import { Deadline } from '../../support/closing/deadline.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
-import type { ConsumerProblem } from '../../support/outage.ts';
 import { edges, type FetchedBatch, type StartAt } from '../fetch/core/partition-fetch.ts';
 import { Fetcher } from '../fetch/fetcher.ts';
 import { CallbackTimeouts } from '../read/callback-timeouts.ts';

@@ -1,5 +1,6 @@
 import { inspect } from 'node:util';
 import { is, isObject, warnOnce } from '@streambus/runtime';
+import type { ConsumerProblem } from '../../cluster/outage.ts';
 import type { Consumption, PartitionStatus, SeekTarget } from '../../handlers/consumer-handle.ts';
 import type { Runner } from '../../handlers/runner.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
@@ -8,7 +9,6 @@ import type { Abandoned } from '../../support/closing/close-error.ts';
 import type { Deadline } from '../../support/closing/deadline.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
 import { messageOf } from '../../support/options/callbacks.ts';
-import type { ConsumerProblem } from '../../support/outage.ts';
 import { edges, type StartAt } from '../fetch/core/partition-fetch.ts';
 import type { NamedSelector, PartitionSelector } from './core/paused-partitions.ts';
 import type { GroupConsumer } from './group-consumer.ts';

@@ -1,8 +1,8 @@
 import type { Clock } from '@streambus/runtime';
+import { Outage } from '../../cluster/outage.ts';
 import type { ClientPorts } from '../../connection/ports.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
 import { messageOf } from '../../support/options/callbacks.ts';
-import { Outage } from '../../support/outage.ts';
 import { acknowledgeTypes } from './acknowledgements.ts';
 import type { Delivery, SharedPartition } from './delivery.ts';
 import { ShareError, type ShareErrorCode } from './share-error.ts';

@@ -75,7 +75,13 @@ const readTlsOptions = defineOptions<{ readonly [Name in keyof TlsOptions]?: unk
     ]);
     const text = orNull(is.string);
     return z.looseObject({
-      ...{ ca: pem, cert: pem, key: pem, pfx: pem, passphrase: text, servername: text, ciphers: text },
+      ca: pem,
+      cert: pem,
+      key: pem,
+      pfx: pem,
+      passphrase: text,
+      servername: text,
+      ciphers: text,
       checkServerIdentity: orNull(is.function),
       minVersion: orNull(is.oneOf('TLSv1', 'TLSv1.1', 'TLSv1.2', 'TLSv1.3')),
       rejectUnauthorized: orNull(is.boolean),

@@ -1,5 +1,5 @@
 import type { Clock, Logger } from '@streambus/runtime';
-import { messageOf } from './options/callbacks.ts';
+import { messageOf } from '../support/options/callbacks.ts';
 
 /** What keeps a consumer from making progress. */
 export interface ConsumerProblem {
