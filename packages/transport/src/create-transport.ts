@@ -362,7 +362,12 @@ class SocketTransport implements Transport {
     const { tls } = this.#dependencies;
     if (tls === undefined) throw new TransportError('TRANSPORT_INVALID_OPTION', "'tls' needs the dependency 'tls'");
     const { nodeId, certificateNames, secure } = this.#options;
-    const use = { nodeId, certificateNames: certificateNames(nodeId), nowMs: this.#clock.wallTimeMs() };
+    const use = {
+      nodeId,
+      certificateNames: certificateNames(nodeId),
+      nowMs: this.#clock.wallTimeMs(),
+      present: this.#credentials,
+    };
     this.#certificate = checkCredentials(tls, credentials, use);
     this.#credentials = credentials;
     this.#security ??= {

@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import type { TlsCredentials } from '@streambus/runtime';
 import { nodeClock } from '@streambus/runtime/node';
 import { createManualClock, createMemoryNetwork, createMemoryTls } from '@streambus/runtime/testing';
@@ -69,7 +70,25 @@ async function pump(from: TlsNode, to: number, count: number, onTurn: (sent: num
 const numbers = (from: number, count: number): string[] =>
   Array.from({ length: count }, (_, sent) => `${from}: ${sent}`);
 
+/** Credentials of node 1 that are their own CA. */
+function selfSigned(extension: string): TlsCredentials {
+  const command = 'req -x509 -newkey ed25519 -nodes -subj /CN=node-1 -addext subjectAltName=DNS:node-1 -keyout -';
+  const pem = execFileSync('openssl', [...command.split(' '), '-addext', extension], { stdio: 'pipe' }).toString();
+  return { certificate: pem, privateKey: pem, authorities: pem };
+}
+
 describe.concurrent('reloadCredentials', () => {
+  it('refuses a certificate that the next handshake would reject', async () => {
+    await using node = await startTlsNode({ nodeId: 1, tls: { credentials: issue(1) } });
+    const reload = (credentials: TlsCredentials) => () => node.transport.reloadCredentials(credentials);
+    expect(reload(issue(1, renewed, old.certificate))).toThrow('was not issued by a CA in authorities');
+    expect(reload(selfSigned('keyUsage=critical,keyEncipherment'))).toThrow('needs the key usage digitalSignature');
+    expect(reload(selfSigned('1.2.3.4=critical,ASN1:NULL'))).toThrow('has a critical extension');
+    expect(reload(issue(1, old.createIntermediate({ name: 'Intermediate' }), old.certificate))).not.toThrow();
+    expect(reload(selfSigned('keyUsage=critical,digitalSignature'))).not.toThrow();
+    expect(reload(selfSigned('1.2.3.4=ASN1:NULL'))).not.toThrow();
+  });
+
   it('drops no connection: what flows both ways meanwhile arrives whole and in order', async () => {
     await using stack = new AsyncDisposableStack();
     const { one, two, proxy } = await startPair(stack);

@@ -9,7 +9,8 @@ export interface Asker {
 
 /**
  * Handles a one-off request within the handshake timeout, and returns at most 8,192 bytes. If it throws, the error
- * is logged and the request is rejected.
+ * is logged and the request is rejected. Any holder of a certificate from a trusted CA can send one, so check
+ * {@link Asker.names}.
  */
 export type RequestHandler = (request: Uint8Array, requester: Asker) => Promise<Uint8Array>;
 

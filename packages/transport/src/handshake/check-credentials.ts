@@ -8,6 +8,7 @@ import {
 } from '@streambus/runtime';
 import { TransportError } from '../api/errors.ts';
 import type { NodeId } from '../api/options.ts';
+import { problemOfRenewal } from './check-renewal.ts';
 import { quoted } from './verify-certificate.ts';
 
 /** The node that will use the credentials, and the present time. */
@@ -16,6 +17,8 @@ export interface CredentialsUse {
   /** The certificate must contain one of these names. */
   readonly certificateNames: readonly string[];
   readonly nowMs: number;
+  /** The credentials that the new ones replace. */
+  readonly present: TlsCredentials | undefined;
 }
 
 /**
@@ -27,7 +30,7 @@ export interface CredentialsUse {
 export function checkCredentials(tls: Tls, credentials: TlsCredentials, use: CredentialsUse): TlsCertificate {
   requirePem(credentials);
   const certificate = readCertificate(tls, credentials);
-  const problem = problemOf(certificate, use);
+  const problem = problemOf(certificate, use) ?? (use.present && problemOfRenewal(use.present, credentials));
   if (problem === undefined) return certificate;
   throw new TransportError('TRANSPORT_CREDENTIALS', `the certificate of node ${use.nodeId} ${problem}`);
 }
