@@ -56,6 +56,7 @@ describe('a full disk', () => {
     await clock.settle();
     expect(log.endOffset).toBe(5);
     disk.setCapacity(2 ** 30);
+    await expect(log.flush()).rejects.toMatchObject({ code: 'LOG_FULL' });
     appendFrames(log, 6);
     await clock.until(log.flush());
     expect(log.durableEndOffset).toBe(11);
@@ -207,8 +208,8 @@ describe('a disk that fails', () => {
     expect(log.failure).toBeUndefined();
     disk.failNext({ operation: 'open', code: 'DISK_TOO_MANY_FILES', times: 0 });
     for (let turn = 0; turn < 20; turn++) {
-      appendFrames(log, 1);
-      await clock.settle();
+      const written = log.whenDurable(appendFrames(log, 1));
+      await clock.until(written).catch((error) => expect(error).toMatchObject({ code: 'LOG_TOO_MANY_FILES' }));
     }
     expect(log.failure).toBeUndefined();
     expect(log.durableEndOffset).toBeGreaterThan(3);
@@ -260,6 +261,6 @@ describe('a disk that fails', () => {
     }
     expect(log.failure?.code).toBe('LOG_FAILED');
     expect(log.queuedBytes).toBe(0);
-    await clock.until(log.close());
+    await expect(clock.until(log.close())).rejects.toBe(log.failure);
   });
 });

@@ -109,7 +109,7 @@ it('the journal keeps its entries if the sync after a rejected write fails', asy
     await bench.clock.advance(1);
   }
   expect(log.failure?.code).toBe('LOG_FAILED');
-  await bench.clock.until(Promise.all([log.close(), other.close()]));
+  await bench.clock.until(Promise.all([expect(log.close()).rejects.toBe(log.failure), other.close()]));
   await bench.clock.until(bench.journal.close());
   expect(await afterPowerLoss(bench)).toEqual([0, 1, 2]);
 });

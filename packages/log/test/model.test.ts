@@ -24,7 +24,7 @@ interface ModelFrame {
   readonly bytes: Uint8Array;
 }
 
-const settings: LogSettings = { segmentBytes: 600, indexIntervalBytes: 100, checkpointBytes: 900, tailCacheBytes: 300 };
+const settings: LogSettings = { segmentBytes: 600, indexIntervalBytes: 100, tailCacheBytes: 300 };
 
 const policies = [{ kind: 'acked' }, { kind: 'os' }, { kind: 'interval', intervalMs: 10, intervalBytes: 500 }] as const;
 
@@ -45,6 +45,8 @@ class Run {
   /** Whether small writes go to a journal first. */
   readonly hasJournal: boolean;
   readonly wantsUnsyncedFrames: boolean;
+  /** By default, each sync of `interval` and `os` saves a checkpoint. */
+  readonly checkpoints: LogSettings;
   journal: Journal | undefined;
   /** Operations of the disk until the power fails. */
   fuse = Number.POSITIVE_INFINITY;
@@ -71,6 +73,7 @@ class Run {
     this.isOneOfMany = this.random.below(2) === 0;
     this.hasJournal = this.isOneOfMany && this.random.below(3) > 0;
     this.wantsUnsyncedFrames = seed % 2 === 0;
+    this.checkpoints = seed % 5 < 2 ? {} : { checkpointBytes: 900 };
     this.bench = createBench(seed, {
       syncsOnKill: false,
       blockBytes: [undefined, 256, 512][seed % 3],
@@ -106,7 +109,7 @@ class Run {
   async open(): Promise<RecoveryReport> {
     // Every roll syncs the segment, so that shorter ones would leave little to the journal.
     const segmentBytes = this.hasJournal ? 2500 : settings.segmentBytes;
-    const options = { ...settings, ...(segmentBytes && { segmentBytes }), sync: this.policy };
+    const options = { ...settings, ...this.checkpoints, ...(segmentBytes && { segmentBytes }), sync: this.policy };
     const observer = { wantsUnsyncedFrames: () => this.wantsUnsyncedFrames };
     const { log, recovery } = await this.bench.open(options, { ...(await this.shared()), observer });
     this.log = log;
@@ -132,6 +135,7 @@ class Run {
     };
     const { journal } = await clock.until(openJournal(options, { disk, clock, random: this.random.fork() }));
     journal.start();
+    await expect(openJournal(options, { disk, clock })).rejects.toMatchObject({ code: 'LOG_LOCKED' });
     return journal;
   }
 
@@ -353,6 +357,7 @@ const operations: Record<string, Operation> = {
       if (rewrite === undefined) throw new Error(`${JSON.stringify([range, run.log.segments])} are no segments`);
       for (const { bytes } of thinned.filter(isIn)) await rewrite.write([bytes]);
       expect(rewrite.nextOffset).toBe(range.endOffset);
+      await expect(run.log.rewrite(range)).rejects.toMatchObject({ code: 'LOG_BUSY' });
       if (appended === 0) {
         await rewrite.abort();
         return;

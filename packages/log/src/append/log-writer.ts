@@ -10,6 +10,7 @@ import {
 } from '@streambus/runtime';
 import { LogError, toLogError } from '../context/errors.ts';
 import type { LogContext } from '../context/log-context.ts';
+import { defaultCheckpointBytes } from '../context/log-options.ts';
 import { joinAdjacent, leadingBytes } from '../frames/adjacent-chunks.ts';
 import type { AppendFrame } from '../frames/append-frame.ts';
 import { isSendableFrame } from '../frames/frame-format.ts';
@@ -38,7 +39,7 @@ export interface LogWriterEvents {
   onOffered(): void;
   /** `writtenEndOffset` has increased, and `durableEndOffset` has not. */
   onWritten(): void;
-  /** The queued frames were dropped; the log continues. */
+  /** The queued frames have to be dropped; the log continues. */
   onRejected(error: LogError): void;
   /** A write failed, so the contents of the disk are unknown. */
   onFailed(error: LogError): void;
@@ -330,7 +331,8 @@ export class LogWriter {
     const { durable } = this.#state;
     // Before the first sync there is nothing to record in a checkpoint.
     const isUnnamed = durable !== undefined && !this.#checkpoints.names(durable);
-    const isDue = this.#checkpoints.unsavedBytes >= this.#context.settings.checkpointBytes || orderChanged || isUnnamed;
+    const { checkpointBytes = defaultCheckpointBytes } = this.#context.settings;
+    const isDue = this.#checkpoints.unsavedBytes >= checkpointBytes || orderChanged || isUnnamed;
     if (isDue) this.#checkpoints.saveInBackground();
   }
 
@@ -351,7 +353,8 @@ export class LogWriter {
       // The journal or other replicas may have delayed frames, so different ones must not get their offsets.
       if (write?.isDelayed === true) throw cause;
       if (write !== undefined) await this.#active.cutBack(write);
-      this.#reject(toLogError(cause, `the log in ${directory} cannot be written`, { outcome: 'rejected' }));
+      const doing = `the log in ${directory} cannot be written, and dropped the frames from offset ${this.#state.writtenEndOffset} on`;
+      this.#reject(toLogError(cause, doing, { outcome: 'rejected' }));
     } catch (thrown) {
       reportIfProgrammingError(thrown);
       const error = toError(thrown);
@@ -362,7 +365,6 @@ export class LogWriter {
 
   #reject(error: Error): void {
     assert(error instanceof LogError, 'only a refusal of the disk rejects what waits');
-    this.#state.dropWaiting(error);
     this.#events.onRejected(error);
   }
 }

@@ -14,16 +14,16 @@ import { DiskError, StreamBusError, type StreamBusErrorOptions, toError } from '
  * - `LOG_WRONG_OFFSET`: the frame to append does not begin at the end of the log. It was not queued.
  * - `LOG_OFFSET_OUT_OF_RANGE`: the offset is below the start or above the end of the log.
  * - `LOG_TRUNCATED`: `truncateSuffix` or `reset` removed the frame.
- * - `LOG_BUSY`: an append during `truncateSuffix` or `reset`; or `readOnly` while the writer truncates all the time.
- *   Retriable.
+ * - `LOG_BUSY`: an append during `truncateSuffix` or `reset`; a second `rewrite` of a segment; or `readOnly` while the
+ *   writer truncates all the time. Retriable.
  * - `LOG_FAILED`: a write or a sync failed, and the contents of the disk are unknown. The log accepts no frames until
  *   it is opened again; reads still work. The outcome is unknown for frames that were queued, and `rejected` for
  *   later appends.
  * - `LOG_DISK`: the disk could not read, open, remove or rename a file, for a reason that has no code of its own (see
  *   `cause`). The log continues. Retriable.
- * - `LOG_CLOSED`: the log was closed or destroyed.
- * - `LOG_LOCKED`: another process, or this one, has the log open. The message names the process where it is known.
- *   Nothing was read.
+ * - `LOG_CLOSED`: the log was closed or destroyed, or the rewrite was committed or aborted.
+ * - `LOG_LOCKED`: another process, or this one, has the log or the journal open. The message names the process where
+ *   it is known. Nothing was read.
  * - `LOG_READ_ONLY`: the log was opened with `readOnly`, and the call would change it.
  * - `LOG_NOT_FOUND`: `readOnly` was given, and the directory is missing or has only other files.
  */

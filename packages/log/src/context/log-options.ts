@@ -43,7 +43,11 @@ export interface LogSettings {
    * applies as well. Default 1 MiB.
    */
   readonly tailCacheBytes?: number;
-  /** Durable bytes after which the recovery point is saved. Default 32 MiB. */
+  /**
+   * Durable bytes after which the recovery point is saved, which takes two syncs in the background. Default 32 MiB with
+   * `acked`. With `interval` and `os` the default is each sync, because there recovery takes damage after the recovery
+   * point for a lost write, and truncates it.
+   */
   readonly checkpointBytes?: number;
 }
 
@@ -61,7 +65,7 @@ export interface LogOptions extends LogSettings {
   readonly initialOffset?: number;
   /**
    * `dense` (the default): each frame starts at the offset where the previous one ends. `sparse`: gaps are allowed,
-   * as compaction leaves them.
+   * as compaction leaves them. A log that was opened as `sparse` cannot be opened as `dense` again.
    */
   readonly offsets?: 'dense' | 'sparse';
   /**
@@ -97,8 +101,10 @@ const mebibyte = 1024 * kibibyte;
 /** Positions in a segment and offsets relative to its base offset are stored in 32 bits. */
 export const maxSegmentBytes: number = 2 ** 31 - 1;
 
-/** Settings with all defaults applied. */
-export type ResolvedSettings = Required<LogSettings>;
+export const defaultCheckpointBytes: number = 32 * mebibyte;
+
+/** Settings with all defaults applied, except the one that depends on the sync policy. */
+export type ResolvedSettings = WithDefaults<LogSettings, 'checkpointBytes'>;
 
 const defaults: ResolvedSettings = {
   sync: { kind: 'acked' },
@@ -108,7 +114,7 @@ const defaults: ResolvedSettings = {
   maxFrameBytes: 64 * mebibyte,
   maxQueuedBytes: 32 * mebibyte,
   tailCacheBytes: mebibyte,
-  checkpointBytes: 32 * mebibyte,
+  checkpointBytes: undefined,
 };
 
 /** Without defaults: `configure` keeps the current value of a setting that is not given. */

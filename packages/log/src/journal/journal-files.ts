@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { isAbsolute, relative, sep } from 'node:path';
 import { type Disk, parentDirectory } from '@streambus/runtime';
 
 /** Derives a journal's id from its secret. The id does not reveal the secret, because file names appear in logs. */
@@ -9,6 +10,14 @@ export function journalIdOf(secret: Uint8Array): string {
 /** Whether the name of a log is a path that stays below the journal's root. */
 export function isLogName(name: string): boolean {
   return name !== '' && !name.includes('\0') && !name.split(/[/\\]/).includes('..');
+}
+
+/** The directory of a log as `ROOT/NAME`, the only form that the journal knows; undefined if it is not below the root. */
+export function pathBelowRoot(root: string, directory: string): string | undefined {
+  const rest = directory.slice(root.length + 1);
+  if (directory.startsWith(`${root}/`) && !rest.startsWith('/') && isLogName(rest)) return directory;
+  const name = relative(root, directory).replaceAll(sep, '/');
+  return isLogName(name) && !isAbsolute(name) ? `${root}/${name}` : undefined;
 }
 
 /** The name of one of the two files of a journal. */

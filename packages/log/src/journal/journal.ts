@@ -13,6 +13,6 @@ export interface Journal {
    * does. A change of the log discards such entries.
    */
   lastKeptFrames(directory: string): Uint8Array | undefined;
-  /** Removes the files of the journal. Call it after all logs were closed. */
+  /** Removes the files of the journal and releases its lock. Call it after all logs were closed. */
   close(): Promise<void>;
 }

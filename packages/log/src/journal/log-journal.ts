@@ -3,6 +3,7 @@ import {
   type Disk,
   DiskError,
   type DiskFile,
+  type DiskLock,
   type Logger,
   makeDurableDirectory,
   type Random,
@@ -44,6 +45,8 @@ export interface LogJournalDependencies {
   readonly random: Random;
   readonly logger: Logger;
   readonly missing: KeptEntries;
+  /** Released when the journal is closed. */
+  readonly lock: DiskLock | undefined;
 }
 
 /** Maximum size of a group with several entries. It is lower if the journal files are small. */
@@ -106,6 +109,7 @@ export class LogJournal implements Journal {
   /** The last group whose writes the logs include in their next sync. */
   #markedUpTo = 0;
   #writing: Promise<void> | undefined;
+  #closed: Promise<void> | undefined;
   #isCollecting = false;
   #isStarted = false;
   #blockBytes = 0;
@@ -142,7 +146,7 @@ export class LogJournal implements Journal {
   }
 
   start(): void {
-    this.#isStarted = true;
+    this.#isStarted = this.#closed === undefined;
   }
 
   /** Whether the journal is likely to accept a write of this size. */
@@ -217,7 +221,13 @@ export class LogJournal implements Journal {
   }
 
   /** Removes the files. Call it after the logs were closed. Entries of logs that failed stay for the next start. */
-  async close(): Promise<void> {
+  close(): Promise<void> {
+    // Only once: afterwards the directory may belong to the next owner.
+    this.#closed ??= this.#close().finally(() => this.#dependencies.lock?.release());
+    return this.#closed;
+  }
+
+  async #close(): Promise<void> {
     this.#isStarted = false;
     await this.#writing;
     await Promise.all(this.#releases);
@@ -228,7 +238,10 @@ export class LogJournal implements Journal {
     await Promise.all(files.map((opened) => opened?.file.close().catch(() => {})));
     if (this.#id === undefined) return;
     if (this.#space.logs.size > 0) {
-      logger.warn({ directory }, 'kept the journal, because it has records that could not be synced to their logs');
+      logger.warn(
+        { folder: directory },
+        'kept the journal, because it has records that could not be synced to their logs',
+      );
       return;
     }
     try {
@@ -236,7 +249,7 @@ export class LogJournal implements Journal {
     } catch (thrown) {
       reportIfProgrammingError(thrown);
       // Harmless: the next start replays entries that the logs already have.
-      logger.warn({ directory, err: thrown }, 'cannot remove the journal');
+      logger.warn({ folder: directory, err: thrown }, 'cannot remove the journal');
     }
   }
 
@@ -332,7 +345,7 @@ export class LogJournal implements Journal {
     const { clock, logger } = this.#dependencies;
     const { directory } = this.#options;
     this.#pausedUntilMs = error.retriable ? clock.monotonicMs() + retryAfterMs : Number.POSITIVE_INFINITY;
-    logger.warn({ directory, err: error }, 'cannot write to the journal; each log syncs its own files instead');
+    logger.warn({ folder: directory, err: error }, 'cannot write to the journal; each log syncs its own files instead');
   }
 
   /** Recovery skips released groups only once the first group of a reused file says so. */

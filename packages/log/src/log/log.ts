@@ -43,7 +43,8 @@ export interface LogObserver {
   wantsUnsyncedFrames?(): boolean;
   /**
    * Accepted frames from `endOffset` on (the new end of the log) were dropped. The error is `LOG_FULL`, or
-   * `LOG_FAILED` with an unknown outcome.
+   * `LOG_FAILED` with an unknown outcome. Without this callback, and without a call that waits for the last of those
+   * frames, the next `append`, `flush` or `close` fails with the error.
    */
   onRejected?(log: Log, error: LogError): void;
   /** A sync or a synchronous write has finished. `bytes` is the amount that it made durable. */
@@ -56,7 +57,9 @@ export interface LogObserver {
  * Invariants:
  * 1. startOffset <= durableEndOffset <= writtenEndOffset <= replicableEndOffset <= endOffset.
  * 2. The offsets only increase, except through `truncateSuffix`, `reset` and a rejected write.
- * 3. After a crash all durable frames are there in order, or opening the log fails with `LOG_DAMAGED`.
+ * 3. After a crash all durable frames are there in order, or opening or reading fails with `LOG_DAMAGED`. With
+ *    `interval` and `os`, damage to frames after the recovery point is truncated; see `checkpointBytes`.
+ * 4. The owner hears of dropped frames before other frames get their offsets.
  */
 export interface Log extends AsyncDisposable {
   readonly directory: string;
@@ -99,7 +102,8 @@ export interface Log extends AsyncDisposable {
    * @param frame - a payload, which begins at {@link endOffset} and is encoded by the log's format; or an encoded frame
    * @returns the offsets of the frame. `whenDurable(nextOffset)` resolves when it is durable
    * @throws LogError when the frame was not queued: `LOG_WRONG_OFFSET`, `LOG_QUEUE_FULL`, `LOG_FRAME_TOO_LARGE`,
-   * `LOG_BUSY`, `LOG_FAILED`, `LOG_CLOSED`; `LOG_INVALID_OPTION` when the format encodes no payloads
+   * `LOG_BUSY`, `LOG_FAILED`, `LOG_CLOSED`; `LOG_INVALID_OPTION` when the format encodes no payloads; `LOG_FULL` or
+   * `LOG_TOO_MANY_FILES` when earlier frames were dropped unnoticed, so that the log now ends at {@link endOffset}
    * @throws InvariantError when the offsets of an encoded frame differ from its header
    */
   append(frame: AppendFrame | UnnumberedFrame): AppendedFrame;
@@ -115,7 +119,11 @@ export interface Log extends AsyncDisposable {
    * LogError
    */
   whenDurable(offset: number): Promise<void>;
-  /** Makes all frames that were appended before the call durable, whatever the sync policy. @throws LogError */
+  /**
+   * Makes all frames that were appended before the call durable, whatever the sync policy.
+   *
+   * @throws LogError, also if frames were dropped before the call and nothing has reported that
+   */
   flush(): Promise<void>;
 
   /**
@@ -174,7 +182,7 @@ export interface Log extends AsyncDisposable {
    * Starts to replace the frames of whole segments. The result becomes one segment.
    *
    * @returns undefined if no segments hold exactly these offsets, or if the last segment of the log is among them
-   * @throws LogError
+   * @throws LogError; `LOG_BUSY` while another rewrite of one of the segments is neither committed nor aborted
    */
   rewrite(range: RewriteRange): Promise<LogRewrite | undefined>;
   /** Saves the recovery point, so that recovery reads only later frames. @throws LogError */
@@ -182,10 +190,24 @@ export interface Log extends AsyncDisposable {
   /** Changes the settings that are given. @throws LogError `LOG_INVALID_OPTION` */
   configure(settings: LogSettings): void;
 
-  /** Writes and syncs all queued frames, and releases all files and memory. A second call has no effect. */
+  /**
+   * Writes and syncs all queued frames, aborts unfinished rewrites, and releases all files and memory. A second call
+   * has no effect.
+   *
+   * @throws LogError as {@link flush}; the log is closed nevertheless
+   */
   close(): Promise<void>;
-  /** Closes the log and removes its directory. Queued frames are rejected. */
-  destroy(): Promise<void>;
+  /**
+   * Closes the log and removes its files, and the directory if it is then empty. Queued frames are rejected.
+   *
+   * @throws LogError `LOG_LOCKED` if the log was closed before and has a new owner
+   */
+  destroy(options?: DestroyOptions): Promise<void>;
+}
+
+export interface DestroyOptions {
+  /** Also removes all other files and directories in the log's directory. Default false. */
+  readonly recursive?: boolean;
 }
 
 /** The result of {@link openLog}. */

@@ -4,10 +4,13 @@ import {
   checkFields,
   checkResult,
   type Disk,
+  type DiskLock,
   defineOptions,
   is,
   type Logger,
+  makeDurableDirectory,
   type OptionsReader,
+  parentDirectory,
   type Random,
   silentLogger,
   type WithDefaults,
@@ -15,6 +18,7 @@ import {
 import { nodeClock, nodeRandom } from '@streambus/runtime/node';
 import * as z from 'zod/mini';
 import { defaultDisk } from '../context/default-disk.ts';
+import { toLogError } from '../context/errors.ts';
 import { directoryOf, integer, invalidOption, optionalPath, path } from '../context/option-schemas.ts';
 import type { Journal } from '../journal/journal.ts';
 import { LogJournal } from '../journal/log-journal.ts';
@@ -44,9 +48,15 @@ export interface JournalOptions {
   readonly segmentWriteDelayMs?: number;
   /**
    * Whether opening fails if the last journal cannot be written back to a log, so that the next attempt finds it.
-   * Default false: its files are set aside, and `recovery.failedLogs` counts the logs that lack their latest frames.
+   * Default true. With false its files are set aside, and `recovery.failedLogs` counts the logs that lack their latest
+   * frames.
    */
   readonly strict?: boolean;
+  /**
+   * Locks the file `DIRECTORY.lock` beside the journal, so that a second call gets `LOG_LOCKED` instead of replaying and
+   * removing a journal that is in use. Default true; pass false only if you hold a lock above the journal and its logs.
+   */
+  readonly lock?: boolean;
   /**
    * Whether a log should exist, given the path of its directory below `root`. If its files are missing after a crash, its
    * entries are kept until they are back, or the log changes; and a log that failed is not opened again without its files.
@@ -86,7 +96,8 @@ const readOptions: OptionsReader<
       fileBytes: z._default(integer(64 * kibibyte, 2 ** 31 - 1), 32 * 1024 * kibibyte),
       maxWriteBytes: z._default(z.custom<number>(...is.number()), 8 * kibibyte),
       segmentWriteDelayMs: z._default(integer(0), 0),
-      strict: z._default(z.boolean(), false),
+      strict: z._default(z.boolean(), true),
+      lock: z._default(z.boolean(), true),
       expectsLog: z.optional(z.custom<JournalOptions['expectsLog']>(...is.function)),
     }),
   invalidOption,
@@ -96,7 +107,7 @@ const readOptions: OptionsReader<
  * Opens the journal that many logs share. After a crash, it first replays the previous journal into the logs. Call it
  * before anything else reads or writes the logs.
  *
- * @throws LogError `LOG_INVALID_OPTION`, `LOG_DISK` with `strict`; DiskError if the disk is full
+ * @throws LogError `LOG_INVALID_OPTION`, `LOG_LOCKED`, `LOG_DISK` with `strict`; DiskError if the disk is full
  */
 export async function openJournal(
   options: JournalOptions,
@@ -110,18 +121,39 @@ export async function openJournal(
     logger: is.optional(is.logger),
   });
   const settings = readOptions(options, dependencies.logger);
-  const { root, fileBytes, maxWriteBytes, segmentWriteDelayMs, strict } = settings;
-  const directory = directoryOf(settings);
+  const { fileBytes, maxWriteBytes, segmentWriteDelayMs, strict } = settings;
+  const directory = withoutTrailingSlash(directoryOf(settings));
+  const root = withoutTrailingSlash(settings.root);
   const { disk = defaultDisk(), clock = nodeClock, random = nodeRandom, logger = silentLogger } = dependencies;
   const ports = { disk, clock, random, logger };
   // False discards the log's entries, so a missing result must not count as that.
   const expectsLog = (name: string): boolean =>
     settings.expectsLog !== undefined && checkResult('expectsLog', settings.expectsLog(name), is.boolean);
   const missing = new MissingLogs({ directory, root, expectsLog }, ports);
-  const recovery = await restoreJournal({ directory, root, strict }, { ...ports, missing });
-  const journal = new LogJournal(
-    { directory, root, fileBytes, maxWriteBytes, segmentWriteDelayMs },
-    { ...ports, missing },
-  );
-  return { journal, recovery };
+  const lock = settings.lock ? await lockJournal(disk, directory) : undefined;
+  try {
+    const recovery = await restoreJournal({ directory, root, strict }, { ...ports, missing });
+    const journal = new LogJournal(
+      { directory, root, fileBytes, maxWriteBytes, segmentWriteDelayMs },
+      { ...ports, missing, lock },
+    );
+    return { journal, recovery };
+  } catch (thrown) {
+    await lock?.release();
+    throw thrown;
+  }
+}
+
+/** The lock is beside the directory, because that comes and goes with the entries. */
+async function lockJournal(disk: Disk, directory: string): Promise<DiskLock> {
+  try {
+    await makeDurableDirectory(disk, parentDirectory(directory));
+    return await disk.lock(`${directory}.lock`);
+  } catch (thrown) {
+    throw toLogError(thrown, `the journal in ${directory} cannot be locked`);
+  }
+}
+
+function withoutTrailingSlash(path: string): string {
+  return path.replace(/(?<=[^/])\/+$/, '');
 }

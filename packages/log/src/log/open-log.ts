@@ -5,7 +5,9 @@ import { toLogError } from '../context/errors.ts';
 import type { LogContext } from '../context/log-context.ts';
 import { createCounters } from '../context/log-counters.ts';
 import { LogDirectory } from '../context/log-directory.ts';
+import { lockFileName } from '../context/log-files.ts';
 import { type LogOptions, type ResolvedOptions, resolveOptions } from '../context/log-options.ts';
+import { pathBelowRoot } from '../journal/journal-files.ts';
 import { recoverLog } from '../recovery/recover-log.ts';
 import { restoreClosedLog } from '../recovery/restore-journal.ts';
 import { type LogResources, SharedResources } from '../resources/log-resources.ts';
@@ -42,13 +44,24 @@ export async function openLog(options: LogOptions, dependencies: LogDependencies
   checkFields('openLog', dependencies, dependencyRules);
   const { resources, logger, observer } = dependencies;
   if (observer !== undefined) checkFields('the observer', observer, observerRules);
-  const resolved = resolveOptions(options, resources !== undefined, logger);
+  const resolved = withJournalPath(resolveOptions(options, resources !== undefined, logger), dependencies);
   const disk = dependencies.disk ?? (resources instanceof SharedResources ? resources.disk : defaultDisk());
   try {
     return await (resolved.readOnly ? openToRead : openToWrite)(resolved, dependencies, disk);
   } catch (error) {
     throw toLogError(error, `the log in ${resolved.directory} cannot be opened`);
   }
+}
+
+function withJournalPath(options: ResolvedOptions, { resources, logger }: LogDependencies): ResolvedOptions {
+  const root = resources instanceof SharedResources && !options.readOnly ? resources.journal?.paths.root : undefined;
+  if (root === undefined) return options;
+  const directory = pathBelowRoot(root, options.directory);
+  if (directory !== undefined) return directory === options.directory ? options : { ...options, directory };
+  const message = `the log in ${options.directory} does not use the journal, because it is not below its root ${root}`;
+  if (logger === undefined) process.emitWarning(message, 'StreamBusWarning');
+  else logger.warn({ folder: options.directory, root }, message);
+  return options;
 }
 
 async function openToWrite(options: ResolvedOptions, dependencies: LogDependencies, disk: Disk): Promise<OpenedLog> {
@@ -73,7 +86,7 @@ async function openToWrite(options: ResolvedOptions, dependencies: LogDependenci
 
 async function lockDirectory(directoryState: LogDirectory, disk: Disk, path: string): Promise<DiskLock> {
   if (!(await directoryState.find())) await directoryState.make();
-  return disk.lock(`${path}/lock`);
+  return disk.lock(`${path}/${lockFileName}`);
 }
 
 function openToRead(options: ResolvedOptions, { clock }: LogDependencies, writable: Disk): Promise<OpenedLog> {

@@ -3,10 +3,11 @@ import {
   assertSafeCount,
   callListener,
   checkArgument,
+  checkFields,
   checkResult,
   DiskError,
+  type DiskLock,
   is,
-  parentDirectory,
   reportIfProgrammingError,
 } from '@streambus/runtime';
 import { LogSyncer } from '../append/log-syncer.ts';
@@ -14,6 +15,7 @@ import { LogWriter } from '../append/log-writer.ts';
 import { LogError, toLogError } from '../context/errors.ts';
 import type { LogContext } from '../context/log-context.ts';
 import type { LogCounters } from '../context/log-counters.ts';
+import { lockFileName } from '../context/log-files.ts';
 import type { LogSettings } from '../context/log-options.ts';
 import { resolveSettings } from '../context/log-options.ts';
 import type { AppendedFrame, AppendFrame, UnnumberedFrame } from '../frames/append-frame.ts';
@@ -32,8 +34,9 @@ import type { OffsetWaiters } from '../state/offset-waiters.ts';
 import { LogTruncator } from '../truncation/log-truncator.ts';
 import type { RetainOptions } from '../truncation/retention.ts';
 import { type FollowOptions, followLog, readFollowOptions } from './follow-log.ts';
-import type { Log, LogObserver } from './log.ts';
+import type { DestroyOptions, Log, LogObserver } from './log.ts';
 import { LogReader } from './log-reader.ts';
+import { removeLog } from './remove-log.ts';
 
 /** Connects the parts of a log. */
 export class SegmentedLog implements Log {
@@ -51,6 +54,11 @@ export class SegmentedLog implements Log {
   #note: string | undefined;
   #closed: Promise<void> | undefined;
   #destroying = false;
+  #destroyed: Promise<void> | undefined;
+  /** The lock, until it is released. */
+  #lock: DiskLock | undefined;
+  /** Why accepted frames were lost, if neither an observer nor a waiting call has heard of it. */
+  #unreported: LogError | undefined;
   /** Set during {@link startWriting}. */
   #isStarting = false;
   /** Whether everything is synced, and nothing will be written. */
@@ -59,6 +67,7 @@ export class SegmentedLog implements Log {
   constructor(context: LogContext, observer: LogObserver, recovered: Recovered) {
     this.#context = context;
     this.#observer = observer;
+    this.#lock = context.lock;
     const { startOffset, endOffset, segments, saved, note } = recovered;
     this.#foundNote = note;
     this.#note = note;
@@ -68,7 +77,7 @@ export class SegmentedLog implements Log {
     this.#checkpoints = new CheckpointWriter(context, this.#state, saved);
     this.#syncer = new LogSyncer(context, this.#state, {
       onDurable: () => this.#onDurable(),
-      onSync: (durationMs, bytes) => this.#notify(() => this.#observer.onSync?.(durationMs, bytes)),
+      onSync: (durationMs, bytes) => this.#onSync(durationMs, bytes),
       onFailed: (error) => this.#onFailed(error),
     });
     const journaledLog = {
@@ -81,7 +90,7 @@ export class SegmentedLog implements Log {
       wantsUnsyncedFrames: () => this.#notify(() => this.#observer.wantsUnsyncedFrames?.()) === true,
       onOffered: () => this.#onOffered(),
       onWritten: () => this.#onWritten(),
-      onRejected: (error) => this.#notify(() => this.#observer.onRejected?.(this, error)),
+      onRejected: (error) => this.#onRejected(error),
       onFailed: (error) => this.#onFailed(error),
     });
     this.#reader = new LogReader(context, this.#state);
@@ -99,6 +108,9 @@ export class SegmentedLog implements Log {
     // frames at the same positions.
     const mustSave = recovered.mustSave || (earlier !== undefined && !recovered.report.isNew);
     await this.#saveRecovery({ ...recovered, mustSave });
+    // The checkpoint has to allow gaps before the first one is written.
+    const { saved } = recovered;
+    if (this.#context.offsets === 'sparse' && saved && !saved.checkpoint.offsets) this.#checkpoints.invalidate();
     if (earlier === undefined) return;
     if (recovered.report.isNew) {
       this.#checkpoints.invalidate();
@@ -185,10 +197,23 @@ export class SegmentedLog implements Log {
 
   append(frame: AppendFrame | UnnumberedFrame): AppendedFrame {
     checkArgument('frame', frame, is.object);
+    if (this.#unreported !== undefined) this.#refuseAppend();
     const encoded = 'chunks' in frame ? frame : this.#encoded(frame);
     this.#writer.append(encoded);
     this.#note = undefined;
     return { firstOffset: encoded.firstOffset, nextOffset: encoded.nextOffset };
+  }
+
+  /** Other frames must not get the offsets of dropped ones before the owner knows. A failed log refuses them anyway. */
+  #refuseAppend(): void {
+    const error = this.#takeUnreported();
+    if (this.#state.failure === undefined) throw error;
+  }
+
+  #takeUnreported(): LogError | undefined {
+    const error = this.#unreported;
+    this.#unreported = undefined;
+    return error;
   }
 
   #encoded(frame: UnnumberedFrame): AppendFrame {
@@ -215,6 +240,12 @@ export class SegmentedLog implements Log {
   }
 
   async flush(): Promise<void> {
+    const unreported = this.#takeUnreported();
+    await this.#flush();
+    if (unreported !== undefined) throw unreported;
+  }
+
+  async #flush(): Promise<void> {
     const target = this.#state.endOffset;
     await this.whenWritten(target);
     if (this.#state.failure !== undefined) throw this.#state.failure;
@@ -292,8 +323,10 @@ export class SegmentedLog implements Log {
 
   #flushInBackground(): void {
     this.#syncer.cancel();
-    // The observer has already been notified of any failure.
-    this.flush().catch(() => {});
+    // This call waits in place of the owner, who still has to hear of dropped frames.
+    this.#flush().catch((error: unknown) => {
+      if (error instanceof LogError && this.#observer.onRejected === undefined) this.#unreported ??= error;
+    });
   }
 
   close(): Promise<void> {
@@ -305,24 +338,42 @@ export class SegmentedLog implements Log {
     return this.close();
   }
 
-  async destroy(): Promise<void> {
-    const { disk, directory, directoryState } = this.#context;
+  async destroy(options: DestroyOptions = {}): Promise<void> {
+    checkArgument('options', options, is.object);
+    checkFields('destroy', options, { recursive: is.optional(is.boolean) }, this.#context.logger);
+    // Only once, unless it fails: afterwards the directory may belong to another log.
+    this.#destroyed ??= this.#destroy(options.recursive === true).catch((error: unknown) => {
+      this.#destroyed = undefined;
+      throw error;
+    });
+    return this.#destroyed;
+  }
+
+  async #destroy(recursive: boolean): Promise<void> {
+    const { disk, directory, directoryState, resources } = this.#context;
     this.#state.closing = true;
     this.#state.dropWaiting(new LogError('LOG_CLOSED', `the log in ${directory} was destroyed`));
     this.#destroying = true;
-    // The directory is removed even if closing the log failed.
+    // Taken over, so that closing does not release it.
+    let lock = this.#lock;
+    this.#lock = undefined;
+    // The files are removed even if closing the log failed.
     await this.close().catch(() => {});
-    if (!directoryState.isThere) return;
     try {
-      await disk.remove(directory);
-      for (const { path } of this.#state.segments) this.#context.resources.sentEnds.delete(path);
-      await disk.syncDirectory(parentDirectory(directory));
+      if (!directoryState.isThere) return;
+      // A log that was closed before may have a new owner.
+      if (this.#context.lock !== undefined && (await disk.stat(directory)) !== undefined) {
+        lock ??= await disk.lock(`${directory}/${lockFileName}`);
+      }
+      await removeLog(disk, directory, { lock, recursive });
+      for (const { path } of this.#state.segments) resources.sentEnds.delete(path);
       // The journal does not ask a log again that has failed to sync.
-      const { journal } = this.#context.resources;
-      const earlier = this.failure && journal?.findEarlier(directory);
-      if (earlier !== undefined) journal?.abandon(earlier);
+      const earlier = this.failure && resources.journal?.findEarlier(directory);
+      if (earlier !== undefined) resources.journal?.abandon(earlier);
     } catch (error) {
       throw toLogError(error, `the log in ${directory} cannot be removed`);
+    } finally {
+      await lock?.release();
     }
   }
 
@@ -330,7 +381,10 @@ export class SegmentedLog implements Log {
     this.#state.closing = true;
     this.#state.followers.wake();
     await this.#writer.drain();
+    await this.#rewriter.abortAll();
     await this.#truncator.turn.run(() => this.#writer.turn.run(() => this.#finish()));
+    const unreported = this.#takeUnreported();
+    if (unreported !== undefined) throw unreported;
   }
 
   async #finish(): Promise<void> {
@@ -342,7 +396,9 @@ export class SegmentedLog implements Log {
       await this.#checkpoints.idle();
       this.#rejectWaiters();
       await this.#release();
-      await this.#context.lock?.release();
+      const lock = this.#lock;
+      this.#lock = undefined;
+      await lock?.release();
     }
   }
 
@@ -381,7 +437,7 @@ export class SegmentedLog implements Log {
       reportIfProgrammingError(cause);
       // Nothing is lost: the next opening starts at the previous recovery point.
       this.#context.logger.warn(
-        { directory: this.directory, err: cause },
+        { folder: this.directory, err: cause },
         'cannot mark the log as closed cleanly: the next start scans it',
       );
     }
@@ -410,9 +466,13 @@ export class SegmentedLog implements Log {
     assertSafeCount(offset, 'offset');
     if (offset <= reached) return Promise.resolve();
     const { closing, failure, endOffset } = this.#state;
-    if (failure !== undefined) return Promise.reject(failure);
+    if (failure !== undefined) {
+      this.#unreported = undefined;
+      return Promise.reject(failure);
+    }
     if (closing) return Promise.reject(new LogError('LOG_CLOSED', `the log in ${this.directory} is closed`));
     if (offset <= endOffset) return waiters.wait(offset);
+    if (this.#unreported !== undefined) return Promise.reject(this.#takeUnreported());
     const message = `offset ${offset} was not appended to the log in ${this.directory}, which ends at ${endOffset}`;
     return Promise.reject(new LogError('LOG_OFFSET_OUT_OF_RANGE', message));
   }
@@ -433,6 +493,17 @@ export class SegmentedLog implements Log {
     this.#notify(() => this.#observer.onAdvanced?.(this));
   }
 
+  /**
+   * After the recovery point, damage looks like a lost write unless writes are synced in order, and recovery would
+   * truncate it. So the recovery point follows each sync.
+   */
+  #onSync(durationMs: number, bytes: number): void {
+    const { sync, checkpointBytes = 1 } = this.#context.settings;
+    const isDue = sync.kind !== 'acked' && !this.#state.closing && this.#checkpoints.unsavedBytes >= checkpointBytes;
+    if (isDue) this.#checkpoints.saveInBackground();
+    this.#notify(() => this.#observer.onSync?.(durationMs, bytes));
+  }
+
   #onDurable(): void {
     const { durableEndOffset, writtenEndOffset } = this.#state;
     assert(
@@ -445,6 +516,16 @@ export class SegmentedLog implements Log {
     this.#notify(() => this.#observer.onAdvanced?.(this));
   }
 
+  #onRejected(error: LogError): void {
+    if (this.#state.endOffset > this.#state.writtenEndOffset) this.#noteLoss(error);
+    this.#state.dropWaiting(error);
+    this.#notify(() => this.#observer.onRejected?.(this, error));
+  }
+
+  #noteLoss(error: LogError): void {
+    if (this.#observer.onRejected === undefined && !this.#state.isEndAwaited) this.#unreported = error;
+  }
+
   #fail(cause: Error): LogError {
     const message = `the log in ${this.directory} failed, and the contents of its files are unknown: ${cause.message}`;
     const error = new LogError('LOG_FAILED', message, { outcome: 'unknown', cause });
@@ -455,10 +536,8 @@ export class SegmentedLog implements Log {
   #onFailed(error: LogError): void {
     if (this.#state.failure !== undefined) return;
     this.#state.failure = error;
-    this.#context.logger.error(
-      { directory: this.directory, err: error },
-      'the log rejects writes until it is reopened',
-    );
+    this.#context.logger.error({ folder: this.directory, err: error }, 'the log rejects writes until it is reopened');
+    if (this.#state.endOffset > this.#state.durableEndOffset) this.#noteLoss(error);
     this.#state.dropWaiting(error);
     this.#state.durableWaiters.rejectAbove(this.#state.durableEndOffset, error);
     this.#state.followers.wake();

@@ -115,7 +115,7 @@ export class CheckpointWriter {
     this.save().catch((error: unknown) => {
       reportIfProgrammingError(error);
       this.#context.logger.warn(
-        { directory: this.#context.directory, err: error },
+        { folder: this.#context.directory, err: error },
         'cannot save the checkpoint of the log',
       );
     });
@@ -147,10 +147,11 @@ export class CheckpointWriter {
   }
 
   #snapshot(): Checkpoint {
-    const { format, settings } = this.#context;
+    const { format, offsets, settings } = this.#context;
     const { durableBytes, unorderedBytes, journaled } = this.#state;
     return {
       format: format.name,
+      ...(offsets === 'sparse' && { offsets }),
       startOffset: this.#state.startOffset,
       syncedInOrder: settings.sync.kind === 'acked' && durableBytes >= unorderedBytes,
       resetting: this.resetting,

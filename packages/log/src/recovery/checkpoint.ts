@@ -17,6 +17,8 @@ import type { SegmentSummary } from '../segment/segment.ts';
 export interface Checkpoint {
   /** The name of the frame format. */
   readonly format: string;
+  /** Set once the log was opened with sparse offsets. Earlier versions did not record that. */
+  readonly offsets?: 'sparse';
   /** The first offset of the log, which is also its end if there are no segments. */
   readonly startOffset: number;
   /**

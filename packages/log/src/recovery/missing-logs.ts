@@ -136,7 +136,7 @@ export class MissingLogs implements KeptEntries {
   #warn(): void {
     const [log] = this.#entries.keys();
     if (log === undefined) return;
-    const fields = { log, logs: this.#entries.size, directory: this.#options.directory };
+    const fields = { log, logs: this.#entries.size, folder: this.#options.directory };
     this.#logger.warn(fields, 'kept records in the journal, because the files of their logs are missing');
   }
 

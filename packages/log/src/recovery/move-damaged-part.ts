@@ -67,7 +67,8 @@ export async function moveDamagedPart(disk: Disk, options: MoveDamagedPartOption
     throw invalidOption(`to is ${to}, the directory of the log; it must be another`);
   if ((await disk.stat(directory)) === undefined) return;
   if (!(await makeDurableDirectory(disk, to))) await disk.syncDirectory(parentDirectory(to));
-  const damagedName = file?.startsWith(`${directory}/`) ? file.slice(directory.length + 1) : undefined;
+  const isInLog = file !== undefined && posix.relative(directory, posix.dirname(file)) === '';
+  const damagedName = isInLog ? posix.basename(file) : undefined;
   // All other files can be rebuilt from the segments.
   const damagedFrom = file === undefined ? 0 : (baseOffsetOf(damagedName ?? '') ?? Number.POSITIVE_INFINITY);
   const isCut = /\.log$/.test(damagedName ?? '') && position > 0 && (await disk.stat(`${file}`)) !== undefined;

@@ -1,6 +1,7 @@
 import type { DiskFile } from '@streambus/runtime';
 import { LogError } from '../context/errors.ts';
 import type { LogContext } from '../context/log-context.ts';
+import { isLogFileName } from '../context/log-files.ts';
 import type { ResolvedOptions } from '../context/log-options.ts';
 import { deletedSuffix, parseSegmentFileName, type SegmentName, segmentFileName } from '../context/segment-name.ts';
 import { replacementSuffix } from '../segment/cut-file.ts';
@@ -136,7 +137,9 @@ class Recovery {
   async #listFiles(): Promise<readonly string[]> {
     const { disk, directory } = this.#context;
     const names = (await disk.list(directory)).filter(({ kind }) => kind === 'file').map(({ name }) => name);
-    for (const name of names) if (name.endsWith(replacementSuffix)) await disk.remove(`${directory}/${name}`);
+    for (const name of names) {
+      if (name.endsWith(replacementSuffix) && isLogFileName(name)) await disk.remove(`${directory}/${name}`);
+    }
     return names;
   }
 
@@ -148,6 +151,10 @@ class Recovery {
     const { checkpoint, checksum } = this.#saved;
     if (checkpoint.format !== format.name) {
       const message = `the log in ${directory} has the format ${checkpoint.format}; it cannot be opened as ${format.name}`;
+      throw new LogError('LOG_INVALID_OPTION', message);
+    }
+    if (checkpoint.offsets === 'sparse' && this.#context.offsets === 'dense') {
+      const message = `the log in ${directory} may have gaps between its offsets; open it with offsets: 'sparse'`;
       throw new LogError('LOG_INVALID_OPTION', message);
     }
     if (names.includes(closingMarkFileName)) {

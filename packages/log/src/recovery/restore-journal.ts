@@ -54,7 +54,10 @@ export async function restoreJournal(
   const incomplete = new Map<string, readonly FoundEntry[]>();
   const restored = await mapLimited(clock, [...byLog(entries)], maxConcurrentLogs, async ([name, ofLog]) => {
     if (!isLogName(name)) {
-      logger.warn({ directory, name }, 'ignoring journal entries whose log is outside the directory of the logs');
+      logger.warn(
+        { folder: directory, name },
+        'ignoring journal entries whose log is outside the directory of the logs',
+      );
       return 0;
     }
     try {

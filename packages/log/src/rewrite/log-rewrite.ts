@@ -6,7 +6,7 @@ export interface RewriteRange {
   readonly endOffset: number;
 }
 
-/** New frames for existing segments. Call {@link commit} or {@link abort} exactly once. */
+/** New frames for existing segments. The first {@link commit} or {@link abort} ends it, as does a failed write. */
 export interface LogRewrite {
   /** The offset at which the next frame must start. */
   readonly nextOffset: number;
@@ -22,6 +22,6 @@ export interface LogRewrite {
    * @throws LogError after which a crash may leave the old or the new segments
    */
   commit(): Promise<boolean>;
-  /** Discards the new frames. */
+  /** Discards the new frames. It has no effect after the end. */
   abort(): Promise<void>;
 }

@@ -3,6 +3,7 @@ import {
   checkArgument,
   checkFields,
   type DiskFile,
+  fallbackTo,
   is,
   reportIfProgrammingError,
   type SerialQueue,
@@ -38,6 +39,8 @@ export class LogRewriter {
   readonly #parts: LogRewriterDependencies;
   /** Segments that were replaced and are not yet removed from disk. */
   #leftovers: Segment[] = [];
+  /** Rewrites that have not ended. Two of the same segment would write the same file. */
+  readonly #running = new Map<RewriteRange, Promise<LogRewrite>>();
 
   constructor(context: LogContext, state: LogState, parts: LogRewriterDependencies) {
     this.#context = context;
@@ -54,6 +57,29 @@ export class LogRewriter {
     const [first, last] = [sources?.[0], sources?.at(-1)];
     if (sources === undefined || first === undefined || last === undefined) return undefined;
     if (last === this.#state.segments.last) return undefined;
+    for (const other of this.#running.keys()) {
+      if (other.fromOffset !== fromOffset && (other.endOffset <= fromOffset || endOffset <= other.fromOffset)) continue;
+      const message = `offsets ${other.fromOffset} to ${other.endOffset} of the log in ${this.#context.directory} are being rewritten; commit or abort that first`;
+      throw new LogError('LOG_BUSY', message, { retriable: true });
+    }
+    const claimed = { fromOffset, endOffset };
+    const opening = this.#open(claimed, sources, { createdMs: first.createdMs, lastAppendMs: last.lastAppendMs });
+    this.#running.set(claimed, opening);
+    return opening;
+  }
+
+  /** Ends all rewrites, so that none touches a file after the directory has a new owner. */
+  async abortAll(): Promise<void> {
+    for (const opening of [...this.#running.values()]) await (await opening.catch(fallbackTo(undefined)))?.abort();
+  }
+
+  async #open(
+    range: RewriteRange,
+    sources: readonly Segment[],
+    times: Pick<Segment, 'createdMs' | 'lastAppendMs'>,
+  ): Promise<LogRewrite> {
+    const { fromOffset, endOffset } = range;
+    const { cuts } = this.#state;
     const revision = 1 + Math.max(...sources.map((source) => source.revision));
     const path = `${this.#context.directory}/${segmentFileName(fromOffset, revision)}`;
     const summary = {
@@ -62,8 +88,7 @@ export class LogRewriter {
       sizeBytes: 0,
       endOffset: fromOffset,
       maxTimestampMs: -1,
-      createdMs: first.createdMs,
-      lastAppendMs: last.lastAppendMs,
+      ...times,
     };
     const segment = new Segment(path, summary, new SegmentIndex(this.#context, path, true));
     segment.sealed = true;
@@ -71,15 +96,16 @@ export class LogRewriter {
       await segment.index.removeFiles();
       await this.#context.disk.remove(path);
       const file = await this.#context.disk.open(path, 'create');
-      const { cuts } = this.#state;
       return new SegmentRewrite(this.#context, {
         file,
         segment,
         endOffset,
         replace: () => this.#replace({ sources, endOffset, cuts }, segment),
         isOfLog: () => [...this.#state.segments].includes(segment),
+        onEnded: () => this.#running.delete(range),
       });
     } catch (thrown) {
+      this.#running.delete(range);
       throw refusal(this.#context, thrown);
     }
   }
@@ -114,7 +140,7 @@ export class LogRewriter {
     } catch (thrown) {
       reportIfProgrammingError(thrown);
       this.#context.logger.warn(
-        { directory: this.#context.directory, err: thrown },
+        { folder: this.#context.directory, err: thrown },
         'cannot delete the segments that compaction has replaced',
       );
     }
@@ -162,12 +188,15 @@ interface SegmentRewriteDependencies {
   replace(): Promise<boolean>;
   /** Whether the segment is part of the log, durably or not. */
   isOfLog(): boolean;
+  onEnded(): void;
 }
 
 class SegmentRewrite implements LogRewrite {
   readonly #context: LogContext;
   readonly #parts: SegmentRewriteDependencies;
   readonly #header = createFrameHeader();
+  /** Set by the first `commit` or `abort`. Afterwards the file may belong to the log or to another rewrite. */
+  #ended: Promise<unknown> | undefined;
 
   constructor(context: LogContext, parts: SegmentRewriteDependencies) {
     this.#context = context;
@@ -184,37 +213,61 @@ class SegmentRewrite implements LogRewrite {
 
   async write(frames: readonly Uint8Array[]): Promise<void> {
     checkArgument('frames', frames, is.arrayOf(is.bytes));
+    this.#requireRunning();
     const { file, segment } = this.#parts;
     const position = segment.sizeBytes;
     for (const frame of frames) this.#note(segment, frame);
     try {
       await file.write(joinAdjacent(frames), position);
     } catch (thrown) {
+      // A commit would replace the segments with a file that lacks these frames.
+      await this.abort();
       throw refusal(this.#context, thrown);
     }
     if (segment.index.wantsSpill) await segment.index.spill(segment);
   }
 
   async commit(): Promise<boolean> {
-    const { file, segment, endOffset, replace } = this.#parts;
-    const { disk, directory, offsets } = this.#context;
+    this.#requireRunning();
+    const { segment, endOffset, onEnded } = this.#parts;
+    const { offsets } = this.#context;
     const isWhole = offsets === 'dense' ? segment.endOffset === endOffset : segment.endOffset <= endOffset;
     assert(isWhole, () => `${segment.path} was written to offset ${segment.endOffset}, and must end at ${endOffset}`);
+    const committing = this.#commit().finally(onEnded);
+    // The caller gets the error.
+    this.#ended = committing.catch(() => {});
+    return committing;
+  }
+
+  async abort(): Promise<void> {
+    this.#ended ??= this.#discard().finally(this.#parts.onEnded);
+    await this.#ended;
+  }
+
+  #requireRunning(): void {
+    if (this.#ended === undefined) return;
+    const message = `the rewrite into ${this.#parts.segment.path} has ended: it was committed or aborted, a write failed, or the log was closed`;
+    throw new LogError('LOG_CLOSED', message);
+  }
+
+  async #commit(): Promise<boolean> {
+    const { file, segment, replace } = this.#parts;
+    const { disk, directory } = this.#context;
     try {
       await file.sync();
       await file.close();
       await segment.index.spill(segment);
       await disk.syncDirectory(directory);
       const isReplaced = await replace();
-      if (!isReplaced) await this.abort();
+      if (!isReplaced) await this.#discard();
       return isReplaced;
     } catch (thrown) {
-      await this.abort();
+      await this.#discard();
       throw refusal(this.#context, thrown);
     }
   }
 
-  async abort(): Promise<void> {
+  async #discard(): Promise<void> {
     const { file, segment, isOfLog } = this.#parts;
     if (isOfLog()) return;
     segment.index.shrink();

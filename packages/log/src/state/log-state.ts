@@ -71,6 +71,11 @@ export class LogState {
     return this.durableEndOffset === this.writtenEndOffset;
   }
 
+  /** Whether a caller waits for the last accepted frame, and so hears of it if frames are dropped. */
+  get isEndAwaited(): boolean {
+    return Math.max(this.writtenWaiters.lastOffset, this.durableWaiters.lastOffset) >= this.endOffset;
+  }
+
   /** Drops the queued frames. The log ends with the last write, or with the one that is running. */
   dropWaiting(error: LogError): void {
     this.endOffset = this.tail.dropWaiting() ?? this.writtenEndOffset;

@@ -9,6 +9,11 @@ export class OffsetWaiters {
     return this.#waiters.length === 0;
   }
 
+  /** The highest offset that is waited for; -1 if there is none. */
+  get lastOffset(): number {
+    return this.#waiters.at(-1)?.offset ?? -1;
+  }
+
   wait(offset: number): Promise<void> {
     const deferred = defer<void>();
     let index = this.#waiters.length;

@@ -35,6 +35,8 @@ export class Bench {
   writesInOrder = 0;
   wantsUnsyncedFrames = false;
   fileBytes = 65_536;
+  /** Without it, a test can abandon a process and start the next one, as after a kill. */
+  lock = false;
   segmentWriteDelayMs = 0;
   expectsLog: (name: string) => boolean = () => false;
   onAdvanced: (log: Log) => void = () => {};
@@ -71,6 +73,7 @@ export class Bench {
       maxWriteBytes: this.#maxWriteBytes,
       segmentWriteDelayMs: this.segmentWriteDelayMs,
       strict,
+      lock: this.lock,
       expectsLog: this.expectsLog,
     };
     const opened = await clock.until(openJournal(options, { disk, clock, logger, random: this.#random }));

@@ -9,6 +9,9 @@ import type { Partition, PartitionDependencies, PartitionOptions } from './parti
 import { Replica } from './replica.ts';
 import { type MissingRecords, missingRecords } from './replica-memory.ts';
 
+/** Also with `interval` and `os`: thousands of partitions cannot afford a checkpoint after each sync. */
+const checkpointBytes = 32 * 1024 * 1024;
+
 const optionalObject = is.optional(is.object);
 
 // Plain rules, because a broker opens thousands of partitions at its start.
@@ -68,6 +71,7 @@ export async function openPartition(
   try {
     const { log, recovery } = await openLog(
       {
+        checkpointBytes,
         ...settings.log,
         directory,
         isNew,

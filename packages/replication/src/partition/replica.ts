@@ -517,7 +517,7 @@ export class Replica implements Partition {
     await closed;
     await this.#compactor.close();
     await this.#partitionState.idle();
-    await this.#log.destroy();
+    await this.#log.destroy({ recursive: true });
     this.#highWatermarkListeners.clear();
     this.#logEndListeners.clear();
   }

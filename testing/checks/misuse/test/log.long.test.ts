@@ -80,6 +80,7 @@ await misuse('@streambus/log', {
     'openLog().log.reset': filled(1),
     'openLog().log.rewrite': filled({ fromOffset: 0, endOffset: 1 }),
     'openLog().log.rewrite().write': () => [[frameBytes()]],
+    'openLog().log.destroy': () => [{ recursive: false }],
     'openLog().log.configure': () => [{ sync: { kind: 'interval', intervalMs: 1, intervalBytes: 1 } }],
     async openJournal(t) {
       const root = t.directory();

@@ -52,6 +52,8 @@ export async function openPartitionJournal(
     fileBytes,
     segmentWriteDelayMs,
     strict: true,
+    // The broker has locked its data directory.
+    lock: false,
     expectsLog,
   };
   const { journal, recovery } = await openJournal(options, ports);
