@@ -204,5 +204,5 @@ it.each([
 
 it('a registry option that is not a URL is named', async () => {
   await expect(fromSubject({ registry: 'localhost:9092' }).encode(1, place)).rejects.toThrow('is not a URL');
-  await expect(fromSubject({} as never).encode(1, place)).rejects.toThrow('"registry" of fromSubject has no URL');
+  expect(() => fromSubject({} as never)).toThrow('registry of fromSubject is missing');
 });

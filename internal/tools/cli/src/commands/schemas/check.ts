@@ -119,7 +119,7 @@ async function readSchema(
   if (type === undefined)
     throw new CliError('CLI_USAGE', `the format of ${file} is unclear; name it with --type avro, json or protobuf`);
   try {
-    return parseSchema(type, text, references, options);
+    return parseSchema(type, text, references, { lenient: options.lenient === true });
   } catch (thrown) {
     throw new CliError('CLI_USAGE', `${file} is not a valid ${type} schema: ${toError(thrown).message}`, {
       cause: thrown,
