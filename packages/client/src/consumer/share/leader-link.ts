@@ -40,7 +40,7 @@ export class LeaderLink {
   }
 
   get isConnected(): boolean {
-    return this.#session !== undefined;
+    return this.#session?.isOpening === false;
   }
 
   /** Holds a session until {@link end}, or until the connection closes and no partition is assigned. */

@@ -81,6 +81,7 @@ export class ShareSession implements Acknowledger {
   /** The partitions in the broker's session. */
   #fetched: ReadonlySet<SharedPartition> = new Set();
   #isFetching = false;
+  #hasResponded = false;
   #lastFetch: Promise<void> | undefined;
   /** Fetching waits until hand-backs are confirmed, so that those records are redelivered before later ones. */
   #unconfirmedHandBacks = 0;
@@ -112,6 +113,11 @@ export class ShareSession implements Acknowledger {
   /** The reason for which the session has closed its connection. */
   get failure(): ShareError | undefined {
     return this.#failure;
+  }
+
+  /** Whether the first fetch is under way. Until its response, an open connection does not show that fetches work. */
+  get isOpening(): boolean {
+    return !this.#hasResponded && (this.#isFetching || this.#isScheduled);
   }
 
   /** Fetches carry acknowledgements only for a queue: elsewhere, a handler may wait for the confirmation. */
@@ -346,6 +352,7 @@ export class ShareSession implements Acknowledger {
     }
     // If the connection has closed while a codec was loaded, the locks are gone, and no acknowledgement would get a result.
     if (this.#options.connection.isClosed) return { isHealthy, hasRecords: false };
+    this.#hasResponded = true;
     this.#waitMs = deliveries.length > 0 ? minWaitMs : Math.min(this.#waitMs * 2, maxWaitMs);
     this.#prefetch.onFetched(deliveries, this.#fetched.size);
     const added = deliveries.filter((delivery) => !this.#mergeWithEarlier(delivery));
