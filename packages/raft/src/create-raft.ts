@@ -200,6 +200,7 @@ class CoreRaft implements Raft {
       applied: core.log.applied,
       firstIndex: core.log.firstIndex,
       lastIndex: core.log.lastIndex,
+      lastTerm: core.log.lastId.term,
       confState: toConfState(core.tracker.configuration),
       leadTransferee: core.leadTransferee,
       uncommittedBytes: core.uncommittedBytes,

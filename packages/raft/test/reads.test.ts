@@ -3,6 +3,7 @@ import {
   ConfChangeType,
   createMessage,
   logIndex,
+  type Message,
   MessageType,
   nodeId,
   term,
@@ -39,6 +40,34 @@ describe('section 6.4: reads without a log entry', () => {
     old.raft.readIndex(context('c'));
     cluster.settle();
     expect(old.takeReadStates()).toEqual([]);
+  });
+
+  it('duplicates of the messages of an earlier read confirm no later one', () => {
+    const cluster = createMemoryCluster({ voters: 3, seed: 4, raft: { preVote: false, checkQuorum: false } });
+    const old = cluster.elect(1);
+    cluster.node(2).raft.readIndex(context('earlier'));
+    const received: Message[] = [];
+    for (cluster.process(2); cluster.inFlight.length > 0; ) {
+      received.push(...cluster.inFlight.slice(0, 1).filter(({ to }) => to === old.id));
+      cluster.deliver();
+      for (const { id } of cluster.nodes) cluster.process(id);
+    }
+    expect(cluster.node(2).takeReadStates()).toHaveLength(1);
+    cluster.partition([[1], [2, 3]]);
+    cluster.elect(2).raft.propose([new Uint8Array(1)]);
+    cluster.settle();
+    old.raft.readIndex(context('later'));
+    for (const message of received) old.raft.step(message);
+    cluster.settle();
+    expect([old.raft.role, old.takeReadStates()]).toEqual(['leader', []]);
+  });
+
+  it('two nodes may use the same context at the same time', () => {
+    const cluster = createMemoryCluster({ voters: 3, seed: 4 });
+    cluster.elect(1);
+    for (const id of [1, 2]) cluster.node(id).raft.readIndex(context('same'));
+    cluster.settle();
+    expect([1, 2].map((id) => cluster.node(id).takeReadStates().length)).toEqual([1, 1]);
   });
 
   it('a new leader serves reads only when it has committed in its term', () => {
@@ -81,8 +110,7 @@ describe('section 6.4: reads without a log entry', () => {
     const leader = cluster.elect(1);
     for (const value of ['f', 'g', 'h']) leader.raft.readIndex(context(value));
     cluster.process(1);
-    const newest = cluster.inFlight.findIndex(({ context: carried }) => carried[0] === 'h'.charCodeAt(0));
-    cluster.deliver(newest);
+    cluster.deliver(cluster.inFlight.findLastIndex(({ to }) => to === 2));
     cluster.partition([[1, 2], [3]]);
     while (cluster.inFlight.length > 0) cluster.drop();
     cluster.process(2);

@@ -76,10 +76,9 @@ export interface Raft {
   proposeConfChange(change: ConfChange | ConfChangeV2): void;
   /**
    * Requests an index for a linearizable read. The result is in {@link Ready.readStates} with the same context. It may
-   * never come: then retry the request with a new
-   * context.
+   * come twice, or never: then retry the request with a new context.
    *
-   * @param context - not empty, and unique among the pending reads of the cluster
+   * @param context - not empty, and never used before on this node, not even before a restart
    */
   readIndex(context: Uint8Array): void;
   /**

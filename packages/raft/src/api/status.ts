@@ -1,6 +1,6 @@
 import type { ConfState } from '../types/conf-state.ts';
 import type { HardState } from '../types/hard-state.ts';
-import type { LogIndex, NodeId } from '../types/identifiers.ts';
+import type { LogIndex, NodeId, Term } from '../types/identifiers.ts';
 import type { SoftState } from './ready.ts';
 
 /**
@@ -40,6 +40,8 @@ export interface Status {
   readonly applied: LogIndex;
   readonly firstIndex: LogIndex;
   readonly lastIndex: LogIndex;
+  /** Term of the entry at `lastIndex`. */
+  readonly lastTerm: Term;
   /** The membership in force. */
   readonly confState: ConfState;
   /** Target of a leadership transfer; 0 = none. */

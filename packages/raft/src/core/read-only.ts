@@ -12,6 +12,7 @@ export interface PendingRead {
   readonly acknowledged: Set<NodeId>;
 }
 
+const encoder = new TextEncoder();
 const keyDecoder = new TextDecoder('latin1');
 
 /** Converts bytes to a map key, with one character per byte. */
@@ -22,12 +23,16 @@ export function contextKey(context: Uint8Array): string {
 /**
  * The reads that wait for a confirmation, oldest first (section 6.4). Confirming one also confirms all earlier ones.
  *
- * Invariant: contexts are unique, and the map is in order of arrival.
+ * Heartbeats carry the number of a read as their context, and not the reader's context. A request that arrives twice
+ * gets two numbers, so a response to a heartbeat never confirms a read that was queued after that heartbeat was sent.
+ *
+ * Invariant: no number is used twice, and the map is in order of arrival.
  */
 export class ReadOnlyQueue {
   readonly #maxReads: number;
   readonly #pending = new Map<string, PendingRead>();
   #newestContext: Uint8Array | undefined;
+  #lastNumber = 0;
 
   constructor(maxReads: number) {
     this.#maxReads = maxReads;
@@ -42,12 +47,10 @@ export class ReadOnlyQueue {
     return this.#pending.size >= this.#maxReads;
   }
 
-  /** Queues a read, unless its context is already pending. */
-  add(context: Uint8Array, read: PendingRead): void {
-    const key = contextKey(context);
-    if (this.#pending.has(key)) return;
+  add(read: PendingRead): void {
+    const key = `${++this.#lastNumber}`;
     this.#pending.set(key, read);
-    this.#newestContext = context;
+    this.#newestContext = encoder.encode(key);
   }
 
   get(context: Uint8Array): PendingRead | undefined {

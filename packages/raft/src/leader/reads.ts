@@ -4,8 +4,6 @@ import { type LogIndex, noNode } from '../types/identifiers.ts';
 import { type Message, MessageType } from '../types/message.ts';
 import { broadcastHeartbeat } from './replication.ts';
 
-const encoder = new TextEncoder();
-
 /** Linearizable reads without a log entry (section 6.4). */
 
 export function readContext(message: Message): Uint8Array {
@@ -13,7 +11,7 @@ export function readContext(message: Message): Uint8Array {
 }
 
 export function handleReadIndex(core: Core, message: Message): void {
-  // The read is confirmed by responses to heartbeats with this context, so it must not be empty.
+  // The reader could not tell which read the response is for.
   if (readContext(message).length === 0) return;
   if (!committedInCurrentTerm(core)) {
     // Before the first commit in its term, a leader does not know the current commit index.
@@ -49,7 +47,7 @@ export function handleReadAcknowledgement(core: Core, message: Message): void {
 /** Makes the next heartbeats renew the lease, like a read without a reader. */
 export function renewLease(core: Core): void {
   if (core.settings.readOnlyMode !== 'leaseBased' || core.pendingReads.full) return;
-  enqueue(core, leaseContext(core.lease.now), undefined);
+  enqueue(core, undefined);
 }
 
 function confirmRead(core: Core, message: Message): void {
@@ -59,19 +57,14 @@ function confirmRead(core: Core, message: Message): void {
     return;
   }
   if (core.pendingReads.full) return;
-  enqueue(core, readContext(message), message);
+  enqueue(core, message);
   broadcastHeartbeat(core);
 }
 
-function enqueue(core: Core, context: Uint8Array, request: Message | undefined): void {
+function enqueue(core: Core, request: Message | undefined): void {
   const { settings, lease, log } = core;
   const acknowledged = new Set([settings.id]);
-  core.pendingReads.add(context, { request, index: log.committed, askedTick: lease.now, acknowledged });
-}
-
-/** Starts with a byte that no UTF-8 text starts with, to distinguish it from contexts of the application. */
-function leaseContext(tick: number): Uint8Array {
-  return encoder.encode(`\0lease ${tick}`);
+  core.pendingReads.add({ request, index: log.committed, askedTick: lease.now, acknowledged });
 }
 
 function respondToRead(core: Core, request: Message, index: LogIndex): void {

@@ -5,6 +5,7 @@ import { ConfChangeTransition, ConfChangeType, type ConfChangeV2 } from '../type
 import { emptyBytes } from '../types/entry.ts';
 import { isProposalDropped } from '../types/errors.ts';
 import { type LogIndex, type NodeId, nodeId } from '../types/identifiers.ts';
+import { type Message, MessageType } from '../types/message.ts';
 import { hasConverged, hasUnheardVoter, isStuck } from './convergence.ts';
 import { createMemoryCluster, type MemoryCluster } from './memory-cluster.ts';
 import type { MemoryNode } from './memory-node.ts';
@@ -65,6 +66,8 @@ class Schedule {
   /** One of this many deliveries is out of order. */
   readonly #reorderOneIn: number;
   readonly #delayed = new Set<NodeId>();
+  /** The latest messages of reads, of which the network may still hold a copy. */
+  readonly #readMessages: Message[] = [];
   /** The commit index at the time each read was requested, by context. */
   readonly #requestedReads = new Map<string, LogIndex>();
   #proposals = 0;
@@ -130,6 +133,7 @@ class Schedule {
       { weight: 40, run: () => this.#deliverSome() },
       { weight: this.#pick([0, 10, 20]), run: () => this.#flow() },
       { weight: this.#pick([0, 8, 25]), run: (node) => this.#depose(node) },
+      { weight: this.#pick([0, 0, 2]), run: (node) => this.#replayRead(node) },
       { weight: 20, run: (node) => this.#work(node) },
       this.#passTime(),
       { weight: 15, run: (node) => this.#propose(this.#leaderOr(node)) },
@@ -239,6 +243,26 @@ class Schedule {
     this.#read(this.#leaderOr(candidate));
   }
 
+  /** A follower reads, and the leader is replaced. Its next read meets very late duplicates of the first one. */
+  #replayRead(follower: MemoryNode): void {
+    const node = this.#cluster.nodes.find(({ running, raft }) => running && raft.role === 'leader');
+    if (node === undefined || node === follower) return;
+    this.#faults.duplicate += 1;
+    this.#heal();
+    this.#read(follower);
+    for (let flows = 0; flows < 4; flows += 1) this.#flow();
+    this.#delayed.add(node.id);
+    for (const other of this.#cluster.nodes) if (other !== node && other.running) other.raft.forgetLeader();
+    this.#campaign(follower);
+    for (let flows = 0; flows < 8; flows += 1) this.#flow();
+    this.#read(node);
+    const received = this.#readMessages.filter(({ to }) => to === node.id);
+    for (const type of [MessageType.readIndex, MessageType.heartbeatResponse]) {
+      for (const message of received) if (message.type === type) this.#try(node, () => node.raft.step(message));
+    }
+    this.#workAll(node);
+  }
+
   #campaign(node: MemoryNode): void {
     if (node.running) this.#inject('campaign', () => node.raft.campaign());
   }
@@ -261,7 +285,10 @@ class Schedule {
 
   /** Checks the invariants of a node that was just affected by an event, and of the messages that it sent. */
   #look(node: MemoryNode, sentBefore: number): void {
-    for (const message of this.#cluster.inFlight.slice(sentBefore)) this.#safety.checkSent(message);
+    for (const message of this.#cluster.inFlight.slice(sentBefore)) {
+      this.#safety.checkSent(message);
+      if (isOfRead(message) && this.#readMessages.push(message) > keptReadMessages) this.#readMessages.shift();
+    }
     this.#checkReads(node);
     this.#safety.check([node]);
   }
@@ -373,4 +400,10 @@ class Schedule {
     assert(value !== undefined, 'there is nothing to pick from');
     return value;
   }
+}
+
+const keptReadMessages = 32;
+
+function isOfRead({ type, context }: Message): boolean {
+  return type === MessageType.readIndex || (type === MessageType.heartbeatResponse && context.length > 0);
 }
