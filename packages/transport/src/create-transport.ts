@@ -134,13 +134,16 @@ class SocketTransport implements Transport {
     return 'unknown-peer';
   }
 
-  receive<Message>(channel: Channel<Message>, handler: MessageHandler<Message>): void {
+  receive<Message>(channel: Channel<Message>, handler: MessageHandler<Message>): () => void {
     const number = this.#numberOf(channel);
     checkArgument('handler', handler, is.function);
     if (this.#handlers[number] !== undefined) {
       throw new TransportError('TRANSPORT_STATE', `channel '${channel.name}' has a handler already`);
     }
     this.#handlers[number] = handler as MessageHandler<unknown>;
+    return () => {
+      if (this.#handlers[number] === handler) this.#handlers[number] = undefined;
+    };
   }
 
   subscribe(listener: TransportListener): () => void {

@@ -102,9 +102,10 @@ export interface Transport extends Startable, AsyncDisposable {
    * Sets the handler of a channel; there is one per channel. Call it before {@link start}, because messages without a
    * handler are dropped.
    *
+   * @returns a function that removes the handler
    * @throws TransportError `TRANSPORT_STATE` if the channel already has a handler
    */
-  receive<Message>(channel: Channel<Message>, handler: MessageHandler<Message>): void;
+  receive<Message>(channel: Channel<Message>, handler: MessageHandler<Message>): () => void;
   /** Subscribes to events. @returns a function that ends the subscription */
   subscribe(listener: TransportListener): () => void;
   /**

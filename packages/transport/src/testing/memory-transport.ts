@@ -114,13 +114,16 @@ export class MemoryTransport implements Transport, MemoryPeerHost {
     return peer.send(channel.name, encodeWhole(channel.codec, message));
   }
 
-  receive<Message>(channel: Channel<Message>, handler: MessageHandler<Message>): void {
+  receive<Message>(channel: Channel<Message>, handler: MessageHandler<Message>): () => void {
     this.#checkChannel(channel);
     checkArgument('handler', handler, is.function);
     if (this.#handlers.has(channel.name)) {
       throw new TransportError('TRANSPORT_STATE', `channel '${channel.name}' has a handler; one is allowed`);
     }
     this.#handlers.set(channel.name, handler as MessageHandler<unknown>);
+    return () => {
+      if (this.#handlers.get(channel.name) === handler) this.#handlers.delete(channel.name);
+    };
   }
 
   subscribe(listener: TransportListener): () => void {

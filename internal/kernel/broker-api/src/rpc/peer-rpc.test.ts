@@ -39,7 +39,10 @@ class Pair {
         queueMicrotask(() => this.#handlers.get(other)?.(self, codec.decode(bytes) as never));
         return 'queued';
       },
-      receive: (_channel, handler) => void this.#handlers.set(self, handler as never),
+      receive: (_channel, handler) => {
+        this.#handlers.set(self, handler as never);
+        return () => this.#handlers.delete(self);
+      },
       subscribe: (listener) => {
         this.#listeners.set(self, listener);
         return () => this.#listeners.delete(self);

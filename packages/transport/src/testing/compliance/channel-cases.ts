@@ -53,6 +53,15 @@ export const channelCases: readonly TransportComplianceCase[] = [
     await checkRefusal(() => low.transport.receive(extra, () => {}), undefined, 'receive of another channel');
   }),
 
+  defineCase('Channels: a handler that was removed can be replaced', async (network) => {
+    const { transport } = network.node({ nodeId: 1, channels: [extra, text] }, [extra]);
+    const remove = transport.receive(extra, () => {});
+    remove();
+    transport.receive(extra, () => {});
+    remove();
+    await checkRefusal(() => transport.receive(extra, () => {}), 'TRANSPORT_STATE', 'a receive after a second removal');
+  }),
+
   defineCase('Channels: a second handler is refused', async (network) => {
     const node = network.node({ nodeId: 1, channels: [text] });
     await checkRefusal(() => node.transport.receive(text, () => {}), 'TRANSPORT_STATE', 'a second receive');
