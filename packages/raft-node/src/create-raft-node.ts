@@ -5,6 +5,7 @@ import { networkRule, readDependencies } from './driver/dependencies.ts';
 import { Replica } from './driver/replica.ts';
 import { resolveOptions } from './driver/settings.ts';
 import { invalidOptions } from './errors/errors.ts';
+import { minMessageBytes } from './messages/message-limits.ts';
 
 /**
  * Creates a node on a transport of the caller, which several groups can share. Nothing is read or written before
@@ -19,6 +20,12 @@ export function createRaftNode(options: RaftNodeOptions, dependencies: RaftNodeD
   if (resolved.network === undefined && settings.members.length > 1) {
     const problem = `the members are ${settings.members.join(', ')}, and there is no network to reach them`;
     throw invalidOptions(`${problem}; it must be ${networkRule[1]}`);
+  }
+  const maxMessageBytes = resolved.network?.transport.maxMessageBytes ?? minMessageBytes;
+  if (maxMessageBytes < minMessageBytes) {
+    throw invalidOptions(
+      `the transport's maxMessageBytes is ${maxMessageBytes}; it must be at least ${minMessageBytes}`,
+    );
   }
   return new Replica(settings, resolved);
 }

@@ -34,6 +34,7 @@ export { startRaftNode } from './start/start-raft-node.ts';
 export {
   type ForceNewClusterDependencies,
   type ForceNewClusterOptions,
+  type ForceNewClusterResult,
   forceNewCluster,
 } from './storage/force-new-cluster.ts';
 export {

@@ -35,6 +35,32 @@ describe('forceNewCluster', () => {
     await cluster.clock.until(cluster.member(2).node.propose(encode('goes on')));
   });
 
+  it('a dry run shows that a shorter log is the newer one, and changes nothing', async () => {
+    await using cluster = await startTestCluster(createJournal);
+    const { clock } = cluster;
+    await clock.until(cluster.member(1).node.transferLeadership(1));
+    await clock.until(cluster.member(1).node.readBarrier());
+    for (const id of [2, 3]) await cluster.kill(id);
+    const unacknowledged = Array.from({ length: 20 }, () => cluster.member(1).node.propose(encode('lost')));
+    await clock.until(Promise.allSettled(unacknowledged));
+    await cluster.kill(1);
+    for (const id of [2, 3]) await cluster.restart(id);
+    await clock.until(cluster.member(2).node.proposeOnce(encode('acknowledged')));
+    await cluster.kill(2);
+    const inspect = async (nodeId: number) => {
+      const { disk, node } = cluster.member(nodeId);
+      const options = { clusterId: 'test', nodeId, directory: '/raft', lostMembers: [3 - nodeId, 3], dryRun: true };
+      const result = await clock.until(forceNewCluster(options, { disk, clock }));
+      expect(node.status().lastTerm).toBe(result.lastTerm);
+      return result;
+    };
+    const [old, current] = [await inspect(1), await inspect(2)];
+    expect([old.lastIndex > current.lastIndex, old.lastTerm < current.lastTerm]).toEqual([true, true]);
+    await cluster.restart(1);
+    await clock.until(cluster.member(1).node.readBarrier());
+    expect(cluster.member(1).machine.entries).toEqual(['acknowledged']);
+  });
+
   it('a lost node that comes back all the same is not heard, by old members and new ones', async () => {
     await using cluster = await startWithoutQuorum();
     await cluster.kill(1);

@@ -48,6 +48,16 @@ describe('a change with a wrong id', () => {
   });
 });
 
+it.each([1, 2, 3])('a leader that is down is removed, whichever node succeeds it (seed %i)', async (seed) => {
+  await using cluster = await startTestCluster(createJournal, { size: 5, seed });
+  const leader = await cluster.leader();
+  await cluster.kill(leader);
+  const asked = cluster.living.at(-1)?.node;
+  expect(asked?.status().leader).toBe(leader);
+  const members = await cluster.clock.until(Promise.resolve(asked?.changeMembership([{ type: 'remove', id: leader }])));
+  expect(members?.voters).toEqual(cluster.living.map(({ id }) => id));
+});
+
 describe('a node that was started with the defaults', () => {
   const clusterId = 'test';
   const addressOf = (id: number) => ({ host: '127.0.0.1', port: 7000 + id });

@@ -15,7 +15,22 @@ it.each(['text', new ArrayBuffer(4), null])('refuses to propose %j, and goes on'
   expect(machine.entries).toEqual(['later']);
 });
 
-it('a snapshot of a state that is changed in place has no later entry', async () => {
+function* copyLater(bytes: Uint8Array): Iterable<Uint8Array> {
+  yield bytes.slice();
+}
+
+it.each<[string, (bytes: Uint8Array) => StateMachine['snapshot']]>([
+  ['the live bytes', (bytes) => () => bytes],
+  ['a generator that copies first', (bytes) => () => copyLater(bytes)],
+  [
+    'a generator method',
+    (bytes) =>
+      function* () {
+        yield bytes.subarray(0, -4);
+        yield bytes.subarray(-4);
+      },
+  ],
+])('a snapshot of a state that is changed in place has no later entry: %s', async (_, snapshotOf) => {
   function createCounter(): StateMachine & { readonly count: () => number } {
     const bytes = new Uint8Array(4 * 1024 * 1024);
     const last = new Uint32Array(bytes.buffer).subarray(-1);
@@ -24,7 +39,7 @@ it('a snapshot of a state that is changed in place has no later entry', async ()
       last[0] = count() + 1;
       return new Uint8Array();
     };
-    return { count, apply, snapshot: () => bytes, restore: (from) => bytes.set(from) };
+    return { count, apply, snapshot: snapshotOf(bytes), restore: (from) => bytes.set(from) };
   }
   const options = { clock: createManualClock(), disk: createMemoryDisk(), storage: { folder: '/raft' } };
   const before = createCounter();
@@ -44,6 +59,13 @@ it('a snapshot of a state that is changed in place has no later entry', async ()
   await using _restarted = await startTestNode(after, options);
   expect(before.count()).toBeGreaterThan(1);
   expect(after.count()).toBe(before.count());
+});
+
+it('results in a buffer that the state machine reuses reach their proposers', async () => {
+  const result = Buffer.alloc(1);
+  await using tested = await startTestNode({ ...createJournal(), apply: ({ data }) => result.fill(data) });
+  const results = await tested.clock.until(Promise.all([1, 2, 3].map((n) => tested.node.propose(Uint8Array.of(n)))));
+  expect(results).toEqual([1, 2, 3].map((n) => Buffer.of(n)));
 });
 
 it('a condition that throws fails only its own wait', async () => {

@@ -36,3 +36,26 @@ it('proposeOnce ends with its signal, and reports whether the proposal may be ap
   controller.abort();
   await settled;
 });
+
+it.each([1, 1024])('proposeOnce ends with its signal behind %i calls without one', async (count) => {
+  await using cluster = await startTestCluster(createJournal);
+  const { node, machine } = cluster.member(3);
+  const earlier = Array.from({ length: count }, () => node.proposeOnce(encode('earlier')));
+  const controller = new AbortController();
+  const aborted = node.proposeOnce(encode('aborted'), { signal: controller.signal });
+  const later = node.proposeOnce(encode('later'));
+  controller.abort();
+  await expect(aborted).rejects.toMatchObject({ code: 'RAFT_NODE_ABORTED', outcome: 'rejected' });
+  await cluster.clock.until(Promise.all([...earlier, later]));
+  expect(machine.entries).toHaveLength(count + 1);
+});
+
+it('proposeOnce calls beyond the session’s window follow without a backoff', async () => {
+  await using cluster = await startTestCluster(createJournal);
+  const { clock } = cluster;
+  const { node, machine } = cluster.member(await cluster.leader());
+  const startMs = clock.monotonicMs();
+  const texts = Array.from({ length: 2100 }, (_, number) => `${number}`);
+  await clock.until(Promise.all(texts.map((text) => node.proposeOnce(encode(text)))));
+  expect([machine.entries, clock.monotonicMs()]).toEqual([texts, startMs]);
+});

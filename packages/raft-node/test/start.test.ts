@@ -1,4 +1,5 @@
 import { type StartRaftNodeOptions, startRaftNode } from '@streambus/raft-node';
+import { silentLogger } from '@streambus/runtime';
 import { freePort } from '@streambus/runtime/node';
 import { createCertificateAuthority } from '@streambus-testing/certificates';
 import { makeTemporaryDirectory } from '@streambus-testing/processes';
@@ -33,6 +34,10 @@ describe('a new cluster', () => {
     await using world = new World();
     for (const id of [1, 2]) await world.start(id, { peers });
     await expect(propose(world, 1)).rejects.toThrow('waits for node 3');
+    const { node } = world.process(1);
+    const signal = AbortSignal.abort();
+    await expect(node.proposeOnce(encode('x'), { signal })).rejects.toThrow(/^aborted .* waits for node 3/);
+    await expect(node.readBarrier({ signal })).rejects.toThrow('waits for node 3');
     await world.start(3, { peers });
     await write(world, 1);
   });
@@ -69,6 +74,74 @@ describe('a new cluster', () => {
     await world.start(1, { peers: peersOf(1), whenEmpty: 'join' });
     await add(world, 2, 1);
     expect(world.process(2).entries()).toEqual(['on 1']);
+  });
+});
+
+describe('a node joins on an empty directory', () => {
+  it('after it was removed while it ran, and the members were restarted', async () => {
+    await using world = new World();
+    await found(world);
+    await world.clock.until(world.process(1).node.changeMembership([{ type: 'remove', id: 3 }]));
+    await world.clock.advance(3000);
+    await world.stop(1);
+    await world.start(1, { peers });
+    await write(world, 1);
+    await world.wipe(3);
+    await world.clock.until(world.process(1).node.changeMembership([{ type: 'addLearner', id: 3 }]));
+    await world.start(3, { peers, whenEmpty: 'join' });
+    await write(world, 3);
+  });
+
+  it('after it had lost its directory, and was restarted before and after its removal', async () => {
+    await using world = new World();
+    await found(world);
+    await world.wipe(3);
+    await world.start(3, { peers });
+    await write(world, 1);
+    await world.clock.until(world.process(1).node.changeMembership([{ type: 'remove', id: 3 }]));
+    await world.stop(3);
+    await world.start(3, { peers });
+    await world.clock.advance(2000);
+    await world.wipe(3);
+    await world.clock.until(world.process(1).node.changeMembership([{ type: 'addLearner', id: 3 }]));
+    await world.start(3, { peers, whenEmpty: 'join' });
+    await write(world, 3);
+  });
+
+  it('after it was connected without being a member, and only then is its storage remembered', async () => {
+    await using world = new World();
+    await found(world);
+    const options = { peers: peersOf(1, 2, 3, 4), whenEmpty: 'join' } as const;
+    await world.start(4, options);
+    await world.clock.advance(1000);
+    await world.wipe(4);
+    await add(world, 4, 1);
+    await world.wipe(4);
+    const wiped = await world.start(4, options);
+    await expect(world.clock.until(wiped.readBarrier())).rejects.toMatchObject({ code: 'RAFT_NODE_IDENTITY_MISSING' });
+  });
+});
+
+it.each([[[1, 2]], [[1, 2, 3]]])('a node of another cluster of the voters %j stops no member', async (ids) => {
+  await using world = new World();
+  const others = Object.fromEntries(ids.map((id) => [id, addressAt(8000 + id)]));
+  for (const id of ids) await world.start(id, { peers: others, directory: '/other' });
+  await write(world, 1);
+  for (const id of ids) await world.stop(id);
+  await found(world);
+  await world.stop(1);
+  await world.start(1, { peers: { ...others, 2: addressAt(7002) }, directory: '/other' });
+  await world.clock.advance(6000);
+  expect(world.running.map(({ node }) => node.status().phase)).toEqual(['running', 'running', 'running']);
+  await write(world, 2, 3);
+});
+
+it('a member’s address must be one that its peers can dial', async () => {
+  await using world = new World();
+  const node = await world.start(1, { peers });
+  await expect(node.changeMembership([{ type: 'addLearner', id: 4, address: 'no port' }])).rejects.toMatchObject({
+    code: 'RAFT_NODE_CHANGE_INVALID',
+    message: expect.stringContaining('changes[0].address is "no port"; it must be "host:port"'),
   });
 });
 
@@ -116,6 +189,9 @@ it('stop leaves no connection and no timer, also after a failed start', async ()
 it.each<[Partial<StartRaftNodeOptions>, string]>([
   [{ peers: peersOf(2, 3) }, 'peers of startRaftNode has the ids [2, 3]; it must include nodeId, which is 1'],
   [{ peers: { 1: 'host' } }, 'peers.1 of startRaftNode is "host"; it must be "host:port"'],
+  [{ peers: { 1: '0.0.0.0:7000' } }, 'a wildcard such as 0.0.0.0 belongs in listen'],
+  [{ peers: { 1: '[::]:7000' } }, 'a wildcard such as 0.0.0.0 belongs in listen'],
+  [{ logger: { ...silentLogger, child: undefined as never } }, 'logger of startRaftNode is'],
   [{ peers: { ...peers, 0: 'a:1' } }, 'peers of startRaftNode has the key "0"'],
   [{ peers: { ...peers, 2: '192.0.2.1:7000' } }, "which is not loopback: give 'tls'"],
 ])('%j is refused', async (options, message) => {

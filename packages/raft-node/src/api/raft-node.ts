@@ -69,8 +69,8 @@ export interface RaftNode extends Startable, AsyncDisposable {
   propose(data: Uint8Array, options?: ProposeOptions): Promise<Uint8Array>;
   /**
    * Proposes `data` and retries until it is applied or the signal aborts: after the loss of a leader, without a leader,
-   * and while a queue or the disk is full. The
-   * proposal is applied once, however many attempts this takes. All such proposals of a node share one session.
+   * and while a queue or the disk is full. The proposal is applied once, however many attempts this takes. All such
+   * proposals of a node share one session: 1,024 run at a time, and the others wait.
    *
    * @param data - must not be changed before the promise has settled
    * @throws RaftNodeError when the proposal is permanently rejected, or aborted; its `outcome` covers all attempts

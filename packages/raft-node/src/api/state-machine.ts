@@ -41,14 +41,14 @@ export interface StateMachineRestore {
 export interface StateMachine {
   /**
    * Applies one proposal and returns the result for its proposer, which may be empty; no result counts as empty, and
-   * any other type fails the node. The result must not be
-   * changed later, because it is kept for retries. One call should take well under a millisecond; the node yields
-   * to the event loop between calls.
+   * any other type fails the node. The result is copied. One call should take well under a millisecond; the node
+   * yields to the event loop between calls.
    */
   apply(entry: AppliedEntry): Uint8Array;
   /**
-   * The state as of this call. A single `Uint8Array` is copied at once. The pieces of an iterable are not: they may be
-   * read after further entries were applied or another state was restored, and must still show the earlier state.
+   * The state as of this call. A single `Uint8Array`, and everything that a generator method (`*snapshot()`) yields, is
+   * copied at once. A plain method that returns an iterable avoids the copy. Its first piece is read at once, and the
+   * others after further entries were applied or another state was restored: all must still show the earlier state.
    */
   snapshot(): StateMachineSnapshot;
   /**

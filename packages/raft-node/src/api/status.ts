@@ -44,6 +44,8 @@ export interface RaftNodeStatus {
   readonly applied: LogIndex;
   readonly firstIndex: LogIndex;
   readonly lastIndex: LogIndex;
+  /** Term of the entry at `lastIndex`. The log with the higher `lastTerm` is newer, even if it is shorter. */
+  readonly lastTerm: Term;
   /** Last entry in the newest durable snapshot. Without a snapshot: the index after which the cluster began (1). */
   readonly snapshotIndex: LogIndex;
   /** Members as of {@link applied}, with their addresses. */

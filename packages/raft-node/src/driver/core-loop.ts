@@ -173,6 +173,7 @@ export class CoreLoop {
       isNew: () => raft.commit <= initialIndex,
       promised: () => `${raft.term} ${raft.commit}`,
       newMark: () => randomUuid(random),
+      isMember: (id: NodeId) => this.#isMember(id),
       removedAt: (id: NodeId) => this.#removedAt(id),
     };
     network?.start(identity, state, {
@@ -183,7 +184,7 @@ export class CoreLoop {
       },
       onForward: (from, message) => this.#enterSoon(() => this.#onForward(from, message)),
       onUp: (id) => this.#onPeerUp(id),
-      onRefused: (by, refusal) => this.enter(() => this.#onRefused(by, refusal)),
+      onRefused: (...refused) => this.enter(() => this.#onRefused(...refused)),
       onForeign: (...foreign) => this.enter(() => this.#founding.onForeign(...foreign)),
       onRemoved: (index) => this.removal.onTold(index),
       onConnectFailed: (id, failure) => this.enter(() => this.#founding.onConnectFailed(id, failure)),
@@ -207,6 +208,11 @@ export class CoreLoop {
   /** The membership as of {@link applied}. */
   get members(): ConfState {
     return this.#state.position.confState;
+  }
+
+  /** Why no leader can be reached; undefined if one can. */
+  get leaderProblem(): string | undefined {
+    return this.#router.leaderProblem;
   }
 
   /** Gives input to the core, then handles its output. An exception makes the node fail. */
@@ -335,8 +341,12 @@ export class CoreLoop {
     raft.resign();
   }
 
-  #onRefused(by: NodeId, { knownStorageId, isOlderCopy }: Refusal): void {
+  #onRefused(by: NodeId, { knownStorageId, isOlderCopy }: Refusal, isForeign: boolean): void {
     const { identity, isNew, logger, raft } = this.#parts;
+    if (isForeign && this.#founding.isEstablished(this.members)) {
+      logger.error({ peer: by }, `node ${by} belongs to another cluster with the same clusterId; check its addresses`);
+      return;
+    }
     if (isOlderCopy === true) {
       const older = `node ${by} knows a later state of the storage of node ${raft.id}: this directory is an older copy`;
       throw new RaftNodeError(
@@ -364,6 +374,12 @@ export class CoreLoop {
     this.#election.consider();
     // Proposals may be waiting for a connection to the leader.
     this.scheduleTurn();
+  }
+
+  /** After a restart, the applied entries may not include a removal yet that this node has applied before. */
+  #isMember(id: NodeId): boolean {
+    const removedAt = this.#parts.identity.knownPeers.marks.forgottenAt(id) ?? 0;
+    return namesMember(this.members, id) && removedAt <= this.applied;
   }
 
   /** The index of the entry that removed this node; undefined for members and for nodes that never were one. */

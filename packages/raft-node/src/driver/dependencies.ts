@@ -1,10 +1,10 @@
-import { defineOptions, is, type OptionsReader, type Rule } from '@streambus/runtime';
+import { defineOptions, is, type Logger, type OptionsReader, type Rule, silentLogger } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import type { RaftNodeObserver } from '../api/observer.ts';
 import type { RaftNetwork, RaftNodeDependencies } from '../api/raft-node.ts';
 import type { StateMachine } from '../api/state-machine.ts';
 import { invalidOptions } from '../errors/errors.ts';
-import { type Environment, environmentFields } from '../storage/environment.ts';
+import { type Environment, environmentFields, type Fields } from '../storage/environment.ts';
 import { observerMethods } from './callbacks.ts';
 
 export interface ReplicaDependencies extends Environment {
@@ -40,11 +40,20 @@ export const networkRule: Rule = [
   '{ transport, channels }: a transport of @streambus/transport, and createRaftChannels()',
 ];
 
+/** A node needs `child`, which `console` lacks. */
+export function loggerField(): Fields<Environment>['logger'] {
+  const [isLogger] = is.withMethods('', 'debug', 'info', 'warn', 'error', 'child');
+  const allowed =
+    'a logger with debug, info, warn, error and child: pino, or createConsoleLogger of @streambus/runtime/node';
+  return z._default(z.custom<Logger>(isLogger, allowed), () => silentLogger);
+}
+
 export const readDependencies: OptionsReader<RaftNodeDependencies, ReplicaDependencies> = defineOptions(
   'createRaftNode',
   () =>
     z.looseObject({
       ...environmentFields(),
+      logger: loggerField(),
       stateMachine: z.custom<StateMachine>(...stateMachineRule),
       network: z.optional(z.custom<RaftNetwork>(...networkRule)),
       observer: z.optional(z.custom<RaftNodeObserver>(...observerRule)),

@@ -4,6 +4,7 @@ import {
   emptyConfState,
   logIndex,
   type NodeId,
+  namesMember,
   nodeId,
   noLimit,
   noNode,
@@ -29,13 +30,13 @@ import type { ProposeOptions, RaftNode } from '../api/raft-node.ts';
 import type { OpenSessionOptions, Session, SessionId, SessionProposal, SessionStamp } from '../api/session.ts';
 import type { RaftNodePhase, RaftNodeStatus } from '../api/status.ts';
 import { RaftNodeError, type RaftNodeErrorCode } from '../errors/errors.ts';
-import { chooseHeir, misnamedChange, toConfChange } from '../membership/membership-changes.ts';
+import { chooseHeir, leavingVoters, misnamedChange, toConfChange } from '../membership/membership-changes.ts';
 import { addressExchangeOf } from '../peers/address-exchange.ts';
 import { PeerNetwork } from '../peers/peer-network.ts';
 import { PendingProposals } from '../proposals/pending-proposals.ts';
 import { ClientSession, type ProposalResponse } from '../sessions/client-session.ts';
 import { encodeClose, encodeOpen, encodePlain, encodeStamped } from '../sessions/envelope.ts';
-import { proposeOnce } from '../sessions/propose-once.ts';
+import { OnceProposer } from '../sessions/propose-once.ts';
 import { SessionedStateMachine } from '../sessions/sessioned-state-machine.ts';
 import { SharedSession } from '../sessions/shared-session.ts';
 import { restoreStateMachine } from '../snapshots/restore-state-machine.ts';
@@ -49,6 +50,8 @@ import type { RaftNodeSettings } from './settings.ts';
 import { type StopTicker, startTicker } from './ticker.ts';
 
 const maxOutstandingLimit = 1024;
+
+const maxAppendBytes = 1024 * 1024;
 
 /** In election timeouts: the append latency that counts as a disk stall, and the recovery time after a stall. */
 const stallElectionTimeouts = 2;
@@ -79,6 +82,7 @@ export class Replica implements RaftNode {
   readonly #network: PeerNetwork | undefined;
   readonly #listeners = new Map<RaftNodeListener, RaftNodeListener>();
   readonly #sharedSession = new SharedSession((options) => this.openSession(options));
+  readonly #once: OnceProposer;
   #phase: RaftNodePhase = 'new';
   #failure: RaftNodeError | undefined;
   #running: Running | undefined;
@@ -94,6 +98,7 @@ export class Replica implements RaftNode {
       { ...settings, maxMessageBytes: dependencies.network?.transport.maxMessageBytes },
       dependencies.clock,
     );
+    this.#once = new OnceProposer(this.#sharedSession, dependencies.clock);
     const { network } = dependencies;
     this.#network =
       network &&
@@ -125,13 +130,14 @@ export class Replica implements RaftNode {
     if (options !== undefined) checkFields('propose', options, proposeRules);
     const session = options?.session;
     const bytes = session === undefined ? encodePlain(data) : encodeStamped(session, data);
-    const result = await this.#submit(bytes, data.length, options?.signal);
+    const result = await this.#explainAbort(this.#submit(bytes, data.length, options?.signal), options?.signal);
     return result.data;
   }
 
   async proposeOnce(data: Uint8Array, options?: { readonly signal?: AbortSignal }): Promise<Uint8Array> {
     requireBytes(data, 'the data of the proposal');
-    return proposeOnce(this.#sharedSession, data, this.#dependencies.clock, signalOf('proposeOnce', options));
+    const signal = signalOf('proposeOnce', options);
+    return this.#explainAbort(this.#once.propose(data, signal), signal);
   }
 
   async prepare(data: Uint8Array, options: { readonly signal?: AbortSignal } = {}): Promise<SessionProposal> {
@@ -164,7 +170,7 @@ export class Replica implements RaftNode {
     const { loop } = this.#assertMember();
     const applied = loop.reads.wait(signal);
     loop.scheduleTurn();
-    return applied;
+    return this.#explainAbort(applied, signal);
   }
 
   async changeMembership(
@@ -178,10 +184,14 @@ export class Replica implements RaftNode {
     const refusal = this.#refusal(storage);
     if (refusal !== undefined) throw refusal;
     await this.#refuseMisnamed(changes, signal);
+    for (const { type, id } of changes) {
+      if (type !== 'remove' || namesMember(loop.members, nodeId(id))) continue;
+      this.#logger.warn({ id, members: loop.members }, `removing node ${id}, which is not known as a member`);
+    }
     const { progress } = raft.status();
     const isReachable = (id: NodeId): boolean => id === raft.id || this.#network?.isConnected(id) === true;
     const heir = chooseHeir(changes, { leader: raft.leader, members: loop.members, isReachable, progress });
-    if (heir !== undefined) await this.#handOver(heir, signal);
+    if (heir !== undefined) await this.#handOver(heir, changes, signal);
     const appended = this.#proposals.addChange(change, signal);
     loop.scheduleTurn();
     await appended;
@@ -208,23 +218,30 @@ export class Replica implements RaftNode {
       const message = `node ${to} is not a voter; the voters are ${loop.members.voters.join(', ')}`;
       throw new RaftNodeError('RAFT_NODE_CHANGE_INVALID', message);
     }
-    if (raft.leader !== to) loop.enter(() => raft.transferLeadership(nodeId(to)));
+    await this.#transfer(nodeId(to), () => raft.leader === to, signal);
+  }
+
+  async #transfer(to: NodeId, isMet: () => boolean, signal: AbortSignal | undefined): Promise<void> {
+    const { loop, raft } = this.#assertMember();
+    if (!isMet()) loop.enter(() => raft.transferLeadership(to));
     const maxTicks = 2 * this.#settings.electionTimeoutTicks;
     const error = (): RaftNodeError => {
       const message = `node ${to} is not the leader after ${maxTicks} ticks; the known leader is node ${raft.leader}`;
       return new RaftNodeError('RAFT_NODE_TRANSFER_FAILED', message, { outcome: 'unknown', retriable: true });
     };
-    await loop.waiters.wait({ isMet: () => raft.leader === to, limit: { ticks: maxTicks, error } }, signal);
+    await loop.waiters.wait({ isMet, limit: { ticks: maxTicks, error } }, signal);
   }
 
   /**
    * Transfers the leadership before the leader is removed or demoted. Otherwise the cluster has no leader for an
-   * election timeout.
+   * election timeout. A leader that is down is replaced by an election, whose winner may be another node than `to`.
    */
-  async #handOver(to: NodeId, signal: AbortSignal | undefined): Promise<void> {
+  async #handOver(to: NodeId, changes: readonly MembershipChange[], signal: AbortSignal | undefined): Promise<void> {
     const wait = signal === undefined ? {} : { signal };
+    const { raft } = this.#assertMember();
+    const leaving = leavingVoters(changes);
     try {
-      await this.transferLeadership(to, wait);
+      await this.#transfer(to, () => raft.leader !== noNode && !leaving.has(raft.leader), signal);
     } catch (thrown) {
       if (!(thrown instanceof RaftNodeError) || thrown.code !== 'RAFT_NODE_TRANSFER_FAILED') throw thrown;
       const message = `the leader must transfer its leadership before it is removed or demoted: ${thrown.message}`;
@@ -299,6 +316,18 @@ export class Replica implements RaftNode {
     return result;
   }
 
+  /** A deadline usually passes because there is no leader, so the error says why there is none. */
+  #explainAbort<Result>(call: Promise<Result>, signal: AbortSignal | undefined): Promise<Result> {
+    if (signal === undefined) return call;
+    return call.catch((thrown: unknown) => {
+      const problem = this.#running?.loop.leaderProblem;
+      if (!(thrown instanceof RaftNodeError) || thrown.code !== 'RAFT_NODE_ABORTED' || problem === undefined)
+        throw thrown;
+      const { code, message, cause, outcome } = thrown;
+      throw new RaftNodeError(code, `${message}; ${problem}`, { cause, outcome });
+    });
+  }
+
   #assertRunning(): Running {
     if (this.#failure !== undefined) throw refusedAfter(this.#failure);
     const isRunning = this.#phase === 'running' || this.#phase === 'full';
@@ -350,6 +379,7 @@ export class Replica implements RaftNode {
       this.#running = this.#run(opened);
     } catch (thrown) {
       if (this.#phase === 'starting') this.#phase = 'stopped';
+      this.#network?.stop();
       throw thrown;
     }
     this.#phase = 'running';
@@ -411,6 +441,7 @@ export class Replica implements RaftNode {
         asyncStorageWrites: true,
         disableProposalForwarding: true,
         guardCommitted: true,
+        maxMessageBytes: Math.min(maxAppendBytes, this.#network?.maxPayloadBytes ?? maxAppendBytes),
         // The transport delivers what it has queued or reports a loss. Probing earlier would queue the same entries
         // again on a slow connection.
         probeTimeoutTicks: settings.electionTimeoutTicks,
@@ -454,6 +485,7 @@ export class Replica implements RaftNode {
     await this.#starting?.catch(() => {});
     const running = this.#running;
     this.#phase = 'stopped';
+    this.#network?.stop();
     if (running === undefined) return;
     running.loop.end();
     running.stopTicker();
@@ -468,7 +500,7 @@ export class Replica implements RaftNode {
     if (running === undefined || this.#failure !== undefined || this.#phase === 'stopped') return;
     this.#phase = 'failed';
     this.#failure = error;
-    this.#logger.error({ err: error }, 'the Raft node failed and has to be restarted');
+    this.#logger.error({ err: error }, 'the Raft node failed');
     // Has no effect if the loop itself has failed, because it then ignores all input.
     running.loop.resign('its storage has failed');
     running.loop.end();
@@ -510,6 +542,7 @@ function coreStatus(status: Status | undefined) {
     commit: status?.hardState.commit ?? logIndex(0),
     firstIndex: status?.firstIndex ?? logIndex(1),
     lastIndex: status?.lastIndex ?? logIndex(0),
+    lastTerm: status?.lastTerm ?? term(0),
     progress: status?.progress ?? new Map(),
   };
 }

@@ -1,7 +1,8 @@
-import { type NodeId, nodeId } from '@streambus/raft';
+import { type ConfState, type NodeId, nodeId } from '@streambus/raft';
 import type { Logger } from '@streambus/runtime';
 import type { ConnectFailure, PeerFailure } from '@streambus/transport';
 import { RaftNodeError } from '../errors/errors.ts';
+import { showClusterVoters } from '../storage/identity.ts';
 
 export interface FoundingGuardDependencies {
   readonly self: NodeId;
@@ -73,6 +74,14 @@ export class FoundingGuard {
     return this.#isUnproven ? firstVoters.filter((id) => id !== self && !isNew(nodeId(id))) : [];
   }
 
+  /**
+   * Whether this node's cluster cannot be the result of a lost directory: it has entries, and was not founded by a single
+   * node that may have been a member elsewhere.
+   */
+  isEstablished({ voters }: ConfState): boolean {
+    return this.#parts.lastIndex() > initialIndex && (this.#parts.needsAll || voters.length > 1);
+  }
+
   get #isUnproven(): boolean {
     return this.#parts.needsAll && this.#parts.lastIndex() <= initialIndex;
   }
@@ -82,7 +91,7 @@ export class FoundingGuard {
    */
   onForeign(peer: NodeId, itsFirstVoters: readonly number[], ownFirstVoters: readonly number[]): void {
     const { self, logger } = this.#parts;
-    const [its, own] = [itsFirstVoters, ownFirstVoters].map((ids) => ids.join(', '));
+    const [its, own] = [itsFirstVoters, ownFirstVoters].map(showClusterVoters);
     const message = `node ${peer} belongs to a cluster that began with the voters ${its}, and node ${self} to one that began with ${own}`;
     const isFounding = this.isUndecided || this.awaited.length > 0;
     if (isFounding) throw mismatch(`${message}: ${remedy}; ${alternative}`);

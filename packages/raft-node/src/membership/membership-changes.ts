@@ -28,7 +28,7 @@ const types: Readonly<Record<MembershipChange['type'], ConfChangeType>> = {
  * @throws RaftNodeError `RAFT_NODE_CHANGE_INVALID`
  */
 export function toConfChange(changes: readonly MembershipChange[]): ConfChangeV2 {
-  checkShapes(changes);
+  checkChanges(changes, is.string);
   if (changes.length === 0) throw invalid('the list of changes is empty');
   const ids = changes.map(({ id }) => id);
   const twice = ids.find((id, at) => ids.indexOf(id) !== at);
@@ -44,17 +44,17 @@ export function toConfChange(changes: readonly MembershipChange[]): ConfChangeV2
   };
 }
 
-const fields: Readonly<Record<keyof MembershipChange, Rule>> = {
+const fields = {
   type: is.oneOf(...Object.keys(types)),
   id: is.integer(1, Number.MAX_SAFE_INTEGER - 2),
-  address: is.optional(is.string),
 };
 
-function checkShapes(changes: unknown): void {
+/** Checks the types of the fields. @throws RaftNodeError `RAFT_NODE_CHANGE_INVALID` */
+export function checkChanges(changes: unknown, address: Rule): void {
   if (!Array.isArray(changes)) throw invalid(`changes is ${showValue(changes)}; it must be an array`);
   for (const [at, change] of changes.entries()) {
     if (!isJsonObject(change)) throw invalid(`changes[${at}] is ${showValue(change)}; it must be { type, id }`);
-    for (const [name, [test, allowed]] of Object.entries(fields)) {
+    for (const [name, [test, allowed]] of Object.entries({ ...fields, address: is.optional(address) })) {
       if (!test(change[name]))
         throw invalid(`changes[${at}].${name} is ${showValue(change[name])}; it must be ${allowed}`);
     }
@@ -108,15 +108,18 @@ export function chooseHeir(
   changes: readonly MembershipChange[],
   { leader, members, isReachable, progress }: Succession,
 ): NodeId | undefined {
-  const leaving = new Set<number>(
-    changes.filter(({ type }) => type === 'remove' || type === 'demote').map(({ id }) => id),
-  );
+  const leaving = leavingVoters(changes);
   if (!leaving.has(leader)) return undefined;
   const matchOf = (id: NodeId): number => progress.get(id)?.match ?? 0;
   const [heir] = members.voters
     .filter((id) => !leaving.has(id) && isReachable(id))
     .sort((one, other) => matchOf(other) - matchOf(one));
   return heir;
+}
+
+/** The nodes that have no vote after these changes. */
+export function leavingVoters(changes: readonly MembershipChange[]): ReadonlySet<number> {
+  return new Set(changes.filter(({ type }) => type === 'remove' || type === 'demote').map(({ id }) => id));
 }
 
 function invalid(message: string): RaftNodeError {

@@ -13,6 +13,8 @@ import type { Peer } from '@streambus/transport';
  * - `accept`: the sender accepts the receiver with this storage. `removedAt` is present if the entry at that index has
  *   removed the receiver from the cluster.
  * - `refuse`: the sender knows another storage of the receiver, or a later state of this one, and ignores its messages.
+ *   `storageId` and `firstVoters` are the sender's, whose introduction the receiver may have missed; older versions
+ *   send neither.
  */
 export type Introduction =
   | {
@@ -26,7 +28,13 @@ export type Introduction =
       readonly addresses?: readonly Peer[];
     }
   | { readonly type: 'accept'; readonly removedAt?: number }
-  | { readonly type: 'refuse'; readonly knownStorageId: string; readonly isOlderCopy?: boolean };
+  | {
+      readonly type: 'refuse';
+      readonly knownStorageId: string;
+      readonly isOlderCopy?: boolean;
+      readonly storageId?: string;
+      readonly firstVoters?: readonly number[];
+    };
 
 /** A peer's reason to ignore this node. */
 export type Refusal = Extract<Introduction, { readonly type: 'refuse' }>;

@@ -19,6 +19,7 @@ class Pair {
     const introductions = new Introductions({
       storageId,
       knownPeers: createKnownPeersInMemory(),
+      isMember: () => true,
       removedAt: () => undefined,
       onRemoved: () => {},
       isNew: () => false,
@@ -99,6 +100,7 @@ describe('introductions', () => {
     const said: string[] = [];
     const introductions = new Introductions({
       storageId: 'a',
+      isMember: () => true,
       removedAt: () => undefined,
       onRemoved: () => {},
       isNew: () => false,

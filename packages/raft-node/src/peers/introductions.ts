@@ -24,6 +24,8 @@ export interface IntroductionsDependencies {
   readonly isNew: () => boolean;
   readonly addresses: AddressExchange;
   readonly knownPeers: KnownPeers;
+  /** Whether this peer is a member as of the applied entries, and is not known to be removed by a later one. */
+  readonly isMember: (id: NodeId) => boolean;
   /** The entry that removed this peer from the cluster; undefined for members and for nodes that never were one. */
   readonly removedAt: (id: NodeId) => number | undefined;
   /** A peer reports that this node was removed. */
@@ -32,8 +34,12 @@ export interface IntroductionsDependencies {
   readonly send: (to: NodeId, introduction: Introduction) => void;
   /** Both have accepted each other. */
   readonly onIntroduced: (id: NodeId) => void;
-  /** A peer refuses this node, because it knows this node with different storage, or in a later state. */
-  readonly onRefused: (by: NodeId, refusal: Refusal) => void;
+  /**
+   * A peer refuses this node, because it knows this node with different storage, or in a later state.
+   *
+   * @param isForeign - the peer belongs to another cluster, so it may mean another node with the same id
+   */
+  readonly onRefused: (by: NodeId, refusal: Refusal, isForeign: boolean) => void;
   /** A peer belongs to another cluster: its cluster began with other voters. Its messages are ignored. */
   readonly onForeign: (peer: NodeId, itsFirstVoters: readonly number[], ownFirstVoters: readonly number[]) => void;
 }
@@ -111,7 +117,7 @@ export class Introductions {
   receive(from: NodeId, introduction: Introduction): void {
     const acquaintance = this.#connected.get(from);
     if (acquaintance === undefined) return;
-    if (introduction.type === 'refuse') this.#parts.onRefused(from, introduction);
+    if (introduction.type === 'refuse') this.#refused(from, acquaintance, introduction);
     else if (introduction.type === 'introduce') {
       acquaintance.latest = introduction;
       acquaintance.unwritten = undefined;
@@ -122,10 +128,16 @@ export class Introductions {
     }
   }
 
-  /** Handles a membership change. Notifies removed peers, which may not have received the entry. */
+  /** Stores the storage ids of new members, and notifies removed peers, which may not have received the entry. */
   onMembers(): void {
-    for (const [id, { acceptedHere }] of this.#connected) {
-      if (acceptedHere && this.#parts.removedAt(id) !== undefined) this.#accept(id);
+    const { removedAt, isMember, knownPeers } = this.#parts;
+    for (const [id, acquaintance] of this.#connected) {
+      const { acceptedHere, latest } = acquaintance;
+      if (!acceptedHere || latest === undefined) continue;
+      if (removedAt(id) !== undefined) this.#accept(id);
+      else if (isMember(id) && knownPeers.storageIdOf(id) === undefined) {
+        void this.#checkIntroduction(id, acquaintance, latest);
+      }
     }
   }
 
@@ -193,18 +205,19 @@ export class Introductions {
 
   async #checkIntroduction(from: NodeId, acquaintance: Acquaintance, introduction: Introduce): Promise<void> {
     const { storageId, hasAccepted, firstVoters = [], marks } = introduction;
-    const { knownPeers, logger, send } = this.#parts;
+    const { knownPeers, logger, isMember } = this.#parts;
     const known = knownPeers.storageIdOf(from);
     acquaintance.isRefused = known !== undefined && known !== storageId;
     if (known !== undefined && known !== storageId) {
-      logger.error({ peer: from, storageId, known }, 'rejecting a peer that has lost its storage');
-      send(from, { type: 'refuse', knownStorageId: known });
+      if (this.#isForeign(firstVoters)) this.#parts.onForeign(from, firstVoters, this.#firstVoters);
+      else logger.error({ peer: from, storageId, known }, 'rejecting a peer that has lost its storage');
+      this.#refuse(from, acquaintance, { knownStorageId: known });
       return;
     }
     const knownMark = knownPeers.marks.of(from);
     if (known !== undefined && knownMark !== undefined && marks !== undefined && !hasMark(marks, knownMark)) {
       logger.error({ peer: from, storageId }, 'rejecting a peer whose storage is an older copy');
-      send(from, { type: 'refuse', knownStorageId: known, isOlderCopy: true });
+      this.#refuse(from, acquaintance, { knownStorageId: known, isOlderCopy: true });
       return;
     }
     acquaintance.firstVoters = firstVoters;
@@ -219,10 +232,10 @@ export class Introductions {
       return;
     }
     try {
-      // Persist the peer's storage id before accepting its messages. Otherwise it could vote twice after losing its
-      // storage.
-      if (known === undefined) await knownPeers.remember(from, storageId);
-      const mark = marks?.at(-1);
+      // Persist a member's storage id before accepting its messages. Otherwise it could vote twice after losing its
+      // storage. The votes of other nodes do not count, and they may be added with any storage.
+      if (known === undefined && isMember(from)) await knownPeers.remember(from, storageId);
+      const mark = knownPeers.storageIdOf(from) === undefined ? undefined : marks?.at(-1);
       if (mark !== undefined && mark !== knownMark) await knownPeers.marks.remember(from, mark);
     } catch (err) {
       reportIfProgrammingError(err);
@@ -238,6 +251,21 @@ export class Introductions {
     if (!hasAccepted) this.#introduce(from, true);
     this.#accepted(from, acquaintance, { acceptedHere: true });
     this.#parts.addresses.receive(introduction.addresses);
+  }
+
+  #refuse(to: NodeId, acquaintance: Acquaintance, reason: Pick<Refusal, 'knownStorageId' | 'isOlderCopy'>): void {
+    // A group can restart with other storage while the connection stays.
+    acquaintance.acceptedHere = false;
+    const { send, storageId } = this.#parts;
+    send(to, { type: 'refuse', ...reason, storageId, firstVoters: this.#firstVoters });
+  }
+
+  #refused(by: NodeId, { latest }: Acquaintance, refusal: Refusal): void {
+    const { storageId = latest?.storageId, firstVoters = latest?.firstVoters ?? [] } = refusal;
+    const known = this.#parts.knownPeers.storageIdOf(by);
+    // Within one cluster, two nodes cannot each have known a predecessor of the other.
+    const isMutual = known !== undefined && storageId !== undefined && known !== storageId;
+    this.#parts.onRefused(by, refusal, refusal.isOlderCopy !== true && (isMutual || this.#isForeign(firstVoters)));
   }
 
   #accept(to: NodeId): void {

@@ -11,6 +11,7 @@ import type { Logger } from '@streambus/runtime';
 import type { AnyChannel, Channel, PeerFailure, SendResult } from '@streambus/transport';
 import type { ForwardMessage } from '../messages/forward-message.ts';
 import type { Refusal } from '../messages/introduction.ts';
+import { maxPayloadBytes } from '../messages/message-limits.ts';
 import { channelOf, type RaftChannels, type RaftTransport } from '../messages/raft-channels.ts';
 import type { KnownPeers } from '../storage/known-peers.ts';
 import type { AddressExchange } from './address-exchange.ts';
@@ -21,8 +22,8 @@ export interface PeerNetworkHandlers {
   onForward(from: NodeId, message: ForwardMessage): void;
   /** The peer is connected, and both nodes have accepted each other. */
   onUp(id: NodeId): void;
-  /** A peer refuses this node, because it knows this node with different storage, or in a later state. */
-  onRefused(by: NodeId, refusal: Refusal): void;
+  /** See {@link IntroductionsDependencies.onRefused}. */
+  onRefused(by: NodeId, refusal: Refusal, isForeign: boolean): void;
   /** A peer belongs to another cluster, which began with other voters. Its messages are ignored. */
   onForeign(peer: NodeId, itsFirstVoters: readonly number[], ownFirstVoters: readonly number[]): void;
   /** A peer reports that the entry at this index has removed this node from the cluster. */
@@ -66,14 +67,25 @@ export class PeerNetwork {
    * node runs.
    */
   readonly #failures = new Map<NodeId, PeerFailure>();
-  readonly #unsubscribe: () => void;
+  /** Each ends a registration with the transport. A user's own transport may return none from `receive`. */
+  readonly #releases: ((() => void) | undefined)[] = [];
 
   /** Registers the channels at once, so that the transport can start before or after the node. */
   constructor(parts: PeerNetworkDependencies) {
     this.#parts = parts;
     const { transport, channels } = parts;
+    const onMessage = (from: number, message: Message): void => this.#receive(nodeId(from), message);
+    this.#releases.push(
+      transport.receive(channels.urgent, onMessage),
+      transport.receive(channels.append, onMessage),
+      transport.receive(channels.forward, (from, message) => this.#heard(from)?.onForward(nodeId(from), message)),
+      transport.receive(channels.snapshot, (from, bytes) => this.#heard(from)?.onSnapshot(nodeId(from), bytes)),
+      transport.receive(channels.introduction, (from, introduction) => {
+        this.#running?.introductions.receive(nodeId(from), introduction);
+      }),
+    );
     const connected = new Set<number>();
-    this.#unsubscribe = transport.subscribe({
+    const unsubscribe = transport.subscribe({
       onPeerUp: ({ id }) => {
         connected.add(id);
         this.#failures.delete(nodeId(id));
@@ -84,20 +96,18 @@ export class PeerNetwork {
         this.#running?.handlers.onConnectFailed(nodeId(id), failure);
       },
     });
-    const onMessage = (from: number, message: Message): void => this.#receive(nodeId(from), message);
-    transport.receive(channels.urgent, onMessage);
-    transport.receive(channels.append, onMessage);
-    transport.receive(channels.forward, (from, message) => this.#heard(from)?.onForward(nodeId(from), message));
-    transport.receive(channels.snapshot, (from, bytes) => this.#heard(from)?.onSnapshot(nodeId(from), bytes));
-    transport.receive(channels.introduction, (from, introduction) => {
-      this.#running?.introductions.receive(nodeId(from), introduction);
-    });
+    this.#releases.push(unsubscribe);
+  }
+
+  /** The most bytes of entries, proposals or snapshot data that one message of the transport holds. */
+  get maxPayloadBytes(): number {
+    return maxPayloadBytes(this.#parts.transport.maxMessageBytes);
   }
 
   /** Starts to deliver messages. Earlier ones are lost, which Raft allows. */
   start(
     identity: PeerNetworkIdentity,
-    state: Pick<IntroductionsDependencies, 'leader' | 'isNew' | 'promised' | 'newMark' | 'removedAt'>,
+    state: Pick<IntroductionsDependencies, 'leader' | 'isNew' | 'promised' | 'newMark' | 'isMember' | 'removedAt'>,
     handlers: PeerNetworkHandlers,
   ): void {
     const { transport, channels, addresses, logger } = this.#parts;
@@ -108,7 +118,7 @@ export class PeerNetwork {
       logger,
       send: (to, introduction) => this.#send(to, channels.introduction, introduction),
       onIntroduced: (id) => handlers.onUp(id),
-      onRefused: (by, refusal) => handlers.onRefused(by, refusal),
+      onRefused: (...refused) => handlers.onRefused(...refused),
       onForeign: (peer, itsFirstVoters, own) => handlers.onForeign(peer, itsFirstVoters, own),
       onRemoved: (index) => handlers.onRemoved(logIndex(index)),
     });
@@ -134,9 +144,9 @@ export class PeerNetwork {
     return this.#failures;
   }
 
-  /** Can also be called on a node that never ran. */
+  /** Frees the channels for another node. Can also be called on a node that never ran. */
   stop(): void {
-    this.#unsubscribe();
+    for (const release of this.#releases.splice(0)) release?.();
     this.#running?.unsubscribe();
     this.#running = undefined;
   }

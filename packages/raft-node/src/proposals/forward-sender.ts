@@ -9,6 +9,8 @@ export interface ForwardSenderDependencies {
   readonly send: (to: NodeId, message: ForwardMessage) => boolean;
   /** The timeout after which the batch or its response counts as lost. */
   readonly timeoutTicks: number;
+  /** Differs between runs, because a response to an earlier run can arrive on the same connection. Default 1. */
+  readonly firstBatch?: number;
 }
 
 interface Batch {
@@ -21,10 +23,11 @@ interface Batch {
 export class ForwardSender {
   readonly #parts: ForwardSenderDependencies;
   readonly #batches = new Map<number, Batch>();
-  #nextBatch = 1;
+  #nextBatch: number;
 
   constructor(parts: ForwardSenderDependencies) {
     this.#parts = parts;
+    this.#nextBatch = parts.firstBatch ?? 1;
   }
 
   /** @param proposals - data, or one change of the membership */

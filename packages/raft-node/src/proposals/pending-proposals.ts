@@ -1,6 +1,7 @@
 import { type ConfChangeV2, type Entry, EntryType, type LogIndex, type Term } from '@streambus/raft';
 import { assert, type Clock } from '@streambus/runtime';
 import { RaftNodeError, type RaftNodeErrorCode } from '../errors/errors.ts';
+import { maxPayloadBytes, messageOverheadBytes } from '../messages/message-limits.ts';
 import type { ProposalResponse } from '../sessions/client-session.ts';
 import type { SessionRefusal } from '../sessions/session-table.ts';
 
@@ -26,9 +27,6 @@ export interface ProposalLimits {
   /** The transport's limit, if there is a transport. */
   readonly maxMessageBytes?: number | undefined;
 }
-
-/** More than the fields of a message around one entry. */
-const messageOverheadBytes = 256;
 
 /** One proposal of this node, from `propose` to the moment at which its entry is applied. */
 export interface PendingProposal {
@@ -258,10 +256,12 @@ export class PendingProposals {
   }
 
   #takeBatch(): PendingProposal[] {
+    // A follower forwards the batch in one message.
+    const maxBytes = Math.min(maxBytesPerTurn, maxPayloadBytes(this.#limits.maxMessageBytes));
     let bytes = 0;
     const end = this.#arrived.findIndex(({ data }) => {
       bytes += data.length;
-      return bytes > maxBytesPerTurn;
+      return bytes > maxBytes;
     });
     const batch = this.#arrived;
     // The first one is always taken, whatever its size.
@@ -366,6 +366,6 @@ function refused(refusal: SessionRefusal | ChangeRefusal): RaftNodeError {
 
 function aborted(signal: AbortSignal, outcome: 'rejected' | 'unknown'): RaftNodeError {
   const message =
-    outcome === 'rejected' ? 'aborted before it was proposed' : 'aborted while the proposal was in progress';
+    outcome === 'rejected' ? 'aborted before this attempt was sent' : 'aborted while the proposal was in progress';
   return new RaftNodeError('RAFT_NODE_ABORTED', message, { cause: signal.reason, outcome });
 }

@@ -16,6 +16,8 @@ export interface ProposalRouterDependencies {
   readonly responseTimeoutTicks: number;
   /** How long proposals wait while there is no known, reachable leader. */
   readonly maxLeaderWaitMs: number;
+  /** Random bytes of this run. */
+  readonly incarnation: Uint8Array;
   /** The first voters that the first election waits for. */
   readonly awaited: () => readonly number[];
   /** The error for new proposals; undefined while this node accepts them. */
@@ -39,6 +41,7 @@ export class ProposalRouter {
       proposals,
       send: (to, message) => network?.forward(to, message) === true,
       timeoutTicks: responseTimeoutTicks,
+      firstBatch: parts.incarnation.subarray(0, 4).reduce((number, byte) => number * 256 + byte, 0),
     });
     this.#receiver = new ForwardReceiver({
       self: raft.id,
@@ -87,6 +90,19 @@ export class ProposalRouter {
     return false;
   }
 
+  /** Why no leader can be reached; undefined if one can. */
+  get leaderProblem(): string | undefined {
+    return this.#reachesLeader() ? undefined : this.#describeLeaderless('');
+  }
+
+  #describeLeaderless(waited: string): string {
+    const { leader } = this.#parts.raft;
+    const state = leader === noNode ? 'no leader is known' : `the leader, node ${leader}, cannot be reached`;
+    const awaited = this.#parts.awaited().join(', ');
+    const why = awaited && `; a new cluster starts when all its nodes run and are new, and waits for node ${awaited}`;
+    return `${state}${waited}${why}`;
+  }
+
   #reachesLeader(): boolean {
     const { raft, network } = this.#parts;
     return raft.role === 'leader' || (raft.leader !== noNode && network?.isConnected(raft.leader) === true);
@@ -104,12 +120,9 @@ export class ProposalRouter {
   }
 
   #refuseOverdue(): void {
-    const { raft, proposals, maxLeaderWaitMs } = this.#parts;
-    const state = raft.leader === noNode ? 'no leader is known' : `the leader, node ${raft.leader}, cannot be reached`;
+    const { proposals, maxLeaderWaitMs } = this.#parts;
     proposals.refuseWaiting(maxLeaderWaitMs, () => {
-      const awaited = this.#parts.awaited().join(', ');
-      const why = awaited && `; a new cluster starts when all its nodes run and are new, and waits for node ${awaited}`;
-      const message = `${state}, after ${maxLeaderWaitMs} ms (maxLeaderWaitMs)${why}`;
+      const message = this.#describeLeaderless(`, after ${maxLeaderWaitMs} ms (maxLeaderWaitMs)`);
       return new RaftNodeError('RAFT_NODE_NOT_LEADER', message, { retriable: true });
     });
   }

@@ -1,18 +1,62 @@
-import { type Clock, delay } from '@streambus/runtime';
+import { type Clock, type Deferred, defer, delay, untilAborted } from '@streambus/runtime';
 import { RaftNodeError } from '../errors/errors.ts';
-import type { SharedSession } from './shared-session.ts';
+import { maxOutstanding, type SharedSession } from './shared-session.ts';
 
 /** Wait after the first failed attempt. It doubles with each further one. */
 const minBackoffMs = 10;
 const maxBackoffMs = 1000;
 
-/**
- * Proposes in the shared session, and repeats the attempt after errors that may pass.
- *
- * @throws RaftNodeError when the proposal is refused finally or the signal is aborted. Its `outcome` covers all
- * attempts
- */
-export async function proposeOnce(
+/** Runs as many proposals as the session's window holds. The others wait in order of arrival. */
+export class OnceProposer {
+  readonly #session: SharedSession;
+  readonly #clock: Clock;
+  readonly #waiting = new Set<Deferred<void>>();
+  #running = 0;
+
+  constructor(session: SharedSession, clock: Clock) {
+    this.#session = session;
+    this.#clock = clock;
+  }
+
+  /**
+   * Proposes in the shared session, and repeats the attempt after errors that may pass.
+   *
+   * @throws RaftNodeError when the proposal is refused finally or the signal is aborted. Its `outcome` covers all
+   * attempts
+   */
+  async propose(data: Uint8Array, signal: AbortSignal | undefined): Promise<Uint8Array> {
+    if (this.#running < maxOutstanding) this.#running++;
+    else await this.#waitForSlot(signal);
+    try {
+      return await proposeOnce(this.#session, data, this.#clock, signal);
+    } finally {
+      this.#passSlot();
+    }
+  }
+
+  async #waitForSlot(signal: AbortSignal | undefined): Promise<void> {
+    const slot = defer<void>();
+    this.#waiting.add(slot);
+    try {
+      await (signal === undefined ? slot.promise : untilAborted(slot.promise, signal));
+    } catch (cause) {
+      if (!this.#waiting.delete(slot)) this.#passSlot();
+      throw new RaftNodeError('RAFT_NODE_ABORTED', 'aborted while waiting for earlier proposals', { cause });
+    }
+  }
+
+  #passSlot(): void {
+    const [next] = this.#waiting;
+    if (next === undefined) {
+      this.#running--;
+      return;
+    }
+    this.#waiting.delete(next);
+    next.resolve();
+  }
+}
+
+async function proposeOnce(
   session: SharedSession,
   data: Uint8Array,
   clock: Clock,

@@ -14,7 +14,7 @@ export interface SessionedSnapshot {
 
 const emptyResult: Uint8Array = new Uint8Array(0);
 
-/** An iterable is read only when it is written, because it may be a generator. */
+/** The pieces of an iterable are checked as they are read. */
 export const snapshotRule: Rule = [
   (value) => is.bytes[0](value) || (isObject(value) && !ArrayBuffer.isView(value) && Symbol.iterator in value),
   'a Uint8Array, or an iterable of them',
@@ -51,7 +51,9 @@ export class SessionedStateMachine {
   }
 
   #apply(entry: AppliedEntry): Uint8Array {
-    return checkResult('stateMachine.apply', this.#stateMachine.apply(entry) ?? emptyResult, is.bytes);
+    const result = checkResult('stateMachine.apply', this.#stateMachine.apply(entry) ?? emptyResult, is.bytes);
+    // The proposer reads it after later entries were applied. The copy of a Buffer is a Buffer.
+    return result.length === 0 ? result : Uint8Array.prototype.slice.call(result);
   }
 
   /** Captures the present state. The state machine's pieces can be read later. */
@@ -59,7 +61,7 @@ export class SessionedStateMachine {
     try {
       return {
         sessions: this.#sessions.encode(),
-        state: capture(checkResult('stateMachine.snapshot', this.#stateMachine.snapshot(), snapshotRule)),
+        state: capture(this.#stateMachine),
       };
     } catch (cause) {
       throw snapshotFailure(cause);
@@ -95,13 +97,24 @@ function restoreInOnePiece(stateMachine: StateMachine): StateMachineRestore {
   };
 }
 
-/** A single piece is copied, because it is written while later entries are applied. */
-function capture(state: StateMachineSnapshot): StateMachineSnapshot {
-  return ArrayBuffer.isView(state) ? new Uint8Array(state as Uint8Array) : guardedPieces(state);
+/** The result is written while later entries are applied, so all code that reads the live state must run now. */
+function capture(machine: StateMachine): StateMachineSnapshot {
+  const state = checkResult('stateMachine.snapshot', machine.snapshot(), snapshotRule);
+  if (ArrayBuffer.isView(state)) return new Uint8Array(state as Uint8Array);
+  const pieces = guardedPieces(state);
+  const isGenerator = Reflect.get(machine.snapshot, Symbol.toStringTag) === 'GeneratorFunction';
+  if (isGenerator) return Array.from(pieces, (piece) => new Uint8Array(piece));
+  // A generator that the method returns has not run its first statement yet.
+  return resumed(pieces.next(), pieces);
+}
+
+function* resumed(first: IteratorResult<Uint8Array>, rest: Iterable<Uint8Array>): Iterable<Uint8Array> {
+  if (first.done !== true) yield first.value;
+  yield* rest;
 }
 
 /** The pieces are read while a file is written, where their errors would pass for those of the disk. */
-function* guardedPieces(pieces: Iterable<Uint8Array>): Iterable<Uint8Array> {
+function* guardedPieces(pieces: Iterable<Uint8Array>): Generator<Uint8Array> {
   try {
     for (const piece of pieces) yield checkResult('the iterator of stateMachine.snapshot', piece, is.bytes);
   } catch (cause) {

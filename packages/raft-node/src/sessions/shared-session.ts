@@ -1,3 +1,4 @@
+import { untilAborted } from '@streambus/runtime';
 import type { OpenSessionOptions, Session, SessionProposal } from '../api/session.ts';
 import { RaftNodeError } from '../errors/errors.ts';
 
@@ -9,7 +10,7 @@ interface CallOptions {
 export type OpenSession = (options: OpenSessionOptions) => Promise<Session>;
 
 /** The window of sequence numbers after the oldest outstanding proposal. Each replica caches that many results. */
-const maxOutstanding = 1024;
+export const maxOutstanding = 1024;
 
 interface Opening {
   readonly promise: Promise<Session>;
@@ -42,14 +43,14 @@ export class SharedSession {
   async get({ signal }: CallOptions): Promise<Session> {
     for (;;) {
       const others = this.#current;
-      const opening = others ?? this.#open(signal);
+      const { promise } = others ?? this.#open(signal);
       try {
-        opening.session = await opening.promise;
-        signal?.throwIfAborted();
-        return opening.session;
+        // The caller's own attempt ends with its signal.
+        return await (others === undefined || signal === undefined ? promise : untilAborted(promise, signal));
       } catch (error) {
-        if (opening.session === undefined) this.#drop(opening);
-        if (others === undefined || signal?.aborted) throw error;
+        if (others === undefined) throw error;
+        if (!signal?.aborted) continue;
+        throw new RaftNodeError('RAFT_NODE_ABORTED', 'aborted while the session is opened', { cause: signal.reason });
       }
     }
   }
@@ -61,8 +62,16 @@ export class SharedSession {
 
   #open(signal: AbortSignal | undefined): Opening {
     const promise = this.#openSession({ maxOutstanding, ...(signal && { signal }) });
-    this.#current = { promise, session: undefined };
-    return this.#current;
+    const opening: Opening = { promise, session: undefined };
+    this.#current = opening;
+    // These run before any caller continues, so that none finds a failed attempt in `#current`.
+    promise.then(
+      (session) => {
+        opening.session = session;
+      },
+      () => this.#drop(opening),
+    );
+    return opening;
   }
 
   #drop(opening: Opening): void {

@@ -3,6 +3,7 @@ import type { PeerNetwork } from '../peers/peer-network.ts';
 import type { ReplicaStorage } from '../storage/replica-storage.ts';
 import type { ExchangeDependencies } from './exchange-parts.ts';
 import { SnapshotExchange } from './snapshot-exchange.ts';
+import { pieceBytes } from './transfer-limits.ts';
 
 export interface ExchangeNode extends Pick<ExchangeDependencies, 'clock' | 'random' | 'logger' | 'observer' | 'emit'> {
   readonly raft: Raft;
@@ -21,6 +22,7 @@ export function createExchange(
     self: raft.id,
     snapshots: storage.snapshots,
     electionTimeoutTicks: responseTimeoutTicks,
+    pieceBytes: Math.min(pieceBytes, network?.maxPayloadBytes ?? pieceBytes),
     send: (to, bytes) => network?.sendSnapshot(to, bytes) ?? 'unknown-peer',
     term: () => raft.term,
     commit: () => raft.commit,

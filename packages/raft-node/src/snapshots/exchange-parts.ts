@@ -14,6 +14,7 @@ export interface ExchangeDependencies {
   readonly logger: Logger;
   readonly observer: RaftNodeObserver;
   readonly electionTimeoutTicks: number;
+  readonly pieceBytes: number;
   readonly send: (to: NodeId, bytes: Uint8Array) => SendResult;
   readonly term: () => Term;
   readonly commit: () => LogIndex;

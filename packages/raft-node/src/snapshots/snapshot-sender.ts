@@ -21,7 +21,6 @@ import type { ExchangeDependencies } from './exchange-parts.ts';
 import { type OutgoingEffect, type OutgoingFailure, OutgoingTransfer } from './outgoing-transfer.ts';
 import {
   keepSnapshotElectionTimeouts,
-  pieceBytes,
   retryElectionTimeouts,
   timeoutElectionTimeouts,
   windowBytes,
@@ -166,7 +165,7 @@ export class SnapshotSender {
     }
     const { sizeBytes, checksum, metadata } = reader.identity;
     const timeoutTicks = timeoutElectionTimeouts * this.#parts.electionTimeoutTicks;
-    const transfer = new OutgoingTransfer({ sizeBytes, pieceBytes, windowBytes, timeoutTicks });
+    const transfer = new OutgoingTransfer({ sizeBytes, pieceBytes: this.#parts.pieceBytes, windowBytes, timeoutTicks });
     outgoing.opened = { reader, transfer, piece: undefined, reading: Promise.resolve() };
     const offer = encodeMessage(withMetadata(message, metadata));
     if (!this.#sendMessage(to, { type: 'offer', transfer: number, sizeBytes, checksum, message: offer })) {

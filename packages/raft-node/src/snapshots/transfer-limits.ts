@@ -1,4 +1,4 @@
-/** Size of a piece, which is one message. */
+/** Size of a piece, which is one message, unless the transport's messages are smaller. */
 export const pieceBytes: number = 256 * 1024;
 
 /** Maximum bytes sent but not yet written by the receiver, whose disk may be slower than the network. */

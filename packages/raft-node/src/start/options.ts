@@ -4,10 +4,10 @@ import * as z from 'zod/mini';
 import type { RaftNodeObserver } from '../api/observer.ts';
 import type { StartRaftNodeDependencies, StartRaftNodeOptions } from '../api/start-options.ts';
 import type { StateMachine } from '../api/state-machine.ts';
-import { observerRule, stateMachineRule } from '../driver/dependencies.ts';
+import { loggerField, observerRule, stateMachineRule } from '../driver/dependencies.ts';
 import { type CommonSettings, commonFields } from '../driver/settings.ts';
 import { invalidOptions } from '../errors/errors.ts';
-import { tryParseAddress } from '../peers/parse-address.ts';
+import { parseAddress, tryParseAddress } from '../peers/parse-address.ts';
 import { type Environment, environmentFields } from '../storage/environment.ts';
 
 type Given = 'directory' | 'peers' | 'stateMachine' | 'whenEmpty' | 'plaintext' | 'logger';
@@ -18,12 +18,20 @@ export interface StartSettings extends CommonSettings, Required<Pick<StartRaftNo
   readonly observer?: RaftNodeObserver | undefined;
 }
 
-const addressRule: Rule = [
+const listenRule: Rule = [
   (value) => {
     const port = typeof value === 'string' ? tryParseAddress(value)?.port : undefined;
     return port !== undefined && port >= 1 && port <= 65_535;
   },
   '"host:port", with an IPv6 address in brackets',
+];
+
+const wildcardHost = /^[0.:]+$/;
+
+/** An address that peers dial. */
+export const addressRule: Rule = [
+  (value) => listenRule[0](value) && !wildcardHost.test(parseAddress(`${value}`).host),
+  `${listenRule[1]}, that other nodes can dial; a wildcard such as 0.0.0.0 belongs in listen`,
 ];
 
 export const readStartOptions: OptionsReader<StartRaftNodeOptions, StartSettings> = defineOptions(
@@ -38,10 +46,10 @@ export const readStartOptions: OptionsReader<StartRaftNodeOptions, StartSettings
       peers: z.record(z.string(), address, 'an object of addresses by node id'),
       stateMachine: z.custom<StateMachine>(...stateMachineRule),
       whenEmpty: z._default(z.enum(['bootstrap', 'join', 'refuse']), 'bootstrap'),
-      listen: z.optional(address),
+      listen: z.optional(z.custom<string>(...listenRule)),
       tls: z.optional(z.custom<TransportTlsOptions>(...is.object)),
       plaintext: z._default(z.enum(['loopback-only', 'anywhere-without-encryption']), 'loopback-only'),
-      logger: environmentFields().logger,
+      logger: loggerField(),
       observer: z.optional(z.custom<RaftNodeObserver>(...observerRule)),
       ...limits,
     });

@@ -1,14 +1,17 @@
+import type { ConfState } from '@streambus/raft';
 import { Closers } from '@streambus/runtime';
 import { createTransport, type Transport } from '@streambus/transport';
+import type { MembershipChange } from '../api/membership.ts';
 import type { StartedRaftNode, StartRaftNodeDependencies, StartRaftNodeOptions } from '../api/start-options.ts';
 import type { ReplicaDependencies } from '../driver/dependencies.ts';
 import { Replica } from '../driver/replica.ts';
 import { maxNodeId, type RaftNodeSettings, toSettings } from '../driver/settings.ts';
 import { invalidOptions } from '../errors/errors.ts';
+import { checkChanges } from '../membership/membership-changes.ts';
 import { createRaftChannels } from '../messages/raft-channels.ts';
 import { connectMembers } from '../peers/connect-members.ts';
 import { parseAddress } from '../peers/parse-address.ts';
-import { readStartDependencies, readStartOptions } from './options.ts';
+import { addressRule, readStartDependencies, readStartOptions } from './options.ts';
 import { recordAddress } from './record-address.ts';
 
 /** Holds the largest proposal of any node, whatever its `maxProposalBytes`. */
@@ -90,6 +93,15 @@ class NodeWithTransport extends Replica implements StartedRaftNode {
   constructor(settings: RaftNodeSettings, dependencies: ReplicaDependencies, transport: Transport) {
     super(settings, dependencies);
     this.transport = transport;
+  }
+
+  /** Peers dial a replicated address, so it must have the same form as those in `peers`. */
+  override async changeMembership(
+    changes: readonly MembershipChange[],
+    options?: { readonly signal?: AbortSignal },
+  ): Promise<ConfState> {
+    checkChanges(changes, addressRule);
+    return super.changeMembership(changes, options);
   }
 
   override stop(): Promise<void> {

@@ -31,7 +31,7 @@ import { invalidOptions, RaftNodeError } from '../errors/errors.ts';
 import { directoryFields, directoryOf } from './directory-option.ts';
 import { defineEnvironment, type Environment } from './environment.ts';
 import { FileSnapshotStore } from './file-snapshot-store.ts';
-import { assertSameIdentity, type Identity, readIdentity, writeIdentity } from './identity.ts';
+import { assertSameIdentity, type Identity, minForcedMark, readIdentity, writeIdentity } from './identity.ts';
 import { openKnownPeers } from './known-peers.ts';
 import { memberIds } from './member-ids.ts';
 import { toStorageError } from './storage-errors.ts';
@@ -50,6 +50,14 @@ export interface ForceNewClusterOptions {
    * lost and will never be restarted with their old directories.
    */
   readonly lostMembers: readonly number[];
+  /** Makes all checks and returns the result, but leaves the node in its cluster. Default false. */
+  readonly dryRun?: boolean;
+}
+
+/** The last entry that the node keeps. */
+export interface ForceNewClusterResult {
+  readonly lastIndex: number;
+  readonly lastTerm: number;
 }
 
 export interface ForceNewClusterDependencies {
@@ -60,10 +68,9 @@ export interface ForceNewClusterDependencies {
   readonly logger?: Logger;
 }
 
-const readOptions: OptionsReader<
-  ForceNewClusterOptions,
-  WithDefaults<ForceNewClusterOptions, 'directory' | 'folder'>
-> = defineOptions(
+type Settings = WithDefaults<ForceNewClusterOptions, 'directory' | 'folder'>;
+
+const readOptions: OptionsReader<ForceNewClusterOptions, Settings> = defineOptions(
   'forceNewCluster',
   () =>
     z.object({
@@ -71,6 +78,7 @@ const readOptions: OptionsReader<
       nodeId: z.int().check(z.gte(1)),
       ...directoryFields(),
       lostMembers: z.array(z.int().check(z.gte(1))),
+      dryRun: z._default(z.boolean(), false),
     }),
   invalidOptions,
 );
@@ -81,11 +89,10 @@ const readDependencies = defineEnvironment('forceNewCluster');
  * be a majority again. The node then leads alone,
  * and others can be added on empty directories.
  *
- * This may lose acknowledged data: entries that only the lost nodes had are gone. Run it on the node with the highest
- * `lastIndex` among those that are
- * left. Proposals that were never acknowledged may be applied.
+ * This may lose acknowledged data: entries that this node lacks are gone. Of the remaining nodes, choose the one with the
+ * highest `lastTerm`, and among those the highest `lastIndex`; `dryRun` returns both. Proposals that were never
+ * acknowledged may be applied.
  *
- * @returns the index of the last entry that the node has kept
  * @throws RaftNodeError `RAFT_NODE_OPTIONS_INVALID` when `lostMembers` are not the other members, with nothing changed;
  * `RAFT_NODE_STORAGE_LOCKED` while the node
  *   runs; and as {@link RaftNode.start}
@@ -93,7 +100,7 @@ const readDependencies = defineEnvironment('forceNewCluster');
 export async function forceNewCluster(
   options: ForceNewClusterOptions,
   dependencies?: ForceNewClusterDependencies,
-): Promise<{ readonly lastIndex: number }> {
+): Promise<ForceNewClusterResult> {
   const environment = readDependencies(dependencies);
   const settings = readOptions(options, dependencies?.logger);
   const directory = directoryOf(settings, 'forceNewCluster');
@@ -105,7 +112,7 @@ export async function forceNewCluster(
     assertSameIdentity(path, identity, options.clusterId, options.nodeId);
     const lock = await disk.lock(`${directory}/lock`);
     try {
-      return await force(identity, directory, settings.lostMembers, environment);
+      return await force(identity, directory, settings, environment);
     } finally {
       await lock.release();
     }
@@ -117,9 +124,9 @@ export async function forceNewCluster(
 async function force(
   identity: Identity,
   directory: string,
-  lostMembers: readonly number[],
+  { lostMembers, dryRun }: Settings,
   { disk, clock, random, logger }: Environment,
-): Promise<{ readonly lastIndex: number }> {
+): Promise<ForceNewClusterResult> {
   // A killed process may have renamed a snapshot into place without a sync, and the log is about to depend on it.
   await disk.syncDirectory(directory);
   const log = await openRecords(directory, { disk, clock, logger });
@@ -136,21 +143,22 @@ async function force(
       lostMembers,
       self,
     );
-    const lastIndex = view.lastIndex();
+    const { lastIndex, lastTerm } = raft.status();
+    if (dryRun) return { lastIndex, lastTerm };
     const ownTerm = term(hardState.term + 1);
     const entries = changesToOnly(self, members).map((change, at): Entry => {
       raft.applyConfChange(change);
       return { ...encodeConfChange(change), index: logIndex(lastIndex + 1 + at), term: ownTerm };
     });
     // Write the identity first, because it locks the lost members out. After a crash here, this can be run again.
-    const forcedMark = 2 ** 40 + random.below(2 ** 31);
+    const forcedMark = minForcedMark + random.below(2 ** 31);
     await writeIdentity(disk, `${directory}/identity`, { ...identity, forcedMark });
     const knownPeers = await openKnownPeers(disk, `${directory}/peers`);
     for (const id of lostMembers) await knownPeers.forget(id);
     const commit = logIndex(lastIndex + entries.length);
     await appendRecord(log, { hardState: { term: ownTerm, vote: self, commit }, entries });
     logger.warn({ directory, lostMembers, lastIndex }, `node ${self} is the only member of its cluster now`);
-    return { lastIndex };
+    return { lastIndex, lastTerm };
   } finally {
     await log.close();
   }

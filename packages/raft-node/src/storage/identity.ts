@@ -77,6 +77,16 @@ export function clusterVoters({ firstVoters, forcedMark }: Identity): readonly n
   return forcedMark === undefined ? firstVoters : [...firstVoters, forcedMark];
 }
 
+/** Marks of forced clusters are from this number to 2^31 above it. */
+export const minForcedMark: number = 2 ** 40;
+
+/** Formats the result of {@link clusterVoters} for a message. */
+export function showClusterVoters(ids: readonly number[]): string {
+  const last = ids.at(-1) ?? 0;
+  const isForced = last >= minForcedMark && last < minForcedMark + 2 ** 31;
+  return isForced ? `${ids.slice(0, -1).join(', ')} (since replaced by forceNewCluster)` : ids.join(', ');
+}
+
 /** @throws RaftNodeError `RAFT_NODE_IDENTITY_MISMATCH` unless the directory is this node's */
 export function assertSameIdentity(path: string, found: Identity, clusterId: string, nodeId: number): void {
   const wrong: string[] = [];

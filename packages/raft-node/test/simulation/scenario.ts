@@ -76,6 +76,7 @@ class Scenario {
       () => this.#join(),
       () => this.#join(),
       () => this.#move(),
+      () => this.#addAgain(),
       () => this.#recover(),
     ];
     for (let step = 0; step < steps; step++) {
@@ -149,6 +150,28 @@ class Scenario {
     this.#note('remove', leaving);
     await this.#change(id, { type: 'remove', id: leaving });
     this.#voters = this.#voters.filter((voter) => voter !== leaving);
+  }
+
+  /** A running voter is removed, emptied and added with the same id, which requires that all members see it. */
+  async #addAgain(): Promise<void> {
+    if (this.#voters.length < 3 || this.#intact().length < this.#voters.length) return;
+    await this.#recover();
+    const [id = 0, ...others] = this.#shuffled(this.#voters);
+    for (const voter of this.#voters) await this.#start(voter);
+    await this.#requireProgress(this.#voters);
+    const contact = this.#pick(others);
+    this.#note('add again', id);
+    await this.#change(contact, { type: 'remove', id });
+    await this.#requireProgress(others);
+    await this.#write(3000);
+    await this.#world.wipe(id);
+    const peers = { [id]: this.#addressOf(id), [contact]: this.#addressOf(contact) };
+    this.#configured.set(id, { ...timing, peers, whenEmpty: 'join' });
+    await this.#change(contact, { type: 'addLearner', id });
+    await this.#start(id);
+    await this.#until(this.#world.process(id).node.readBarrier());
+    await this.#change(id, { type: 'promote', id });
+    await this.#untilRecorded(this.#voters);
   }
 
   /** One node moves and knows only one running member, or all move and are given all new addresses. */
