@@ -108,6 +108,20 @@ describe('a node joins on an empty directory', () => {
     await write(world, 3);
   });
 
+  it('while a node that was removed earlier still runs', async () => {
+    await using world = new World();
+    await found(world);
+    await add(world, 4, 1);
+    for (const id of [2, 3]) await world.clock.until(world.process(1).node.changeMembership([{ type: 'remove', id }]));
+    await world.wipe(3);
+    await world.clock.advance(1000);
+    await world.start(3, { peers, whenEmpty: 'join' });
+    await world.clock.advance(2000);
+    await world.clock.until(world.process(1).node.changeMembership([{ type: 'addLearner', id: 3 }]));
+    await world.clock.until(world.process(3).node.waitFor(({ members }) => members.learners.length > 0));
+    await write(world, 3);
+  });
+
   it('after it was connected without being a member, and only then is its storage remembered', async () => {
     await using world = new World();
     await found(world);

@@ -174,6 +174,7 @@ export class CoreLoop {
       promised: () => `${raft.term} ${raft.commit}`,
       newMark: () => randomUuid(random),
       isMember: (id: NodeId) => this.#isMember(id),
+      isRemoved: () => this.removal.seemsRemoved(),
       removedAt: (id: NodeId) => this.#removedAt(id),
     };
     network?.start(identity, state, {

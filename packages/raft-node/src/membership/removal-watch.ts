@@ -48,12 +48,13 @@ export class RemovalWatch {
   onTick(): void {
     const { isLeader, timeoutTicks, applied, onRemoved } = this.#parts;
     this.#silentTicks++;
-    if (this.#isRemoved || isLeader() || this.#silentTicks <= timeoutTicks || !this.#seemsRemoved()) return;
+    if (this.#isRemoved || isLeader() || this.#silentTicks <= timeoutTicks || !this.seemsRemoved()) return;
     this.#isRemoved = true;
     onRemoved(Math.max(this.#reportedIndex, applied()) as LogIndex);
   }
 
-  #seemsRemoved(): boolean {
+  /** Whether the log or a peer says so. The log may add this node again later. */
+  seemsRemoved(): boolean {
     const { self, applied, members } = this.#parts;
     const { voters } = members();
     // A node that joins has no membership yet.

@@ -14,7 +14,7 @@ import type { Peer } from '@streambus/transport';
  *   removed the receiver from the cluster.
  * - `refuse`: the sender knows another storage of the receiver, or a later state of this one, and ignores its messages.
  *   `storageId` and `firstVoters` are the sender's, whose introduction the receiver may have missed; older versions
- *   send neither.
+ *   send neither. `isRemoved` is true if the sender was removed from the cluster.
  */
 export type Introduction =
   | {
@@ -32,6 +32,7 @@ export type Introduction =
       readonly type: 'refuse';
       readonly knownStorageId: string;
       readonly isOlderCopy?: boolean;
+      readonly isRemoved?: boolean;
       readonly storageId?: string;
       readonly firstVoters?: readonly number[];
     };

@@ -20,6 +20,7 @@ class Pair {
       storageId,
       knownPeers: createKnownPeersInMemory(),
       isMember: () => true,
+      isRemoved: () => false,
       removedAt: () => undefined,
       onRemoved: () => {},
       isNew: () => false,
@@ -101,6 +102,7 @@ describe('introductions', () => {
     const introductions = new Introductions({
       storageId: 'a',
       isMember: () => true,
+      isRemoved: () => false,
       removedAt: () => undefined,
       onRemoved: () => {},
       isNew: () => false,

@@ -28,6 +28,8 @@ export interface IntroductionsDependencies {
   readonly isMember: (id: NodeId) => boolean;
   /** The entry that removed this peer from the cluster; undefined for members and for nodes that never were one. */
   readonly removedAt: (id: NodeId) => number | undefined;
+  /** Whether this node was removed, according to its log or to a peer. */
+  readonly isRemoved: () => boolean;
   /** A peer reports that this node was removed. */
   readonly onRemoved: (index: number) => void;
   readonly logger: Logger;
@@ -256,11 +258,15 @@ export class Introductions {
   #refuse(to: NodeId, acquaintance: Acquaintance, reason: Pick<Refusal, 'knownStorageId' | 'isOlderCopy'>): void {
     // A group can restart with other storage while the connection stays.
     acquaintance.acceptedHere = false;
-    const { send, storageId } = this.#parts;
-    send(to, { type: 'refuse', ...reason, storageId, firstVoters: this.#firstVoters });
+    const { send, storageId, isRemoved } = this.#parts;
+    const sender = { storageId, firstVoters: this.#firstVoters, ...(isRemoved() && { isRemoved: true }) };
+    send(to, { type: 'refuse', ...reason, ...sender });
   }
 
   #refused(by: NodeId, { latest }: Acquaintance, refusal: Refusal): void {
+    // A removed node gets no entries, so it never learns that this node was added again.
+    const hasJoined = this.#parts.firstVoters.length === 0;
+    if (refusal.isRemoved === true && refusal.isOlderCopy !== true && hasJoined) return;
     const { storageId = latest?.storageId, firstVoters = latest?.firstVoters ?? [] } = refusal;
     const known = this.#parts.knownPeers.storageIdOf(by);
     // Within one cluster, two nodes cannot each have known a predecessor of the other.

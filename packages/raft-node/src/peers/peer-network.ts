@@ -107,7 +107,10 @@ export class PeerNetwork {
   /** Starts to deliver messages. Earlier ones are lost, which Raft allows. */
   start(
     identity: PeerNetworkIdentity,
-    state: Pick<IntroductionsDependencies, 'leader' | 'isNew' | 'promised' | 'newMark' | 'isMember' | 'removedAt'>,
+    state: Pick<
+      IntroductionsDependencies,
+      'leader' | 'isNew' | 'promised' | 'newMark' | 'isMember' | 'isRemoved' | 'removedAt'
+    >,
     handlers: PeerNetworkHandlers,
   ): void {
     const { transport, channels, addresses, logger } = this.#parts;
