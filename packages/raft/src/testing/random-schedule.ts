@@ -110,6 +110,8 @@ class Schedule {
 
   recover(): RandomScheduleReport {
     const cluster = this.#cluster;
+    // Random steps almost never keep a duplicate in flight for a whole election.
+    if (this.#faults.duplicate > 0) this.#replayRead(this.#pick(cluster.nodes));
     this.#heal();
     for (const node of cluster.nodes) if (!node.running) cluster.restart(node.id);
     const recoveryTicks = cluster.tickUntil(() => hasConverged(cluster) || this.#isStuck(), maxRecoveryTicks);
@@ -133,7 +135,6 @@ class Schedule {
       { weight: 40, run: () => this.#deliverSome() },
       { weight: this.#pick([0, 10, 20]), run: () => this.#flow() },
       { weight: this.#pick([0, 8, 25]), run: (node) => this.#depose(node) },
-      { weight: this.#pick([0, 0, 2]), run: (node) => this.#replayRead(node) },
       { weight: 20, run: (node) => this.#work(node) },
       this.#passTime(),
       { weight: 15, run: (node) => this.#propose(this.#leaderOr(node)) },
@@ -247,16 +248,16 @@ class Schedule {
   #replayRead(follower: MemoryNode): void {
     const node = this.#cluster.nodes.find(({ running, raft }) => running && raft.role === 'leader');
     if (node === undefined || node === follower) return;
-    this.#faults.duplicate += 1;
     this.#heal();
     this.#read(follower);
-    for (let flows = 0; flows < 4; flows += 1) this.#flow();
+    for (let flows = 0; flows < 6; flows += 1) this.#flow();
     this.#delayed.add(node.id);
     for (const other of this.#cluster.nodes) if (other !== node && other.running) other.raft.forgetLeader();
     this.#campaign(follower);
     for (let flows = 0; flows < 8; flows += 1) this.#flow();
     this.#read(node);
-    const received = this.#readMessages.filter(({ to }) => to === node.id);
+    const { progress } = node.raft.status();
+    const received = this.#readMessages.filter(({ from, to }) => to === node.id && progress.has(from));
     for (const type of [MessageType.readIndex, MessageType.heartbeatResponse]) {
       for (const message of received) if (message.type === type) this.#try(node, () => node.raft.step(message));
     }
