@@ -17,6 +17,7 @@ function createEcho(): { readonly streams: PeerStreams; readonly listener: Trans
     },
     receive(_channel, given) {
       handler = given as never;
+      return () => {};
     },
     subscribe(given) {
       listener = given;
