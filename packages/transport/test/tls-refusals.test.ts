@@ -210,7 +210,7 @@ describe.concurrent('a node with TLS and one without', () => {
       bare.transport.setPeers([secure.asPeer]);
       const detail = /wrong version number; this node uses TLS with every peer/;
       await logged(secure, 'refused a handshake', { reason: 'malformed', detail });
-      const seen = /this node does not use TLS, perhaps the peer does/;
+      const seen = /it requires TLS, which this node does not use/;
       await logged(bare, 'cannot connect to a peer', { peer: secureId, failure: 'lost', detail: seen });
       expect(bare.metricsOf(secureId).connectFailures.lost).toBeGreaterThan(0);
       expect(secure.transport.metrics().refusedHandshakes.malformed).toBeGreaterThan(0);

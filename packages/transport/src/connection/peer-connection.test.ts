@@ -170,14 +170,36 @@ describe('what waits leaves', () => {
     for (let count = 0; count < 40; count++) send(count % 2 === 0 ? 'normal' : 'bulk', 60_000);
     await clock.settle();
     const arrived = peer.take().length;
-    expect(arrived).toBe(Math.ceil((1024 * 1024) / 60_005));
+    expect(arrived).toBe(Math.ceil(65_536 / 60_005));
     send('urgent', 10);
     await clock.settle();
     expect(peer.take()).toMatchObject([{ type: 'message', channel: 0 }]);
     expect(connection.window.inflightBytes).toBe(arrived * 60_005 + 15);
-    peer.say(counterFrame('acknowledge', 5 * 60_005));
+    peer.say(counterFrame('acknowledge', arrived * 60_005));
     await clock.settle();
-    expect(peer.take().length).toBeGreaterThanOrEqual(5);
+    expect(peer.take().length).toBeGreaterThan(arrived);
+  });
+
+  it.each([
+    [1, 1, 18],
+    [200, 300, 18],
+    [1, 500, 2],
+  ])('with a round trip of %i ms and a delay of %i ms, %i messages at a time', async (roundTripMs, delayMs, count) => {
+    const { clock, connection, peer, send } = await createWorld({
+      network: { highWaterMarkBytes: 2 ** 30, transitBytes: 2 ** 30 },
+    });
+    connection.start();
+    await clock.advance(roundTripMs);
+    peer.say(counterFrame('pong', 1));
+    await clock.settle();
+    for (let sent = 0; sent < 60; sent++) send('bulk', 60_000);
+    for (let round = 0; round < 4; round++) {
+      await clock.advance(delayMs);
+      peer.take();
+      peer.say(counterFrame('acknowledge', connection.window.sentBytes));
+    }
+    await clock.settle();
+    expect(peer.take().filter(({ type }) => type === 'message')).toHaveLength(count);
   });
 });
 

@@ -5,6 +5,7 @@ import { type PeerDownReason, peerDownReasons } from '../api/reasons.ts';
 import { splitPrefix } from '../send/carried-message.ts';
 import { FlightWindow, maxWindowBytes } from '../send/flight-window.ts';
 import type { Outbox } from '../send/outbox.ts';
+import { SlowStart } from '../send/slow-start.ts';
 import { WriteBatch } from '../send/write-batch.ts';
 import { counterBytes, frameKind, goodbyeBytes, maxChunkBytes } from '../wire/frame.ts';
 import { FrameReader, type FrameSink } from '../wire/frame-reader.ts';
@@ -57,6 +58,7 @@ export class PeerConnection implements FrameSink {
   readonly hello: Hello;
   readonly establishedMs: number;
   readonly window: FlightWindow = new FlightWindow();
+  readonly #slowStart = new SlowStart();
   readonly #options: PeerConnectionOptions;
   readonly #dependencies: PeerConnectionDependencies;
   readonly #reader: FrameReader;
@@ -112,6 +114,11 @@ export class PeerConnection implements FrameSink {
         onIdle: () => this.#fail('silent', `nothing arrived for ${options.idleTimeoutMs} ms`),
       },
     );
+  }
+
+  /** The bytes that may be in flight now. */
+  get windowBytes(): number {
+    return Math.min(this.window.windowBytes, this.#slowStart.limitBytes);
   }
 
   /** Starts to read and write. The first frame is a ping, which also tells the acceptor that its hello has arrived. */
@@ -224,7 +231,9 @@ export class PeerConnection implements FrameSink {
 
   onPong(token: number): void {
     if (this.#ping?.token !== token) return;
-    this.#dependencies.traffic.noteRoundTrip(this.#dependencies.clock.monotonicMs() - this.#ping.sentMs);
+    const nowMs = this.#dependencies.clock.monotonicMs();
+    this.#dependencies.traffic.noteRoundTrip(nowMs - this.#ping.sentMs);
+    this.#slowStart.roundTripMs.note(nowMs - this.#ping.sentMs, nowMs);
     this.#ping = undefined;
   }
 
@@ -233,7 +242,7 @@ export class PeerConnection implements FrameSink {
     if (receivedBytes > window.sentBytes || receivedBytes < window.sentBytes - window.inflightBytes) {
       throw new ProtocolViolation(`an acknowledgement of ${receivedBytes} bytes where ${window.sentBytes} were sent`);
     }
-    window.acknowledged(receivedBytes, this.#dependencies.clock.monotonicMs());
+    this.#slowStart.acknowledged(window.acknowledged(receivedBytes, this.#dependencies.clock.monotonicMs()));
     this.requestFlush();
   }
 
@@ -278,7 +287,7 @@ export class PeerConnection implements FrameSink {
     const { clock, link, outbox, traffic } = this.#dependencies;
     const nowMs = clock.monotonicMs();
     this.#writeControl(nowMs);
-    const messageBytes = outbox.fill(this.#batch, maxWriteBytes, this.window.room(), nowMs);
+    const messageBytes = outbox.fill(this.#batch, maxWriteBytes, this.#room(), nowMs);
     if (messageBytes > 0) this.window.sent(messageBytes, nowMs);
     if (this.#batch.bytes === 0) return;
     traffic.sentBytes += this.#batch.bytes;
@@ -287,7 +296,11 @@ export class PeerConnection implements FrameSink {
     this.#socketFull = !link.write(this.#batch.take(), onSent);
     this.#noteFlushed();
     if (messageBytes > 0) this.#dependencies.onSent();
-    if (outbox.hasReady(this.window.room())) this.requestFlush();
+    if (outbox.hasReady(this.#room())) this.requestFlush();
+  }
+
+  #room(): number {
+    return Math.min(this.window.room(), this.#slowStart.room(this.window.inflightBytes));
   }
 
   #noteFlushed(): void {

@@ -179,7 +179,7 @@ function failedBy(thrown: unknown, security: LinkSecurity | undefined): FailedAt
   if (thrown instanceof TlsError) return failed(tlsFailures[thrown.code], describeTlsError(thrown));
   // A peer that expects TLS closes the connection without a readable message.
   if (thrown instanceof HandshakeLost && security === undefined) {
-    return failed('lost', `${message}; this node does not use TLS, perhaps the peer does`);
+    return failed('lost', `${message}; either the peer has stopped, or it requires TLS, which this node does not use`);
   }
   if (!(thrown instanceof NetworkError)) return failed('lost', message);
   return failed(thrown.code === 'NETWORK_REFUSED' ? 'refused' : 'unreachable', message);

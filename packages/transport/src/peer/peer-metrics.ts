@@ -23,7 +23,7 @@ export function peerMetrics(peer: RemotePeer): PeerMetrics {
     lastRoundTripMs: traffic.lastRoundTripMs,
     roundTripMs: snapshotOf(traffic.roundTripMs),
     inflightBytes: connection?.window.inflightBytes ?? 0,
-    windowBytes: connection?.window.windowBytes ?? 0,
+    windowBytes: connection?.windowBytes ?? 0,
     channels: Object.fromEntries(channels),
   };
 }

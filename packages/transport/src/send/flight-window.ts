@@ -1,3 +1,5 @@
+import { RecentMinimum } from './recent-minimum.ts';
+
 /** The minimum window. Any cluster network delivers at least this much in three milliseconds. */
 const minWindowBytes = 256 * 1024;
 const initialWindowBytes = 1024 * 1024;
@@ -5,9 +7,6 @@ export const maxWindowBytes: number = 16 * 1024 * 1024;
 
 /** Target for the queueing delay, on top of the network's base delay. */
 const maxQueueingMs = 3;
-
-/** How long the lowest measured delay is used as the network's base delay. */
-const baseDelayKeptMs = 10_000;
 
 /** Writes within this time share one time stamp. */
 const markEveryMs = 1;
@@ -41,9 +40,7 @@ export class FlightWindow {
    * The window is not reduced again until these bytes, which were in flight at the last reduction, are acknowledged.
    */
   #noCutUntilBytes = 0;
-  #baseDelayMs = Number.POSITIVE_INFINITY;
-  #lastBaseDelayMs = Number.POSITIVE_INFINITY;
-  #baseSinceMs = 0;
+  readonly #baseDelayMs = new RecentMinimum();
   readonly #markBytes: number[] = [];
   readonly #markTimesMs: number[] = [];
   /** Bytes up to this position have no time stamp any more. */
@@ -80,19 +77,23 @@ export class FlightWindow {
     if (this.#markBytes.length > maxMarks) this.#forgetMarks(1);
   }
 
-  /** @param totalBytes - since the start of the connection; not less than before and not more than was sent */
-  acknowledged(totalBytes: number, nowMs: number): void {
+  /**
+   * @param totalBytes - since the start of the connection; not less than before and not more than was sent
+   * @returns the delay of the last acknowledged byte, if it is known
+   */
+  acknowledged(totalBytes: number, nowMs: number): number | undefined {
     const gainedBytes = totalBytes - this.#acknowledgedBytes;
     this.#acknowledgedBytes = totalBytes;
     // No new bytes, or their time stamp was dropped.
-    if (gainedBytes === 0 || totalBytes <= this.#forgottenBytes) return;
+    if (gainedBytes === 0 || totalBytes <= this.#forgottenBytes) return undefined;
     const mark = this.#markBytes.findIndex((bytes) => bytes >= totalBytes);
     const delayMs = nowMs - (this.#markTimesMs[mark] as number);
     this.#forgetMarks(mark);
-    this.#noteDelay(delayMs, nowMs);
-    if (delayMs > Math.min(this.#baseDelayMs, this.#lastBaseDelayMs) + maxQueueingMs) this.#cut(totalBytes);
+    this.#baseDelayMs.note(delayMs, nowMs);
+    if (delayMs > this.#baseDelayMs.value + maxQueueingMs) this.#cut(totalBytes);
     else if (this.#wasLimit) this.#grow(gainedBytes);
     this.#wasLimit = false;
+    return delayMs;
   }
 
   #grow(gainedBytes: number): void {
@@ -104,15 +105,6 @@ export class FlightWindow {
     this.#windowBytes = Math.max(minWindowBytes, Math.floor((this.#windowBytes * 3) / 4));
     this.#noCutUntilBytes = this.#sentBytes;
     this.#growth = laterGrowth;
-  }
-
-  #noteDelay(delayMs: number, nowMs: number): void {
-    if (nowMs - this.#baseSinceMs > baseDelayKeptMs) {
-      this.#lastBaseDelayMs = this.#baseDelayMs;
-      this.#baseDelayMs = Number.POSITIVE_INFINITY;
-      this.#baseSinceMs = nowMs;
-    }
-    this.#baseDelayMs = Math.min(this.#baseDelayMs, delayMs);
   }
 
   #forgetMarks(count: number): void {
