@@ -4,10 +4,19 @@ import { describe, expect, it } from 'vitest';
 import { appendFrames, bytesOf, createBench, directory, frame } from './support/test-log.ts';
 
 describe('retain', () => {
+  it("takes the time from the log's clock, and an interval needs no intervalBytes", async () => {
+    const { open, clock } = createBench();
+    const { log } = await open({ sync: { kind: 'interval', intervalMs: 10 } });
+    await clock.until(log.whenDurable(appendFrames(log, 2)));
+    expect(await clock.until(log.retain({ retentionMs: 1000 }))).toBe(0);
+    await clock.advance(2000);
+    expect(await clock.until(log.retain({ retentionMs: 1000 }))).toBe(1);
+  });
+
   const limits = ['retentionMs', 'retentionBytes', 'belowOffset'];
   const cases = limits.flatMap((key) => [-1, null, Number.NaN, '5'].map((value) => [key, value] as const));
 
-  it.each([...cases, ['nowMs', undefined] as const])('refuses %s: %j, and removes nothing', async (key, value) => {
+  it.each([...cases, ['nowMs', null] as const])('refuses %s: %j, and removes nothing', async (key, value) => {
     const bench = createBench();
     const { log } = await bench.open({ segmentBytes: 1024 });
     appendFrames(log, 10, 400);

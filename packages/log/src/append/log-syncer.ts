@@ -80,7 +80,8 @@ export class LogSyncer {
   schedule(): void {
     const { sync } = this.#context.settings;
     if (sync.kind !== 'interval') return;
-    if (this.#state.writtenBytes - this.#state.durableBytes >= sync.intervalBytes) this.syncInBackground();
+    const { intervalBytes = Number.POSITIVE_INFINITY } = sync;
+    if (this.#state.writtenBytes - this.#state.durableBytes >= intervalBytes) this.syncInBackground();
     else this.#timer ??= this.#context.clock.setTimer(sync.intervalMs, () => this.syncInBackground());
   }
 

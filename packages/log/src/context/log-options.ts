@@ -8,12 +8,12 @@ import { directoryOf, integer, invalidOption, optionalPath } from './option-sche
  * When a written frame becomes durable.
  *
  * - `acked`: at once. Each write is followed by one sync that covers all frames of the write (group commit).
- * - `interval`: after `intervalMs` or `intervalBytes`, whichever comes first. A loss of power may lose later frames.
+ * - `interval`: after `intervalMs`, or earlier after `intervalBytes` if that is given. A loss of power may lose later frames.
  * - `os`: when the operating system writes its cache, when a segment is rolled and when the log is closed.
  */
 export type SyncPolicy =
   | { readonly kind: 'acked' }
-  | { readonly kind: 'interval'; readonly intervalMs: number; readonly intervalBytes: number }
+  | { readonly kind: 'interval'; readonly intervalMs: number; readonly intervalBytes?: number | undefined }
   | { readonly kind: 'os' };
 
 /** Settings that {@link Log.configure} can change while the log is open. */
@@ -122,7 +122,11 @@ const settingsShape = () => ({
   sync: z.optional(
     z.discriminatedUnion('kind', [
       z.object({ kind: z.literal('acked') }),
-      z.object({ kind: z.literal('interval'), intervalMs: integer(1, 2 ** 31 - 1), intervalBytes: integer(1) }),
+      z.object({
+        kind: z.literal('interval'),
+        intervalMs: integer(1, 2 ** 31 - 1),
+        intervalBytes: z.optional(integer(1)),
+      }),
       z.object({ kind: z.literal('os') }),
     ]),
   ),

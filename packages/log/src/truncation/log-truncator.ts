@@ -9,7 +9,7 @@ import { cutFile } from '../segment/cut-file.ts';
 import type { Segment, SegmentSummary } from '../segment/segment.ts';
 import { findCut, type SegmentCut } from '../segment/segment-reader.ts';
 import type { LogState } from '../state/log-state.ts';
-import type { RetainOptions } from './retention.ts';
+import type { RetainOptions, TimedRetainOptions } from './retention.ts';
 import { checkRetainOptions, countRemovable, isExpired } from './retention.ts';
 
 export interface LogTruncatorDependencies {
@@ -42,9 +42,10 @@ export class LogTruncator {
     this.#fail = fail;
   }
 
-  retain(options: RetainOptions): Promise<number> {
+  retain(given: RetainOptions): Promise<number> {
     return this.turn.run(async () => {
-      checkRetainOptions(options);
+      const { nowMs = this.#context.clock.wallTimeMs() } = checkRetainOptions(given);
+      const options = { ...given, nowMs };
       this.#requireOpen();
       await this.#parts.writer.turn.run(() => this.#sealExpired(options));
       const { segments, durableEndOffset, startOffset } = this.#state;
@@ -129,7 +130,7 @@ export class LogTruncator {
     return removable;
   }
 
-  async #sealExpired(options: RetainOptions): Promise<void> {
+  async #sealExpired(options: TimedRetainOptions): Promise<void> {
     const segment = this.#state.segments.last;
     const { failure, tail } = this.#state;
     if (failure !== undefined || segment === undefined || segment.sealed || segment.sizeBytes === 0) return;

@@ -4,8 +4,8 @@ import { invalidOption } from '../context/option-schemas.ts';
 import type { SegmentSummary } from '../segment/segment.ts';
 
 export interface RetainOptions {
-  /** Current wall-clock time. */
-  readonly nowMs: number;
+  /** Current wall-clock time. Default: that of the log's clock. */
+  readonly nowMs?: number;
   /**
    * Removes segments whose latest timestamp is older than this, in milliseconds. If the frames have no timestamps,
    * the time of the last append counts. Default: no limit.
@@ -19,16 +19,18 @@ export interface RetainOptions {
   readonly belowOffset?: number;
 }
 
+export type TimedRetainOptions = RetainOptions & { readonly nowMs: number };
+
 /** Refuses -1 and `null`, which mean "no limit" elsewhere and would remove everything here. */
 export const checkRetainOptions: OptionsReader<
   RetainOptions,
-  WithDefaults<RetainOptions, Exclude<keyof RetainOptions, 'nowMs'>>
+  WithDefaults<RetainOptions, keyof RetainOptions>
 > = defineOptions(
   'retain',
   () => {
     const limit = z.optional(z.custom<number>(is.number()[0], 'a number from 0, or undefined for no limit'));
     return z.object({
-      nowMs: z.number().check(z.gte(0)),
+      nowMs: z.optional(z.number().check(z.gte(0))),
       retentionMs: limit,
       retentionBytes: limit,
       belowOffset: limit,
@@ -38,7 +40,7 @@ export const checkRetainOptions: OptionsReader<
 );
 
 /** Whether all frames of a segment are older than the retention time. */
-export function isExpired(segment: SegmentSummary, { nowMs, retentionMs }: RetainOptions): boolean {
+export function isExpired(segment: SegmentSummary, { nowMs, retentionMs }: TimedRetainOptions): boolean {
   if (retentionMs === undefined) return false;
   const latestMs = segment.maxTimestampMs >= 0 ? segment.maxTimestampMs : segment.lastAppendMs;
   return nowMs - latestMs > retentionMs;
@@ -54,7 +56,7 @@ export function countRemovable(
   segments: readonly SegmentSummary[],
   sizeBytes: number,
   startOffset: number,
-  options: RetainOptions,
+  options: TimedRetainOptions,
 ): number {
   const { retentionBytes = Number.POSITIVE_INFINITY } = options;
   let remainingBytes = sizeBytes;
