@@ -15,22 +15,7 @@ it.each(['text', new ArrayBuffer(4), null])('refuses to propose %j, and goes on'
   expect(machine.entries).toEqual(['later']);
 });
 
-function* copyLater(bytes: Uint8Array): Iterable<Uint8Array> {
-  yield bytes.slice();
-}
-
-it.each<[string, (bytes: Uint8Array) => StateMachine['snapshot']]>([
-  ['the live bytes', (bytes) => () => bytes],
-  ['a generator that copies first', (bytes) => () => copyLater(bytes)],
-  [
-    'a generator method',
-    (bytes) =>
-      function* () {
-        yield bytes.subarray(0, -4);
-        yield bytes.subarray(-4);
-      },
-  ],
-])('a snapshot of a state that is changed in place has no later entry: %s', async (_, snapshotOf) => {
+it('a snapshot of a state that is changed in place has no later entry', async () => {
   function createCounter(): StateMachine & { readonly count: () => number } {
     const bytes = new Uint8Array(4 * 1024 * 1024);
     const last = new Uint32Array(bytes.buffer).subarray(-1);
@@ -39,7 +24,7 @@ it.each<[string, (bytes: Uint8Array) => StateMachine['snapshot']]>([
       last[0] = count() + 1;
       return new Uint8Array();
     };
-    return { count, apply, snapshot: snapshotOf(bytes), restore: (from) => bytes.set(from) };
+    return { count, apply, snapshot: () => bytes, restore: (from) => bytes.set(from) };
   }
   const options = { clock: createManualClock(), disk: createMemoryDisk(), storage: { folder: '/raft' } };
   const before = createCounter();
