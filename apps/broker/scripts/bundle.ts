@@ -161,15 +161,14 @@ function separateZodMini(): Plugin {
   };
 }
 
+/** Our own code keeps its lines, for stack traces, and loses only the indentation, which every start would read. */
 function removeWhitespace({ fileName, code, moduleIds }: OutputChunk): string {
-  if (
-    !moduleIds.some((id) =>
-      [awsModule, wireModule, apiModule, startLibrary, zodMiniModule].some((pattern) => pattern.test(id)),
-    )
-  )
-    return code;
   // Names stay, for stack traces and because the SDK compares those of classes.
-  return minifySync(fileName, code, { mangle: false, compress: false }).code;
+  const compact = minifySync(fileName, code, { mangle: false, compress: false }).code;
+  const patterns = [awsModule, wireModule, apiModule, startLibrary, zodMiniModule];
+  if (moduleIds.some((id) => patterns.some((pattern) => pattern.test(id)))) return compact;
+  // What is still indented in the compact form is the text of a template literal.
+  return compact.includes('\n\t') ? code : code.replaceAll(/^\t+/gm, '');
 }
 
 /** Escapes letters beyond ASCII, which are in text alone: a single one doubles the memory of a whole file, and the time to read it. */
