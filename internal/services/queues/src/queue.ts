@@ -4,6 +4,7 @@ import { partitionErrorName } from '@streambus/partitions';
 import { type Partition, PartitionError } from '@streambus/replication';
 import { type Clock, fallbackTo, type Logger, type Random, reportIfProgrammingError } from '@streambus/runtime';
 import { Dispatcher } from './delivery/dispatcher.ts';
+import { JobCache } from './delivery/job-cache.ts';
 import type { QueueSettings } from './delivery/queue-settings.ts';
 import { RateLimiter } from './delivery/rate-limiter.ts';
 import { expireFailedJobs, moveOldJobs } from './housekeeping.ts';
@@ -27,6 +28,7 @@ export interface QueueDependencies {
 export interface LoadedQueue {
   readonly log: QueueLog;
   readonly dispatcher: Dispatcher;
+  readonly cache: JobCache;
   readonly clock: Clock;
   /** The ids of the failed jobs whose retry is being written, in Latin-1. They are taken already. */
   readonly retriedIds: Set<string>;
@@ -91,6 +93,7 @@ export class Queue {
     if (loaded === undefined) return;
     if (this.partition.highWatermark < loaded.log.state.appliedOffset) this.end();
     loaded.dispatcher.refresh();
+    loaded.cache.tick();
     if (this.#isTidying || this.#settings.isMirrored || this.isOver) return;
     this.#isTidying = true;
     void this.#tidy(loaded.log)
@@ -136,9 +139,10 @@ export class Queue {
     log.state.onStarted = (count, timeMs) => limiter.take(count, timeMs);
     await log.whenApplied(partition.highWatermark);
     log.state.onStarted = undefined;
+    const cache = new JobCache(log, partition.partition, clock);
     const dispatcher = new Dispatcher({
-      partition: partition.partition,
       log,
+      cache,
       limiter,
       clock,
       settings,
@@ -146,11 +150,12 @@ export class Queue {
       onOutcome,
       onReadError: (thrown) => this.errorOf(thrown),
     });
-    log.listener = dispatcher;
+    log.listener = { onJobs: (batch, section) => cache.offer(batch, section), onApplied: () => dispatcher.refresh() };
     dispatcher.refresh();
     this.#loaded = {
       log,
       dispatcher,
+      cache,
       clock,
       retriedIds: new Set(),
       settings,

@@ -2,34 +2,25 @@ import { type AcquiredRecords, type DeliverySettings, isolatedFromCrashes } from
 import type { AcquireLimits, SharedPartition, WaitingFetch } from '@streambus/handlers';
 import type { ErrorName } from '@streambus/kafka';
 import type { Clock, Timer } from '@streambus/runtime';
-import type { JobBatch } from '../log/job-batch.ts';
-import { toJobBatch } from '../log/log-reader.ts';
-import type { JobChange, LogListener, QueueLog } from '../log/queue-log.ts';
+import type { JobChange, QueueLog } from '../log/queue-log.ts';
 import { changeTypes } from '../log/state-batch.ts';
 import { rowStates } from '../table/job-rows.ts';
 import { type JobTable, rowFlags } from '../table/job-table.ts';
+import type { JobCache } from './job-cache.ts';
 import { Leases } from './leases.ts';
 import type { QueueSettings } from './queue-settings.ts';
 import type { RateLimiter } from './rate-limiter.ts';
 
-const maxCachedBytes: number = 8 * 1024 * 1024;
-
 /** The number of delayed jobs that become waiting in one turn of the event loop. */
 const maxPromotedJobs = 2000;
-/** The number of jobs whose batches are read ahead. */
-const loadedJobs = 1000;
-/** With a longer backlog, new batches would be evicted before their turn. */
-const maxBacklogToCache = 5000;
-/** The cache is dropped when no worker has fetched for this long. */
-const idleMs = 10_000;
 /** Node.js limits the duration of timers. */
 const maxTimerMs = 60_000;
 /** A job with one of these flags may be with a worker of the previous leader, connected or not. */
 const handedOutFlags = rowFlags.started | rowFlags.suspect;
 
 export interface DispatcherDependencies {
-  readonly partition: number;
   readonly log: QueueLog;
+  readonly cache: Pick<JobCache, 'has' | 'load' | 'take'>;
   readonly limiter: RateLimiter;
   readonly clock: Clock;
   settings(): QueueSettings;
@@ -41,12 +32,11 @@ export interface DispatcherDependencies {
 }
 
 /** Hands the waiting jobs of a partition to the members of its share group, in the order of their due times. */
-export class Dispatcher implements SharedPartition, LogListener {
+export class Dispatcher implements SharedPartition {
   readonly deliveries: SharedPartition['deliveries'];
   readonly #dependencies: DispatcherDependencies;
   readonly #table: JobTable;
   readonly #leases: Leases;
-  readonly #cache = new BatchCache();
   /** Each fetch, with the number of changes that it has seen. The one that has waited longest is first. */
   readonly #waiting = new Map<WaitingFetch, number>();
   /**
@@ -60,7 +50,6 @@ export class Dispatcher implements SharedPartition, LogListener {
   readonly #earlierLocksEndMs: number;
   #changes = 0;
   #loading: Promise<ErrorName> | undefined;
-  #fetchedAtMs = Number.NEGATIVE_INFINITY;
   #timer: Timer | undefined;
   #timerAtMs = Number.POSITIVE_INFINITY;
 
@@ -135,16 +124,18 @@ export class Dispatcher implements SharedPartition, LogListener {
   /** Reports enough bytes for any fetch once a job is loaded, because no job should wait for others. */
   loadedBytes(wantedBytes: number): number {
     const row = this.#next();
-    return row !== undefined && this.#isLoaded(row) ? wantedBytes : 0;
+    return row !== undefined && this.#dependencies.cache.has(row) ? wantedBytes : 0;
   }
 
   loadNext(): ErrorName | Promise<ErrorName> {
-    this.#fetchedAtMs = this.#dependencies.clock.monotonicMs();
     const row = this.#next();
-    if (row === undefined || this.#isLoaded(row)) return 'NONE';
-    this.#loading ??= this.#load().finally(() => {
-      this.#loading = undefined;
-    });
+    if (row === undefined || this.#dependencies.cache.has(row)) return 'NONE';
+    this.#loading ??= this.#dependencies.cache
+      .load()
+      .then((): ErrorName => 'NONE', this.#dependencies.onReadError)
+      .finally(() => {
+        this.#loading = undefined;
+      });
     return this.#loading;
   }
 
@@ -153,7 +144,7 @@ export class Dispatcher implements SharedPartition, LogListener {
   }
 
   acquire(memberId: string, limits: AcquireLimits, maxBytes: number): ReturnType<SharedPartition['acquire']> {
-    const { limiter, clock, partition } = this.#dependencies;
+    const { limiter, clock, cache } = this.#dependencies;
     const table = this.#table;
     const startedMs = clock.wallTimeMs();
     const most = Math.min(limits.maxRecords, this.#room());
@@ -162,7 +153,7 @@ export class Dispatcher implements SharedPartition, LogListener {
       bytes += table.get(row, 'sizeBytes');
       // Kafka's clients do not run suspects alone automatically.
       const isAlone = !limits.reportsAttempts && table.has(row, rowFlags.suspect);
-      if (!this.#isLoaded(row) || (rows.length > 0 && (isAlone || bytes > maxBytes))) break;
+      if (!cache.has(row) || (rows.length > 0 && (isAlone || bytes > maxBytes))) break;
       if (table.has(row, handedOutFlags)) this.#addOrphanedLock(row, this.#earlierLocksEndMs);
       table.setState(row, rowStates.active);
       rows.push(row);
@@ -170,10 +161,7 @@ export class Dispatcher implements SharedPartition, LogListener {
     }
     if (rows.length > 0) limiter.take(rows.length, startedMs);
     rows.sort((one, other) => one - other);
-    const records = [...Map.groupBy(rows, (row) => table.batchOffsetOf(row))].flatMap(([baseOffset, some]) => {
-      const offsets = some.map((row) => table.offsetOf(row));
-      return this.#cache.get(baseOffset)?.toSend(offsets, partition) ?? [];
-    });
+    const records = cache.take(rows);
     return { acquired: this.#lease(rows, memberId, limits, startedMs), records };
   }
 
@@ -234,22 +222,12 @@ export class Dispatcher implements SharedPartition, LogListener {
     }
   }
 
-  onJobs(batch: Uint8Array, section: Uint8Array): void {
-    if (!this.#isIdle && this.#table.count(rowStates.waiting) < maxBacklogToCache)
-      this.#cache.add(toJobBatch(batch, section));
-  }
-
-  onApplied(): void {
-    this.refresh();
-  }
-
   /** Makes due jobs wait, ends expired locks, and wakes a worker. Call it when jobs, settings or the time have changed. */
   refresh(): void {
     const { clock } = this.#dependencies;
     if (this.isOver) return;
     this.#table.promoteDue(clock.wallTimeMs(), maxPromotedJobs);
     this.#leases.expireLocks(clock.monotonicMs());
-    if (this.#isIdle) this.#cache.clear();
     this.#changes++;
     this.wakeNext();
     this.#arm();
@@ -259,10 +237,6 @@ export class Dispatcher implements SharedPartition, LogListener {
   end(): void {
     this.#timer?.cancel();
     for (const fetch of [...this.#waiting.keys()]) fetch.wake();
-  }
-
-  get #isIdle(): boolean {
-    return this.#waiting.size === 0 && this.#dependencies.clock.monotonicMs() - this.#fetchedAtMs > idleMs;
   }
 
   /** The number of jobs that workers may get now. */
@@ -276,26 +250,6 @@ export class Dispatcher implements SharedPartition, LogListener {
   #next(): number | undefined {
     const row = this.#table.waiting.first;
     return row !== undefined && this.#room() > 0 ? row : undefined;
-  }
-
-  #isLoaded(row: number): boolean {
-    return this.#cache.get(this.#table.batchOffsetOf(row)) !== undefined;
-  }
-
-  async #load(): Promise<ErrorName> {
-    const { log, onReadError } = this.#dependencies;
-    try {
-      // Forgets the jobs that DeleteRecords has removed.
-      await log.whenApplied(0);
-      const wanted = new Set(this.#table.waiting.peek(loadedJobs).map((row) => this.#table.batchOffsetOf(row)));
-      const missing = [...wanted].filter((baseOffset) => this.#cache.get(baseOffset) === undefined);
-      const batches = await log.reader.load(missing, maxCachedBytes / 4);
-      // The batch of the next job is added last, so that large ones after it do not evict it.
-      for (const batch of [...batches.values()].reverse()) this.#cache.add(batch);
-      return 'NONE';
-    } catch (thrown) {
-      return onReadError(thrown);
-    }
   }
 
   /** One timer serves the next due job, the next lock timeout and the rate limit. */
@@ -317,37 +271,5 @@ export class Dispatcher implements SharedPartition, LogListener {
       this.#timerAtMs = Number.POSITIVE_INFINITY;
       this.refresh();
     });
-  }
-}
-
-/** The batches with the jobs that workers get next, by base offset. The one that was added first is evicted first. */
-class BatchCache {
-  readonly #batches = new Map<number, JobBatch>();
-  #bytes = 0;
-
-  get(baseOffset: number): JobBatch | undefined {
-    return this.#batches.get(baseOffset);
-  }
-
-  add(batch: JobBatch): void {
-    this.#delete(batch.baseOffset);
-    if (this.#bytes + batch.sizeBytes > maxCachedBytes) {
-      for (const baseOffset of this.#batches.keys()) {
-        this.#delete(baseOffset);
-        if (this.#bytes + batch.sizeBytes <= 0.75 * maxCachedBytes) break;
-      }
-    }
-    this.#batches.set(batch.baseOffset, batch);
-    this.#bytes += batch.sizeBytes;
-  }
-
-  clear(): void {
-    this.#batches.clear();
-    this.#bytes = 0;
-  }
-
-  #delete(baseOffset: number): void {
-    this.#bytes -= this.#batches.get(baseOffset)?.sizeBytes ?? 0;
-    this.#batches.delete(baseOffset);
   }
 }
