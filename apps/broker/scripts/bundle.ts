@@ -167,7 +167,7 @@ function removeWhitespace({ fileName, code, moduleIds }: OutputChunk): string {
   const compact = minifySync(fileName, code, { mangle: false, compress: false }).code;
   const patterns = [awsModule, wireModule, apiModule, startLibrary, zodMiniModule];
   if (moduleIds.some((id) => patterns.some((pattern) => pattern.test(id)))) return compact;
-  // What is still indented in the compact form is the text of a template literal.
+  // Indentation that remains in the compact form is the text of a template literal.
   return compact.includes('\n\t') ? code : code.replaceAll(/^\t+/gm, '');
 }
 

@@ -1,8 +1,9 @@
 import { isIP } from 'node:net';
-import * as tls from 'node:tls';
+import type * as tls from 'node:tls';
 import { assert } from '../base/assert.ts';
 import { type Connection, formatAddress } from '../ports/network.ts';
 import { TlsError } from '../ports/tls.ts';
+import { loadTls } from './load-net.ts';
 import { nodeClock } from './node-clock.ts';
 import { NodeConnection } from './node-connection.ts';
 import { reasonOf } from './node-errors.ts';
@@ -33,7 +34,7 @@ export function secureClientConnection(
   const remote = formatAddress(connection.remoteAddress);
   const socket = connection.giveAway();
   return new Promise((resolve, reject) => {
-    const secured = tls.connect({ ...(isIP(host) === 0 && { servername: host }), ...options, socket, host });
+    const secured = loadTls().connect({ ...(isIP(host) === 0 && { servername: host }), ...options, socket, host });
     const fail = (code: 'TLS_HANDSHAKE' | 'TLS_TIMEOUT' | 'TLS_CLOSED', why: string, cause?: Error): void => {
       timer.cancel();
       secured.destroy();

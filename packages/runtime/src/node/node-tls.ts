@@ -1,5 +1,5 @@
 import type * as net from 'node:net';
-import * as tls from 'node:tls';
+import type * as tls from 'node:tls';
 import { assert } from '../base/assert.ts';
 import { toError } from '../base/errors.ts';
 import { type Connection, formatAddress } from '../ports/network.ts';
@@ -13,6 +13,7 @@ import {
   type TlsSecureOptions,
 } from '../ports/tls.ts';
 import { describeCertificate, readCredentials } from '../ports/tls-certificates.ts';
+import { loadTls } from './load-net.ts';
 import { nodeClock } from './node-clock.ts';
 import { NodeConnection } from './node-connection.ts';
 import { isOfOpenSsl, reasonOf } from './node-errors.ts';
@@ -121,7 +122,7 @@ function handshake(
 
 /** The client role. The caller decides which host it trusts, so no host name is sent or verified. */
 function connect(socket: net.Socket, secureContext: tls.SecureContext, handlers: HandshakeHandlers): void {
-  const secured = tls.connect({
+  const secured = loadTls().connect({
     socket,
     secureContext,
     rejectUnauthorized: false,
@@ -154,7 +155,7 @@ function prepareCredentials(credentials: TlsCredentials): PreparedCredentials {
     minVersion: 'TLSv1.3',
   };
   try {
-    const context = tls.createSecureContext(options);
+    const context = loadTls().createSecureContext(options);
     return { certificate: describeCertificate(chain[0]), context, acceptor: new TlsAcceptor(options) };
   } catch (error) {
     const cause = toError(error);

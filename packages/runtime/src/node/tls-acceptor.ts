@@ -1,6 +1,7 @@
 import { constants } from 'node:crypto';
 import type * as net from 'node:net';
-import * as tls from 'node:tls';
+import type * as tls from 'node:tls';
+import { loadTls } from './load-net.ts';
 
 export interface HandshakeHandlers {
   onSecure(socket: tls.TLSSocket): void;
@@ -17,7 +18,7 @@ export class TlsAcceptor {
   readonly #waiting = new Map<string, HandshakeHandlers>();
 
   constructor(options: tls.TlsOptions) {
-    this.#server = tls.createServer({
+    this.#server = loadTls().createServer({
       requestCert: true,
       ...options,
       rejectUnauthorized: false,
