@@ -49,6 +49,6 @@ it('uses the disk of the shared resources', async () => {
 it('refuses two different directories', async () => {
   await expect(openLog({ directory: '/one', folder: '/other' }, { disk: createMemoryDisk() })).rejects.toMatchObject({
     code: 'LOG_INVALID_OPTION',
-    message: 'directory is /one, but its alias folder is /other; give only one',
+    message: 'directory of openLog is "/one" and folder "/other"; give only one of them',
   });
 });

@@ -16,6 +16,7 @@ export {
   type OptionsReader,
   type WithDefaults,
 } from './arguments/define-options.ts';
+export { directoryOf } from './arguments/directory-option.ts';
 export { is, type Rule, showValue } from './arguments/rules.ts';
 export { warnOnce } from './arguments/unknown-keys.ts';
 export { assert, assertNever, assertSafeCount, InvariantError, requireBytes } from './base/assert.ts';

@@ -1,8 +1,8 @@
-import { defineOptions, type Logger, type OptionsReader, type WithDefaults } from '@streambus/runtime';
+import { defineOptions, directoryOf, is, type Logger, type OptionsReader, type WithDefaults } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import { checksummedFrames } from '../frames/checksummed-frames.ts';
 import { type FrameFormat, isFrameFormat } from '../frames/frame-format.ts';
-import { directoryOf, integer, invalidOption, optionalPath } from './option-schemas.ts';
+import { invalidOption, optionalPath } from './option-schemas.ts';
 
 /**
  * When a written frame becomes durable.
@@ -124,19 +124,19 @@ const settingsShape = () => ({
       z.object({ kind: z.literal('acked') }),
       z.object({
         kind: z.literal('interval'),
-        intervalMs: integer(1, 2 ** 31 - 1),
-        intervalBytes: z.optional(integer(1)),
+        intervalMs: z.custom<number>(...is.integer(1, 2 ** 31 - 1)),
+        intervalBytes: z.optional(z.custom<number>(...is.integer(1))),
       }),
       z.object({ kind: z.literal('os') }),
     ]),
   ),
-  segmentBytes: z.optional(integer(1, maxSegmentBytes)),
-  segmentAgeMs: z.optional(integer(1)),
-  indexIntervalBytes: z.optional(integer(1, maxSegmentBytes)),
-  maxFrameBytes: z.optional(integer(1, maxSegmentBytes)),
-  maxQueuedBytes: z.optional(integer(1)),
-  tailCacheBytes: z.optional(integer(0)),
-  checkpointBytes: z.optional(integer(1)),
+  segmentBytes: z.optional(z.custom<number>(...is.integer(1, maxSegmentBytes))),
+  segmentAgeMs: z.optional(z.custom<number>(...is.integer(1))),
+  indexIntervalBytes: z.optional(z.custom<number>(...is.integer(1, maxSegmentBytes))),
+  maxFrameBytes: z.optional(z.custom<number>(...is.integer(1, maxSegmentBytes))),
+  maxQueuedBytes: z.optional(z.custom<number>(...is.integer(1))),
+  tailCacheBytes: z.optional(z.custom<number>(...is.integer(0))),
+  checkpointBytes: z.optional(z.custom<number>(...is.integer(1))),
 });
 
 type GivenSettings = WithDefaults<LogSettings, keyof LogSettings>;
@@ -157,7 +157,7 @@ export const readLogOptions: OptionsReader<
       directory: optionalPath(),
       folder: optionalPath(),
       format: z._default(z.custom<FrameFormat>(...isFrameFormat), () => checksummedFrames),
-      initialOffset: z._default(integer(0), 0),
+      initialOffset: z._default(z.custom<number>(...is.integer(0)), 0),
       offsets: z._default(z.enum(['dense', 'sparse']), 'dense'),
       verify: z._default(z.enum(['tail', 'all']), 'tail'),
       isNew: z._default(z.boolean(), false),
@@ -177,7 +177,7 @@ export interface ResolvedOptions extends Required<Omit<LogOptions, keyof LogSett
 export function resolveOptions(options: LogOptions, sharesResources: boolean, logger?: Logger): ResolvedOptions {
   const given = readLogOptions(options, logger);
   const { format, initialOffset, offsets, verify, isNew, lock = !sharesResources, readOnly } = given;
-  const [directory, settings] = [directoryOf(given), merge(defaults, given)];
+  const [directory, settings] = [directoryOf('openLog', given, invalidOption), merge(defaults, given)];
   return { directory, format, initialOffset, offsets, verify, isNew, lock: lock && !readOnly, readOnly, settings };
 }
 

@@ -9,7 +9,7 @@ import {
 } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import { defaultDisk } from '../context/default-disk.ts';
-import { integer, invalidOption } from '../context/option-schemas.ts';
+import { invalidOption } from '../context/option-schemas.ts';
 import type { Journal } from '../journal/journal.ts';
 import { LogJournal } from '../journal/log-journal.ts';
 import { type LogResources, type LogResourcesOptions, SharedResources } from '../resources/log-resources.ts';
@@ -20,10 +20,10 @@ const readOptions: OptionsReader<LogResourcesOptions, Required<LogResourcesOptio
   'createLogResources',
   () =>
     z.object({
-      maxOpenFiles: z._default(integer(0), 256),
-      maxTailCacheBytes: z._default(integer(0), 64 * mebibyte),
-      maxIndexCacheBytes: z._default(integer(0), 16 * mebibyte),
-      maxReadAheadBytes: z._default(integer(0), 16 * mebibyte),
+      maxOpenFiles: z._default(z.custom<number>(...is.integer(0)), 256),
+      maxTailCacheBytes: z._default(z.custom<number>(...is.integer(0)), 64 * mebibyte),
+      maxIndexCacheBytes: z._default(z.custom<number>(...is.integer(0)), 16 * mebibyte),
+      maxReadAheadBytes: z._default(z.custom<number>(...is.integer(0)), 16 * mebibyte),
     }),
   invalidOption,
 );

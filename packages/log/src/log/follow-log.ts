@@ -2,7 +2,7 @@ import { defineOptions, is, type OptionsReader, type WithDefaults } from '@strea
 import * as z from 'zod/mini';
 import { LogError } from '../context/errors.ts';
 import type { LogContext } from '../context/log-context.ts';
-import { integer, invalidOption } from '../context/option-schemas.ts';
+import { invalidOption } from '../context/option-schemas.ts';
 import { type FrameView, framesIn } from '../frames/frames-in.ts';
 import type { LogRead } from '../segment/log-read.ts';
 import type { Follower } from '../state/followers.ts';
@@ -37,7 +37,7 @@ export const readFollowOptions: OptionsReader<FollowOptions, FollowSettings> = d
     z.object({
       signal: z.optional(z.custom<AbortSignal>(...is.signal)),
       durable: z._default(z.boolean(), false),
-      maxBytes: z._default(integer(0), 64 * 1024),
+      maxBytes: z._default(z.custom<number>(...is.integer(0)), 64 * 1024),
     }),
   invalidOption,
 );

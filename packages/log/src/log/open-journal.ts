@@ -6,6 +6,7 @@ import {
   type Disk,
   type DiskLock,
   defineOptions,
+  directoryOf,
   is,
   type Logger,
   makeDurableDirectory,
@@ -19,7 +20,7 @@ import { nodeClock, nodeRandom } from '@streambus/runtime/node';
 import * as z from 'zod/mini';
 import { defaultDisk } from '../context/default-disk.ts';
 import { toLogError } from '../context/errors.ts';
-import { directoryOf, integer, invalidOption, optionalPath, path } from '../context/option-schemas.ts';
+import { invalidOption, optionalPath, path } from '../context/option-schemas.ts';
 import type { Journal } from '../journal/journal.ts';
 import { LogJournal } from '../journal/log-journal.ts';
 import { MissingLogs } from '../recovery/missing-logs.ts';
@@ -93,9 +94,9 @@ const readOptions: OptionsReader<
       directory: optionalPath(),
       folder: optionalPath(),
       root: path(),
-      fileBytes: z._default(integer(64 * kibibyte, 2 ** 31 - 1), 32 * 1024 * kibibyte),
+      fileBytes: z._default(z.custom<number>(...is.integer(64 * kibibyte, 2 ** 31 - 1)), 32 * 1024 * kibibyte),
       maxWriteBytes: z._default(z.custom<number>(...is.number()), 8 * kibibyte),
-      segmentWriteDelayMs: z._default(integer(0), 0),
+      segmentWriteDelayMs: z._default(z.custom<number>(...is.integer(0)), 0),
       strict: z._default(z.boolean(), true),
       lock: z._default(z.boolean(), true),
       expectsLog: z.optional(z.custom<JournalOptions['expectsLog']>(...is.function)),
@@ -122,7 +123,7 @@ export async function openJournal(
   });
   const settings = readOptions(options, dependencies.logger);
   const { fileBytes, maxWriteBytes, segmentWriteDelayMs, strict } = settings;
-  const directory = withoutTrailingSlash(directoryOf(settings));
+  const directory = withoutTrailingSlash(directoryOf('openJournal', settings, invalidOption));
   const root = withoutTrailingSlash(settings.root);
   const { disk = defaultDisk(), clock = nodeClock, random = nodeRandom, logger = silentLogger } = dependencies;
   const ports = { disk, clock, random, logger };

@@ -4,6 +4,7 @@ import {
   type Disk,
   DiskError,
   defineOptions,
+  directoryOf,
   is,
   makeDurableDirectory,
   type OptionsReader,
@@ -13,7 +14,7 @@ import {
 } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import { LogError } from '../context/errors.ts';
-import { directoryOf, integer, invalidOption, optionalPath, path as pathSchema } from '../context/option-schemas.ts';
+import { invalidOption, optionalPath, path as pathSchema } from '../context/option-schemas.ts';
 import { type Checkpoint, checkpointFileName, encodeCheckpoint, loadCheckpoint } from './checkpoint.ts';
 
 /** The file and the position where the damage of a log starts: {@link LogError.file} and {@link LogError.position}. */
@@ -41,7 +42,7 @@ const readOptions: OptionsReader<
     z.object({
       directory: optionalPath(),
       folder: optionalPath(),
-      damage: z.looseObject({ file: optionalPath(), position: z._default(integer(0), 0) }),
+      damage: z.looseObject({ file: optionalPath(), position: z._default(z.custom<number>(...is.integer(0)), 0) }),
       to: pathSchema(),
     }),
   invalidOption,
@@ -61,7 +62,7 @@ export async function moveDamagedPart(disk: Disk, options: MoveDamagedPartOption
   checkArgument('disk', disk, is.disk);
   const { damage, to } = readOptions(options);
   const { file, position } = damage;
-  const directory = directoryOf(options);
+  const directory = directoryOf('moveDamagedPart', options, invalidOption);
   // Files that exist in both are taken for copies, and removed from the log.
   if (posix.relative(directory, to) === '')
     throw invalidOption(`to is ${to}, the directory of the log; it must be another`);

@@ -1,11 +1,11 @@
 import type { MemberAddresses } from '@streambus/raft';
-import { defineOptions, is, type Logger, type OptionsReader, type WithDefaults } from '@streambus/runtime';
+import { defineOptions, directoryOf, is, type Logger, type OptionsReader, type WithDefaults } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import type { RaftMember } from '../api/membership.ts';
 import type { RaftNodeOptions } from '../api/options.ts';
 import { invalidOptions } from '../errors/errors.ts';
 import { addressesOf, problemOfAddress } from '../membership/member-addresses.ts';
-import { directoryFields, directoryOf } from '../storage/directory-option.ts';
+import { directoryFields } from '../storage/directory-option.ts';
 
 type WhenEmpty = 'bootstrap' | 'join' | 'refuse';
 
@@ -102,7 +102,7 @@ export function toSettings(options: CheckedOptions): RaftNodeSettings {
     storage:
       storage === 'memory'
         ? storage
-        : { directory: directoryOf(storage, 'storage'), whenEmpty: storage.whenEmpty ?? 'bootstrap' },
+        : { directory: directoryOf('storage', storage, invalidOptions), whenEmpty: storage.whenEmpty ?? 'bootstrap' },
     members: members.map(({ id }) => id),
     addresses: addressesOf(members),
     isAloneByDefault: options.members === undefined && (storage === 'memory' || storage.whenEmpty === undefined),

@@ -21,6 +21,7 @@ import {
   type Clock,
   type Disk,
   defineOptions,
+  directoryOf,
   type Logger,
   type OptionsReader,
   type Random,
@@ -28,7 +29,7 @@ import {
 } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import { invalidOptions, RaftNodeError } from '../errors/errors.ts';
-import { directoryFields, directoryOf } from './directory-option.ts';
+import { directoryFields } from './directory-option.ts';
 import { defineEnvironment, type Environment } from './environment.ts';
 import { FileSnapshotStore } from './file-snapshot-store.ts';
 import { assertSameIdentity, type Identity, minForcedMark, readIdentity, writeIdentity } from './identity.ts';
@@ -103,7 +104,7 @@ export async function forceNewCluster(
 ): Promise<ForceNewClusterResult> {
   const environment = readDependencies(dependencies);
   const settings = readOptions(options, dependencies?.logger);
-  const directory = directoryOf(settings, 'forceNewCluster');
+  const directory = directoryOf('forceNewCluster', settings, invalidOptions);
   const { disk } = environment;
   try {
     const path = `${directory}/identity`;

@@ -3,6 +3,7 @@ import {
   type Clock,
   type Disk,
   defineOptions,
+  directoryOf,
   is,
   type Logger,
   makeDurableDirectory,
@@ -16,7 +17,7 @@ import type { StateMachineSnapshot } from '../api/state-machine.ts';
 import { invalidOptions } from '../errors/errors.ts';
 import { SessionTable } from '../sessions/session-table.ts';
 import { snapshotRule } from '../sessions/sessioned-state-machine.ts';
-import { directoryFields, directoryOf } from './directory-option.ts';
+import { directoryFields } from './directory-option.ts';
 import { defineEnvironment } from './environment.ts';
 import { FileSnapshotStore } from './file-snapshot-store.ts';
 import { writeIdentity } from './identity.ts';
@@ -80,7 +81,7 @@ export async function foundCluster(
   const { disk, clock, random, logger } = readDependencies(dependencies);
   const settings = readOptions(options, dependencies?.logger);
   const { clusterId, nodeId: self, state } = settings;
-  const directory = directoryOf(settings, 'foundCluster');
+  const directory = directoryOf('foundCluster', settings, invalidOptions);
   try {
     await makeDurableDirectory(disk, directory);
     const lock = await disk.lock(`${directory}/lock`);

@@ -1,6 +1,6 @@
 import { type Compression, compressionTypes } from '@streambus/kafka';
 import { type Log, openLog, type RecoveryReport } from '@streambus/log';
-import { checkFields, is } from '@streambus/runtime';
+import { checkFields, directoryOf, is } from '@streambus/runtime';
 import { partitionErrorOf } from '../errors/partition-error.ts';
 import { recordBatchFormatWith } from '../records/record-batch-format.ts';
 import { checkSettings } from '../settings/check-settings.ts';
@@ -61,8 +61,8 @@ export async function openPartition(
   checkFields('openPartition', dependencies, dependencyRules);
   checkFields('openPartition', options, optionRules, dependencies.logger);
   checkSettings(options.settings, dependencies.logger);
-  const { topic, partition, directory = options.folder, settings, memory, isNew = false } = options;
-  if (directory === undefined) throw new TypeError('directory of openPartition is missing; it must be a path');
+  const { topic, partition, settings, memory, isNew = false } = options;
+  const directory = directoryOf('openPartition', options);
   const { disk, clock, resources, observer, compression } = dependencies;
   const logger = dependencies.logger.child({ topic, partition });
   let opened: Log | undefined;

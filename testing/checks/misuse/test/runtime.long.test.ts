@@ -75,7 +75,7 @@ await misuse('@streambus/runtime', {
   },
   exempt: {
     [reasons.errorClass]: 'StreamBusError DiskError NetworkError TlsError',
-    [reasons.pure]: `assert assertNever assertSafeCount requireBytes checkArgument checkFields checkResult showValue
+    [reasons.pure]: `assert assertNever assertSafeCount requireBytes checkArgument checkFields checkResult directoryOf showValue
       is.integer is.limit is.number is.oneOf is.arrayOf is.withMethods is.optional is.boolean.0 toError isDate isError isPromise isUint8Array manualPage fallbackTo fallbackTo()
       isProgrammingError declareMetric advancedTimeMs inMemory isFileRange formatAddress isAbsolutePath parentDirectory randomUuid
       backoffMs formatExactly mayBeRounded parseExactly rawJson countedPartitions nameSome partitionKey tableCrc32c uvarintBytes
