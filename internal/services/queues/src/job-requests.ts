@@ -12,13 +12,14 @@ import { PartitionError } from '@streambus/replication';
 import type { JobChange } from './log/queue-log.ts';
 import { changeTypes } from './log/state-batch.ts';
 import type { LoadedQueue } from './queue.ts';
-import { readJobs } from './read-jobs.ts';
+import { type ReadJob, readJobs } from './read-jobs.ts';
+import { searchFailedJobs } from './search-jobs.ts';
 import { type RowState, rowStates } from './table/job-rows.ts';
 import { type JobTable, rowFlags } from './table/job-table.ts';
 
 type Request = RequestOf<typeof manageQueue>;
 export type QueueResult = Partial<ResponseInputOf<typeof manageQueue>>;
-type ChangeAction = Exclude<QueueAction, 'describe' | 'sync' | 'list' | 'get'>;
+type ChangeAction = Exclude<QueueAction, 'describe' | 'sync' | 'list' | 'get' | 'search'>;
 
 const maxListedJobs = 1000;
 const maxChangedJobs = 2000;
@@ -49,6 +50,8 @@ export function executeRequest(
       return show(queue, rowsWith(table, request.id ?? '', request.partition).slice(0, 1));
     case 'list':
       return list(queue, state, request);
+    case 'search':
+      return search(queue, request);
     default:
       return change(queue, action, state, request);
   }
@@ -58,7 +61,7 @@ function describe(queue: LoadedQueue): QueueResult {
   const { table } = queue.log.state;
   const { isPaused, rateLimit } = queue.settings();
   return {
-    counts: jobStates.map((state) => table.count(rowStates[state])),
+    counts: [...jobStates.map((state) => table.count(rowStates[state])), queue.completedJobs()],
     oldestWaitingMs: queue.oldestWaitingMs(),
     bytes: table.bytes,
     isPaused,
@@ -70,15 +73,28 @@ function describe(queue: LoadedQueue): QueueResult {
 
 async function list(queue: LoadedQueue, state: JobState, { fromOffset, limit }: Request): Promise<QueueResult> {
   const { table } = queue.log.state;
-  const most = Math.min(Math.max(1, limit), maxListedJobs);
+  const most = pageSize(limit);
   const rows = firstRows(table, state, fromOffset, most + 1);
   const offsets = rows.map((row) => table.offsetOf(row));
   const { jobs = [] } = await show(queue, rows.slice(0, most));
   return { jobs, nextOffset: offsets[jobs.length] ?? -1 };
 }
 
+async function search(queue: LoadedQueue, { beforeMs, fromOffset, text, limit }: Request): Promise<QueueResult> {
+  const { jobs, last } = await searchFailedJobs(queue, { timeMs: beforeMs, origin: fromOffset }, text, pageSize(limit));
+  return { ...toResult(jobs), nextOffset: last?.origin ?? -1, nextMs: last?.timeMs ?? 0 };
+}
+
+function pageSize(limit: number): number {
+  return Math.min(Math.max(1, limit), maxListedJobs);
+}
+
 async function show({ log }: LoadedQueue, rows: readonly number[]): Promise<QueueResult> {
-  const jobs = (await readJobs(log, rows)).map(({ state, origin, attempts, timeMs, failure, record }) => ({
+  return toResult(await readJobs(log, rows));
+}
+
+function toResult(read: readonly ReadJob[]): QueueResult {
+  const jobs = read.map(({ state, origin, attempts, timeMs, failure, record }) => ({
     origin,
     state: jobStates.findIndex((name) => rowStates[name] === state),
     attempts,
@@ -109,7 +125,8 @@ async function change(
     return change(queue, action, state, request);
   }
   const nextOffset = next === undefined ? -1 : table.offsetOf(next);
-  const allowed = withoutConflicts(queue, action, rows);
+  const named = action === 'retry' && id === null ? rows.filter((row) => isLastFailure(table, row)) : rows;
+  const allowed = withoutConflicts(queue, action, named);
   const retriedIds = action === 'retry' ? allowed.map((row) => idTextOf(table, row)) : [];
   for (const each of retriedIds) queue.retriedIds.add(each);
   const jobChange = changeOf(action, queue.clock.wallTimeMs());
@@ -142,17 +159,18 @@ function withoutConflicts(queue: LoadedQueue, action: ChangeAction, rows: number
   return action === 'cancel' ? rows.filter((row) => !queue.dispatcher.mayBeWithWorker(row)) : rows;
 }
 
-/** Leaves out rows whose id is taken, by an unfinished job, another retry, or an earlier one of these rows. */
+/** An id names the job that failed last. Earlier ones hold outdated data, and are retried only by their position. */
+function isLastFailure(table: JobTable, row: number): boolean {
+  const id = table.idOf(row);
+  return id.length === 0 || table.failedWith(id) === row;
+}
+
+/** Leaves out rows whose id is taken, by an unfinished job or another retry. */
 function withFreeIds({ log, retriedIds }: LoadedQueue, rows: readonly number[]): number[] {
   const { table } = log.state;
-  const taken = new Set<string>();
   return rows.filter((row) => {
     const id = table.idOf(row);
-    if (id.length === 0) return true;
-    const text = idTextOf(table, row);
-    if (taken.has(text) || retriedIds.has(text) || table.unfinishedWith(id).length > 0) return false;
-    taken.add(text);
-    return true;
+    return id.length === 0 || !(retriedIds.has(idTextOf(table, row)) || table.unfinishedWith(id).length > 0);
   });
 }
 

@@ -3,6 +3,7 @@ import {
   errorCode,
   jobStates,
   manageQueue,
+  parseJobRef,
   type QueueAction,
   queueActions,
   type ResponseInputOf,
@@ -12,12 +13,13 @@ import { lookupError } from '@streambus/partitions';
 import { defineApi, type ServiceApi } from '@streambus/service';
 import type { QueueService } from './queue-service.ts';
 
-/** A producer can replace a job anyway, so Write suffices to cancel one. Only Delete removes many, or failed ones. */
+/** A producer can replace a job anyway, so Write suffices to cancel one by its id. Only Delete removes many, or failed ones. */
 const operations = {
   describe: 'describe',
   sync: 'describe',
   list: 'read',
   get: 'read',
+  search: 'read',
   cancel: 'write',
   retry: 'write',
   promote: 'write',
@@ -51,6 +53,13 @@ export const manageQueueApi: ServiceApi<QueueService> = defineApi({
     if (state === undefined) return refused('INVALID_REQUEST', `there is no state ${request.state}`);
     if (!allows(action === 'cancel' && id === null ? 'delete' : operations[action], 'topic', name))
       return refused('TOPIC_AUTHORIZATION_FAILED');
+    // Positions can be guessed, so a producer could otherwise reach the jobs of all others.
+    const isById = id !== null && parseJobRef(id) === undefined;
+    if (operations[action] === 'write' && !isById && !allows('delete', 'topic', name) && !allows('read', 'topic', name))
+      return refused(
+        'TOPIC_AUTHORIZATION_FAILED',
+        `Write permission on ${name} covers jobs by the id that they were added with; to ${action} ${id ?? 'all jobs'}, Read is needed too`,
+      );
     if (action === 'sync') await context.store.read({ barrier: true });
     const lookup = context.partitions.lookup(name, index);
     if (lookup.kind !== 'leading') return refused(lookupError(context, lookup, name, index));

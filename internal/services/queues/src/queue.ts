@@ -9,6 +9,7 @@ import type { QueueSettings } from './delivery/queue-settings.ts';
 import { RateLimiter } from './delivery/rate-limiter.ts';
 import { expireFailedJobs, moveOldJobs } from './housekeeping.ts';
 import { type JobChange, notLeader, QueueLog } from './log/queue-log.ts';
+import { changeTypes } from './log/state-batch.ts';
 
 const logEveryMs = 60_000;
 
@@ -35,6 +36,8 @@ export interface LoadedQueue {
   settings(): QueueSettings;
   /** For how long the next job has been due. */
   oldestWaitingMs(): number;
+  /** The number of jobs that workers have completed under this leader. */
+  completedJobs(): number;
 }
 
 /** One partition of a queue, for as long as this broker leads it in one epoch. */
@@ -140,6 +143,7 @@ export class Queue {
     await log.whenApplied(partition.highWatermark);
     log.state.onStarted = undefined;
     const cache = new JobCache(log, partition.partition, clock);
+    let completedJobs = 0;
     const dispatcher = new Dispatcher({
       log,
       cache,
@@ -147,7 +151,10 @@ export class Queue {
       clock,
       settings,
       groupSettings,
-      onOutcome,
+      onOutcome(change) {
+        if (change.type === changeTypes.finished) completedJobs++;
+        onOutcome(change);
+      },
       onReadError: (thrown) => this.errorOf(thrown),
     });
     log.listener = { onJobs: (batch, section) => cache.offer(batch, section), onApplied: () => dispatcher.refresh() };
@@ -160,6 +167,7 @@ export class Queue {
       retriedIds: new Set(),
       settings,
       oldestWaitingMs: () => Math.max(0, clock.wallTimeMs() - table.waiting.firstTimeMs),
+      completedJobs: () => completedJobs,
     };
     return this.#loaded;
   }

@@ -6,7 +6,7 @@ import type { RowState } from './table/job-rows.ts';
 import { rowFlags } from './table/job-table.ts';
 
 /** The limit for the jobs of one response or one move, which have at least one job. */
-const maxJobBytes = 1024 * 1024;
+export const maxReadBytes: number = 1024 * 1024;
 
 /** A job with its data, as it was when it was requested. */
 export interface ReadJob {
@@ -20,8 +20,12 @@ export interface ReadJob {
   readonly failure: string;
 }
 
-/** Reads the first of some rows, up to a limit on bytes. @throws PartitionError, KafkaError */
-export async function readJobs({ state: { table }, reader }: QueueLog, rows: readonly number[]): Promise<ReadJob[]> {
+/** Reads the first of some ascending rows, up to a limit on bytes. @throws PartitionError, KafkaError */
+export async function readJobs(
+  { state: { table }, reader }: QueueLog,
+  rows: readonly number[],
+  maxBytes: number = maxReadBytes,
+): Promise<ReadJob[]> {
   // The table can change during a read.
   const wanted = rows.map((row) => ({
     offset: table.offsetOf(row),
@@ -49,7 +53,7 @@ export async function readJobs({ state: { table }, reader }: QueueLog, rows: rea
       if (record?.offset !== offset) throw reader.missing(offset);
       jobs.push({ ...facts, record, failure });
       bytes += failure.length + sizeOfContent(record);
-      if (bytes >= maxJobBytes) return jobs;
+      if (bytes >= maxBytes) return jobs;
     }
   }
   return jobs;

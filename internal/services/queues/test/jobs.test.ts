@@ -44,6 +44,17 @@ describe('ids', () => {
     expect(await clock.until(world.request('retry', { id: 'ann' }))).toMatchObject({ changed: 0, skipped: 1 });
   });
 
+  it('name the job that failed last, also when all failed jobs are retried', async () => {
+    await using world = await createWorld(1);
+    const { clock } = world;
+    for (const value of ['first', 'second', 'third']) {
+      await clock.until(world.add([{ value, id: 'ann' }]));
+      await clock.until((await fetchOne(world)).acknowledge(reject));
+    }
+    expect(await clock.until(world.request('retry', { state: 'failed' }))).toMatchObject({ changed: 1, skipped: 2 });
+    expect(await valuesFetched(world)).toEqual(['third']);
+  });
+
   it('give a producer the same response when it repeats a batch for the next leader', async () => {
     await using world = await createWorld(1);
     const jobs = ['a', 'b', 'a'].map((id) => ({ value: id, id }));

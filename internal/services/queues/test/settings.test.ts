@@ -6,22 +6,30 @@ import { expect, it } from 'vitest';
 const queue = { 'streambus.queue.enable': 'true' };
 const test = useBroker({ config: { authorizerClassName: 'StandardAuthorizer', allowEveryoneIfNoAclFound: true } });
 
+const withoutId = ['cancel @0-0', 'retry @0-0', 'promote @0-0', 'retry all', 'promote all'];
+
 it.each([
-  ['Describe', 8, ['describe', 'sync']],
-  ['Read', 3, ['describe', 'list', 'get', 'sync']],
-  ['Write', 4, ['describe', 'cancel', 'retry', 'promote', 'sync']],
-  ['Delete', 6, ['describe', 'delete', 'sync', 'cancel all']],
-])('lets a user with %s on a queue do no more than that', async (_name, operation, expected) => {
+  ['Describe', [8], ['describe', 'sync']],
+  ['Read', [3], ['describe', 'list', 'get', 'sync', 'search']],
+  ['Write', [4], ['describe', 'cancel', 'retry', 'promote', 'sync']],
+  ['Read and Write', [3, 4], [...queueActions.filter((action) => action !== 'delete'), ...withoutId]],
+  ['Delete', [6], ['describe', 'delete', 'sync', 'cancel all']],
+])('lets a user with %s on a queue do no more than that', async (_name, operations, expected) => {
   const topic = fresh('jobs');
   await createTopic(test.client, topic, 1, queue);
   const acl = { resourceType: 2, resourceName: topic, resourcePatternType: 3, principal: 'User:*', host: '*' };
-  await test.client.call(apis.createAcls, 2, { creations: [{ ...acl, operation, permissionType: 3 }] });
+  await test.client.call(apis.createAcls, 2, {
+    creations: operations.map((operation) => ({ ...acl, operation, permissionType: 3 })),
+  });
   const errorOf = async (action: QueueAction, id: string | null): Promise<number> =>
     (await test.client.call(manageQueue, 0, { action: queueActions.indexOf(action), topic, partition: 0, id }))
       .errorCode;
   const errors = new Map<string, number>();
   for (const action of queueActions) errors.set(action, await errorOf(action, 'a'));
-  errors.set('cancel all', await errorOf('cancel', null));
+  for (const call of [...withoutId, 'cancel all']) {
+    const [action, id = ''] = call.split(' ');
+    errors.set(call, await errorOf(action as QueueAction, id === 'all' ? null : id));
+  }
   expect([...errors.keys()].filter((action) => errors.get(action) === 0)).toEqual(expected);
   expect(new Set(errors.values())).toEqual(new Set([0, errorCodes.TOPIC_AUTHORIZATION_FAILED]));
 });

@@ -131,7 +131,7 @@ export async function createWorld(seed: number, configs: Readonly<Record<string,
 
   async function request(action: QueueAction, target: { id?: string; state?: JobState; fromOffset?: number } = {}) {
     const { id = null, state = 'waiting', fromOffset = 0 } = target;
-    const fields = { topic: 'jobs', partition: 0, id, fromOffset, limit: 7 };
+    const fields = { topic: 'jobs', partition: 0, id, fromOffset, limit: 7, text: '', beforeMs: 0 };
     const codes = { action: queueActions.indexOf(action), state: jobStates.indexOf(state) };
     const result = await service.execute(partition, action, state, { ...fields, ...codes });
     if (typeof result === 'string') throw new Error(result);

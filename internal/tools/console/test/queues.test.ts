@@ -2,6 +2,7 @@ import { connect } from '@streambus/client';
 import { apiRoutes } from '@streambus/console';
 import { createTopic, fresh, useBroker } from '@streambus-testing/broker';
 import { expect, it, onTestFinished } from 'vitest';
+import type { JobPage } from '../src/schemas/queues.ts';
 import { callApi } from './console-client.ts';
 
 const { queues, schedules, access } = apiRoutes;
@@ -66,6 +67,37 @@ it('reports a change that did not happen', async () => {
   const topic = fresh('plain');
   await createTopic(test.client, topic, 1);
   await failure(callApi(test.broker, queues.describe, { names: { queue: topic } })).toThrow('is not a queue');
+});
+
+it('lists the failed jobs of all partitions newest first, and finds text in their ids, data and errors', async () => {
+  await using cluster = connect(test.broker.bootstrap);
+  const names = { queue: fresh('mails') };
+  const mails = cluster.queue<string>(names.queue, { attempts: 1, partitions: 3 });
+  await Promise.all(Array.from({ length: 30 }, (_, index) => mails.add(`to ${index}.`, { id: `mail-${index}` })));
+  await mails.add('fine');
+  expect(await callApi(test.broker, queues.describe, { names })).toMatchObject({ completed: 0, workers: [] });
+  mails.work({ concurrency: 5, onError() {} }, ({ data }) => {
+    if (data !== 'fine') throw new Error(data === 'to 7.' ? 'Mailbox full' : 'HTTP 503');
+  });
+  await expect
+    .poll(() => callApi(test.broker, queues.describe, { names }))
+    .toMatchObject({ counts: { failed: 30 }, completed: 1, workers: [{ host: '127.0.0.1' }] });
+  async function find(search: string) {
+    const jobs = [];
+    for (let after: string | null | undefined; after !== null; ) {
+      const query = { state: 'failed', search, limit: 4, ...(after && { after }) } as const;
+      const page: JobPage = await callApi(test.broker, queues.jobs, { names, query });
+      jobs.push(...page.jobs);
+      after = page.next;
+    }
+    return jobs;
+  }
+  const all = await find('');
+  expect(all).toHaveLength(30);
+  expect(new Set(all.map(({ id }) => id)).size).toBe(30);
+  expect(all).toEqual(all.toSorted((one, other) => (other.failedMs ?? 0) - (one.failedMs ?? 0)));
+  expect(await find('http')).toEqual(all.filter(({ id }) => id !== 'mail-7'));
+  for (const text of ['MAILBOX', 'to 7.', 'mail-7']) expect(await find(text)).toMatchObject([{ id: 'mail-7' }]);
 });
 
 it('lists, pauses and deletes schedules', async () => {

@@ -1,5 +1,18 @@
-/** Actions of {@link manageQueue}, by their number. `sync` waits until the leader has the latest settings. */
-export const queueActions = ['describe', 'list', 'get', 'cancel', 'retry', 'delete', 'promote', 'sync'] as const;
+/**
+ * Actions of {@link manageQueue}, by their number. `sync` waits until the leader has the latest settings. `search` lists
+ * failed jobs, newest first, and needs version 1.
+ */
+export const queueActions = [
+  'describe',
+  'list',
+  'get',
+  'cancel',
+  'retry',
+  'delete',
+  'promote',
+  'sync',
+  'search',
+] as const;
 
 /** One of {@link queueActions}. */
 export type QueueAction = (typeof queueActions)[number];
@@ -14,7 +27,7 @@ export type JobState = (typeof jobStates)[number];
 export const manageQueue = {
   key: 1050,
   name: 'ManageQueue',
-  versions: '0',
+  versions: '0-1',
   flexible: 'none',
   request: {
     /** The index in {@link queueActions}. */
@@ -28,6 +41,10 @@ export const manageQueue = {
     fromOffset: { type: 'int64', versions: '0+', default: 0 },
     /** The maximum number of jobs to list. */
     limit: { type: 'int32', versions: '0+', default: 0 },
+    /** For `search`: must occur in a job's id, data or error, in any case. */
+    text: { type: 'string', versions: '1+', default: '' },
+    /** For `search`: selects jobs that failed before this time, or at it with an origin below `fromOffset`. */
+    beforeMs: { type: 'int64', versions: '1+', default: 0 },
   },
   response: {
     errorCode: { type: 'int16', versions: '0+' },
@@ -38,7 +55,12 @@ export const manageQueue = {
     skipped: { type: 'int32', versions: '0+', default: 0 },
     /** The `fromOffset` for the remaining jobs; -1 if there are none. */
     nextOffset: { type: 'int64', versions: '0+', default: -1 },
-    /** The fields up to `jobs` are for `describe`. The number of jobs in each of {@link jobStates}. */
+    /** For `search`: the `beforeMs` for the remaining jobs. */
+    nextMs: { type: 'int64', versions: '1+', default: 0 },
+    /**
+     * The fields up to `jobs` are for `describe`. The number of jobs in each of {@link jobStates}. A leader that serves
+     * version 1 appends the number of jobs completed under its leadership; others close the connection on that version.
+     */
     counts: { type: 'array', versions: '0+', items: 'int64' },
     /** For how long the oldest waiting job has been due. */
     oldestWaitingMs: { type: 'int64', versions: '0+', default: 0 },

@@ -34,7 +34,9 @@ export async function withQueue<Result>(
     let reason = kafkaMessage ?? kafkaError ?? cause.message;
     if (kafkaError === 'TOPIC_AUTHORIZATION_FAILED') {
       // Every command looks the queue up, and only AlterConfigs does not imply Describe.
-      const missing = operation === 'alterConfigs' && (await lacksDescribe(transport, queue)) ? 'describe' : operation;
+      let missing = operation === 'alterConfigs' && (await lacksDescribe(transport, queue)) ? 'describe' : operation;
+      // The broker gives a reason only if the user has Write, and the change needs Read too.
+      if (operation === 'write' && kafkaMessage !== undefined) missing = 'read';
       reason = describeMissingPermission(kafkaError, transport.user, {
         operation: missing,
         type: 'topic',

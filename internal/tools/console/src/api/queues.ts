@@ -1,24 +1,28 @@
 import { BrokerError } from '@streambus/broker-api';
 import {
+  type AdminTransport,
   ClientError,
   cancelJob,
   cancelJobs,
   deleteFailedJob,
   deleteFailedJobs,
+  describeGroups,
   describeQueue,
   getJob,
+  kafkaErrorOf,
   listJobs,
   listQueues,
   promoteDelayedJobs,
   promoteJob,
-  type QueueDescription,
   readMetadata,
   retryFailedJobs,
   retryJob,
   type StoredJob,
+  searchFailedJobs,
   setQueuePaused,
   setQueueRateLimit,
 } from '@streambus/client/admin';
+import { fallbackTo } from '@streambus/runtime';
 import { type ClusterClient, withTimeout } from '../cluster/cluster-client.ts';
 import { ConsoleError, failAs, requireAll } from '../http/console-error.ts';
 import type { ConsoleApp } from '../http/environment.ts';
@@ -60,7 +64,8 @@ export const queueRoutes = {
     path: '/queues/:queue/jobs',
     query: jobQuery,
     result: jobPage,
-    summary: 'Lists the jobs in one state, with the first 1,000 bytes of their data.',
+    summary:
+      'Lists the jobs in one state, with the first 1,000 bytes of their data. Failed jobs are listed newest first.',
   }),
   clear: defineRoute({
     method: 'DELETE',
@@ -73,7 +78,7 @@ export const queueRoutes = {
     method: 'POST',
     path: '/queues/:queue/retry',
     result: changedJobs,
-    summary: 'Retries all failed jobs, except those whose id an unfinished job has.',
+    summary: 'Retries all failed jobs whose id is free; of several with one id, the one that failed last.',
   }),
   promoteAll: defineRoute({
     method: 'POST',
@@ -130,7 +135,7 @@ export function addQueueRoutes(app: ConsoleApp): void {
     },
   );
   serve(app, queueRoutes.describe, async ({ context, name }) =>
-    toStatus(await describeQueue(context.var.cluster, name('queue')).catch(failFor(name('queue'), 'Describe'))),
+    readStatus(context.var.cluster, name('queue')).catch(failFor(name('queue'), 'Describe')),
   );
   serve(app, queueRoutes.change, async ({ context, name, body: { isPaused, rateLimit } }) => {
     const { cluster } = context.var;
@@ -141,11 +146,16 @@ export function addQueueRoutes(app: ConsoleApp): void {
     if (rateLimit !== undefined) await setQueueRateLimit(cluster, queue, rateLimit ?? undefined).catch(fail);
     if (isPaused !== undefined) await setQueuePaused(cluster, queue, isPaused).catch(fail);
   });
-  serve(app, queueRoutes.jobs, async ({ context, name, query: { state, limit, after } }) => {
+  serve(app, queueRoutes.jobs, async ({ context, name, query: { state, search, limit, after } }) => {
     const queue = name('queue');
-    const page = await listJobs(context.var.cluster, queue, { state, limit, cursor: after }).catch(
-      failFor(queue, 'Read'),
-    );
+    const { cluster } = context.var;
+    if (search !== '' && state !== 'failed')
+      throw new ConsoleError(400, 'INVALID_REQUEST', `search needs the state failed, not ${state}`);
+    const listing =
+      state === 'failed'
+        ? searchFailedJobs(cluster, queue, { text: search, limit, cursor: after })
+        : listJobs(cluster, queue, { state, limit, cursor: after });
+    const page = await listing.catch(failFor(queue, 'Read'));
     return { jobs: page.jobs.map((job) => toSummary(job, previewBytes)), next: page.cursor ?? null };
   });
   serve(app, queueRoutes.clear, async ({ context, name, query: { state } }) => {
@@ -155,10 +165,10 @@ export function addQueueRoutes(app: ConsoleApp): void {
     return { jobs: await removing.catch(failFor(queue, 'Delete')) };
   });
   serve(app, queueRoutes.retryAll, async ({ context, name }) => ({
-    jobs: await retryFailedJobs(context.var.cluster, name('queue')).catch(failFor(name('queue'), 'Write')),
+    jobs: await retryFailedJobs(context.var.cluster, name('queue')).catch(failFor(name('queue'), 'Write and Read')),
   }));
   serve(app, queueRoutes.promoteAll, async ({ context, name }) => ({
-    jobs: await promoteDelayedJobs(context.var.cluster, name('queue')).catch(failFor(name('queue'), 'Write')),
+    jobs: await promoteDelayedJobs(context.var.cluster, name('queue')).catch(failFor(name('queue'), 'Write and Read')),
   }));
   addJobRoutes(app);
 }
@@ -180,7 +190,8 @@ function addJobRoutes(app: ConsoleApp): void {
   for (const { route, change, permission, states } of changes) {
     serve(app, route, async ({ context, name }) => {
       const [queue, id] = [name('queue'), name('id')];
-      const result = await change(context.var.cluster, queue, id).catch(failFor(queue, permission));
+      const needed = permission === 'Write' && id.startsWith('@') ? 'Write and Read' : permission;
+      const result = await change(context.var.cluster, queue, id).catch(failFor(queue, needed));
       if (result === 'not-found') throw noJob(queue, states, id);
       if (result === 'active')
         throw new ConsoleError(409, 'JOB_ACTIVE', `cannot cancel the job ${id}: a worker has it`);
@@ -200,15 +211,26 @@ function noJob(queue: string, states: string, id: string): ConsoleError {
 
 async function summarize(cluster: ClusterClient, name: string): Promise<QueueSummary> {
   try {
-    return { name, status: toStatus(await describeQueue(withTimeout(cluster, listTimeoutMs), name)) };
+    return { name, status: await readStatus(withTimeout(cluster, listTimeoutMs), name) };
   } catch (thrown) {
     if (thrown instanceof ClientError || thrown instanceof BrokerError) return { name, status: null };
     throw thrown;
   }
 }
 
-function toStatus(queue: QueueDescription): QueueStatus {
-  return { ...queue, rateLimit: queue.rateLimit ?? null };
+async function readStatus(cluster: AdminTransport, name: string): Promise<QueueStatus> {
+  const [queue, workers] = await Promise.all([
+    describeQueue(cluster, name),
+    readWorkers(withTimeout(cluster, listTimeoutMs), name).catch(fallbackTo(null)),
+  ]);
+  return { ...queue, rateLimit: queue.rateLimit ?? null, completed: queue.completed ?? null, workers };
+}
+
+/** The workers of a queue are the members of the share group with its name. */
+async function readWorkers(cluster: AdminTransport, group: string): Promise<QueueStatus['workers']> {
+  const { values, errors } = await describeGroups(cluster, [{ group, type: 'share' }]);
+  if (kafkaErrorOf(errors.get(group)) === 'GROUP_ID_NOT_FOUND') return [];
+  return values.get(group)?.members.map(({ clientId, host }) => ({ clientId, host })) ?? null;
 }
 
 function toSummary(job: StoredJob, maxBytes: number): JobSummary {

@@ -21,6 +21,14 @@ export const queueStatus = z.object({
   bytes: z.number().describe('the size of the unfinished and failed jobs'),
   isPaused: z.boolean(),
   rateLimit,
+  completed: z
+    .number()
+    .nullable()
+    .describe('a counter of completed jobs, which falls when a leader changes; null during an upgrade'),
+  workers: z
+    .array(z.object({ clientId: z.string(), host: z.string() }))
+    .nullable()
+    .describe("null if unknown, as without Describe on the queue's group"),
 });
 export type QueueStatus = z.infer<typeof queueStatus>;
 
@@ -41,6 +49,7 @@ export const queueChanges = z.strictObject({ isPaused: z.boolean().optional(), r
 
 export const jobQuery = z.strictObject({
   state: jobState,
+  search: z.string().max(1000).default('').describe('for failed jobs: text in the id, data or error, in any case'),
   after: z.string().optional().describe('`next` of the previous page'),
   limit: z.coerce.number().int().min(1).max(1000).default(100).describe('page size; a page of large jobs has fewer'),
 });
@@ -62,7 +71,10 @@ export type JobSummary = z.infer<typeof job>;
 
 export const jobPage = z.object({
   jobs: z.array(job),
-  next: z.string().nullable().describe('for `after` of the next page; null on the last one'),
+  next: z
+    .string()
+    .nullable()
+    .describe('for `after` of the next page; null on the last one. Earlier pages can be short or empty'),
 });
 export type JobPage = z.infer<typeof jobPage>;
 

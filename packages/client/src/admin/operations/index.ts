@@ -36,6 +36,7 @@ export * from './reassignments.ts';
 export * from './reset.ts';
 export { type Errors, inBatches, kafkaErrorOf, requireSuccess, throwIfAny, valueAt, valuesOf } from './results.ts';
 export * from './schedules.ts';
+export * from './search-jobs.ts';
 export * from './topics.ts';
 export { type AdminTransport, requestAt } from './transport.ts';
 export * from './users.ts';

@@ -1,6 +1,7 @@
 import { errorCodes, manageQueue } from '@streambus/kafka';
 import { expect, it } from 'vitest';
 import { cancelJob, cancelJobs, deleteFailedJob, getJob, promoteJob, retryJob } from './jobs.ts';
+import { searchFailedJobs } from './search-jobs.ts';
 import type { AdminTransport } from './transport.ts';
 
 /** Cancels a job in a queue whose partitions respond like this. */
@@ -43,4 +44,21 @@ it('tells the transport not to repeat the change of one job', async () => {
     await operation(transport, 'mails', 'ann');
   await cancelJobs(transport, 'mails', 'waiting');
   expect(repeatable).toEqual([false, false, false, false, true, true]);
+});
+
+it('sends version 1 to no leader that would close the connection on it', async () => {
+  const partitions = [
+    { partitionIndex: 0, errorCode: 0, leaderId: 1, replicaNodes: [1], isrNodes: [1], offlineReplicas: [] },
+  ];
+  const metadata = { errorCode: 0, brokers: [], topics: [{ name: 'mails', errorCode: 0, isQueue: true, partitions }] };
+  const versions = new Set<number | undefined>();
+  const call = async (_target: unknown, api: unknown, _request: unknown, options?: { version?: number }) => {
+    if (api !== manageQueue) return metadata;
+    versions.add(options?.version);
+    return { errorCode: 0, counts: [0, 0, 0, 1], jobs: [], nextOffset: 5 };
+  };
+  const transport = { call } as AdminTransport;
+  expect(await searchFailedJobs(transport, 'mails')).toEqual({ jobs: [], cursor: '@0-5' });
+  await expect(searchFailedJobs(transport, 'mails', { text: 'a' })).rejects.toThrow('until its brokers are upgraded');
+  expect([...versions]).toEqual([0]);
 });

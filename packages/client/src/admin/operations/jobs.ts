@@ -58,6 +58,11 @@ export interface JobPage {
 
 const maxPageJobs = 1000;
 
+export function requirePageLimit(limit: number): void {
+  if (!Number.isInteger(limit) || limit < 1 || limit > maxPageJobs)
+    throw invalid(`the limit is ${limit}; it must be an integer from 1 to ${maxPageJobs}`);
+}
+
 /** Lists the jobs in one state, partition by partition, in the order of the log. */
 export async function listJobs(
   transport: AdminTransport,
@@ -66,8 +71,7 @@ export async function listJobs(
 ): Promise<JobPage> {
   const from = parseJobRef(cursor);
   if (from === undefined) throw invalid(`the cursor is ${JSON.stringify(cursor)}; it must come from the previous page`);
-  if (!Number.isInteger(limit) || limit < 1 || limit > maxPageJobs)
-    throw invalid(`the limit is ${limit}; it must be an integer from 1 to ${maxPageJobs}`);
+  requirePageLimit(limit);
   const code = codeOf(state);
   const jobs: StoredJob[] = [];
   const queue = await findQueue(transport, name);
@@ -132,7 +136,7 @@ export async function promoteJob(
   return (await changeOne(transport, name, 'promote', id)).changed ? 'promoted' : 'not-found';
 }
 
-/** Retries all failed jobs whose id is free. @returns their number */
+/** Retries the failed jobs whose id is free; of several with one id, the one that failed last. @returns their number */
 export function retryFailedJobs(transport: AdminTransport, name: string): Promise<number> {
   return changeAll(transport, name, 'retry', 'failed');
 }
@@ -218,7 +222,7 @@ function markOf({ id = '' }: TopicMetadata): string {
   return id.slice(-8);
 }
 
-function toJob(queue: TopicMetadata, partition: number, job: QueueResponse['jobs'][number]): StoredJob {
+export function toJob(queue: TopicMetadata, partition: number, job: QueueResponse['jobs'][number]): StoredJob {
   const { key, value, headers, attempts, addedMs, timeMs, failure } = job;
   const position = jobRef(partition, job.origin);
   const id = headers.findLast((header) => header.key === jobHeaders.id)?.value;

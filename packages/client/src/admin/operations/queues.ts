@@ -42,6 +42,11 @@ export interface QueueDescription {
   readonly bytes: number;
   readonly isPaused: boolean;
   readonly rateLimit: RateLimit | undefined;
+  /**
+   * A counter of completed jobs, from which two readings give a rate. It falls when a partition gets another leader, and
+   * is undefined while a leader runs a version without it.
+   */
+  readonly completed?: number | undefined;
 }
 
 /**
@@ -89,7 +94,13 @@ export async function describeQueue(transport: AdminTransport, name: string): Pr
     bytes: sum(({ bytes }) => bytes),
     isPaused: all.every(({ isPaused }) => isPaused),
     rateLimit: limited && { max: limited.rateMax, perMs: limited.rateMs },
+    completed: all.some((one) => completedOf(one) === undefined) ? undefined : sum((one) => completedOf(one) ?? 0),
   };
+}
+
+/** Undefined if the leader serves only version 0 of ManageQueue. */
+export function completedOf({ counts }: QueueResponse): number | undefined {
+  return counts[jobStates.length];
 }
 
 /** Resolves when every leader has applied the change. Workers still finish the jobs that they hold. */
@@ -157,7 +168,7 @@ export async function callQueue(
   transport: AdminTransport,
   { topic, partition, leader }: PartitionMetadata,
   action: QueueAction,
-  fields: Pick<RequestInputOf<typeof manageQueue>, 'id' | 'state' | 'fromOffset' | 'limit'> = {},
+  fields: Omit<RequestInputOf<typeof manageQueue>, 'action' | 'topic' | 'partition'> = {},
   options: Pick<AdminCallOptions, 'isRepeatable'> = {},
 ): Promise<QueueResponse> {
   const isOfQueue = action === 'describe' || action === 'sync';
@@ -165,7 +176,8 @@ export async function callQueue(
   if (leader < 0) throw protocolError(what, errorCodes.LEADER_NOT_AVAILABLE);
   const request = { ...fields, action: queueActions.indexOf(action), topic, partition };
   // ApiVersions does not list the APIs of StreamBus.
-  const response = await transport.call({ broker: leader }, manageQueue, request, { ...options, version: 0 });
+  const version = action === 'search' ? 1 : 0;
+  const response = await transport.call({ broker: leader }, manageQueue, request, { ...options, version });
   requireSuccess(response, what);
   return response;
 }
