@@ -27,6 +27,12 @@ export const queueSettings = {
  */
 export const jobRefHeader = 'streambus.job.ref';
 
+/**
+ * The last header of an active job in a ManageQueue response: when its lease began, as Unix time in milliseconds, a
+ * space, and the client id of its worker.
+ */
+export const jobLeaseHeader = 'streambus.job.lease';
+
 /** Names a job by the position at which it was added. It is accepted wherever an id is. */
 export function jobRef(partition: number, offset: number): string {
   return `@${partition}-${offset}`;

@@ -2,6 +2,7 @@ import {
   errorCodes,
   type JobState,
   jobHeaders,
+  jobLeaseHeader,
   jobRef,
   jobStates,
   parseJobRef,
@@ -35,6 +36,10 @@ export interface StoredJob {
   /** The number of failed attempts. */
   readonly attempts: number;
   readonly addedMs: number;
+  /** When a worker got an active job, as Unix time in milliseconds. Undefined if the broker does not report it. */
+  readonly startedMs?: number | undefined;
+  /** The client id of an active job's worker. */
+  readonly worker?: string | undefined;
   /** When the job is or was due; undefined if it has failed. */
   readonly dueMs: number | undefined;
   readonly failedMs: number | undefined;
@@ -227,6 +232,9 @@ export function toJob(queue: TopicMetadata, partition: number, job: QueueRespons
   const position = jobRef(partition, job.origin);
   const id = headers.findLast((header) => header.key === jobHeaders.id)?.value;
   const state = jobStates[job.state] ?? 'waiting';
+  const last = headers.at(-1);
+  const lease = state === 'active' && last?.key === jobLeaseHeader ? Buffer.from(last.value ?? []).toString() : '';
+  const [, startedMs, worker] = /^(\d+) (.*)$/s.exec(lease) ?? [];
   return {
     id: id ? new TextDecoder('utf-8', { ignoreBOM: true }).decode(id) : position,
     ref: `${position}-${markOf(queue)}`,
@@ -234,9 +242,11 @@ export function toJob(queue: TopicMetadata, partition: number, job: QueueRespons
     partition,
     key,
     value,
-    headers,
+    headers: lease === '' ? headers : headers.slice(0, -1),
     attempts,
     addedMs,
+    startedMs: startedMs === undefined ? undefined : Number(startedMs),
+    worker: worker || undefined,
     dueMs: state === 'failed' ? undefined : timeMs,
     failedMs: state === 'failed' ? timeMs : undefined,
     error: failure.length === 0 ? undefined : (JSON.parse(new TextDecoder().decode(failure)) as JobFailure),
