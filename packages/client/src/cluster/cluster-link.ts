@@ -135,6 +135,11 @@ export class ClusterLink {
     }
   }
 
+  /** Opens a connection that is not shared, and that the caller closes. @throws ClientError */
+  openConnection(address: SocketAddress, signal: AbortSignal): Promise<BrokerConnection> {
+    return this.#connections.open(address, signal);
+  }
+
   /** Closes a connection to a broker, which fails its in-flight requests. Callers retry the retriable ones. */
   disconnect(address: SocketAddress, connectionId: ConnectionId): void {
     this.#connections.opened(address, connectionId)?.close();

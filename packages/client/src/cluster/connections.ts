@@ -19,6 +19,8 @@ export class Connections {
   /** Aborts the connections that are being opened, by name. */
   readonly #attempts = new Map<string, AbortController>();
   readonly #connectionIds = new Set<ConnectionId>(['requests', 'jobs']);
+  /** By address, where it is above `connectTimeoutMs`. */
+  readonly #setupTimeoutsMs = new Map<string, number>();
   #reservedCount = 0;
   #isClosed = false;
 
@@ -44,6 +46,26 @@ export class Connections {
     const opening = this.#begin(name, address, connectionId).finally(() => this.#opening.delete(name));
     this.#opening.set(name, opening);
     return opening;
+  }
+
+  /**
+   * Opens a connection that the caller owns. An attempt may take twice as long as the previous one to that address,
+   * between `connectTimeoutMs` and `requestTimeoutMs`: a dead broker is noticed early, and a slow one is still reached
+   * (compare KIP-601).
+   */
+  async open(address: SocketAddress, signal: AbortSignal): Promise<BrokerConnection> {
+    const { connectTimeoutMs: minMs, requestTimeoutMs: maxMs } = this.#settings;
+    const { clock } = this.#ports;
+    const name = formatAddress(address);
+    const connectTimeoutMs = this.#setupTimeoutsMs.get(name) ?? minMs;
+    const beganMs = clock.monotonicMs();
+    try {
+      return await BrokerConnection.open(address, { ...this.#settings, connectTimeoutMs }, this.#ports, signal);
+    } finally {
+      const nextMs = Math.min(2 * Math.round(clock.monotonicMs() - beganMs), maxMs);
+      if (nextMs > minMs) this.#setupTimeoutsMs.set(name, nextMs);
+      else this.#setupTimeoutsMs.delete(name);
+    }
   }
 
   reserveConnection(kind: 'fetch' | 'group'): ConnectionId {
@@ -73,7 +95,7 @@ export class Connections {
   async #begin(name: string, address: SocketAddress, connectionId: ConnectionId): Promise<BrokerConnection> {
     const attempt = new AbortController();
     this.#attempts.set(name, attempt);
-    const connection = await BrokerConnection.open(address, this.#settings, this.#ports, attempt.signal)
+    const connection = await this.open(address, attempt.signal)
       .catch((thrown) => Promise.reject(this.#isOver(connectionId) ? closedError() : thrown))
       .finally(() => this.#attempts.delete(name));
     if (this.#isOver(connectionId)) {

@@ -1,8 +1,8 @@
-import { apis, errorCodes, type ProtocolClient } from '@streambus/kafka';
-import { type Clock, type Random, randomUuid, StreamBusError, toError } from '@streambus/runtime';
+import { apis, errorCodes, errorNameOf, type ProtocolClient } from '@streambus/kafka';
+import { type Clock, type Random, randomUuid, StreamBusError, type Timer, toError } from '@streambus/runtime';
 import { ClientError } from '../support/errors/client-error.ts';
-import { withinDeadline } from '../support/options/callbacks.ts';
 import type { Login } from '../support/options/connect-options.ts';
+import { ConnectionError } from './connection-error.ts';
 
 /** After version 0 of the handshake, SASL messages are sent without SaslAuthenticate. */
 const handshakeVersion = 1;
@@ -14,7 +14,7 @@ export interface AuthenticateOptions {
   readonly login: Login;
   /** The SaslAuthenticate version. */
   readonly version: number;
-  /** The limit on the whole exchange, which may call the application. */
+  /** The limit on each step of the exchange, which may call the application. */
   readonly timeoutMs: number;
   readonly clock: Clock;
   readonly random: Random;
@@ -26,30 +26,44 @@ export interface AuthenticateOptions {
  * @returns the session lifetime in milliseconds; 0 if it lasts as long as the connection
  * @throws ClientError `CLIENT_LOGIN`; NetworkError when the connection closes
  */
-export function authenticate(client: ProtocolClient, options: AuthenticateOptions): Promise<number> {
+export async function authenticate(client: ProtocolClient, options: AuthenticateOptions): Promise<number> {
   const { address, login, timeoutMs, clock } = options;
   const failed = (why: string): ClientError =>
     new ClientError('CLIENT_LOGIN', `cannot authenticate at ${address}: ${why}`, { retriable: true });
   const callback = ['authenticate', 'token'].find((name) => Reflect.get(login, name) !== undefined);
   const suspect = callback === undefined ? 'the broker' : `sasl.${callback} or the broker`;
-  const timeoutError = (): ClientError => failed(`${suspect} has not responded within ${timeoutMs} ms`);
-  const closed = new AbortController();
+  const ended = Promise.withResolvers<never>();
+  const startTimer = (): Timer =>
+    clock.setTimer(timeoutMs, () => ended.reject(failed(`${suspect} has not responded within ${timeoutMs} ms`)));
+  let timer: Timer | undefined = startTimer();
+  const onResponse = (): void => {
+    timer?.cancel();
+    timer &&= startTimer();
+  };
   // An in-flight request fails with a more specific error, so give that error one turn to arrive first.
-  void client.closed.then(() => clock.nextTurn(() => closed.abort(failed('the connection was closed'))));
-  return withinDeadline(exchange(client, options), { clock, timeoutMs, timeoutError, signal: closed.signal });
+  void client.closed.then(() => timer && clock.nextTurn(() => ended.reject(failed('the connection was closed'))));
+  try {
+    return await Promise.race([exchange(client, options, onResponse), ended.promise]);
+  } finally {
+    timer.cancel();
+    timer = undefined;
+  }
 }
 
 async function exchange(
   client: ProtocolClient,
   { address, login, random, version }: AuthenticateOptions,
+  onResponse: () => void,
 ): Promise<number> {
   const { mechanism } = login;
   const handshake = await client.call(apis.saslHandshake, handshakeVersion, { mechanism });
-  if (handshake.errorCode !== 0) throw refused(address, explainHandshake(handshake, mechanism));
+  if (handshake.errorCode !== 0) throw refusedMechanism(address, mechanism, handshake);
+  onResponse();
   let lifetimeMs = 0;
   const send = async (authBytes: Uint8Array): Promise<Uint8Array> => {
     const response = await client.call(apis.saslAuthenticate, version, { authBytes });
-    if (response.errorCode !== 0) throw refused(address, response.errorMessage ?? `error ${response.errorCode}`);
+    if (response.errorCode !== 0) throw refusedCredentials(address, response);
+    onResponse();
     lifetimeMs = response.sessionLifetimeMs;
     return response.authBytes;
   };
@@ -58,7 +72,9 @@ async function exchange(
     else await exchangeMessages(login as BuiltInCredentials, address, random, send);
   } catch (thrown) {
     // Any other error means that the broker failed to prove that it knows the password.
-    throw thrown instanceof StreamBusError ? thrown : refused(address, toError(thrown).message, thrown);
+    throw thrown instanceof StreamBusError
+      ? thrown
+      : new ClientError('CLIENT_LOGIN', refusal(address, toError(thrown).message), { cause: thrown });
   }
   return lifetimeMs;
 }
@@ -92,15 +108,29 @@ async function readToken(token: () => string | Promise<string>, address: string)
   throw new ClientError('CLIENT_LOGIN', message);
 }
 
-function explainHandshake(
-  { errorCode, mechanisms }: { readonly errorCode: number; readonly mechanisms: readonly string[] },
+function refusedMechanism(
+  address: string,
   mechanism: string,
-): string {
-  if (errorCode === errorCodes.ILLEGAL_SASL_STATE || mechanisms.length === 0)
-    return 'this port does not use authentication; omit the option sasl, or use a port with SASL';
-  return `the mechanism ${mechanism} is not enabled; it has ${mechanisms.join(', ')}`;
+  { errorCode, mechanisms }: { readonly errorCode: number; readonly mechanisms: readonly string[] },
+): ClientError {
+  if (errorCode === errorCodes.ILLEGAL_SASL_STATE || mechanisms.length === 0) {
+    const message = `${address} does not use SASL: omit the option sasl, or use the port of a listener with SASL`;
+    return new ConnectionError('CLIENT_LOGIN', message, { problem: 'hasNoSasl' });
+  }
+  const message = `${address} does not support ${mechanism}; it supports ${mechanisms.join(', ')}`;
+  return new ConnectionError('CLIENT_LOGIN', message, { problem: 'otherMechanism', mechanisms });
 }
 
-function refused(address: string, why: string, cause?: unknown): ClientError {
-  return new ClientError('CLIENT_LOGIN', `${address} refused authentication: ${why}`, { cause });
+function refusedCredentials(
+  address: string,
+  { errorCode, errorMessage }: { readonly errorCode: number; readonly errorMessage: string | null },
+): ClientError {
+  const message = refusal(address, errorMessage ?? errorNameOf(errorCode));
+  return errorCode === errorCodes.SASL_AUTHENTICATION_FAILED
+    ? new ConnectionError('CLIENT_LOGIN', message, { problem: 'wrongCredentials' })
+    : new ClientError('CLIENT_LOGIN', message);
+}
+
+function refusal(address: string, why: string): string {
+  return `${address} refused authentication: ${why}`;
 }

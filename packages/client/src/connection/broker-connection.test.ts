@@ -3,7 +3,7 @@ import { type Connection, type ConnectionHandlers, silentLogger } from '@streamb
 import { createManualClock, createSeededRandom } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import { readOptions } from '../support/options/check-options.ts';
-import type { ClientSettings } from '../support/options/connect-options.ts';
+import type { ClientSettings, LoginExchange } from '../support/options/connect-options.ts';
 import { BrokerConnection } from './broker-connection.ts';
 
 const requestTimeoutMs = 30_000;
@@ -12,11 +12,14 @@ const requestTimeoutMs = 30_000;
 async function connect({
   maxAuthenticateVersion = 2,
   maxVersionsVersion = 3,
+  latencyMs = 0,
   sasl = undefined as ClientSettings['sasl'],
 } = {}) {
   const clock = createManualClock();
   let handlers: ConnectionHandlers | undefined;
-  const reply = (chunks: readonly Uint8Array[]): void => queueMicrotask(() => handlers?.onData(Buffer.concat(chunks)));
+  const later = (callback: () => void) =>
+    latencyMs > 0 ? clock.setTimer(latencyMs, callback) : queueMicrotask(callback);
+  const reply = (chunks: readonly Uint8Array[]): void => void later(() => handlers?.onData(Buffer.concat(chunks)));
   const apiKeys = [
     { apiKey: apis.saslAuthenticate.key, minVersion: 0, maxVersion: maxAuthenticateVersion },
     { apiKey: apis.heartbeat.key, minVersion: 0, maxVersion: 4 },
@@ -50,9 +53,10 @@ async function connect({
     handlers = given;
   };
   const socket = { start, write, destroy: () => {} } as unknown as Connection;
-  const settings = readOptions({ connectTimeoutMs: 1000, requestTimeoutMs, sasl });
+  const settings = readOptions({ connectTimeoutMs: requestTimeoutMs, requestTimeoutMs, sasl });
   const ports = { clock, random: createSeededRandom(1), logger: silentLogger, dial: async () => socket };
-  const connection = await BrokerConnection.open({ host: '127.0.0.1', port: 1 }, settings, ports);
+  const opening = BrokerConnection.open({ host: '127.0.0.1', port: 1 }, settings, ports);
+  const connection = await (latencyMs > 0 ? clock.until(opening) : opening);
   const beat = (groupId: string) => connection.call(apis.heartbeat, { groupId, generationId: 1, memberId: 'm' });
   return { clock, connection, authenticateVersions, heartbeats, beat, reply };
 }
@@ -61,6 +65,15 @@ it.each([0, 1, 2])('authenticates with version %i if that is the broker’s newe
   const sasl = { mechanism: 'PLAIN', username: 'alice', password: 'secret' } as const;
   const { authenticateVersions } = await connect({ maxAuthenticateVersion, sasl });
   expect(authenticateVersions).toEqual([maxAuthenticateVersion]);
+});
+
+it('authenticates if each round trip is shorter than requestTimeoutMs', async () => {
+  const sasl = {
+    mechanism: 'CUSTOM',
+    authenticate: async ({ send }: LoginExchange) => void (await send(Buffer.of(1))),
+  };
+  const { connection } = await connect({ latencyMs: requestTimeoutMs - 1, sasl });
+  expect(connection.isClosed).toBe(false);
 });
 
 it('learns the versions of a broker that has only an old ApiVersions', async () => {

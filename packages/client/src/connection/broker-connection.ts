@@ -11,11 +11,10 @@ import {
 import {
   type Connection,
   formatAddress,
-  NetworkError,
+  observeConnection,
   reportIfProgrammingError,
   rethrowProgrammingError,
   type SocketAddress,
-  TlsError,
   toError,
 } from '@streambus/runtime';
 import { ClientError } from '../support/errors/client-error.ts';
@@ -28,7 +27,7 @@ import {
   requestChannel,
 } from '../support/telemetry/channels.ts';
 import { authenticate } from './authenticate.ts';
-import { type ForeignProtocol, watchFirstBytes } from './first-bytes.ts';
+import { ConnectionError, explainDial, explainHandshake, isTimeout } from './connection-error.ts';
 import type { ClientPorts } from './ports.ts';
 import { Throttle } from './throttle.ts';
 import { type OfferedVersions, offeredVersions } from './versions.ts';
@@ -42,6 +41,13 @@ const renewAfter = 0.8;
  * records. The response to an acknowledgement follows that of the open fetch.
  */
 const slowApis: ReadonlySet<string> = new Set([apis.fetch.name, apis.shareFetch.name, apis.shareAcknowledge.name]);
+/** This many bytes of a response identify another protocol. */
+const protocolBytes = 5;
+
+export type ConnectionSettings = Pick<
+  ClientSettings,
+  'clientId' | 'softwareName' | 'tls' | 'sasl' | 'timeoutMs' | 'connectTimeoutMs' | 'requestTimeoutMs'
+>;
 
 /** A request, or a function that builds it for the negotiated version. */
 export type RequestFor<A extends Api> = RequestInputOf<A> | ((version: number) => RequestInputOf<A>);
@@ -59,7 +65,7 @@ export interface CallLimits {
 export class BrokerConnection {
   readonly address: string;
   readonly #client: ProtocolClient;
-  readonly #settings: ClientSettings;
+  readonly #settings: ConnectionSettings;
   readonly #ports: ClientPorts;
   readonly #throttle: Throttle;
   #versions: OfferedVersions = offeredVersions([]);
@@ -71,7 +77,7 @@ export class BrokerConnection {
   /** Whether the broker has responded to a request that requires authentication. */
   #isTrusted = false;
 
-  private constructor(address: string, connection: Connection, settings: ClientSettings, ports: ClientPorts) {
+  private constructor(address: string, connection: Connection, settings: ConnectionSettings, ports: ClientPorts) {
     this.address = address;
     this.#throttle = new Throttle(ports.clock);
     this.#client = createProtocolClient(connection, {
@@ -92,7 +98,7 @@ export class BrokerConnection {
    */
   static async open(
     target: SocketAddress,
-    settings: ClientSettings,
+    settings: ConnectionSettings,
     ports: ClientPorts,
     signal?: AbortSignal,
   ): Promise<BrokerConnection> {
@@ -114,23 +120,36 @@ export class BrokerConnection {
 
   static async #open(
     target: SocketAddress,
-    settings: ClientSettings,
+    settings: ConnectionSettings,
     ports: ClientPorts,
     signal: AbortSignal | undefined,
   ): Promise<BrokerConnection> {
     const address = formatAddress(target);
-    const { connection, answer } = watchFirstBytes(await dial(target, address, settings, ports, signal));
+    const { tls, connectTimeoutMs: timeoutMs } = settings;
+    let dialed: Connection;
+    try {
+      dialed = await ports.dial(target, timeoutMs, signal);
+    } catch (thrown) {
+      rethrowProgrammingError(thrown);
+      throw thrown instanceof ClientError ? thrown : explainDial(address, thrown);
+    }
+    let received = '';
+    const connection = observeConnection(dialed, {
+      onData(chunk) {
+        received ||= String.fromCharCode(...chunk.subarray(0, protocolBytes));
+      },
+    });
     const opened = new BrokerConnection(address, connection, settings, ports);
     const stopListening = signal && onAbort(signal, () => opened.close());
     if (signal?.aborted) opened.close();
     try {
-      await opened.#learnVersions(settings.connectTimeoutMs);
+      await opened.#learnVersions(timeoutMs);
       if (settings.sasl !== undefined) await opened.#authenticate();
       return opened;
     } catch (thrown) {
       opened.close();
       rethrowProgrammingError(thrown);
-      throw thrown instanceof ClientError ? thrown : explainSilence(address, answer(), thrown);
+      throw thrown instanceof ClientError ? thrown : explainHandshake(address, thrown, { received, tls, timeoutMs });
     } finally {
       stopListening?.();
     }
@@ -218,13 +237,14 @@ export class BrokerConnection {
   #explain(api: Api, thrown: unknown): ClientError {
     if (thrown instanceof KafkaError && thrown.code === 'KAFKA_INVALID_VALUE')
       return new ClientError('CLIENT_INVALID', `${api.name}: ${thrown.message}`, { cause: thrown });
-    const isTimeout = thrown instanceof NetworkError && thrown.code === 'NETWORK_TIMEOUT';
-    if (!this.#isTrusted && !isTimeout && this.#settings.sasl === undefined) {
+    const options = { cause: thrown, outcome: 'unknown', retriable: true } as const;
+    if (!this.#isTrusted && !isTimeout(thrown) && this.#settings.sasl === undefined) {
       const message = `${this.address} closed the connection at the first request; it may require authentication (option sasl)`;
-      return new ClientError('CLIENT_LOGIN', message, { cause: thrown, outcome: 'unknown', retriable: true });
+      return new ConnectionError('CLIENT_LOGIN', message, { ...options, problem: 'needsSasl' });
     }
     const message = `${this.address} did not respond to ${api.name}: ${toError(thrown).message}`;
-    return new ClientError('CLIENT_UNREACHABLE', message, { cause: thrown, outcome: 'unknown', retriable: true });
+    const problem = isTimeout(thrown) ? 'timeout' : 'closed';
+    return new ConnectionError('CLIENT_UNREACHABLE', message, { ...options, problem });
   }
 
   async #learnVersions(timeoutMs: number): Promise<void> {
@@ -273,59 +293,4 @@ export class BrokerConnection {
     });
     void this.closed.then(() => timer.cancel());
   }
-}
-
-async function dial(
-  target: SocketAddress,
-  address: string,
-  { connectTimeoutMs }: ClientSettings,
-  ports: ClientPorts,
-  signal: AbortSignal | undefined,
-): Promise<Connection> {
-  try {
-    return await ports.dial(target, connectTimeoutMs, signal);
-  } catch (thrown) {
-    rethrowProgrammingError(thrown);
-    throw thrown instanceof ClientError ? thrown : explainDial(address, thrown);
-  }
-}
-
-/** Explains why no connection could be opened. */
-function explainDial(address: string, thrown: unknown): ClientError {
-  if (thrown instanceof TlsError) return explainTls(address, thrown);
-  const message = `no broker responds at ${address}: ${reasonOf(thrown)}`;
-  return new ClientError('CLIENT_UNREACHABLE', message, { cause: thrown, retriable: true });
-}
-
-/** Explains why an open connection produced no Kafka response. */
-function explainSilence(address: string, response: ForeignProtocol, cause: unknown): ClientError {
-  if (response === 'tls')
-    return new ClientError('CLIENT_TLS', `${address} requires TLS: set the option tls`, { cause });
-  if (response === 'http' || cause instanceof KafkaError) {
-    const message = `${address} does not speak the Kafka protocol${response === 'http' ? ', but HTTP' : ''}`;
-    return new ClientError('CLIENT_UNREACHABLE', message, { cause });
-  }
-  const message = `${address} accepts connections and does not respond: ${toError(cause).message}; it may require TLS (option tls)`;
-  return new ClientError('CLIENT_UNREACHABLE', message, { cause, retriable: true });
-}
-
-function explainTls(address: string, error: TlsError): ClientError {
-  // A server without TLS closes the connection, but so does a TLS server that is shutting down.
-  const isClosed = error.code !== 'TLS_HANDSHAKE' || codeOf(error.cause) === 'ECONNRESET';
-  const isForeign = codeOf(error.cause) === 'ERR_SSL_WRONG_VERSION_NUMBER';
-  const reason = isClosed ? 'the server closed the connection' : toError(error.cause ?? error).message;
-  const hint = isClosed || isForeign ? '; the port may have no TLS' : '';
-  const message = `${address} cannot be used with TLS: ${reason}${hint}`;
-  return new ClientError('CLIENT_TLS', message, { cause: error, retriable: isClosed });
-}
-
-function reasonOf(thrown: unknown): string {
-  const code = thrown instanceof NetworkError ? thrown.code : undefined;
-  if (code === 'NETWORK_REFUSED') return 'the connection was refused, so nothing listens on the port';
-  if (code === 'NETWORK_ADDRESS_UNAVAILABLE') return 'the host name cannot be resolved';
-  return toError(thrown).message;
-}
-
-function codeOf(cause: unknown): unknown {
-  return typeof cause === 'object' && cause !== null && 'code' in cause ? cause.code : undefined;
 }

@@ -68,11 +68,11 @@ it.each<[port: keyof typeof ports, options: ConnectOptions]>([
 
 it.each<[what: string, port: keyof typeof ports, options: ConnectOptions, code: string, message: string]>([
   ['a wrong port', 'nobody', {}, 'CLIENT_UNREACHABLE', 'refused'],
-  ['another server', 'http', {}, 'CLIENT_UNREACHABLE', 'does not speak the Kafka protocol, but HTTP'],
-  ['no TLS on a port with TLS', 'tls', {}, 'CLIENT_UNREACHABLE', 'it may require TLS (option tls)'],
-  ['TLS on a port without', 'plain', { tls: { ca } }, 'CLIENT_TLS', 'the port may have no TLS'],
-  ['an authority that is not trusted', 'tls', { tls: true }, 'CLIENT_TLS', 'certificate'],
-  ['another server name', 'tls', { tls: { ca, servername: 'other.test' } }, 'CLIENT_TLS', 'other.test'],
+  ['another server', 'http', {}, 'CLIENT_UNREACHABLE', 'speaks HTTP (admin.listen does'],
+  ['no TLS on a port with TLS', 'tls', {}, 'CLIENT_UNREACHABLE', 'it may expect TLS'],
+  ['TLS on a port without', 'plain', { tls: { ca } }, 'CLIENT_TLS', 'not use TLS'],
+  ['an authority that is not trusted', 'tls', { tls: true }, 'CLIENT_TLS', 'no trusted CA has issued: set "ca"'],
+  ['another server name', 'tls', { tls: { ca, servername: 'other.test' } }, 'CLIENT_TLS', `for other hosts: ${host}`],
   ['an invalid key', 'tls', { tls: { ca, cert: 'x', key: 'x' } }, 'CLIENT_INVALID', 'tls is not valid'],
   ['a check that throws', 'tls', { tls: { ca, checkServerIdentity: () => JSON.parse('{') } }, 'CLIENT_TLS', 'JSON'],
   ['no login', 'login', {}, 'CLIENT_LOGIN', 'it may require authentication (option sasl)'],

@@ -1,17 +1,12 @@
-import {
-  type CallLimits,
-  ClientError,
-  type OfferedVersions,
-  offeredVersions,
-  type RequestFor,
-  requestAt,
-} from '@streambus/client/admin';
-import { type Api, apis, KafkaError, type ResponseOf, versionsOf } from '@streambus/kafka';
-import { fallbackTo, type Network, rethrowProgrammingError, toError } from '@streambus/runtime';
+import type { CallLimits, RequestFor } from '@streambus/client/admin';
+import { type BrokerConnection, ConnectionError } from '@streambus/client/connection';
+import { type Api, KafkaError, type ResponseOf, versionsOf } from '@streambus/kafka';
+import { fallbackTo, rethrowProgrammingError } from '@streambus/runtime';
+import { nodeClock } from '@streambus/runtime/node';
 import { CliError } from '../base/errors.ts';
 import type { ClientConnection } from './connection.ts';
-import { exchange, ResponseTimeoutError } from './exchange.ts';
 import { contactBroker } from './first-contact.ts';
+import { describeFailure, openBroker } from './open-broker.ts';
 
 /** StreamBus's own APIs begin here. Brokers do not advertise them. */
 const firstOwnKey = 1000;
@@ -23,21 +18,20 @@ const firstOwnKey = 1000;
 export class Endpoint {
   /** The beginning of error messages. */
   readonly what: string;
-  readonly #network: Network;
   readonly #given: ClientConnection;
-  readonly #versions = new Map<string, OfferedVersions>();
+  /** By address. */
+  readonly #idle = new Map<string, BrokerConnection>();
   #reached: Promise<ClientConnection> | undefined;
 
-  constructor(network: Network, connection: ClientConnection, what: string) {
-    this.#network = network;
+  constructor(connection: ClientConnection, what: string) {
     this.#given = connection;
     this.what = what;
   }
 
   /** The connection, with the SASL mechanism that works. @throws CliError that describes each address */
   connection(): Promise<ClientConnection> {
-    this.#reached ??= contactBroker(this.#given, this.what).then(({ connection, address, apiKeys }) => {
-      this.#versions.set(address, offeredVersions(apiKeys));
+    this.#reached ??= contactBroker(this.#given, this.what).then(({ connection, address, broker }) => {
+      this.#release(address, broker);
       return connection;
     });
     return this.#reached;
@@ -48,49 +42,58 @@ export class Endpoint {
     const connection = await this.connection();
     const failures: string[] = [];
     for (const address of connection.bootstrapBrokers) {
+      let broker = this.#takeIdle(address);
       try {
-        const version = limits.version ?? (await this.#negotiate(address, api, limits.maxVersion));
-        return await exchange(this.#network, address, connection, {
-          api,
-          version,
-          request: requestAt(request, version),
-        });
+        broker ??= await openBroker(address, connection);
+        const version = limits.version ?? this.#negotiate(broker, api, limits.maxVersion);
+        return await broker.call(api, request, { version });
       } catch (thrown) {
         rethrowProgrammingError(thrown);
-        // These errors are about the request, so another address would not help.
-        if (thrown instanceof CliError || thrown instanceof ClientError) throw thrown;
-        // The broker may come back in another version.
-        this.#versions.delete(address);
-        failures.push(await this.#explain(address, api, thrown));
+        const isOpen = broker !== undefined;
+        // Another address would not help with an error of the request.
+        if (isOpen && !(thrown instanceof ConnectionError)) throw thrown;
+        failures.push(await this.#explain(address, api, thrown, isOpen));
+      } finally {
+        if (broker !== undefined) this.#release(address, broker);
       }
     }
     const message = `${this.what}: no StreamBus broker responds: ${failures.join('; ')}; name another with --bootstrap`;
     throw new CliError('CLI_FAILED', message);
   }
 
-  async #negotiate(address: string, api: Api, maxVersion = Number.POSITIVE_INFINITY): Promise<number> {
+  #takeIdle(address: string): BrokerConnection | undefined {
+    const broker = this.#idle.get(address);
+    this.#idle.delete(address);
+    return broker?.isClosed === false ? broker : undefined;
+  }
+
+  /** Keeps a connection until the next turn of the event loop, for a request that follows at once. */
+  #release(address: string, broker: BrokerConnection): void {
+    this.#takeIdle(address)?.close();
+    this.#idle.set(address, broker);
+    nodeClock.nextTurn(() => this.#takeIdle(address)?.close());
+  }
+
+  #negotiate(broker: BrokerConnection, api: Api, maxVersion = Number.POSITIVE_INFINITY): number {
     if (api.key >= firstOwnKey) return Math.min(versionsOf(api).maxServedVersion, maxVersion);
-    const version = (this.#versions.get(address) ?? (await this.#readVersions(address))).common(api, maxVersion);
+    const version = broker.versionOf(api, maxVersion);
     if (version !== undefined) return version;
-    const reason = `${address} does not support ${api.name}; its version is too old, or the cluster is being upgraded`;
+    const reason = `${broker.address} does not support ${api.name}; its version is too old, or the cluster is being upgraded`;
     throw new CliError('CLI_FAILED', `${this.what}: ${reason}`);
   }
 
-  async #readVersions(address: string): Promise<OfferedVersions> {
-    const request = { api: apis.apiVersions, version: 0, request: {} };
-    const { apiKeys } = await exchange(this.#network, address, await this.connection(), request);
-    const versions = offeredVersions(apiKeys);
-    this.#versions.set(address, versions);
-    return versions;
-  }
-
-  async #explain(address: string, api: Api, thrown: unknown): Promise<string> {
-    if (thrown instanceof KafkaError) return `${address} does not respond like a StreamBus broker`;
-    if (thrown instanceof ResponseTimeoutError) return thrown.message;
+  /** @param wasOpen - whether the request has failed, and not the attempt to connect */
+  async #explain(address: string, api: Api, thrown: unknown, wasOpen: boolean): Promise<string> {
+    const connection = await this.connection();
+    if (!wasOpen || !(thrown instanceof ConnectionError) || thrown.problem === 'timeout')
+      return describeFailure(address, thrown, connection.requestTimeout);
+    if (thrown.cause instanceof KafkaError) return `${address} does not respond like a StreamBus broker`;
     // A broker closes the connection when it receives an unknown request.
-    const isRunning = api.key >= firstOwnKey && (await this.#readVersions(address).then(Boolean, fallbackTo(false)));
-    return isRunning
-      ? `${address} does not know this request; upgrade it first if it is an earlier version of StreamBus`
-      : toError(thrown).message;
+    const running =
+      api.key < firstOwnKey ? undefined : await openBroker(address, connection).catch(fallbackTo(undefined));
+    running?.close();
+    return running === undefined
+      ? `${address} closed the connection without a response`
+      : `${address} does not know this request; upgrade it first if it is an earlier version of StreamBus`;
   }
 }

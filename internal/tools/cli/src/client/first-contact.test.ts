@@ -26,8 +26,8 @@ const contact = (...addresses: string[]): Promise<unknown> =>
     (error: Error) => error.message,
   );
 
-/** Responses to ApiVersions 0 and Metadata 1, without APIs, brokers and topics. */
-const apiVersions = Buffer.from([0, 0, 0, 10, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0]);
+/** Responses to ApiVersions 3 and Metadata 1, without APIs, brokers and topics. */
+const apiVersions = Buffer.from([0, 0, 0, 12, 0, 0, 0, 1, 0, 0, 1, 0, 0, 0, 0, 0]);
 const metadata = Buffer.from([0, 0, 0, 16, 0, 0, 0, 2, ...Array(12).fill(0)]);
 
 const asBroker = (socket: Socket): void => {

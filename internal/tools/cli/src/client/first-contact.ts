@@ -1,15 +1,13 @@
-import { type ApiVersionsRow, apis } from '@streambus/kafka';
-import { type Network, toError } from '@streambus/runtime';
-import { createNodeNetwork } from '@streambus/runtime/node';
+import { type BrokerConnection, ConnectionError } from '@streambus/client/connection';
+import { apis } from '@streambus/kafka';
+import { rethrowProgrammingError } from '@streambus/runtime';
 import type { SaslMechanism } from '@streambus/security';
 import { isLoopback, parseSocketAddress } from '@streambus/settings';
 import { CliError } from '../base/errors.ts';
 import type { ClientSecurity } from '../security/client-security.ts';
-import { AccessError } from './access-error.ts';
-import { MechanismError } from './authenticate.ts';
 import { otherBroker } from './client-error.ts';
 import type { ClientConnection } from './connection.ts';
-import { withClient } from './exchange.ts';
+import { describeFailure, isRefusal, openBroker } from './open-broker.ts';
 
 /** A starting broker accepts connections, and responds when it is ready. */
 const responseTimeoutMs = 15_000;
@@ -17,16 +15,16 @@ const responseTimeoutMs = 15_000;
 const metadataVersion = 1;
 
 /**
- * Connects to all addresses at once, authenticates, and sends ApiVersions, which every Kafka broker supports. A client
- * library would retry a web server, or a broker that refuses the credentials, for half a minute, and could not say what
- * is wrong.
+ * Connects to all addresses at once and authenticates, without the client's retries, so that a mistake shows at once.
  *
  * @param what - the beginning of the error message
  * @returns the connection with the mechanism that has worked
  * @throws CliError if no Kafka broker responds; the message describes each address
  */
 export async function requireBroker(connection: ClientConnection, what: string): Promise<ClientConnection> {
-  return (await contactBroker(connection, what)).connection;
+  const contact = await contactBroker(connection, what);
+  contact.broker.close();
+  return contact.connection;
 }
 
 /** The first broker that responded. */
@@ -34,56 +32,62 @@ interface Contact {
   /** The connection, with the SASL mechanism that succeeded. */
   readonly connection: ClientConnection;
   readonly address: string;
-  readonly apiKeys: readonly ApiVersionsRow[];
+  readonly broker: BrokerConnection;
 }
 
-/** Like {@link requireBroker}, and also returns the versions of the broker. */
+/** Like {@link requireBroker}, and leaves the connection open for the caller to close. */
 export async function contactBroker(connection: ClientConnection, what: string): Promise<Contact> {
-  const network = createNodeNetwork();
+  const attempts = connection.bootstrapBrokers.map((address) => tryMechanisms(address, connection));
   try {
-    return await Promise.any(connection.bootstrapBrokers.map((address) => contact(network, address, connection)));
+    const first = await Promise.any(attempts);
+    for (const attempt of attempts) attempt.then((other) => other === first || other.broker.close()).catch(() => {});
+    return first;
   } catch (thrown) {
-    const failures: readonly unknown[] = thrown instanceof AggregateError ? thrown.errors : [thrown];
-    const found = failures.map((failure) => toError(failure).message).join('; ');
-    // These brokers responded, and any other broker would return the same error.
-    const hasResponse = failures.every((failure) => failure instanceof AccessError);
-    const message = hasResponse ? `${what}: ${found}` : `${what}: no Kafka broker responds: ${found}; ${otherBroker}`;
+    const failures: readonly unknown[] = (thrown as AggregateError).errors;
+    const found = failures.map((failure, at) => {
+      rethrowProgrammingError(failure);
+      return describeFailure(connection.bootstrapBrokers[at] ?? '', failure, responseTimeoutMs);
+    });
+    // Any other broker would refuse the command too.
+    const message = failures.every(isRefusal)
+      ? `${what}: ${found.join('; ')}`
+      : `${what}: no Kafka broker responds: ${found.join('; ')}; ${otherBroker}`;
     throw new CliError('CLI_FAILED', message, { cause: thrown });
   }
 }
 
-function contact(network: Network, address: string, given: ClientConnection): Promise<Contact> {
-  const { security = {} } = given;
-  const attempt = (connection: ClientConnection): Promise<Contact> =>
-    withClient(network, address, { ...connection, requestTimeout: responseTimeoutMs }, async (client) => {
-      const { apiKeys } = await client.call(apis.apiVersions, 0, {});
-      // A broker that requires authentication responds to ApiVersions, and closes the connection at the next request.
-      if (security.credentials === undefined) await client.call(apis.metadata, metadataVersion, { topics: [] });
-      return { connection, address, apiKeys };
+async function contact(address: string, connection: ClientConnection): Promise<Contact> {
+  const broker = await openBroker(address, connection, responseTimeoutMs);
+  // A broker that requires authentication responds to ApiVersions, and closes the connection at the next request.
+  if (connection.security?.credentials === undefined) {
+    const limits = { version: metadataVersion, timeoutMs: responseTimeoutMs };
+    await broker.call(apis.metadata, { topics: [] }, limits).catch((thrown) => {
+      broker.close();
+      throw thrown;
     });
-  if (security.credentials === undefined) return attempt(given);
-  return tryMechanisms(security, address, (mechanism) => attempt({ ...given, security: { ...security, mechanism } }));
+  }
+  return { connection, address, broker };
 }
 
 /** Tries mechanisms until authentication succeeds. */
-async function tryMechanisms(
-  security: ClientSecurity,
-  address: string,
-  authenticate: (mechanism: SaslMechanism) => Promise<Contact>,
-): Promise<Contact> {
+async function tryMechanisms(address: string, given: ClientConnection): Promise<Contact> {
+  const { security = {} } = given;
+  if (security.credentials === undefined) return contact(address, given);
   const refused: SaslMechanism[] = [];
   let offered: readonly string[] | undefined;
   for (const mechanism of mechanismsFor(security, address)) {
     if (offered?.includes(mechanism) === false) continue;
     try {
-      return await authenticate(mechanism);
+      return await contact(address, { ...given, security: { ...security, mechanism } });
     } catch (thrown) {
-      if (!(thrown instanceof MechanismError)) throw thrown;
-      offered = thrown.offered ?? offered;
-      if (thrown.offered === undefined) refused.push(mechanism);
+      if (!(thrown instanceof ConnectionError)) throw thrown;
+      if (thrown.problem === 'otherMechanism') offered = thrown.mechanisms;
+      else if (thrown.problem === 'wrongCredentials' && 'user' in security.credentials) refused.push(mechanism);
+      else throw thrown;
     }
   }
-  throw new AccessError(`${address} ${describeRefusal(security, refused, offered ?? [])}`);
+  const message = `${address} ${describeRefusal(security, refused, offered ?? [])}`;
+  throw new ConnectionError('CLIENT_LOGIN', message, { problem: 'wrongCredentials' });
 }
 
 function describeRefusal(

@@ -1,11 +1,9 @@
 import type { ClusterLink, ConnectOptions, TlsOptions, TopicView } from '@streambus/client/tools';
 import { errorCodes } from '@streambus/kafka';
-import { delay, randomUuid } from '@streambus/runtime';
-import { nodeRandom } from '@streambus/runtime/node';
-import { exchangeClientMessages } from '@streambus/security';
+import { delay } from '@streambus/runtime';
 import { CliError } from '../base/errors.ts';
-import type { ClientSecurity } from '../security/client-security.ts';
 import type { ClientConnection } from './connection.ts';
+import { saslOf } from './open-broker.ts';
 
 /** Longer than an election takes after a broker has crashed. */
 const electionMs = 10_000;
@@ -20,23 +18,14 @@ export async function openCluster(
 ): Promise<ClusterLink> {
   // Other commands do not load the client.
   const { ClusterLink: Link, nodePorts, parseBrokers, readOptions } = await import('@streambus/client/tools');
-  const login = loginOf(security);
   const settings = readOptions({
     clientId,
     connectTimeoutMs: connectTimeout,
     requestTimeoutMs: requestTimeout,
     ...options,
-    ...(login && { sasl: login }),
+    sasl: saslOf(security),
   });
   return new Link(parseBrokers(bootstrapBrokers), settings, nodePorts(security.tls as TlsOptions | undefined));
-}
-
-function loginOf({ credentials, mechanism }: ClientSecurity): ConnectOptions['sasl'] {
-  if (credentials === undefined || mechanism === undefined) return undefined;
-  return {
-    mechanism,
-    authenticate: ({ send }) => exchangeClientMessages(mechanism, credentials, randomUuid(nodeRandom), send),
-  };
 }
 
 export interface FindTopicOptions {

@@ -67,14 +67,14 @@ async function startOldBroker({ requestTimeout = 60_000, closesOnMirrorRequest =
   };
 }
 
-it('negotiates versions without an extra request', async () => {
+it('sends consecutive requests over the first connection, in negotiated versions', async () => {
   await using broker = await startOldBroker();
   await broker.transport.call('any', apis.metadata, { topics: [] });
   await broker.transport.call('any', apis.metadata, { topics: [] }, { maxVersion: 4 });
   await expect(broker.transport.call('any', apis.describeGroups, { groups: [] })).rejects.toThrow(
     /^cannot do it: \S+ does not support DescribeGroups/,
   );
-  expect(broker.requests).toEqual(['ApiVersions 0', 'Metadata 1', 'Metadata 7', 'Metadata 4']);
+  expect(broker.requests).toEqual(['ApiVersions 3', 'Metadata 1', 'Metadata 7', 'Metadata 4']);
 });
 
 it('does not let another broker respond for one that is not running', async () => {

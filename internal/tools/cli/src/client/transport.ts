@@ -1,15 +1,15 @@
 import { describeKnownBrokers, manageMirrors, mirrorActions } from '@streambus/broker-api';
 import { type AdminTransport, findCoordinator, readMetadata, type Target } from '@streambus/client/admin';
 import { type Api, apis, errorCodes, errorNameOf, type MetadataResponse } from '@streambus/kafka';
-import { delay, type Network, rethrowProgrammingError } from '@streambus/runtime';
-import { createNodeNetwork, nodeClock } from '@streambus/runtime/node';
+import { delay, rethrowProgrammingError } from '@streambus/runtime';
+import { nodeClock } from '@streambus/runtime/node';
 import { formatSocketAddress } from '@streambus/settings';
 import { CliError } from '../base/errors.ts';
 import { describeError } from './client-error.ts';
 import type { ClientConnection } from './connection.ts';
 import { Endpoint } from './endpoint.ts';
-import { exchange } from './exchange.ts';
 import { describeMissingPermission, type RequiredPermission, userOf } from './missing-permission.ts';
+import { openBroker } from './open-broker.ts';
 
 /** The transport of a command. It throws a `CliError` if there is no response, or if a whole request is refused. */
 export interface CommandTransport extends AdminTransport {
@@ -18,8 +18,8 @@ export interface CommandTransport extends AdminTransport {
 }
 
 /**
- * Creates a transport that opens a connection for each request, so that a command has nothing to close. Requests for
- * the controller go to a bootstrap broker, which forwards them.
+ * Creates a transport that keeps no idle connection, so that a command has nothing to close. Requests for the
+ * controller go to a bootstrap broker, which forwards them.
  *
  * @param what - the beginning of error messages
  * @param options - `returnsErrorsOf`: an API whose refusals the caller explains, so they are returned as responses
@@ -29,8 +29,7 @@ export function createTransport(
   what: string,
   options: { readonly returnsErrorsOf?: Api } = {},
 ): CommandTransport {
-  const network = createNodeNetwork();
-  const bootstrap = new Endpoint(network, connection, what);
+  const bootstrap = new Endpoint(connection, what);
   const endpoints = new Map<string, Endpoint>();
   let brokers: MetadataResponse['brokers'] = [];
 
@@ -43,8 +42,7 @@ export function createTransport(
     if (broker === undefined) throw new CliError('CLI_FAILED', `${what}: broker ${id} is not running`);
     const address = formatSocketAddress(broker);
     const endpoint =
-      endpoints.get(address) ??
-      new Endpoint(network, { ...connection, bootstrapBrokers: [address] }, `${what} of broker ${id}`);
+      endpoints.get(address) ?? new Endpoint({ ...connection, bootstrapBrokers: [address] }, `${what} of broker ${id}`);
     endpoints.set(address, endpoint);
     return endpoint;
   };
@@ -59,7 +57,7 @@ export function createTransport(
       try {
         const response = await Promise.race([
           isRepeatable ? retry(attempt) : attempt(),
-          rejectWithoutController(network, reached, endpoint.what, ended.signal),
+          rejectWithoutController(reached, endpoint.what, ended.signal),
         ]);
         if (api !== options.returnsErrorsOf) refuseError(endpoint.what, transport.user, api, request, response);
         if (api.key === apis.metadata.key) brokers = (response as unknown as MetadataResponse).brokers;
@@ -148,16 +146,11 @@ function clusterPermission({ name }: Api, request: object): RequiredPermission {
  *
  * @param ended - aborted when the call has ended
  */
-async function rejectWithoutController(
-  network: Network,
-  connection: ClientConnection,
-  what: string,
-  ended: AbortSignal,
-): Promise<never> {
+async function rejectWithoutController(connection: ClientConnection, what: string, ended: AbortSignal): Promise<never> {
   for (;;) {
     await delay(nodeClock, slowAfterMs);
     if (ended.aborted) break;
-    const waitsFor = await findMissingController(network, connection);
+    const waitsFor = await findMissingController(connection);
     if (waitsFor === undefined) break;
     if (waitsFor !== '') throw new CliError('CLI_FAILED', `${what}: ${describeMissingController(waitsFor)}`);
   }
@@ -165,14 +158,12 @@ async function rejectWithoutController(
 }
 
 /** Returns why no controller is elected: empty if there is a controller, and undefined if no broker reports it. */
-export async function findMissingController(
-  network: Network,
-  connection: ClientConnection,
-): Promise<string | undefined> {
+export async function findMissingController(connection: ClientConnection): Promise<string | undefined> {
   for (const address of connection.bootstrapBrokers) {
     try {
-      const call = { api: describeKnownBrokers, version: 0, request: {} };
-      const { errorCode, waitsFor } = await exchange(network, address, connection, call);
+      const broker = await openBroker(address, connection);
+      const response = broker.call(describeKnownBrokers, {}, { version: 0 });
+      const { errorCode, waitsFor } = await response.finally(() => broker.close());
       return errorCode === 0 ? waitsFor : undefined;
     } catch (thrown) {
       rethrowProgrammingError(thrown);

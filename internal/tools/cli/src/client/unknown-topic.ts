@@ -1,6 +1,5 @@
 import { type AdminTransport, readMetadata } from '@streambus/client/admin';
 import { fallbackTo } from '@streambus/runtime';
-import { createNodeNetwork } from '@streambus/runtime/node';
 import { didYouMean } from '@streambus/settings';
 import { CliError } from '../base/errors.ts';
 import { isBrokerError, isOfMissingBroker, isUnknownTopic, silentLeader, toCliError } from './client-error.ts';
@@ -87,7 +86,7 @@ export async function explain(
   const error = toCliError(thrown, what, connection);
   const silent = silentLeader(thrown);
   if (silent === undefined && !isOfMissingBroker(thrown)) return error;
-  const waitsFor = await findMissingController(createNodeNetwork(), connection);
+  const waitsFor = await findMissingController(connection);
   // No broker responds, or the broker is Apache Kafka.
   if (waitsFor === undefined) return error;
   const problem = silent === undefined ? error.message : `${what}: ${silent}`;

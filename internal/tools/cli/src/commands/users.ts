@@ -1,14 +1,6 @@
-import {
-  type AdminTransport,
-  deleteUser,
-  listUsers,
-  offeredVersions,
-  requestAt,
-  setPassword,
-  type UserSummary,
-} from '@streambus/client/admin';
+import { type AdminTransport, deleteUser, listUsers, setPassword, type UserSummary } from '@streambus/client/admin';
 import { rethrowProgrammingError, toError } from '@streambus/runtime';
-import { createNodeNetwork, nodeRandom } from '@streambus/runtime/node';
+import { nodeRandom } from '@streambus/runtime/node';
 import { type ScramMechanism, scramMechanisms } from '@streambus/security';
 import { didYouMean } from '@streambus/settings';
 import { type Command, Option } from 'commander';
@@ -18,7 +10,6 @@ import { doInTurn } from '../base/in-turn.ts';
 import { noteOnNewUser } from '../client/authentication-methods.ts';
 import { addCommonOptions, type CommonOptions } from '../client/common-options.ts';
 import { type ClientConnection, readConnection } from '../client/connection.ts';
-import { withClient } from '../client/exchange.ts';
 import { contactBroker } from '../client/first-contact.ts';
 import { userOf } from '../client/missing-permission.ts';
 import { failAs } from '../client/refusals.ts';
@@ -196,22 +187,10 @@ async function overOneConnection(
   what: string,
   use: (transport: AdminTransport) => Promise<void>,
 ): Promise<void> {
-  const { connection, address, apiKeys } = await contactBroker(given, what);
-  const versions = offeredVersions(apiKeys);
+  const { broker } = await contactBroker(given, what);
   const fail = (thrown: unknown): never => {
     rethrowProgrammingError(thrown);
     throw new CliError('CLI_FAILED', `${what}: ${toError(thrown).message}`);
   };
-  // `withClient` would describe an error of `use` as one of the connection.
-  const [result] = await withClient(createNodeNetwork(), address, connection, (client) => {
-    const transport: AdminTransport = {
-      async call(_, api, request) {
-        const version = versions.common(api);
-        if (version === undefined) throw new CliError('CLI_FAILED', `${what}: ${address} does not support ${api.name}`);
-        return client.call(api, version, requestAt(request, version)).catch(fail);
-      },
-    };
-    return Promise.allSettled([use(transport)]);
-  }).catch(fail);
-  if (result.status === 'rejected') throw result.reason;
+  await use({ call: (_, api, request) => broker.call(api, request).catch(fail) }).finally(() => broker.close());
 }

@@ -6,7 +6,6 @@
  */
 export type { Target } from '../../cluster/cluster-link.ts';
 export type { CallLimits, RequestFor } from '../../connection/broker-connection.ts';
-export { type OfferedVersions, offeredVersions } from '../../connection/versions.ts';
 export { byTopic } from '../../records/by-topic.ts';
 export type { TopicPartition } from '../../records/topic-partition.ts';
 export { ClientError } from '../../support/errors/client-error.ts';

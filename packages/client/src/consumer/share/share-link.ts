@@ -2,7 +2,7 @@ import { type Api, errorCodes, errorNameOf, type RequestInputOf, type ResponseOf
 import type { SocketAddress } from '@streambus/runtime';
 import type { ClusterLink, Target } from '../../cluster/cluster-link.ts';
 import type { ClusterView } from '../../cluster/cluster-view.ts';
-import { BrokerConnection } from '../../connection/broker-connection.ts';
+import type { BrokerConnection } from '../../connection/broker-connection.ts';
 import type { ClientPorts } from '../../connection/ports.ts';
 import { ShareError, toShareError } from './share-error.ts';
 
@@ -46,8 +46,7 @@ export class ShareLink {
 
   /** Opens a dedicated connection for one session, because its locks end with the connection. @throws ShareError */
   async open(address: SocketAddress, signal: AbortSignal): Promise<BrokerConnection> {
-    const { settings, ports } = this.#cluster;
-    const connection = await BrokerConnection.open(address, settings, ports, signal).catch((thrown) => {
+    const connection = await this.#cluster.openConnection(address, signal).catch((thrown) => {
       throw toShareError(thrown);
     });
     this.#sessions.add(connection);

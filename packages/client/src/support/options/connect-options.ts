@@ -70,7 +70,10 @@ export interface ConnectOptions {
   readonly timeoutMs?: number | undefined;
   /** @deprecated Use `timeoutMs`, which takes precedence if both are set. */
   readonly patienceMs?: number | undefined;
-  /** The timeout for reaching the first broker, in milliseconds. Default 5000. */
+  /**
+   * The timeout for reaching the first broker, and for opening a connection, in milliseconds. For a slow broker, the
+   * latter doubles up to `requestTimeoutMs`. Default 5000.
+   */
   readonly connectTimeoutMs?: number | undefined;
   /** The timeout of a single request, in milliseconds, after which another connection is tried. Default 30,000. */
   readonly requestTimeoutMs?: number | undefined;
