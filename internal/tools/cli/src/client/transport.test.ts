@@ -40,7 +40,8 @@ async function startOldBroker({ requestTimeout = 60_000, closesOnMirrorRequest =
         }
         if (Buffer.from(frame).readInt16BE(0) === manageQueue.key) {
           const response = { errorCode: queueErrors.shift() ?? 0, counts: [], jobs: [] };
-          socket.write(Buffer.concat(encodeResponse(manageQueue, 0, Buffer.from(frame).readInt32BE(4), response)));
+          const [version, id] = [Buffer.from(frame).readInt16BE(2), Buffer.from(frame).readInt32BE(4)];
+          socket.write(Buffer.concat(encodeResponse(manageQueue, version, id, response)));
           return;
         }
         const { apiKey, apiVersion, correlationId } = decodeRequestHeader(frame);
