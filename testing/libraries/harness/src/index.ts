@@ -27,7 +27,7 @@ export { fetchBy, MissingError, runOrThrow, skipMissing } from './fetch.ts';
 export { connectKafka, type KafkaClient } from './kafka-client.ts';
 export { ignoreKafkajsTimerWarning } from './kafkajs-warning.ts';
 export { type PlantedBug, plantBug } from './plant-bug.ts';
-export { hasPostgres, type PostgresServer, startPostgres } from './postgres.ts';
+export { hasPgBouncer, hasPostgres, type PostgresServer, startPgBouncer, startPostgres } from './postgres.ts';
 export { buildRelease, lastRelease, type Release, releases } from './releases.ts';
 export {
   type BrokerReady,
