@@ -1,4 +1,4 @@
-/** A transaction, such as a client of `pg` after `begin`. The values are strings or null; the result is not read. */
+/** A transaction, such as a client of `pg` after `begin`. The values are strings or null; any result is accepted. */
 export interface Queryable {
   query(text: string, values: (string | null)[]): PromiseLike<unknown>;
 }
@@ -10,6 +10,8 @@ export interface Database {
 
 /** A `PoolClient` of `pg`. */
 export interface DatabaseConnection extends Database {
+  /** The process id that the server announced. A pooler announces one of its own. */
+  readonly processID?: number | null | undefined;
   on(event: 'notification', listener: () => void): unknown;
   on(event: 'error', listener: (error: Error) => void): unknown;
   release(destroy: true): void;

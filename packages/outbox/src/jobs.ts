@@ -1,7 +1,7 @@
 import type { AddOptions, StandardSchema } from '@streambus/client';
 import { ClientError } from '@streambus/client/parts';
 import { rawJson, toError } from '@streambus/runtime';
-import { type NewRow, type Row, type StoredOptions, toBase64, toStoredDelay } from './rows.ts';
+import { type NewRow, type Row, type StoredOptions, type TraceContext, toBase64, toStoredDelay } from './rows.ts';
 
 /** A queue of `cluster.queue`, or its name and schema. */
 export interface QueueDefinition<Input> {
@@ -10,7 +10,7 @@ export interface QueueDefinition<Input> {
 }
 
 /** Returns the row of a job without data. */
-export function toJobRow(rowId: string, queue: string, options: AddOptions): NewRow {
+export function toJobRow(rowId: string, queue: string, options: AddOptions, trace?: TraceContext): NewRow {
   const { id = rowId, delayMs, runAt, replace, attempts, backoff } = options;
   const stored: StoredOptions = {
     job: {
@@ -21,6 +21,7 @@ export function toJobRow(rowId: string, queue: string, options: AddOptions): New
       // JSON would omit getters and inherited fields.
       backoff: backoff && { initialMs: backoff.initialMs, maxMs: backoff.maxMs },
     },
+    trace,
   };
   return {
     id: rowId,

@@ -13,14 +13,13 @@ import { defineOptions, is, isObject, type OptionsReader, randomUuid, showValue 
 import { nodeClock, nodeRandom } from '@streambus/runtime/node';
 import * as z from 'zod/mini';
 import type { Database, Queryable } from './database.ts';
+import { insertInOrder } from './insert-order.ts';
 import { type QueueDefinition, toJobRow } from './jobs.ts';
-import { integer } from './option-rules.ts';
+import { type OutboxOptions, readOutboxOptions } from './options.ts';
 import { OutboxRelay, type Relay, type RelayOptions } from './relay.ts';
-import { type NewRow, toBase64, toRow } from './rows.ts';
-import { type FailedRow, type OutboxOptions, OutboxTable } from './table.ts';
-
-/** For each transaction with calls that wait, resolves once the last of them has started its insert or has failed. */
-const lastCalls = new WeakMap<Queryable, Promise<unknown>>();
+import { type NewRow, type TraceContext, toBase64, toRow } from './rows.ts';
+import { type FailedRow, OutboxTable } from './table.ts';
+import { activeTrace } from './traces.ts';
 
 /** A table of records that are sent if, and only if, the transaction that inserted them commits. */
 export interface Outbox {
@@ -30,6 +29,12 @@ export interface Outbox {
   install(database: Database): Promise<void>;
   /**
    * Encodes a record with the codecs of its topic, and inserts it in the application's transaction.
+   *
+   * `delayMs` counts from the call, by the database's clock. Without a `timestamp`, the record has the time at which
+   * the relay sent it. A row cannot store a topic's `choosePartition`, so set `partition` instead.
+   *
+   * The row of an asynchronous codec is inserted later than the call, and is committed on its own if the transaction
+   * has ended by then. So if a `Promise.all` includes anything else that can reject, use `Promise.allSettled`.
    *
    * @returns the id of the row, which the record has in the header `streambus.outbox-id`
    * @throws ClientError for an invalid record, before the transaction is used; errors of the database unchanged
@@ -43,6 +48,11 @@ export interface Outbox {
   send(transaction: Queryable, topic: string, record: OutgoingRecord): Promise<string>;
   /**
    * Inserts a job for a queue of a StreamBus cluster in the application's transaction.
+   *
+   * Rows with the same `id` keep their order, and one whose `id` is taken adds no job unless it has `replace`. A relay
+   * that loses its lock cannot withdraw the jobs in flight, so a late `replace` can overwrite a newer job.
+   *
+   * The relay creates a missing queue with the options that its client was given for that queue, or else the defaults.
    *
    * @returns the id of the row, which is also the job's unless `options` has one
    * @throws ClientError for invalid data or options, before the transaction is used; errors of the database unchanged
@@ -63,7 +73,7 @@ export interface Outbox {
   retryAll(database: Database): Promise<number>;
 }
 
-/** Later calls with the same connection or pool wait for an asynchronous codec or schema, so it needs a limit. */
+/** Later calls with the same connection wait for an asynchronous codec or schema, so it needs a limit. */
 const callbackTimeoutMs = 30_000;
 
 const callbacks = {
@@ -75,45 +85,50 @@ const callbacks = {
 };
 
 const readListOptions: OptionsReader<{ readonly limit?: number | undefined }, { readonly limit: number }> =
-  defineOptions('failed', () => z.object({ limit: integer(100) }), invalid);
+  defineOptions(
+    'failed',
+    () => z.object({ limit: z._default(z.custom<number>(...is.integer(1, 2 ** 31 - 1)), 100) }),
+    invalid,
+  );
+
+type CreateRow = (id: string, trace: TraceContext | undefined) => NewRow | Promise<NewRow>;
 
 const [isQueryable] = is.withMethods('a connection', 'query');
 
 /** Describes an outbox. It does not connect to anything. @throws ClientError `CLIENT_INVALID` */
 export function createOutbox(options: OutboxOptions = {}): Outbox {
-  const table = new OutboxTable(options);
-  const insert = (transaction: Queryable, createRow: (id: string) => NewRow | Promise<NewRow>): Promise<string> =>
-    insertInOrder(
-      transaction,
-      () => createRow(randomUuid(nodeRandom)),
-      (row) => table.insert(transaction, row),
-    );
+  const settings = readOutboxOptions(options);
+  const { openTelemetry } = settings;
+  const table = new OutboxTable(settings);
+  const insert = (transaction: Queryable, createRow: CreateRow): Promise<string> =>
+    insertInOrder(table, transaction, () => createRow(randomUuid(nodeRandom), activeTrace(openTelemetry)));
   return {
     createTableSql: table.definition,
     install: async (database) => table.install(checkQueryable('install', database)),
     async send(transaction: Queryable, topic: string | Topic<AnyCodec, AnyCodec>, record: OutgoingRecord) {
-      return await insert(checkQueryable('send', transaction), (id) => {
+      return await insert(checkQueryable('send', transaction), (id, trace) => {
         const name = checkTopicName(isObject(topic) ? topic.name : topic);
         checkFields(record);
         const encoded = typeof topic === 'string' ? record : encode(topic, record);
-        return encoded instanceof Promise ? encoded.then((later) => toRow(id, name, later)) : toRow(id, name, encoded);
+        const rowOf = (outgoing: OutgoingRecord): NewRow => toRow(id, name, outgoing, trace);
+        return encoded instanceof Promise ? encoded.then(rowOf) : rowOf(encoded);
       });
     },
     async add(transaction, queue, data, addOptions = {}) {
-      return await insert(checkQueryable('add', transaction), (id) => {
+      return await insert(checkQueryable('add', transaction), (id, trace) => {
         const { name, schema } =
           typeof queue === 'object' && queue !== null ? queue : { name: queue, schema: undefined };
         if (typeof name !== 'string')
           throw invalid(`queue of add is ${showValue(queue)}; it must be a queue or its name`);
         checkAddOptions(addOptions);
         // The caller may change the options while an asynchronous schema runs.
-        const row = toJobRow(id, checkTopicName(name), addOptions);
+        const row = toJobRow(id, checkTopicName(name), addOptions, trace);
         const json = new JobData(callbacks, name, schema).encode(data);
         const rowOf = (text: string | null): NewRow => ({ ...row, value: toBase64('the data', text) });
         return json instanceof Promise ? json.then(rowOf) : rowOf(json);
       });
     },
-    relay: (relayOptions) => new OutboxRelay(table, relayOptions, nodeClock, nodeRandom),
+    relay: (relayOptions) => new OutboxRelay(table, relayOptions, nodeClock, nodeRandom, openTelemetry),
     async failed(database, listOptions = {}) {
       const { limit } = readListOptions(listOptions);
       return await table.failed(checkQueryable('failed', database), limit);
@@ -136,40 +151,6 @@ function encode(topic: Topic<AnyCodec, AnyCodec>, record: OutgoingRecord): Outgo
 
 function checkQueryable<T extends Queryable>(call: string, value: T): T {
   if (isQueryable(value)) return value;
-  const message = `the first argument of ${call}, the database or transaction, has no method query(text, values); the README has adapters for Drizzle and Prisma`;
+  const message = `the first argument of ${call}, the database or transaction, has no method query(text, values); use fromKnex, or the README's adapters for Drizzle and Prisma`;
   throw new ClientError('CLIENT_INVALID', message);
-}
-
-/**
- * Inserts rows in the order of the calls, also if some wait for an asynchronous codec or schema.
- *
- * A failure is reported only after the concurrent calls have started their inserts. Otherwise an application that
- * uses `Promise.all` would roll back first, and their rows would be committed outside the transaction.
- *
- * @returns the id of the row
- */
-async function insertInOrder(
-  transaction: Queryable,
-  createRow: () => NewRow | Promise<NewRow>,
-  insert: (row: NewRow) => Promise<void>,
-): Promise<string> {
-  const insertRow = (row: NewRow): Promise<string> => insert(row).then(() => row.id);
-  try {
-    const row = createRow();
-    const earlier = lastCalls.get(transaction);
-    if (earlier === undefined && !(row instanceof Promise)) return await insertRow(row);
-    const ready = Promise.allSettled([earlier, row]).then(() => row);
-    const inserted = ready.then(insertRow);
-    // This runs after `insertRow` has started, but does not wait for it, so that a pool still inserts concurrently.
-    const started = Promise.allSettled([ready]).then(() => {
-      if (lastCalls.get(transaction) === started) lastCalls.delete(transaction);
-    });
-    lastCalls.set(transaction, started);
-    return await inserted;
-  } catch (thrown) {
-    // After a synchronous failure, the later calls of the same `Promise.all` have not been made yet.
-    await Promise.resolve();
-    await lastCalls.get(transaction);
-    throw thrown;
-  }
 }

@@ -13,6 +13,7 @@ const minute = 60_000;
 /** A table in memory, in virtual time. Each topic has two rows, which by default fill a batch. */
 function createWorld(topics: readonly string[]) {
   const clock = createManualClock();
+  const queryTimesMs: number[] = [];
   let rows: Row[] = topics
     .flatMap((topic) => [topic, topic])
     .map((topic, index) => ({ ...toRow(String(index), topic, { value: 'x' }), position: String(index) }));
@@ -24,17 +25,24 @@ function createWorld(topics: readonly string[]) {
       return 'oid';
     },
     listen: async () => {},
-    async read(_session: Database, maxRows: number, _maxBytes: number, skipped: readonly string[]) {
+    async read(session: { readonly id: string }, maxRows: number, _maxBytes: number, skipped: readonly string[]) {
       const found = rows.filter(({ topic }) => !skipped.includes(topic)).slice(0, maxRows);
-      return found.map((row) => ({ ...row, tableOid: 'oid' }));
+      return found.map((row) => ({ ...row, tableOid: 'oid', sessionId: session.id }));
     },
     async delete(_session: Database, deleted: readonly Row[]) {
       rows = rows.filter((row) => !deleted.some(({ id }) => id === row.id));
     },
   } as unknown as OutboxTable;
-  const pool = { connect: async () => ({ query: async () => ({ rows: [] }), on() {}, release() {} }) };
+  const query = async () => {
+    queryTimesMs.push(clock.monotonicMs());
+    return { rows: [] };
+  };
+  const pool = { connect: async () => ({ query, on() {}, release() {} }) };
   return {
     clock,
+    table,
+    pool,
+    queryTimesMs,
     pendingTopics: () => [...new Set(rows.map(({ topic }) => topic))],
     /** Sending to a topic with an error fails after the client's timeout. */
     startRelay(errorOf: (topic: string) => ClientErrorCode | undefined, maxBatchRows = 2): OutboxRelay {
@@ -43,7 +51,7 @@ function createWorld(topics: readonly string[]) {
         await delay(clock, code === undefined ? 1 : clientTimeoutMs);
         if (code !== undefined) throw new ClientError(code, 'no response');
       }
-      const options = { pool, cluster: { send, queue: vi.fn() }, maxBatchRows, onError() {} };
+      const options = { pool, cluster: { send, queue: vi.fn() }, maxBatchRows, pollIntervalMs: 1000, onError() {} };
       return new OutboxRelay(table, options, clock, createSeededRandom(1));
     },
   };
@@ -86,4 +94,30 @@ it('leaves the lock to a standby when its records time out', async () => {
   expect([isolated.state, standby.state]).toEqual(['active', 'standby']);
   await clock.advance(5 * minute);
   expect([isolated.state, standby.state, pendingTopics()]).toEqual(['standby', 'active', []]);
+});
+
+it('renews its lease during a long batch', async () => {
+  const { clock, startRelay, queryTimesMs } = createWorld(['orders']);
+  startRelay(() => 'CLIENT_TIMEOUT');
+  await clock.advance(clientTimeoutMs - 1);
+  expect(queryTimesMs.at(-1)).toBe(Number(queryTimesMs[0]) + 15_000);
+});
+
+it('sends no further row after a freeze that outlasts its lease', async () => {
+  const { clock, table, pool } = createWorld(['orders']);
+  const read = table.read.bind(table);
+  table.read = async (...args) => (await read(...args)).map((row) => ({ ...row, key: 'AA==' }));
+  let frozenMs = 0;
+  const send = vi.fn(async () => {
+    frozenMs = minute;
+  });
+  // The acknowledgement arrives before any timer has fired, and the server no longer responds.
+  table.delete = async (_session, rows) => (rows.length === 0 ? undefined : new Promise(() => {}));
+  const frozenClock = Object.assign(Object.create(clock), {
+    monotonicMs: () => clock.monotonicMs() + frozenMs,
+    setTimer: clock.setTimer.bind(clock),
+  });
+  new OutboxRelay(table, { pool, cluster: { send, queue: vi.fn() } }, frozenClock, createSeededRandom(1));
+  await clock.advance(1);
+  expect(send).toHaveBeenCalledTimes(1);
 });

@@ -1,3 +1,5 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
+import type { OpenTelemetryApi } from '@streambus/client';
 import { ClientError, invalid } from '@streambus/client/parts';
 import {
   Backoff,
@@ -6,6 +8,7 @@ import {
   is,
   type OptionsReader,
   type Random,
+  randomUuid,
   reportIfProgrammingError,
   toError,
   type WithDefaults,
@@ -13,19 +16,19 @@ import {
 import * as z from 'zod/mini';
 import type { DatabasePool } from './database.ts';
 import { type BatchPlan, FailingTopics, retryBounds } from './failing-topics.ts';
-import { integer } from './option-rules.ts';
+import { TransactionPoolerError } from './pooler.ts';
 import type { Row } from './rows.ts';
 import { type BatchResult, type RelayCluster, sendBatch } from './send-batch.ts';
 import { Session } from './session.ts';
 import type { OutboxTable } from './table.ts';
 
 export interface RelayOptions {
-  /** The relay keeps one connection of this pool. It must be a session of its own, not one of a transaction pooler. */
+  /** The relay keeps one connection of this pool. It closes with an error if that leads to a pooler in transaction mode. */
   readonly pool: DatabasePool;
   readonly cluster: RelayCluster;
-  /** How often the relay reads the table without a notification, and a standby tries the lock. Default 1000. */
+  /** How often an idle relay reads the table (default 100, or 1000 with a `channel`), and a standby tries the lock (1000). */
   readonly pollIntervalMs?: number | undefined;
-  /** The timeout for connecting and for each query, after which the relay connects again. Default 30,000. */
+  /** The timeout for connecting and for each query, after which the relay connects again. A frozen relay loses its lock after twice this time. Default 30,000. */
   readonly databaseTimeoutMs?: number | undefined;
   /** Default 500. */
   readonly maxBatchRows?: number | undefined;
@@ -47,7 +50,9 @@ export interface Relay extends AsyncDisposable {
   close(options?: { readonly timeoutMs?: number | undefined }): Promise<void>;
 }
 
-type RelaySettings = WithDefaults<RelayOptions, 'onError'>;
+type RelaySettings = WithDefaults<RelayOptions, 'onError' | 'pollIntervalMs'>;
+
+const integer = (min: number) => z.custom<number>(...is.integer(min, 2 ** 31 - 1));
 
 const readOptions: OptionsReader<RelayOptions, RelaySettings> = defineOptions(
   'relay',
@@ -55,17 +60,17 @@ const readOptions: OptionsReader<RelayOptions, RelaySettings> = defineOptions(
     z.object({
       pool: z.custom<DatabasePool>(isPool, 'a Pool of pg'),
       cluster: z.custom<RelayCluster>(is.withMethods('', 'send')[0], 'the result of connect() of @streambus/client'),
-      pollIntervalMs: integer(1000),
-      databaseTimeoutMs: integer(30_000),
-      maxBatchRows: integer(500),
-      maxBatchBytes: integer(8 * 1024 * 1024),
+      pollIntervalMs: z.optional(integer(1)),
+      databaseTimeoutMs: z._default(integer(1), 30_000),
+      maxBatchRows: z._default(integer(1), 500),
+      maxBatchBytes: z._default(integer(1), 8 * 1024 * 1024),
       onError: z.optional(z.custom<RelayOptions['onError']>(...is.function)),
     }),
   invalid,
 );
 
 const readCloseOptions: OptionsReader<{ readonly timeoutMs?: number | undefined }, { readonly timeoutMs: number }> =
-  defineOptions('close', () => z.object({ timeoutMs: integer(10_000, 0) }), invalid);
+  defineOptions('close', () => z.object({ timeoutMs: z._default(integer(0), 10_000) }), invalid);
 
 /** A `Client` of pg has `connect` too. */
 function isPool(value: unknown): boolean {
@@ -82,10 +87,15 @@ function mayBeOfThisClient(error: Error, { acknowledged }: BatchResult): boolean
   return errorsOfThisClient.has(error.code) || (error.code === 'CLIENT_TIMEOUT' && acknowledged.length === 0);
 }
 
+/** A relay outlives the request or span in which it was started, and must not inherit its context. */
+const inContextOfImport = AsyncLocalStorage.snapshot();
+
 export class OutboxRelay implements Relay {
   readonly #table: OutboxTable;
   readonly #options: RelaySettings;
   readonly #clock: Clock;
+  readonly #random: Random;
+  readonly #openTelemetry: OpenTelemetryApi | undefined;
   readonly #backoff: Backoff;
   readonly #stop = new AbortController();
   readonly #failingTopics = new FailingTopics();
@@ -95,12 +105,20 @@ export class OutboxRelay implements Relay {
   #isNotified = false;
   #wake: (() => void) | undefined;
 
-  constructor(table: OutboxTable, options: RelayOptions, clock: Clock, random: Random) {
+  constructor(
+    table: OutboxTable,
+    options: RelayOptions,
+    clock: Clock,
+    random: Random,
+    openTelemetry?: OpenTelemetryApi,
+  ) {
     this.#table = table;
     this.#options = readOptions(options);
     this.#clock = clock;
+    this.#random = random;
+    this.#openTelemetry = openTelemetry;
     this.#backoff = new Backoff(retryBounds, random);
-    this.#running = this.#run();
+    this.#running = inContextOfImport(() => this.#run());
   }
 
   get state(): Relay['state'] {
@@ -123,7 +141,7 @@ export class OutboxRelay implements Relay {
 
   async #run(): Promise<void> {
     while (!this.#stop.signal.aborted) {
-      const session = new Session(this.#clock, this.#options.databaseTimeoutMs);
+      const session = new Session(randomUuid(this.#random), this.#clock, this.#options.databaseTimeoutMs);
       this.#session = session;
       try {
         const lockedOid = await this.#acquireLock(session);
@@ -131,6 +149,7 @@ export class OutboxRelay implements Relay {
       } catch (thrown) {
         reportIfProgrammingError(thrown);
         if (!this.#stop.signal.aborted) this.#report(toError(thrown));
+        if (thrown instanceof TransactionPoolerError) this.#stop.abort();
       }
       session.end();
       this.#state = 'connecting';
@@ -151,7 +170,7 @@ export class OutboxRelay implements Relay {
     while (lockedOid === undefined) {
       this.#state = 'standby';
       this.#backoff.reset();
-      await this.#sleep(this.#pollIntervalMs);
+      await this.#sleep(this.#options.pollIntervalMs ?? 1000);
       lockedOid = await this.#table.tryLock(session);
     }
     await this.#table.listen(session);
@@ -162,14 +181,19 @@ export class OutboxRelay implements Relay {
   }
 
   async #relayBatch(session: Session, lockedOid: string): Promise<void> {
-    const { cluster, maxBatchRows, maxBatchBytes } = this.#options;
+    const { cluster, maxBatchRows, maxBatchBytes, pollIntervalMs = this.#table.notifies ? 1000 : 100 } = this.#options;
     const plan = this.#failingTopics.plan(this.#clock.monotonicMs());
     this.#isNotified = false;
     const rows = await this.#table.read(session, maxBatchRows, maxBatchBytes, plan.skipped);
+    if (rows[0] !== undefined && rows[0].sessionId !== session.id) throw new TransactionPoolerError();
     if (rows[0] !== undefined && rows[0].tableOid !== lockedOid)
       throw new ClientError('CLIENT_INVALID', 'the table of the outbox was replaced, so the relay locks it again');
     if (rows.length > 0) {
-      const result = await sendBatch(cluster, rows, { stop: this.#stop.signal, abort: session.ended });
+      const result = await sendBatch(cluster, rows, {
+        mayContinue: () => !this.#stop.signal.aborted && session.hasLease,
+        abort: session.ended,
+        openTelemetry: this.#openTelemetry,
+      });
       await this.#finishBatch(session, plan, result);
       this.#backoff.reset();
       return;
@@ -177,7 +201,7 @@ export class OutboxRelay implements Relay {
     this.#failingTopics.onEmpty(plan);
     // While rows fail, the lock is released for longer each time, until a standby finds it free.
     if (this.#failingTopics.isEmpty) this.#backoff.reset();
-    const waitMs = Math.min(this.#pollIntervalMs, this.#failingTopics.nextRetryAtMs - this.#clock.monotonicMs());
+    const waitMs = Math.min(pollIntervalMs, this.#failingTopics.nextRetryAtMs - this.#clock.monotonicMs());
     if (!this.#isNotified && waitMs > 0) await this.#sleep(waitMs);
   }
 
@@ -196,10 +220,6 @@ export class OutboxRelay implements Relay {
       if (error !== ofThisClient) this.#report(error);
     }
     if (ofThisClient !== undefined) throw ofThisClient;
-  }
-
-  get #pollIntervalMs(): number {
-    return this.#options.pollIntervalMs;
   }
 
   /** Ends early at a notification, at the loss of the connection, and when the relay closes. */

@@ -20,10 +20,14 @@ export interface Row extends NewRow {
   readonly position: string;
 }
 
+/** The fields of a propagator, such as `traceparent`. */
+export type TraceContext = Readonly<Record<string, string>>;
+
 export interface StoredOptions extends Pick<OutgoingRecord, 'partition' | 'timestamp' | 'deduplicate'> {
   readonly headers?: readonly (readonly [name: string, value: string | null])[];
   /** Makes the row a job. Its topic is the queue, and its value the data as JSON. */
   readonly job?: AddOptions;
+  readonly trace?: TraceContext | undefined;
 }
 
 /** No broker accepts a larger request, and a much larger row would not fit into a string of the relay. */
@@ -32,7 +36,7 @@ const maxRowBytes = 100 * 1024 * 1024;
 const maxDelayMs = 100 * 365 * 86_400_000;
 
 /** @throws ClientError `CLIENT_INVALID`, `CLIENT_TOO_LARGE` */
-export function toRow(id: string, topic: string, record: OutgoingRecord): NewRow {
+export function toRow(id: string, topic: string, record: OutgoingRecord, trace?: TraceContext): NewRow {
   const { key = null, value, partition, delayMs, deduplicate } = record;
   // The relay passes the delivery options to the client, which verifies that the topic supports them.
   deliveryHeaders(record);
@@ -49,6 +53,7 @@ export function toRow(id: string, topic: string, record: OutgoingRecord): NewRow
     timestamp: record.timestamp === undefined || record.timestamp === null ? undefined : input.timestamp,
     // JSON would omit getters and inherited fields.
     deduplicate: typeof deduplicate === 'object' ? { id: deduplicate.id, windowMs: deduplicate.windowMs } : deduplicate,
+    trace,
   };
   return {
     id,

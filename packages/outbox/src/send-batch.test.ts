@@ -16,6 +16,6 @@ it('refuses only the invalid row when the broker refuses its whole record batch'
     },
   };
   const { signal } = new AbortController();
-  const { acknowledged, refused, errors } = await sendBatch(cluster, rows, { stop: signal, abort: signal });
+  const { acknowledged, refused, errors } = await sendBatch(cluster, rows, { mayContinue: () => true, abort: signal });
   expect([acknowledged, [...refused.keys()], errors.size]).toEqual([[rows[0]], [rows[1]], 0]);
 });

@@ -1,8 +1,9 @@
-import type { AddOptions } from '@streambus/client';
+import type { AddOptions, OpenTelemetryApi } from '@streambus/client';
 import { ClientError, type OutgoingRecord } from '@streambus/client/parts';
 import { reportIfProgrammingError, toError, untilAborted } from '@streambus/runtime';
 import { toJob } from './jobs.ts';
 import { orderingKey, partitionOf, type Row, toRecord } from './rows.ts';
+import { inTraceOf } from './traces.ts';
 
 /** The result of `connect()` of `@streambus/client`. */
 export interface RelayCluster {
@@ -18,11 +19,12 @@ export interface BatchResult {
   readonly errors: Map<string, Error>;
 }
 
-export interface BatchSignals {
-  /** No further row is sent. */
-  readonly stop: AbortSignal;
+export interface BatchContext {
+  /** Asked before each row. */
+  readonly mayContinue: () => boolean;
   /** Rows in flight are abandoned. */
   readonly abort: AbortSignal;
+  readonly openTelemetry?: OpenTelemetryApi | undefined;
 }
 
 /**
@@ -32,15 +34,15 @@ export interface BatchSignals {
 export async function sendBatch(
   cluster: RelayCluster,
   rows: readonly Row[],
-  { stop, abort }: BatchSignals,
+  { mayContinue, abort, openTelemetry }: BatchContext,
 ): Promise<BatchResult> {
   const result: BatchResult = { acknowledged: [], refused: new Map(), errors: new Map() };
-  const maySend = (row: Row): boolean => !stop.aborted && !abort.aborted && !result.errors.has(row.topic);
+  const maySend = (row: Row): boolean => mayContinue() && !abort.aborted && !result.errors.has(row.topic);
 
   /** Removes the row from its chain once it is acknowledged. @returns the error if it was refused */
   async function send(row: Row, chain: Row[], isAlone: boolean): Promise<ClientError | undefined> {
     try {
-      await sendRow(cluster, row, abort);
+      await inTraceOf(openTelemetry, row, () => sendRow(cluster, row, abort));
       result.acknowledged.push(row);
       chain.shift();
     } catch (thrown) {

@@ -1,22 +1,43 @@
 import { setMaxListeners } from 'node:events';
 import { ClientError } from '@streambus/client/parts';
-import { type Clock, untilAborted } from '@streambus/runtime';
+import { type Clock, fallbackTo, type Timer, untilAborted } from '@streambus/runtime';
 import type { Database, DatabaseConnection, DatabasePool } from './database.ts';
+import { shareSessions, TransactionPoolerError } from './pooler.ts';
 
-/** Makes the server release the lock about 30 seconds after the relay's machine has vanished, not after two hours. */
+/**
+ * Makes the server release the lock about 30 seconds after the relay's machine has vanished, or after a frozen relay
+ * has stopped reading a large result, during which the session is not idle.
+ */
 const keepAliveSettings = `set tcp_keepalives_idle = 15; set tcp_keepalives_interval = 5;
   set tcp_keepalives_count = 3; set tcp_user_timeout = 30000`;
 
-/** One database connection of a relay, with a timeout for each step. It cannot be used after a failure. */
+/** The pool, or a pooler in session mode, may have no second connection to spare. */
+const maxProbeMs = 5000;
+
+type Result = Awaited<ReturnType<Database['query']>>;
+
+/**
+ * One database connection of a relay, with a timeout for each step. It cannot be used after a failure.
+ *
+ * Its lock is a lease: the server ends a session that is idle for twice the timeout, and heartbeats renew it.
+ */
 export class Session implements Database {
+  /** Stored in the server's setting `streambus.session`. */
+  readonly id: string;
   readonly #clock: Clock;
   readonly #timeoutMs: number;
+  readonly #leaseMs: number;
   readonly #ended = new AbortController();
   #connection: DatabaseConnection | undefined;
+  #leaseEndMs = 0;
+  #heartbeatTimer: Timer | undefined;
+  #heartbeat: Promise<unknown> | undefined;
 
-  constructor(clock: Clock, timeoutMs: number) {
+  constructor(id: string, clock: Clock, timeoutMs: number) {
+    this.id = id;
     this.#clock = clock;
     this.#timeoutMs = timeoutMs;
+    this.#leaseMs = Math.min(2 * timeoutMs, 2 ** 31 - 1);
     // Each row in flight listens for the end.
     setMaxListeners(0, this.#ended.signal);
   }
@@ -26,37 +47,86 @@ export class Session implements Database {
     return this.#ended.signal;
   }
 
+  /** False once the server may have ended the session. A process that was frozen knows this before it reads its socket. */
+  get hasLease(): boolean {
+    return this.#clock.monotonicMs() < this.#leaseEndMs;
+  }
+
   async open(pool: DatabasePool, onNotification: () => void): Promise<void> {
+    await this.#connect(pool);
+    this.#connection?.on('notification', onNotification);
+    // The two times are equal only in the first statement of a transaction.
+    const text = `select pg_backend_pid()::text as pid, (transaction_timestamp() <> statement_timestamp())::text as open`;
+    const [server] = (await this.query(text, [])).rows as { pid: string; open: string }[];
+    if (server?.open === 'true') {
+      const message = 'a connection was returned to the pool with an open transaction, which the relay has rolled back';
+      throw new ClientError('CLIENT_INVALID', message);
+    }
+    const processId = this.#connection?.processID;
+    const isPooled = typeof processId === 'number' && String(processId) !== server?.pid;
+    if (isPooled && (await this.#sharesSessions(pool))) throw new TransactionPoolerError();
+    // statement_timeout: the server does not notice a closed connection while a statement is blocked.
+    // row_security: a query fails if a policy applies to it, instead of silently skipping rows.
+    // idle_session_timeout exists since PostgreSQL 14.
+    await this.query(
+      `${keepAliveSettings}; set statement_timeout = ${this.#leaseMs}; set row_security = off;
+      select set_config('streambus.session', '${this.id}', false);
+      select set_config(name, '${this.#leaseMs}', false) from pg_settings where name = 'idle_session_timeout'`,
+      [],
+    );
+  }
+
+  async query(text: string, values: (string | null)[]): Promise<Result> {
+    // pg takes one query at a time.
+    while (this.#heartbeat !== undefined) await this.#heartbeat;
+    return await this.#query(text, values);
+  }
+
+  /** Destroys the connection. Back in the pool, it would keep the lock. */
+  end(reason?: unknown): void {
+    this.#ended.abort(reason);
+    this.#heartbeatTimer?.cancel();
+    this.#connection?.release(true);
+    this.#connection = undefined;
+  }
+
+  async #connect(pool: DatabasePool): Promise<void> {
     const connecting = pool.connect().then((connection) => {
       connection.on('error', (error) => this.end(error));
-      connection.on('notification', onNotification);
       if (this.ended.aborted) connection.release(true);
       else this.#connection = connection;
     });
     const advice = '; the attempt keeps its place in the pool unless the pool has connectionTimeoutMillis';
     await this.#withTimeout('provide a connection', connecting, advice);
-    // The two times are equal only in the first statement of a transaction.
-    const open = await this.query('select 1 where transaction_timestamp() <> statement_timestamp()', []);
-    if (open.rows.length > 0) {
-      const message = 'a connection was returned to the pool with an open transaction, which the relay has rolled back';
-      throw new ClientError('CLIENT_INVALID', message);
+  }
+
+  /** Without a second connection the result is false, and the relay relies on {@link id}, which each read returns. */
+  async #sharesSessions(pool: DatabasePool): Promise<boolean> {
+    const second = new Session(this.id, this.#clock, Math.min(this.#timeoutMs, maxProbeMs));
+    try {
+      const probe = second.#connect(pool).then(() => shareSessions(this, second));
+      return await untilAborted(probe.catch(fallbackTo(false)), this.ended);
+    } finally {
+      second.end();
     }
-    // The server does not notice a closed connection while a statement is blocked, and would keep the lock.
-    const statementTimeoutMs = Math.min(2 * this.#timeoutMs, 2 ** 31 - 1);
-    // With `row_security = off`, a query fails if a policy applies to it, instead of silently skipping rows.
-    await this.query(`${keepAliveSettings}; set statement_timeout = ${statementTimeoutMs}; set row_security = off`, []);
   }
 
-  async query(text: string, values: (string | null)[]): Promise<{ readonly rows: readonly unknown[] }> {
+  async #query(text: string, values: (string | null)[]): Promise<Result> {
     if (this.#connection === undefined) throw this.ended.reason;
-    return await this.#withTimeout('respond', Promise.resolve(this.#connection.query(text, values)));
-  }
-
-  /** Destroys the connection. Back in the pool, it would keep the lock. */
-  end(reason?: Error): void {
-    this.#ended.abort(reason);
-    this.#connection?.release(true);
-    this.#connection = undefined;
+    this.#heartbeatTimer?.cancel();
+    const startedMs = this.#clock.monotonicMs();
+    const result = await this.#withTimeout('respond', Promise.resolve(this.#connection.query(text, values)));
+    this.ended.throwIfAborted();
+    this.#leaseEndMs = startedMs + this.#leaseMs;
+    const delayMs = Math.max(0, startedMs + this.#timeoutMs / 2 - this.#clock.monotonicMs());
+    this.#heartbeatTimer = this.#clock.setTimer(delayMs, () => {
+      this.#heartbeat = this.#query('select 1', [])
+        .catch((thrown) => this.end(thrown))
+        .finally(() => {
+          this.#heartbeat = undefined;
+        });
+    });
+    return result;
   }
 
   async #withTimeout<T>(what: string, promise: Promise<T>, advice = ''): Promise<T> {

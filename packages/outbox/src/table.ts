@@ -1,17 +1,7 @@
-import { invalid } from '@streambus/client/parts';
-import { defineOptions, type OptionsReader, type WithDefaults } from '@streambus/runtime';
-import * as z from 'zod/mini';
+import { ClientError } from '@streambus/client/parts';
 import type { Database, Queryable } from './database.ts';
+import type { OutboxSettings } from './options.ts';
 import type { NewRow, Row } from './rows.ts';
-
-export interface OutboxOptions {
-  /** The name of the table, without quotes or a schema. Default `streambus_outbox`. */
-  readonly table?: string | undefined;
-  /** The schema of the table. Default: found through `search_path`. */
-  readonly schema?: string | undefined;
-  /** The channel of `NOTIFY`. With `false`, the relay only polls. Default: the name of the table. */
-  readonly channel?: string | false | undefined;
-}
 
 /** A row that the cluster has refused. */
 export interface FailedRow {
@@ -24,27 +14,9 @@ export interface FailedRow {
 interface ReadRow extends Row {
   /** A table that is dropped and created again has another OID, and so another lock. */
   readonly tableOid: string;
+  /** The id of the `Session` that has last configured the server's session. */
+  readonly sessionId: string | null;
 }
-
-/** PostgreSQL silently truncates longer names. */
-const maxNameBytes = 63;
-
-const readOptions: OptionsReader<OutboxOptions, WithDefaults<OutboxOptions, 'schema' | 'channel'>> = defineOptions(
-  'createOutbox',
-  () => {
-    const name = z.custom<string>(
-      (value) =>
-        typeof value === 'string' && value !== '' && !value.includes('\0') && Buffer.byteLength(value) <= maxNameBytes,
-      `a string of 1 to ${maxNameBytes} bytes without NUL`,
-    );
-    return z.object({
-      table: z._default(name, 'streambus_outbox'),
-      schema: z.optional(name),
-      channel: z.optional(z.union([z.literal(false), name])),
-    });
-  },
-  invalid,
-);
 
 /** The first key of the advisory lock, "SBOX" in ASCII. The second is the OID of the table, or 0 during `install`. */
 const lockClass = 0x53424f58;
@@ -58,8 +30,7 @@ export class OutboxTable {
   readonly #regclass: string;
   readonly #channel: string | false;
 
-  constructor(options: OutboxOptions) {
-    const { table, schema, channel = table } = readOptions(options);
+  constructor({ table, schema, channel }: OutboxSettings) {
     const path = schema === undefined ? [table] : [schema, table];
     this.#name = path.map(quoteInStatement).join('.');
     this.#regclass = path.map(quote).join('.');
@@ -80,22 +51,35 @@ export class OutboxTable {
 )`;
   }
 
+  get notifies(): boolean {
+    return this.#channel !== false;
+  }
+
   /** Concurrent `create table if not exists` statements can fail, so a lock serializes them. */
   async install(database: Queryable): Promise<void> {
     await database.query(`select pg_advisory_xact_lock(${lockClass}, 0); ${this.definition}`, []);
   }
 
-  async insert(transaction: Queryable, row: NewRow): Promise<void> {
-    const insert = `insert into ${this.#name} (id, topic, key, value, options, due_at)
-      values ($1::text::uuid, $2::text, decode($3::text, 'base64'), decode($4::text, 'base64'), $5::text::json,
-        clock_timestamp() + $6::text::float8 * interval '1 millisecond')`;
-    const values = [row.id, row.topic, row.key, row.value, row.options, row.delayMs];
-    if (this.#channel === false) await transaction.query(insert, values);
-    else
-      await transaction.query(`with inserted as (${insert}) select pg_notify($7::text, '')::text`, [
-        ...values,
-        this.#channel,
-      ]);
+  /**
+   * @param after - the id of a transaction whose rollback prevents the insert
+   * @returns the id of the row's transaction, if the result has rows as that of `pg` does
+   */
+  async insert(transaction: Queryable, row: NewRow, after: string | undefined): Promise<string | undefined> {
+    const notify = this.#channel === false ? '' : `, pg_notify($8::text, '')::text`;
+    const text = `insert into ${this.#name} (id, topic, key, value, options, due_at)
+      select $1::text::uuid, $2::text, decode($3::text, 'base64'), decode($4::text, 'base64'), $5::text::json,
+        clock_timestamp() + $6::text::float8 * interval '1 millisecond'
+      where txid_status($7::text::bigint) is distinct from 'aborted'
+      returning txid_current()::text as txid${notify}`;
+    const values = [row.id, row.topic, row.key, row.value, row.options, row.delayMs, after ?? null];
+    if (this.#channel !== false) values.push(this.#channel);
+    const result = (await transaction.query(text, values)) as { rows?: { txid?: string }[] } | undefined;
+    const txid = result?.rows?.[0]?.txid;
+    if (after === undefined || txid !== undefined) return txid;
+    throw new ClientError(
+      'CLIENT_INVALID',
+      `the transaction was rolled back before the row for ${row.topic} had its turn`,
+    );
   }
 
   /**
@@ -121,6 +105,7 @@ export class OutboxTable {
   async read(connection: Database, maxRows: number, maxBytes: number, skippedTopics: string[]): Promise<ReadRow[]> {
     const text = `select position::text, id::text, topic, encode(key, 'base64') as key,
         encode(value, 'base64') as value, options::text, $4::text::regclass::oid::text as "tableOid",
+        current_setting('streambus.session', true) as "sessionId",
         greatest(0, ceil(extract(epoch from due_at - clock_timestamp()) * 1000))::bigint::text as "delayMs"
       from (
         select *, sum(bytes) over (order by position) - bytes as bytes_before
@@ -173,10 +158,11 @@ function quote(identifier: string): string {
   return `"${identifier.replaceAll('"', '""')}"`;
 }
 
-/** Also escapes `$`, because adapters for query builders search the statement for `$1`. */
+/** Also escapes `$` and `?`, because query builders and their adapters take them for parameters. */
 function quoteInStatement(name: string): string {
   const quoted = quote(name);
-  return name.includes('$') ? `U&${quoted.replaceAll('\\', '\\\\').replaceAll('$', '\\0024')}` : quoted;
+  if (!/[$?]/.test(name)) return quoted;
+  return `U&${quoted.replaceAll('\\', '\\\\').replaceAll('$', '\\0024').replaceAll('?', '\\003f')}`;
 }
 
 /** Formats an array literal. */

@@ -11,6 +11,8 @@ import {
   useServers,
 } from './support/use-servers.ts';
 
+const program = fileURLToPath(new URL('support/service.ts', import.meta.url));
+
 describe.skipIf(!hasPostgres())('relays in processes (needs PostgreSQL)', () => {
   const servers = useServers();
 
@@ -18,7 +20,6 @@ describe.skipIf(!hasPostgres())('relays in processes (needs PostgreSQL)', () => 
     const { pool, cluster, url, broker } = servers;
     const outbox = createOutbox({ table: 'killed' });
     await outbox.install(pool);
-    const program = fileURLToPath(new URL('support/service.ts', import.meta.url));
     const startRelay = (): LineProcess => {
       const parameters = ['--conditions=@streambus/source', program, url, broker.bootstrap, 'killed'];
       const relay = startLineProcess(process.execPath, parameters);
@@ -66,5 +67,21 @@ describe.skipIf(!hasPostgres())('relays in processes (needs PostgreSQL)', () => 
     expect(committed).toHaveLength(481);
     expect(byKey(unique)).toEqual(byKey(committed));
     expect(byKey(arrived)['duplicate']).toHaveLength(2);
+  });
+
+  it('replace one that is frozen', async () => {
+    const { pool, cluster, url, broker } = servers;
+    const outbox = createOutbox({ table: 'frozen' });
+    await outbox.install(pool);
+    const parameters = ['--conditions=@streambus/source', program, url, broker.bootstrap, 'frozen', '1000'];
+    const frozen = startLineProcess(process.execPath, parameters);
+    onTestFinished(async () => void (await frozen.kill('SIGKILL')));
+    await outbox.send(pool, 'frozen', { key: 'k', value: 'before' });
+    await untilRelayed(pool, 'frozen');
+    process.kill(frozen.pid, 'SIGSTOP');
+    await outbox.send(pool, 'frozen', { key: 'k', value: 'after' });
+    await using _standby = outbox.relay({ pool, cluster });
+    await untilRelayed(pool, 'frozen');
+    expect((await readTopic(cluster, 'frozen')).at(-1)).toMatchObject({ value: 'after' });
   });
 });

@@ -133,6 +133,20 @@ describe('concurrent calls with an asynchronous schema', () => {
     expect(seen.join(' ')).toBe(expected);
   });
 
+  it('fail with an insert before them, because the transaction is aborted', async () => {
+    const tx = { query: vi.fn().mockRejectedValueOnce(new Error('aborted')) };
+    const results = await Promise.allSettled([calls.plain(tx), calls.add(tx)]);
+    expect(results).toMatchObject([{ reason: { message: 'aborted' } }, { reason: { message: 'aborted' } }]);
+    await calls.plain(tx);
+    expect(tx.query).toHaveBeenCalledTimes(2);
+  });
+
+  it('do not wait for each other in a pool', () => {
+    const pool = Object.assign(new pg.Pool(), { query: vi.fn() });
+    void Promise.all([calls.plain(pool), calls.plain(pool)]);
+    expect(pool.query).toHaveBeenCalledTimes(2);
+  });
+
   it('keep the options that they had at the call', async () => {
     const stored: unknown[] = [];
     const tx: Queryable = { query: async (_text, values) => stored.push(JSON.parse(String(values[4])).job) };
@@ -372,9 +386,9 @@ describe.skipIf(!hasPostgres())('an outbox (needs PostgreSQL)', () => {
 
   it('treats names as text, and is woken by a notification', async () => {
     const { pool, cluster } = servers;
-    const name = `A"'; drop table x; -- $1 \\ .`;
+    const name = `A"'; drop table x; -- $1 ? \\ .`;
     await pool.query(`create schema ${pg.escapeIdentifier(name)}`);
-    const outbox = createOutbox({ table: name, schema: name });
+    const outbox = createOutbox({ table: name, schema: name, channel: name });
     await Promise.all([outbox.install(pool), outbox.install(pool), outbox.install(pool)]);
     await using relay = outbox.relay({ pool, cluster, pollIntervalMs: 2 ** 31 - 1 });
     await expect.poll(() => relay.state).toBe('active');
@@ -386,12 +400,43 @@ describe.skipIf(!hasPostgres())('an outbox (needs PostgreSQL)', () => {
     expect((await readTopic(cluster, 'names')).map(({ value }) => value)).toEqual(['one', 'two']);
   });
 
-  it('polls for rows without a notification', async () => {
-    const { startRelay, relayed } = await setUp('polls');
-    const relay = startRelay();
+  it('sends no NOTIFY by default, which would serialize commits, and needs only the INSERT privilege', async () => {
+    const { outbox, startRelay, relayed } = await setUp('polls');
+    const relay = startRelay({ pollIntervalMs: undefined });
     await expect.poll(() => relay.state).toBe('active');
-    await createOutbox({ table: 'polls', channel: false }).send(servers.pool, 'polls', { value: 'quiet' });
+    await servers.pool.query('create role writer; grant insert on polls to writer');
+    const connection = await servers.pool.connect();
+    onTestFinished(() => connection.release(true));
+    await connection.query('set role writer; begin');
+    await outbox.send(connection, 'polls', { value: 'quiet' });
+    // PostgreSQL refuses to prepare a transaction that has notified.
+    await connection.query("prepare transaction 'polls'");
+    await connection.query("commit prepared 'polls'");
     expect(await relayed()).toEqual(['quiet']);
+  });
+
+  it.each(['commit', 'rollback'])('inserts the rows of concurrent calls one at a time: %s', async (end) => {
+    const { outbox, startRelay, relayed } = await setUp(`serial_${end}`);
+    const connection = await servers.pool.connect();
+    onTestFinished(() => connection.release());
+    const running = new Set<unknown>();
+    const tx: Queryable = {
+      query(text, values) {
+        expect(running.size).toBe(0);
+        running.add(values);
+        return connection.query(text, values).finally(() => running.delete(values));
+      },
+    };
+    await connection.query('begin');
+    const values = ['1', '2', '3', '4'];
+    const sent = Promise.allSettled(values.map((value) => outbox.send(tx, `serial_${end}`, { key: 'k', value })));
+    // The rollback does not wait, as when something else in a `Promise.all` has rejected.
+    if (end === 'commit') await sent;
+    await connection.query(end);
+    const refusals = (await sent).flatMap((call) => (call.status === 'rejected' ? [call.reason.message] : []));
+    expect(refusals).toEqual(end === 'commit' ? [] : Array(3).fill(expect.stringContaining('was rolled back')));
+    startRelay();
+    expect(await relayed()).toEqual(end === 'commit' ? values : []);
   });
 
   it('deletes a row only after its acknowledgement, also while it closes', async () => {

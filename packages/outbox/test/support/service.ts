@@ -1,10 +1,10 @@
-// A relay in a process of its own: node service.ts DATABASE_URL BOOTSTRAP TABLE. It prints a line for each
+// A relay in a process of its own: node service.ts DATABASE_URL BOOTSTRAP TABLE [TIMEOUT_MS]. It prints a line for each
 // acknowledged record.
 import { connect } from '@streambus/client';
 import pg from 'pg';
 import { createOutbox } from '../../src/index.ts';
 
-const [connectionString, bootstrap = '', table] = process.argv.slice(2);
+const [connectionString, bootstrap = '', table, timeoutMs = '30000'] = process.argv.slice(2);
 const cluster = connect(bootstrap);
 createOutbox({ table }).relay({
   pool: new pg.Pool({ connectionString }),
@@ -13,5 +13,7 @@ createOutbox({ table }).relay({
     send: (topic, record, options) => cluster.send(topic, record, options).then(() => console.log('sent')),
   },
   pollIntervalMs: 20,
+  databaseTimeoutMs: Number(timeoutMs),
+  onError: (error) => console.error(error.message),
 });
 process.stdin.on('end', () => process.exit()).resume();

@@ -17,7 +17,7 @@ export function useServers(): Servers {
   const servers = {} as { -readonly [Name in keyof Servers]: Servers[Name] };
   let postgres: PostgresServer | undefined;
   beforeAll(async () => {
-    postgres = await startPostgres({ fsync: 'off' });
+    postgres = await startPostgres({ fsync: 'off', max_prepared_transactions: '1' });
     servers.url = postgres.url;
     servers.pool = new pg.Pool({ connectionString: postgres.url, max: 20 });
     // `end` resolves before the sockets are closed, so the server's shutdown can reach them.

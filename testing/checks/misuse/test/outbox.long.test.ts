@@ -12,6 +12,10 @@ class Pool {
   }
 }
 
+class Knex {
+  raw = async () => ({ rows: [] });
+}
+
 class Cluster {
   send() {}
 }
@@ -21,6 +25,7 @@ const relay = (t: Trial) => [{ pool: new Pool(), cluster: new Cluster(), onError
 await misuse('@streambus/outbox', {
   examples: {
     createOutbox: () => [],
+    fromKnex: () => [new Knex()],
     'createOutbox().install': () => [new Database()],
     'createOutbox().send': () => [new Database(), 'orders', { key: 'key', value: 'value', headers: { name: 'value' } }],
     'createOutbox().add': () => [new Database(), 'emails', { to: 'ann' }],

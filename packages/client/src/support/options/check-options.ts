@@ -18,7 +18,7 @@ function isLogin(value: unknown): boolean {
   return hasPassword && passwordMechanisms.some((mechanism) => mechanism === value.mechanism);
 }
 
-function isOpenTelemetry(value: unknown): boolean {
+export function isOpenTelemetry(value: unknown): boolean {
   if (!isObject(value)) return false;
   const methods = { trace: 'getTracer', context: 'with', propagation: 'inject', metrics: 'getMeterProvider' };
   return Object.entries(methods).every(([part, method]) => hasMethods(Reflect.get(value, part), [method]));

@@ -1,0 +1,38 @@
+import type { OpenTelemetryApi } from '@streambus/client';
+import { invalid, isOpenTelemetry } from '@streambus/client/parts';
+import { defineOptions, type OptionsReader, type WithDefaults } from '@streambus/runtime';
+import * as z from 'zod/mini';
+
+export interface OutboxOptions {
+  /** The name of the table, without quotes or a schema. Default `streambus_outbox`. */
+  readonly table?: string | undefined;
+  /** The schema of the table. Default: found through `search_path`. */
+  readonly schema?: string | undefined;
+  /** A channel on which each commit wakes the relay. PostgreSQL serializes commits that `NOTIFY`. Default `false`. */
+  readonly channel?: string | false | undefined;
+  /** The module `@opentelemetry/api`, to send each row in the trace that inserted it. Default: none. */
+  readonly openTelemetry?: OpenTelemetryApi | undefined;
+}
+
+export type OutboxSettings = WithDefaults<OutboxOptions, 'schema' | 'openTelemetry'>;
+
+/** PostgreSQL silently truncates longer names. */
+const maxNameBytes = 63;
+
+export const readOutboxOptions: OptionsReader<OutboxOptions, OutboxSettings> = defineOptions(
+  'createOutbox',
+  () => {
+    const name = z.custom<string>(
+      (value) =>
+        typeof value === 'string' && value !== '' && !value.includes('\0') && Buffer.byteLength(value) <= maxNameBytes,
+      `a string of 1 to ${maxNameBytes} bytes without NUL`,
+    );
+    return z.object({
+      table: z._default(name, 'streambus_outbox'),
+      schema: z.optional(name),
+      channel: z._default(z.union([z.literal(false), name]), false),
+      openTelemetry: z.optional(z.custom<OpenTelemetryApi>(isOpenTelemetry, 'the module @opentelemetry/api')),
+    });
+  },
+  invalid,
+);
