@@ -7,9 +7,10 @@ import { snapshot } from './arguments/snapshot.ts';
 import { withDefaults } from './arguments/with-defaults.ts';
 import type { RequestEvents } from './connection/observe-requests.ts';
 import { retriesOf } from './connection/retry-times.ts';
-import { Session } from './connection/session.ts';
+import { type InjectedPorts, Session } from './connection/session.ts';
 import { checkOffset, checkPlace } from './consumer/check-arguments.ts';
-import { type ConsumerDependencies, ConsumerLifecycle, consumerSettings } from './consumer/consumer-lifecycle.ts';
+import { type ConsumerDependencies, ConsumerLifecycle } from './consumer/consumer-lifecycle.ts';
+import { consumerSettings } from './consumer/consumer-settings.ts';
 import { emitFetchEvent } from './consumer/fetch-events.ts';
 import { RunningMembers } from './consumer/running-members.ts';
 import { Emitter } from './events/emitter.ts';
@@ -26,6 +27,7 @@ interface KafkaState {
   readonly config: KafkaConfig;
   readonly logger: Logger;
   readonly members: RunningMembers;
+  readonly ports?: InjectedPorts;
 }
 
 const states = new WeakMap<Kafka, KafkaState>();
@@ -58,6 +60,13 @@ export class Kafka {
   }
 }
 
+/** For simulations: a `Kafka` with their clock, random numbers and network. The package does not export it. */
+export function createKafka(config: KafkaConfig, ports: InjectedPorts): Kafka {
+  const kafka = new Kafka(config);
+  states.set(kafka, { ...stateOf(kafka), ports });
+  return kafka;
+}
+
 function stateOf(kafka: Kafka): KafkaState {
   return states.get(kafka) as KafkaState;
 }
@@ -68,11 +77,11 @@ function openSession(
   events: RequestEvents & Readonly<Record<string, string>>,
   ownRetry: RetryOptions | undefined,
 ) {
-  const { config, logger: root, members } = stateOf(kafka);
+  const { config, logger: root, members, ports } = stateOf(kafka);
   const logger = root.namespace(part);
-  const emitter = new Emitter(nodeClock, logger, events);
+  const emitter = new Emitter(ports?.clock ?? nodeClock, logger, events);
   const retry = config.retry || ownRetry ? withDefaults(config.retry ?? {}, ownRetry) : undefined;
-  const session = new Session({ config, retry, logger, emitter, events });
+  const session = new Session({ config, retry, logger, emitter, events, ports });
   return { session, emitter, logger, members, retry };
 }
 

@@ -74,8 +74,23 @@ describe('in an outage', () => {
     await broker.close();
     const error = { name: 'KafkaJSNumberOfRetriesExceeded' };
     await expect.poll(() => crashes).toMatchObject([{ error, restart: false }]);
-    expect(lines).toContainEqual(expect.stringContaining('A heartbeat has failed'));
+    expect(lines).toContainEqual(expect.stringContaining('group coordinator has failed'));
     await expect(producer.connect()).rejects.toMatchObject(error);
+  });
+
+  it('a consumer crashes if only its fetches fail', async () => {
+    const { name: topic } = await clients.broker.topic();
+    const kafka = clients.kafka({ clientId: topic, retry: { retries: 1, initialRetryTime: 1 } });
+    const retry = { restartOnFailure: async () => false };
+    const consumer = await clients.consumer(topic, { heartbeatInterval: 50, retry }, kafka);
+    const crashed = new Promise((resolve) => consumer.on(consumer.events.CRASH, ({ payload }) => resolve(payload)));
+    await clients.broker.failRequests('Fetch', 'KAFKA_STORAGE_ERROR', {
+      clientId: topic,
+      times: Number.POSITIVE_INFINITY,
+    });
+    await consumer.run({ eachMessage: async () => {} });
+    const error = { name: 'KafkaJSNumberOfRetriesExceeded', cause: { type: 'KAFKA_STORAGE_ERROR' } };
+    expect(await crashed).toMatchObject({ error });
   });
 
   it('no handler starts while heartbeats fail', async () => {

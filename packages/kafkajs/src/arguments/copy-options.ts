@@ -80,7 +80,8 @@ export function copyKafkaConfig(config: KafkaConfig): KafkaConfig {
 
 /** @throws KafkaJSNonRetriableError if a commit option is not a number */
 export function copyRunConfig(config: ConsumerRunConfig): ConsumerRunConfig {
-  const copy = snapshot(config, runFields);
+  // As in kafkajs, any falsy value but undefined switches these off.
+  const copy = { autoCommit: true, eachBatchAutoResolve: true, ...snapshot(config, runFields) };
   for (const name of ['autoCommitInterval', 'autoCommitThreshold'] as const)
     copy[name] = toNumber(name, copy[name]) ?? null;
   return copy;

@@ -21,7 +21,11 @@ import { BootstrapRefresher, resolveBrokers } from './bootstrap.ts';
 import { observeRequests, type RequestEvents } from './observe-requests.ts';
 import { totalBackoff } from './retry-times.ts';
 
+export type InjectedPorts = Pick<ClientPorts, 'clock' | 'random' | 'dial'>;
+
 export interface SessionDependencies {
+  /** Default: those of Node. */
+  readonly ports: InjectedPorts | undefined;
   readonly config: KafkaConfig;
   /** The retry options of the producer, consumer or admin. */
   readonly retry: RetryOptions | undefined;
@@ -39,7 +43,7 @@ const maxTimerMs = 2 ** 31 - 1;
 
 /** The connections of one producer, consumer or admin. They open on first use, and reopen after {@link close}. */
 export class Session {
-  readonly clock: Clock = nodeClock;
+  readonly clock: Clock;
   /** Called when a request is sent, and again with its duration when the response arrives. */
   onRequest: ((apiName: string, nodeId: number | undefined, durationMs?: number) => void) | undefined;
   onProduced: ClientPorts['onProduced'];
@@ -53,6 +57,7 @@ export class Session {
 
   constructor(dependencies: SessionDependencies) {
     this.#dependencies = dependencies;
+    this.clock = dependencies.ports?.clock ?? nodeClock;
     this.#bootstrap = new BootstrapRefresher(dependencies.config.brokers);
   }
 
@@ -125,7 +130,10 @@ export class Session {
   #ports(requestTimeoutMs: number, connectionTimeoutMs: number): ClientPorts {
     const { config, logger, emitter, events } = this.#dependencies;
     const { socketFactory } = config;
-    const ports = nodePorts(tlsOf(config), clientLogger(logger.namespace('Client')));
+    const ports = {
+      ...nodePorts(tlsOf(config), clientLogger(logger.namespace('Client'))),
+      ...this.#dependencies.ports,
+    };
     const open = (address: SocketAddress): Promise<Connection> =>
       socketFactory
         ? connectWithSocket(address, connectionTimeoutMs, (onConnect) =>

@@ -17,6 +17,8 @@ export class AssignedPartition {
   manuallyCommittedAt: number | undefined;
   /** Whether a handler is processing its messages. */
   isBusy = false;
+  /** When the running handler started, or last called `heartbeat`, on the monotonic clock. */
+  activeAtMs: number | undefined;
   /** Whether the batch in progress was fetched before the application called `seek`. */
   isStale = false;
   /** Counts seeks, so that a slow offset lookup can detect that a later seek has superseded it. */

@@ -2,11 +2,8 @@ import { protocolError } from '@streambus/client/parts';
 import { errorCodes } from '@streambus/kafka';
 import type { Clock } from '@streambus/runtime';
 import type { ConsumerRunConfig } from '../types/consumer.ts';
-import type { TopicOffsets } from '../types/topics.ts';
 import type { AssignedPartition } from './assigned-partition.ts';
-import { type GroupOffsets, type OffsetToCommit, uncommittedOffsets } from './group-offsets.ts';
-
-type TopicCommits = readonly { readonly topic: string; readonly partitions: readonly OffsetToCommit[] }[];
+import { type GroupOffsets, type TopicCommits, uncommittedOffsets } from './group-offsets.ts';
 
 /** Decides when to commit, and tracks the committed offsets. */
 export class Committer {
@@ -30,25 +27,21 @@ export class Committer {
   }
 
   /** Whether `autoCommitInterval` or `autoCommitThreshold` calls for a commit in the middle of a batch. */
-  isDue(partitions: readonly AssignedPartition[]): boolean {
+  isDue(partitions: Iterable<AssignedPartition>): boolean {
     const { autoCommitInterval, autoCommitThreshold } = this.#config;
     if (typeof autoCommitInterval === 'number' && this.#clock.monotonicMs() - this.#lastMs >= autoCommitInterval)
       return true;
     if (typeof autoCommitThreshold !== 'number') return false;
-    const processed = partitions.reduce(
+    const processed = [...partitions].reduce(
       (sum, { position, committed = 0 }) => sum + Math.max(0, (position ?? 0) - committed),
       0,
     );
     return processed >= autoCommitThreshold;
   }
 
-  uncommitted(partitions: readonly AssignedPartition[]): TopicOffsets[] {
-    return uncommittedOffsets(partitions);
-  }
-
   /** @param requested - default: the offsets that are processed but not committed @throws ClientError */
   async commit(partitions: readonly AssignedPartition[], requested?: TopicCommits): Promise<void> {
-    const topics = requested ?? this.uncommitted(partitions);
+    const topics = requested ?? uncommittedOffsets(partitions);
     if (topics.length > 0) {
       const positions = new Map(partitions.map((one) => [one, one.position]));
       const deleted = await this.#offsets.commit(partitions, topics);

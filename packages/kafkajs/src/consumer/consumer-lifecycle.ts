@@ -1,7 +1,6 @@
-import { type ClusterLink, isCalledByWork } from '@streambus/client/parts';
+import { type ClusterLink, isCalledByWork, PausedPartitions } from '@streambus/client/parts';
 import { type Timer, toError } from '@streambus/runtime';
 import { checkArray, invalid } from '../arguments/check.ts';
-import { withDefaults } from '../arguments/with-defaults.ts';
 import { backoffAfter } from '../connection/retry-times.ts';
 import type { Session } from '../connection/session.ts';
 import { convertError, converting } from '../errors/convert-error.ts';
@@ -9,7 +8,7 @@ import { KafkaJSNonRetriableError, KafkaJSNumberOfRetriesExceeded } from '../err
 import type { Emitter } from '../events/emitter.ts';
 import { consumerEvents } from '../events/event-names.ts';
 import { describeTopics } from '../topics/describe-topics.ts';
-import type { Assigner, PartitionAssigner } from '../types/cluster.ts';
+import type { Assigner } from '../types/cluster.ts';
 import type { RetryOptions } from '../types/connection.ts';
 import type { Consumer, ConsumerConfig, ConsumerRunConfig, GroupDescription } from '../types/consumer.ts';
 import type { Logger } from '../types/logger.ts';
@@ -18,9 +17,8 @@ import { partitionName } from './assigned-partition.ts';
 import { assignerCluster } from './assigner-cluster.ts';
 import { checkCommit, checkSelections, topicsOf } from './check-arguments.ts';
 import { ConsumerRun } from './consumer-run.ts';
+import { type ConsumerSettings, consumerSettings } from './consumer-settings.ts';
 import { describeGroups } from './describe-groups.ts';
-import { PartitionAssigners } from './partition-assigners.ts';
-import { PausedPartitions } from './paused-partitions.ts';
 import type { RunningMembers } from './running-members.ts';
 
 export interface ConsumerDependencies {
@@ -30,24 +28,6 @@ export interface ConsumerDependencies {
   readonly members: RunningMembers;
   readonly config: ConsumerConfig;
   readonly retry: RetryOptions;
-}
-
-const defaults = {
-  sessionTimeout: 30_000,
-  rebalanceTimeout: 60_000,
-  heartbeatInterval: 3000,
-  metadataMaxAge: 300_000,
-  maxBytesPerPartition: 1_048_576,
-  minBytes: 1,
-  maxBytes: 10_485_760,
-  rackId: '',
-  maxWaitTimeInMs: 5000,
-  allowAutoTopicCreation: true,
-  partitionAssigners: [PartitionAssigners.roundRobin] as PartitionAssigner[],
-};
-
-export function consumerSettings(config: ConsumerConfig): ConsumerConfig & typeof defaults {
-  return withDefaults(defaults, config);
 }
 
 /**
@@ -67,7 +47,7 @@ interface Attempt {
 /** Starts, stops and restarts a consumer. */
 export class ConsumerLifecycle {
   readonly #dependencies: ConsumerDependencies;
-  readonly #settings: ReturnType<typeof consumerSettings>;
+  readonly #settings: ConsumerSettings;
   readonly #assigners: readonly Assigner[];
   readonly #subscriptions: Subscriptions;
   #link: ClusterLink | undefined;
@@ -155,12 +135,19 @@ export class ConsumerLifecycle {
   changePauses(selections: Parameters<Consumer['pause']>[0], change: 'pause' | 'resume'): void {
     checkSelections(selections);
     const { paused, run } = this.#requireAttempt(change);
-    paused[change](selections);
+    const selectors = selections.flatMap(
+      ({ topic, partitions }) => partitions?.map((partition) => ({ topic, partition: Number(partition) })) ?? { topic },
+    );
+    paused.set(selectors, change === 'pause');
     run?.applyPauses();
   }
 
   paused(): ReturnType<Consumer['paused']> {
-    return this.#attempt?.paused.among(this.#attempt.run?.assigned ?? []) ?? [];
+    const paused = this.#attempt?.run?.assigned.filter((partition) => this.#attempt?.paused.has(partition)) ?? [];
+    return Array.from(
+      Map.groupBy(paused, ({ topic }) => topic),
+      ([topic, own]) => ({ topic, partitions: own.map(({ partition }) => partition).sort((a, b) => a - b) }),
+    );
   }
 
   async describeGroup(): Promise<GroupDescription> {
@@ -195,39 +182,11 @@ export class ConsumerLifecycle {
   }
 
   #createRun(link: ClusterLink, topics: ReadonlyMap<string, boolean>, attempt: Attempt): ConsumerRun {
-    const { session, logger, emitter, retry } = this.#dependencies;
-    const settings = this.#settings;
+    const { logger, emitter, retry } = this.#dependencies;
     const { config, paused, seeks } = attempt;
-    return new ConsumerRun({
-      link,
-      clock: session.clock,
-      logger,
-      emitter,
-      config,
-      retry,
-      topics,
-      membership: {
-        groupId: settings.groupId,
-        topics: [...topics.keys()],
-        assigners: this.#assigners,
-        sessionTimeoutMs: settings.sessionTimeout,
-        rebalanceTimeoutMs: settings.rebalanceTimeout,
-      },
-      reader: {
-        minBytes: settings.minBytes,
-        maxWaitMs: settings.maxWaitTimeInMs,
-        maxBytes: settings.maxBytes,
-        maxBytesPerPartition: settings.maxBytesPerPartition,
-        isCommittedOnly: !settings.readUncommitted,
-        checkCrcs: settings.checkCrcs !== false,
-        rack: settings.rackId,
-      },
-      paused,
-      seeks,
-      heartbeatMs: settings.heartbeatInterval,
-      metadataMaxAgeMs: settings.metadataMaxAge,
-      onCrash: (error) => void this.#crash(error, attempt),
-    });
+    const consumer = { logger, emitter, retry, settings: this.#settings, assigners: this.#assigners };
+    const onCrash = (error: Error): void => void this.#crash(error, attempt);
+    return new ConsumerRun({ ...consumer, link, topics, config, paused, seeks, onCrash });
   }
 
   /**

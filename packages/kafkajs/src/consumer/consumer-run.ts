@@ -1,76 +1,60 @@
-import { ClientError, type ClusterLink, type GroupMember } from '@streambus/client/parts';
-import { type Clock, delay, fallbackTo, toError } from '@streambus/runtime';
-import { backoffAfter, retriesOf } from '../connection/retry-times.ts';
-import { convertCommitError, convertError, isGroupMissing, protocolErrorOf } from '../errors/convert-error.ts';
-import { KafkaJSNonRetriableError, KafkaJSNumberOfRetriesExceeded } from '../errors/errors.ts';
-import type { Emitter } from '../events/emitter.ts';
+import { type GroupMember, withinDeadline } from '@streambus/client/parts';
+import { untilAborted } from '@streambus/runtime';
+import { convertError, exhausted } from '../errors/convert-error.ts';
+import { KafkaJSNonRetriableError, KafkaJSProtocolError } from '../errors/errors.ts';
 import { consumerEvents } from '../events/event-names.ts';
-import type { RetryOptions } from '../types/connection.ts';
-import type { ConsumerRunConfig } from '../types/consumer.ts';
-import type { Logger } from '../types/logger.ts';
-import type { Offsets, TopicOffsets } from '../types/topics.ts';
+import type { Offsets } from '../types/topics.ts';
 import { type AssignedPartition, partitionName } from './assigned-partition.ts';
 import { Committer } from './committer.ts';
-import { emitIdleFetchEvents } from './fetch-events.ts';
-import type { Generation } from './generation.ts';
-import { callsForRejoin, GroupMembership, type MembershipSettings, membershipProblem } from './group-membership.ts';
-import { GroupOffsets } from './group-offsets.ts';
-import { Heartbeats } from './heartbeats.ts';
-import type { ReaderSettings, TakenBatch } from './partition-reader.ts';
-import type { PausedPartitions } from './paused-partitions.ts';
+import { backOff, consumeGeneration, requireRetriable } from './consume-generation.ts';
+import { Generation, type GenerationDependencies, type RunDependencies } from './generation.ts';
+import { GroupMembership, type JoinedGroup } from './group-membership.ts';
+import { GroupOffsets, type TopicCommits } from './group-offsets.ts';
 import { prepareGeneration } from './prepare-generation.ts';
-import { isOn, type ProcessingContext, processBatch } from './process-batch.ts';
 import type { RunningMember } from './running-members.ts';
-import { TopicGrowth } from './topic-growth.ts';
 
-export interface ConsumerRunDependencies {
-  readonly link: ClusterLink;
-  readonly clock: Clock;
-  readonly logger: Logger;
-  readonly emitter: Emitter;
-  readonly config: ConsumerRunConfig;
-  readonly membership: MembershipSettings;
-  readonly reader: ReaderSettings;
-  /** The `fromBeginning` flag of each subscribed topic. */
-  readonly topics: ReadonlyMap<string, boolean>;
-  readonly paused: PausedPartitions;
+export interface ConsumerRunDependencies extends RunDependencies {
   /** The offsets of pending seeks, by partition name. */
   readonly seeks: Map<string, number>;
-  readonly retry: RetryOptions;
-  readonly heartbeatMs: number;
-  readonly metadataMaxAgeMs: number;
   /** Called at most once, and not after the application has stopped the consumer. */
   onCrash(error: Error): void;
 }
 
-const rebalanceInProgress = 27;
-/** These errors indicate a bug in the application, so retrying does not help. */
-const programmingErrors: ReadonlySet<string> = new Set(['RangeError', 'ReferenceError', 'SyntaxError', 'TypeError']);
-
-/** A consumer between `run` and `stop`: it is a member of the group and passes messages to the handlers. */
+/** A consumer between `run` and `stop`: it is a member of the group, and consumes one generation after the other. */
 export class ConsumerRun implements RunningMember {
-  readonly #parts: ConsumerRunDependencies;
-  readonly #membership: GroupMembership;
-  readonly #committer: Committer;
+  readonly #parts: ConsumerRunDependencies & GenerationDependencies;
   readonly #offsets: GroupOffsets;
   readonly #stopping = new AbortController();
+  readonly #started = Promise.withResolvers<void>();
+  /** The last generation whose positions are known. */
   #generation: Generation | undefined;
-  #consuming: Promise<void> | undefined;
+  /** The last generation, and a promise that resolves when its work has ended. */
+  #latest: { readonly generation: Generation; readonly ended: Promise<void> } | undefined;
+  #joiningSinceMs: number;
   #failures = 0;
+  #isStalled = false;
 
   constructor(parts: ConsumerRunDependencies) {
-    this.#parts = parts;
-    this.#membership = new GroupMembership(parts.link, parts.membership);
-    this.#offsets = new GroupOffsets(parts.link, this.#membership, this.#stopping.signal);
-    this.#committer = new Committer(parts.clock, parts.config, this.#offsets, (topics) => {
-      const { memberId, groupId, generation } = this.#membership.identity;
+    const stopping = this.#stopping.signal;
+    const membership = new GroupMembership(parts, {
+      stopping,
+      begin: (joined) => this.#begin(joined),
+      end: () => this.#endGeneration(),
+      isAlive: () => this.#checkHealth(),
+      fail: (thrown) => this.#fail(thrown),
+    });
+    this.#offsets = new GroupOffsets(parts.link, membership, stopping);
+    const committer = new Committer(parts.link.ports.clock, parts.config, this.#offsets, (topics) => {
+      const { memberId, groupId, generation } = membership.identity;
       parts.emitter.emit(consumerEvents.COMMIT_OFFSETS, { groupId, memberId, groupGenerationId: generation, topics });
     });
+    this.#parts = { ...parts, consumer: this, stopping, membership, committer };
+    this.#joiningSinceMs = this.#nowMs;
   }
 
   /** The identity with which the {@link assigned} partitions were received. A newer one may not own them. */
   get identity(): GroupMember {
-    return this.#generation?.joined.identity ?? this.#membership.identity;
+    return this.#generation?.joined.identity ?? this.#parts.membership.identity;
   }
 
   get hasJoined(): boolean {
@@ -78,7 +62,7 @@ export class ConsumerRun implements RunningMember {
   }
 
   get assigned(): readonly AssignedPartition[] {
-    return [...(this.#generation?.partitions.values() ?? [])];
+    return this.#generation?.assigned ?? [];
   }
 
   owns(topic: string, partition: number): boolean {
@@ -94,23 +78,28 @@ export class ConsumerRun implements RunningMember {
   }
 
   noteCommitted({ topics }: Offsets): void {
-    this.#committer.note(this.assigned, topics);
+    this.#parts.committer.note(this.assigned, topics);
   }
 
   /** Resolves when the group has assigned its partitions. @throws ClientError */
-  async start(): Promise<void> {
-    void this.#run(await this.#join());
+  start(): Promise<void> {
+    this.#parts.membership.start();
+    return untilAborted(this.#started.promise, this.#stopping.signal);
   }
 
   /** Finishes the messages that are being processed, commits, and leaves the group. It does not wait for a rebalance. */
   async stop(): Promise<void> {
-    this.#stopping.abort(new KafkaJSNonRetriableError('the consumer was stopped'));
-    this.#generation?.end();
-    await this.#consuming;
+    const { link, membership } = this.#parts;
+    const stopped = new KafkaJSNonRetriableError('the consumer was stopped');
+    this.#stopping.abort(stopped);
+    await this.#endGeneration();
     // On a silent link, each attempt to leave would also wait for a new connection.
-    const due = Promise.withResolvers<void>();
-    const timer = this.#parts.clock.setTimer(this.#parts.link.settings.requestTimeoutMs, due.resolve);
-    await Promise.race([this.#membership.leave(), due.promise]).finally(() => timer.cancel());
+    const deadline = {
+      clock: link.ports.clock,
+      timeoutMs: link.settings.requestTimeoutMs,
+      timeoutError: () => stopped,
+    };
+    await withinDeadline(membership.leave(), deadline).catch(() => {});
   }
 
   /** Carries out the pending seeks of assigned partitions. The others stay pending until their partition is assigned. */
@@ -139,7 +128,7 @@ export class ConsumerRun implements RunningMember {
     const { seeks } = this.#parts;
     const seeking = generation.reader.seek(partition, offset);
     const { name, seekCount } = partition;
-    if (await seeking) return this.#autoCommit([partition]);
+    if (await seeking) return generation.autoCommit([partition]);
     if (partition.seekCount !== seekCount || seeks.has(name)) return;
     // The generation ended during the offset lookup.
     seeks.set(name, offset);
@@ -147,289 +136,93 @@ export class ConsumerRun implements RunningMember {
   }
 
   /** @throws a kafkajs error */
-  async commit(topics: Parameters<GroupOffsets['commit']>[1]): Promise<void> {
-    const generation = this.#generation;
-    try {
-      await this.#committer.commit(this.assigned, topics);
-    } catch (thrown) {
-      this.#handleCoordinatorError(thrown, generation);
-      throw convertCommitError(thrown);
-    }
+  async commit(topics: TopicCommits): Promise<void> {
+    await this.#generation?.commit(topics);
   }
 
-  get #isStopping(): boolean {
-    return this.#stopping.signal.aborted;
+  get #nowMs(): number {
+    return this.#parts.link.ports.clock.monotonicMs();
   }
 
-  async #run(first: Generation): Promise<void> {
-    let generation = first;
-    const { emitter, logger, membership } = this.#parts;
-    const { groupId } = membership;
-    try {
-      // A listener of GROUP_JOIN may have stopped the consumer.
-      while (!this.#isStopping) {
-        this.#consuming = this.#consume(generation);
-        await this.#consuming;
-        if (this.#isStopping) return;
-        const { memberId } = this.#membership.identity;
-        if (generation.failure !== undefined) await this.#recover(generation.failure);
-        else logger.warn('Rejoining the group for a rebalance', { groupId, memberId });
-        emitter.emit(consumerEvents.REBALANCING, { groupId, memberId });
-        generation = await this.#join();
-      }
-      generation.heartbeats?.stop();
-    } catch (thrown) {
-      if (!this.#isStopping) this.#parts.onCrash(convertError(thrown));
-    }
+  #begin(joined: JoinedGroup): void {
+    if (this.#stopping.signal.aborted) return;
+    const generation = new Generation(this.#parts, joined);
+    this.#latest = { generation, ended: this.#consume(generation).catch((thrown) => this.#fail(thrown)) };
   }
 
-  /** Retries, because the group may rebalance again before this member has started to fetch. */
-  async #join(): Promise<Generation> {
-    for (;;) {
-      try {
-        return await this.#joinOnce();
-      } catch (thrown) {
-        if (membershipProblem(thrown) === undefined || this.#isStopping) throw thrown;
-        this.#handleCoordinatorError(thrown, undefined);
-      }
-    }
+  async #endGeneration(): Promise<void> {
+    this.#latest?.generation.end();
+    await this.#latest?.ended;
   }
 
-  async #joinOnce(): Promise<Generation> {
-    const { clock, link, emitter, logger, membership, topics } = this.#parts;
-    const beganMs = clock.monotonicMs();
-    // Applications await `run` at startup, so the first join times out like `connect`. The consumer then restarts.
-    const timeoutMs = this.hasJoined ? undefined : link.settings.connectTimeoutMs;
-    const joined = await this.#membership.join(this.#stopping.signal, timeoutMs);
-    const preparing = prepareGeneration({
-      link,
-      joined,
-      topics,
-      logger,
-      emitter,
-      offsets: this.#offsets,
-      identity: this.#membership.identity,
-      reader: this.#parts.reader,
-      paused: this.#parts.paused,
+  async #consume(generation: Generation): Promise<void> {
+    const { emitter, logger, stopping } = this.#parts;
+    const { groupId, memberId } = generation.joined.identity;
+    // An open transaction can delay the committed offsets for longer than the generation lasts.
+    await untilAborted(prepareGeneration(generation, this.#offsets), generation.signal).catch((thrown) => {
+      if (!generation.isOver) throw thrown;
     });
-    const generation = await this.#whileBeating(preparing);
-    if (this.#isStopping) generation.end();
-    this.#stopping.signal.throwIfAborted();
+    if (generation.isOver) return;
+    this.#announce(generation);
+    await consumeGeneration(generation, () => {
+      this.#failures = 0;
+    });
+    if (stopping.aborted) return;
+    if (generation.failure === undefined) logger.warn('Rejoining the group for a rebalance', { groupId, memberId });
+    else {
+      const error = convertError(generation.failure);
+      if (error instanceof KafkaJSNonRetriableError) throw error;
+      requireRetriable(generation, error, ++this.#failures);
+      await backOff(generation, this.#failures);
+    }
+    this.#joiningSinceMs = this.#nowMs;
+    if (!stopping.aborted) emitter.emit(consumerEvents.REBALANCING, { groupId, memberId });
+  }
+
+  #announce(generation: Generation): void {
+    const { emitter, logger, topics } = this.#parts;
+    const { identity, leaderId, assignment, groupProtocol } = generation.joined;
     // Listeners of GROUP_JOIN may seek and pause.
     this.#generation = generation;
     this.applySeeks();
     this.applyPauses();
-    this.#startHeartbeats(generation);
-    const { groupId, memberId } = this.#membership.identity;
     const payload = {
-      groupId,
-      memberId,
-      leaderId: joined.leaderId,
-      isLeader: joined.isLeader,
-      memberAssignment: Object.fromEntries(Object.entries(joined.assignment).filter(([topic]) => topics.has(topic))),
-      groupProtocol: joined.groupProtocol,
-      duration: Math.round(clock.monotonicMs() - beganMs),
+      groupId: identity.groupId,
+      memberId: identity.memberId,
+      leaderId,
+      isLeader: leaderId === identity.memberId,
+      memberAssignment: Object.fromEntries(Object.entries(assignment).filter(([topic]) => topics.has(topic))),
+      groupProtocol,
+      duration: Math.round(this.#nowMs - this.#joiningSinceMs),
     };
     emitter.emit(consumerEvents.GROUP_JOIN, payload);
-    logger.info('Joined the group', { ...payload, topics: membership.topics });
-    return generation;
+    logger.info('Joined the group', { ...payload, topics: [...topics.keys()] });
+    this.#started.resolve();
   }
 
-  /** An open transaction can delay the committed offsets beyond the session timeout. @throws if a heartbeat is refused */
-  async #whileBeating(preparing: Promise<Generation>): Promise<Generation> {
-    const interrupted = Promise.withResolvers<never>();
-    const heartbeats = new Heartbeats(this.#parts.clock, this.#parts.heartbeatMs, async () => {
-      try {
-        this.#stopping.signal.throwIfAborted();
-        await this.#membership.heartbeat();
-      } catch (thrown) {
-        if (this.#isStopping || membershipProblem(thrown) !== undefined || isFatal(thrown)) interrupted.reject(thrown);
-        else this.#handleCoordinatorError(thrown, undefined);
-      }
-    });
-    try {
-      const generation = await Promise.race([preparing, interrupted.promise]);
-      // A heartbeat may still be in flight.
-      interrupted.promise.catch((thrown) => this.#handleHeartbeatError(thrown, generation));
-      return generation;
-    } catch (thrown) {
-      void preparing.then((unused) => unused.end(), fallbackTo(undefined));
-      throw thrown;
-    } finally {
-      heartbeats.stop();
+  /** Crashes if fetches keep failing. @returns false while a handler is stalled, so that its partitions move */
+  #checkHealth(): boolean {
+    const { link, logger, settings } = this.#parts;
+    const outage = this.#generation?.reader.failingFor(link.settings.connectTimeoutMs);
+    if (outage !== undefined) this.#fail(exhausted(outage, link.settings.connectTimeoutMs));
+    const limitMs = Math.max(settings.rebalanceTimeout, settings.sessionTimeout);
+    const stalled = this.assigned.find(({ activeAtMs = this.#nowMs }) => this.#nowMs - activeAtMs > limitMs);
+    if (stalled !== undefined && !this.#isStalled) {
+      const { topic, partition, position: offset } = stalled;
+      const message = `A handler has neither returned nor called heartbeat() for ${limitMs} ms (rebalanceTimeout), so heartbeats stop`;
+      logger.error(message, { groupId: settings.groupId, topic, partition, offset });
     }
+    this.#isStalled = stalled !== undefined;
+    return !this.#isStalled;
   }
 
-  #startHeartbeats(generation: Generation): void {
-    const { clock, emitter, link, metadataMaxAgeMs, heartbeatMs } = this.#parts;
-    const growth = new TopicGrowth(link, clock, generation.joined.partitionCounts, metadataMaxAgeMs);
-    generation.heartbeats = new Heartbeats(clock, heartbeatMs, async () => {
-      try {
-        // As in kafkajs, no handler starts during the retries, and the consumer crashes after them.
-        await (generation.isOver ? this.#membership.heartbeat() : this.#membership.retryHeartbeat(generation.signal));
-        const { groupId, memberId, generation: groupGenerationId } = this.#membership.identity;
-        emitter.emit(consumerEvents.HEARTBEAT, { groupId, memberId, groupGenerationId });
-        // New partitions need a rebalance to be assigned.
-        if (growth.check()) generation.end();
-      } catch (thrown) {
-        this.#handleHeartbeatError(thrown, generation);
-        if (!generation.isOver) this.#parts.onCrash(convertError(thrown));
-      }
-    });
-  }
-
-  #handleHeartbeatError(thrown: unknown, generation: Generation): void {
-    this.#handleCoordinatorError(thrown, generation);
-    // The group will remove a member whose heartbeats it refuses, for example for a missing permission.
-    if (!generation.isOver && isFatal(thrown)) generation.end(thrown);
-  }
-
-  /** Handles a coordinator error, which may mean that the group is rebalancing or that the coordinator has moved. */
-  #handleCoordinatorError(thrown: unknown, generation: Generation | undefined): void {
-    const problem = isGroupMissing(thrown) ? 'rebalancing' : membershipProblem(thrown);
-    // The error may belong to a generation that has already ended.
-    if (generation?.isOver === true) return;
-    if (problem === 'unknown member') this.#membership.forget();
-    if (problem !== undefined) generation?.end();
-    else this.#parts.link.forgetCoordinator('group', this.#parts.membership.groupId);
-  }
-
-  /** Resolves when the generation has ended and each of its messages is processed or abandoned. */
-  async #consume(generation: Generation): Promise<void> {
-    const workers = this.#parts.config.partitionsConsumedConcurrently ?? 1;
-    const context = this.#contextOf(generation);
-    void emitIdleFetchEvents(this.#parts, () => this.assigned.every(context.isPaused), generation.signal);
-    await Promise.all(Array.from({ length: Math.max(1, workers) }, () => this.#work(generation, context)));
-    // An offset that the application has committed stays, unless its partition has moved on since.
-    await this.#autoCommit(
-      this.assigned.filter(({ position, manuallyCommittedAt }) => position !== manuallyCommittedAt),
-    );
-    generation.heartbeats?.stop();
-  }
-
-  async #work(generation: Generation, context: ProcessingContext): Promise<void> {
-    try {
-      for (;;) {
-        const taken = await generation.reader.take(context.keepAlive);
-        if (taken === undefined) return;
-        await this.#process(generation, context, taken);
-        this.#failures = 0;
-      }
-    } catch (thrown) {
-      generation.end(thrown);
-    }
-  }
-
-  async #process(generation: Generation, context: ProcessingContext, taken: TakenBatch): Promise<void> {
-    const { emitter, clock } = this.#parts;
-    const { partition, batch } = taken;
-    const payload = {
-      topic: batch.topic,
-      partition: batch.partition,
-      highWatermark: batch.highWatermark,
-      offsetLag: batch.offsetLag(),
-      offsetLagLow: batch.offsetLagLow(),
-      batchSize: batch.messages.length,
-      firstOffset: batch.firstOffset(),
-      lastOffset: batch.lastOffset(),
-    };
-    const beganMs = clock.monotonicMs();
-    emitter.emit(consumerEvents.START_BATCH_PROCESS, payload);
-    try {
-      await processBatch(context, taken);
-      const duration = Math.round(clock.monotonicMs() - beganMs);
-      emitter.emit(consumerEvents.END_BATCH_PROCESS, { ...payload, duration });
-      await this.#autoCommit();
-    } catch (thrown) {
-      await this.#autoCommit();
-      if (!generation.isOver) await this.#backOff(generation, partition, thrown);
-    } finally {
-      // Fetch the unprocessed rest of the batch again.
-      if (!partition.isStale && partition.position !== batch.nextOffset) generation.reader.begin(partition);
-      generation.reader.release(partition);
-    }
-  }
-
-  /** Backs off after a handler failure, before the message is redelivered. @throws if no retry is left */
-  async #backOff(generation: Generation, partition: AssignedPartition, thrown: unknown): Promise<void> {
-    partition.failures++;
-    if (callsForRejoin(thrown)) generation.end();
-    else this.#requireRetriable(thrown, partition.failures);
-    await delay(this.#parts.clock, backoffAfter(partition.failures, this.#parts.retry), this.#stopping.signal).catch(
-      () => {},
-    );
-  }
-
-  /** Backs off after a fetch failure, before the member rejoins the group. @throws if no retry is left */
-  async #recover(thrown: unknown): Promise<void> {
+  #fail(thrown: unknown): void {
+    if (this.#stopping.signal.aborted) return;
     const error = convertError(thrown);
-    if (error instanceof KafkaJSNumberOfRetriesExceeded || error instanceof KafkaJSNonRetriableError) throw error;
-    this.#requireRetriable(error, ++this.#failures);
-    await delay(this.#parts.clock, backoffAfter(this.#failures, this.#parts.retry), this.#stopping.signal);
+    // This makes `start` reject.
+    this.#stopping.abort(error);
+    if (!this.hasJoined) return;
+    const isRefusal = error instanceof KafkaJSProtocolError && !error.retriable;
+    this.#parts.onCrash(isRefusal ? new KafkaJSNonRetriableError(error, { cause: error }) : error);
   }
-
-  #requireRetriable(thrown: unknown, failures: number): void {
-    const error = toError(thrown);
-    const { retriable = true } = error as { readonly retriable?: boolean };
-    if (!retriable || programmingErrors.has(error.name)) throw new KafkaJSNonRetriableError(error, { cause: error });
-    const { retry } = this.#parts;
-    if (failures <= retriesOf(retry)) return;
-    const retryTime = backoffAfter(failures, retry);
-    throw new KafkaJSNumberOfRetriesExceeded(error, { retryCount: failures - 1, retryTime });
-  }
-
-  #contextOf(generation: Generation): ProcessingContext {
-    const { logger, config, paused } = this.#parts;
-    // Handlers that do no I/O never let the timer of the background heartbeats fire.
-    const keepAlive = async (): Promise<void> => {
-      if (!generation.isOver) await generation.heartbeats?.sendIfDue();
-    };
-    return {
-      logger,
-      consumer: this,
-      handlers: config,
-      isRunning: () => !generation.isOver,
-      isPaused: ({ topic, partition }) => paused.has(topic, partition),
-      keepAlive,
-      heartbeat: async () => {
-        await keepAlive();
-        if (generation.isOver && !this.#isStopping) throw protocolErrorOf(rebalanceInProgress);
-      },
-      pause: ({ topic, partition }) => {
-        const selection = [{ topic, partitions: [partition] }];
-        paused.pause(selection);
-        generation.reader.applyPauses();
-        return () => {
-          paused.resume(selection);
-          this.applyPauses();
-        };
-      },
-      refetch: (partition) => generation.reader.begin(partition),
-      commit: ({ topics }) => this.commit(topics),
-      commitIfNecessary: async () => {
-        if (this.#committer.isDue(this.assigned)) await this.#commitProcessed();
-      },
-      uncommitted: (): TopicOffsets[] => this.#committer.uncommitted(this.assigned),
-    };
-  }
-
-  async #autoCommit(partitions = this.assigned): Promise<void> {
-    if (isOn(this.#parts.config.autoCommit)) await this.#commitProcessed(partitions);
-  }
-
-  async #commitProcessed(partitions = this.assigned): Promise<void> {
-    const generation = this.#generation;
-    try {
-      await this.#committer.commit(partitions);
-    } catch (thrown) {
-      // A failed commit loses nothing: the messages are redelivered to this member or to another one.
-      this.#handleCoordinatorError(thrown, generation);
-      const { message } = toError(thrown);
-      this.#parts.logger.warn(`Offsets could not be committed: ${message}`, { groupId: this.identity.groupId });
-    }
-  }
-}
-
-function isFatal(thrown: unknown): boolean {
-  return thrown instanceof ClientError && !thrown.retriable && !isGroupMissing(thrown);
 }

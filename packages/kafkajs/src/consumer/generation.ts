@@ -1,23 +1,49 @@
+import { isMembershipError, type PausedPartitions } from '@streambus/client/parts';
+import { toError, untilAborted } from '@streambus/runtime';
+import { convertCommitError } from '../errors/convert-error.ts';
+import type { RetryOptions } from '../types/connection.ts';
+import type { ConsumerRunConfig } from '../types/consumer.ts';
+import type { Logger } from '../types/logger.ts';
 import type { AssignedPartition } from './assigned-partition.ts';
-import type { JoinedGroup } from './group-membership.ts';
-import type { Heartbeats } from './heartbeats.ts';
-import type { PartitionReader } from './partition-reader.ts';
+import type { Committer } from './committer.ts';
+import type { GroupMembership, JoinedGroup, MembershipDependencies } from './group-membership.ts';
+import type { TopicCommits } from './group-offsets.ts';
+import { PartitionReader } from './partition-reader.ts';
+
+export interface RunDependencies extends MembershipDependencies {
+  readonly logger: Logger;
+  readonly config: ConsumerRunConfig;
+  readonly paused: PausedPartitions;
+  readonly retry: RetryOptions;
+}
+
+export interface GenerationDependencies extends RunDependencies {
+  /** Identifies the consumer, so that `stop` can detect that it is called from one of its own handlers. */
+  readonly consumer: { applyPauses(): void };
+  readonly stopping: AbortSignal;
+  readonly membership: GroupMembership;
+  readonly committer: Committer;
+}
 
 /** The state of a member between two rebalances. */
 export class Generation {
+  readonly parts: GenerationDependencies;
   readonly joined: JoinedGroup;
   /** Keyed by `AssignedPartition.name`. */
-  readonly partitions: ReadonlyMap<string, AssignedPartition>;
+  readonly partitions: Map<string, AssignedPartition> = new Map();
   readonly reader: PartitionReader;
-  heartbeats: Heartbeats | undefined;
   readonly #end = new AbortController();
   /** The error that ended the generation, if any. It may crash the consumer. */
   failure: unknown;
 
-  constructor(joined: JoinedGroup, partitions: ReadonlyMap<string, AssignedPartition>, reader: PartitionReader) {
+  constructor(parts: GenerationDependencies, joined: JoinedGroup) {
+    this.parts = parts;
     this.joined = joined;
-    this.partitions = partitions;
-    this.reader = reader;
+    this.reader = new PartitionReader(parts.link, parts.settings, parts.paused);
+  }
+
+  get assigned(): readonly AssignedPartition[] {
+    return [...this.partitions.values()];
   }
 
   /** Aborted when the generation ends. */
@@ -29,11 +55,51 @@ export class Generation {
     return this.#end.signal.aborted;
   }
 
-  /** Ends the generation. Handlers finish their current message, and heartbeats continue until they have. */
+  /** Ends the generation. Handlers finish their current message, and then the member rejoins. */
   end(failure?: unknown): void {
     this.failure ??= failure;
     if (this.isOver) return;
     this.#end.abort();
     this.reader.end();
+    this.parts.membership.rejoin();
+  }
+
+  /** Resolves when a handler may start, or the generation is over. */
+  async keepAlive(): Promise<void> {
+    const { membership } = this.parts;
+    // Handlers that do no I/O would never let the timer of the heartbeats fire.
+    let wait = membership.dueHeartbeat() ?? membership.suspension();
+    for (; wait !== undefined && !this.isOver; wait = membership.suspension())
+      await untilAborted(wait, this.signal).catch(() => {});
+  }
+
+  /** Commits offsets of the application's choice. @throws a kafkajs error */
+  async commit(topics: TopicCommits): Promise<void> {
+    await this.parts.committer.commit(this.assigned, topics).catch((thrown) => {
+      this.#endIfOutdated(thrown);
+      throw convertCommitError(thrown);
+    });
+  }
+
+  async autoCommit(partitions: readonly AssignedPartition[] = this.assigned): Promise<void> {
+    if (this.parts.config.autoCommit) await this.#commitProcessed(partitions);
+  }
+
+  /** Commits if `autoCommitInterval` or `autoCommitThreshold` is reached, even if `autoCommit` is false. */
+  async commitIfNecessary(): Promise<void> {
+    if (this.parts.committer.isDue(this.partitions.values())) await this.#commitProcessed(this.assigned);
+  }
+
+  async #commitProcessed(partitions: readonly AssignedPartition[]): Promise<void> {
+    const { committer, logger, settings } = this.parts;
+    await committer.commit(partitions).catch((thrown) => {
+      // A failed commit loses nothing: the messages are redelivered to this member or to another one.
+      this.#endIfOutdated(thrown);
+      logger.warn(`Offsets could not be committed: ${toError(thrown).message}`, { groupId: settings.groupId });
+    });
+  }
+
+  #endIfOutdated(thrown: unknown): void {
+    if (isMembershipError(thrown, this.joined.identity, this.parts.membership.identity)) this.end();
   }
 }

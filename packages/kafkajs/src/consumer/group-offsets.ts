@@ -19,6 +19,8 @@ export interface OffsetToCommit {
   readonly metadata?: string | null;
 }
 
+export type TopicCommits = readonly { readonly topic: string; readonly partitions: readonly OffsetToCommit[] }[];
+
 /** How long commits may keep failing before a stopping consumer gives up. It covers a coordinator failover. */
 const stopGraceMs = 5000;
 
@@ -74,10 +76,7 @@ export class GroupOffsets {
    * @returns the topics whose offsets were not committed, because they were deleted after they were read
    * @throws ClientError if an offset was rejected; the others may still be committed
    */
-  async commit(
-    assigned: readonly AssignedPartition[],
-    topics: readonly { readonly topic: string; readonly partitions: readonly OffsetToCommit[] }[],
-  ): Promise<ReadonlySet<string>> {
+  async commit(assigned: readonly AssignedPartition[], topics: TopicCommits): Promise<ReadonlySet<string>> {
     const { groupId: group, ...member } = this.#membership.identity;
     const topicIds = new Map(assigned.map(({ name, topicId }) => [name, topicId]));
     const offsets = topics.flatMap(({ topic, partitions }) =>

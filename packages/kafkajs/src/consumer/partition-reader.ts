@@ -1,21 +1,18 @@
-import { type ClusterLink, type FetchedBatch, Fetcher, type PartitionFetch } from '@streambus/client/parts';
+import {
+  type ClientError,
+  type ClusterLink,
+  type FetchedBatch,
+  Fetcher,
+  type PartitionFetch,
+  type PausedPartitions,
+} from '@streambus/client/parts';
 import type { Timer } from '@streambus/runtime';
 import type { KafkaMessage } from '../types/messages.ts';
 import type { AssignedPartition } from './assigned-partition.ts';
+import type { ConsumerSettings } from './consumer-settings.ts';
 import { findEdge } from './find-edge.ts';
 import { MessageBatch } from './message-batch.ts';
-import type { PausedPartitions } from './paused-partitions.ts';
 import { readMessages } from './read-messages.ts';
-
-export interface ReaderSettings {
-  readonly minBytes: number;
-  readonly maxWaitMs: number;
-  readonly maxBytes: number;
-  readonly maxBytesPerPartition: number;
-  readonly isCommittedOnly: boolean;
-  readonly checkCrcs: boolean;
-  readonly rack: string;
-}
 
 export interface TakenBatch {
   readonly partition: AssignedPartition;
@@ -27,21 +24,27 @@ const earliest = -2;
 /** Fetches a member's assigned partitions, and hands out at most one batch per partition at a time. */
 export class PartitionReader {
   readonly #link: ClusterLink;
-  readonly #settings: ReaderSettings;
+  readonly #settings: ConsumerSettings;
   readonly #paused: PausedPartitions;
   readonly #fetcher: Fetcher;
   readonly #partitions = new Map<PartitionFetch, AssignedPartition>();
   /** The partitions that need not wait for `minBytes` before their next batch. */
   #due = new Set<PartitionFetch>();
   #maxWait: Timer | undefined;
+  #failingSinceMs: number | undefined;
   #isOver = false;
 
-  constructor(link: ClusterLink, settings: ReaderSettings, paused: PausedPartitions) {
+  constructor(link: ClusterLink, settings: ConsumerSettings, paused: PausedPartitions) {
     this.#link = link;
     this.#settings = settings;
     this.#paused = paused;
-    const { maxBytes, isCommittedOnly, checkCrcs, rack } = settings;
-    this.#fetcher = new Fetcher(link, { maxAheadBytes: maxBytes, isCommittedOnly, checkCrcs, rack });
+    const { maxBytes, readUncommitted, checkCrcs, rackId: rack } = settings;
+    this.#fetcher = new Fetcher(link, {
+      maxAheadBytes: maxBytes,
+      isCommittedOnly: !readUncommitted,
+      checkCrcs: checkCrcs !== false,
+      rack,
+    });
   }
 
   /** Starts fetching a partition from its position, and discards any earlier fetch. */
@@ -52,7 +55,7 @@ export class PartitionReader {
     fetch.topicId = partition.topicId;
     partition.fetch = fetch;
     this.#partitions.set(fetch, partition);
-    if (this.#paused.has(partition.topic, partition.partition)) this.#fetcher.pause(fetch);
+    if (this.#paused.has(partition)) this.#fetcher.pause(fetch);
   }
 
   /**
@@ -66,7 +69,8 @@ export class PartitionReader {
     partition.isStale = partition.isBusy;
     this.#drop(partition);
     const edge = offset === earliest ? 'earliest' : 'latest';
-    const position = offset >= 0 ? offset : await findEdge(this.#link, partition, edge, this.#settings.isCommittedOnly);
+    const position =
+      offset >= 0 ? offset : await findEdge(this.#link, partition, edge, !this.#settings.readUncommitted);
     if (partition.seekCount !== seekCount || this.#isOver) return false;
     partition.position = position;
     partition.topicId = this.#link.view.topic(partition.topic)?.id;
@@ -76,8 +80,8 @@ export class PartitionReader {
 
   /** Applies the application's `pause` and `resume` calls to the fetcher. */
   applyPauses(): void {
-    for (const [fetch, { topic, partition }] of this.#partitions) {
-      const isPaused = this.#paused.has(topic, partition);
+    for (const fetch of this.#partitions.keys()) {
+      const isPaused = this.#paused.has(fetch);
       if (isPaused && !fetch.isPaused) this.#fetcher.pause(fetch);
       else if (!isPaused && fetch.isPaused) this.#fetcher.resume(fetch);
     }
@@ -103,7 +107,7 @@ export class PartitionReader {
       const taken = await this.#collect(first, partition);
       await keepAlive();
       if (!partition.isStale && !this.#isOver) {
-        if (!this.#paused.has(partition.topic, partition.partition)) return taken;
+        if (!this.#paused.has(partition)) return taken;
         // The partition was paused in the meantime.
         this.begin(partition);
       }
@@ -119,15 +123,29 @@ export class PartitionReader {
     this.#fetcher.wake();
   }
 
+  /**
+   * Call it periodically. A partition without a leader, or of a deleted topic, does not count: a restart cannot help.
+   *
+   * @returns the last error if fetches have kept failing for this long
+   */
+  failingFor(limitMs: number): ClientError | undefined {
+    const { view, ports } = this.#link;
+    const fetches = this.#isOver ? [] : [...this.#partitions.keys()];
+    const error = fetches.find((one) => one.lastError && !one.isPaused && view.errorOf(one.topic) === 0)?.lastError;
+    const nowMs = ports.clock.monotonicMs();
+    this.#failingSinceMs = error && (this.#failingSinceMs ?? nowMs);
+    return nowMs - (this.#failingSinceMs ?? nowMs) >= limitMs ? error : undefined;
+  }
+
   end(): void {
     this.#isOver = true;
     this.#maxWait?.cancel();
     this.#fetcher.close();
   }
 
-  /** Holds messages back until `minBytes` are fetched or `maxWaitMs` have passed, except those of a backlog. */
+  /** Holds messages back until `minBytes` are fetched or `maxWaitTimeInMs` have passed, except those of a backlog. */
   #linger(): (fetch: PartitionFetch) => boolean {
-    const { minBytes, maxWaitMs } = this.#settings;
+    const { minBytes, maxWaitTimeInMs: maxWaitMs } = this.#settings;
     if (minBytes <= 1 || maxWaitMs <= 0) return () => true;
     const all = [...this.#partitions.keys()];
     if (this.#maxWait === undefined || all.reduce((sum, one) => sum + one.bufferedBytes, 0) >= minBytes) {

@@ -41,7 +41,13 @@ export function convertError(thrown: unknown): Error {
   const converted = convertOne(thrown);
   // A retriable error with a cause means that the client retried until its deadline.
   const isExhausted = thrown.retriable && thrown.cause instanceof ClientError;
-  return isExhausted ? new KafkaJSNumberOfRetriesExceeded(converted, { retryCount: 0, retryTime: 0 }) : converted;
+  return isExhausted ? new KafkaJSNumberOfRetriesExceeded(converted) : converted;
+}
+
+/** The error of requests that the client would go on retrying. */
+export function exhausted(last: ClientError, timeoutMs: number): KafkaJSNumberOfRetriesExceeded {
+  const error = new KafkaJSNumberOfRetriesExceeded(convertOne(last));
+  return Object.assign(error, { message: `no attempt has succeeded within ${timeoutMs} ms: ${error.message}` });
 }
 
 /** Conditions that the client detects locally, but that kafkajs reports as protocol errors. */
@@ -51,14 +57,9 @@ const codesOfClient: { readonly [Code in ClientError['code']]?: number } = {
   CLIENT_TOO_LARGE: errorCodes.MESSAGE_TOO_LARGE,
 };
 
-/** Whether a commit was refused because the member's group no longer exists. */
-export function isGroupMissing(thrown: unknown): thrown is ClientError {
-  return thrown instanceof ClientError && thrown.kafkaError === 'GROUP_ID_NOT_FOUND';
-}
-
 /** Converts the error of an offset commit. For a missing group, the request versions of kafkajs get ILLEGAL_GENERATION. */
 export function convertCommitError(thrown: unknown): Error {
-  if (!isGroupMissing(thrown)) return convertError(thrown);
+  if (!(thrown instanceof ClientError) || thrown.kafkaError !== 'GROUP_ID_NOT_FOUND') return convertError(thrown);
   return new KafkaJSProtocolError(describeCode(errorCodes.ILLEGAL_GENERATION, thrown.message), { cause: thrown });
 }
 

@@ -28,17 +28,17 @@ export interface ConsumerConfig {
   metadataMaxAge?: number;
   /** How long the group waits for a heartbeat before it reassigns this member's partitions. Default 30,000. */
   sessionTimeout?: number;
-  /** How long a handler may delay a rebalance. Default 60,000. */
+  /** How long a handler may delay a rebalance, or run without calling `heartbeat`. Default 60,000. */
   rebalanceTimeout?: number;
   /** Default 3000. */
   heartbeatInterval?: number;
   /** The target size of a batch for `eachBatch`. A larger record batch is delivered whole. Default 1 MiB. */
   maxBytesPerPartition?: number;
-  /** Has no effect: messages are delivered as soon as they arrive. */
+  /** Holds messages back until this many bytes are fetched, for at most `maxWaitTimeInMs`. Default 1. */
   minBytes?: number;
   /** The maximum total size of prefetched messages. Default 10 MiB. */
   maxBytes?: number;
-  /** The interval of fetch events while there is no partition to fetch. Fetch requests do not use it. */
+  /** The longest wait for `minBytes`, and the interval of fetch events without a partition. Default 5000. */
   maxWaitTimeInMs?: number;
   retry?: RetryOptions & { restartOnFailure?: (err: Error) => Promise<boolean> };
   /** Default true. */

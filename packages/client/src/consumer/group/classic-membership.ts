@@ -1,11 +1,11 @@
-import { errorCodes, type JoinGroupResponse } from '@streambus/kafka';
+import { errorCodes } from '@streambus/kafka';
 import { Backoff, delay, fallbackTo, reportIfProgrammingError } from '@streambus/runtime';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import type { ConnectionId } from '../../cluster/connections.ts';
 import { retryBounds } from '../../cluster/retry-deadline.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
-import { ClassicProtocol } from './classic-protocol.ts';
+import { ClassicProtocol, type RebalanceInput, type RebalanceResult } from './classic-protocol.ts';
 import {
   type Assign,
   assignByTopic,
@@ -43,6 +43,25 @@ interface GrowthCheck {
   checkedAtMs: number;
 }
 
+/** In milliseconds. */
+export interface ClassicTiming {
+  readonly sessionTimeoutMs: number;
+  readonly heartbeatMs: number;
+  /** How often the group leader checks for new partitions. */
+  readonly growthMs: number;
+}
+
+/** A consumer with its own assignors, which use the eager rebalance protocol: the kafkajs adapter. */
+export interface ClassicHost {
+  readonly timing: ClassicTiming;
+  /** Resolves when the member may join. Its `assign` finds the topics of all members in the metadata cache. */
+  beforeJoin(): Promise<RebalanceInput>;
+  onJoined(result: RebalanceResult): void;
+  /** Resolves when the member may tell its group that it is alive. */
+  beforeHeartbeat(): Promise<void>;
+  onHeartbeat(): void;
+}
+
 const cooperative: Strategy = { assignors: new Map([['cooperative-sticky', assignSticky]]), isCooperative: true };
 /** Assignors for the eager rebalance protocol. The last one is kafkajs's. */
 const eager: Strategy = {
@@ -54,9 +73,7 @@ const eager: Strategy = {
   isCooperative: false,
 };
 
-const heartbeatMs = 3000;
-/** How often the group leader checks for new partitions. */
-const growthMs = 60_000;
+const defaultTiming: ClassicTiming = { sessionTimeoutMs, heartbeatMs: 3000, growthMs: 60_000 };
 /** The interval while a topic is missing, which may be so new that not every broker knows it yet. */
 const missingTopicMs = 5000;
 
@@ -73,6 +90,8 @@ export class ClassicMembership implements Membership {
   readonly #protocol: ClassicProtocol;
   readonly #settings: MemberSettings;
   readonly #owner: PartitionOwner;
+  readonly #host: ClassicHost | undefined;
+  readonly #timing: ClassicTiming;
   readonly #pause: Pause;
   readonly #backoff: Backoff;
   #strategy: Strategy;
@@ -88,13 +107,21 @@ export class ClassicMembership implements Membership {
   #mustJoin = true;
   #isLeaving = false;
 
-  constructor(link: ClusterLink, connectionId: ConnectionId, settings: MemberSettings, owner: PartitionOwner) {
+  constructor(
+    link: ClusterLink,
+    connectionId: ConnectionId,
+    settings: MemberSettings,
+    owner: PartitionOwner,
+    host?: ClassicHost,
+  ) {
     this.#link = link;
+    this.#host = host;
+    this.#timing = host?.timing ?? defaultTiming;
     const { groupId, instanceId, rebalanceTimeoutMs, assign } = settings;
     this.#protocol = new ClassicProtocol(link, connectionId, {
       groupId,
       instanceId,
-      sessionTimeoutMs,
+      sessionTimeoutMs: this.#timing.sessionTimeoutMs,
       rebalanceTimeoutMs,
     });
     this.#settings = settings;
@@ -103,10 +130,8 @@ export class ClassicMembership implements Membership {
     this.#pause = new Pause(link.ports.clock);
     this.lease = new Lease(link.ports.clock, { onDue: () => this.poke(), onExpired: () => this.#lose() });
     this.#backoff = new Backoff(retryBounds, link.ports.random);
-    this.#strategy =
-      assign === undefined
-        ? cooperative
-        : { assignors: new Map([['own', assignByTopic(assign)]]), isCooperative: true };
+    this.#strategy = host === undefined ? cooperative : eager;
+    if (assign !== undefined) this.#strategy = { ...cooperative, assignors: new Map([['own', assignByTopic(assign)]]) };
   }
 
   get identity(): MemberIdentity {
@@ -119,7 +144,7 @@ export class ClassicMembership implements Membership {
         if (this.#mustJoin) await this.#rebalance();
         else await this.#beat();
         this.#backoff.reset();
-        if (!this.#mustJoin) await this.#pause.wait(heartbeatMs);
+        if (!this.#mustJoin) await this.#pause.wait(this.#timing.heartbeatMs);
       } catch (thrown) {
         reportIfProgrammingError(thrown);
         if (this.#isLeaving) return;
@@ -158,7 +183,8 @@ export class ClassicMembership implements Membership {
       this.#lose();
       return this.#backoff.next();
     }
-    if (code === errorCodes.INCONSISTENT_GROUP_PROTOCOL && this.#settings.assign === undefined && !this.#hasSwitched) {
+    const maySwitch = this.#settings.assign === undefined && this.#host === undefined && !this.#hasSwitched;
+    if (code === errorCodes.INCONSISTENT_GROUP_PROTOCOL && maySwitch) {
       // The other members support only the other rebalance protocol.
       this.#strategy = this.#strategy === cooperative ? eager : cooperative;
       this.#hasSwitched = true;
@@ -172,7 +198,7 @@ export class ClassicMembership implements Membership {
   }
 
   #confirm(sentAtMs: number): void {
-    if (!this.#isLeaving) this.lease.renew(sentAtMs, sessionTimeoutMs);
+    if (!this.#isLeaving) this.lease.renew(sentAtMs, this.#timing.sessionTimeoutMs);
     this.#owner.onContact();
   }
 
@@ -184,18 +210,20 @@ export class ClassicMembership implements Membership {
   }
 
   async #heartbeat(connectionId?: ConnectionId): Promise<void> {
+    await this.#host?.beforeHeartbeat();
     const sentAtMs = this.#link.ports.clock.monotonicMs();
     await this.#protocol.heartbeat(connectionId).catch((thrown: unknown) => {
       if (thrown instanceof ClientError && thrown.kafkaError === 'REBALANCE_IN_PROGRESS') this.#confirm(sentAtMs);
       throw thrown;
     });
     this.#confirm(sentAtMs);
+    this.#host?.onHeartbeat();
   }
 
   /** A join waits for the slowest member, and blocks its connection. Silence there does not show that it is alive. */
   async #beatWhileJoining(ended: AbortSignal): Promise<void> {
     while (!ended.aborted) {
-      await delay(this.#link.ports.clock, 3 * heartbeatMs, ended).catch(() => {});
+      await delay(this.#link.ports.clock, 3 * this.#timing.heartbeatMs, ended).catch(() => {});
       if (!ended.aborted) await this.#heartbeat('requests').catch(fallbackTo(undefined));
     }
   }
@@ -226,17 +254,21 @@ export class ClassicMembership implements Membership {
 
   async #rebalance(): Promise<void> {
     if (!this.#strategy.isCooperative) await this.#revokeAll();
+    const hosted = await this.#host?.beforeJoin();
     const { topics, rack } = this.#settings;
     const owned = this.#strategy.isCooperative ? this.#owned : [];
     const metadata = encodeSubscription({ topics, owned, generation: this.identity.generation, rack });
     const sentAtMs = this.#link.ports.clock.monotonicMs();
     const ended = new AbortController();
     if (owned.length > 0) void this.#beatWhileJoining(ended.signal);
+    const protocols = Array.from(this.#strategy.assignors.keys(), (name) => ({ name, metadata }));
+    const assign: RebalanceInput['assign'] = async (response) => {
+      const members = readMembers(response.members);
+      const partitions = await this.#watchTopics(members);
+      return hosted?.assign(response) ?? this.#computeAssignment(response.protocolName, members, partitions);
+    };
     const { joined, assignment } = await this.#protocol
-      .rebalance({
-        protocols: Array.from(this.#strategy.assignors.keys(), (name) => ({ name, metadata })),
-        assign: (response) => this.#computeAssignment(response),
-      })
+      .rebalance({ protocols, ...hosted, assign })
       .finally(() => ended.abort());
     this.#confirm(sentAtMs);
     this.#hasSwitched = false;
@@ -246,19 +278,17 @@ export class ClassicMembership implements Membership {
     else if (joined.skipAssignment) await this.#watchTopics(readMembers(joined.members));
     const assigned = decodeAssignment(assignment);
     this.#mustJoin = topics !== this.#settings.topics;
+    this.#host?.onJoined({ joined, assignment });
     await this.#accept(assigned);
     if (this.#mayHaveInherited) this.#pause.poke();
   }
 
   /** Computes the assignment as the group leader. */
-  async #computeAssignment({
-    members: joined,
-    protocolName,
-  }: Pick<JoinGroupResponse, 'members' | 'protocolName'>): Promise<
-    readonly { readonly memberId: string; readonly assignment: Uint8Array }[]
-  > {
-    const members = readMembers(joined);
-    const partitions = await this.#watchTopics(members);
+  #computeAssignment(
+    protocolName: string | null,
+    members: Parameters<Assign>[0],
+    partitions: readonly TopicPartition[],
+  ) {
     const { assignors, isCooperative } = this.#strategy;
     const assign = assignors.get(protocolName ?? '') ?? assignSticky;
     const wanted = assign(members, partitions);
@@ -270,11 +300,12 @@ export class ClassicMembership implements Membership {
   async #watchTopics(members: readonly { readonly topics: readonly string[] }[]): Promise<readonly TopicPartition[]> {
     const topics = [...new Set(members.flatMap((member) => member.topics))];
     const partitions = await this.#loadPartitions(topics);
-    const intervalMs = topics.every((topic) => this.#link.view.topic(topic)) ? growthMs : missingTopicMs;
+    const { growthMs } = this.#timing;
+    const hasAll = topics.every((topic) => this.#link.view.topic(topic));
     this.#led = {
       topics,
       partitionCount: partitions.length,
-      intervalMs,
+      intervalMs: hasAll ? growthMs : Math.min(growthMs, missingTopicMs),
       checkedAtMs: this.#link.ports.clock.monotonicMs(),
     };
     return partitions;
@@ -303,6 +334,7 @@ export class ClassicMembership implements Membership {
 
   /** Keeps sending heartbeats while a handler is busy. @throws ClientError if the group does not accept this member */
   async #whileBeating(work: Promise<void>): Promise<void> {
+    const { heartbeatMs } = this.#timing;
     let isOver = false;
     const end = work.finally(() => {
       isOver = true;
@@ -332,7 +364,9 @@ export class ClassicMembership implements Membership {
     const led = this.#led;
     if (led === undefined) return;
     const nowMs = this.#link.ports.clock.monotonicMs();
-    if (nowMs - led.checkedAtMs < led.intervalMs) return;
+    // Other requests may have loaded newer metadata.
+    const cached = led.topics.reduce((sum, topic) => sum + (this.#link.view.topic(topic)?.partitions.length ?? 0), 0);
+    if (nowMs - led.checkedAtMs < led.intervalMs && cached <= led.partitionCount) return;
     led.checkedAtMs = nowMs;
     if ((await this.#loadPartitions(led.topics)).length !== led.partitionCount) this.#mustJoin = true;
   }
