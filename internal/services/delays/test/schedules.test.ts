@@ -62,7 +62,7 @@ describe('a schedule', () => {
     },
   );
 
-  it('sends nothing while it is paused, and then what was missed unless it skips that', async () => {
+  it('sends nothing while it is paused, and drops the runs of the pause', async () => {
     const world = await createWorld(1);
     const { clock } = world;
     await clock.advance(100);
@@ -74,8 +74,25 @@ describe('a schedule', () => {
     for (const name of ['all', 'skips']) await ask(world, 'resume', { name });
     await clock.advance(11 * minuteMs);
     const sent = (await clock.until(world.read())).map(({ headers }) => headers['streambus.schedule']);
-    expect(sent.filter((name) => name === 'all')).toHaveLength(7);
-    expect(sent.filter((name) => name === 'skips')).toHaveLength(1);
+    expect(sent.toSorted()).toEqual(['all', 'skips']);
+    await clock.until(world.close());
+  });
+
+  it.each([
+    ['0 0 * * *', 2 * minuteMs, [0]],
+    ['0 0 * * *', 50 * hourMs, [48 * hourMs]],
+    ['* 0 * * *', 30 * hourMs, [24 * hourMs + 59 * minuteMs]],
+    ['* * * * *', 9000 * hourMs + 20_000, [9000 * hourMs]],
+  ])('%s that skips missed runs sends the latest after an outage of %i ms', async (cron, outageMs, expected) => {
+    const world = await createWorld(1);
+    const { clock } = world;
+    await clock.advance(100);
+    const midnightMs = Math.ceil(clock.wallTimeMs() / (24 * hourMs)) * 24 * hourMs;
+    await ask(world, 'create', { cron, sendsMissed: false });
+    clock.setWallTime(midnightMs + outageMs);
+    await clock.until(world.crash());
+    await clock.advance(5000);
+    expect((await timesOf(world)).map((ms) => ms - midnightMs)).toEqual(expected);
     await clock.until(world.close());
   });
 
@@ -84,10 +101,8 @@ describe('a schedule', () => {
     const { clock } = world;
     await clock.advance(100);
     await ask(world, 'create', { value: new Uint8Array(500_000) });
-    await ask(world, 'pause');
-    await clock.advance(6 * hourMs);
-    await ask(world, 'resume');
-    await clock.advance(minuteMs);
+    clock.setWallTime(clock.wallTimeMs() + 6 * hourMs);
+    await clock.advance(2 * minuteMs);
     const times = await timesOf(world);
     expect(times.length).toBeGreaterThanOrEqual(36);
     expect(times).toEqual(Array.from(times, (_, index) => (times[0] ?? 0) + index * 10 * minuteMs));
@@ -108,16 +123,23 @@ describe('a schedule', () => {
     await clock.until(world.close());
   });
 
-  it('stays paused and misses no run when it is replaced by the same definition', async () => {
+  it.each(['replace', 'resume'] as const)('loses no missed run by a needless %s', async (action) => {
+    const world = await createWorld(1);
+    await world.clock.advance(100);
+    await ask(world, 'create');
+    world.clock.setWallTime(world.clock.wallTimeMs() + hourMs);
+    await ask(world, action);
+    await world.clock.advance(1000);
+    expect(await timesOf(world)).toHaveLength(6);
+    await world.clock.until(world.close());
+  });
+
+  it('stays paused when it is replaced', async () => {
     const world = await createWorld(1);
     await world.clock.advance(100);
     await ask(world, 'create');
     await ask(world, 'pause');
-    await world.clock.advance(hourMs);
     expect(await ask(world, 'replace')).toMatchObject({ errorCode: 0, schedules: [{ isPaused: true }] });
-    await ask(world, 'resume');
-    await world.clock.advance(1000);
-    expect(await timesOf(world)).toHaveLength(6);
     await world.clock.until(world.close());
   });
 
@@ -294,7 +316,7 @@ describe('the owner of a schedule', () => {
       expect(await ask(world, action, {}, 'alice')).toMatchObject({ errorCode: errorCodes.TOPIC_AUTHORIZATION_FAILED });
     await ask(world, 'resume', {}, 'bob');
     await clock.advance(10 * minuteMs);
-    expect(await timesOf(world)).toHaveLength(8);
+    expect(await timesOf(world)).toHaveLength(2);
     await clock.until(world.close());
   });
 
@@ -340,7 +362,7 @@ describe('the time zone of a schedule', () => {
     await clock.until(new QueueLog(world.queue, clock).append([record]));
     await clock.until(world.crash());
     await clock.advance(24 * hourMs);
-    expect((await timesOf(world)).map((ms) => new Date(ms).getUTCHours())).toEqual([1]);
+    expect((await timesOf(world)).map((ms) => new Date(ms).getUTCHours())).toEqual([1, 1]);
     expect(await ask(world, 'pause')).toMatchObject({ errorCode: 0 });
     await clock.until(world.close());
   });

@@ -26,7 +26,7 @@ export const manageSchedules = {
     timeZone: { type: 'string', versions: '0+', default: 'UTC' },
     key: { type: 'bytes', versions: '0+', nullable: '0+', default: null },
     value: { type: 'bytes', versions: '0+', nullable: '0+', default: null },
-    /** Whether times that pass while the schedule is paused, or while no broker runs, get a record later. */
+    /** Whether all times that pass during an outage get a record later, or only the latest. */
     sendsMissed: { type: 'boolean', versions: '0+', default: true },
   },
   response: {

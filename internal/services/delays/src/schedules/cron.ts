@@ -13,6 +13,18 @@ export interface CronTimes {
   next(afterMs: number): number | undefined;
 }
 
+/** Returns the last time up to `untilMs`. It bisects, because there may be millions. @param firstMs - a time up to then */
+export function latestTime(times: CronTimes, firstMs: number, untilMs: number): number {
+  let latestMs = firstMs;
+  for (let highMs = untilMs; latestMs < highMs; ) {
+    const middleMs = Math.floor((latestMs + highMs) / 2);
+    const nextMs = times.next(middleMs);
+    if (nextMs !== undefined && nextMs <= untilMs) latestMs = nextMs;
+    else highMs = middleMs;
+  }
+  return latestMs;
+}
+
 /** Whether an expression has what brokers below metadata level 14 cannot read: intervals, `?`, `L`, `#`, and ranges up to Sunday. */
 export function isExtended(expression: string): boolean {
   return /@every|[?#]|(?<![a-z])l\b|(?:\d|sun|mon|tue|wed|thu|fri|sat)l\b|(?:[1-7]|mon|tue|wed|thu|fri|sat)-(?:sun|0+)\b/i.test(

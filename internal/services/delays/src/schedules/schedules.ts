@@ -23,7 +23,7 @@ import {
   type WaitingRecord,
   waitingRecord,
 } from '../records/stored-records.ts';
-import { type CronTimes, parseCron } from './cron.ts';
+import { type CronTimes, latestTime, parseCron } from './cron.ts';
 
 /** The header with the name of the schedule that has sent a record. */
 export const scheduleHeader = 'streambus.schedule';
@@ -139,11 +139,11 @@ export class Schedules {
     });
   }
 
-  /** Pauses or resumes a schedule. The client that resumes it becomes its owner. */
+  /** Pauses or resumes a schedule. The runs of a pause are dropped. The client that resumes it becomes its owner. */
   pause(name: string, client: string, isPaused: boolean): Promise<ScheduleChange> {
     return this.#change(name, client, ({ schedule, times }) => {
       const nowMs = this.#dependencies.clock.wallTimeMs();
-      const isBehind = !isPaused && !schedule.sendsMissed && schedule.nextMs <= nowMs;
+      const isBehind = !isPaused && schedule.isPaused && schedule.nextMs <= nowMs;
       const nextMs = isBehind ? (times.next(nowMs) ?? schedule.nextMs) : schedule.nextMs;
       return this.#replace(name, { ...schedule, isPaused, nextMs, owner: isPaused ? schedule.owner : client });
     });
@@ -251,8 +251,12 @@ export class Schedules {
     const nowMs = clock.wallTimeMs();
     const due: number[] = [];
     const most = Math.min(maxTimesAtOnce, Math.max(1, Math.floor(maxBytesAtOnce / schedule.batch.length)));
-    const fromMs = schedule.sendsMissed || this.#isCatchingUp ? 0 : nowMs - missedAfterMs;
-    let nextMs = schedule.nextMs < fromMs ? times.next(fromMs) : schedule.nextMs;
+    const sendsAll = schedule.sendsMissed || this.#isCatchingUp;
+    let nextMs: number | undefined = sendsAll ? schedule.nextMs : skipMissed(times, schedule.nextMs, nowMs);
+    if (nextMs > schedule.nextMs) {
+      const fields = { schedule: name, fromMs: schedule.nextMs, continuesAtMs: nextMs };
+      logger.warn(fields, 'skipped missed runs of a schedule');
+    }
     while (nextMs !== undefined && nextMs <= nowMs && due.length < most) {
       due.push(nextMs);
       nextMs = times.next(nextMs);
@@ -305,6 +309,13 @@ export class Schedules {
       else this.#keep(name, next);
     }
   }
+}
+
+/** Returns the first run to send. It skips those that are missed, but never the latest that is due. */
+function skipMissed(times: CronTimes, nextMs: number, nowMs: number): number {
+  const fromMs = nowMs - missedAfterMs;
+  if (nextMs >= fromMs) return nextMs;
+  return Math.min(times.next(fromMs) ?? Number.POSITIVE_INFINITY, latestTime(times, nextMs, nowMs));
 }
 
 function refused(error: ErrorName, message: string | null): ScheduleChange {

@@ -42,7 +42,7 @@ export function define(command: Command, context: CliContext): void {
   defineCreate(command.command('create'), context);
   defineList(command.command('list'), context);
   defineAction(command.command('pause'), context, 'pause', 'stop a schedule until it is resumed', 'paused');
-  defineAction(command.command('resume'), context, 'resume', 'let a paused schedule continue', 'resumed');
+  defineAction(command.command('resume'), context, 'resume', 'continue a paused schedule with its next run', 'resumed');
   defineAction(command.command('run'), context, 'run', 'send the record of a schedule now, too', 'sent the record of');
   defineAction(command.command('delete'), context, 'delete', 'delete a schedule', 'deleted');
 }
@@ -57,7 +57,7 @@ function defineCreate(command: Command, context: CliContext): void {
     .option('--value <TEXT>', 'value of the records')
     .option('--key <TEXT>', 'key of the records')
     .option('--partition <N>', 'partition; default: by the key, or another one each time', countOption(0))
-    .option('--skip-missed', 'send no records for times that pass while the schedule is paused or no broker runs')
+    .option('--skip-missed', 'after an outage, send only the latest missed run instead of all')
     .option('--replace', 'replace a schedule with the same name; a paused one stays paused')
     .option('--dry-run', 'show the next ten times and create nothing');
   addCommonOptions(command);

@@ -21,7 +21,7 @@ export interface NewSchedule {
   readonly timeZone?: string | undefined;
   readonly key?: Uint8Array | null | undefined;
   readonly value: Uint8Array | null;
-  /** Whether runs that a pause or an outage has missed are sent later. Default: true for `cron`, false for `everyMs`. */
+  /** Whether all runs of an outage are sent later, or only the latest. Default: true for `cron`, false for `everyMs`. */
   readonly sendsMissed?: boolean | undefined;
 }
 
@@ -78,6 +78,7 @@ export async function pauseSchedule(transport: AdminTransport, name: string): Pr
   await call(transport, 'pause', { name });
 }
 
+/** Continues with the next run. Those of the pause are dropped. */
 export async function resumeSchedule(transport: AdminTransport, name: string): Promise<void> {
   await call(transport, 'resume', { name });
 }
