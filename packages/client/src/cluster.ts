@@ -76,7 +76,7 @@ export function createCluster(
   const transactions = new Transactions(link);
   const readings = new Readings(link, transactions, (topic, record) => sender.send(topic, record));
   const queues = new Queues(link, readings, {
-    send: (topic, record) => sender.send(topic, record),
+    send: (topic, record, options) => sender.send(topic, record, options),
     failIfMissing: (topic, error) => producer.failIfMissing(topic, error),
   });
   const finish = async (deadline: Deadline): Promise<readonly Partial<Abandoned>[]> => {

@@ -70,6 +70,7 @@ export type {
   JobHandler,
   JobRetryOptions,
   JobState,
+  JobTimes,
   Queue,
   QueuedJob,
   QueueOptions,

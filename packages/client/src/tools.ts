@@ -14,6 +14,8 @@ export type { GroupWork } from './consumer/group/group-work.ts';
 export { findPlaces } from './consumer/read/find-ends.ts';
 export { requestProducerId } from './producer/identify.ts';
 export { Producer } from './producer/producer.ts';
+export { headersOf as jobHeadersOf } from './queues/job-headers.ts';
+export { checkAddOptions } from './queues/queue-options.ts';
 export { topic } from './records/topics/topic.ts';
 export { protocolError } from './support/errors/protocol-error.ts';
 export { readOptions } from './support/options/check-options.ts';

@@ -1,17 +1,22 @@
-import type { AddOptions, StandardSchema } from '@streambus/client';
+import type { AddOptions, JobRetryOptions, StandardSchema } from '@streambus/client';
 import { ClientError } from '@streambus/client/parts';
 import { rawJson, toError } from '@streambus/runtime';
 import { type NewRow, type Row, type StoredOptions, type TraceContext, toBase64, toStoredDelay } from './rows.ts';
 
-/** A queue of `cluster.queue`, or its name and schema. */
-export interface QueueDefinition<Input> {
+/** A queue of `cluster.queue`, or its name and options. */
+export interface QueueDefinition<Input> extends JobRetryOptions {
   readonly name: string;
   readonly schema?: StandardSchema<Input, unknown> | undefined;
 }
 
 /** Returns the row of a job without data. */
-export function toJobRow(rowId: string, queue: string, options: AddOptions, trace?: TraceContext): NewRow {
-  const { id = rowId, delayMs, runAt, replace, attempts, backoff } = options;
+export function toJobRow(
+  rowId: string,
+  queue: QueueDefinition<unknown>,
+  options: AddOptions,
+  trace?: TraceContext,
+): NewRow {
+  const { id = rowId, delayMs, runAt, replace, attempts = queue.attempts, backoff = queue.backoff } = options;
   const stored: StoredOptions = {
     job: {
       id,
@@ -19,13 +24,13 @@ export function toJobRow(rowId: string, queue: string, options: AddOptions, trac
       replace,
       attempts,
       // JSON would omit getters and inherited fields.
-      backoff: backoff && { initialMs: backoff.initialMs, maxMs: backoff.maxMs },
+      backoff: backoff && { initialMs: backoff.initialMs, maxMs: backoff.maxMs, jitter: backoff.jitter },
     },
     trace,
   };
   return {
     id: rowId,
-    topic: queue,
+    topic: queue.name,
     // Rows with the same job id keep their order, so that the last replacement wins.
     key: toBase64('the id', id),
     value: null,

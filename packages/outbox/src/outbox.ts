@@ -61,7 +61,7 @@ export interface Outbox {
     transaction: Queryable,
     queue: string | QueueDefinition<Input>,
     data: NoInfer<Input>,
-    options?: AddOptions,
+    options?: Omit<AddOptions, 'signal'>,
   ): Promise<string>;
   /** Starts a relay. Of all relays of a table, one is active at a time. */
   relay(options: RelayOptions): Relay;
@@ -116,13 +116,16 @@ export function createOutbox(options: OutboxOptions = {}): Outbox {
     },
     async add(transaction, queue, data, addOptions = {}) {
       return await insert(checkQueryable('add', transaction), (id, trace) => {
-        const { name, schema } =
-          typeof queue === 'object' && queue !== null ? queue : { name: queue, schema: undefined };
+        const { name, schema, attempts, backoff }: QueueDefinition<unknown> =
+          typeof queue === 'object' && queue !== null ? queue : { name: queue };
         if (typeof name !== 'string')
           throw invalid(`queue of add is ${showValue(queue)}; it must be a queue or its name`);
         checkAddOptions(addOptions);
+        checkAddOptions({ attempts, backoff });
+        if (Reflect.get(addOptions, 'signal') !== undefined)
+          throw invalid('add of an outbox has no option signal; roll the transaction back instead');
         // The caller may change the options while an asynchronous schema runs.
-        const row = toJobRow(id, checkTopicName(name), addOptions, trace);
+        const row = toJobRow(id, { name: checkTopicName(name), attempts, backoff }, addOptions, trace);
         const json = new JobData(callbacks, name, schema).encode(data);
         const rowOf = (text: string | null): NewRow => ({ ...row, value: toBase64('the data', text) });
         return json instanceof Promise ? json.then(rowOf) : rowOf(json);

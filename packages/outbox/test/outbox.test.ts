@@ -372,8 +372,12 @@ describe.skipIf(!hasPostgres())('an outbox (needs PostgreSQL)', () => {
   it('passes on the options of jobs, in the order of their id', async () => {
     const { pool } = servers;
     const { outbox, startRelay, relayed } = await setUp('options');
-    const retries = { attempts: 8, backoff: { initialMs: 5 } };
-    await outbox.add(pool, 'mails', undefined, { id: 'tips', delayMs: 3_600_000, ...retries });
+    const retries = { attempts: 8, backoff: { initialMs: 5, jitter: 0.5 } };
+    const mails = { name: 'mails', ...retries, attempts: 2 };
+    await outbox.add(pool, mails, undefined, { id: 'tips', delayMs: 3_600_000, attempts: 8 });
+    await expect(outbox.add(pool, mails, 1, { signal: AbortSignal.abort() } as never)).rejects.toThrow(
+      'no option signal',
+    );
     await outbox.add(pool, 'mails', null, { id: 'tips', runAt: new Date(2e12), replace: true });
     const add = vi.fn(async () => {});
     startRelay({ cluster: { queue: () => ({ add }) } });

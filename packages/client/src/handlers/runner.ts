@@ -15,7 +15,14 @@ import { warn } from './warn.ts';
 export type Handler = (record: RecordOf<AnyCodec, AnyCodec>, attempt: Attempt) => unknown;
 
 /** What one call of a handler works on. */
-export type Subject = DecodedRecord | readonly DecodedRecord[] | { readonly id: string; readonly queue: string };
+export type Subject = DecodedRecord | readonly DecodedRecord[] | JobSubject;
+
+interface JobSubject {
+  readonly id: string;
+  readonly queue: string;
+  readonly attempt: number;
+  readonly maxAttempts: number;
+}
 
 /** The source's side of an {@link Attempt}. */
 export interface AbortableAttempt {
@@ -117,10 +124,9 @@ export class Runner<Options extends RunnerOptions = RunnerOptions> {
     const { onError, group } = this.options;
     this.lastError = thrown;
     if (onError === undefined) {
-      warn(
-        thrown,
-        `${this.#method} of the group ${group} failed${subject === undefined ? '' : ` on ${nameOf(subject)}`}`,
-      );
+      const failed = `${this.#method} of the group ${group} failed`;
+      if (subject === undefined) warn(thrown, failed);
+      else warn(thrown, 'queue' in subject ? `${nameOf(subject)} failed` : `${failed} on ${nameOf(subject)}`);
       return;
     }
     const records = subject === undefined ? [] : recordsOf(subject);
@@ -167,7 +173,8 @@ function recordsOf(subject: Subject): readonly DecodedRecord[] {
 }
 
 function nameOf(subject: Subject): string {
-  if ('queue' in subject) return `the job ${subject.id} of ${subject.queue}`;
+  if ('queue' in subject)
+    return `the job ${subject.id} of ${subject.queue} (attempt ${subject.attempt} of ${subject.maxAttempts})`;
   const [first, ...others] = recordsOf(subject);
   const name = `the record at offset ${first?.offset} of partition ${first?.partition} of ${first?.topic}`;
   return others.length === 0 ? name : `the batch of ${name} and ${others.length} more`;

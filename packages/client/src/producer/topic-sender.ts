@@ -78,13 +78,13 @@ export class TopicSender {
     const ownRecords = Array.isArray(records) || records instanceof Set ? [...records] : records;
     const ownTopic = isObject(topic) ? copyTopic(topic) : topic;
     return telemetry.sendAll(nameOf(topic), async (inject) => {
-      if (signal?.aborted) throw aborted(signal, 'rejected');
+      if (signal?.aborted) throw abortedError(signal, 'rejected');
       const add = (record: AnyRecord, receipt: Receipt, wallTimeMs: number | undefined): void =>
         this.#add(ownTopic, record, receipt, wallTimeMs, inject);
       try {
         return await sendAll({ clock: ports.clock, isFull, add, signal }, ownRecords);
       } catch (thrown) {
-        throw signal?.aborted && thrown === signal.reason ? aborted(signal, 'unknown') : thrown;
+        throw signal?.aborted && thrown === signal.reason ? abortedError(signal, 'unknown') : thrown;
       }
     });
   }
@@ -128,14 +128,14 @@ export class TopicSender {
     checkSendOptions('send', options);
     const { signal } = options;
     if (signal === undefined) return this.#send(topic, record, undefined);
-    if (signal.aborted) throw aborted(signal, 'rejected');
+    if (signal.aborted) throw abortedError(signal, 'rejected');
     const name = nameOf(topic);
     const { promise, resolve, reject } = Promise.withResolvers<SentRecord>();
     const receipt = new PromiseReceipt(resolve, reject);
     this.#add(topic, record, receipt);
     const stopListening = onAbort(signal, () => {
       const isWithdrawn = this.#preparing.withdraw(name, receipt) || this.#producer.withdraw(name, receipt);
-      reject(aborted(signal, isWithdrawn ? 'rejected' : 'unknown'));
+      reject(abortedError(signal, isWithdrawn ? 'rejected' : 'unknown'));
     });
     return promise.finally(stopListening);
   }
@@ -195,7 +195,7 @@ function nameOf(topic: AnyTopic): string {
   return isObject(topic) && typeof topic.name === 'string' ? topic.name : checkTopicName(topic);
 }
 
-function aborted({ reason }: AbortSignal, outcome: 'rejected' | 'unknown'): ClientError {
+export function abortedError({ reason }: AbortSignal, outcome: 'rejected' | 'unknown'): ClientError {
   const state = outcome === 'rejected' ? 'nothing was written' : 'records may have been written';
   return new ClientError('CLIENT_ABORTED', `sending was aborted by its signal; ${state}`, { cause: reason, outcome });
 }

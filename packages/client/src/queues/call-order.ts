@@ -1,4 +1,6 @@
+import { abortedError } from '../producer/topic-sender.ts';
 import { asNeverSent, ClientError } from '../support/errors/client-error.ts';
+import { onAbort } from '../support/options/on-abort.ts';
 
 export type CallKind = 'add' | 'get' | 'cancel' | 'promote' | 'schedule' | 'unschedule';
 
@@ -22,14 +24,16 @@ export class CallOrder {
     return [...this.#heldAdds];
   }
 
-  run<Result>(id: string, kind: CallKind, call: () => Promise<Result>): Promise<Result> {
+  /** @param signal - ends the wait for earlier calls */
+  run<Result>(id: string, kind: CallKind, call: () => Promise<Result>, signal?: AbortSignal): Promise<Result> {
     const previous = this.#last.get(id);
     // Two updates of a schedule are not alike, and nothing else orders them.
     const turn = previous?.kind === kind && kind !== 'schedule' ? previous.turn : previous?.ended;
+    const start = turn && waitFor(turn, signal);
     // During an outage, the calls would otherwise time out one after another.
-    const result = turn?.then((outage) => (outage ? Promise.reject(asNeverSent(outage)) : call())) ?? call();
-    if (turn !== undefined && kind === 'add') {
-      const held: Promise<unknown> = turn.then(() => this.#heldAdds.delete(held));
+    const result = start?.then((outage) => (outage ? Promise.reject(asNeverSent(outage)) : call())) ?? call();
+    if (start !== undefined && kind === 'add') {
+      const held: Promise<unknown> = start.then(() => this.#heldAdds.delete(held));
       this.#heldAdds.add(held);
     }
     const ended: Ended = result
@@ -41,8 +45,20 @@ export class CallOrder {
       });
     this.#last.set(id, { kind, turn, ended });
     // A caller that reacts to the result finds the id free, and a rejection that it ignores is still reported.
-    return ended.then(() => result);
+    const ordered = () => ended.then(() => result);
+    return signal === undefined ? ordered() : result.then(ordered);
   }
+}
+
+/** Takes as many microtasks with a signal as without, so that calls keep their order. */
+function waitFor(turn: Ended, signal: AbortSignal | undefined): Ended {
+  return new Promise((resolve) => {
+    const stopListening = signal && onAbort(signal, () => resolve(abortedError(signal, 'rejected')));
+    void turn.then((outage) => {
+      stopListening?.();
+      resolve(outage);
+    });
+  });
 }
 
 function outageOf(thrown: unknown): ClientError | undefined {

@@ -19,20 +19,22 @@ import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { ShareConsumption } from '../consumer/share/share-consumption.ts';
 import type { Consumption, WorkHandle } from '../handlers/consumer-handle.ts';
 import type { Runner } from '../handlers/runner.ts';
+import { abortedError } from '../producer/topic-sender.ts';
 import type { OutgoingRecord } from '../records/outgoing-record.ts';
 import type { StandardSchema } from '../records/topics/standard-schema.ts';
-import { ClientError, isTopicMissing } from '../support/errors/client-error.ts';
+import { ClientError, invalid, isTopicMissing } from '../support/errors/client-error.ts';
 import { check } from '../support/options/schemas.ts';
 import { show } from '../support/options/values.ts';
 import type { CallKind, CallOrder } from './call-order.ts';
 import { JobData, parseLeniently } from './job-data.ts';
-import { defaultAttempts, headersOf, scheduleOf } from './job-headers.ts';
+import { defaultAttempts, headersOf, scheduleOf, timesOf } from './job-headers.ts';
 import { JobProcessor } from './job-processor.ts';
 import type { JobSender } from './job-sender.ts';
 import type { JobTransport } from './job-transport.ts';
 import type {
   AddedJob,
   AddOptions,
+  BackoffOptions,
   FailedJob,
   JobCounts,
   JobHandler,
@@ -47,7 +49,7 @@ import type {
   ScheduleTiming,
 } from './queue.ts';
 import {
-  checkAddOptions,
+  checkAddArguments,
   checkScheduleName,
   checkTiming,
   readQueueWorkOptions,
@@ -85,6 +87,8 @@ export interface ClusterQueueDependencies {
 export class ClusterQueue implements Queue {
   readonly name: string;
   readonly schema: StandardSchema | undefined;
+  readonly attempts: number | undefined;
+  readonly backoff: BackoffOptions | undefined;
   readonly #options: QueueOptions<never, unknown>;
   readonly #dependencies: ClusterQueueDependencies;
   readonly #data: JobData;
@@ -92,6 +96,8 @@ export class ClusterQueue implements Queue {
   constructor(name: string, options: QueueOptions<never, unknown>, dependencies: ClusterQueueDependencies) {
     this.name = name;
     this.schema = options.schema;
+    this.attempts = options.attempts;
+    this.backoff = options.backoff;
     this.#options = options;
     this.#dependencies = dependencies;
     this.#data = new JobData(dependencies.link, name, options.schema);
@@ -99,20 +105,19 @@ export class ClusterQueue implements Queue {
 
   add(data: unknown, options?: AddOptions, extra?: unknown): Promise<AddedJob> {
     try {
-      if (extra !== undefined)
-        throw new ClientError('CLIENT_INVALID', 'add takes the data and options; a job has no name');
-      if (options !== undefined) checkAddOptions(options);
-      const id = options?.id;
-      const headers = options && headersOf(options);
+      checkAddArguments(data, options, extra);
+      const { id, signal } = options ?? {};
+      if (signal?.aborted) throw abortedError(signal, 'rejected');
+      const headers = headersOf(options ?? {}, this);
       // The key puts all jobs with the same id into one partition.
       const toRecord = (value: string | null): OutgoingRecord => ({ key: id, value, headers });
       const value = this.#data.encode(data);
       const record = value instanceof Promise ? value.then(toRecord) : toRecord(value);
       const { sender, order } = this.#dependencies;
-      if (id === undefined) return sender.add(id, record);
+      if (id === undefined) return sender.add(id, record, signal);
       // The schema may refuse the job before its turn. The sender reports that.
       if (record instanceof Promise) record.catch(fallbackTo(undefined));
-      return order.run(id, 'add', () => sender.add(id, record));
+      return order.run(id, 'add', () => sender.add(id, record, signal), signal);
     } catch (thrown) {
       return Promise.reject(thrown);
     }
@@ -138,14 +143,17 @@ export class ClusterQueue implements Queue {
     const { readings, ensure, forceLookup } = this.#dependencies;
     const queue = this.name;
     const readOptions = (): WorkerOptions => {
+      if (typeof first === 'function' && second !== undefined)
+        throw invalid('work takes the options first: call work(options, handler), not work(handler, options)');
       const own = readQueueWorkOptions(given);
       return { ...own, group: queue, handlerTimeoutMs: own.handlerTimeoutMs ?? own.timeoutMs };
     };
     return readings.start('work', readOptions, handler, (runner) => {
       const { options } = runner;
+      const { onCompleted } = options;
       // A worker waits for a missing topic, and the queue may have been deleted since its last use.
       forceLookup();
-      const dependencies = { runner, queue, data: this.#data, retry: this.#options, handler };
+      const dependencies = { runner, queue, data: this.#data, retry: this.#options, handler, onCompleted };
       return new ShareConsumption({
         runner,
         concurrency: options.concurrency,
@@ -289,7 +297,7 @@ export class ClusterQueue implements Queue {
     const runAt = state === 'delayed' && dueMs !== undefined ? new Date(dueMs) : undefined;
     const data = parseLeniently(stored.value);
     const schedule = scheduleOf(stored, this.name);
-    const job = { id, state, data, failedAttempts: attempts, addedAt: new Date(addedMs), runAt, schedule, error };
+    const job = { id, state, data, failedAttempts: attempts, ...timesOf(stored, addedMs), runAt, schedule, error };
     if (state !== 'failed') return job;
     return {
       ...job,

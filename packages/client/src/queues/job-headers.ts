@@ -1,14 +1,15 @@
 import { jobHeaders, type RecordHeader } from '@streambus/kafka';
-import { backoffMs } from '@streambus/runtime';
+import { backoffMs, type Random } from '@streambus/runtime';
 import type { ShareRecord } from '../consumer/share/share-record.ts';
-import type { AddOptions, JobRetryOptions } from './queue.ts';
-import { attemptsLimit, longestBackoffMs } from './queue-options.ts';
+import type { AddOptions, JobRetryOptions, JobTimes } from './queue.ts';
+import { attemptsLimit, latestUnixMs, longestBackoffMs } from './queue-options.ts';
 
 /** The headers with which a job overrides the options of its worker. */
 const retryHeaders = {
   attempts: 'streambus.job.attempts',
   initialMs: 'streambus.job.backoff.initial.ms',
   maxMs: 'streambus.job.backoff.max.ms',
+  jitter: 'streambus.job.backoff.jitter',
 } as const;
 
 /** The broker sets it on the jobs of a schedule. */
@@ -23,8 +24,9 @@ interface WithHeaders {
 
 type Header = readonly [name: string, value: string];
 
-/** The headers that carry the options of a job. */
-export function headersOf({ id, delayMs, runAt, replace, attempts, backoff }: AddOptions): Header[] {
+/** The headers that carry the options of a job. @param queue - the options of the queue that adds it */
+export function headersOf(options: AddOptions, queue: JobRetryOptions = {}): Header[] {
+  const { id, delayMs, runAt, replace, attempts = queue.attempts, backoff = queue.backoff } = options;
   const headers: Header[] = [];
   const addNumber = (name: string, value: number | undefined): void => {
     if (value !== undefined) headers.push([name, String(Math.ceil(value))]);
@@ -36,23 +38,33 @@ export function headersOf({ id, delayMs, runAt, replace, attempts, backoff }: Ad
   addNumber(retryHeaders.attempts, attempts);
   addNumber(retryHeaders.initialMs, backoff?.initialMs);
   addNumber(retryHeaders.maxMs, backoff?.maxMs);
+  if (backoff?.jitter !== undefined) headers.push([retryHeaders.jitter, backoff.jitter.toFixed(3)]);
   return headers;
 }
 
 export function maxAttemptsOf(record: ShareRecord, { attempts = defaultAttempts }: JobRetryOptions): number {
-  return numberIn(record, retryHeaders.attempts, attemptsLimit) || attempts;
+  return Math.floor(numberIn(record, retryHeaders.attempts, attemptsLimit) ?? 0) || attempts;
 }
 
 /** The backoff after the current attempt of a job has failed. A job's own backoff replaces the worker's as a whole. */
-export function backoffOf(record: ShareRecord, options: JobRetryOptions): number {
+export function backoffOf(record: ShareRecord, options: JobRetryOptions, random: Random): number {
   const own = {
     initialMs: numberIn(record, retryHeaders.initialMs, longestBackoffMs),
     maxMs: numberIn(record, retryHeaders.maxMs, longestBackoffMs),
+    jitter: numberIn(record, retryHeaders.jitter, 1),
   };
-  const chosen = (own.initialMs ?? own.maxMs) === undefined ? options.backoff : own;
+  const chosen = (own.initialMs ?? own.maxMs ?? own.jitter) === undefined ? options.backoff : own;
   const minMs = chosen?.initialMs ?? defaultBackoff.initialMs;
   const maxMs = chosen?.maxMs ?? Math.max(minMs, defaultBackoff.maxMs);
-  return Math.ceil(backoffMs(record.deliveryCount, { minMs, maxMs }));
+  const fullMs = backoffMs(record.deliveryCount, { minMs, maxMs });
+  return Math.ceil(fullMs * (1 - (chosen?.jitter ?? 0) * (random.uint32() / 2 ** 32)));
+}
+
+/** As in the broker, a delay takes precedence over a time. */
+export function timesOf(job: WithHeaders, addedMs: number): JobTimes {
+  const delayMs = numberIn(job, jobHeaders.delayMs, latestUnixMs - addedMs);
+  const plannedMs = delayMs === undefined ? numberIn(job, jobHeaders.deliverAt, latestUnixMs) : addedMs + delayMs;
+  return { addedAt: new Date(addedMs), scheduledAt: new Date(plannedMs ?? addedMs) };
 }
 
 /** The name that the application has given to the schedule of a job. */
@@ -68,7 +80,7 @@ export function lastHeader({ headers }: WithHeaders, name: string): string | und
 }
 
 /** Any producer can add a job, so a header that is not a number is ignored. */
-function numberIn(record: ShareRecord, name: string, max: number): number | undefined {
+function numberIn(record: WithHeaders, name: string, max: number): number | undefined {
   const text = lastHeader(record, name);
-  return text !== undefined && /^\d+$/.test(text) ? Math.min(Number(text), max) : undefined;
+  return text !== undefined && /^\d+(\.\d+)?$/.test(text) ? Math.min(Number(text), max) : undefined;
 }

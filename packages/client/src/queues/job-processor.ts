@@ -1,4 +1,5 @@
 import { jobHeaders, jobRef, jobRefHeader } from '@streambus/kafka';
+import { fallbackTo } from '@streambus/runtime';
 import { DecodedRecord } from '../consumer/read/received-record.ts';
 import { type Delivery, DeliveryAttempt } from '../consumer/share/delivery.ts';
 import type { Processor, ProcessorHost } from '../consumer/share/share-consumption.ts';
@@ -6,10 +7,11 @@ import type { Runner } from '../handlers/runner.ts';
 import { type Topic, topic } from '../records/topics/topic.ts';
 import { ClientError } from '../support/errors/client-error.ts';
 import { NonRetryableError, RetryAfter } from '../support/errors/handler-errors.ts';
+import { callSafely } from '../support/options/callbacks.ts';
 import type { JobData } from './job-data.ts';
 import { encodeFailure } from './job-failure.ts';
-import { backoffOf, lastHeader, maxAttemptsOf, scheduleOf } from './job-headers.ts';
-import type { Job, JobHandler, JobRetryOptions } from './queue.ts';
+import { backoffOf, lastHeader, maxAttemptsOf, scheduleOf, timesOf } from './job-headers.ts';
+import type { Job, JobHandler, JobRetryOptions, QueueWorkOptions } from './queue.ts';
 
 export interface JobProcessorDependencies {
   readonly runner: Runner;
@@ -17,6 +19,7 @@ export interface JobProcessorDependencies {
   readonly data: JobData;
   readonly retry: JobRetryOptions;
   readonly handler: JobHandler<unknown>;
+  readonly onCompleted: QueueWorkOptions['onCompleted'];
 }
 
 type MutableJob = { -readonly [Field in keyof Job]: Job[Field] };
@@ -47,9 +50,9 @@ export class JobProcessor implements Processor {
         delivery.handBack();
         return;
       }
-      await this.#run(delivery, job);
+      const result = await this.#run(delivery, job);
       this.#host.worker.finish(delivery, true);
-      void delivery.accept();
+      this.#complete(delivery, job, result);
     } catch (thrown) {
       const isInvalid = !isDecoded && thrown instanceof ClientError && thrown.code === 'CLIENT_SCHEMA';
       this.#fail(delivery, job, thrown, isInvalid);
@@ -57,7 +60,8 @@ export class JobProcessor implements Processor {
   }
 
   #toJob(delivery: Delivery): MutableJob {
-    const { queue, retry } = this.#dependencies;
+    const { queue, retry, runner } = this.#dependencies;
+    const { addedAt, scheduledAt } = timesOf(delivery, delivery.timestamp);
     return {
       id:
         lastHeader(delivery, jobHeaders.id) ??
@@ -68,6 +72,9 @@ export class JobProcessor implements Processor {
       attempt: delivery.deliveryCount,
       maxAttempts: maxAttemptsOf(delivery, retry),
       schedule: scheduleOf(delivery, queue),
+      addedAt,
+      scheduledAt,
+      startedAt: new Date(runner.link.ports.clock.wallTimeMs()),
     };
   }
 
@@ -79,6 +86,14 @@ export class JobProcessor implements Processor {
     return runner.call(job, attempt, () => handler(job, attempt), recordOf);
   }
 
+  #complete(delivery: Delivery, job: Job, result: unknown): void {
+    const { onCompleted } = this.#dependencies;
+    const confirmed = delivery.accept();
+    // The worker reports an acknowledgement that fails.
+    if (onCompleted !== undefined)
+      confirmed.then(() => void callSafely('onCompleted', () => onCompleted(job, result)), fallbackTo(undefined));
+  }
+
   #fail(delivery: Delivery, job: Job, thrown: unknown, isInvalid: boolean): void {
     const { retry, runner } = this.#dependencies;
     this.#host.worker.finish(delivery, false);
@@ -88,7 +103,7 @@ export class JobProcessor implements Processor {
     else if (thrown instanceof RetryAfter) delivery.handBack(Math.max(1, Math.ceil(thrown.delayMs)));
     else {
       const isFinal = isInvalid || thrown instanceof NonRetryableError || job.attempt >= job.maxAttempts;
-      delivery.fail(encodeFailure(thrown), isFinal ? undefined : backoffOf(delivery, retry));
+      delivery.fail(encodeFailure(thrown), isFinal ? undefined : backoffOf(delivery, retry, runner.link.ports.random));
       runner.report(thrown, job);
     }
   }

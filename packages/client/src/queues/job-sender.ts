@@ -1,12 +1,14 @@
 import { jobRef } from '@streambus/kafka';
 import { fallbackTo } from '@streambus/runtime';
+import { abortedError } from '../producer/topic-sender.ts';
 import type { OutgoingRecord, SentRecord } from '../records/outgoing-record.ts';
 import { ClientError, isTopicMissing } from '../support/errors/client-error.ts';
+import { onAbort } from '../support/options/on-abort.ts';
 import type { AddedJob } from './queue.ts';
 
 export interface JobSenderDependencies {
   readonly name: string;
-  send(record: OutgoingRecord): Promise<SentRecord>;
+  send(record: OutgoingRecord, signal: AbortSignal | undefined): Promise<SentRecord>;
   /** Whether the queue was deleted, and an ordinary topic has its name. */
   isReplaced(): boolean;
   /** Creates the queue unless it exists. @returns undefined if it is known to exist */
@@ -30,7 +32,7 @@ export class JobSender {
 
   /** Resolves when the producer has all jobs, or they have failed. Undefined if no job waits. */
   get preparing(): Promise<void> | undefined {
-    return this.#preparing;
+    return this.#waiting > 0 ? this.#preparing : undefined;
   }
 
   /** The number of jobs that the producer does not have yet. */
@@ -38,16 +40,20 @@ export class JobSender {
     return this.#waiting;
   }
 
-  async add(id: string | undefined, record: OutgoingRecord | Promise<OutgoingRecord>): Promise<AddedJob> {
+  async add(
+    id: string | undefined,
+    record: OutgoingRecord | Promise<OutgoingRecord>,
+    signal?: AbortSignal,
+  ): Promise<AddedJob> {
     let sent: SentRecord;
     this.#unconfirmed++;
     try {
-      sent = await this.#send(record);
+      sent = await this.#send(record, signal);
     } catch (thrown) {
       // Whatever an earlier attempt has written was deleted with the queue.
       if (!isTopicMissing(thrown)) throw thrown;
       this.#dependencies.forceLookup();
-      sent = await this.#send(record);
+      sent = await this.#send(record, signal);
     } finally {
       this.#unconfirmed--;
     }
@@ -71,19 +77,29 @@ export class JobSender {
     ensure()?.catch(onFailure).catch(fallbackTo(undefined));
   }
 
-  #send(record: OutgoingRecord | Promise<OutgoingRecord>): Promise<SentRecord> {
+  #send(record: OutgoingRecord | Promise<OutgoingRecord>, signal: AbortSignal | undefined): Promise<SentRecord> {
+    if (signal?.aborted) throw abortedError(signal, 'rejected');
     const { send, ensure } = this.#dependencies;
     const ensured = ensure();
-    if (ensured === undefined && this.#preparing === undefined && !(record instanceof Promise)) return send(record);
+    if (ensured === undefined && this.#preparing === undefined && !(record instanceof Promise))
+      return send(record, signal);
     this.#waiting++;
     const { promise, resolve, reject } = Promise.withResolvers<SentRecord>();
+    const stopListening =
+      signal &&
+      onAbort(signal, () => {
+        this.#waiting--;
+        reject(abortedError(signal, 'rejected'));
+      });
     // Earlier jobs are awaited even if this one fails, so that later ones cannot overtake them.
     const preparing = Promise.allSettled([record, ensured, this.#preparing]).then(([encoded, queue]) => {
-      this.#waiting--;
+      stopListening?.();
       if (this.#preparing === preparing) this.#preparing = undefined;
+      if (signal?.aborted) return;
+      this.#waiting--;
       if (encoded.status === 'rejected') reject(encoded.reason);
       else if (queue.status === 'rejected') reject(queue.reason);
-      else resolve(send(encoded.value));
+      else resolve(send(encoded.value, signal));
     });
     this.#preparing = preparing;
     return promise;

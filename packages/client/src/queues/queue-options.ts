@@ -3,7 +3,7 @@ import * as z from 'zod/mini';
 import { delayRule, idRule } from '../records/delivery-options.ts';
 import type { StandardSchema } from '../records/topics/standard-schema.ts';
 import { schemaRule } from '../records/topics/standard-schema.ts';
-import { invalid } from '../support/errors/client-error.ts';
+import { ClientError, invalid } from '../support/errors/client-error.ts';
 import { check, milliseconds, optional, required, strictly } from '../support/options/schemas.ts';
 import { hasMethods } from '../support/options/values.ts';
 import type { AddOptions, BackoffOptions, QueueOptions, QueueWorkOptions, RateLimit, ScheduleTiming } from './queue.ts';
@@ -14,7 +14,7 @@ export const longestBackoffMs: number = 366 * 86_400_000;
 /** As milliseconds this is in 1973, so a lower time is surely in seconds. */
 const earliestUnixMs = 1e11;
 /** The end of the range of a Date. */
-const latestUnixMs = 8.64e15;
+export const latestUnixMs = 8.64e15;
 
 const jobId: Rule = [
   (value) => idRule[0](value) && (value as string)[0] !== '@' && (value as string).isWellFormed(),
@@ -28,6 +28,7 @@ const settings: Rule = [
     ),
   'an object of topic settings, each a string, a number or a boolean',
 ];
+const share: Rule = [(value) => typeof value === 'number' && value >= 0 && value <= 1, 'a number from 0 to 1'];
 const time: Rule = [
   (value) =>
     typeof value === 'number'
@@ -41,6 +42,7 @@ const addRules: { readonly [Name in keyof AddOptions]-?: Rule } = {
   delayMs: delayRule,
   runAt: time,
   replace: is.boolean,
+  signal: is.signal,
   attempts: is.integer(1, attemptsLimit),
   backoff: [is.object[0], 'an object such as { initialMs: 1000, maxMs: 60_000 }'],
 };
@@ -71,12 +73,13 @@ const readAdd = define<AddOptions>('add', () =>
     delayMs: optional<number>(addRules.delayMs),
     runAt: optional<Date | number>(addRules.runAt),
     replace: optional<boolean>(addRules.replace),
+    signal: optional<AbortSignal>(addRules.signal),
     ...retrying(),
   }),
 );
 const readBackoff = define<BackoffOptions>('backoff', () => {
   const duration = optional<number>(milliseconds(0, longestBackoffMs));
-  return z.object({ initialMs: duration, maxMs: duration });
+  return z.object({ initialMs: duration, maxMs: duration, jitter: optional<number>(share) });
 });
 const readTiming = define<{ [Name in 'cron' | 'timeZone' | 'everyMs' | 'skipMissed']?: unknown }>('schedule', () => {
   const text = optional<string>(is.nonEmptyString);
@@ -90,6 +93,7 @@ export const readQueueWorkOptions: (options: QueueWorkOptions) => QueueWorkOptio
     timeoutMs: optional<number>(milliseconds(1, Infinity)),
     prefetch: optional<boolean>(is.boolean),
     onError: optional<QueueWorkOptions['onError']>(is.function),
+    onCompleted: optional<QueueWorkOptions['onCompleted']>(is.function),
     signal: optional<AbortSignal>(is.signal),
   }),
 );
@@ -110,6 +114,18 @@ export function checkAddOptions(options: AddOptions): void {
   checkBackoff(backoff);
   if (delayMs !== undefined && runAt !== undefined) throw invalid('add takes delayMs or runAt, not both');
   if (replace && id === undefined) throw invalid('replace of add needs the id of the job to replace');
+}
+
+/** Checks the arguments of `queue.add`. BullMQ and pg-boss take a name first, so a mistake after a string may be that. */
+export function checkAddArguments(data: unknown, options: AddOptions | undefined, extra: unknown): void {
+  const order = 'a job has no name: call add(data, options), not add(name, data, options)';
+  if (extra !== undefined) throw invalid(order);
+  try {
+    if (options !== undefined) checkAddOptions(options);
+  } catch (thrown) {
+    if (typeof data !== 'string' || !(thrown instanceof ClientError)) throw thrown;
+    throw invalid(`${thrown.message}; note that ${order}`);
+  }
 }
 
 export function checkScheduleName(name: string): void {

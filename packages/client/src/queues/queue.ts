@@ -9,16 +9,21 @@ export interface BackoffOptions {
   readonly initialMs?: number | undefined;
   /** The longest delay, up to a year. Default: an hour, or `initialMs` if that is longer. */
   readonly maxMs?: number | undefined;
+  /** Shortens each delay by a random share up to this, from 0 to 1, so that jobs do not retry together. Default 0. */
+  readonly jitter?: number | undefined;
 }
 
-/** How often and when a job whose handler failed runs again. */
+/**
+ * How often and when a job whose handler failed runs again. Each option comes from the first of these that sets it:
+ * `add`, the queue object that added the job, the queue object of the worker. `backoff` counts as one value.
+ */
 export interface JobRetryOptions {
   /** The maximum number of attempts, the first one included. Default 5. */
   readonly attempts?: number | undefined;
   readonly backoff?: BackoffOptions | undefined;
 }
 
-/** Options of `cluster.queue`. `attempts` and `backoff` apply to the workers that are started from it. */
+/** Options of `cluster.queue`. */
 export interface QueueOptions<Input = unknown, Output = Input> extends JobRetryOptions {
   /** Any Standard Schema. It checks the JSON form of the data when a job is added, and again before it runs. */
   readonly schema?: StandardSchema<Input, Output> | undefined;
@@ -30,19 +35,27 @@ export interface QueueOptions<Input = unknown, Output = Input> extends JobRetryO
   readonly config?: Readonly<Record<string, string | number | boolean>> | undefined;
 }
 
-/** Options of one job. `attempts` and `backoff` override those of the worker's queue. */
+/** Options of one job. */
 export interface AddOptions extends JobRetryOptions {
   /**
    * 1 to 255 bytes, not starting with `@`. While a job with this id is waiting, delayed or active, no other is added.
-   * Default: the job's position, such as `@0-42`.
+   * Default: the job's position, such as `@0-42`. Positions start over in a queue that is deleted and created again.
    */
   readonly id?: string | undefined;
   /** Runs the job after this many milliseconds at the earliest. */
   readonly delayMs?: number | undefined;
   /** Runs the job at this time at the earliest: a date, or Unix time in milliseconds. */
   readonly runAt?: Date | number | undefined;
-  /** Replaces the job that has this `id`. If that one is active, it finishes its attempt and is not retried. */
+  /**
+   * Replaces the job that has this `id`. If that one is active, it finishes its attempt, possibly beside the new job,
+   * and is not retried. `cancel` no longer sees it.
+   */
   readonly replace?: boolean | undefined;
+  /**
+   * Rejects the call with `CLIENT_ABORTED` at once. A job that has not left the client is withdrawn; otherwise
+   * `outcome` of the error is `unknown`.
+   */
+  readonly signal?: AbortSignal | undefined;
 }
 
 export interface AddedJob {
@@ -51,8 +64,18 @@ export interface AddedJob {
   readonly added: boolean;
 }
 
+export interface JobTimes {
+  /** When the broker stored the job. */
+  readonly addedAt: Date;
+  /**
+   * The time for which the job was planned: that of its schedule's run, `runAt`, or `addedAt` plus any `delayMs`.
+   * Retries and `promote` do not change it.
+   */
+  readonly scheduledAt: Date;
+}
+
 /** A job that a handler receives. */
-export interface Job<Data = unknown> {
+export interface Job<Data = unknown> extends JobTimes {
   readonly id: string;
   readonly queue: string;
   readonly data: Data;
@@ -60,6 +83,8 @@ export interface Job<Data = unknown> {
   readonly attempt: number;
   /** The maximum number of attempts. */
   readonly maxAttempts: number;
+  /** When this attempt began, by the worker's clock. */
+  readonly startedAt: Date;
   /** The name of the schedule that added the job, if one did. */
   readonly schedule: string | undefined;
 }
@@ -74,6 +99,11 @@ export interface QueueWorkOptions<Data = unknown> extends Pick<HandlerOptions, '
   readonly prefetch?: boolean | undefined;
   /** Receives the error of each failed attempt. Default: a process warning. */
   readonly onError?: ((error: unknown, job: Job<Data | undefined>) => unknown) | undefined;
+  /**
+   * Receives each job, and what its handler returned, once the broker has confirmed that it is done. It is not awaited,
+   * and a crash or a lost response can skip it: use it for logs and metrics.
+   */
+  readonly onCompleted?: ((job: Job<Data>, result: unknown) => unknown) | undefined;
   /** Closes the worker when it is aborted. */
   readonly signal?: AbortSignal | undefined;
 }
@@ -97,14 +127,13 @@ export interface JobError {
 }
 
 /** A job as the broker has it. */
-export interface QueuedJob<Data = unknown> {
+export interface QueuedJob<Data = unknown> extends JobTimes {
   readonly id: string;
   readonly state: JobState;
   /** As it was added, without the schema's conversions. A string if another producer has sent something else than JSON. */
   readonly data: Data;
   /** The number of failed attempts. */
   readonly failedAttempts: number;
-  readonly addedAt: Date;
   /** When a delayed job is due. */
   readonly runAt: Date | undefined;
   /** The name of the schedule that added the job, if one did. */
@@ -136,7 +165,10 @@ export type ScheduleTiming = (
       readonly everyMs: number;
     }
 ) & {
-  /** Whether runs that were missed while the cluster was down or the schedule paused are dropped. Default: false for `cron`, true for `everyMs`. */
+  /**
+   * After an outage, drops the runs that are over a minute late, but never the latest one. Default: false for `cron`,
+   * true for `everyMs`.
+   */
   readonly skipMissed?: boolean | undefined;
 };
 
@@ -167,7 +199,7 @@ export interface QueueStatus {
  * Every method rejects with a `ClientError`: `CLIENT_INVALID` for a bad argument, `CLIENT_UNSUPPORTED` if the cluster has
  * no queues.
  */
-export interface Queue<Input = unknown, Output = Input> {
+export interface Queue<Input = unknown, Output = Input> extends JobRetryOptions {
   readonly name: string;
   readonly schema: StandardSchema<Input, Output> | undefined;
   /**
@@ -182,7 +214,10 @@ export interface Queue<Input = unknown, Output = Input> {
   promote(id: string): Promise<'promoted' | 'not-found'>;
   /** The unfinished job with this id, or else the one that failed last. */
   get(id: string): Promise<QueuedJob<Input> | undefined>;
-  /** Runs jobs until the worker or the client is closed. */
+  /**
+   * Starts a worker, which runs jobs until it or the client is closed. `await queue.work(…).ready` waits for its start;
+   * awaiting the handle itself waits for its end.
+   */
   work(options: QueueWorkOptions<Output>, handler: JobHandler<Output>): WorkHandle;
   work(handler: JobHandler<Output>): WorkHandle;
   /**

@@ -1,6 +1,7 @@
 import { ensureQueue } from '../admin/operations/queues.ts';
 import { withRetries } from '../admin/with-retries.ts';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
+import type { SendOptions } from '../producer/sending.ts';
 import type { OutgoingRecord, SentRecord } from '../records/outgoing-record.ts';
 import { checkTopicName } from '../records/topics/topic.ts';
 import type { Deadline } from '../support/closing/deadline.ts';
@@ -14,7 +15,7 @@ import { checkQueueOptions } from './queue-options.ts';
 
 /** What queues use of the client's producer. */
 interface JobProducer {
-  send(topic: string, record: OutgoingRecord): Promise<SentRecord>;
+  send(topic: string, record: OutgoingRecord, options: SendOptions | undefined): Promise<SentRecord>;
   failIfMissing(topic: string, error: ClientError): Promise<void>;
 }
 
@@ -80,7 +81,7 @@ export class Queues {
   #create(name: string): SharedQueue {
     const sender = new JobSender({
       name,
-      send: (record) => this.#producer.send(name, record),
+      send: (record, signal) => this.#producer.send(name, record, signal && { signal }),
       failIfMissing: (error) => this.#producer.failIfMissing(name, error),
       isReplaced: () => this.#isReplaced(name, shared),
       ensure: () => this.#ensure(name, shared),
