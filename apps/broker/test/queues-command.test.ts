@@ -1,5 +1,5 @@
 import { connect } from '@streambus/client';
-import { type Ended, fresh, runCommand, useBroker } from '@streambus-testing/broker';
+import { createTopic, type Ended, fresh, runCommand, useBroker } from '@streambus-testing/broker';
 import { expect, it, onTestFinished } from 'vitest';
 
 const test = useBroker();
@@ -14,6 +14,29 @@ function openQueue() {
   const name = fresh('mails');
   return { name, mails: cluster.queue(name, { attempts: 1 }) };
 }
+
+it('creates a queue and adds jobs', async () => {
+  const { name, mails } = openQueue();
+  expect((await run('add', name, '1')).stderr).toContain(`there is no queue ${name}`);
+  expect(await run('create', name, '--partitions', '3')).toMatchObject({ code: 0, stdout: `created queue ${name}\n` });
+  expect(await run('create', name)).toMatchObject({ code: 1 });
+  expect(await run('create', name, '--if-not-exists')).toMatchObject({ code: 0, stdout: `kept queue ${name}\n` });
+  expect((await run('add', name, '{"to":"ann"}', '--id', 'ann', '--delay', '1h')).stdout).toBe('added job ann\n');
+  expect((await run('add', name, '2', '--id', 'ann')).stdout).toBe('kept the unfinished job ann\n');
+  expect(await mails.get('ann')).toMatchObject({ state: 'delayed', data: { to: 'ann' } });
+  const { id } = JSON.parse((await run('add', name, '--json')).stdout);
+  expect(await mails.get(id)).toMatchObject({ state: 'waiting', data: undefined });
+});
+
+it('does not take an ordinary topic for a queue', async () => {
+  const name = fresh('orders');
+  await createTopic(test.client, name);
+  for (const args of [
+    ['add', name, '1'],
+    ['create', name, '--if-not-exists'],
+  ])
+    expect(await run(...args)).toMatchObject({ code: 1, stderr: expect.stringContaining('is not a queue') });
+});
 
 it('lists, shows, retries and discards failed jobs', async () => {
   const { name, mails } = openQueue();
@@ -79,6 +102,8 @@ it('changes and resets topic settings that brokers list only on request', async 
 });
 
 it.each([
+  [['add', 'mails', 'hello'], 'must be JSON'],
+  [['add', 'mails', '1', '--replace'], 'needs the id'],
   [['retry', 'mails'], 'either the ids of jobs or --all'],
   [['retry', 'mails', 'a', '--all'], 'either the ids of jobs or --all'],
   [['rate-limit', 'mails'], 'either --max or --remove'],

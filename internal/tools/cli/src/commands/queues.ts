@@ -1,12 +1,16 @@
 import type { Command } from 'commander';
 import type { CliContext } from '../base/context.ts';
+import { defineAdd } from './queues/add.ts';
 import { defineChange, defineEmpty } from './queues/change-jobs.ts';
 import { definePause, defineRateLimit } from './queues/control.ts';
+import { defineCreate } from './queues/create.ts';
 import { defineDescribe, defineList, defineSchedules } from './queues/describe.ts';
 import { defineJobs, defineShow } from './queues/jobs.ts';
 
 const examples = `
 Examples:
+  streambus queues create mails
+  streambus queues add mails '{"to":"ann"}' --id welcome-ann
   streambus queues list
   streambus queues jobs mails --state failed
   streambus queues show mails welcome-ann      its data, error and stack
@@ -16,6 +20,8 @@ Examples:
 /** `streambus queues …`: job queues. */
 export function define(command: Command, context: CliContext): void {
   command.addHelpText('after', examples);
+  defineCreate(command.command('create'), context);
+  defineAdd(command.command('add'), context);
   defineList(command.command('list'), context);
   defineDescribe(command.command('describe'), context);
   defineJobs(command.command('jobs'), context);

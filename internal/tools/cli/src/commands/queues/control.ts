@@ -34,7 +34,9 @@ export function defineRateLimit(command: Command, context: CliContext): void {
     .argument('<QUEUE>', 'name of the queue')
     .option('--max <N>', 'the maximum number of jobs that start in any period of --per', countOption(1, 2_147_483_647))
     .addOption(
-      new Option('--per <DURATION>', 'the period, such as 500ms, 1s or 1h').argParser(periodOption).default(1000, '1s'),
+      new Option('--per <DURATION>', 'the period, such as 500ms, 1s or 1h')
+        .argParser(durationOption)
+        .default(1000, '1s'),
     )
     .addOption(new Option('--remove', 'remove the limit').conflicts(['max', 'per']));
   addCommonOptions(command);
@@ -52,7 +54,7 @@ export function defineRateLimit(command: Command, context: CliContext): void {
   });
 }
 
-function periodOption(text: string): number {
+export function durationOption(text: string): number {
   const ms = Math.round(readDuration(text) ?? Number(/^(\d+)ms$/.exec(text)?.[1]));
   if (ms >= 1) return ms;
   throw new InvalidArgumentError('Allowed: a duration such as 500ms, 1s, 15m, 1h or 1d.');

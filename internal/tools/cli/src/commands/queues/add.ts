@@ -1,0 +1,80 @@
+import { describeQueue } from '@streambus/client/admin';
+import { jobRef } from '@streambus/kafka';
+import { toError } from '@streambus/runtime';
+import { type Command, InvalidArgumentError } from 'commander';
+import type { CliContext } from '../../base/context.ts';
+import { CliError } from '../../base/errors.ts';
+import { addCommonOptions, type CommonOptions } from '../../client/common-options.ts';
+import { readConnection } from '../../client/connection.ts';
+import { requireBroker } from '../../client/first-contact.ts';
+import { openCluster } from '../../client/open-cluster.ts';
+import { withQueue } from '../../client/queues.ts';
+import { explain } from '../../client/unknown-topic.ts';
+import { countOption } from '../../options/options.ts';
+import { printResult } from '../../output/result.ts';
+import { toCell } from '../../output/table.ts';
+import { durationOption } from './control.ts';
+
+/** Longer than an election takes after a broker has crashed. */
+const timeoutMs = 15_000;
+
+interface AddOptions extends CommonOptions {
+  readonly id?: string;
+  readonly delay?: number;
+  readonly attempts?: number;
+  readonly replace?: true;
+}
+
+export function defineAdd(command: Command, context: CliContext): void {
+  command
+    .description('add a job')
+    .argument('<QUEUE>', 'name of the queue')
+    .argument('[DATA]', `data of the job as JSON, such as '{"to":"ann"}'`, jsonArgument)
+    .option('--id <ID>', 'id of the job; nothing is added while an unfinished job has it')
+    .option('--replace', 'replace the job that has this --id')
+    .option('--delay <DURATION>', 'start at the earliest after this time, such as 30s or 2h', durationOption)
+    .option('--attempts <N>', "the maximum number of attempts (default: the worker's)", countOption(1, 32_767));
+  addCommonOptions(command);
+  command.action(async (queue: string, data: string | undefined, options: AddOptions) => {
+    const job = await add(queue, data ?? null, options, context);
+    const id = toCell(job.id);
+    printResult(context, options, job, job.added ? `added job ${id}\n` : `kept the unfinished job ${id}\n`);
+  });
+}
+
+async function add(queue: string, value: string | null, options: AddOptions, context: CliContext) {
+  const { id, delay: delayMs, attempts, replace } = options;
+  const { checkAddOptions, jobHeadersOf, Producer } = await import('@streambus/client/tools');
+  const jobOptions = { id, delayMs, attempts, replace };
+  try {
+    checkAddOptions(jobOptions);
+  } catch (cause) {
+    throw new CliError('CLI_USAGE', toError(cause).message, { cause });
+  }
+  const what = `cannot add a job to ${queue}`;
+  // An ordinary topic would take the record, and ignore its options.
+  await withQueue(options, context, { queue, what, operation: 'describe' }, (transport) =>
+    describeQueue(transport, queue),
+  );
+  const connection = await requireBroker(await readConnection(options, context), what);
+  const cluster = await openCluster(connection, { timeoutMs });
+  const producer = new Producer(cluster);
+  try {
+    const sent = await producer.send(queue, { key: id, value, headers: jobHeadersOf(jobOptions) });
+    return { id: id ?? jobRef(sent.partition, sent.offset), added: sent.isDuplicate !== true };
+  } catch (thrown) {
+    throw await explain(thrown, what, connection, [queue], [{ operation: 'write', type: 'topic', name: queue }]);
+  } finally {
+    await producer.close();
+    cluster.close();
+  }
+}
+
+function jsonArgument(text: string): string {
+  try {
+    JSON.parse(text);
+    return text;
+  } catch {
+    throw new InvalidArgumentError(`It must be JSON, such as '{"to":"ann"}' or '"text"'.`);
+  }
+}
