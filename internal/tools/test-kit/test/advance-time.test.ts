@@ -1,6 +1,6 @@
 import { connect } from '@streambus/client';
 import { startBroker } from 'streambus/testing';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 
 const hourMs = 3_600_000;
 const dayMs = 24 * hourMs;
@@ -66,6 +66,20 @@ it('adds every run of a schedule, also of one that skips missed runs', async () 
   await reports.schedule('hourly', { cron: '0 * * * *', skipMissed: true });
   await broker.advanceTime(10 * dayMs);
   expect(await reports.counts()).toMatchObject({ waiting: 240 });
+});
+
+it('follows a faked Date, and tells each late job its run', async () => {
+  const { broker, cluster } = await start();
+  const reports = cluster.queue('reports');
+  await reports.schedule('nightly', { cron: '@daily' });
+  const firstMs = Number((await reports.schedules())[0]?.nextRunAt);
+  onTestFinished(() => void vi.useRealTimers());
+  vi.setSystemTime(firstMs + 2.5 * dayMs);
+  await broker.advanceTime(0, { timeoutMs: hourMs });
+  const days: number[] = [];
+  reports.work(({ scheduledAt }) => days.push((Number(scheduledAt) - firstMs) / dayMs));
+  await broker.drain(reports);
+  expect(days).toEqual([0, 1, 2]);
 });
 
 it('delivers delayed records, and lets retention remove nothing', async () => {

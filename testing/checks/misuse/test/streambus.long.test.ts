@@ -17,7 +17,7 @@ await misuse('streambus', {
     'startBroker().delayAnswers': { args: () => [api, 1], ...once },
     'startBroker().loseAnswers': { args: () => [api], ...once },
     'startBroker().applyRetention': () => [0],
-    'startBroker().advanceTime': () => [1],
+    'startBroker().advanceTime': () => [1, {}],
   },
   documented: {
     'means none in the protocol': ['*.send(records.headers.name: null)', '*.send(records.timestamp: -1)'],

@@ -40,6 +40,12 @@ export interface ExpireOptions {
   readonly timeoutMs?: number;
 }
 
+/** Options of {@link TestControls.advanceTime}. */
+export interface AdvanceTimeOptions {
+  /** The longest time to wait for what became due, in milliseconds. Default 30,000. */
+  readonly timeoutMs?: number;
+}
+
 /** Options of {@link TestControls.drain}. */
 export interface DrainOptions {
   /** The longest time to wait, in milliseconds. Default 4,000, which ends before the timeout of most test runners. */
@@ -77,8 +83,10 @@ export interface TestControls {
   /**
    * Advances the time of delayed jobs and records, job backoffs, rate limits and schedules. Resolves when everything
    * that became due is ready for workers and consumers. Sessions, locks and retention follow the real clock.
+   *
+   * A broker in this process also follows a faked `Date`. After `vi.setSystemTime`, call `advanceTime(0)`.
    */
-  advanceTime(durationMs: number): Promise<void>;
+  advanceTime(durationMs: number, options?: AdvanceTimeOptions): Promise<void>;
   /** The brokers' time as Unix time in milliseconds: `Date.now()` plus all calls of {@link advanceTime}. */
   now(): number;
   /** Waits until the workers of a queue have left no waiting or active job. Delayed and failed jobs stay. */
@@ -117,6 +125,12 @@ const checkFaultOptions = (what: string): OptionsReader<FaultOptions, unknown> =
 const readExpireOptions: OptionsReader<ExpireOptions, WithDefaults<ExpireOptions, 'clientId'>> = defineOptions(
   'expireSession',
   () => z.strictObject({ clientId: optionalName(), timeoutMs: timeout(defaultTimeoutMs) }),
+  invalidOptions,
+);
+
+const readAdvanceOptions: OptionsReader<AdvanceTimeOptions, Required<AdvanceTimeOptions>> = defineOptions(
+  'advanceTime',
+  () => z.strictObject({ timeoutMs: timeout(catchUpTimeoutMs) }),
   invalidOptions,
 );
 
@@ -177,8 +191,9 @@ export class BrokerControls implements TestControls {
     await Promise.all(this.#dependencies.brokers.agents.map((agent) => agent.applyRetention(afterMs)));
   }
 
-  async advanceTime(durationMs: number): Promise<void> {
+  async advanceTime(durationMs: number, options: AdvanceTimeOptions = {}): Promise<void> {
     checkValue('durationMs of advanceTime', durationMs, isDuration);
+    const { timeoutMs } = readAdvanceOptions(options);
     const { brokers } = this.#dependencies;
     // Timestamps are integers.
     const wholeMs = Math.ceil(durationMs);
@@ -188,13 +203,13 @@ export class BrokerControls implements TestControls {
     await brokers.advanceTime(wholeMs);
     const timeMs = this.now();
     await this.#calls.until(
-      catchUpTimeoutMs,
+      timeoutMs,
       async () => {
         // A broker may end while it responds.
         const results = await Promise.all(brokers.agents.map((agent) => agent.catchUp(timeMs).catch(() => false)));
         return results.every(Boolean) || undefined;
       },
-      () => 'delayed records or runs of schedules are still being delivered',
+      () => 'advanceTime needs a higher timeoutMs: delayed records or runs of schedules are still being delivered',
     );
   }
 
