@@ -40,7 +40,7 @@ import { Collector } from './sources/collector.ts';
 import { FollowedPartitions } from './sources/followed-partitions.ts';
 
 const maxDelayKey = 'streambus.delay.max.ms';
-const defaultMaxDelayMs = 365 * 24 * 60 * 60 * 1000;
+const defaultMaxDelayMs = 366 * 24 * 60 * 60 * 1000;
 
 /** The timeout for a queue on another broker to store records. */
 const forwardTimeoutMs = 10_000;

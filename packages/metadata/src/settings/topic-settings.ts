@@ -446,7 +446,7 @@ export const topicSettings = [
     name: 'streambus.delay.max.ms',
     type: 'long',
     unit: 'ms',
-    defaultValue: '31536000000',
+    defaultValue: '31622400000',
     minimum: '0',
     documentation: 'The maximum delay of a record. Records that are due later are rejected.',
     synonyms: [],
