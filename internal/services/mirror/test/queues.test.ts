@@ -54,7 +54,16 @@ it('a mirror and a backup carry the state of a queue, and a copy of its records 
   const restore = ['restore', '--from', `file:${backup}`];
   expect(await runCommand([...restore, '--data-dir', restored])).toMatchObject({ code: 0 });
   await using broker = await startBroker({ storage: { dir: restored } });
-  await expectSameQueue(broker.bootstrap);
+  {
+    // This is how a single queue returns to a running cluster.
+    await using cluster = connect(target.broker.bootstrap);
+    await cluster.admin.deleteTopic('mails');
+    const mirror = mirrorCalls(target.client, 'restored');
+    await mirror.create(broker.bootstrap, 'mails');
+    await mirror.whenMissing();
+    expect(await mirror.stop()).toMatchObject({ isStopped: true, missing: [] });
+  }
+  for (const { bootstrap } of [target.broker, broker]) await expectSameQueue(bootstrap);
 
   const copy = await runCommand([...restore, '--bootstrap', broker.bootstrap, '--topic', 'mails', '--as', 'copy']);
   expect(copy.stdout + copy.stderr).toContain('copy is an ordinary topic; mails was a job queue');

@@ -92,7 +92,7 @@ export async function planTopic(
   if (saved.get('mirror.name')?.isSet) notes.push(`${name} is an ordinary topic; ${topic} was written by a mirror`);
   if (saved.get('streambus.queue.enable')?.value === 'true') {
     notes.push(
-      `${name} is an ordinary topic; ${topic} was a job queue. The states of its jobs are not copied, and old jobs can be missing; restore with --data-dir to keep the queue`,
+      `${name} is an ordinary topic; ${topic} was a job queue. The states of its jobs are not copied, and old jobs can be missing. To get the queue back, restore with --data-dir, start that broker, and mirror the queue from it`,
     );
   }
   // Records stay pending after the setting is disabled.
