@@ -13,6 +13,7 @@ export { checkReassignmentsHandler } from './cluster/reassignments.ts';
 export { describeReplicasHandler, electReplicasHandler } from './cluster/unclean-elections.ts';
 export { withdrawReplicasHandler } from './cluster/withdraw-replicas.ts';
 export { createControllerHandlers, createHandlers, type HandlerExtensions } from './create-handlers.ts';
+export { deleteGroup } from './groups/delete-group.ts';
 export { type ReadPosition, readPositions } from './groups/read-positions.ts';
 export type { ProduceHooks, Replacement } from './records/produce-hooks.ts';
 export { maxRecordErrors } from './records/request-budget.ts';

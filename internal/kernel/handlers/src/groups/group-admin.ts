@@ -4,8 +4,9 @@ import { clusterResource } from '@streambus/security';
 import type { Handler } from '@streambus/server';
 import { authorizedOperations } from '../responses/authorized-operations.ts';
 import type { BrokerServices } from '../services/services.ts';
+import { deleteGroup } from './delete-group.ts';
 
-type Services = Pick<BrokerServices, 'authorizer' | 'clock' | 'coordinator'>;
+type Services = Pick<BrokerServices, 'authorizer' | 'clock' | 'coordinator' | 'store'>;
 
 /** Describes groups and their members. */
 export function describeGroupsHandler({
@@ -65,17 +66,18 @@ export function listGroupsHandler({ authorizer, coordinator }: Services): Handle
   };
 }
 
-/** Deletes groups that have no members. */
-export function deleteGroupsHandler({ authorizer, coordinator }: Services): Handler<typeof apis.deleteGroups> {
+/** Deletes groups that have no members, with their settings. */
+export function deleteGroupsHandler(services: Services): Handler<typeof apis.deleteGroups> {
   return {
     api: apis.deleteGroups,
     async handle(request, context) {
       const deleted = await Promise.all(
-        [...new Set(request.groupsNames)].map((groupId) =>
-          authorizer.allows(context, 'delete', 'group', groupId)
-            ? coordinator.deleteGroup(groupId, { signal: context.signal })
-            : { groupId, error: 'GROUP_AUTHORIZATION_FAILED' as const },
-        ),
+        [...new Set(request.groupsNames)].map(async (groupId) => ({
+          groupId,
+          error: services.authorizer.allows(context, 'delete', 'group', groupId)
+            ? await deleteGroup(services, groupId, context.signal)
+            : ('GROUP_AUTHORIZATION_FAILED' as const),
+        })),
       );
       return {
         throttleTimeMs: 0,

@@ -1,4 +1,5 @@
 import type { BrokerServices } from '../services/services.ts';
+import { isGroupOfQueue } from '../share-groups/queue-group.ts';
 
 /** How much of a partition a group has read. */
 export interface ReadPosition {
@@ -22,7 +23,7 @@ export function* readPositions({
   for (const { groupId: group, topicId, partition, startOffset, deliveryCompleteCount } of shareStates.progress()) {
     const topic = store.state.topicNamesById.get(topicId);
     // A share group has not begun to read before it has a start offset.
-    if (topic === undefined || startOffset < 0) continue;
+    if (topic === undefined || startOffset < 0 || isGroupOfQueue(store.state, group, topic)) continue;
     yield { group, topic, partition, offset: startOffset + Math.max(0, deliveryCompleteCount), isShared: true };
   }
 }

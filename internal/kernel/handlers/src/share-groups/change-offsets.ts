@@ -1,11 +1,11 @@
 import type { ShareGroupTopic } from '@streambus/coordinator';
 import { type AlterShareGroupOffsetsRequest, apis, type ErrorName, errorCode } from '@streambus/kafka';
-import { isQueue } from '@streambus/metadata';
 import type { Handler, RequestContext } from '@streambus/server';
 import { hasManagedGroups } from '../cluster/features.ts';
 import { noTopicId } from '../responses/topic-id.ts';
 import type { BrokerServices } from '../services/services.ts';
 import { duringUpgrade } from './membership.ts';
+import { isGroupOfQueue } from './queue-group.ts';
 
 type Services = Pick<BrokerServices, 'authorizer' | 'coordinator' | 'store'>;
 type AlteredPartition = AlterShareGroupOffsetsRequest['topics'][number]['partitions'][number];
@@ -110,7 +110,7 @@ function refusalOfPartition(
       error: 'UNKNOWN_TOPIC_OR_PARTITION',
       errorMessage: `partition ${topicName}-${partitionIndex} does not exist`,
     };
-  if (groupId === topicName && isQueue(topic.configs))
+  if (isGroupOfQueue(store.state, groupId, topicName))
     return { error: 'INVALID_REQUEST', errorMessage: `${topicName} is a job queue, whose group has no offsets` };
   if (startOffset >= -1) return undefined;
   return {

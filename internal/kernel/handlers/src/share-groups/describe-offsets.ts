@@ -12,6 +12,7 @@ import { hasManagedGroups } from '../cluster/features.ts';
 import { noTopicId } from '../responses/topic-id.ts';
 import type { BrokerServices } from '../services/services.ts';
 import { duringUpgrade } from './membership.ts';
+import { isGroupOfQueue } from './queue-group.ts';
 
 type Services = Pick<BrokerServices, 'authorizer' | 'coordinator' | 'replicaPositions' | 'store'>;
 type Group = DescribeShareGroupOffsetsRequest['groups'][number];
@@ -42,8 +43,9 @@ async function describeGroup(services: Services, context: RequestContext, group:
   if (!hasManagedGroups(store.state)) return refused('UNSUPPORTED_VERSION', duringUpgrade);
   if (!authorizer.allows(context, 'describe', 'group', groupId))
     return refused('GROUP_AUTHORIZATION_FAILED', `the client may not describe group ${groupId}`);
-  const { error, errorMessage, topics: started } = coordinator.shareGroups.topicsOf(groupId);
+  const { error, errorMessage, topics: all } = coordinator.shareGroups.topicsOf(groupId);
   if (error !== 'NONE') return refused(error, errorMessage);
+  const started = all.filter(({ topicName }) => !isGroupOfQueue(store.state, groupId, topicName));
   const isVisible = (name: string): boolean => authorizer.allows(context, 'describe', 'topic', name);
   const wanted = group.topics?.map(({ topicName, partitions }) => ({
     topicName,

@@ -61,7 +61,7 @@ export const groupRoutes = {
   delete: defineRoute({
     method: 'DELETE',
     path: '/groups/:group',
-    summary: 'Deletes a group without members, and its offsets.',
+    summary: 'Deletes a group without members, with its offsets and settings.',
   }),
 } as const;
 

@@ -33,7 +33,7 @@ type Group = GroupRef & { readonly members?: readonly GroupMember[] };
 
 /**
  * Reads the progress of groups in the topics for which they have committed offsets, or that their `members` read. An
- * empty partition is left out unless it has a committed offset or a member.
+ * empty partition is left out unless it has a committed offset or a member. The group of a job queue has no progress in it.
  */
 export async function readProgress(transport: AdminTransport, groups: readonly Group[]): Promise<GroupProgress> {
   const { values: committed, errors } = await fetchOffsets(transport, groups);
@@ -41,6 +41,10 @@ export async function readProgress(transport: AdminTransport, groups: readonly G
   const read = new Map(readable.map(({ group, members }) => [group, partitionsOf(committed.get(group), members)]));
   const topics = new Set([...read.values()].flatMap((partitions) => [...topicsOf(partitions)]));
   const metadata = topics.size === 0 ? undefined : await readMetadata(transport, [...topics]);
+  for (const { group, type } of readable) {
+    const queue = type === 'share' ? metadata?.topics.get(group) : undefined;
+    if (queue?.isQueue) for (const partition of queue.partitions) read.get(group)?.delete(partitionName(partition));
+  }
   const uncommitted = new Set<LedPartition>();
   for (const partitions of read.values()) {
     for (const each of [...topicsOf(partitions)].flatMap((topic) => metadata?.topics.get(topic)?.partitions ?? [])) {

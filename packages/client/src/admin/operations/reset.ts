@@ -1,10 +1,11 @@
 import { errorCodes } from '@streambus/kafka';
 import type { TopicPartition } from '../../records/topic-partition.ts';
-import { ClientError } from '../../support/errors/client-error.ts';
+import { ClientError, invalid } from '../../support/errors/client-error.ts';
 import { protocolError } from '../../support/errors/protocol-error.ts';
 import { fetchGroupOffsets, fetchOffsets } from './group-offsets.ts';
 import type { GroupRef } from './groups.ts';
 import { findLastOffset, timestampAt } from './last-records.ts';
+import { readMetadata } from './metadata.ts';
 import { listOffsets, logEnd, logStart } from './offsets.ts';
 import { type LedPartition, partitionName } from './partitions.ts';
 import type { PartitionProgress } from './progress.ts';
@@ -65,6 +66,7 @@ export async function planReset(
   selected: readonly LedPartition[],
   target: OffsetTarget,
 ): Promise<ResetPlan> {
+  await refuseQueue(transport, group, selected);
   const current = indexBy(progress, partitionName);
   const positions = await findPositions(transport, group, progress);
   const ranges = (await findRanges(transport, selected)).map((range) => ({
@@ -233,4 +235,15 @@ function requirePosition(range: PartitionRange): number {
   if (typeof range.from === 'number') return range.from;
   const message = `the group has no committed offset in ${partitionName(range)}, so a relative reset has no starting point`;
   throw new ClientError('CLIENT_INVALID', message);
+}
+
+/** The broker refuses such a reset too, but only after a preview has shown offsets. */
+async function refuseQueue(
+  transport: AdminTransport,
+  { group, type }: GroupRef,
+  selected: readonly LedPartition[],
+): Promise<void> {
+  if (type !== 'share' || !selected.some(({ topic }) => topic === group)) return;
+  if ((await readMetadata(transport, [group])).topics.get(group)?.isQueue)
+    throw invalid(`${group} is a job queue, whose group has no offsets; retry or remove its jobs instead`);
 }

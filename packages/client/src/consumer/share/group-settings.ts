@@ -26,7 +26,7 @@ interface GroupConfig {
 
 /** Where a new group starts, and which records it reads. */
 export interface StartSetting {
-  /** When to set the group to start at the oldest records. `end` also undoes that setting, which outlives a deleted group. */
+  /** When to set the group to start at the oldest records. `end` also undoes that setting, which may predate the group. */
   readonly oldest: 'always' | 'unless-set' | 'never' | 'end';
   /** The workaround to suggest to a user who lacks the permission. */
   readonly alternative: string;

@@ -24,7 +24,7 @@ interface DeleteOptions extends ResultOptions, ConnectionOptions, GroupOption, C
 
 export function defineDelete(command: Command, context: CliContext): void {
   command
-    .description('delete groups without members, and their committed offsets')
+    .description('delete groups without members, with their committed offsets and settings')
     .option('--if-exists', 'succeed if a group does not exist')
     .option('--yes', 'do not ask for confirmation on a terminal')
     .option('--json', 'print JSON');
