@@ -3,6 +3,7 @@ import { hasPostgres, hasProgram, makeTemporaryDirectory } from '@streambus-test
 import { printMachine } from '../src/machine.ts';
 import { readNumber, readNumbers, readParts } from '../src/options.ts';
 import { startBullMq } from '../src/queues/bullmq.ts';
+import { type DueOrderFigures, measureDueOrder, measureIdleQueues } from '../src/queues/cache.ts';
 import type { Contender, WorkQueue } from '../src/queues/contender.ts';
 import {
   type Load,
@@ -30,6 +31,7 @@ const { values } = parseArgs({
     'retry-seconds': { type: 'string', default: '1' },
     rate: { type: 'string', default: '200' },
     'delayed-jobs': { type: 'string', default: '1000000' },
+    queues: { type: 'string', default: '500' },
     workers: { type: 'string', default: '1,10,100' },
     batch: { type: 'string', default: '1,100' },
     jobs: { type: 'string' },
@@ -38,7 +40,16 @@ const { values } = parseArgs({
   },
 });
 const products = readParts('only', values.only, ['streambus', 'bullmq', 'pg-boss']);
-const cells = readParts('cells', values.cells, ['plain', 'ids', 'retry', 'latency', 'backlog', 'share-groups']);
+const cells = readParts('cells', values.cells, [
+  'plain',
+  'ids',
+  'retry',
+  'latency',
+  'backlog',
+  'scattered',
+  'idle',
+  'share-groups',
+]);
 const rounds = readNumber('rounds', values.rounds);
 const delayedJobs = readNumber('delayed-jobs', values['delayed-jobs']);
 const plan: Plan = {
@@ -127,6 +138,22 @@ async function compareShareGroups(): Promise<void> {
   printTable('Workers empty a full queue', ['product', 'workers', 'jobs/s'], rows);
 }
 
+/** Compares a backlog whose jobs fall due in the order in which they were added with one in random order. */
+async function compareDueOrders(): Promise<void> {
+  if (streamBus === undefined) return;
+  const jobs = readNumber('jobs', values.jobs ?? 40_000);
+  const orders = ['ordered', 'scattered'].map((name) => ({ name, results: [] as DueOrderFigures[] }));
+  for (let round = 0; round < rounds; round++)
+    for (const { name, results } of orders)
+      results.push(await measureDueOrder(streamBus, `${name}-${round}`, jobs, name === 'scattered'));
+  const columns = ['jobsPerSecond', 'cpuUsPerJob', 'readKbPerJob'] as const;
+  printTable(
+    `${jobs.toLocaleString('en')} due jobs of 1 KB`,
+    ['due times', 'jobs/s', 'broker CPU per job, µs', 'read per job, KB'],
+    orders.map(({ name, results }) => [name, ...columns.map((column) => median(results.map((each) => each[column])))]),
+  );
+}
+
 const titles: Readonly<Record<Load, string>> = {
   plain: 'Jobs without ids',
   ids: 'Jobs with ids',
@@ -138,7 +165,16 @@ for (const contender of contenders)
   await measureThroughput(contender, { ...plan, seconds: Math.min(plan.seconds, 1) }, 'plain');
 for (const cell of cells) {
   if (cell === 'share-groups') await compareShareGroups();
-  else if (cell === 'backlog') {
+  else if (cell === 'scattered') await compareDueOrders();
+  else if (cell === 'idle') {
+    const queues = readNumber('queues', values.queues);
+    const [one, all] = await measureIdleQueues(queues);
+    printTable(
+      'Idle queues with workers',
+      ['queues', 'broker, MiB', 'more than with one'],
+      [[String(queues), all, all - one]],
+    );
+  } else if (cell === 'backlog') {
     const rows: (string | number)[][] = [];
     for (const contender of contenders) {
       const { cancel, counts, serverMiB } = await measureBacklog(contender, plan, delayedJobs);

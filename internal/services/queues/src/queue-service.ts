@@ -6,6 +6,8 @@ import { defer, fallbackTo } from '@streambus/runtime';
 import type { ServiceContext } from '@streambus/service';
 import { every } from '@streambus/service/tasks';
 import { checkCapacity, checkJobs, hasCapacity, maxJobBytesOf } from './check-jobs.ts';
+import { DeletedQueues } from './deleted-queues.ts';
+import { CacheBudget } from './delivery/cache-budget.ts';
 import { type QueueSettings, readQueueSettings } from './delivery/queue-settings.ts';
 import { executeRequest, type QueueResult } from './job-requests.ts';
 import type { JobChange } from './log/queue-log.ts';
@@ -39,6 +41,8 @@ interface Outcomes {
 
 /** The queues whose partitions this broker leads. */
 export class QueueService {
+  readonly cacheBudget: CacheBudget;
+  readonly #deleted: DeletedQueues;
   readonly #context: ServiceContext;
   readonly #processor: RecordProcessor;
   readonly #queues = new Map<Partition, Queue>();
@@ -49,6 +53,8 @@ export class QueueService {
 
   constructor(context: ServiceContext) {
     this.#context = context;
+    this.cacheBudget = new CacheBudget(context.config.jobCacheBytes);
+    this.#deleted = new DeletedQueues(context);
     this.#processor = createRecordProcessor(context.compression);
     context.onStop(() => {
       this.#isStopped = true;
@@ -163,6 +169,7 @@ export class QueueService {
       clock,
       random,
       logger,
+      cacheBudget: this.cacheBudget,
       groupSettings: () => groupSettings(topic.name).share,
       confirmSettings: (signal) => this.#confirmSettings(topic, signal),
       onOutcome: (change) => count(outcomes, change),
@@ -188,7 +195,7 @@ export class QueueService {
     const { nodeId, store } = this.#context;
     const { state } = store;
     for (const { name } of topicsDeleted) {
-      this.#names.delete(name);
+      if (this.#names.delete(name)) this.#deleted.add(name);
       this.#outcomes.delete(name);
     }
     const changed = new Set([...topicsConfigured, ...[...topicsCreated, ...partitions].map(({ name }) => name)]);

@@ -3,6 +3,7 @@ import { type ErrorName, KafkaError, type RecordProcessor } from '@streambus/kaf
 import { partitionErrorName } from '@streambus/partitions';
 import { type Partition, PartitionError } from '@streambus/replication';
 import { type Clock, fallbackTo, type Logger, type Random, reportIfProgrammingError } from '@streambus/runtime';
+import type { CacheBudget } from './delivery/cache-budget.ts';
 import { Dispatcher } from './delivery/dispatcher.ts';
 import { JobCache } from './delivery/job-cache.ts';
 import type { QueueSettings } from './delivery/queue-settings.ts';
@@ -19,6 +20,7 @@ export interface QueueDependencies {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
+  readonly cacheBudget: CacheBudget;
   groupSettings(): DeliverySettings;
   /** The settings that the cluster has committed by now; undefined if they are unknown, or the queue is deleted. */
   confirmSettings(signal: AbortSignal): Promise<QueueSettings | undefined>;
@@ -125,6 +127,7 @@ export class Queue {
   end(): void {
     this.#ending.abort();
     this.#loaded?.dispatcher.end();
+    this.#loaded?.cache.clear();
   }
 
   #fail(thrown: unknown): void {
@@ -142,7 +145,7 @@ export class Queue {
     log.state.onStarted = (count, timeMs) => limiter.take(count, timeMs);
     await log.whenApplied(partition.highWatermark);
     log.state.onStarted = undefined;
-    const cache = new JobCache(log, partition.partition, clock);
+    const cache = new JobCache(log, partition.partition, this.#dependencies.cacheBudget, clock);
     let completedJobs = 0;
     const dispatcher = new Dispatcher({
       log,

@@ -34,10 +34,10 @@ export const queues: ServiceDefinition<QueueService> = {
     return running?.neededOffset(partition) ?? 0;
   },
   catchUp: (service, timeMs) => service.catchUp(timeMs),
-  metrics: (service) => queueMetrics(service?.figures() ?? []),
+  metrics: (service) => queueMetrics(service?.figures() ?? [], service?.cacheBudget.usedBytes ?? 0),
 };
 
-function queueMetrics(queues: readonly QueueFigures[]): readonly MetricFamily[] {
+function queueMetrics(queues: readonly QueueFigures[], cacheBytes: number): readonly MetricFamily[] {
   const byKey = (of: (queue: QueueFigures) => object) => () =>
     queues.flatMap((queue) => Object.entries(of(queue)).map(([key, value]) => ({ labels: [queue.name, key], value })));
   return [
@@ -61,6 +61,12 @@ function queueMetrics(queues: readonly QueueFigures[]): readonly MetricFamily[] 
       help: '1 if a queue is paused, otherwise 0.',
       labels: ['queue'],
       source: () => queues.map(({ name, isPaused }) => ({ labels: [name], value: isPaused ? 1 : 0 })),
+    }),
+    declareMetric({
+      type: 'gauge',
+      name: 'streambus_job_cache_bytes',
+      help: 'Memory that holds the next jobs of all queues, limited by job.cache.bytes.',
+      source: () => cacheBytes,
     }),
     declareMetric({
       type: 'counter',

@@ -27,8 +27,7 @@ import { QueueService } from '../src/queue-service.ts';
 export const lockMs = 30_000;
 export const [accept, release, reject, renew] = [1, 2, 3, 4] as const;
 
-const settings: PartitionSettings = {
-  log: { segmentBytes: 2048, indexIntervalBytes: 256 },
+const settings: Omit<PartitionSettings, 'log'> = {
   maxMessageBytes: 1024 * 1024,
   timestampType: 'LogAppendTime',
   timestampBeforeMaxMs: Number.MAX_SAFE_INTEGER,
@@ -76,7 +75,11 @@ export type World = Awaited<ReturnType<typeof createWorld>>;
 const text = (bytes: Uint8Array | null): string => Buffer.from(bytes ?? []).toString();
 
 /** A queue of one partition on a disk that takes its time, in virtual time. Retention removes whatever it may. */
-export async function createWorld(seed: number, configs: Readonly<Record<string, string>> = {}) {
+export async function createWorld(
+  seed: number,
+  configs: Readonly<Record<string, string>> = {},
+  { jobCacheBytes = 1024 * 1024, segmentBytes = 2048 } = {},
+) {
   const random = createSeededRandom(seed);
   const clock = createManualClock();
   const disk = createMemoryDisk({ directories: ['/data'], beforeOperation: () => delay(clock, random.below(3)) });
@@ -90,7 +93,13 @@ export async function createWorld(seed: number, configs: Readonly<Record<string,
   /** What a read with a barrier returns. */
   const controller = { read: async () => state };
   const opening = openPartition(
-    { topic: 'jobs', partition: 0, brokerId: 1, folder: '/data/jobs', settings },
+    {
+      topic: 'jobs',
+      partition: 0,
+      brokerId: 1,
+      folder: '/data/jobs',
+      settings: { ...settings, log: { segmentBytes, indexIntervalBytes: 256 } },
+    },
     { disk, clock, logger: silentLogger, compression: createCompression() },
   );
   const partition: Partition = (await clock.until(opening)).partition;
@@ -106,6 +115,7 @@ export async function createWorld(seed: number, configs: Readonly<Record<string,
     };
     const context = {
       nodeId: 1,
+      config: { jobCacheBytes },
       clock,
       random,
       logger,
@@ -147,6 +157,7 @@ export async function createWorld(seed: number, configs: Readonly<Record<string,
     controller,
     request,
     share,
+    cacheBytes: () => service.cacheBudget.usedBytes,
     figures: () => service.figures(),
     /** Appends a batch as the handler of Produce does. @returns for each job, whether it was added */
     async add(jobs: readonly NewJob[], options: RecordBatchOptions = {}): Promise<boolean[]> {

@@ -25,3 +25,12 @@ export function residentBytes(pid: number): number {
     return Number.NaN;
   }
 }
+
+/** The bytes that a process has read so far, from files and sockets; NaN where the system has no `/proc`. */
+export function readBytes(pid: number): number {
+  try {
+    return Number(/^rchar: (\d+)$/m.exec(readFileSync(`/proc/${pid}/io`, 'utf8'))?.[1]);
+  } catch {
+    return Number.NaN;
+  }
+}

@@ -104,6 +104,17 @@ export const storageSettings = {
       'Memory for the latest batches of all partitions, from which consumers at the end of the log are served.',
     atLimit: 'batches of the least recently written partitions are read from disk instead',
   },
+  'job.cache.bytes': {
+    section: 'Logs',
+    type: 'integer',
+    min: 1_048_576,
+    max: 9_007_199_254_740_991,
+    unit: 'bytes',
+    default: '67108864',
+    documentation:
+      'Memory for the next jobs of all queues. Raise it if large backlogs fall due in another order than they were added.',
+    atLimit: 'the jobs that were cached first are read again; one job can exceed it',
+  },
   'backup.location': {
     section: 'Backup',
     type: 'text',

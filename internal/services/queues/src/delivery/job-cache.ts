@@ -1,90 +1,168 @@
+import { batchBaseOffset, batchLastOffset } from '@streambus/kafka';
 import type { Clock } from '@streambus/runtime';
-import type { JobBatch } from '../log/job-batch.ts';
-import { toJobBatch } from '../log/log-reader.ts';
 import type { QueueLog } from '../log/queue-log.ts';
 import { rowStates } from '../table/job-rows.ts';
+import type { JobTable } from '../table/job-table.ts';
+import type { HeapPlace } from '../table/row-heap.ts';
+import type { CacheBudget, CacheEntry } from './cache-budget.ts';
+import { CachedBatch, indexBytes } from './cached-batch.ts';
 
-const maxCachedBytes: number = 8 * 1024 * 1024;
-/** The number of jobs whose batches are read ahead. */
+/** One load reads the batches of this many of the next jobs, up to a limit on bytes. */
 const loadedJobs = 1000;
-/** With a longer backlog, new batches would be evicted before their turn. */
+const maxReadBytes: number = 4 * 1024 * 1024;
+/** With a longer backlog, new jobs would be evicted before their turn. */
 const maxBacklogToCache = 5000;
-/** The cache is dropped when no worker has taken a job for this long. */
-const idleMs = 10_000;
+/** Delayed jobs are cached this long before they are due, and all jobs this long after a worker last took one. */
+const lookAheadMs = 60_000;
 
-/** The data of the jobs that the workers of a partition get next. */
+interface Entry extends CacheEntry {
+  readonly jobs: CachedBatch;
+  /** The jobs before this index are no longer needed. */
+  firstNeeded: number;
+}
+
+/**
+ * The data of the jobs that the workers of a partition get next. A read of a batch keeps all of its jobs whose turn comes
+ * within the cache's share of the budget, so jobs that fall due in any order need one read for many.
+ */
 export class JobCache {
   readonly #log: QueueLog;
+  readonly #table: JobTable;
   readonly #partition: number;
+  readonly #budget: CacheBudget;
   readonly #clock: Clock;
-  /** By base offset. The batch that was added first is evicted first. */
-  readonly #batches = new Map<number, JobBatch>();
-  #bytes = 0;
+  /** By the base offset of the batch, in the order in which they were added. */
+  readonly #entries = new Map<number, Entry>();
   #usedAtMs = Number.NEGATIVE_INFINITY;
 
-  constructor(log: QueueLog, partition: number, clock: Clock) {
+  constructor(log: QueueLog, partition: number, budget: CacheBudget, clock: Clock) {
     this.#log = log;
+    this.#table = log.state.table;
     this.#partition = partition;
+    this.#budget = budget;
     this.#clock = clock;
   }
 
   has(row: number): boolean {
-    return this.#batches.has(this.#log.state.table.batchOffsetOf(row));
+    return this.#entries.get(this.#table.batchOffsetOf(row))?.jobs.has(this.#table.offsetOf(row)) === true;
   }
 
   /** Reads the next waiting job, and others that follow it. @throws PartitionError, KafkaError */
   async load(): Promise<void> {
-    const { table } = this.#log.state;
+    const table = this.#table;
     // Forgets the jobs that DeleteRecords has removed.
     await this.#log.whenApplied(0);
-    const wanted = new Set(table.waiting.peek(loadedJobs).map((row) => table.batchOffsetOf(row)));
-    const missing = [...wanted].filter((baseOffset) => !this.#batches.has(baseOffset));
-    const batches = await this.#log.reader.load(missing, maxCachedBytes / 4);
     this.#usedAtMs = this.#clock.monotonicMs();
-    // The batch of the next job is added last, so that large ones after it do not evict it.
-    for (const batch of [...batches.values()].reverse()) this.#add(batch);
+    const shareBytes = this.#budget.shareOf(this);
+    const count = Math.ceil(shareBytes / (table.bytes / Math.max(1, table.size) + indexBytes));
+    const next = new Set<number>();
+    let nextBytes = 0;
+    for (const row of table.waiting.peek(loadedJobs)) {
+      next.add(row);
+      nextBytes += table.get(row, 'sizeBytes');
+      if (nextBytes >= shareBytes) break;
+    }
+    const missing = new Set([...next].filter((row) => !this.has(row)).map((row) => table.batchOffsetOf(row)));
+    const last = table.waiting.estimate(count) ?? table.delayed.estimate(count - table.waiting.size);
+    const loaded: (readonly [number, CachedBatch])[] = [];
+    let keptBytes = 0;
+    let readBytes = 0;
+    await this.#log.reader.visit([...missing], (batch, section) => {
+      const jobs = this.#select(batch, section, (row) => next.has(row) || this.#isUpTo(row, last));
+      if (jobs !== undefined) loaded.push([batchBaseOffset(batch), jobs]);
+      keptBytes += jobs?.sizeBytes ?? 0;
+      readBytes += section.length;
+      return keptBytes < shareBytes && readBytes < maxReadBytes;
+    });
+    // The next job is added last, so that large ones after it do not evict it.
+    for (const [baseOffset, jobs] of loaded.reverse()) this.#add(baseOffset, jobs);
   }
 
   /** Returns record batches for a worker. @param rows - cached ones, in ascending order */
   take(rows: readonly number[]): Uint8Array[] {
-    const { table } = this.#log.state;
-    if (rows.length > 0) this.#usedAtMs = this.#clock.monotonicMs();
-    return [...Map.groupBy(rows, (row) => table.batchOffsetOf(row))].flatMap(([baseOffset, some]) => {
-      const offsets = some.map((row) => table.offsetOf(row));
-      return this.#batches.get(baseOffset)?.toSend(offsets, this.#partition) ?? [];
-    });
+    if (rows.length === 0) return [];
+    const table = this.#table;
+    this.#usedAtMs = this.#clock.monotonicMs();
+    const batches = [...Map.groupBy(rows, (row) => table.batchOffsetOf(row))].flatMap(
+      ([baseOffset, some]) => this.#entries.get(baseOffset)?.jobs.encode(some.map((row) => table.offsetOf(row))) ?? [],
+    );
+    // A busy queue finishes more than the budget between two ticks.
+    for (const [baseOffset, entry] of this.#entries) {
+      if (this.#isNeeded(entry)) break;
+      this.#delete(baseOffset);
+    }
+    return batches;
   }
 
-  /** Offers a batch that has just been committed, which saves a read. */
+  /** Offers a batch that has just been applied, which saves a read. */
   offer(batch: Uint8Array, section: Uint8Array): void {
-    if (!this.#isIdle && this.#log.state.table.count(rowStates.waiting) < maxBacklogToCache)
-      this.#add(toJobBatch(batch, section));
+    if (this.#isIdle || this.#table.waiting.size > maxBacklogToCache) return;
+    const jobs = this.#select(batch, section, () => true);
+    if (jobs !== undefined) this.#add(batchBaseOffset(batch), jobs);
   }
 
+  /** Frees what is no longer needed. */
   tick(): void {
-    if (!this.#isIdle) return;
-    this.#batches.clear();
-    this.#bytes = 0;
+    const isIdle = this.#isIdle;
+    for (const [baseOffset, entry] of this.#entries) if (isIdle || !this.#isNeeded(entry)) this.#delete(baseOffset);
+  }
+
+  clear(): void {
+    for (const baseOffset of this.#entries.keys()) this.#delete(baseOffset);
   }
 
   get #isIdle(): boolean {
-    return this.#clock.monotonicMs() - this.#usedAtMs > idleMs;
+    return this.#clock.monotonicMs() - this.#usedAtMs > lookAheadMs;
   }
 
-  #add(batch: JobBatch): void {
-    this.#delete(batch.baseOffset);
-    if (this.#bytes + batch.sizeBytes > maxCachedBytes) {
-      for (const baseOffset of this.#batches.keys()) {
-        this.#delete(baseOffset);
-        if (this.#bytes + batch.sizeBytes <= 0.75 * maxCachedBytes) break;
-      }
+  #select(batch: Uint8Array, section: Uint8Array, isWanted: (row: number) => boolean): CachedBatch | undefined {
+    const table = this.#table;
+    const lastOffset = batchLastOffset(batch);
+    const untilMs = this.#clock.wallTimeMs() + lookAheadMs;
+    const offsets: number[] = [];
+    for (const row of table.rows.from(batchBaseOffset(batch))) {
+      const offset = table.offsetOf(row);
+      if (offset > lastOffset) break;
+      if (this.#mayRun(row, untilMs) && isWanted(row)) offsets.push(offset);
     }
-    this.#batches.set(batch.baseOffset, batch);
-    this.#bytes += batch.sizeBytes;
+    return offsets.length === 0 ? undefined : CachedBatch.of(batch, section, offsets, this.#partition);
+  }
+
+  /** Whether a job's turn comes no later than a place in the heaps. Without a place, all jobs fit. */
+  #isUpTo(row: number, last: HeapPlace | undefined): boolean {
+    return last === undefined || (this.#table.get(row, 'timeMs') - last.timeMs || row - last.row) <= 0;
+  }
+
+  /** Active jobs count, so that a retry needs no read. */
+  #mayRun(row: number, untilMs: number): boolean {
+    const state = this.#table.rows.stateOf(row);
+    return state === rowStates.delayed ? this.#table.get(row, 'timeMs') <= untilMs : state !== rowStates.failed;
+  }
+
+  #isNeeded(entry: Entry): boolean {
+    const untilMs = this.#clock.wallTimeMs() + lookAheadMs;
+    for (const { offsets } = entry.jobs; entry.firstNeeded < offsets.length; entry.firstNeeded++) {
+      const row = this.#table.rows.at(offsets[entry.firstNeeded] ?? -1);
+      if (row !== undefined && this.#mayRun(row, untilMs)) return true;
+    }
+    return false;
+  }
+
+  #add(baseOffset: number, jobs: CachedBatch): void {
+    // A read may end after the leadership, and nothing would free its jobs.
+    if (this.#log.isOver) return;
+    this.#delete(baseOffset);
+    const entry = { jobs, firstNeeded: 0, sizeBytes: jobs.sizeBytes, onEvicted: () => this.#delete(baseOffset) };
+    this.#budget.add(entry);
+    this.#entries.set(baseOffset, entry);
+    this.#budget.users.add(this);
   }
 
   #delete(baseOffset: number): void {
-    this.#bytes -= this.#batches.get(baseOffset)?.sizeBytes ?? 0;
-    this.#batches.delete(baseOffset);
+    const entry = this.#entries.get(baseOffset);
+    if (entry === undefined) return;
+    this.#budget.remove(entry);
+    this.#entries.delete(baseOffset);
+    if (this.#entries.size === 0) this.#budget.users.delete(this);
   }
 }

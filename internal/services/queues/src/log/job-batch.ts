@@ -3,14 +3,9 @@ import {
   batchBaseTimestamp,
   batchHeaderBytes,
   batchMaxTimestamp,
-  batchRecordCount,
   batchTimestampType,
   createRecordCursor,
-  encodeRecordBatch,
   headersOf,
-  jobHeaders,
-  jobRef,
-  jobRefHeader,
   type KafkaRecord,
 } from '@streambus/kafka';
 import { decodeStateBatch, type StateBatch } from './state-batch.ts';
@@ -28,11 +23,6 @@ export class JobBatch {
     this.#section = decompressed ?? this.#bytes.subarray(batchHeaderBytes);
     this.#state = decodeStateBatch(this.#bytes);
     this.baseOffset = batchBaseOffset(batch);
-  }
-
-  /** Includes an estimate for the objects. */
-  get sizeBytes(): number {
-    return 512 + Math.max(this.#bytes.length, this.#section.length);
   }
 
   /** @param offsets - of jobs in this batch, in ascending order */
@@ -70,31 +60,5 @@ export class JobBatch {
       (each) => each.failure !== '' && offset >= each.offset && offset < each.offset + each.count,
     );
     return change?.failure ?? '';
-  }
-
-  /**
-   * Batches for a worker that contain some jobs. Workers ignore the other records, so the batch is sent as it is unless
-   * most of it would be wasted.
-   *
-   * @param offsets - in ascending order
-   */
-  toSend(offsets: readonly number[], partition: number): Uint8Array[] {
-    if (this.#state === undefined && 2 * offsets.length >= batchRecordCount(this.#bytes)) return [this.#bytes];
-    const runs: KafkaRecord[][] = [];
-    for (const found of this.records(offsets)) {
-      const record = this.#withRef(found, partition);
-      const run = runs.at(-1);
-      if (run?.at(-1)?.offset === record.offset - 1) run.push(record);
-      else runs.push([record]);
-    }
-    return runs.map((run) => encodeRecordBatch(run, { baseOffset: run[0]?.offset ?? 0 }));
-  }
-
-  /** A worker derives the id of a job without one from its offset, which a move has changed. */
-  #withRef(record: KafkaRecord, partition: number): KafkaRecord {
-    const origin = this.#state?.moved.get(record.offset)?.origin;
-    if (origin === undefined || record.headers.some(({ key }) => key === jobHeaders.id)) return record;
-    const header = { key: jobRefHeader, value: Buffer.from(jobRef(partition, origin)) };
-    return { ...record, headers: [...record.headers, header] };
   }
 }

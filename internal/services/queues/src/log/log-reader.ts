@@ -75,34 +75,39 @@ export class LogReader {
     return undefined;
   }
 
-  /** Reads the batches with these base offsets, in order, until they have `maxBytes`. The first one is always read. */
-  async load(baseOffsets: readonly number[], maxBytes: number): Promise<Map<number, JobBatch>> {
+  /**
+   * Reads the batches with these base offsets, the first one first.
+   *
+   * @param onBatch - gets a batch that is valid only during the call, and returns whether to continue
+   */
+  async visit(
+    baseOffsets: readonly number[],
+    onBatch: (batch: Uint8Array, section: Uint8Array) => boolean,
+  ): Promise<void> {
     const wanted = new Set(baseOffsets);
-    const found = new Map<number, JobBatch>();
-    let bytes = 0;
+    let isWanted = true;
     for (const [index, baseOffset] of baseOffsets.entries()) {
-      if (bytes >= maxBytes) break;
-      if (found.has(baseOffset)) continue;
+      if (!isWanted) break;
+      if (!wanted.has(baseOffset)) continue;
       const distance = (baseOffsets[index + 1] ?? -1) - baseOffset;
       // DeleteRecords may have removed the beginning of the batch.
       const fromOffset = Math.max(baseOffset, this.#partition.earliestOffset);
       const { batches, release } = await this.read(fromOffset, distance > 0 && distance < nearOffsets ? nearBytes : 1);
-      for (const batch of batches) {
-        if (!wanted.delete(batchBaseOffset(batch))) continue;
-        const loaded = toJobBatch(batch, await this.sectionOf(batch));
-        found.set(loaded.baseOffset, loaded);
-        bytes += loaded.sizeBytes;
-      }
+      for (const batch of batches)
+        if (isWanted && wanted.delete(batchBaseOffset(batch))) isWanted = onBatch(batch, await this.sectionOf(batch));
       release();
-      if (!found.has(baseOffset)) throw this.missing(baseOffset);
+      if (wanted.has(baseOffset)) throw this.missing(baseOffset);
     }
-    return found;
   }
 
   async loadOne(baseOffset: number): Promise<JobBatch> {
-    const batch = (await this.load([baseOffset], 1)).get(baseOffset);
-    if (batch === undefined) throw this.missing(baseOffset);
-    return batch;
+    let found: JobBatch | undefined;
+    await this.visit([baseOffset], (batch, section) => {
+      found = new JobBatch(batch, isCompressed(batch) ? section : undefined);
+      return false;
+    });
+    if (found === undefined) throw this.missing(baseOffset);
+    return found;
   }
 
   missing(offset: number): PartitionError {
@@ -115,11 +120,6 @@ export interface ReadBatches {
   readonly batches: readonly Uint8Array[];
   readonly nextOffset: number;
   release(): void;
-}
-
-/** Copies a batch out of the memory of its read. */
-export function toJobBatch(batch: Uint8Array, section: Uint8Array): JobBatch {
-  return new JobBatch(batch, isCompressed(batch) ? section : undefined);
 }
 
 function isCompressed(batch: Uint8Array): boolean {

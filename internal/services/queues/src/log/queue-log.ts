@@ -233,8 +233,8 @@ export class QueueLog {
       const section = reading instanceof Promise ? await reading : reading;
       // In another epoch, these offsets may hold other records.
       if (this.isOver) return;
-      if (!batchIsControl(batch)) this.listener?.onJobs(batch, section);
       await this.#run(this.state.apply(batch, section), turns);
+      if (!batchIsControl(batch)) this.listener?.onJobs(batch, section);
       if (!turns.isOver()) continue;
       this.#notify();
       await turns.next();

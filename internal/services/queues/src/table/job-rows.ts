@@ -156,7 +156,7 @@ function nextSlot(states: Uint8Array, from: number, wanted: RowState | undefined
 }
 
 /** The number of values below a limit, among the first `length` of an ascending array. */
-function countBelow(sorted: ArrayLike<number>, length: number, limit: number): number {
+export function countBelow(sorted: ArrayLike<number>, length: number, limit: number): number {
   let low = 0;
   for (let high = length; low < high; ) {
     const middle = (low + high) >>> 1;

@@ -1,6 +1,13 @@
 import { type JobRows, slotOf } from './job-rows.ts';
 
 const minEntries = 16;
+const maxSamples = 1024;
+
+/** A place in the order of a {@link RowHeap}. */
+export interface HeapPlace {
+  readonly timeMs: number;
+  readonly row: number;
+}
 
 /** A binary min-heap of rows, by time and then by row. Rows store their position, so any of them can be removed. */
 export class RowHeap {
@@ -11,6 +18,10 @@ export class RowHeap {
 
   constructor(rows: JobRows) {
     this.#rows = rows;
+  }
+
+  get size(): number {
+    return this.#size;
   }
 
   get first(): number | undefined {
@@ -47,6 +58,16 @@ export class RowHeap {
     }
     for (const [row, timeMs] of taken) this.add(row, timeMs);
     return taken.map(([row]) => row);
+  }
+
+  /** Estimates from a sample where the first `count` rows end; undefined if there are no more than that. */
+  estimate(count: number): HeapPlace | undefined {
+    if (count >= this.#size) return undefined;
+    const step = Math.ceil(this.#size / maxSamples);
+    const samples: HeapPlace[] = [];
+    for (let index = 0; index < this.#size; index += step)
+      samples.push({ timeMs: this.#entries[2 * index] ?? 0, row: this.#entries[2 * index + 1] ?? 0 });
+    return samples.sort((one, other) => one.timeMs - other.timeMs || one.row - other.row)[Math.floor(count / step)];
   }
 
   /** Moves a free position up or down to where an entry belongs, and stores the entry there. */
