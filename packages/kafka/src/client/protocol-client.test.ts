@@ -51,6 +51,19 @@ it('closes after a response that no call waits for, unless it is asked for them'
   expect(frames.map((frame) => Buffer.from(frame).readInt32BE(0))).toEqual([2]);
 });
 
+it('tells an observer the size of each response, or why there is none', async () => {
+  const seen: unknown[] = [];
+  const { clock, client } = await connect((id) => (id === 1 ? [id] : []), {
+    timeoutMs: 500,
+    onCall: (api, version, id) => (outcome) => seen.push([api.name, version, id, outcome]),
+  });
+  await clock.until(Promise.allSettled([0, 1].map((version) => client.call(apis.apiVersions, version, {}))));
+  expect(seen).toMatchObject([
+    ['ApiVersions', 0, 1, 16],
+    ['ApiVersions', 1, 2, { code: 'NETWORK_TIMEOUT' }],
+  ]);
+});
+
 it('closes when a response takes too long, and refuses calls from then on', async () => {
   const { clock, client } = await connect(() => [], { timeoutMs: 500 });
   const late = client.call(apis.apiVersions, 0, {});

@@ -20,6 +20,8 @@ export interface ProtocolClientOptions {
   mayArriveSlowly?(api: Api): boolean;
   /** Receives frames that match no call, such as responses to raw `write`s. Default: the connection is closed. */
   onUnexpected?(frame: Uint8Array): void;
+  /** Observes each call. The function that it returns gets the size of the response in bytes, or why there is none. */
+  onCall?: ((api: Api, version: number, correlationId: number) => (outcome: number | Error) => void) | undefined;
 }
 
 /** The client side of one connection. Requests are sent immediately, and each response resolves its call. */
@@ -57,6 +59,7 @@ export function createProtocolClient(connection: Connection, options: ProtocolCl
     throttledUntilMs: callback,
     mayArriveSlowly: callback,
     onUnexpected: callback,
+    onCall: callback,
   });
   return new Client(connection, options);
 }
@@ -106,6 +109,7 @@ class Client implements ProtocolClient {
     this.#calls.set(this.#lastCorrelationId, response);
     const timer = this.#startTimer(api, timeoutMs);
     this.#connection.write(chunks);
+    if (this.#options.onCall !== undefined) this.#observe(api, version, response.promise);
     try {
       const frame = await response.promise;
       return decodeResponse(api, version, frame, decodeResponseHeader(api, version, frame).bodyStart);
@@ -130,6 +134,16 @@ class Client implements ProtocolClient {
     this.#lastCorrelationId = (this.#lastCorrelationId + 1) & 0x7fffffff;
     const { clientId = '' } = this.#options;
     return encodeRequest(api, version, { correlationId: this.#lastCorrelationId, clientId }, request);
+  }
+
+  #observe(api: Api, version: number, response: Promise<Uint8Array>): void {
+    let onEnd: ((outcome: number | Error) => void) | undefined;
+    callSafely('onCall', () => {
+      onEnd = this.#options.onCall?.(api, version, this.#lastCorrelationId);
+      return onEnd;
+    });
+    const end = (outcome: number | Error): void => callSafely('onCall', () => onEnd?.(outcome));
+    response.then(({ length }) => end(length), end);
   }
 
   #startTimer(api: Api, timeoutMs: number | undefined): Timer | undefined {
