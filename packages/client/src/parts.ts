@@ -5,17 +5,20 @@
  */
 export { listAccessRules } from './admin/access-rules.ts';
 export { deleteRecords, findOffsets } from './admin/offsets.ts';
+export { refreshCached } from './admin/refresh-cached.ts';
 export { ClusterLink, type Target } from './cluster/cluster-link.ts';
 export type { PartitionView } from './cluster/cluster-view.ts';
 export { nodePorts } from './connection/node-ports.ts';
-export type { ClientPorts } from './connection/ports.ts';
+export type { ClientPorts, RequestObserver } from './connection/ports.ts';
 export { edges, type FetchedBatch, type PartitionFetch } from './consumer/fetch/core/partition-fetch.ts';
 export { Fetcher } from './consumer/fetch/fetcher.ts';
 export { type ClassicHost, ClassicMembership } from './consumer/group/classic-membership.ts';
 export type { RebalanceInput, RebalanceResult } from './consumer/group/classic-protocol.ts';
+export { assignRoundRobin, partitionName } from './consumer/group/core/assignors.ts';
 export { PausedPartitions } from './consumer/group/core/paused-partitions.ts';
 export { isMembershipError, isOutdated } from './consumer/group/group-offsets.ts';
 export type { PartitionOwner } from './consumer/group/membership.ts';
+export { BatchRecords } from './consumer/read/batch-records.ts';
 export { findPlaces } from './consumer/read/find-ends.ts';
 export type { BatchCodec } from './producer/compress.ts';
 export { Producer } from './producer/producer.ts';
@@ -32,6 +35,7 @@ export {
   type SentRecord,
   toRecordInput,
 } from './records/outgoing-record.ts';
+export { raw } from './records/topics/codecs.ts';
 export { encodeRecord } from './records/topics/encode-record.ts';
 export { checkTopicName } from './records/topics/topic.ts';
 export { callHandler, isCalledByWork } from './support/closing/current-work.ts';

@@ -18,53 +18,8 @@ export {
 } from './constants/constants.ts';
 export { AssignerProtocol } from './consumer/assigner-protocol.ts';
 export { PartitionAssigners } from './consumer/partition-assigners.ts';
-export {
-  type FailedMessage,
-  KafkaJSAlterPartitionReassignmentsError,
-  KafkaJSConnectionClosedError,
-  KafkaJSConnectionError,
-  type KafkaJSConnectionErrorMetadata,
-  KafkaJSCreateTopicError,
-  KafkaJSError,
-  type KafkaJSErrorMetadata,
-  KafkaJSMemberIdRequired,
-  KafkaJSNonRetriableError,
-  KafkaJSNumberOfRetriesExceeded,
-  type KafkaJSNumberOfRetriesExceededMetadata,
-  KafkaJSOffsetOutOfRange,
-  type KafkaJSOffsetOutOfRangeMetadata,
-  KafkaJSProtocolError,
-  KafkaJSRequestTimeoutError,
-  type KafkaJSRequestTimeoutErrorMetadata,
-} from './errors/errors.ts';
-export {
-  KafkaJSAggregateError,
-  KafkaJSBrokerNotFound,
-  KafkaJSDeleteGroupsError,
-  type KafkaJSDeleteGroupsErrorGroups,
-  KafkaJSDeleteTopicRecordsError,
-  type KafkaJSDeleteTopicRecordsErrorPartition,
-  type KafkaJSDeleteTopicRecordsErrorTopic,
-  KafkaJSFetcherRebalanceError,
-  KafkaJSGroupCoordinatorNotFound,
-  KafkaJSInvalidLongError,
-  KafkaJSInvalidVarIntError,
-  KafkaJSInvariantViolation,
-  KafkaJSLockTimeout,
-  KafkaJSMetadataNotLoaded,
-  KafkaJSNoBrokerAvailableError,
-  KafkaJSNotImplemented,
-  KafkaJSPartialMessageError,
-  KafkaJSSASLAuthenticationError,
-  KafkaJSServerDoesNotSupportApiKey,
-  type KafkaJSServerDoesNotSupportApiKeyMetadata,
-  KafkaJSStaleTopicMetadataAssignment,
-  type KafkaJSStaleTopicMetadataAssignmentMetadata,
-  KafkaJSTimeout,
-  KafkaJSTopicMetadataNotLoaded,
-  type KafkaJSTopicMetadataNotLoadedMetadata,
-  KafkaJSUnsupportedMagicByteInMessageSet,
-} from './errors/state-errors.ts';
+export * from './errors/errors.ts';
+export * from './errors/state-errors.ts';
 export { Kafka } from './kafka.ts';
 export { Partitioners } from './producer/partitioners.ts';
 export type * from './types/cluster.ts';

@@ -1,6 +1,6 @@
 import { nodeClock } from '@streambus/runtime/node';
 import type { Admin, AdminConfig } from './admin/admin-types.ts';
-import { adminEvents, createAdmin } from './admin/create-admin.ts';
+import { createAdmin } from './admin/create-admin.ts';
 import { checkString, invalid } from './arguments/check.ts';
 import { consumerFields, copyKafkaConfig, copyRunConfig, producerFields } from './arguments/copy-options.ts';
 import { snapshot } from './arguments/snapshot.ts';
@@ -14,7 +14,7 @@ import { consumerSettings } from './consumer/consumer-settings.ts';
 import { emitFetchEvent } from './consumer/fetch-events.ts';
 import { RunningMembers } from './consumer/running-members.ts';
 import { Emitter } from './events/emitter.ts';
-import { consumerEvents, producerEvents } from './events/event-names.ts';
+import { adminEvents, consumerEvents, producerEvents } from './events/event-names.ts';
 import { createLogger } from './logging/create-logger.ts';
 import { createProducer } from './producer/create-producer.ts';
 import type { KafkaConfig, RetryOptions } from './types/connection.ts';

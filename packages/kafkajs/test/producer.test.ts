@@ -1,6 +1,6 @@
 import { startBroker } from 'streambus/testing';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { CompressionTypes, type EachBatchPayload, type KafkaJSError } from '../src/index.ts';
+import { CompressionTypes, ConfigResourceTypes, type EachBatchPayload, type KafkaJSError } from '../src/index.ts';
 import { payloadsOf, useBroker } from './support/use-broker.ts';
 
 const clients = useBroker();
@@ -104,6 +104,7 @@ describe('failedMessages', () => {
     ['a header is a number', withMessage({ headers: { attempt: 1 } })],
     ['a timestamp is a fraction', withMessage({ timestamp: '1.5' })],
     ['a partition is negative', withMessage({ partition: -1 })],
+    ['a message is too large', withMessage({ value: 'x'.repeat(3_000_000) })],
     ['the codec is unknown', { topicMessages: [], compression: 9 as never }],
   ] as const)('has all messages if %s', async ([, batch]) => {
     const testTopic = await clients.broker.topic();
@@ -119,8 +120,30 @@ describe('failedMessages', () => {
     expect(await testTopic.records()).toEqual([]);
   });
 
-  it('leaves out the messages that were written', async () => {
+  it('has all messages until the limit of the topic fits the largest, after compression', async () => {
     const testTopic = await clients.broker.topic();
+    const [topic, producer] = [testTopic.name, await clients.producer()];
+    const limitTo = (value: string) => {
+      const configEntries = [{ name: 'max.message.bytes', value }];
+      const resources = [{ type: ConfigResourceTypes.TOPIC, name: topic, configEntries }];
+      return clients.admin().alterConfigs({ resources, validateOnly: false });
+    };
+    const messages = messagesOf('a', 'x'.repeat(4000), 'c');
+    await limitTo('2000');
+    await expect(producer.send({ topic, messages })).rejects.toMatchObject({
+      type: 'MESSAGE_TOO_LARGE',
+      message: expect.stringContaining('max.message.bytes is 2000'),
+    });
+    expect(await testTopic.records()).toEqual([]);
+    await producer.send({ topic, messages, compression: CompressionTypes.GZIP });
+    await limitTo('5000');
+    await producer.send({ topic, messages });
+    expect(await testTopic.records()).toHaveLength(6);
+  });
+
+  it('leaves out the messages that were written, if the limit of the topic cannot be read', async () => {
+    const testTopic = await clients.broker.topic();
+    await clients.broker.failRequests('DescribeConfigs', 'TOPIC_AUTHORIZATION_FAILED');
     const messages = [{ value: 'a' }, { value: 'x'.repeat(3_000_000) }];
     const sending = (await clients.producer()).send({ topic: testTopic.name, messages });
     const error: KafkaJSError = await sending.catch((thrown) => thrown);

@@ -86,6 +86,7 @@ export class BrokerConnection {
       timeoutMs: settings.requestTimeoutMs,
       mayArriveSlowly: ({ name }) => slowApis.has(name),
       throttledUntilMs: () => this.#throttle.untilMs,
+      onCall: ports.observeRequests?.(address),
     });
     void this.#client.closed.then(() => this.#throttle.end());
     this.#settings = settings;

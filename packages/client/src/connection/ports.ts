@@ -9,6 +9,13 @@ export interface ProducedBatch {
   readonly logAppendTimeMs: number;
 }
 
+/** Called when a request is sent. The function that it returns gets the size of the response in bytes, or an error. */
+export type RequestObserver = (
+  api: { readonly key: number; readonly name: string },
+  version: number,
+  correlationId: number,
+) => (outcome: number | Error) => void;
+
 /** The client's access to its environment. A simulation injects its own implementation. */
 export interface ClientPorts {
   readonly clock: Clock;
@@ -23,6 +30,8 @@ export interface ClientPorts {
   dial(address: SocketAddress, timeoutMs: number, signal?: Signal): Promise<Connection>;
   /** Observes each successful Produce response of a partition, before its sends resolve. */
   onProduced?(topic: string, partition: number, response: ProducedBatch): void;
+  /** Returns the observer of the requests of a new connection. @param address - `HOST:PORT` */
+  observeRequests?(address: string): RequestObserver;
 }
 
 export const portsRule: Rule = [is.withMethods('', 'dial')[0], 'an object with clock, random, logger and dial'];

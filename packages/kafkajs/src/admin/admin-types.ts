@@ -1,4 +1,5 @@
 import type { KafkaJSProtocolError } from '../errors/errors.ts';
+import type { adminEvents, EventNames } from '../events/event-names.ts';
 import type { ListPartitionReassignmentsResponse } from '../types/cluster.ts';
 import type { RetryOptions } from '../types/connection.ts';
 import type { GroupDescription } from '../types/consumer.ts';
@@ -167,13 +168,7 @@ export type GroupOverview = { groupId: string; protocolType: string };
 export type GroupDescriptions = { groups: GroupDescription[] };
 export type DeleteGroupsResult = { groupId: string; errorCode?: number; error?: KafkaJSProtocolError };
 
-export type AdminEvents = {
-  CONNECT: 'admin.connect';
-  DISCONNECT: 'admin.disconnect';
-  REQUEST: 'admin.network.request';
-  REQUEST_TIMEOUT: 'admin.network.request_timeout';
-  REQUEST_QUEUE_SIZE: 'admin.network.request_queue_size';
-};
+export type AdminEvents = EventNames<typeof adminEvents>;
 
 export type Admin = {
   connect(): Promise<void>;

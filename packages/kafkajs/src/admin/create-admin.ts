@@ -6,10 +6,11 @@ import type { Session } from '../connection/session.ts';
 import { describeGroups } from '../consumer/describe-groups.ts';
 import { converting } from '../errors/convert-error.ts';
 import type { Emitter } from '../events/emitter.ts';
+import { adminEvents } from '../events/event-names.ts';
 import { describeTopics } from '../topics/describe-topics.ts';
 import type { Logger } from '../types/logger.ts';
 import { createAcls, deleteAcls, describeAcls } from './acls.ts';
-import type { Admin, AdminEvents } from './admin-types.ts';
+import type { Admin } from './admin-types.ts';
 import { alterConfigs, describeConfigs } from './configs.ts';
 import { deleteTopicRecords } from './delete-records.ts';
 import { deleteGroups, fetchOffsets, listGroups, resetOffsets, setOffsets } from './groups.ts';
@@ -22,14 +23,6 @@ import {
   fetchTopicOffsets,
   fetchTopicOffsetsByTimestamp,
 } from './topics.ts';
-
-export const adminEvents: AdminEvents = {
-  CONNECT: 'admin.connect',
-  DISCONNECT: 'admin.disconnect',
-  REQUEST: 'admin.network.request',
-  REQUEST_TIMEOUT: 'admin.network.request_timeout',
-  REQUEST_QUEUE_SIZE: 'admin.network.request_queue_size',
-};
 
 export interface AdminDependencies {
   readonly session: Session;

@@ -4,9 +4,9 @@ import { checkOffset } from '../consumer/check-arguments.ts';
 import { convertError } from '../errors/convert-error.ts';
 import { type KafkaJSError, KafkaJSNonRetriableError } from '../errors/errors.ts';
 import { KafkaJSBrokerNotFound, KafkaJSDeleteTopicRecordsError } from '../errors/state-errors.ts';
+import { refreshTopic } from '../topics/topic-offsets.ts';
 import type { Logger } from '../types/logger.ts';
 import type { Admin } from './admin-types.ts';
-import { refreshTopic } from './refresh-topic.ts';
 
 /** Deletes nothing if the topic lacks one of the partitions. */
 export async function deleteTopicRecords(

@@ -7,17 +7,12 @@ import { describeGroups } from '../consumer/describe-groups.ts';
 import { convertError, protocolErrorOf } from '../errors/convert-error.ts';
 import { KafkaJSNonRetriableError, KafkaJSProtocolError } from '../errors/errors.ts';
 import { KafkaJSDeleteGroupsError } from '../errors/state-errors.ts';
+import { findStableOffsets, positionOf, refreshTopic } from '../topics/topic-offsets.ts';
 import type { SeekEntry } from '../types/topics.ts';
 import type { Admin, DeleteGroupsResult, GroupOverview } from './admin-types.ts';
-import { findStableOffsets } from './find-stable-offsets.ts';
-import { refreshTopic } from './refresh-topic.ts';
 import { asReset, resetOf, type StoredOffset, toStored } from './reset-markers.ts';
 
 const { throwIfAny, withRetries } = operations;
-const ends: ReadonlyMap<number, 'latest' | 'earliest'> = new Map([
-  [-1, 'latest'],
-  [-2, 'earliest'],
-]);
 
 export function listGroups(link: ClusterLink): Promise<{ groups: GroupOverview[] }> {
   return withRetries(link, 'list the groups', async (transport) => {
@@ -158,17 +153,13 @@ async function resolveEnds<Entry extends SeekEntry>(
   topic: string,
   entries: readonly Entry[],
 ): Promise<Entry[]> {
-  const wanted = new Set(entries.flatMap(({ offset }) => ends.get(Number(offset)) ?? []));
-  const found = new Map<string, ReadonlyMap<number, number>>();
-  for (const end of wanted)
-    found.set(
-      end,
-      new Map((await findStableOffsets(link, topic, end)).map(({ partition, offset }) => [partition, offset])),
-    );
+  const found = new Map<number, readonly { readonly offset: number }[]>();
+  for (const end of new Set(entries.map(({ offset }) => Number(offset))))
+    if (end === -1 || end === -2) found.set(end, await findStableOffsets(link, topic, positionOf(end)));
   return entries.map((entry) => {
-    const end = ends.get(Number(entry.offset));
-    if (end === undefined) return entry;
-    const offset = found.get(end)?.get(Number(entry.partition));
+    const ends = found.get(Number(entry.offset));
+    if (ends === undefined) return entry;
+    const offset = ends[Number(entry.partition)]?.offset;
     if (offset === undefined)
       throw protocolErrorOf(errorCodes.UNKNOWN_TOPIC_OR_PARTITION, `${topic} has no partition ${entry.partition}`);
     return { ...entry, partition: entry.partition, offset: String(offset) };

@@ -1,15 +1,14 @@
 import * as operations from '@streambus/client/admin';
-import type { ClusterLink } from '@streambus/client/parts';
+import { type ClusterLink, edges } from '@streambus/client/parts';
 import { checkArray, checkNonEmptyArray, checkString, checkTopics } from '../arguments/check.ts';
 import { fromString, toNumber } from '../arguments/with-defaults.ts';
 import { describeCode, protocolErrorOf } from '../errors/convert-error.ts';
 import { KafkaJSCreateTopicError } from '../errors/errors.ts';
 import { KafkaJSAggregateError } from '../errors/state-errors.ts';
 import { describeTopics } from '../topics/describe-topics.ts';
-import { ends, positionOf } from '../topics/position-of.ts';
+import { findStableOffsets, positionOf } from '../topics/topic-offsets.ts';
 import type { Admin, ITopicConfig } from './admin-types.ts';
 import { checkConfigEntries } from './configs.ts';
-import { findStableOffsets } from './find-stable-offsets.ts';
 import { describeError, retryIfControllerMoved } from './item-errors.ts';
 
 const { kafkaErrorOf, throwIfAny, withRetries } = operations;
@@ -151,7 +150,7 @@ export async function fetchTopicOffsetsByTimestamp(
   timestamp?: number,
 ): ReturnType<Admin['fetchTopicOffsetsByTimestamp']> {
   checkString(topic, 'topic');
-  const position = positionOf(timestamp ?? ends.end);
+  const position = positionOf(timestamp ?? edges.end);
   const offsets = await findStableOffsets(link, topic, position);
   return offsets.map(({ partition, offset }) => ({ partition, offset: String(offset) }));
 }

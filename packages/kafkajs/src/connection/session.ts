@@ -117,7 +117,7 @@ export class Session {
       autoCreateTopics: this.mayCreateTopics,
       ...(sasl && { sasl: loginOf(sasl, logger) }),
     });
-    const ports = this.#ports(requestTimeout, connectionTimeout);
+    const ports = this.#ports(connectionTimeout);
     // Brokers show `streambus-client` the ACLs of the schema registry, whose resource types kafkajs lacks.
     this.#link = new ClusterLink(addresses, { ...settings, softwareName: 'streambus-kafkajs' }, ports);
     return this.#link;
@@ -127,7 +127,7 @@ export class Session {
     return this.#dependencies.config.clientId || 'kafkajs';
   }
 
-  #ports(requestTimeoutMs: number, connectionTimeoutMs: number): ClientPorts {
+  #ports(connectionTimeoutMs: number): ClientPorts {
     const { config, logger, emitter, events } = this.#dependencies;
     const { socketFactory } = config;
     const ports = {
@@ -141,32 +141,32 @@ export class Session {
             socketFactory({ ...address, ssl: tlsOf(config) as object, onConnect }),
           )
         : ports.dial(address, connectionTimeoutMs);
-    const dial = async (address: SocketAddress): Promise<Connection> => {
-      const broker = formatAddress(address);
-      const connection = await open(address).catch((thrown) => {
-        this.#refreshBootstrap();
-        throw thrown;
-      });
-      return observeRequests(connection, broker, {
-        clock: this.clock,
-        emitter,
-        events,
-        clientId: this.#clientId,
-        requestTimeoutMs,
-        onRequest: (apiName, durationMs) => this.onRequest?.(apiName, this.#nodeIdOf(address), durationMs),
-        onTimeout: () => this.#refreshBootstrap(),
-      });
+    return {
+      ...ports,
+      dial: (address) =>
+        open(address).catch((thrown) => {
+          this.#refreshBootstrap();
+          throw thrown;
+        }),
+      observeRequests: (broker) =>
+        observeRequests(broker, {
+          clock: this.clock,
+          emitter,
+          events,
+          clientId: this.#clientId,
+          onRequest: (apiName, durationMs) => this.onRequest?.(apiName, this.#nodeIdOf(broker), durationMs),
+          onTimeout: () => this.#refreshBootstrap(),
+        }),
+      onProduced: (...produced) => this.onProduced?.(...produced),
     };
-    return { ...ports, dial, onProduced: (...produced) => this.onProduced?.(...produced) };
   }
 
   #refreshBootstrap(): void {
     if (this.#link !== undefined) this.#bootstrap.refresh(this.#link);
   }
 
-  #nodeIdOf({ host, port }: SocketAddress): number | undefined {
-    for (const [id, address] of this.#link?.view.brokers ?? [])
-      if (address.host === host && address.port === port) return id;
+  #nodeIdOf(broker: string): number | undefined {
+    for (const [id, address] of this.#link?.view.brokers ?? []) if (formatAddress(address) === broker) return id;
     return undefined;
   }
 }

@@ -1,4 +1,4 @@
-import type { PartitionFetch } from '@streambus/client/parts';
+import { type PartitionFetch, partitionName } from '@streambus/client/parts';
 
 /** A partition that is assigned to this member for one generation of its group. */
 export class AssignedPartition {
@@ -33,14 +33,10 @@ export class AssignedPartition {
   }
 
   get name(): string {
-    return partitionName(this.topic, this.partition);
+    return partitionName(this);
   }
 
   get isUncommitted(): boolean {
     return this.position !== undefined && this.position !== this.committed;
   }
-}
-
-export function partitionName(topic: string, partition: number): string {
-  return `${partition} ${topic}`;
 }

@@ -1,9 +1,9 @@
-import { type ClusterLink, findOffsets } from '@streambus/client/parts';
+import { type ClusterLink, edges, findOffsets } from '@streambus/client/parts';
 import { converting } from '../errors/convert-error.ts';
 import { KafkaJSNotImplemented } from '../errors/state-errors.ts';
 import { describeTopics } from '../topics/describe-topics.ts';
 import { partitionMetadataOf } from '../topics/partition-metadata.ts';
-import { ends, positionOf } from '../topics/position-of.ts';
+import { positionOf } from '../topics/topic-offsets.ts';
 import type { Cluster } from '../types/cluster.ts';
 import type { PartitionMetadata } from '../types/topics.ts';
 
@@ -47,13 +47,13 @@ export function assignerCluster(find: () => ClusterLink | undefined, connect: ()
         if (partitions.includes(partitionId)) leaders[leader] = [...(leaders[leader] ?? []), partitionId];
       return leaders;
     },
-    defaultOffset: ({ fromBeginning }) => (fromBeginning ? ends.beginning : ends.end),
+    defaultOffset: ({ fromBeginning }) => (fromBeginning ? edges.beginning : edges.end),
     fetchTopicsOffset: (topics) =>
       converting(async () => {
         const link = await connect();
         return Promise.all(
           topics.map(async ({ topic, partitions, fromTimestamp, fromBeginning }) => {
-            const edge = fromBeginning === true ? ends.beginning : ends.end;
+            const edge = fromBeginning === true ? edges.beginning : edges.end;
             const offsets = await findOffsets(link, topic, positionOf(fromTimestamp ?? edge));
             return {
               topic,

@@ -1,4 +1,4 @@
-import { type ClusterLink, isCalledByWork, PausedPartitions } from '@streambus/client/parts';
+import { type ClusterLink, isCalledByWork, PausedPartitions, partitionName } from '@streambus/client/parts';
 import { type Timer, toError } from '@streambus/runtime';
 import { checkArray, invalid } from '../arguments/check.ts';
 import { backoffAfter } from '../connection/retry-times.ts';
@@ -13,7 +13,6 @@ import type { RetryOptions } from '../types/connection.ts';
 import type { Consumer, ConsumerConfig, ConsumerRunConfig, GroupDescription } from '../types/consumer.ts';
 import type { Logger } from '../types/logger.ts';
 import type { TopicPartitionOffset, TopicPartitionOffsetAndMetadata } from '../types/topics.ts';
-import { partitionName } from './assigned-partition.ts';
 import { assignerCluster } from './assigner-cluster.ts';
 import { checkCommit, checkSelections, topicsOf } from './check-arguments.ts';
 import { ConsumerRun } from './consumer-run.ts';
@@ -128,7 +127,7 @@ export class ConsumerLifecycle {
 
   seek({ topic, partition, offset }: TopicPartitionOffset): void {
     const { seeks, run } = this.#requireAttempt('seek');
-    seeks.set(partitionName(topic, Number(partition)), Number(offset));
+    seeks.set(partitionName({ topic, partition: Number(partition) }), Number(offset));
     run?.applySeeks();
   }
 

@@ -1,11 +1,10 @@
-import { type GroupMember, withinDeadline } from '@streambus/client/parts';
+import { type GroupMember, partitionName, withinDeadline } from '@streambus/client/parts';
 import { untilAborted } from '@streambus/runtime';
 import { convertError, exhausted } from '../errors/convert-error.ts';
 import { KafkaJSNonRetriableError, KafkaJSProtocolError } from '../errors/errors.ts';
 import { consumerEvents } from '../events/event-names.ts';
 import type { Offsets } from '../types/topics.ts';
-import { type AssignedPartition, partitionName } from './assigned-partition.ts';
-import { Committer } from './committer.ts';
+import type { AssignedPartition } from './assigned-partition.ts';
 import { backOff, consumeGeneration, requireRetriable } from './consume-generation.ts';
 import { Generation, type GenerationDependencies, type RunDependencies } from './generation.ts';
 import { GroupMembership, type JoinedGroup } from './group-membership.ts';
@@ -23,7 +22,6 @@ export interface ConsumerRunDependencies extends RunDependencies {
 /** A consumer between `run` and `stop`: it is a member of the group, and consumes one generation after the other. */
 export class ConsumerRun implements RunningMember {
   readonly #parts: ConsumerRunDependencies & GenerationDependencies;
-  readonly #offsets: GroupOffsets;
   readonly #stopping = new AbortController();
   readonly #started = Promise.withResolvers<void>();
   /** The last generation whose positions are known. */
@@ -43,12 +41,8 @@ export class ConsumerRun implements RunningMember {
       isAlive: () => this.#checkHealth(),
       fail: (thrown) => this.#fail(thrown),
     });
-    this.#offsets = new GroupOffsets(parts.link, membership, stopping);
-    const committer = new Committer(parts.link.ports.clock, parts.config, this.#offsets, (topics) => {
-      const { memberId, groupId, generation } = membership.identity;
-      parts.emitter.emit(consumerEvents.COMMIT_OFFSETS, { groupId, memberId, groupGenerationId: generation, topics });
-    });
-    this.#parts = { ...parts, consumer: this, stopping, membership, committer };
+    const offsets = new GroupOffsets(parts, membership, stopping);
+    this.#parts = { ...parts, consumer: this, stopping, membership, offsets };
     this.#joiningSinceMs = this.#nowMs;
   }
 
@@ -66,11 +60,11 @@ export class ConsumerRun implements RunningMember {
   }
 
   owns(topic: string, partition: number): boolean {
-    return this.#generation?.partitions.has(partitionName(topic, partition)) === true;
+    return this.#generation?.partitions.has(partitionName({ topic, partition })) === true;
   }
 
   topicIdOf(topic: string, partition: number): string | undefined {
-    return this.#generation?.partitions.get(partitionName(topic, partition))?.topicId;
+    return this.#generation?.partitions.get(partitionName({ topic, partition }))?.topicId;
   }
 
   reads(topic: string): boolean {
@@ -78,7 +72,7 @@ export class ConsumerRun implements RunningMember {
   }
 
   noteCommitted({ topics }: Offsets): void {
-    this.#parts.committer.note(this.assigned, topics);
+    this.#parts.offsets.note(this.assigned, topics);
   }
 
   /** Resolves when the group has assigned its partitions. @throws ClientError */
@@ -159,7 +153,7 @@ export class ConsumerRun implements RunningMember {
     const { emitter, logger, stopping } = this.#parts;
     const { groupId, memberId } = generation.joined.identity;
     // An open transaction can delay the committed offsets for longer than the generation lasts.
-    await untilAborted(prepareGeneration(generation, this.#offsets), generation.signal).catch((thrown) => {
+    await untilAborted(prepareGeneration(generation), generation.signal).catch((thrown) => {
       if (!generation.isOver) throw thrown;
     });
     if (generation.isOver) return;

@@ -1,3 +1,4 @@
+import { withRetries } from '@streambus/client/admin';
 import { type ClusterLink, protocolError } from '@streambus/client/parts';
 import { apis, errorCodes } from '@streambus/kafka';
 import { converting } from '../errors/convert-error.ts';
@@ -7,19 +8,15 @@ import type { GroupDescription } from '../types/consumer.ts';
 export function describeGroups(link: ClusterLink, groupIds: readonly string[]): Promise<GroupDescription[]> {
   const describe = async (groupId: string): Promise<GroupDescription & { errorCode: number }> => {
     const what = `describe the group ${groupId}`;
-    const found = await link.retry(
-      what,
-      async () => {
-        const request = { groups: [groupId], includeAuthorizedOperations: false };
-        const { groups } = await link.call({ coordinator: 'group', key: groupId }, apis.describeGroups, request);
-        const [group] = groups;
-        // Newer brokers return GROUP_ID_NOT_FOUND for an unknown group, but still describe it as Dead.
-        if (group !== undefined && (group.errorCode === 0 || group.errorCode === errorCodes.GROUP_ID_NOT_FOUND))
-          return group;
-        throw protocolError(`cannot ${what}`, group?.errorCode ?? -1, group?.errorMessage);
-      },
-      { onRetry: () => link.forgetCoordinator('group', groupId) },
-    );
+    const found = await withRetries(link, what, async (transport) => {
+      const request = { groups: [groupId], includeAuthorizedOperations: false };
+      const { groups } = await transport.call({ coordinator: 'group', key: groupId }, apis.describeGroups, request);
+      const [group] = groups;
+      // Newer brokers return GROUP_ID_NOT_FOUND for an unknown group, but still describe it as Dead.
+      if (group !== undefined && (group.errorCode === 0 || group.errorCode === errorCodes.GROUP_ID_NOT_FOUND))
+        return group;
+      throw protocolError(`cannot ${what}`, group?.errorCode ?? -1, group?.errorMessage);
+    });
     return {
       errorCode: 0,
       groupId,

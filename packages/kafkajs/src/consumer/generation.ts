@@ -5,9 +5,8 @@ import type { RetryOptions } from '../types/connection.ts';
 import type { ConsumerRunConfig } from '../types/consumer.ts';
 import type { Logger } from '../types/logger.ts';
 import type { AssignedPartition } from './assigned-partition.ts';
-import type { Committer } from './committer.ts';
 import type { GroupMembership, JoinedGroup, MembershipDependencies } from './group-membership.ts';
-import type { TopicCommits } from './group-offsets.ts';
+import type { GroupOffsets, TopicCommits } from './group-offsets.ts';
 import { PartitionReader } from './partition-reader.ts';
 
 export interface RunDependencies extends MembershipDependencies {
@@ -22,7 +21,7 @@ export interface GenerationDependencies extends RunDependencies {
   readonly consumer: { applyPauses(): void };
   readonly stopping: AbortSignal;
   readonly membership: GroupMembership;
-  readonly committer: Committer;
+  readonly offsets: GroupOffsets;
 }
 
 /** The state of a member between two rebalances. */
@@ -75,7 +74,7 @@ export class Generation {
 
   /** Commits offsets of the application's choice. @throws a kafkajs error */
   async commit(topics: TopicCommits): Promise<void> {
-    await this.parts.committer.commit(this.assigned, topics).catch((thrown) => {
+    await this.parts.offsets.commit(this.assigned, topics).catch((thrown) => {
       this.#endIfOutdated(thrown);
       throw convertCommitError(thrown);
     });
@@ -87,12 +86,12 @@ export class Generation {
 
   /** Commits if `autoCommitInterval` or `autoCommitThreshold` is reached, even if `autoCommit` is false. */
   async commitIfNecessary(): Promise<void> {
-    if (this.parts.committer.isDue(this.partitions.values())) await this.#commitProcessed(this.assigned);
+    if (this.parts.offsets.isDue(this.partitions.values())) await this.#commitProcessed(this.assigned);
   }
 
   async #commitProcessed(partitions: readonly AssignedPartition[]): Promise<void> {
-    const { committer, logger, settings } = this.parts;
-    await committer.commit(partitions).catch((thrown) => {
+    const { offsets, logger, settings } = this.parts;
+    await offsets.commit(partitions).catch((thrown) => {
       // A failed commit loses nothing: the messages are redelivered to this member or to another one.
       this.#endIfOutdated(thrown);
       logger.warn(`Offsets could not be committed: ${toError(thrown).message}`, { groupId: settings.groupId });

@@ -5,13 +5,15 @@ import {
   throwIfAny,
   withRetries,
 } from '@streambus/client/admin';
-import { ClientError, type ClusterLink, isOutdated } from '@streambus/client/parts';
+import { ClientError, type ClusterLink, isOutdated, partitionName, protocolError } from '@streambus/client/parts';
 import { errorCodes } from '@streambus/kafka';
 import { convertError } from '../errors/convert-error.ts';
+import { consumerEvents } from '../events/event-names.ts';
+import { findEdge } from '../topics/topic-offsets.ts';
+import type { ConsumerRunConfig } from '../types/consumer.ts';
 import type { TopicOffsets } from '../types/topics.ts';
-import { type AssignedPartition, partitionName } from './assigned-partition.ts';
-import { findEdge } from './find-edge.ts';
-import type { GroupMembership } from './group-membership.ts';
+import type { AssignedPartition } from './assigned-partition.ts';
+import type { GroupMembership, MembershipDependencies } from './group-membership.ts';
 
 export interface OffsetToCommit {
   readonly partition: number;
@@ -21,11 +23,14 @@ export interface OffsetToCommit {
 
 export type TopicCommits = readonly { readonly topic: string; readonly partitions: readonly OffsetToCommit[] }[];
 
+type OffsetsDependencies = MembershipDependencies & { readonly config: ConsumerRunConfig };
+
 /** How long commits may keep failing before a stopping consumer gives up. It covers a coordinator failover. */
 const stopGraceMs = 5000;
 
 /** Fetches and commits the group's offsets on behalf of one member. */
 export class GroupOffsets {
+  readonly #parts: OffsetsDependencies;
   readonly #link: ClusterLink;
   readonly #membership: GroupMembership;
   /** The start offsets that this consumer chose for partitions without a committed offset. */
@@ -35,9 +40,12 @@ export class GroupOffsets {
   readonly #stopping: AbortSignal;
   /** On the monotonic clock; undefined while commits reach the coordinator. */
   #failingSinceMs: number | undefined;
+  #committedMs: number;
 
-  constructor(link: ClusterLink, membership: GroupMembership, stopping: AbortSignal) {
-    this.#link = link;
+  constructor(parts: OffsetsDependencies, membership: GroupMembership, stopping: AbortSignal) {
+    this.#parts = parts;
+    this.#link = parts.link;
+    this.#committedMs = parts.link.ports.clock.monotonicMs();
     this.#membership = membership;
     this.#stopping = stopping;
   }
@@ -52,7 +60,7 @@ export class GroupOffsets {
     const committed = await withRetries(this.#link, `read the offsets of the group ${query.group}`, (transport) =>
       fetchGroupOffsets(transport, query, { requireStable: true }),
     );
-    const found = new Map(committed.map(({ topic, partition, offset }) => [partitionName(topic, partition), offset]));
+    const found = new Map(committed.map((one) => [partitionName(one), one.offset]));
     for (const partition of partitions) partition.committed = found.get(partition.name);
   }
 
@@ -72,11 +80,62 @@ export class GroupOffsets {
     return offset;
   }
 
+  /** Whether `autoCommitInterval` or `autoCommitThreshold` calls for a commit in the middle of a batch. */
+  isDue(partitions: Iterable<AssignedPartition>): boolean {
+    const { autoCommitInterval, autoCommitThreshold } = this.#parts.config;
+    if (
+      typeof autoCommitInterval === 'number' &&
+      this.#link.ports.clock.monotonicMs() - this.#committedMs >= autoCommitInterval
+    )
+      return true;
+    if (typeof autoCommitThreshold !== 'number') return false;
+    const processed = [...partitions].reduce(
+      (sum, { position, committed = 0 }) => sum + Math.max(0, (position ?? 0) - committed),
+      0,
+    );
+    return processed >= autoCommitThreshold;
+  }
+
+  /** @param requested - default: the offsets that are processed but not committed @throws ClientError */
+  async commit(partitions: readonly AssignedPartition[], requested?: TopicCommits): Promise<void> {
+    const topics = requested ?? uncommittedOffsets(partitions);
+    if (topics.length > 0) {
+      const positions = new Map(partitions.map((one) => [one, one.position]));
+      const deleted = await this.#send(partitions, topics);
+      if (requested !== undefined && deleted.size > 0) {
+        const what = `cannot commit offsets of ${[...deleted].join(', ')}, which was deleted after it was read`;
+        throw protocolError(what, errorCodes.UNKNOWN_TOPIC_OR_PARTITION);
+      }
+      // Offsets of a deleted topic are noted too, so that they are not tried again.
+      for (const own of this.note(partitions, topics))
+        own.manuallyCommittedAt = requested === undefined ? undefined : positions.get(own);
+      const committed = topics.filter(({ topic }) => !deleted.has(topic));
+      const { groupId, memberId, generation: groupGenerationId } = this.#membership.identity;
+      const payload = { groupId, memberId, groupGenerationId, topics: committed };
+      if (committed.length > 0) this.#parts.emitter.emit(consumerEvents.COMMIT_OFFSETS, payload);
+    }
+    this.#committedMs = this.#link.ports.clock.monotonicMs();
+  }
+
+  /** @returns the assigned partitions among the committed ones */
+  note(partitions: readonly AssignedPartition[], topics: TopicCommits): readonly AssignedPartition[] {
+    const noted: AssignedPartition[] = [];
+    for (const { topic, partitions: commits } of topics) {
+      for (const { partition, offset } of commits) {
+        const own = partitions.find((one) => one.topic === topic && one.partition === Number(partition));
+        if (own === undefined) continue;
+        own.committed = Number(offset);
+        noted.push(own);
+      }
+    }
+    return noted;
+  }
+
   /**
    * @returns the topics whose offsets were not committed, because they were deleted after they were read
    * @throws ClientError if an offset was rejected; the others may still be committed
    */
-  async commit(assigned: readonly AssignedPartition[], topics: TopicCommits): Promise<ReadonlySet<string>> {
+  async #send(assigned: readonly AssignedPartition[], topics: TopicCommits): Promise<ReadonlySet<string>> {
     const { groupId: group, ...member } = this.#membership.identity;
     const topicIds = new Map(assigned.map(({ name, topicId }) => [name, topicId]));
     const offsets = topics.flatMap(({ topic, partitions }) =>
@@ -85,7 +144,7 @@ export class GroupOffsets {
         partition: Number(partition),
         offset: Number(offset),
         metadata,
-        topicId: topicIds.get(partitionName(topic, Number(partition))),
+        topicId: topicIds.get(partitionName({ topic, partition: Number(partition) })),
       })),
     );
     return this.#retryCommit(`commit offsets of the group ${group}`, async (transport) => {

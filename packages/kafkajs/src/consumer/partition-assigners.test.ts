@@ -3,7 +3,7 @@ import { AssignerProtocol } from './assigner-protocol.ts';
 import { PartitionAssigners } from './partition-assigners.ts';
 
 it('assigns topics that are named like properties of Object', async () => {
-  const topics = ['constructor', '__proto__'];
+  const topics = ['__proto__', 'constructor'];
   const cluster = { findTopicPartitionMetadata: () => [{ partitionId: 0 }] };
   const assigner = PartitionAssigners.roundRobin({ cluster } as never);
   const members = [{ memberId: 'a', memberMetadata: assigner.protocol({ topics }).metadata }];

@@ -1,5 +1,6 @@
+import { byTopic } from '@streambus/client/admin';
+import { assignRoundRobin } from '@streambus/client/parts';
 import type { GroupMember, PartitionAssigner } from '../types/cluster.ts';
-import type { Assignment } from '../types/topics.ts';
 import { AssignerProtocol } from './assigner-protocol.ts';
 
 const { MemberAssignment, MemberMetadata } = AssignerProtocol;
@@ -13,28 +14,20 @@ const roundRobin: PartitionAssigner = ({ cluster }) => ({
   name,
   version,
   async assign({ members, topics }) {
-    const readers = members
-      .map((member) => ({
-        id: member.memberId,
-        topics: topicsOf(member) ?? topics,
-        assignment: Object.create(null) as Assignment,
-      }))
-      .sort((one, other) => (one.id < other.id ? -1 : 1));
-    let turn = 0;
-    for (const topic of topics) {
-      const own = readers.filter((reader) => reader.topics.includes(topic));
-      if (own.length === 0) continue;
-      for (const { partitionId } of cluster.findTopicPartitionMetadata(topic)) {
-        const { assignment } = own[turn++ % own.length] as (typeof own)[number];
-        const partitions = assignment[topic] ?? [];
-        assignment[topic] = partitions;
-        partitions.push(partitionId);
-      }
-    }
-    return readers.map(({ id, assignment }) => ({
-      memberId: id,
-      memberAssignment: MemberAssignment.encode({ version, assignment, userData: Buffer.alloc(0) }),
-    }));
+    const assigned = assignRoundRobin(
+      members.map((one) => ({ id: one.memberId, instanceId: null, topics: topicsOf(one) ?? topics, owned: [] })),
+      topics.flatMap((topic) =>
+        cluster.findTopicPartitionMetadata(topic).map((one) => ({ topic, partition: one.partitionId })),
+      ),
+    );
+    return [...assigned.keys()].sort().map((memberId) => {
+      const own = byTopic(assigned.get(memberId) ?? [], ({ partition }) => partition);
+      const assignment = Object.fromEntries(own.map((topic) => [topic.name, topic.partitions]));
+      return {
+        memberId,
+        memberAssignment: MemberAssignment.encode({ version, assignment, userData: Buffer.alloc(0) }),
+      };
+    });
   },
   protocol: ({ topics }) => ({
     name,

@@ -7,10 +7,10 @@ import {
   type PausedPartitions,
 } from '@streambus/client/parts';
 import type { Timer } from '@streambus/runtime';
+import { findEdge } from '../topics/topic-offsets.ts';
 import type { KafkaMessage } from '../types/messages.ts';
 import type { AssignedPartition } from './assigned-partition.ts';
 import type { ConsumerSettings } from './consumer-settings.ts';
-import { findEdge } from './find-edge.ts';
 import { MessageBatch } from './message-batch.ts';
 import { readMessages } from './read-messages.ts';
 

@@ -2,11 +2,10 @@ import { ClientError, type ClusterLink } from '@streambus/client/parts';
 import { consumerEvents } from '../events/event-names.ts';
 import { AssignedPartition } from './assigned-partition.ts';
 import type { Generation } from './generation.ts';
-import type { GroupOffsets } from './group-offsets.ts';
 
 /** Determines the position of each assigned partition and starts fetching. @throws ClientError */
-export async function prepareGeneration(generation: Generation, offsets: GroupOffsets): Promise<void> {
-  const { link, topics, settings } = generation.parts;
+export async function prepareGeneration(generation: Generation): Promise<void> {
+  const { link, topics, settings, offsets } = generation.parts;
   reportUnsubscribed(generation);
   const partitions: AssignedPartition[] = [];
   for (const [topic, indexes] of Object.entries(generation.joined.assignment))

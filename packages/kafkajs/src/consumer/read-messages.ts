@@ -1,4 +1,4 @@
-import type { FetchedBatch } from '@streambus/client/parts';
+import { BatchRecords, type FetchedBatch, raw } from '@streambus/client/parts';
 import {
   batchBaseOffset,
   batchBaseSequence,
@@ -12,39 +12,33 @@ import {
   batchProducerEpoch,
   batchProducerId,
   batchTimestampType,
-  createRecordCursor,
-  headersOf,
-  type RecordCursor,
-  type RecordHeader,
-  recordSection,
 } from '@streambus/kafka';
 import { codecToRead } from '../compression/codecs.ts';
 import type { IHeaders, KafkaMessage } from '../types/messages.ts';
 
 /** Decodes a record batch, skipping the messages before the requested offset. */
-export async function readMessages({ bytes, fromOffset }: FetchedBatch): Promise<KafkaMessage[]> {
+export async function readMessages(batch: FetchedBatch): Promise<KafkaMessage[]> {
+  const { bytes, source } = batch;
   if (bytes === undefined) return [];
   const compression = batchCompression(bytes) ?? 'none';
   const codec = compression === 'none' ? undefined : await codecToRead(compression, bytes.subarray(batchHeaderBytes));
-  const records = recordSection(bytes, 0, codec && { codec });
-  const section = Buffer.from(records.buffer, records.byteOffset, records.byteLength);
-  const baseOffset = batchBaseOffset(bytes);
-  const baseTimestamp = batchBaseTimestamp(bytes);
-  const appendTime = batchTimestampType(bytes) === 'append' ? batchMaxTimestamp(bytes) : undefined;
+  const records = new BatchRecords(batch, bytes, codec, {
+    name: source.topic,
+    key: raw,
+    value: raw,
+    choosePartition: undefined,
+  });
   // kafkajs also sets these fields, although its types omit them.
   const hidden = { magicByte: 2, isControlRecord: false, batchContext: contextOf(bytes) };
   const messages: KafkaMessage[] = [];
-  const cursor = createRecordCursor(section);
-  while (cursor.next()) {
-    const offset = baseOffset + cursor.offsetDelta;
-    if (offset < fromOffset) continue;
+  for (let record = records.next(); record !== undefined; record = records.next()) {
     const fields = {
-      key: partOf(section, cursor.keyStart, cursor.keyBytes),
-      value: partOf(section, cursor.valueStart, cursor.valueBytes),
-      timestamp: String(appendTime ?? baseTimestamp + cursor.timestampDelta),
+      key: record.key as Buffer | null,
+      value: record.value as Buffer | null,
+      timestamp: String(record.timestamp),
       attributes: 0,
-      offset: String(offset),
-      headers: readHeaders(section, cursor),
+      offset: String(record.offset),
+      headers: { ...record.headers } as IHeaders,
     };
     messages.push(Object.assign(fields, hidden));
   }
@@ -67,20 +61,4 @@ function contextOf(bytes: Uint8Array): object {
     timestampType: batchTimestampType(bytes) === 'append' ? 1 : 0,
     magicByte: 2,
   };
-}
-
-function partOf(section: Buffer, start: number, length: number): Buffer | null {
-  return length < 0 ? null : section.subarray(start, start + length);
-}
-
-function readHeaders(section: Buffer, cursor: RecordCursor): IHeaders {
-  const headers: Record<string, Buffer | Buffer[]> = {};
-  for (const { key, value } of headersOf(section, cursor) as readonly RecordHeader[]) {
-    const bytes = value as Buffer;
-    const earlier = Object.hasOwn(headers, key) ? headers[key] : undefined;
-    const all = earlier === undefined ? bytes : [earlier, bytes].flat();
-    // Plain assignment would mishandle a header named __proto__.
-    Object.defineProperty(headers, key, { value: all, enumerable: true, configurable: true, writable: true });
-  }
-  return headers;
 }

@@ -33,12 +33,8 @@ export class Emitter {
     return () => void listeners.delete(own);
   }
 
-  hears(type: string): boolean {
-    return (this.#listeners.get(type)?.size ?? 0) > 0;
-  }
-
   emit(type: string, payload: unknown = null): void {
-    if (!this.hears(type)) return;
+    if (!this.#listeners.get(type)?.size) return;
     const event = { id: ++lastId as unknown as string, type, timestamp: this.#clock.wallTimeMs(), payload };
     for (const listener of this.#listeners.get(type) ?? []) void this.#call(listener, event);
   }

@@ -1,15 +1,12 @@
-import type { ConsumerEvents } from '../types/consumer.ts';
-import type { ProducerEvents } from '../types/producer.ts';
-
-export const producerEvents: ProducerEvents = {
+export const producerEvents = {
   CONNECT: 'producer.connect',
   DISCONNECT: 'producer.disconnect',
   REQUEST: 'producer.network.request',
   REQUEST_TIMEOUT: 'producer.network.request_timeout',
   REQUEST_QUEUE_SIZE: 'producer.network.request_queue_size',
-};
+} as const;
 
-export const consumerEvents: ConsumerEvents = {
+export const consumerEvents = {
   HEARTBEAT: 'consumer.heartbeat',
   COMMIT_OFFSETS: 'consumer.commit_offsets',
   GROUP_JOIN: 'consumer.group_join',
@@ -26,4 +23,15 @@ export const consumerEvents: ConsumerEvents = {
   REQUEST: 'consumer.network.request',
   REQUEST_TIMEOUT: 'consumer.network.request_timeout',
   REQUEST_QUEUE_SIZE: 'consumer.network.request_queue_size',
-};
+} as const;
+
+export const adminEvents = {
+  CONNECT: 'admin.connect',
+  DISCONNECT: 'admin.disconnect',
+  REQUEST: 'admin.network.request',
+  REQUEST_TIMEOUT: 'admin.network.request_timeout',
+  REQUEST_QUEUE_SIZE: 'admin.network.request_queue_size',
+} as const;
+
+/** The type of such a table, which kafkajs does not declare as read-only. */
+export type EventNames<Table> = { -readonly [Name in keyof Table]: Table[Name] };

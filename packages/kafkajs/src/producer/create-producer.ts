@@ -1,14 +1,8 @@
-import {
-  type BatchCodec,
-  Producer as ClientProducer,
-  type ClusterLink,
-  TransactionalProducer,
-} from '@streambus/client/parts';
+import { Producer as ClientProducer, type ClusterLink, TransactionalProducer } from '@streambus/client/parts';
 import { isUint8Array } from '@streambus/runtime';
 import { checkArray, checkString, shown } from '../arguments/check.ts';
 import { copyOffsets } from '../arguments/copy-options.ts';
 import { withDefaults } from '../arguments/with-defaults.ts';
-import { codecToSend } from '../compression/codecs.ts';
 import { retriesOf } from '../connection/retry-times.ts';
 import type { Session } from '../connection/session.ts';
 import type { RunningMembers } from '../consumer/running-members.ts';
@@ -25,12 +19,12 @@ import type {
   RecordMetadata,
   Transaction,
 } from '../types/producer.ts';
-import { detachMessages } from './copy-batch.ts';
 import { MessageSender, type MessageSenderDependencies, reportingFailures } from './message-sender.ts';
 import { OpenTransaction } from './open-transaction.ts';
 import { PartitionLogs } from './partition-logs.ts';
 import { Partitioners } from './partitioners.ts';
 import { SendWindow } from './send-window.ts';
+import { SizeLimits } from './size-limits.ts';
 
 const allAcks = -1;
 
@@ -45,7 +39,6 @@ export interface ProducerDependencies {
 interface Connected {
   readonly link: ClusterLink;
   readonly producer: ClientProducer;
-  readonly compressor: Compressor;
   readonly sender: MessageSender;
 }
 
@@ -91,7 +84,8 @@ class RunningProducer {
   constructor(parts: ProducerDependencies) {
     this.#parts = parts;
     const partitioner = (parts.config.createPartitioner ?? Partitioners.DefaultPartitioner)();
-    this.#shared = { logger: parts.logger, partitioner, window: new SendWindow(), logs: new PartitionLogs() };
+    const [window, logs, limits] = [new SendWindow(), new PartitionLogs(), new SizeLimits()];
+    this.#shared = { logger: parts.logger, partitioner, window, logs, limits };
     parts.session.mayCreateTopics = Boolean(parts.config.allowAutoTopicCreation ?? true);
     parts.session.onProduced = (topic, partition, response) => this.#shared.logs.update(topic, partition, response);
   }
@@ -111,7 +105,7 @@ class RunningProducer {
         producer.compressWith(codec);
         return producer.send(topic, record);
       });
-      this.#connected = { link, producer, sender, compressor: new Compressor() };
+      this.#connected = { link, producer, sender };
     }
     emitter.emit(producerEvents.CONNECT);
   }
@@ -127,7 +121,6 @@ class RunningProducer {
     const { session, emitter } = this.#parts;
     this.#isDisconnecting = true;
     try {
-      await this.#connected?.compressor.drain();
       await this.#connected?.sender.drain();
       await this.#connected?.producer.close();
       await this.#endTransactions();
@@ -161,8 +154,7 @@ class RunningProducer {
   send(argument: ProducerBatch, isIdempotent: boolean): Promise<RecordMetadata[]> {
     return reportingFailures(argument, (batch) => {
       checkBatch(batch, isIdempotent);
-      const { sender, compressor } = this.#requireConnected();
-      return compressor.withCodec(batch, (ready, codec) => sender.send(ready, codec));
+      return this.#requireConnected().sender.send(batch);
     });
   }
 
@@ -190,7 +182,6 @@ class RunningProducer {
   }
 
   #wrapTransaction(link: ClusterLink, open: OpenTransaction, producer: TransactionalProducer): Transaction {
-    const compressor = new Compressor();
     const sender = this.#senderFor(link, (topic, record, codec) => {
       producer.compressWith(codec);
       return open.send(topic, record);
@@ -200,7 +191,7 @@ class RunningProducer {
         open.requireActive();
         checkBatch(batch, true);
         this.#requireConnected();
-        return open.track(compressor.withCodec(batch, (ready, codec) => sender.send(ready, codec)));
+        return open.track(sender.send(batch));
       });
     return {
       sendBatch,
@@ -263,43 +254,4 @@ function problemOf(message: Message): string | undefined {
 
 function isContent(value: unknown): boolean {
   return value === undefined || value === null || typeof value === 'string' || isUint8Array(value);
-}
-
-/** Loads the compression codec of each send, without changing their order. */
-class Compressor {
-  #type = 0;
-  #codec: BatchCodec | undefined;
-  /** Settles when the last call that waits for a codec has started. */
-  #queued: Promise<void> | undefined;
-
-  /** Calls `send` with the codec of the batch, after all earlier calls. */
-  withCodec<T>(
-    batch: ProducerBatch,
-    send: (batch: ProducerBatch, codec: BatchCodec | undefined) => Promise<T>,
-  ): Promise<T> {
-    const type = batch.compression ?? 0;
-    if (this.#queued === undefined && type === this.#type) return send(batch, this.#codec);
-    const detached = { ...batch, topicMessages: detachMessages(batch.topicMessages ?? []) };
-    const { promise, resolve, reject } = Promise.withResolvers<T>();
-    const queued = this.#switchTo(type)
-      .then(() => resolve(send(detached, this.#codec)))
-      .catch(reject)
-      .finally(() => {
-        if (this.#queued === queued) this.#queued = undefined;
-      });
-    this.#queued = queued;
-    return promise;
-  }
-
-  /** Resolves when all earlier calls have started. */
-  async drain(): Promise<void> {
-    await this.#queued;
-  }
-
-  async #switchTo(type: number): Promise<void> {
-    await this.#queued;
-    if (type === this.#type) return;
-    this.#codec = await codecToSend(type);
-    this.#type = type;
-  }
 }

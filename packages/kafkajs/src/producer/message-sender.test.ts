@@ -4,6 +4,7 @@ import type { Logger } from '../types/logger.ts';
 import { MessageSender } from './message-sender.ts';
 import { PartitionLogs } from './partition-logs.ts';
 import { maxWindowBytes, SendWindow } from './send-window.ts';
+import { SizeLimits } from './size-limits.ts';
 
 const half = Buffer.alloc(maxWindowBytes / 2);
 
@@ -17,8 +18,9 @@ it.each([{ trace: half }, { trace: [half] }])('counts headers toward the send wi
     partitioner: () => 0,
     window,
     logs: new PartitionLogs(),
+    limits: new SizeLimits(),
     send: () => new Promise(() => {}),
   });
-  void sender.send({ topicMessages: [{ topic: 'orders', messages: [{ value: 'a', headers }] }] }, undefined);
+  void sender.send({ topicMessages: [{ topic: 'orders', messages: [{ value: 'a', headers }] }] });
   expect(window.fits(half.length)).toBe(false);
 });

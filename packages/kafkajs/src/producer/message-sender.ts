@@ -7,6 +7,7 @@ import {
 } from '@streambus/client/parts';
 import { toError } from '@streambus/runtime';
 import { invalid } from '../arguments/check.ts';
+import { codecToSend } from '../compression/codecs.ts';
 import { convertError, converting } from '../errors/convert-error.ts';
 import type { FailedMessage, KafkaJSError } from '../errors/errors.ts';
 import { KafkaJSNonRetriableError, KafkaJSNumberOfRetriesExceeded, KafkaJSProtocolError } from '../errors/errors.ts';
@@ -17,6 +18,7 @@ import type { ICustomPartitioner, ProducerBatch, RecordMetadata, TopicMessages }
 import { copyBatch, detachMessages, originalOf } from './copy-batch.ts';
 import type { PartitionLogs } from './partition-logs.ts';
 import { maxWindowBytes, type SendWindow } from './send-window.ts';
+import type { SizeLimits } from './size-limits.ts';
 
 /** The estimated memory use of a message in addition to its key, value and headers. */
 const overheadBytes = 512;
@@ -29,6 +31,7 @@ export interface MessageSenderDependencies {
   readonly partitioner: ReturnType<ICustomPartitioner>;
   readonly window: SendWindow;
   readonly logs: PartitionLogs;
+  readonly limits: SizeLimits;
   send(topic: string, record: OutgoingRecord, codec: BatchCodec | undefined): Promise<SentRecord>;
 }
 
@@ -44,15 +47,18 @@ type PendingSend = Pick<Planned, 'topic' | 'message'> & { readonly result: Promi
 /** Partitions and sends the messages of one call, and waits for all results. */
 export class MessageSender {
   readonly #parts: MessageSenderDependencies;
-  /** For each topic, the last call that still waits for metadata or memory. Later calls queue behind it. */
+  /** For each topic, the last call that still waits for metadata, a codec or memory. Later calls queue behind it. */
   readonly #queued = new Map<string, Promise<unknown>>();
+  /** The loaded codecs, by compression type. */
+  readonly #codecs = new Map<number, BatchCodec | undefined>([[0, undefined]]);
 
   constructor(parts: MessageSenderDependencies) {
     this.#parts = parts;
   }
 
-  async send({ topicMessages = [], acks }: ProducerBatch, codec: BatchCodec | undefined): Promise<RecordMetadata[]> {
-    const sends = this.#startNow(topicMessages, codec) ?? (await this.#enqueue(detachMessages(topicMessages), codec));
+  async send({ topicMessages = [], acks, compression }: ProducerBatch): Promise<RecordMetadata[]> {
+    const type = compression ?? 0;
+    const sends = this.#startNow(topicMessages, type) ?? (await this.#enqueue(detachMessages(topicMessages), type));
     if (acks !== 0) return this.#collectResults(sends);
     this.#collectResults(sends).catch(({ message }) =>
       this.#parts.logger.error(`Messages without acknowledgement were not written: ${message}`),
@@ -66,21 +72,28 @@ export class MessageSender {
   }
 
   /** @returns undefined if the call has to wait */
-  #startNow(batches: readonly TopicMessages[], codec: BatchCodec | undefined): PendingSend[] | undefined {
-    const { link, window } = this.#parts;
+  #startNow(batches: readonly TopicMessages[], type: number): PendingSend[] | undefined {
+    const { link, window, limits } = this.#parts;
+    if (!this.#codecs.has(type)) return undefined;
     if (batches.some(({ topic }) => this.#queued.has(topic) || link.view.topic(topic) === undefined)) return undefined;
-    let bytes = 0;
-    for (const { messages } of batches) for (const message of messages) bytes += sizeOf(message);
-    if (bytes > maxWindowBytes || !window.fits(bytes)) return undefined;
+    let [bytes, count, mayBeRefused] = [0, 0, false];
+    for (const { topic, messages } of batches) {
+      for (const size of messages.map(sizeOf)) {
+        bytes += size;
+        mayBeRefused ||= !limits.isKnownToFit(topic, size);
+      }
+      count += messages.length;
+    }
+    if ((mayBeRefused && count > 1) || bytes > maxWindowBytes || !window.fits(bytes)) return undefined;
     const planned = this.#partition(batches);
     if (planned.some((one) => this.#isUnknown(one))) return undefined;
     window.take(bytes);
-    return planned.map((one) => this.#start(one, codec));
+    return planned.map((one) => this.#start(one, this.#codecs.get(type)));
   }
 
-  #enqueue(batches: readonly TopicMessages[], codec: BatchCodec | undefined): Promise<PendingSend[]> {
+  #enqueue(batches: readonly TopicMessages[], type: number): Promise<PendingSend[]> {
     const topics = batches.map(({ topic }) => topic);
-    const started = this.#startAfter(Promise.all(topics.map((topic) => this.#queued.get(topic))), batches, codec);
+    const started = this.#startAfter(Promise.all(topics.map((topic) => this.#queued.get(topic))), batches, type);
     const dequeue = (): void => {
       for (const topic of topics) if (this.#queued.get(topic) === done) this.#queued.delete(topic);
     };
@@ -89,14 +102,15 @@ export class MessageSender {
     return started;
   }
 
-  /** Nothing is sent unless all topics and partitions of the call exist. */
+  /** Nothing is sent unless all topics and partitions of the call exist, and all its messages fit. */
   async #startAfter(
     earlier: Promise<unknown>,
     batches: readonly TopicMessages[],
-    codec: BatchCodec | undefined,
+    type: number,
   ): Promise<PendingSend[]> {
-    const { link, window } = this.#parts;
+    const { link, window, limits } = this.#parts;
     try {
+      if (!this.#codecs.has(type)) this.#codecs.set(type, await codecToSend(type));
       await Promise.all(batches.map(({ topic }) => link.topic(topic, { mayCreate: true })));
     } catch (thrown) {
       throw lookupError(convertError(thrown));
@@ -104,8 +118,13 @@ export class MessageSender {
       await earlier;
     }
     const planned = this.#partition(batches);
-    for (const one of planned)
+    const codec = this.#codecs.get(type);
+    for (const one of planned) {
       if (this.#isUnknown(one)) await converting(() => link.topic(one.topic, { partition: one.partition }));
+      // A single message leaves no gap if the broker refuses it.
+      if (planned.length > 1 && !limits.isKnownToFit(one.topic, one.bytes))
+        await converting(() => limits.check(link, one.topic, recordOf(one), codec));
+    }
     const sends: PendingSend[] = [];
     for (const one of planned) {
       if (window.fits(one.bytes)) window.take(one.bytes);
@@ -141,17 +160,8 @@ export class MessageSender {
     return { topic, message, result };
   }
 
-  async #sendOne({ topic, partition, message }: Planned, codec: BatchCodec | undefined): Promise<SentRecord> {
-    const { key = null, value, headers, timestamp } = message;
-    const record = {
-      key,
-      value,
-      partition,
-      ...(headers && { headers: headersOf(headers) }),
-      // As in kafkajs, the number 0 means now. Retention would delete a message from 1970 at once.
-      timestamp: timestamp ? Number(timestamp) : undefined,
-    };
-    return this.#parts.send(topic, record, codec);
+  async #sendOne(planned: Planned, codec: BatchCodec | undefined): Promise<SentRecord> {
+    return this.#parts.send(planned.topic, recordOf(planned), codec);
   }
 
   async #collectResults(sends: readonly PendingSend[]): Promise<RecordMetadata[]> {
@@ -164,6 +174,7 @@ export class MessageSender {
       if (result.status === 'fulfilled') written.push(result.value);
       else {
         failure ??= result.reason;
+        this.#parts.limits.forget(topic);
         const outcome = result.reason instanceof ClientError ? result.reason.outcome : 'rejected';
         failed.push({ topic, message: originalOf(message), outcome });
       }
@@ -218,6 +229,17 @@ function firstOfEach(written: readonly SentRecord[]): SentRecord[] {
       .sort((one, other) => one.partition - other.partition)
       .filter(({ partition }, at, sorted) => partition !== sorted[at - 1]?.partition),
   );
+}
+
+function recordOf({ partition, message: { key = null, value, headers, timestamp } }: Planned): OutgoingRecord {
+  return {
+    key,
+    value,
+    partition,
+    ...(headers && { headers: headersOf(headers) }),
+    // As in kafkajs, the number 0 means now. Retention would delete a message from 1970 at once.
+    timestamp: timestamp ? Number(timestamp) : undefined,
+  };
 }
 
 function headersOf(headers: NonNullable<Message['headers']>): NonNullable<OutgoingRecord['headers']> {

@@ -1,3 +1,4 @@
+import type { EventNames, producerEvents } from '../events/event-names.ts';
 import type { RetryOptions } from './connection.ts';
 import type { CompressionTypes } from './enums.ts';
 import type {
@@ -86,13 +87,7 @@ type Sender = {
   sendBatch(batch: ProducerBatch): Promise<RecordMetadata[]>;
 };
 
-export type ProducerEvents = {
-  CONNECT: 'producer.connect';
-  DISCONNECT: 'producer.disconnect';
-  REQUEST: 'producer.network.request';
-  REQUEST_TIMEOUT: 'producer.network.request_timeout';
-  REQUEST_QUEUE_SIZE: 'producer.network.request_queue_size';
-};
+export type ProducerEvents = EventNames<typeof producerEvents>;
 
 export type Producer = Sender & {
   connect(): Promise<void>;
