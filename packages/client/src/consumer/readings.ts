@@ -30,12 +30,13 @@ import {
   readTransactionalOptions,
   readWorkOptions,
 } from './consumer-options.ts';
-import { type BatchHandler, BatchWorker } from './group/batch-worker.ts';
+import { BatchWorker } from './group/batch-worker.ts';
 import { GroupConsumer } from './group/group-consumer.ts';
 import { GroupConsumption } from './group/group-consumption.ts';
-import type { GroupReadOptions } from './group/group-options.ts';
+import type { GroupConsumerOptions, GroupReadOptions } from './group/group-options.ts';
 import { GroupReading } from './group/group-reading.ts';
-import { GroupWorker } from './group/group-worker.ts';
+import type { GroupHandler } from './group/group-worker.ts';
+import { KeyedWorker } from './group/keyed-worker.ts';
 import type { BatchOptions, RunOptions } from './group/run-options.ts';
 import { ProcessingTransactions } from './processing-transactions.ts';
 import { PartitionReading } from './read/partition-reading.ts';
@@ -103,28 +104,14 @@ export class Readings {
     );
   }
 
-  run(topics: Topics, given: RunOptions, handler: Handler): ConsumerHandle {
-    return this.start(
-      'run',
-      () => readRunOptions(given),
-      handler,
-      (runner) => {
-        const consumer = this.#join(topics, runner);
-        return new GroupConsumption(runner, consumer, new GroupWorker(runner, consumer, handler));
-      },
-    );
+  run(topics: Topics, given: RunOptions, handler: GroupHandler): ConsumerHandle {
+    const create = this.#inGroup(topics, (runner: Runner<RunOptions>, own) => new KeyedWorker(runner, own, handler));
+    return this.start('run', () => readRunOptions(given), handler, create);
   }
 
-  runBatches(topics: Topics, given: BatchOptions, handler: BatchHandler): ConsumerHandle {
-    return this.start(
-      'runBatches',
-      () => readBatchOptions(given),
-      handler,
-      (runner) => {
-        const consumer = this.#join(topics, runner);
-        return new GroupConsumption(runner, consumer, new BatchWorker(runner, consumer, handler));
-      },
-    );
+  runBatches(topics: Topics, given: BatchOptions, handler: GroupHandler): ConsumerHandle {
+    const create = this.#inGroup(topics, (runner: Runner<BatchOptions>, own) => new BatchWorker(runner, own, handler));
+    return this.start('runBatches', () => readBatchOptions(given), handler, create);
   }
 
   runInTransactions(
@@ -133,23 +120,19 @@ export class Readings {
     given: TransactionalRunOptions,
     handler: TransactionalHandler,
   ): ConsumerHandle {
-    return this.start(
-      'runInTransactions',
-      () => readTransactionalOptions(given),
-      handler,
-      (runner) => {
-        checkTransactionalId(id);
-        const consumer = this.#join(topics, runner, true);
-        const worker = new TransactionalWorker({
-          runner,
-          consumer,
-          handler,
-          retainId: () => this.#transactions.retain(id),
-          transact: (work) => this.processing.transact(id, work, { timeoutMs: runner.options.timeoutMs }),
-        });
-        return new GroupConsumption(runner, consumer, worker);
-      },
-    );
+    const readOptions = (): TransactionalRunOptions & GroupConsumerOptions => {
+      checkTransactionalId(id);
+      return { ...readTransactionalOptions(given), isTransactional: true };
+    };
+    const createWorker = (runner: Runner<TransactionalRunOptions>, consumer: GroupConsumer): TransactionalWorker =>
+      new TransactionalWorker({
+        runner,
+        consumer,
+        handler,
+        retainId: () => this.#transactions.retain(id),
+        transact: (work) => this.processing.transact(id, work, { timeoutMs: runner.options.timeoutMs }),
+      });
+    return this.start('runInTransactions', readOptions, handler, this.#inGroup(topics, createWorker));
   }
 
   work(topics: Topics, given: WorkOptions, handler: Handler): ConsumerHandle {
@@ -161,11 +144,15 @@ export class Readings {
     );
   }
 
-  #join(topics: Topics, { options }: Runner<RunnerOptions & GroupReadOptions>, isTransactional = false): GroupConsumer {
-    return new GroupConsumer(this.#link, new Subscription(topics, options.deadLetterTopic), {
-      ...options,
-      isTransactional,
-    });
+  #inGroup<Options extends RunnerOptions & GroupConsumerOptions>(
+    topics: Topics,
+    createWorker: (runner: Runner<Options>, consumer: GroupConsumer) => { run(): Promise<void> },
+  ): (runner: Runner<Options>) => Consumption {
+    return (runner) => {
+      const { options } = runner;
+      const consumer = new GroupConsumer(this.#link, new Subscription(topics, options.deadLetterTopic), options);
+      return new GroupConsumption(runner, consumer, createWorker(runner, consumer));
+    };
   }
 
   async table(topic: string | Topic<AnyCodec, AnyCodec>, options: TableOptions = {}): Promise<Table<unknown, unknown>> {

@@ -1,6 +1,6 @@
 import { backoffMs, isError } from '@streambus/runtime';
 import { ClientError } from '../support/errors/client-error.ts';
-import { NonRetryableError } from '../support/errors/handler-errors.ts';
+import { NonRetryableError, RetryAfter } from '../support/errors/handler-errors.ts';
 import { maxTimerMs } from '../support/max-timer.ts';
 import type { RetryPolicy } from './handler-options.ts';
 
@@ -9,14 +9,6 @@ export const defaultMaxAttempts = 5;
 
 /** Causes can form a cycle. */
 const maxCauseDepth = 10;
-
-/** The failures of a record. */
-export interface FailureCounts {
-  /** Those that count toward `maxAttempts`. */
-  failures: number;
-  /** Those that only lengthen the backoff; see {@link isCodecOutage}. */
-  outages: number;
-}
 
 /**
  * Whether a handler failed because a codec cannot decode or encode for now, as when a schema registry is down. That
@@ -31,11 +23,30 @@ export function isCodecOutage(thrown: unknown): boolean {
   return false;
 }
 
-/** Counts a failure. @returns whether it is final */
-export function countFailure(policy: RetryPolicy, thrown: unknown, counts: FailureCounts): boolean {
-  if (isCodecOutage(thrown)) counts.outages++;
-  else counts.failures++;
-  return isFinalFailure(policy, thrown, counts.failures);
+/** The attempts of a record, or of records that are retried together. */
+export class Retries {
+  /** The number of the current attempt, or else of the next one. */
+  attempt = 1;
+  /** Set when the handler gets no further attempt, so that only the dead letter is left to write. */
+  final: { readonly cause: unknown } | undefined;
+  /** The failures that count toward `maxAttempts`. */
+  #failures = 0;
+  /** All failures. They lengthen the backoff. */
+  #backoffs = 0;
+
+  /** Counts a failed attempt or dead letter. @returns the delay before the next one; undefined if it has set `final` */
+  count(policy: RetryPolicy, thrown: unknown): number | undefined {
+    if (this.final === undefined) {
+      if (!(thrown instanceof RetryAfter) && isFinalFailure(policy, thrown, this.#failures + 1)) {
+        this.final = { cause: thrown };
+        return undefined;
+      }
+      this.attempt++;
+      if (thrown instanceof RetryAfter) return thrown.delayMs;
+      if (!isCodecOutage(thrown)) this.#failures++;
+    }
+    return retryBackoffMs(policy, ++this.#backoffs);
+  }
 }
 
 /** Whether a record gets no further attempt after this failure. */

@@ -2,13 +2,14 @@ import type { ClusterLink } from '../cluster/cluster-link.ts';
 import type { ConsumerProblem } from '../cluster/outage.ts';
 import type { DecodedRecord, RecordOf } from '../consumer/read/received-record.ts';
 import type { AnyCodec } from '../records/topics/codec.ts';
-import { callHandler } from '../support/closing/current-work.ts';
+import { CurrentWork, toInspectable } from '../support/closing/current-work.ts';
 import { ClientError } from '../support/errors/client-error.ts';
 import { maxTimerMs } from '../support/max-timer.ts';
 import { awaitEach, callSafely, isThenable, withinDeadline } from '../support/options/callbacks.ts';
 import type { Attempt } from './attempt.ts';
 import { type SendRecord, sendDeadLetter } from './dead-letter.ts';
 import type { HandlerOptions } from './handler-options.ts';
+import { Slots } from './slots.ts';
 import { warn } from './warn.ts';
 
 /** Processes a record. If it throws, the record is retried. */
@@ -49,9 +50,8 @@ export class Runner<Options extends RunnerOptions = RunnerOptions> {
   lastError: unknown;
   readonly #method: string;
   readonly #send: SendRecord;
-  /** The calls in progress, in reused slots: a `Set` would cost a fifth of the CPU time of a quick handler. */
-  readonly #running: ({ readonly subject: Subject; readonly sinceMs: number } | undefined)[] = [];
-  readonly #freeSlots: number[] = [];
+  readonly #timeoutMs: number;
+  readonly #running = new Slots<{ readonly subject: Subject; readonly sinceMs: number }>();
   readonly #ended = new AbortController();
 
   /** @param send - sends dead letters */
@@ -60,12 +60,11 @@ export class Runner<Options extends RunnerOptions = RunnerOptions> {
     this.options = options;
     this.#method = method;
     this.#send = send;
+    this.#timeoutMs = options.handlerTimeoutMs ?? Infinity;
   }
 
   get problem(): ConsumerProblem | undefined {
-    const [oldest] = this.#running
-      .filter((each) => each !== undefined)
-      .sort((one, other) => one.sinceMs - other.sinceMs);
+    const [oldest] = this.#running.items.sort((one, other) => one.sinceMs - other.sinceMs);
     if (oldest === undefined || this.options.handlerTimeoutMs !== undefined) return undefined;
     const durationMs = Math.round(this.link.ports.clock.monotonicMs() - oldest.sinceMs);
     if (durationMs < stuckAfterMs) return undefined;
@@ -95,28 +94,29 @@ export class Runner<Options extends RunnerOptions = RunnerOptions> {
    *
    * @param recordOf - the record of a job, which only telemetry needs
    */
-  call(
+  async call(
     subject: Subject,
     attempt: AbortableAttempt,
     handler: () => unknown,
     recordOf?: () => DecodedRecord,
-  ): Promise<unknown> {
+  ): Promise<void> {
     const { link } = this;
-    const slot = this.#freeSlots.pop() ?? this.#running.push(undefined) - 1;
-    const complete = (): unknown => {
-      const result = awaitEach(handler());
-      if (!isThenable(result)) return result;
-      this.#running[slot] = { subject, sinceMs: link.ports.clock.monotonicMs() };
-      return this.#limit(result, subject, attempt);
-    };
-    const onEnd = (): void => {
-      this.#running[slot] = undefined;
-      this.#freeSlots.push(slot);
-    };
-    if (!link.telemetry.isActive) return callHandler(link, complete, onEnd);
-    const records = recordOf === undefined ? recordsOf(subject) : [recordOf()];
-    const call = { method: this.#method, group: this.options.group, records, attempt: attempt.attempt };
-    return callHandler(link, () => link.telemetry.process(call, complete), onEnd);
+    const work = new CurrentWork(link);
+    let slot: number | undefined;
+    try {
+      const isPlain = this.#timeoutMs > maxTimerMs && !link.telemetry.isActive;
+      let result = work.run(isPlain ? handler : () => this.#observe(subject, attempt, handler, recordOf));
+      // This is `awaitEach` without its promise, which would cost a tenth of the CPU time of a quick handler.
+      if (!isThenable(result) && !Array.isArray(result)) return;
+      slot = this.#running.add({ subject, sinceMs: link.ports.clock.monotonicMs() });
+      result = await result;
+      if (isPlain && Array.isArray(result)) await awaitEach(result);
+    } catch (thrown) {
+      throw toInspectable(thrown);
+    } finally {
+      work.isOver = true;
+      if (slot !== undefined) this.#running.delete(slot);
+    }
   }
 
   /** Passes a failure to `onError`, or else emits a warning that names its subject. */
@@ -149,21 +149,27 @@ export class Runner<Options extends RunnerOptions = RunnerOptions> {
     }
   }
 
-  #limit(result: PromiseLike<unknown>, subject: Subject, attempt: AbortableAttempt): PromiseLike<unknown> {
-    const { handlerTimeoutMs: timeoutMs = Infinity } = this.options;
-    if (timeoutMs > maxTimerMs) return result;
+  /** Calls a handler with telemetry and its timeout. */
+  #observe(...[subject, attempt, handler, recordOf]: Parameters<Runner['call']>): unknown {
+    const { telemetry } = this.link;
+    const complete = (): unknown => this.#limit(awaitEach(handler()), subject, attempt);
+    if (!telemetry.isActive) return complete();
+    const records = recordOf === undefined ? recordsOf(subject) : [recordOf()];
+    const call = { method: this.#method, group: this.options.group, records, attempt: attempt.attempt };
+    return telemetry.process(call, complete);
+  }
+
+  #limit(result: unknown, subject: Subject, attempt: AbortableAttempt): unknown {
+    const timeoutMs = this.#timeoutMs;
+    if (timeoutMs > maxTimerMs || !isThenable(result)) return result;
     const timeoutError = (): Error => {
       const error = new ClientError('CLIENT_TIMEOUT', `${nameOf(subject)} has not finished within ${timeoutMs} ms`);
       // Later, so that the timeout is the result even if the handler returns when it is aborted.
       queueMicrotask(() => attempt.timeOut(error));
       return error;
     };
-    return withinDeadline(result, {
-      clock: this.link.ports.clock,
-      timeoutMs,
-      timeoutError,
-      signal: this.#ended.signal,
-    });
+    const { clock } = this.link.ports;
+    return withinDeadline(result, { clock, timeoutMs, timeoutError, signal: this.#ended.signal });
   }
 }
 

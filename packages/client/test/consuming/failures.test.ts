@@ -96,6 +96,24 @@ it.each(methods)('%s leaves out the value of a dead letter that is too large', a
   await expect.poll(() => real.committed(group, name)).toEqual({ 0: 2 });
 });
 
+it.each(methods)('%s retries a dead letter that fails without calling the handler again', async (method) => {
+  // A compacted topic refuses records without a key.
+  const [name, dead] = [await real.topic(), await real.topic(1, { 'cleanup.policy': 'compact' })];
+  const [group, cluster] = [unique('g'), real.connect()];
+  await cluster.send(name, { value: 'coffee' });
+  const errors: unknown[] = [];
+  let calls = 0;
+  start(method, name, { group, deadLetterTopic: dead, retryDelayMs: 1, onError: (error) => errors.push(error) }, () => {
+    calls++;
+    throw new NonRetryableError('no customer');
+  });
+  await expect.poll(() => errors.length).toBeGreaterThan(2);
+  await cluster.admin.configure({ topic: dead }, { 'cleanup.policy': 'delete' });
+  await expect.poll(() => real.committed(group, name)).toEqual({ 0: 1 });
+  await expect.poll(() => real.values(dead)).toEqual(['coffee']);
+  expect(calls).toBe(1);
+});
+
 it.each(methods)('%s skips a NonRetryableError, and does not count a RetryAfter as a failure', async (method) => {
   const [name, dead] = [await real.topic(), await real.topic()];
   await real.connect().send(name, { value: 'coffee' });

@@ -37,14 +37,6 @@ const seekCheckMs = 5000;
 /** The first assignment is often empty, so a consumer without partitions counts as ready only after this time. */
 const emptyAssignmentMs = 1000;
 
-/** Consecutive records of one partition. `work` stands for all of them. */
-export interface TakenRun {
-  readonly records: DecodedRecord[];
-  readonly work: GroupWork;
-  /** The size of their keys and values. */
-  readonly bytes: number;
-}
-
 /** Reads topics in a group. */
 export class GroupConsumer implements Subscriber, Closable {
   readonly options: GroupConsumerOptions;
@@ -255,16 +247,14 @@ export class GroupConsumer implements Subscriber, Closable {
     }
   }
 
-  /** Like {@link take}, for several records of one fetched batch. */
-  takeRun(maxRecords: number, filter?: PartitionFilter): TakenRun | undefined {
+  /** Like {@link take}, for consecutive records of one fetched batch. `work` stands for all of them. */
+  takeRun(maxRecords: number, filter?: PartitionFilter): { records: DecodedRecord[]; work: GroupWork } | undefined {
     if (this.#failure !== undefined) throw this.#failure;
     const taken = this.#reader.take(filter);
     if (taken === undefined) return undefined;
     const records = [taken.record];
     this.#reader.takeRest(records, maxRecords);
-    let bytes = 0;
-    for (const record of records) bytes += record.bytes;
-    return { records, work: this.#begin(records.at(-1) ?? taken.record, taken.batch), bytes };
+    return { records, work: this.#begin(records.at(-1) ?? taken.record, taken.batch) };
   }
 
   /** Resolves when there may be something to take or to do. Call it in the turn in which nothing could be taken. */

@@ -1,230 +1,245 @@
 import type { Timer } from '@streambus/runtime';
-import { abandonedError, CurrentAttempt } from '../../handlers/attempt.ts';
-import { countFailure, retryBackoffMs } from '../../handlers/retry-policy.ts';
-import type { Handler, Runner } from '../../handlers/runner.ts';
+import { type Attempt, abandonedError, CurrentAttempt } from '../../handlers/attempt.ts';
+import type { Runner } from '../../handlers/runner.ts';
+import { Slots } from '../../handlers/slots.ts';
+import { isCorruption } from '../../support/errors/corrupt-batch.ts';
 import { RetryAfter } from '../../support/errors/handler-errors.ts';
-import type { DecodedRecord } from '../read/received-record.ts';
-import { alternate } from './core/alternate.ts';
-import { KeyedQueue } from './core/keyed-queue.ts';
+import type { DecodedRecord, LimitCodec } from '../read/received-record.ts';
 import type { GroupConsumer } from './group-consumer.ts';
-import type { GroupWork } from './group-work.ts';
-import type { HeldPartition } from './held-partition.ts';
-import type { RunOptions } from './run-options.ts';
+import type { BatchOptions, RunOptions } from './run-options.ts';
+import type { Task } from './task.ts';
 
-/** The unfinished records of one partition. */
-interface Backlog {
-  bytes: number;
-  /** How many of them have failed, and wait for a retry or are being retried. */
-  retrying: number;
-}
+/** The tasks of one call of the handler. */
+export type Tasks = readonly [Task, ...Task[]];
 
-/** The memory overhead of a record's objects, excluding its key and value. */
-const recordOverheadBytes = 256;
+/** Gets a record or a batch. If it throws, the records are retried. */
+export type GroupHandler = (given: never, attempt: Attempt) => unknown;
+
 const maxPartitionBytes = 16 * 1024 * 1024;
 /** Above this total, each partition waits for its unfinished records before it gets another one. */
 const maxTotalBytes = 64 * 1024 * 1024;
-/** If this many records of a partition fail, more would probably fail too. */
-const maxRetrying = 1000;
-
-/** A record that was taken. One instance exists per record, so it avoids per-instance closures. */
-class Task {
-  readonly work: GroupWork;
-  readonly backlog: Backlog;
-  /** Records with the same key keep their order. Undefined for a record without a key. */
-  readonly key: string | undefined;
-  readonly bytes: number;
-  /** The record of the latest attempt. */
-  record: DecodedRecord;
-  attempts = 0;
-  failures = 0;
-  outages = 0;
-  isRetrying = false;
-  /** Set while the task waits for a retry. */
-  retry: Timer | undefined;
-  /** Set while it runs. */
-  current: CurrentAttempt | undefined;
-
-  constructor(work: GroupWork, backlog: Backlog) {
-    const { topic, partition, encoded, bytes } = work.record;
-    const { key } = encoded;
-    this.work = work;
-    this.record = work.record;
-    this.backlog = backlog;
-    this.key = key === null ? undefined : `${topic} ${partition} ${key.toString('latin1')}`;
-    this.bytes = recordOverheadBytes + bytes;
-  }
-}
 
 /**
- * Calls a handler for the records of a group, several at a time. It takes a record whenever a handler could start, so a
- * failing record blocks only its key. When too much waits behind it, it blocks its partition, but never another
- * partition.
+ * Calls the handler of a consumer group, `concurrency` at a time, and owns retries and dead letters. A subclass only
+ * divides the records into tasks and calls. A task that fails may block its partition, but never another partition.
  */
-export class GroupWorker {
-  readonly #runner: Runner<RunOptions>;
-  readonly #consumer: GroupConsumer;
-  readonly #handler: Handler;
+export abstract class GroupWorker<Options extends RunOptions | BatchOptions> {
+  protected readonly runner: Runner<Options>;
+  protected readonly consumer: GroupConsumer;
+  /** A partition gets no further records while this many of its tasks are retried. */
+  protected abstract readonly maxRetrying: number;
+  readonly #handler: GroupHandler;
   readonly #concurrency: number;
-  readonly #queue = new KeyedQueue<Task>();
-  readonly #tasks = new Set<Task>();
-  /** Tasks that are next for their key, but whose partition is paused. */
-  readonly #parked = new Set<Task>();
-  /** If handlers fail slowly or a key has a backlog, the queue is never empty, and would starve other partitions. */
-  readonly #next = alternate(
-    () => this.#queue.take(),
-    () => this.#take(),
-  );
-  readonly #backlogs = new WeakMap<HeldPartition, Backlog>();
+  readonly #calls = new Slots<{ readonly tasks: Tasks; readonly attempt: CurrentAttempt }>();
+  /** The tasks that are not in a call. They must not delay a revocation. */
+  readonly #waiting = new Set<Task>();
+  /** The waiting tasks that need only a free slot. */
+  readonly #ready: Task[] = [];
+  /** The waiting tasks that need the end of a backoff or, without a timer, of a pause. */
+  readonly #parked = new Map<Task, Timer | undefined>();
+  /** Ready tasks take turns with new ones. If handlers fail slowly, there are always some. */
+  #prefersReady = false;
   #totalBytes = 0;
-  #running = 0;
-  /** Set while `run` waits because every slot is used. Meanwhile, each handler that ends starts the next one. */
+  /** Set while `run` waits for a call to end. Meanwhile, each call that ends starts the next one. */
   #onFreeSlot: (() => void) | undefined;
   #failure: { readonly thrown: unknown } | undefined;
 
-  constructor(runner: Runner<RunOptions>, consumer: GroupConsumer, handler: Handler) {
-    this.#runner = runner;
-    this.#consumer = consumer;
+  constructor(runner: Runner<Options>, consumer: GroupConsumer, handler: GroupHandler) {
+    this.runner = runner;
+    this.consumer = consumer;
     this.#handler = handler;
     this.#concurrency = runner.options.concurrency ?? 1;
     consumer.onChange = () => this.#review();
   }
 
+  /** Returns new tasks that may start now. @throws ClientError when reading cannot continue */
+  protected abstract take(): Tasks | undefined;
+
+  /** Called when a task has ended, so that those behind it may follow. */
+  protected abstract release(task: Task): void;
+
+  /** What the handler gets. */
+  protected abstract subjectOf(records: DecodedRecord[]): DecodedRecord | DecodedRecord[];
+
   /** Resolves when the consumer takes no more records. @throws ClientError when reading cannot continue */
   async run(): Promise<void> {
-    const consumer = this.#consumer;
-    await consumer.start();
-    for (this.#fill(); this.#failure === undefined && !consumer.isOver; this.#fill()) {
-      if (this.#running < this.#concurrency) await consumer.wait();
+    await this.consumer.start();
+    for (this.#fill(); ; this.#fill()) {
+      const failure = this.#failure;
+      // Records before a corrupt batch may wait behind those in progress. The fetcher repeats that error.
+      if (failure !== undefined && (this.#calls.size === 0 || !isCorruption(failure.thrown))) throw failure.thrown;
+      if (this.consumer.isOver) return;
+      if (failure === undefined && this.#calls.size < this.#concurrency) await this.consumer.wait();
       else await new Promise<void>((resolve) => (this.#onFreeSlot = resolve));
     }
-    if (this.#failure !== undefined) throw this.#failure.thrown;
   }
 
-  /** Starts handlers until all slots are used, or no record can start. */
+  /** Notes a task that cannot start yet. */
+  protected hold(task: Task): void {
+    this.#waiting.add(task);
+  }
+
+  /** Starts a task by itself when a slot is free. */
+  protected enqueue(task: Task): void {
+    this.#waiting.add(task);
+    this.#ready.push(task);
+  }
+
+  /** Changes the backlog of a partition. */
+  protected account({ work: { held } }: Task, bytes: number): void {
+    held.backlogBytes += bytes;
+    this.#totalBytes += bytes;
+    const maxBytes = this.#totalBytes < maxTotalBytes ? maxPartitionBytes : 1;
+    this.consumer.partitions.throttle(held, held.backlogBytes >= maxBytes || held.retrying >= this.maxRetrying);
+  }
+
+  /** Starts calls until all slots are used, or no task can start. */
   #fill(): void {
-    const consumer = this.#consumer;
+    if (this.#failure !== undefined && !isCorruption(this.#failure.thrown)) return;
+    this.#failure = undefined;
     try {
-      while (this.#running < this.#concurrency && this.#failure === undefined && !consumer.yieldIfDue()) {
-        const task = this.#next();
-        if (task === undefined) break;
-        this.#start(task);
+      while (this.#calls.size < this.#concurrency && !this.consumer.yieldIfDue()) {
+        const tasks = this.#next();
+        if (tasks === undefined) break;
+        if (this.#waiting.size > 0) for (const task of tasks) this.#waiting.delete(task);
+        if (tasks.every(mayStart)) void this.#call(tasks);
+        else for (const task of tasks) this.#putAside(task);
       }
     } catch (thrown) {
       this.#failure = { thrown };
     }
   }
 
-  /** Takes records until one is next for its key. */
-  #take(): Task | undefined {
-    for (let work = this.#consumer.take(); work !== undefined; work = this.#consumer.take()) {
-      const backlog = this.#backlogs.get(work.held) ?? { bytes: 0, retrying: 0 };
-      if (backlog.bytes === 0) this.#backlogs.set(work.held, backlog);
-      const task = new Task(work, backlog);
-      this.#tasks.add(task);
-      this.#account(task, task.bytes);
-      if (this.#queue.add(task.key, task)) return task;
-    }
-    return undefined;
+  #next(): Tasks | undefined {
+    this.#prefersReady = !this.#prefersReady;
+    const taken = this.#prefersReady && this.#ready.length > 0 ? undefined : this.take();
+    const ready = taken === undefined ? this.#ready.shift() : undefined;
+    return ready === undefined ? taken : [ready];
   }
 
-  #account({ work, backlog }: Task, bytes: number): void {
-    backlog.bytes += bytes;
-    this.#totalBytes += bytes;
-    const maxBytes = this.#totalBytes < maxTotalBytes ? maxPartitionBytes : 1;
-    this.#consumer.partitions.throttle(work.held, backlog.bytes >= maxBytes || backlog.retrying >= maxRetrying);
-  }
-
-  #start(task: Task): void {
-    if (!this.#tasks.has(task)) this.#queue.finish(task.key);
-    else if (task.work.held.isPaused) this.#parked.add(task);
-    else void this.#try(task);
-  }
-
-  async #try(task: Task): Promise<void> {
-    const consumer = this.#consumer;
-    const handler = this.#handler;
-    if (task.attempts > 0) task.record = task.record.copy();
-    const { record } = task;
-    const current = new CurrentAttempt(++task.attempts);
-    this.#running++;
-    task.current = current;
-    try {
-      const decoding = record.decode(consumer.limitCodec);
-      if (decoding !== undefined) await decoding;
-      if (task.work.isObsolete) this.#end(task, false);
-      else if (task.work.held.isPaused) {
-        task.attempts--;
-        this.#parked.add(task);
-      } else {
-        await this.#runner.call(record, current, () => handler(record, current));
-        this.#end(task, true);
+  async #call(tasks: Tasks): Promise<void> {
+    const first = tasks[0];
+    const attempt = new CurrentAttempt(first.attempt);
+    const slot = this.#calls.add({ tasks, attempt });
+    if (first.final === undefined) {
+      const records = tasks.length === 1 ? first.next() : ([] as DecodedRecord[]).concat(...tasks.map(nextOf));
+      const subject = this.subjectOf(records);
+      try {
+        const decoding = decodeAll(records, this.consumer.limitCodec);
+        if (decoding !== undefined) await Promise.all(decoding);
+        const isCalled = tasks.every(mayStart);
+        // The handler of a batch gets its own array, which it may change.
+        const given = subject === records ? records.slice() : subject;
+        const handler = this.#handler;
+        if (isCalled) await this.runner.call(subject, attempt, () => handler(given as never, attempt));
+        // An aborted handler may return early, also for the partitions that this member keeps.
+        for (const task of tasks) this.#continue(task, isCalled && !attempt.isLost);
+      } catch (thrown) {
+        if (attempt.isLost) for (const task of tasks) this.#putAside(task);
+        else this.#fail(tasks, subject, thrown);
       }
-    } catch (thrown) {
-      await this.#handleFailure(task, thrown);
     }
-    task.current = undefined;
-    this.#running--;
+    if (first.final !== undefined) await this.#deadLetter(first, first.final.cause);
+    this.#calls.delete(slot);
     this.#fill();
-    if (this.#running >= this.#concurrency) return;
+    if (this.#calls.size >= this.#concurrency) return;
     this.#onFreeSlot?.();
     this.#onFreeSlot = undefined;
     // The loop in `run` must wait for the reader instead of the fetcher, or end.
-    if (consumer.isInterrupted || this.#failure !== undefined) consumer.wake();
+    if (this.consumer.isInterrupted || this.#failure !== undefined) this.consumer.wake();
   }
 
-  async #handleFailure(task: Task, thrown: unknown): Promise<void> {
-    const runner = this.#runner;
-    const { work, record, attempts } = task;
-    if (work.held.isAbandoned) return this.#end(task, false);
-    if (thrown instanceof RetryAfter) return this.#postpone(task, thrown.delayMs);
-    if (!work.isObsolete) work.held.noteFailure(record.offset, thrown, runner.link.ports.clock.monotonicMs());
-    runner.report(thrown, record);
-    if (countFailure(runner.options, thrown, task) && (await runner.deadLetter(record, attempts, thrown)))
-      this.#end(task, true);
-    else this.#postpone(task, retryBackoffMs(runner.options, task.failures + task.outages));
+  #fail(tasks: Tasks, subject: DecodedRecord | DecodedRecord[], thrown: unknown): void {
+    const { link, options } = this.runner;
+    if (!(thrown instanceof RetryAfter)) {
+      for (const { work, first } of tasks)
+        if (!work.isObsolete) work.held.noteFailure(first.offset, thrown, link.ports.clock.monotonicMs());
+      this.runner.report(thrown, subject);
+    }
+    for (const task of tasks) {
+      const delayMs = task.count(options, thrown);
+      if (delayMs !== undefined) this.#postpone(task, delayMs);
+      else if (tasks.length > 1 || task.bisect()) {
+        // Only a record that fails on its own becomes a dead letter.
+        task.final = undefined;
+        this.#putAside(task);
+      }
+    }
   }
 
-  /** Schedules a retry. Other records may start meanwhile, except those with the same key. */
+  async #deadLetter(task: Task, cause: unknown): Promise<void> {
+    if (await this.runner.deadLetter(task.first, task.attempt, cause)) this.#continue(task, true);
+    else this.#postpone(task, task.count(this.runner.options, cause) ?? 0);
+  }
+
+  /** @param isProcessed - whether the records of its last attempt are done */
+  #continue(task: Task, isProcessed: boolean): void {
+    if (!isProcessed || task.advance()) this.#putAside(task);
+    else this.#end(task, true);
+  }
+
+  /** Lets a task wait until it may start, or gives it back. */
+  #putAside(task: Task): void {
+    if (task.work.isObsolete) this.#end(task, false);
+    else if (task.work.held.isPaused) this.#park(task, undefined);
+    else this.enqueue(task);
+  }
+
   #postpone(task: Task, delayMs: number): void {
     if (task.work.isObsolete) {
       this.#end(task, false);
       return;
     }
-    if (!task.isRetrying) task.backlog.retrying++;
+    if (!task.isRetrying) task.work.held.retrying++;
     task.isRetrying = true;
-    this.#account(task, 0);
-    task.retry = this.#runner.link.ports.clock.setTimer(delayMs, () => {
-      task.retry = undefined;
-      this.#queue.again(task);
-      this.#consumer.wake();
+    this.account(task, 0);
+    const timer = this.runner.link.ports.clock.setTimer(delayMs, () => {
+      this.#unpark(task);
+      this.consumer.wake();
     });
+    this.#park(task, timer);
+  }
+
+  #park(task: Task, timer: Timer | undefined): void {
+    this.#waiting.add(task);
+    this.#parked.set(task, timer);
+  }
+
+  #unpark(task: Task): void {
+    this.#parked.get(task)?.cancel();
+    this.#parked.delete(task);
+    this.enqueue(task);
   }
 
   #end(task: Task, isProcessed: boolean): void {
-    this.#remove(task, isProcessed);
-    this.#queue.finish(task.key);
-  }
-
-  #remove(task: Task, isProcessed: boolean): void {
-    this.#tasks.delete(task);
-    if (task.isRetrying) task.backlog.retrying--;
-    this.#account(task, -task.bytes);
+    if (task.isRetrying) task.work.held.retrying--;
+    this.account(task, -task.bytes);
     if (isProcessed) task.work.finish();
     else task.work.abandon();
+    this.release(task);
   }
 
-  /** Gives back obsolete records that have not started, aborts abandoned handlers, and requeues resumed records. */
+  /** Aborts abandoned handlers, resumes tasks, and gives back obsolete ones. Those end when it is their turn. */
   #review(): void {
-    for (const task of this.#tasks) {
-      const { work, current, retry } = task;
-      if (current !== undefined && retry === undefined) {
-        if (work.held.isAbandoned) current.abort(abandonedError(work.held));
-      } else if (work.isObsolete) {
-        retry?.cancel();
-        // A task that waits in the queue is skipped there, which lets the next one with its key start.
-        if (retry !== undefined || this.#parked.delete(task)) this.#end(task, false);
-        else this.#remove(task, false);
-      } else if (!work.held.isPaused && this.#parked.delete(task)) this.#queue.again(task);
-    }
+    for (const { tasks, attempt } of this.#calls.items)
+      for (const { work } of tasks) if (work.held.isAbandoned) attempt.abort(abandonedError(work.held));
+    for (const [task, timer] of this.#parked)
+      if (task.work.isObsolete || (timer === undefined && task.mayStart)) this.#unpark(task);
+    for (const { work } of this.#waiting) if (work.isObsolete) work.abandon();
   }
+}
+
+const mayStart = (task: Task): boolean => task.mayStart;
+const nextOf = (task: Task): DecodedRecord[] => task.next();
+
+/** @returns the promises of asynchronous codecs, if there are any */
+function decodeAll(records: readonly DecodedRecord[], limit: LimitCodec): Promise<unknown>[] | undefined {
+  let pending: Promise<unknown>[] | undefined;
+  for (const record of records) {
+    const decoding = record.decode(limit);
+    if (decoding === undefined) continue;
+    pending ??= [];
+    pending.push(decoding);
+  }
+  return pending;
 }

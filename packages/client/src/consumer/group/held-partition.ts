@@ -45,6 +45,10 @@ export class HeldPartition implements TopicPartition {
   isPaused = false;
   /** Whether no more records are taken because earlier ones wait, for example for a retry. */
   isThrottled = false;
+  /** The size of the records that a worker has taken and not finished. */
+  backlogBytes = 0;
+  /** How many of its tasks have failed, and wait for a retry or are being retried. */
+  retrying = 0;
   /** Whether the partition is being revoked, so that no more of its records should start. */
   isMoving = false;
   /** Whether another member may already own the partition. */

@@ -9,7 +9,7 @@ import { ClientError } from '../../support/errors/client-error.ts';
 import { RetryAfter } from '../../support/errors/handler-errors.ts';
 import { type Attempt, abandonedError, CurrentAttempt } from '../attempt.ts';
 import { asRawTopic, isTooLarge, omissions, toDeadLetter } from '../dead-letter.ts';
-import { countFailure, type FailureCounts, retryBackoffMs } from '../retry-policy.ts';
+import { Retries, retryBackoffMs } from '../retry-policy.ts';
 import type { Runner } from '../runner.ts';
 import { DeferredSeeks, type RecordPlace } from './deferred-seeks.ts';
 import { maxTransactionRecords, type TransactionInputs } from './transaction-inputs.ts';
@@ -33,12 +33,17 @@ export interface TransactionalWorkerDependencies {
 }
 
 /** The retry state of a record whose handler threw. It outlives the aborted transactions. */
-interface Retry extends FailureCounts, RecordPlace {
-  attempts: number;
-  /** Set when the next transaction writes a dead letter instead of calling the handler. */
-  final: { readonly cause: unknown } | undefined;
+class Retry extends Retries implements RecordPlace {
+  readonly offset: number;
+  readonly timestamp: number;
   /** An index of `omissions`. */
-  omission: number;
+  omission = 0;
+
+  constructor({ offset, timestamp }: RecordPlace) {
+    super();
+    this.offset = offset;
+    this.timestamp = timestamp;
+  }
 }
 
 /** Processes records in one transaction after the other. A failing record delays only its own partition. */
@@ -167,7 +172,7 @@ export class TransactionalWorker {
       this.#processed.add(held);
       return;
     }
-    const attempt = new CurrentAttempt((retry?.attempts ?? 0) + 1);
+    const attempt = new CurrentAttempt(retry?.attempt ?? 1);
     this.#current = { work, attempt };
     // The partition may have been lost while the record was being decoded.
     if (held.isAbandoned) throw abandonedError(held);
@@ -180,7 +185,7 @@ export class TransactionalWorker {
         return calls.has(result) ? undefined : result;
       });
     } else if (deadLetterTopic !== undefined) {
-      const failed = { record, group, attempts: retry.attempts, cause: retry.final.cause };
+      const failed = { record, group, attempts: retry.attempt, cause: retry.final.cause };
       await transaction.send(asRawTopic(deadLetterTopic), toDeadLetter(failed, omissions[retry.omission]));
     }
     this.#processed.add(held);
@@ -211,31 +216,18 @@ export class TransactionalWorker {
     if (held.isAbandoned) return;
     this.#maxRecords = Math.ceil(this.#maxRecords / 4);
     const retries = this.#retries.get(held) ?? new Map<string, Retry>();
-    const { offset, timestamp } = record;
-    const retry = retries.get(id) ?? {
-      offset,
-      timestamp,
-      attempts: 0,
-      failures: 0,
-      outages: 0,
-      final: undefined,
-      omission: 0,
-    };
+    const retry = retries.get(id) ?? new Retry(record);
     this.#retries.set(held, retries.set(id, retry));
-    if (retry.final === undefined) retry.attempts++;
-    else if (isTooLarge(thrown) && retry.omission < omissions.length - 1) {
+    if (retry.final !== undefined && isTooLarge(thrown) && retry.omission < omissions.length - 1) {
       retry.omission++;
       return;
     }
-    if (thrown instanceof RetryAfter) {
-      this.#postpone(held, retry, thrown.delayMs);
-      return;
+    if (!(thrown instanceof RetryAfter)) {
+      if (!this.#seeks.maySkip(held, retry)) held.noteFailure(record.offset, thrown, link.ports.clock.monotonicMs());
+      this.#runner.report(thrown, record);
     }
-    if (!this.#seeks.maySkip(held, retry)) held.noteFailure(offset, thrown, link.ports.clock.monotonicMs());
-    this.#runner.report(thrown, record);
-    const isFinal = countFailure(options, thrown, retry);
-    if (retry.final === undefined && isFinal) retry.final = { cause: thrown };
-    else this.#postpone(held, retry, retryBackoffMs(options, retry.failures + retry.outages));
+    const delayMs = retry.count(options, thrown);
+    if (delayMs !== undefined) this.#postpone(held, retry, delayMs);
   }
 
   /** Otherwise, a later seek back to a record that has failed for good would pass it without calling the handler. */

@@ -1,35 +1,39 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 
-/** Application code that `close` waits for, such as a record handler. */
-export interface CurrentWork {
-  isOver: boolean;
-  readonly client: object;
-  readonly outer: CurrentWork | undefined;
-}
-
 const current = new AsyncLocalStorage<CurrentWork | undefined>();
 
-const begin = (client: object): CurrentWork => ({ client, isOver: false, outer: current.getStore() });
+/** Application code that `close` waits for, such as a record handler. */
+export class CurrentWork {
+  isOver = false;
+  readonly client: object;
+  readonly outer: CurrentWork | undefined = current.getStore();
 
-/** Calls a handler. While it runs, {@link isCalledByWork} is true for everything that it calls and awaits. */
+  constructor(client: object) {
+    this.client = client;
+  }
+
+  /** Until `isOver` is set, {@link isCalledByWork} is true for everything that the code calls and awaits. */
+  run<Result>(code: () => Result): Result {
+    return current.run(this, code);
+  }
+}
+
 export async function callHandler<Result>(
   client: object,
   handler: () => Result | Promise<Result>,
-  onEnd?: () => unknown,
 ): Promise<Awaited<Result>> {
-  const work = begin(client);
+  const work = new CurrentWork(client);
   try {
-    return await current.run(work, handler);
+    return await work.run(handler);
   } catch (thrown) {
     throw toInspectable(thrown);
   } finally {
     work.isOver = true;
-    onEnd?.();
   }
 }
 
 /** Callers classify failures with `instanceof`, which throws for a revoked proxy. */
-function toInspectable(thrown: unknown): unknown {
+export function toInspectable(thrown: unknown): unknown {
   try {
     if (thrown !== undefined && thrown !== null) Object.getPrototypeOf(thrown);
     return thrown;
@@ -40,7 +44,7 @@ function toInspectable(thrown: unknown): unknown {
 
 /** Like {@link callHandler}, for the body of the calling loop. The caller uses `isOver` to mark when the body runs. */
 export function enterLoop(client: object): CurrentWork {
-  const work = begin(client);
+  const work = new CurrentWork(client);
   current.enterWith(work);
   return work;
 }

@@ -14,3 +14,7 @@ export function corruptBatchError(
     `${place} has a wrong checksum: it was corrupted on the broker's disk or in transit`,
   );
 }
+
+export function isCorruption(thrown: unknown): boolean {
+  return thrown instanceof ClientError && thrown.code === 'CLIENT_CORRUPT';
+}

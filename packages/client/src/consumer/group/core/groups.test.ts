@@ -10,7 +10,6 @@ import {
   withoutMoving,
 } from './assignors.ts';
 import { decodeAssignment, encodeAssignment, encodeSubscription, readMembers } from './consumer-protocol.ts';
-import { KeyedQueue } from './keyed-queue.ts';
 import { PartitionProgress } from './partition-progress.ts';
 
 const partitionsOf = (topic: string, count: number) =>
@@ -120,20 +119,6 @@ it('commits up to the first record that is not finished', () => {
   expect(progress.position?.offset).toBe(3);
   progress.finish(steps[3] as (typeof steps)[number]);
   expect([progress.position?.offset, progress.size]).toEqual([5005, 0]);
-});
-
-it('begins records with one key one after the other, and others at once', () => {
-  const queue = new KeyedQueue<string>();
-  expect(['a1', 'a2', 'b1', 'a3'].filter((item) => queue.add(item[0], item))).toEqual(['a1', 'b1']);
-  expect([queue.add(undefined, 'x'), queue.take()]).toEqual([true, undefined]);
-  queue.again('a1');
-  expect([queue.take(), queue.take()]).toEqual(['a1', undefined]);
-  queue.finish('a');
-  expect(queue.take()).toBe('a2');
-  queue.finish('a');
-  expect(queue.take()).toBe('a3');
-  queue.finish('a');
-  expect(queue.add('a', 'a4')).toBe(true);
 });
 
 it('asks an assignor of the application for each topic, and refuses one that forgets or repeats a partition', () => {
