@@ -9,14 +9,11 @@ import type { ProcessingTransaction } from './consumer/processing-transactions.t
 import { Readings } from './consumer/readings.ts';
 import { closeWithin } from './handlers/consumer-handle.ts';
 import { Producer } from './producer/producer.ts';
-import type { Sending, SendOptions } from './producer/sending.ts';
+import type { Sending } from './producer/sending.ts';
 import { TopicSender } from './producer/topic-sender.ts';
 import { type TransactionOptions, Transactions } from './producer/transactions/transactions.ts';
 import type { Queue, QueueOptions } from './queues/queue.ts';
 import { Queues } from './queues/queues.ts';
-import type { OutgoingRecord } from './records/outgoing-record.ts';
-import type { AnyCodec } from './records/topics/codec.ts';
-import type { Topic } from './records/topics/topic.ts';
 import type { Abandoned } from './support/closing/close-error.ts';
 import type { CloseOptions, Deadline } from './support/closing/deadline.ts';
 import { readOptions } from './support/options/check-options.ts';
@@ -99,13 +96,8 @@ export function createCluster(
     });
   return {
     admin: createAdmin(link),
-    send: (topic: string | Topic<AnyCodec, AnyCodec>, record: OutgoingRecord, options?: SendOptions) =>
-      sender.send(topic, record, options),
-    sendAll: (
-      topic: string | Topic<AnyCodec, AnyCodec>,
-      records: Iterable<OutgoingRecord> | AsyncIterable<OutgoingRecord>,
-      options?: SendOptions,
-    ) => sender.sendAll(topic, records, options),
+    send: (topic, record, options) => sender.send(topic, record, options),
+    sendAll: (topic, records, options) => sender.sendAll(topic, records, options),
     queue: (name, options) => queues.open(name, options),
     ping: (options) => ping(link, options),
     ...consumingOf(readings),

@@ -161,8 +161,8 @@ async function groupRef(transport: AdminTransport, group: string): Promise<Group
 }
 
 function toTarget(position: ResetPosition, nowMs: number): OffsetTarget {
-  if (position === 'earliest') return { kind: 'beginning' };
-  if (position === 'latest') return { kind: 'end' };
+  if (position === 'beginning' || position === 'earliest') return { kind: 'beginning' };
+  if (position === 'end' || position === 'latest') return { kind: 'end' };
   if (isDate(position) && position.getTime() >= 0) return { kind: 'time', timestamp: position.getTime() };
   const [[key, value] = [], ...others] = Object.entries(position ?? {});
   if (others.length === 0 && typeof value === 'number' && Number.isSafeInteger(value)) {
@@ -171,7 +171,7 @@ function toTarget(position: ResetPosition, nowMs: number): OffsetTarget {
     if (key === 'offset' && value >= 0) return { kind: 'offset', offset: value };
     if (key === 'last' && value >= 0) return { kind: 'last', records: value };
   }
-  const allowed = "'earliest', 'latest', a Date, { offset } or { last } from 0, or { by } or { byMs } with an integer";
+  const allowed = "'beginning', 'end', a Date, { offset } or { last } from 0, or { by } or { byMs } with an integer";
   const isInvalidDate = isDate(position) && Number.isNaN(position.getTime());
   const shown = isInvalidDate ? 'an invalid Date' : JSON.stringify(position);
   throw new ClientError('CLIENT_INVALID', `the position is ${shown}; it must be ${allowed}`);

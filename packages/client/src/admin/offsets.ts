@@ -2,6 +2,7 @@ import { isDate } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import type { TopicPartition } from '../records/topic-partition.ts';
 import { ClientError } from '../support/errors/client-error.ts';
+import { check } from '../support/options/schemas.ts';
 import {
   deleteRecords as deleteAtLeaders,
   type ListOffsetsOptions,
@@ -19,10 +20,10 @@ export interface PartitionOffset {
   readonly offset: number;
 }
 
-/** The earliest offset, the log end offset, or the first offset at or after a time. */
-export type Position = 'earliest' | 'latest' | Date;
+/** The oldest record, the end, or the first record at or after a time. `earliest` and `latest` are Kafka's names. */
+export type Position = 'beginning' | 'end' | 'earliest' | 'latest' | Date;
 
-const timestamps = { latest: logEnd, earliest: logStart } as const;
+const timestamps = { beginning: logStart, end: logEnd, earliest: logStart, latest: logEnd } as const;
 
 export async function findOffsets(
   link: ClusterLink,
@@ -32,11 +33,7 @@ export async function findOffsets(
 ): Promise<readonly PartitionOffset[]> {
   // Negative timestamps have special meanings in the protocol.
   const timestamp = isDate(position) ? Math.max(0, position.getTime()) : timestamps[position];
-  if (timestamp === undefined || Number.isNaN(timestamp))
-    throw new ClientError(
-      'CLIENT_INVALID',
-      `the position is ${String(position)}; it must be earliest, latest or a Date`,
-    );
+  check('the position', position, [() => Number.isInteger(timestamp), "'beginning', 'end' or a valid Date"]);
   await refreshCached(link, [topic]);
   const partitions = (await link.topic(topic)).partitions.map(({ index }) => ({ topic, partition: index }));
   const options = { committed, timeoutMs: link.settings.requestTimeoutMs };

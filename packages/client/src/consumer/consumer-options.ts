@@ -5,6 +5,7 @@ import type { TransactionalRunOptions } from '../handlers/transactions/transacti
 import { isTopic } from '../records/topics/subscription.ts';
 import { copyTopic } from '../records/topics/topic.ts';
 import { invalid } from '../support/errors/client-error.ts';
+import { maxTimerMs } from '../support/max-timer.ts';
 import { milliseconds, optional, required } from '../support/options/schemas.ts';
 import type { Assign } from './group/core/assignors.ts';
 import type { GroupReadOptions } from './group/group-options.ts';
@@ -50,6 +51,7 @@ const member = () => ({
   assign: optional<Assign>(is.function),
   onAssigned: callback(),
   onRevoked: callback(),
+  sessionTimeoutMs: optional<number>(is.integer(1000, maxTimerMs)),
   rebalanceTimeoutMs: optional<number>(milliseconds(1)),
   ...reading(),
 });

@@ -4,11 +4,12 @@ import type { TransactionalRunOptions } from '../handlers/transactions/transacti
 import type { Transaction } from '../producer/transactions/transactional-producer.ts';
 import type { AnyCodec, OutputOf } from '../records/topics/codec.ts';
 import type { TopicSelector } from '../records/topics/subscription.ts';
-import type { Topic } from '../records/topics/topic.ts';
+import type { raw } from '../records/topics/codecs.ts';
+import type { RawValue, Topic } from '../records/topics/topic.ts';
 import type { GroupReadOptions } from './group/group-options.ts';
 import type { BatchOptions, RunOptions } from './group/run-options.ts';
 import type { ReadOptions } from './read/read-options.ts';
-import type { ReceivedRecord, RecordFrom, RecordOf } from './read/received-record.ts';
+import type { RecordFrom, RecordOf } from './read/received-record.ts';
 import type { Reading, Readings } from './readings.ts';
 import type { WorkOptions } from './share/work-options.ts';
 import type { Table, TableOptions } from './table.ts';
@@ -23,16 +24,15 @@ export interface Consuming {
    * ```
    *
    * With a `group`, the members of that group share the partitions, and a record counts as processed when the loop asks
-   * for the next one.
+   * for the next one. Overlapping calls of the iterator resolve in order, as those of an async generator do. Without
+   * `until`, `return()` ends the pending ones instead of waiting for a record.
    *
    * @throws ClientError `CLIENT_INVALID` at once; others in the loop
    */
-  read<Key extends AnyCodec, Value extends AnyCodec>(
-    topic: Topic<Key, Value>,
+  read<Key extends AnyCodec = typeof raw, Value extends AnyCodec = RawValue>(
+    topic: string | Topic<Key, Value>,
     options?: ReadOptions | GroupReadOptions,
   ): Reading<RecordOf<Key, Value>>;
-  /** Reads raw bytes from a topic given by name. */
-  read(topic: string, options?: ReadOptions | GroupReadOptions): Reading<ReceivedRecord>;
   /** Reads several topics, or those that match a pattern, as a member of a group. */
   read<Selector extends TopicSelector>(
     topics: Selector | readonly Selector[],
@@ -116,11 +116,10 @@ export interface Consuming {
    *
    * @throws ClientError
    */
-  table<Key extends AnyCodec, Value extends AnyCodec>(
-    topic: Topic<Key, Value>,
+  table<Key extends AnyCodec = typeof raw, Value extends AnyCodec = RawValue>(
+    topic: string | Topic<Key, Value>,
     options?: TableOptions,
   ): Promise<Table<NonNullable<OutputOf<Key>>, NonNullable<OutputOf<Value>>>>;
-  table(topic: string, options?: TableOptions): Promise<Table<Buffer, Buffer>>;
 }
 
 /** Readers are untyped internally. The signatures above derive the record types from each topic's codecs. */

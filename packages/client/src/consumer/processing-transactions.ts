@@ -7,37 +7,32 @@ import type { Transaction } from '../producer/transactions/transactional-produce
 import type { TransactionOptions, Transactions } from '../producer/transactions/transactions.ts';
 import type { AnyCodec } from '../records/topics/codec.ts';
 import { toTopic } from '../records/topics/subscription.ts';
-import type { Topic } from '../records/topics/topic.ts';
+import type { raw } from '../records/topics/codecs.ts';
+import type { RawValue, Topic } from '../records/topics/topic.ts';
 import { ClientError } from '../support/errors/client-error.ts';
 import { awaitEach } from '../support/options/callbacks.ts';
 import { onAbort } from '../support/options/on-abort.ts';
 import { readProcessOptions } from './consumer-options.ts';
 import { GroupConsumer } from './group/group-consumer.ts';
 import type { GroupReadOptions } from './group/group-options.ts';
-import type { ReceivedRecord, RecordOf } from './read/received-record.ts';
+import type { RecordOf } from './read/received-record.ts';
 
 /** A transaction that can also read. */
 export interface ProcessingTransaction extends Transaction {
   /**
    * Processes the available records of a group sequentially, waiting for at least one. They count as processed only if
-   * the transaction commits, so each has its results written exactly once.
+   * the transaction commits, so each has its results written exactly once. The transaction is aborted if this call rejects,
+   * even if the error is caught, or if its function returns while a record is being processed.
    *
    * @returns the number of records; 0 when the client is closed or `signal` is aborted
    * @throws ClientError `CLIENT_CLOSED` if it is called repeatedly while the client closes
    */
-  process<Key extends AnyCodec, Value extends AnyCodec>(
-    topic: Topic<Key, Value>,
+  process<Key extends AnyCodec = typeof raw, Value extends AnyCodec = RawValue>(
+    topic: string | Topic<Key, Value>,
     options: GroupReadOptions,
     handler: (record: RecordOf<Key, Value>) => unknown,
   ): Promise<number>;
-  process(topic: string, options: GroupReadOptions, handler: (record: ReceivedRecord) => unknown): Promise<number>;
 }
-
-type Process = (
-  topic: string | Topic<AnyCodec, AnyCodec>,
-  options: GroupReadOptions,
-  handler: (record: RecordOf<AnyCodec, AnyCodec>) => unknown,
-) => Promise<number>;
 
 interface StartingConsumer {
   readonly consumer: GroupConsumer;
@@ -104,7 +99,7 @@ export class ProcessingTransactions {
   }
 
   #extend(id: string, transaction: Transaction, inputs: TransactionInputs): ProcessingTransaction {
-    const process: Process = async (given, givenOptions, handler) => {
+    const process: ProcessingTransaction['process'] = async (given, givenOptions, handler) => {
       try {
         const options = readProcessOptions(givenOptions);
         checkHandler('the handler of process', handler);
@@ -117,7 +112,7 @@ export class ProcessingTransactions {
         // An earlier call may have created the consumer, with another signal.
         const stopListening = options.signal && onAbort(options.signal, () => void consumer.close());
         return await started
-          .then(() => inputs.process(transaction, consumer, ({ record }) => awaitEach(handler(record))))
+          .then(() => inputs.process(transaction, consumer, ({ record }) => awaitEach(handler(record as never))))
           .finally(() => {
             stopListening?.();
             if (isBroken(consumer)) void consumer.close();

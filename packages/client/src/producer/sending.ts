@@ -1,7 +1,8 @@
 import type { PingOptions } from '../cluster/ping.ts';
-import type { OutgoingRecord, SentRecord } from '../records/outgoing-record.ts';
+import type { SentRecord } from '../records/outgoing-record.ts';
 import type { AnyCodec } from '../records/topics/codec.ts';
-import type { RecordFor, Topic } from '../records/topics/topic.ts';
+import type { raw } from '../records/topics/codecs.ts';
+import type { RawValue, RecordFor, Topic } from '../records/topics/topic.ts';
 
 export interface SendOptions {
   /**
@@ -16,38 +17,32 @@ export interface SendOptions {
 export interface Sending {
   /**
    * Sends a record. Records that are sent at about the same time are batched. Records of one partition keep their
-   * order.
+   * order. A topic that is given by name takes strings and bytes.
    *
    * Resolves when all in-sync replicas have the record. If it rejects, `outcome` of the error is `rejected` for a
    * record that was certainly not written, and `unknown` for one that may have been.
    *
+   * The record and its bytes can be reused at once, but an asynchronous codec may read its value later.
+   *
    * @throws ClientError
    */
-  send<Key extends AnyCodec, Value extends AnyCodec>(
-    topic: Topic<Key, Value>,
+  send<Key extends AnyCodec = typeof raw, Value extends AnyCodec = RawValue>(
+    topic: string | Topic<Key, Value>,
     record: RecordFor<Key, Value>,
     options?: SendOptions,
   ): Promise<SentRecord>;
-  /** Sends a string or bytes to a topic given by name. */
-  send(topic: string, record: OutgoingRecord, options?: SendOptions): Promise<SentRecord>;
   /**
    * Sends many records, such as the lines of a file, as fast as the cluster accepts them. At most half of
-   * `maxBufferedBytes` is read ahead.
+   * `maxBufferedBytes` is read ahead. The records are not copied, so do not change them until the call has settled.
    *
    * @returns the number of records, once all in-sync replicas have them
    * @throws ClientError the first error, after which no more records are read from `records`. Earlier records and some
    * later ones may have been written
    * @throws what `records` has thrown, once all earlier records are written
    */
-  sendAll<Key extends AnyCodec, Value extends AnyCodec>(
-    topic: Topic<Key, Value>,
+  sendAll<Key extends AnyCodec = typeof raw, Value extends AnyCodec = RawValue>(
+    topic: string | Topic<Key, Value>,
     records: Iterable<RecordFor<Key, Value>> | AsyncIterable<RecordFor<Key, Value>>,
-    options?: SendOptions,
-  ): Promise<number>;
-  /** Sends strings or bytes to a topic given by name. */
-  sendAll(
-    topic: string,
-    records: Iterable<OutgoingRecord> | AsyncIterable<OutgoingRecord>,
     options?: SendOptions,
   ): Promise<number>;
   /**

@@ -5,6 +5,7 @@ import { closedError } from '../cluster/connections.ts';
 import { deliveryHeaders, deliveryOptionOf } from '../records/delivery-options.ts';
 import {
   checkFields,
+  checkForwarded,
   copyRecord,
   detachRecord,
   type OutgoingRecord,
@@ -116,6 +117,7 @@ export class TopicSender {
 
   async #sendObserved(topic: AnyTopic, record: AnyRecord, options: SendOptions | undefined): Promise<SentRecord> {
     checkFields(record);
+    checkForwarded(nameOf(topic), record);
     return await this.#link.telemetry.send(nameOf(topic), record, (traced) => this.#send(topic, traced, options));
   }
 
@@ -144,6 +146,7 @@ export class TopicSender {
     try {
       if (this.#isClosed) throw closedError();
       checkFields(given);
+      checkForwarded(nameOf(topic), given);
       const record = inject === undefined ? given : inject(given);
       if (typeof topic === 'string' && deliveryOptionOf(record) === undefined && !this.#preparing.has(topic))
         this.#producer.add(topic, record as OutgoingRecord, undefined, receipt, wallTimeMs);

@@ -51,6 +51,14 @@ export function checkFields(record: OutgoingRecord<unknown, unknown>): void {
   }
 }
 
+/** Warns of `{ ...record }` for another topic, whose `partition` may be either chosen or copied by accident. */
+export function checkForwarded(topic: string, record: OutgoingRecord<unknown, unknown>): void {
+  if ('topic' in record && record.topic !== topic && record.partition !== undefined)
+    warnOnce(
+      `a record of ${record.topic} is sent to ${topic} with its partition number, whatever its key; add partition: undefined to partition it by key, or pass only the fields that you need`,
+    );
+}
+
 /** Copies the fields of a record, also if they are getters. */
 export function copyRecord<Key, Value>(record: OutgoingRecord<Key, Value>): OutgoingRecord<Key, Value> {
   const { key, value, headers, timestamp, partition, delayMs, deduplicate } = record;

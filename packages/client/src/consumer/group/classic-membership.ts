@@ -22,7 +22,7 @@ import {
   type MemberSettings,
   type Membership,
   type PartitionOwner,
-  sessionTimeoutMs,
+  defaultSessionTimeoutMs,
 } from './membership.ts';
 import { Pause } from './pause.ts';
 
@@ -73,7 +73,6 @@ const eager: Strategy = {
   isCooperative: false,
 };
 
-const defaultTiming: ClassicTiming = { sessionTimeoutMs, heartbeatMs: 3000, growthMs: 60_000 };
 /** The interval while a topic is missing, which may be so new that not every broker knows it yet. */
 const missingTopicMs = 5000;
 
@@ -116,8 +115,9 @@ export class ClassicMembership implements Membership {
   ) {
     this.#link = link;
     this.#host = host;
-    this.#timing = host?.timing ?? defaultTiming;
-    const { groupId, instanceId, rebalanceTimeoutMs, assign } = settings;
+    const { groupId, instanceId, sessionTimeoutMs = defaultSessionTimeoutMs, rebalanceTimeoutMs, assign } = settings;
+    const heartbeatMs = Math.min(sessionTimeoutMs / 10, 3000);
+    this.#timing = host?.timing ?? { sessionTimeoutMs, heartbeatMs, growthMs: 60_000 };
     this.#protocol = new ClassicProtocol(link, connectionId, {
       groupId,
       instanceId,

@@ -15,6 +15,11 @@ export interface GroupReadOptions extends ReadLimits {
   /** A custom assignor. All members must use the same one. Default: the coordinator assigns the partitions. */
   readonly assign?: Assign | undefined;
   /**
+   * How long the group keeps the partitions of a silent member, in milliseconds. It selects the classic protocol, because
+   * with KIP-848 it is a setting of the cluster. Default 45,000.
+   */
+  readonly sessionTimeoutMs?: number | undefined;
+  /**
    * How long the work on a record may take when its partition moves to another member, in milliseconds. Default
    * 300,000.
    */

@@ -135,8 +135,8 @@ export abstract class GroupWorker<Options extends RunOptions | BatchOptions> {
         // An aborted handler may return early, also for the partitions that this member keeps.
         for (const task of tasks) this.#continue(task, isCalled && !attempt.isLost);
       } catch (thrown) {
-        if (attempt.isLost) for (const task of tasks) this.#putAside(task);
-        else this.#fail(tasks, subject, thrown);
+        // The failure of an aborted handler says nothing about its records.
+        this.#fail(tasks, subject, attempt.isLost ? new RetryAfter(0) : thrown);
       }
     }
     if (first.final !== undefined) await this.#deadLetter(first, first.final.cause);

@@ -7,7 +7,7 @@ import type { Lease } from './lease.ts';
  * How long a coordinator keeps a silent member. The classic protocol requests it, and it is the default with KIP-848. A
  * member that has had no response for this long gives up its partitions, because others may have them by now.
  */
-export const sessionTimeoutMs = 45_000;
+export const defaultSessionTimeoutMs = 45_000;
 
 /** The rebalance callbacks of a member. */
 export interface PartitionOwner {
@@ -48,6 +48,8 @@ export interface MemberSettings {
   /** Replaced by another array when the subscription changes. */
   readonly topics: readonly string[];
   readonly rack: string;
+  /** Only with the classic protocol. */
+  readonly sessionTimeoutMs?: number | undefined;
   /** How long a member may take to finish the work on a partition that moves. */
   readonly rebalanceTimeoutMs: number;
   /** Only with the classic protocol. */

@@ -10,11 +10,11 @@ import { protocolError } from '../../support/errors/protocol-error.ts';
 import { partitionName } from './core/assignors.ts';
 import { Lease } from './lease.ts';
 import {
+  defaultSessionTimeoutMs,
   type MemberIdentity,
   type MemberSettings,
   type Membership,
   type PartitionOwner,
-  sessionTimeoutMs,
 } from './membership.ts';
 import { Pause } from './pause.ts';
 import { sendLeave } from './send-leave.ts';
@@ -153,7 +153,7 @@ export class ModernMembership implements Membership {
     this.#epoch = response.memberEpoch;
     const intervalMs = response.heartbeatIntervalMs || defaultIntervalMs;
     // The coordinator does not tell its session timeout. A long interval implies a long one.
-    this.lease.renew(sentAtMs, Math.max(sessionTimeoutMs, 3 * intervalMs));
+    this.lease.renew(sentAtMs, Math.max(defaultSessionTimeoutMs, 3 * intervalMs));
     if (response.assignment !== null) {
       const { target, unknown } = this.#read(response.assignment.topicPartitions);
       if (unknown.length > 0) return Math.min(this.#learnTopics(unknown, target), intervalMs);

@@ -64,8 +64,8 @@ export class SharedMember implements PartitionOwner {
     const { options } = subscriber;
     const members = membersOfClients.get(link) ?? new Map<string, SharedMember>();
     membersOfClients.set(link, members);
-    // One member cannot have two instance ids, or use two protocols.
-    const key = JSON.stringify([options.group, options.instanceId, options.assign !== undefined, options.isClassic]);
+    // One member cannot have two instance ids or session timeouts, or use two protocols.
+    const key = JSON.stringify([options.group, options.instanceId, options.assign !== undefined, options.isClassic, options.sessionTimeoutMs]);
     const member = members.get(key) ?? new SharedMember(link, options, () => members.delete(key));
     members.set(key, member);
     member.#subscribers.add(subscriber);
@@ -183,8 +183,8 @@ export class SharedMember implements PartitionOwner {
   }
 
   async #run(): Promise<void> {
-    const { assign, isClassic = false } = this.#options;
-    if (assign === undefined && !isClassic && (await this.#hasModernGroups())) {
+    const { assign, sessionTimeoutMs, isClassic = false } = this.#options;
+    if (assign === undefined && sessionTimeoutMs === undefined && !isClassic && (await this.#hasModernGroups())) {
       try {
         return await this.#takePart(ModernMembership);
       } catch (thrown) {
@@ -203,7 +203,7 @@ export class SharedMember implements PartitionOwner {
   }
 
   #settings(): MemberSettings {
-    const { group, instanceId = null, rack = '', assign } = this.#options;
+    const { group, instanceId = null, rack = '', sessionTimeoutMs, assign } = this.#options;
     const subscribers = this.#subscribers;
     const topics = (): readonly string[] => this.#topics;
     const assignTopic: Assign = (members, partitions) => {
@@ -214,6 +214,7 @@ export class SharedMember implements PartitionOwner {
       groupId: group,
       instanceId,
       rack,
+      sessionTimeoutMs,
       assign: assign && assignTopic,
       get topics() {
         return topics();

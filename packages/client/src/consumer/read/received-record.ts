@@ -36,9 +36,11 @@ export interface EncodedParts {
 /** A record of a topic with codecs, as it is read. */
 export type RecordOf<Key extends AnyCodec, Value extends AnyCodec> = ReceivedRecord<OutputOf<Key>, OutputOf<Value>>;
 
-/** The record type of one topic selector, or the union for several. Names and patterns give raw bytes. */
+/** The record type of one topic selector, or for several a union that `topic` narrows. Names and patterns give raw bytes. */
 export type RecordFrom<Selector extends TopicSelector> =
-  Selector extends Topic<infer Key, infer Value> ? RecordOf<Key, Value> : ReceivedRecord;
+  Selector extends Topic<infer Key, infer Value, infer Name>
+    ? RecordOf<Key, Value> & { readonly topic: Name }
+    : ReceivedRecord & { readonly topic: Selector extends string ? Selector : string };
 
 /** Limits how long an asynchronous codec may take. */
 export type LimitCodec = (result: PromiseLike<unknown>) => Promise<unknown>;

@@ -206,9 +206,9 @@ export class TransactionalWorker {
       return result;
     };
     return {
-      send: (...call: Parameters<Transaction['send']>) => watch(transaction.send(...call)),
+      send: (...call) => watch(transaction.send(...call)),
       commitOffsets: (group, offsets) => watch(transaction.commitOffsets(group, offsets)),
-    } as Transaction;
+    };
   }
 
   #handleFailure({ held, record, id }: GroupWork, thrown: unknown): void {

@@ -1,9 +1,10 @@
 import { SerialQueue } from '@streambus/runtime';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
-import type { OutgoingRecord, SentRecord } from '../../records/outgoing-record.ts';
+import type { SentRecord } from '../../records/outgoing-record.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
 import type { AnyCodec } from '../../records/topics/codec.ts';
-import type { RecordFor, Topic } from '../../records/topics/topic.ts';
+import type { raw } from '../../records/topics/codecs.ts';
+import type { RawValue, RecordFor, Topic } from '../../records/topics/topic.ts';
 import { callHandler, isCalledByWork } from '../../support/closing/current-work.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
 import { copyFields } from '../../support/options/values.ts';
@@ -18,11 +19,10 @@ import { isStale } from './transaction-errors.ts';
 /** An open transaction. Consumers that read committed records see all of it, or nothing. */
 export interface Transaction {
   /** Sends a record as a part of the transaction. If it fails, the transaction cannot be committed. */
-  send<Key extends AnyCodec, Value extends AnyCodec>(
-    topic: Topic<Key, Value>,
+  send<Key extends AnyCodec = typeof raw, Value extends AnyCodec = RawValue>(
+    topic: string | Topic<Key, Value>,
     record: RecordFor<Key, Value>,
   ): Promise<SentRecord>;
-  send(topic: string, record: OutgoingRecord): Promise<SentRecord>;
   /**
    * Commits a group's offsets with the transaction, so that the input counts as consumed only if the results are
    * written. Calls take effect in order, even if they are not awaited.
@@ -144,7 +144,7 @@ export class TransactionalProducer {
       return result;
     };
     const transaction: Transaction = {
-      send: (topic: string | Topic<AnyCodec, AnyCodec>, record: OutgoingRecord, options?: unknown) =>
+      send: (topic, record, options?: unknown) =>
         track(async () => {
           checkMisplacedDelay('send', options);
           return await this.#sender.send(topic, record);

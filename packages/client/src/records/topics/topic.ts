@@ -4,7 +4,7 @@ import { ClientError, invalid } from '../../support/errors/client-error.ts';
 import { optional } from '../../support/options/schemas.ts';
 import { show } from '../../support/options/values.ts';
 import type { OutgoingRecord } from '../outgoing-record.ts';
-import type { AnyCodec, InputOf } from './codec.ts';
+import type { AnyCodec, Codec, InputOf } from './codec.ts';
 import { codecRule } from './codec.ts';
 import { raw } from './codecs.ts';
 
@@ -12,8 +12,8 @@ import { raw } from './codecs.ts';
 export type ChoosePartition = (key: Uint8Array | null, partitionCount: number) => number;
 
 /** A topic and the types of its records. */
-export interface Topic<Key extends AnyCodec = typeof raw, Value extends AnyCodec = typeof raw> {
-  readonly name: string;
+export interface Topic<Key extends AnyCodec = typeof raw, Value extends AnyCodec = typeof raw, Name extends string = string> {
+  readonly name: Name;
   readonly key: Key;
   readonly value: Value;
   /** Default: by the key, as in Kafka's Java client. */
@@ -32,6 +32,9 @@ export interface TopicDefinition<Key extends AnyCodec, Value extends AnyCodec> {
 export type RecordFor<Key extends AnyCodec, Value extends AnyCodec> = Omit<OutgoingRecord, 'key' | 'value'> & {
   readonly value: InputOf<Value>;
 } & (undefined extends InputOf<Key> ? { readonly key?: InputOf<Key> } : { readonly key: InputOf<Key> });
+
+/** The value codec of a topic that is given by name. */
+export type RawValue = Codec<OutgoingRecord['value'], Buffer | null>;
 
 const readDefinition = defineOptions<TopicDefinition<AnyCodec, AnyCodec>>(
   'topic',
@@ -53,12 +56,12 @@ const readDefinition = defineOptions<TopicDefinition<AnyCodec, AnyCodec>>(
  *
  * @throws ClientError `CLIENT_INVALID` for a name that no cluster accepts, or an invalid option
  */
-export function topic<Key extends AnyCodec = typeof raw, Value extends AnyCodec = typeof raw>(
-  name: string,
+export function topic<Key extends AnyCodec = typeof raw, Value extends AnyCodec = typeof raw, Name extends string = string>(
+  name: Name,
   definition: TopicDefinition<Key, Value> = {},
-): Topic<Key, Value> {
+): Topic<Key, Value, Name> {
   const { key = raw, value = raw, choosePartition } = readDefinition(definition);
-  return { name: checkTopicName(name), key: key as Key, value: value as Value, choosePartition };
+  return { name: checkTopicName(name) as Name, key: key as Key, value: value as Value, choosePartition };
 }
 
 export function copyTopic({ name, key, value, choosePartition }: Topic<AnyCodec, AnyCodec>): Topic<AnyCodec, AnyCodec> {
