@@ -123,6 +123,7 @@ export class ClusterView {
   }
 
   forget(topic: string): void {
+    this.#version++;
     const id = this.#topics.get(topic)?.id;
     if (id !== undefined) this.#names.delete(id);
     this.#topics.delete(topic);

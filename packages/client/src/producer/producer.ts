@@ -50,6 +50,7 @@ export class Producer {
   /** The client's codec, once it is loaded. */
   #codec: BatchCodec | undefined;
   #codecOverride: BatchCodec | undefined;
+  #viewVersion = 0;
   #wallTimeMs = 0;
   #monotonicMs = 0;
   #isScheduled = false;
@@ -288,6 +289,7 @@ export class Producer {
     const { clock } = this.#link.ports;
     this.#link.keepFresh();
     if (this.#idle.size > 0) this.#core.hurry();
+    if (this.#viewVersion !== this.#link.view.version) this.#forgetDeletedTopics();
     const plan = this.#core.plan(clock.monotonicMs());
     for (const request of plan.requests) void this.#produce(request);
     this.#results.add(plan.settled);
@@ -303,6 +305,14 @@ export class Producer {
       for (const resolve of this.#idle) resolve();
       this.#idle.clear();
     }
+  }
+
+  #forgetDeletedTopics(): void {
+    const { view } = this.#link;
+    this.#viewVersion = view.version;
+    const isDeleted = (topic: string): boolean =>
+      view.topic(topic) === undefined || view.errorOf(topic) === errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
+    for (const topic of this.#core.forgetTopics(isDeleted)) this.#partitioner.forget(topic);
   }
 
   #wakeAt(wakeAtMs: number): void {

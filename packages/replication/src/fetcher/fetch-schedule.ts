@@ -95,7 +95,8 @@ export class FetchSchedule {
   /** In the order in which they are fetched. */
   readonly #slots = new Map<string, FollowedSlot>();
   readonly #slotOf = new Map<FollowedPartition, FollowedSlot>();
-  readonly #topicIds = new Map<string, string>();
+  /** By name: the latest id of a topic, and how many partitions with that name are followed. */
+  readonly #topics = new Map<string, { readonly id: string; count: number }>();
   /** Removed since the last plan. */
   #removed: FollowedSlot[] = [];
   readonly #backoff: BackoffBounds;
@@ -141,13 +142,13 @@ export class FetchSchedule {
     if (before !== undefined) this.remove(before.partition);
     this.#slots.set(keyOf(slot), slot);
     this.#slotOf.set(partition, slot);
-    this.#topicIds.set(partition.topic, topicId);
+    this.#topics.set(partition.topic, { id: topicId, count: (this.#topics.get(partition.topic)?.count ?? 0) + 1 });
     return slot;
   }
 
   /** Finds the partition of a response, which names the topic by id or, in older versions, by name. */
   find(topicId: string, topic: string, partition: number): FollowedSlot | undefined {
-    const id = topicId === zeroUuid || topicId === '' ? this.#topicIds.get(topic) : topicId;
+    const id = topicId === zeroUuid || topicId === '' ? this.#topics.get(topic)?.id : topicId;
     return this.#slots.get(`${id}/${partition}`);
   }
 
@@ -156,6 +157,8 @@ export class FetchSchedule {
     if (slot === undefined) return undefined;
     this.#slotOf.delete(partition);
     this.#slots.delete(keyOf(slot));
+    const topic = this.#topics.get(partition.topic);
+    if (topic !== undefined && --topic.count === 0) this.#topics.delete(partition.topic);
     this.#removed.push(slot);
     return slot;
   }

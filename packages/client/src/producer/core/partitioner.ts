@@ -55,6 +55,11 @@ export class Partitioner {
     return chosen;
   }
 
+  forget(topic: string): void {
+    this.#current.delete(topic);
+    this.#lastTurns.delete(topic);
+  }
+
   #nextInTurn(topic: TopicView): number {
     const { name, partitions } = topic;
     const last = this.#lastTurns.get(name) ?? this.#random.below(partitions.length);

@@ -66,6 +66,20 @@ it('spreads large batches over the request slots of a broker, and puts the rest 
   expect(core.plan(0).requests.map(({ batches }) => batches.length)).toEqual([2, 2, 2, 2, 6]);
 });
 
+it('forgets a deleted topic once it is idle, and does not repeat its sequence under the same id', () => {
+  const core = new ProducerCore<number>(limits, { leaderOf: () => ({ id: 1, epoch: 0 }) }, createSeededRandom(1));
+  core.identify({ producerId: 7, producerEpoch: 0 });
+  core.append('orders', 0, { value: 'tea', timestamp: 1 }, 0, 0);
+  const batch = core.plan(0).requests[0]?.batches[0] as Batch<number>;
+  expect(core.forgetTopics(() => true)).toEqual([]);
+  core.handleResponse(batch, { baseOffset: 0, appendTimeMs: -1 }, 0);
+  core.plan(0);
+  expect([core.forgetTopics(() => false), core.forgetTopics(() => true)]).toEqual([[], ['orders']]);
+  expect(core.forgetTopics(() => true)).toEqual([]);
+  core.append('orders', 0, { value: 'milk', timestamp: 1 }, 1, 0);
+  expect(core.plan(0)).toMatchObject({ requests: [], needsProducerId: true });
+});
+
 describe('a backlog', () => {
   const written = { baseOffset: 0, appendTimeMs: -1 };
 

@@ -257,6 +257,27 @@ export class ProducerCore<Receipt> {
     this.#release(this.#unregistered);
   }
 
+  /**
+   * Drops the state of deleted topics without pending records. Partitions that are used from now on get a new producer
+   * id, because a broker that still has such a topic would take a repeated sequence number for a duplicate.
+   *
+   * @returns these topics
+   */
+  forgetTopics(isDeleted: (topic: string) => boolean): string[] {
+    const forgotten: string[] = [];
+    for (const [topic, queues] of this.#queues) {
+      if (!isDeleted(topic) || queues.some((queue) => queue !== undefined && this.#active.has(queue))) continue;
+      const usesId = queues.some((queue) => queue?.producerId !== undefined && queue.producerId === this.#producer?.producerId);
+      // A transactional id keeps its sequences until its next epoch.
+      if (usesId && this.#isTransactional) continue;
+      if (usesId) this.#producer = undefined;
+      this.#queues.delete(topic);
+      this.#lastTopic = undefined;
+      forgotten.push(topic);
+    }
+    return forgotten;
+  }
+
   /** The topics with pending records, each with its highest partition that has any. */
   activeTopics(): ReadonlyMap<string, number> {
     const topics = new Map<string, number>();
