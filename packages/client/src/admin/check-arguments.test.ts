@@ -44,10 +44,10 @@ it.each<[keyof Admin, unknown[], string]>([
   ['config', ['orders'], 'the resource of config'],
   ['setGroupOffsets', ['g', { 0: 1 }], 'must be an array'],
   ['reassign', [], 'must be an array'],
-  ['deleteRecords', [[{ topic: 'orders', offset: 1 }]], 'partition of deleteRecords is undefined'],
+  ['deleteRecords', [[{ topic: 'orders', offset: 1 }]], 'partition of deleteRecords is missing'],
   ['deleteRecords', [[{ topic: 'orders', partition: -1, offset: 1 }]], 'partition of deleteRecords is -1'],
   ['config', [{ broker: 'one' }], 'broker of config'],
-  ['configure', [{ topic: 'orders' }, new Map()], 'is a Map;'],
+  ['configure', [{ topic: 'orders' }, new Map()], 'is of type Map;'],
   ['deleteTopic', [['orders']], 'is an array;'],
   ['configure', [{ broker: '' }, {}], 'broker of configure'],
 ])('%s rejects %j', async (method, values, text) => {

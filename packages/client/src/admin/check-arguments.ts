@@ -1,6 +1,5 @@
-import { isObject, warnOnce } from '@streambus/runtime';
+import { isObject, showValue, warnOnce } from '@streambus/runtime';
 import { ClientError } from '../support/errors/client-error.ts';
-import { show } from '../support/options/values.ts';
 import type { Admin } from './admin.ts';
 import { type TopicRef, topicName } from './topic-name.ts';
 
@@ -8,15 +7,7 @@ import { type TopicRef, topicName } from './topic-name.ts';
 type Check = (value: unknown, call: string) => void;
 
 function invalid(name: string, call: string, value: unknown, allowed: string): ClientError {
-  return new ClientError('CLIENT_INVALID', `${name} of ${call} is ${showArgument(value)}; it must be ${allowed}`);
-}
-
-/** Names the type of a value that would otherwise look like a string or a plain object. */
-function showArgument(value: unknown): string {
-  if (Array.isArray(value) && value.length > 0) return 'an array';
-  if (value instanceof Map) return 'a Map';
-  if (value instanceof Set) return 'a Set';
-  return value instanceof Promise ? 'a promise' : show(value);
+  return new ClientError('CLIENT_INVALID', `${name} of ${call} is ${showValue(value)}; it must be ${allowed}`);
 }
 
 const is =

@@ -1,4 +1,4 @@
-import { type Api, apis, errorCodes, type RequestInputOf, type ResponseOf } from '@streambus/kafka';
+import { type Api, apis, errorCodes, type MetadataResponse, type ResponseOf } from '@streambus/kafka';
 import { delay, reportIfProgrammingError, type SocketAddress } from '@streambus/runtime';
 import type { BrokerConnection, CallLimits, RequestFor } from '../connection/broker-connection.ts';
 import type { ClientPorts } from '../connection/ports.ts';
@@ -12,8 +12,7 @@ import { ClusterView, type TopicView } from './cluster-view.ts';
 import { type ConnectionId, Connections, closedError } from './connections.ts';
 import { Coordinators, type CoordinatorType } from './coordinators.ts';
 import { MetadataLoader } from './metadata-loader.ts';
-import { type BrokerQuery, queryBrokers } from './query-brokers.ts';
-import { type RetryDeadline, retryDeadlineFrom, retryUntilDeadline } from './retry-deadline.ts';
+import { defaultNewTopicMs, type RetryOptions, retryUntilDeadline } from './retry-deadline.ts';
 import { withoutStaleIds } from './stale-topic-ids.ts';
 
 /** The broker that a request is for. */
@@ -26,15 +25,6 @@ export type Target =
 export interface CallOptions extends CallLimits {
   /** Default `requests`. */
   readonly connectionId?: ConnectionId;
-}
-
-export interface RetryOptions {
-  /** Default: `timeoutMs` of the client. */
-  readonly timeoutMs?: number | undefined;
-  readonly signal?: AbortSignal | undefined;
-  readonly onRetry?: (error: ClientError) => void;
-  /** How long a missing topic is assumed to be new and not yet known to every broker. Default 3000. */
-  readonly newTopicMs?: number;
 }
 
 export interface TopicOptions extends RetryOptions {
@@ -50,7 +40,7 @@ const metadataMaxAgeMs = 300_000;
 const hangingMs = 500;
 /** A broker may delay a response for up to a second during an election. */
 const noResponseMs = 1500;
-const defaultNewTopicMs = 3000;
+const maxBrokersToQuery = 5;
 
 /** The client's internal interface to the cluster: metadata, connections and request routing. */
 export class ClusterLink {
@@ -67,7 +57,6 @@ export class ClusterLink {
   readonly #creators = new Map<string, () => void>();
   #loadedMs = Number.NEGATIVE_INFINITY;
   #hasContact = false;
-  #isClosed = false;
 
   constructor(bootstrap: readonly SocketAddress[], settings: ClientSettings, ports: ClientPorts) {
     this.settings = settings;
@@ -78,7 +67,7 @@ export class ClusterLink {
     this.#metadata = new MetadataLoader(
       async (request) => {
         const response = await this.callAnyBroker(apis.metadata, request);
-        return withoutStaleIds(this.view, response, (names) => queryBrokers(this.#brokerQuery(), names));
+        return withoutStaleIds(this.view, response, (names) => this.#queryBrokers(names));
       },
       (response) => {
         this.view.apply(response);
@@ -88,7 +77,7 @@ export class ClusterLink {
   }
 
   get isClosed(): boolean {
-    return this.#isClosed;
+    return this.#closed.signal.aborted;
   }
 
   /**
@@ -115,7 +104,7 @@ export class ClusterLink {
 
   /** Connects to a broker, for example to learn which API versions it supports. @throws ClientError */
   async connect(target: Target, connectionId: ConnectionId = 'requests'): Promise<BrokerConnection> {
-    if (this.#isClosed) throw closedError();
+    if (this.isClosed) throw closedError();
     if (target === 'any') return this.#connectToAny();
     if (target === 'controller') {
       if (this.view.controller === undefined) await this.refresh();
@@ -124,8 +113,8 @@ export class ClusterLink {
     }
     if ('broker' in target) return this.#connections.get(await this.#addressOf(target.broker), connectionId);
     const { coordinator, key } = target;
-    const address = await this.#coordinators.find(coordinator, key, (api, request) =>
-      this.callAnyBroker(api, request as (version: number) => RequestInputOf<typeof api>),
+    const address = await this.#coordinators.find(coordinator, key, (request) =>
+      this.callAnyBroker(apis.findCoordinator, request),
     );
     try {
       return await this.#connections.get(address, connectionId);
@@ -166,7 +155,7 @@ export class ClusterLink {
    * @throws ClientError
    */
   async refresh(needed: readonly string[] = []): Promise<void> {
-    if (this.#isClosed) throw closedError();
+    if (this.isClosed) throw closedError();
     for (const topic of needed) this.#metadata.need(topic);
     await this.#metadata.refresh();
     for (const topic of needed)
@@ -182,10 +171,11 @@ export class ClusterLink {
    * @throws ClientError the first non-retriable error, or the last error at the timeout
    */
   retry<T>(what: string, attempt: () => Promise<T>, options: RetryOptions = {}): Promise<T> {
-    const { clock, random } = this.ports;
-    const { signal, onRetry, newTopicMs = defaultNewTopicMs } = options;
-    const deadline = this.#deadline(options.timeoutMs);
-    return retryUntilDeadline(what, { clock, random, deadline, signal, onRetry, newTopicMs }, attempt);
+    const { timeoutMs: overallMs, connectTimeoutMs } = this.settings;
+    const { timeoutMs = overallMs } = options;
+    const firstMs = Number.isFinite(overallMs) ? Math.min(timeoutMs, connectTimeoutMs) : timeoutMs;
+    // The deadline is extended if a broker responds to any other request meanwhile.
+    return retryUntilDeadline(what, this.ports, () => (this.#hasContact ? timeoutMs : firstMs), options, attempt);
   }
 
   /**
@@ -207,14 +197,6 @@ export class ClusterLink {
   replaceAutoCreation(topic: string, create: () => void): void {
     this.#metadata.neverCreate(topic);
     this.#creators.set(topic, create);
-  }
-
-  /** The deadline of an operation that starts now. */
-  #deadline(timeoutMs: number = this.settings.timeoutMs): RetryDeadline {
-    const { timeoutMs: overallMs, connectTimeoutMs } = this.settings;
-    const first = Number.isFinite(overallMs) ? Math.min(timeoutMs, connectTimeoutMs) : timeoutMs;
-    // The deadline is extended if a broker responds to any other request meanwhile.
-    return retryDeadlineFrom(this.ports.clock, () => (this.#hasContact ? timeoutMs : first));
   }
 
   /**
@@ -275,7 +257,6 @@ export class ClusterLink {
   }
 
   close(): void {
-    this.#isClosed = true;
     this.#closed.abort(closedError());
     this.#connections.close();
   }
@@ -310,15 +291,30 @@ export class ClusterLink {
   }
 
   /** Whether other brokers confirm that a partition does not exist. False while too few of them respond. */
-  isMissing(name: string, partition: number): Promise<boolean> {
-    return confirmMissing(this.view, this.#brokerQuery(), name, partition);
+  async isMissing(name: string, partition: number): Promise<boolean> {
+    if (this.view.brokers.size < 2) return true;
+    const responses = await this.#queryBrokers([name]);
+    const received = responses.filter((response) => response !== undefined);
+    const found = received.filter(({ topics }) => (topics[0]?.partitions.length ?? 0) > partition);
+    for (const response of found) this.view.apply(await withoutStaleIds(this.view, response, async () => responses));
+    return found.length === 0 && received.length > responses.length / 2;
   }
 
-  #brokerQuery(): BrokerQuery {
-    const { view, ports } = this;
-    const brokers = this.#shuffled([...view.brokers.values()]);
-    const connect = (address: SocketAddress): Promise<BrokerConnection> => this.#connections.get(address, 'requests');
-    return { ports, brokers, timeoutMs: noResponseMs, connect };
+  /**
+   * Requests metadata from several brokers, because one with a hung disk or a network partition can have stale metadata.
+   *
+   * @returns undefined for each that has not responded in time
+   */
+  async #queryBrokers(names: readonly string[]): Promise<readonly (MetadataResponse | undefined)[]> {
+    const request = { topics: names.map((name) => ({ name })), allowAutoTopicCreation: false };
+    const settled = new AbortController();
+    const ignore = (): undefined => undefined;
+    const late = delay(this.ports.clock, noResponseMs, settled.signal).then(ignore, ignore);
+    const query = async (address: SocketAddress) =>
+      (await this.#connections.get(address, 'requests')).call(apis.metadata, request);
+    const brokers = this.#shuffled([...this.view.brokers.values()]).slice(0, maxBrokersToQuery);
+    const responses = brokers.map((address) => Promise.race([query(address).catch(ignore), late]));
+    return await Promise.all(responses).finally(() => settled.abort());
   }
 
   #connectToAny(): Promise<BrokerConnection> {
@@ -344,23 +340,4 @@ function describeMissing(name: string, partition: number, topic: TopicView | und
   return topic === undefined
     ? `the topic ${name} does not exist`
     : `the topic ${name} has no partition ${partition}; it has ${topic.partitions.length}, from 0`;
-}
-
-/**
- * Asks several brokers about a partition that one broker does not know. If any broker knows the partition, its metadata
- * is applied to the view.
- * @returns whether a majority responded and none of them knows the partition
- */
-async function confirmMissing(
-  view: ClusterView,
-  query: BrokerQuery,
-  name: string,
-  partition: number,
-): Promise<boolean> {
-  if (query.brokers.length < 2) return true;
-  const responses = await queryBrokers(query, [name]);
-  const received = responses.filter((response) => response !== undefined);
-  const found = received.filter(({ topics }) => (topics[0]?.partitions.length ?? 0) > partition);
-  for (const response of found) view.apply(await withoutStaleIds(view, response, async () => responses));
-  return found.length === 0 && received.length > responses.length / 2;
 }

@@ -1,5 +1,6 @@
 import { errorCodes, type MetadataResponse, zeroUuid } from '@streambus/kafka';
 import type { SocketAddress } from '@streambus/runtime';
+import type { TopicPartition } from '../records/topic-partition.ts';
 
 /** A partition, as the latest metadata response describes it. */
 export interface PartitionView {
@@ -71,6 +72,11 @@ export class ClusterView {
 
   topic(name: string): TopicView | undefined {
     return this.#topics.get(name);
+  }
+
+  /** None for an unknown topic. */
+  partitionsOf(topic: string): TopicPartition[] {
+    return this.#topics.get(topic)?.partitions.map(({ index }) => ({ topic, partition: index })) ?? [];
   }
 
   /** The name of a topic. Newer APIs use ids alone. */

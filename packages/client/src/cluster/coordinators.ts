@@ -1,5 +1,6 @@
-import { type Api, apis, errorCodes, type FindCoordinatorResponse } from '@streambus/kafka';
+import { type apis, errorCodes, type FindCoordinatorResponse } from '@streambus/kafka';
 import type { SocketAddress } from '@streambus/runtime';
+import type { RequestFor } from '../connection/broker-connection.ts';
 import { protocolError } from '../support/errors/protocol-error.ts';
 
 export type CoordinatorType = 'group' | 'transaction' | 'share';
@@ -15,17 +16,17 @@ const maxCoordinators = 1000;
 export class Coordinators {
   readonly #known = new Map<string, SocketAddress>();
 
-  /** @param ask - calls any broker @throws ClientError, `retriable` while there is no coordinator */
+  /** @param send - calls any broker @throws ClientError, `retriable` while there is no coordinator */
   async find(
     type: CoordinatorType,
     key: string,
-    ask: (api: typeof apis.findCoordinator, request: (version: number) => object) => Promise<FindCoordinatorResponse>,
+    send: (request: RequestFor<typeof apis.findCoordinator>) => Promise<FindCoordinatorResponse>,
   ): Promise<SocketAddress> {
     const name = `${type} ${key}`;
     const known = this.#known.get(name);
     if (known !== undefined) return known;
     const keyType = keyTypes[type];
-    const response = await ask(apis.findCoordinator satisfies Api, (version) =>
+    const response = await send((version) =>
       version >= listVersion ? { keyType, coordinatorKeys: [key] } : { keyType, key },
     );
     const found = response.coordinators[0] ?? response;

@@ -6,8 +6,8 @@ import { TransactionInputs } from '../handlers/transactions/transaction-inputs.t
 import type { Transaction } from '../producer/transactions/transactional-producer.ts';
 import type { TransactionOptions, Transactions } from '../producer/transactions/transactions.ts';
 import type { AnyCodec } from '../records/topics/codec.ts';
-import { toTopic } from '../records/topics/subscription.ts';
 import type { raw } from '../records/topics/codecs.ts';
+import { toTopic } from '../records/topics/subscription.ts';
 import type { RawValue, Topic } from '../records/topics/topic.ts';
 import { ClientError } from '../support/errors/client-error.ts';
 import { awaitEach } from '../support/options/callbacks.ts';
@@ -110,11 +110,11 @@ export class ProcessingTransactions {
         if (this.#isClosed) return this.#processAfterClose(key);
         const { consumer, started } = this.#consumerOf(key, topic, options);
         // An earlier call may have created the consumer, with another signal.
-        const stopListening = options.signal && onAbort(options.signal, () => void consumer.close());
+        const stopListening = onAbort(options.signal, () => void consumer.close());
         return await started
           .then(() => inputs.process(transaction, consumer, ({ record }) => awaitEach(handler(record as never))))
           .finally(() => {
-            stopListening?.();
+            stopListening();
             if (isBroken(consumer)) void consumer.close();
           });
       } catch (thrown) {
@@ -138,11 +138,11 @@ export class ProcessingTransactions {
     const consumer = new GroupConsumer(this.#link, topic, { ...options, isTransactional: true });
     const unregister = this.#register(consumer);
     const close = (): void => void consumer.close();
-    options.signal?.addEventListener('abort', close, { once: true });
+    const stopListening = onAbort(options.signal, close);
     // The next transaction gets a new consumer, whether this one has failed or was closed.
     consumer.signal.addEventListener('abort', () => {
       this.#consumers.delete(key);
-      options.signal?.removeEventListener('abort', close);
+      stopListening();
     });
     void consumer
       .stopped()

@@ -1,4 +1,4 @@
-import { defer, delay, isUint8Array, toError } from '@streambus/runtime';
+import { callSafely, defer, delay, isUint8Array, toError } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { closedError } from '../cluster/connections.ts';
 import { checkHandler } from '../handlers/handler-options.ts';
@@ -6,7 +6,6 @@ import { retryBackoffMs } from '../handlers/retry-policy.ts';
 import { warn } from '../handlers/warn.ts';
 import type { AnyCodec } from '../records/topics/codec.ts';
 import type { Topic } from '../records/topics/topic.ts';
-import { callSafely } from '../support/options/callbacks.ts';
 import { PartitionReading } from './read/partition-reading.ts';
 import type { MissingPart, ReadLimits } from './read/read-options.ts';
 import type { DecodedRecord, ReceivedRecord } from './read/received-record.ts';

@@ -5,6 +5,7 @@ import type { TopicPartition } from '../records/topic-partition.ts';
 import { type Abandoned, toCloseError } from '../support/closing/close-error.ts';
 import { isCalledByWork } from '../support/closing/current-work.ts';
 import { type CloseOptions, Deadline } from '../support/closing/deadline.ts';
+import { onAbort } from '../support/options/on-abort.ts';
 import type { Runner } from './runner.ts';
 import { warn } from './warn.ts';
 
@@ -128,15 +129,13 @@ export function startConsumption(
   const { runner } = consumption;
   let failure: { readonly thrown: unknown } | undefined;
   const checked = runner.checkDeadLetterTopic();
-  const stop = (): void => void consumption.close();
   const run = async (): Promise<void> => {
-    signal?.addEventListener('abort', stop, { once: true });
-    if (signal?.aborted) stop();
+    const stopListening = onAbort(signal, () => void consumption.close());
     const running = consumption.run();
     await Promise.race([running, checked.then(() => running)]).catch((thrown: unknown) => {
       failure = { thrown };
     });
-    signal?.removeEventListener('abort', stop);
+    stopListening();
     const error = toCloseError([await consumption.close()]);
     runner.end();
     onEnd();

@@ -1,3 +1,4 @@
+import { callSafely } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import type { ConsumerProblem } from '../cluster/outage.ts';
 import type { DecodedRecord, RecordOf } from '../consumer/read/received-record.ts';
@@ -5,7 +6,7 @@ import type { AnyCodec } from '../records/topics/codec.ts';
 import { CurrentWork, toInspectable } from '../support/closing/current-work.ts';
 import { ClientError } from '../support/errors/client-error.ts';
 import { maxTimerMs } from '../support/max-timer.ts';
-import { awaitEach, callSafely, isThenable, withinDeadline } from '../support/options/callbacks.ts';
+import { awaitEach, isThenable, withinDeadline } from '../support/options/callbacks.ts';
 import type { Attempt } from './attempt.ts';
 import { type SendRecord, sendDeadLetter } from './dead-letter.ts';
 import type { HandlerOptions } from './handler-options.ts';

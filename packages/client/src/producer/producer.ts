@@ -6,21 +6,21 @@ import { closedError } from '../cluster/connections.ts';
 import { Outage } from '../cluster/outage.ts';
 import { retryBounds } from '../cluster/retry-deadline.ts';
 import { watchBroker } from '../cluster/watch-broker.ts';
-import { type OutgoingRecord, type SentRecord, toRecordInput } from '../records/outgoing-record.ts';
+import { copyBytes, type OutgoingRecord, type SentRecord, toRecordInput } from '../records/outgoing-record.ts';
 import type { TopicPartition } from '../records/topic-partition.ts';
 import { type ChoosePartition, checkTopicName } from '../records/topics/topic.ts';
-import { asNeverSent, ClientError, toClientError } from '../support/errors/client-error.ts';
+import { ClientError, toClientError } from '../support/errors/client-error.ts';
 import { type BatchCodec, compressAhead, EncodingTurns, loadCodec } from './compress.ts';
-import type { Batch } from './core/batch.ts';
+import { type Batch, recordOverheadBytes } from './core/batch.ts';
 import type { ProducerIdentity } from './core/partition-queue.ts';
 import { Partitioner } from './core/partitioner.ts';
 import { bufferFull, type ProduceAction, ProducerCore } from './core/producer-core.ts';
 import { DelaySupport } from './delay-support.ts';
-import { EarlyRecord, EarlyRecords } from './early-record.ts';
 import { requestProducerId } from './identify.ts';
 import { PromiseReceipt, type Receipt } from './receipt.ts';
 import { Results } from './results.ts';
 import { type Acks, sendProduce, type TransactionOfBatches } from './send-produce.ts';
+import { WaitingRecords } from './waiting-records.ts';
 
 /** The additional behavior of a transactional producer. */
 export interface ProducerTransaction extends TransactionOfBatches {
@@ -36,6 +36,8 @@ export interface ProducerOptions {
   readonly endsAtFailure?: boolean;
 }
 
+type Appended = [RecordInput, number | undefined, ChoosePartition | undefined, Receipt, BatchCodec | undefined];
+
 /** Sends records by executing the plans of a {@link ProducerCore}. */
 export class Producer {
   readonly delays: DelaySupport;
@@ -45,7 +47,9 @@ export class Producer {
   readonly #partitioner: Partitioner;
   readonly #outage: Outage;
   readonly #results = new Results();
-  readonly #early = new EarlyRecords();
+  readonly #early = new WaitingRecords();
+  /** The lookups that `#early` waits for, by the names of its queues. */
+  readonly #lookups = new Map<string, Promise<TopicView>>();
   readonly #missingSince = new Map<string, number>();
   /** The client's codec, once it is loaded. */
   #codec: BatchCodec | undefined;
@@ -112,16 +116,11 @@ export class Producer {
       const { partition } = record;
       const view = this.#link.view.topic(topic);
       if (view === undefined) checkTopicName(topic);
-      if (view !== undefined && !this.#mustWait(view, partition)) {
-        this.#append(view, input, partition, choosePartition, receipt, this.#codecOverride);
-      } else {
-        const isTopicKnown = view !== undefined && !this.#lacksCodec && !this.#early.has(topic);
-        this.#wait(
-          topic,
-          isTopicKnown,
-          new EarlyRecord(input, partition, choosePartition, receipt, this.#codecOverride),
-        );
-      }
+      const isTopicKnown = view !== undefined && !this.#lacksCodec && !this.#early.has(topic);
+      const codec = this.#codecOverride;
+      if (isTopicKnown && !this.#lacksPartition(view, partition))
+        this.#append(view, input, partition, choosePartition, receipt, codec);
+      else this.#wait(topic, isTopicKnown, detachInput(input), partition, choosePartition, receipt, codec);
     } catch (thrown) {
       receipt.failed(toClientError(thrown));
     }
@@ -206,58 +205,57 @@ export class Producer {
 
   /** @returns the number of records */
   #failAll(error: ClientError): number {
-    const early = this.#early.takeAll();
-    for (const { receipt } of early) receipt.failed(asNeverSent(error));
     this.#schedule();
-    return early.length + this.#core.failAll(error);
+    return this.#early.failAll(error) + this.#core.failAll(error);
   }
 
   /** A registration counts, because the next transaction must not take its result for its own. */
   get #isIdle(): boolean {
-    return this.#core.isIdle && this.#results.isEmpty && this.#early.size === 0 && !this.#isRegistering;
+    return this.#core.isIdle && this.#results.isEmpty && this.#early.count === 0 && !this.#isRegistering;
   }
 
   get #lacksCodec(): boolean {
     return this.#codec === undefined && this.#link.settings.compression !== 'none';
   }
 
-  /** Whether a record has to wait for metadata or the codec, or for earlier records that do. */
-  #mustWait({ name, partitions }: TopicView, partition: number | undefined): boolean {
-    if (this.#lacksCodec || (partition !== undefined && partitions[partition] === undefined)) return true;
-    return this.#early.size > 0 && (this.#early.has(name) || this.#early.has(`${name} ${partition}`));
+  /** Whether a record has to wait for its partition, or for earlier records that do. */
+  #lacksPartition({ name, partitions }: TopicView, partition: number | undefined): boolean {
+    if (partition === undefined) return false;
+    return partitions[partition] === undefined || (this.#early.count > 0 && this.#early.has(`${name} ${partition}`));
   }
 
   /** Queues a record, in order, until the metadata of its topic or partition arrives. */
-  #wait(topic: string, isTopicKnown: boolean, record: EarlyRecord): void {
+  #wait(topic: string, isTopicKnown: boolean, ...record: Appended): void {
+    const [input, partition, , receipt] = record;
     const { maxBufferedBytes } = this.#link.settings;
     if (this.bufferedBytes >= maxBufferedBytes) throw bufferFull(maxBufferedBytes);
-    const name = isTopicKnown ? `${topic} ${record.partition}` : topic;
-    const take = this.#early.add(name, record);
-    if (take !== undefined) void this.#introduce(topic, isTopicKnown ? record.partition : undefined, take);
+    const name = isTopicKnown ? `${topic} ${partition}` : topic;
+    let lookup = this.#lookups.get(name);
+    if (lookup === undefined) {
+      lookup = this.#lookUp(topic, isTopicKnown ? partition : 0).finally(() => this.#lookups.delete(name));
+      this.#lookups.set(name, lookup);
+    }
+    const resume = (view: TopicView): void => {
+      this.#readClock();
+      if (isTopicKnown || !this.#lacksPartition(view, partition)) this.#append(view, ...record);
+      else this.#wait(topic, true, ...record);
+    };
+    const bytes = (input.key?.length ?? 0) + (input.value?.length ?? 0) + recordOverheadBytes;
+    this.#early.add(
+      name,
+      receipt,
+      bytes,
+      lookup.then((view) => () => resume(view)),
+    );
   }
 
-  async #introduce(topic: string, partition: number | undefined, take: () => readonly EarlyRecord[]): Promise<void> {
-    const release = (settle: (record: EarlyRecord) => void): void => {
-      for (const record of take()) settle(record);
-      this.#schedule();
-    };
+  async #lookUp(topic: string, partition = 0): Promise<TopicView> {
     try {
       const { compression } = this.#link.settings;
       if (compression !== 'none') this.#codec ??= await loadCodec(compression);
-      const view = await this.#link.topic(topic, { mayCreate: true, ...(partition !== undefined && { partition }) });
-      this.#readClock();
-      release((record) => {
-        const isKnown = record.partition === undefined || view.partitions[record.partition] !== undefined;
-        try {
-          if (isKnown)
-            this.#append(view, record.input, record.partition, record.choosePartition, record.receipt, record.codec);
-          else this.#wait(topic, true, record);
-        } catch (thrown) {
-          record.receipt.failed(toClientError(thrown));
-        }
-      });
-    } catch (thrown) {
-      release(({ receipt }) => receipt.failed(asNeverSent(toClientError(thrown))));
+      return await this.#link.topic(topic, { mayCreate: true, partition });
+    } finally {
+      this.#schedule();
     }
   }
 
@@ -429,6 +427,16 @@ export class Producer {
       this.#schedule();
     }
   }
+}
+
+/**
+ * The caller may reuse its bytes once `send` has returned. The object is copied too: V8 would conclude that the literals
+ * of `send` are long-lived, and allocate all later ones in the old generation, for a third more CPU time per record.
+ */
+function detachInput(input: RecordInput): RecordInput {
+  const headers = input.headers?.map(({ key, value }) => ({ key, value: copyBytes(value) }));
+  const [key, value] = [copyBytes(input.key ?? null), copyBytes(input.value ?? null)];
+  return { ...input, key, value, ...(headers && { headers }) };
 }
 
 /**

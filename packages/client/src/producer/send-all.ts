@@ -134,9 +134,7 @@ class BulkSend<Item> implements Receipt {
       return { done: true, value: undefined };
     };
     const taking = this.#takeAsync({ [Symbol.asyncIterator]: () => ({ next: () => iterator.next(), return: close }) });
-    const { signal } = this.#dependencies;
-    const stopListening = signal && onAbort(signal, () => this.#interrupted.resolve());
-    if (signal?.aborted) this.#interrupted.resolve();
+    const stopListening = onAbort(this.#dependencies.signal, () => this.#interrupted.resolve());
     const interrupted = this.#interrupted.promise.then(() => true);
     const isWaiting = await Promise.race([taking.then(() => false), interrupted]).finally(stopListening);
     // A generator closes only after its next record, so this is not awaited. The record's error takes precedence.

@@ -1,4 +1,4 @@
-import { defineOptions, is, isObject } from '@streambus/runtime';
+import { defineOptions, is, isObject, showValue } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { closedError } from '../cluster/connections.ts';
@@ -17,15 +17,14 @@ import { checkTopicName, copyTopic, type Topic } from '../records/topics/topic.t
 import { ClientError, invalid, toClientError } from '../support/errors/client-error.ts';
 import { onAbort } from '../support/options/on-abort.ts';
 import { optional } from '../support/options/schemas.ts';
-import { show } from '../support/options/values.ts';
 import type { Inject } from '../support/telemetry/open-telemetry.ts';
 import { recordOverheadBytes } from './core/batch.ts';
 import { bufferFull } from './core/producer-core.ts';
-import { PreparingRecords } from './preparing-records.ts';
 import type { Producer } from './producer.ts';
 import { PromiseReceipt, type Receipt } from './receipt.ts';
 import { sendAll } from './send-all.ts';
 import type { SendOptions } from './sending.ts';
+import { WaitingRecords } from './waiting-records.ts';
 
 type AnyTopic = string | Topic<AnyCodec, AnyCodec>;
 type AnyRecord = OutgoingRecord<unknown, unknown>;
@@ -45,7 +44,7 @@ const maxPreparedAhead = 64;
 export class TopicSender {
   readonly #link: ClusterLink;
   readonly #producer: Producer;
-  readonly #preparing: PreparingRecords;
+  readonly #preparing = new WaitingRecords();
   #isClosed = false;
   /** The number of records that any call of {@link close} has failed before they reached the producer. */
   #unprepared = 0;
@@ -53,9 +52,6 @@ export class TopicSender {
   constructor(link: ClusterLink, producer: Producer) {
     this.#link = link;
     this.#producer = producer;
-    this.#preparing = new PreparingRecords(link.ports.clock, (topic, encoded, { choosePartition, receipt }) =>
-      producer.add(topic, encoded, choosePartition, receipt),
-    );
   }
 
   send(topic: AnyTopic, record: AnyRecord, options?: SendOptions): Promise<SentRecord> {
@@ -70,7 +66,10 @@ export class TopicSender {
   ): Promise<number> {
     checkSendOptions('sendAll', options);
     if (!isObject(records) || !(Symbol.iterator in records || Symbol.asyncIterator in records))
-      throw new ClientError('CLIENT_INVALID', `the records of sendAll are ${show(records)}; they must be iterable`);
+      throw new ClientError(
+        'CLIENT_INVALID',
+        `the records of sendAll are ${showValue(records)}; they must be iterable`,
+      );
     const { signal } = options;
     const { ports, settings, telemetry } = this.#link;
     const isFull = (): boolean =>
@@ -106,8 +105,12 @@ export class TopicSender {
     this.#isClosed = true;
     const { clock } = this.#link.ports;
     const endsMs = clock.monotonicMs() + timeoutMs;
-    await this.#preparing.whenEmpty(timeoutMs);
-    this.#unprepared += this.#preparing.failAll(closedError());
+    const giveUp = (): void => {
+      this.#unprepared += this.#preparing.failAll(closedError());
+    };
+    const timer = timeoutMs < Number.POSITIVE_INFINITY ? clock.setTimer(timeoutMs, giveUp) : undefined;
+    await this.#preparing.whenEmpty();
+    timer?.cancel();
     return this.#unprepared + (await this.#producer.close(Math.max(0, endsMs - clock.monotonicMs())));
   }
 
@@ -136,7 +139,7 @@ export class TopicSender {
     const receipt = new PromiseReceipt(resolve, reject);
     this.#add(topic, record, receipt);
     const stopListening = onAbort(signal, () => {
-      const isWithdrawn = this.#preparing.withdraw(name, receipt) || this.#producer.withdraw(name, receipt);
+      const isWithdrawn = this.#preparing.withdraw(receipt) || this.#producer.withdraw(name, receipt);
       reject(abortedError(signal, isWithdrawn ? 'rejected' : 'unknown'));
     });
     return promise.finally(stopListening);
@@ -172,10 +175,12 @@ export class TopicSender {
       return;
     }
     const known = encoded instanceof Promise ? 0 : (encoded.key?.length ?? 0) + (encoded.value?.length ?? 0);
-    const prepared = Promise.all([encoded instanceof Promise ? encoded : detachRecord(encoded), checked]).then(
-      ([result]) => result,
+    const ready = Promise.all([encoded instanceof Promise ? encoded : detachRecord(encoded), checked]).then(
+      ([result]) =>
+        () =>
+          this.#producer.add(name, result, choosePartition, receipt),
     );
-    this.#preparing.add(name, { receipt, choosePartition, bytes: known + recordOverheadBytes }, prepared);
+    this.#preparing.add(name, receipt, known + recordOverheadBytes, ready);
   }
 }
 

@@ -1,8 +1,7 @@
 import type { RecordHeaderInput } from '@streambus/kafka';
-import { isObject } from '@streambus/runtime';
+import { isObject, showValue } from '@streambus/runtime';
 import { invalid } from '../support/errors/client-error.ts';
 import { isThenable } from '../support/options/callbacks.ts';
-import { show } from '../support/options/values.ts';
 
 /** A header whose value is `undefined` is omitted. */
 type HeaderValue = string | Uint8Array | null | undefined;
@@ -18,12 +17,12 @@ export type OutgoingHeaders =
 /** Converts headers to the form that batches have. @throws ClientError `CLIENT_INVALID` */
 export function listHeaders(headers: OutgoingHeaders): RecordHeaderInput[] {
   if (!isObject(headers))
-    throw invalid(`headers is ${show(headers)}; it must be an object, a Map or an array of pairs`);
+    throw invalid(`headers is ${showValue(headers)}; it must be an object, a Map or an array of pairs`);
   if (isThenable(headers)) throw invalid('headers is a promise; await it first');
   const listed: RecordHeaderInput[] = [];
   for (const pair of Symbol.iterator in headers ? headers : Object.entries(headers)) {
     if (!Array.isArray(pair) || typeof pair[0] !== 'string')
-      throw invalid(`headers has the entry ${show(pair)}; it must be [name, value] with a string as the name`);
+      throw invalid(`headers has the entry ${showValue(pair)}; it must be [name, value] with a string as the name`);
     const [key, value] = pair;
     if (Array.isArray(value)) for (const each of value) add(listed, key, each);
     else add(listed, key, value);

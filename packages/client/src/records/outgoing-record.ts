@@ -1,7 +1,7 @@
 import { isBytes, type RecordInput } from '@streambus/kafka';
-import { isDate, isObject, warnOnce } from '@streambus/runtime';
+import { isDate, isObject, showValue, warnOnce } from '@streambus/runtime';
 import { ClientError } from '../support/errors/client-error.ts';
-import { copyFields, show } from '../support/options/values.ts';
+import { copyFields } from '../support/options/values.ts';
 import { type DeliveryOptions, deliveryHeaders, deliveryOptionOf } from './delivery-options.ts';
 import { listHeaders, type OutgoingHeaders } from './outgoing-headers.ts';
 
@@ -113,7 +113,7 @@ export function toRecordInput(
       'the record has no value; null stands for none, and deletes the key on a compacted topic',
     );
   if (!Number.isInteger(partition) || partition < 0)
-    throw new ClientError('CLIENT_INVALID', `partition is ${show(partition)}; it must be an integer from 0`);
+    throw new ClientError('CLIENT_INVALID', `partition is ${showValue(partition)}; it must be an integer from 0`);
   const sentAtMs = isDate(timestamp) ? timestamp.getTime() : (timestamp ?? wallTimeMs);
   const input = { key: typeof key === 'string' ? Buffer.from(key) : key, value, timestamp: sentAtMs };
   if (deliveryOptionOf(record) !== undefined)
@@ -122,5 +122,8 @@ export function toRecordInput(
 }
 
 function notAnObject(record: unknown): ClientError {
-  return new ClientError('CLIENT_INVALID', `the record is ${show(record)}; it must be an object such as { value }`);
+  return new ClientError(
+    'CLIENT_INVALID',
+    `the record is ${showValue(record)}; it must be an object such as { value }`,
+  );
 }

@@ -10,14 +10,27 @@ const [isThenable] = is.withMethods('a promise', 'then');
 /**
  * Calls a listener of the application, whose failure must not affect the caller. What it throws or rejects with is
  * logged, or else becomes a process warning.
+ *
+ * @returns the listener's result; undefined if it threw
  */
-export function callSafely(name: string, callback: () => unknown, logger?: Pick<Logger, 'error'>): void {
+export function callSafely<Result>(
+  name: string,
+  callback: () => Result,
+  logger?: Pick<Logger, 'error'>,
+): Result | undefined {
   const report = (thrown: unknown): void => reportFailure(name, thrown, logger);
+  // A listener may return `items.map(async …)`, whose rejections would otherwise end the process.
+  const watch = (result: unknown): void => {
+    if (isThenable(result)) (result as PromiseLike<unknown>).then(watch, report);
+    else if (Array.isArray(result)) for (const each of result) if (isThenable(each)) watch(each);
+  };
   try {
     const result = callback();
-    if (isThenable(result)) (result as PromiseLike<unknown>).then(undefined, report);
+    watch(result);
+    return result;
   } catch (thrown) {
     report(thrown);
+    return undefined;
   }
 }
 

@@ -52,5 +52,10 @@ export abstract class StreamBusError<Code extends string = string> extends Error
 
 /** Converts a thrown value to an `Error`. */
 export function toError(thrown: unknown): Error {
-  return isError(thrown) ? thrown : new Error(`a value that is not an error was thrown: ${String(thrown)}`);
+  try {
+    return isError(thrown) ? thrown : new Error(`a value that is not an error was thrown: ${String(thrown)}`);
+  } catch {
+    // An object without a prototype cannot be converted to a string.
+    return new Error('a value that is not an error was thrown');
+  }
 }

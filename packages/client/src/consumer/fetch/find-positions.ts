@@ -1,5 +1,7 @@
-import { apis } from '@streambus/kafka';
+import { apis, errorCodes } from '@streambus/kafka';
+import { indexPartitions, partitionName } from '../../admin/operations/partitions.ts';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
+import { byTopic } from '../../records/by-topic.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
 import type { ClientError } from '../../support/errors/client-error.ts';
 import { protocolError } from '../../support/errors/protocol-error.ts';
@@ -17,8 +19,6 @@ export interface FoundOffset {
   readonly leaderEpoch: number;
 }
 
-const nameOf = ({ topic, partition }: TopicPartition): string => `${partition} ${topic}`;
-
 /**
  * Asks the leader of partitions for offsets. The offset is -1 if there is no record at or after the timestamp.
  *
@@ -35,24 +35,13 @@ export async function findOffsets(
     replicaId: -1,
     isolationLevel,
     timeoutMs: link.settings.requestTimeoutMs,
-    topics: [...Map.groupBy(queries, ({ topic }) => topic)].map(([name, items]) => ({
-      name,
-      partitions: items.map(({ partition, leaderEpoch, timestamp }) => ({
-        partitionIndex: partition,
-        currentLeaderEpoch: leaderEpoch,
-        timestamp,
-      })),
+    topics: byTopic(queries, ({ partition, leaderEpoch, timestamp }) => ({
+      partitionIndex: partition,
+      currentLeaderEpoch: leaderEpoch,
+      timestamp,
     })),
   });
-  const found = new Map(
-    topics.flatMap(({ name, partitions }) =>
-      partitions.map((response) => [nameOf({ topic: name, partition: response.partitionIndex }), response] as const),
-    ),
-  );
-  return queries.map((query) => {
-    const { errorCode, offset, leaderEpoch } = found.get(nameOf(query)) ?? unanswered;
-    return errorCode === 0 ? { offset, leaderEpoch } : positionError(query, errorCode);
-  });
+  return match(queries, indexPartitions(topics));
 }
 
 /**
@@ -65,31 +54,24 @@ export async function findEpochEnds(
   broker: number,
   queries: readonly (TopicPartition & { readonly leaderEpoch: number; readonly epoch: number })[],
 ): Promise<readonly (FoundOffset | ClientError)[]> {
-  const { topics } = await link.call({ broker }, apis.offsetForLeaderEpoch, {
-    replicaId: -1,
-    topics: [...Map.groupBy(queries, ({ topic }) => topic)].map(([topic, items]) => ({
-      topic,
-      partitions: items.map(({ partition, leaderEpoch, epoch }) => ({
-        partition,
-        currentLeaderEpoch: leaderEpoch,
-        leaderEpoch: epoch,
-      })),
-    })),
-  });
-  const found = new Map(
-    topics.flatMap(({ topic, partitions }) =>
-      partitions.map((response) => [nameOf({ topic, partition: response.partition }), response] as const),
-    ),
+  const asked = byTopic(queries, (each) => ({
+    partition: each.partition,
+    currentLeaderEpoch: each.leaderEpoch,
+    leaderEpoch: each.epoch,
+  }));
+  const request = { replicaId: -1, topics: asked.map(({ name, partitions }) => ({ topic: name, partitions })) };
+  const { topics } = await link.call({ broker }, apis.offsetForLeaderEpoch, request);
+  const found = topics.flatMap(({ topic, partitions }) =>
+    partitions.map((each) => [partitionName({ ...each, topic }), { ...each, offset: each.endOffset }] as const),
   );
-  return queries.map((query) => {
-    const { errorCode, endOffset, leaderEpoch } = found.get(nameOf(query)) ?? { ...unanswered, endOffset: -1 };
-    return errorCode === 0 ? { offset: endOffset, leaderEpoch } : positionError(query, errorCode);
-  });
+  return match(queries, new Map(found));
 }
 
-/** The result for a partition that the response omits: UNKNOWN_TOPIC_OR_PARTITION. */
-const unanswered = { errorCode: 3, offset: -1, leaderEpoch: -1 } as const;
-
-function positionError({ topic, partition }: TopicPartition, errorCode: number): ClientError {
-  return protocolError(`cannot find an offset in partition ${partition} of ${topic}`, errorCode);
+function match(queries: readonly TopicPartition[], found: ReadonlyMap<string, FoundOffset & { errorCode: number }>) {
+  return queries.map(({ topic, partition }): FoundOffset | ClientError => {
+    const entry = found.get(partitionName({ topic, partition }));
+    if (entry?.errorCode === 0) return entry;
+    const errorCode = entry?.errorCode ?? errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
+    return protocolError(`cannot find an offset in partition ${partition} of ${topic}`, errorCode);
+  });
 }

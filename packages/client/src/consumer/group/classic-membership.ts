@@ -355,9 +355,7 @@ export class ClassicMembership implements Membership {
   /** A topic that does not exist has no partitions: the mistake of one member must not stop the others. */
   async #loadPartitions(topics: readonly string[]): Promise<readonly TopicPartition[]> {
     await this.#link.follow(topics, false);
-    return topics.flatMap((topic) =>
-      (this.#link.view.topic(topic)?.partitions ?? []).map(({ index }) => ({ topic, partition: index })),
-    );
+    return topics.flatMap((topic) => this.#link.view.partitionsOf(topic));
   }
 
   async #checkGrowth(): Promise<void> {

@@ -1,7 +1,7 @@
 import { Backoff, type Clock, fallbackTo, type Timer } from '@streambus/runtime';
-import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import { retryBounds } from '../../cluster/retry-deadline.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
+import type { GroupContext } from './group-context.ts';
 import { commitPositions, type GroupPosition, isMembershipError, isOutdated } from './group-offsets.ts';
 import type { HeldPartition } from './held-partition.ts';
 import type { MemberIdentity, Membership } from './membership.ts';
@@ -21,29 +21,19 @@ function accept({ held, next }: HeldPosition): void {
   held.unknownCount = 0;
 }
 
-export interface CommitLoopDependencies {
-  readonly link: ClusterLink;
-  readonly groupId: string;
-  readonly instanceId: string | null;
-  readonly membership: () => Membership | undefined;
-  readonly held: () => Iterable<HeldPartition>;
-  /** Called when the group does not accept offsets of this member at all. */
-  onFailure(error: ClientError): void;
-}
-
 /** Commits what was processed, one request at a time. */
 export class CommitLoop {
-  readonly #dependencies: CommitLoopDependencies;
+  readonly #group: GroupContext;
   readonly #clock: Clock;
   readonly #backoff: Backoff;
   #running: Promise<void> | undefined;
   #timer: Timer | undefined;
   #isStopped = false;
 
-  constructor(dependencies: CommitLoopDependencies) {
-    this.#dependencies = dependencies;
-    this.#clock = dependencies.link.ports.clock;
-    this.#backoff = new Backoff(retryBounds, dependencies.link.ports.random);
+  constructor(group: GroupContext) {
+    this.#group = group;
+    this.#clock = group.link.ports.clock;
+    this.#backoff = new Backoff(retryBounds, group.link.ports.random);
   }
 
   /** Schedules a commit of newly processed records. */
@@ -77,13 +67,12 @@ export class CommitLoop {
   }
 
   #uncommitted(): readonly HeldPartition[] {
-    return [...this.#dependencies.held()].filter(({ hasChanges }) => hasChanges);
+    return [...this.#group.partitions].filter(({ hasChanges }) => hasChanges);
   }
 
   /** @returns when the next commit may follow, in milliseconds from now */
   async #commit(): Promise<number> {
-    const { link, groupId, instanceId } = this.#dependencies;
-    const membership = this.#dependencies.membership();
+    const { link, options, membership } = this.#group;
     const changed: HeldPosition[] = [];
     for (const held of this.#uncommitted()) {
       const { topic, partition, progress } = held;
@@ -96,7 +85,7 @@ export class CommitLoop {
     if (membership === undefined || changed.length === 0) return 0;
     const { identity } = membership;
     try {
-      const refused = await commitPositions(link, groupId, instanceId, identity, changed);
+      const refused = await commitPositions(link, options, identity, changed);
       for (const position of changed) if (!refused.has(position)) accept(position);
       const missing = [...refused].filter(([, { code }]) => code === 'CLIENT_TOPIC_MISSING').map(([each]) => each);
       if (missing.length > 0) await this.#handleMissingTopics(missing);
@@ -112,14 +101,14 @@ export class CommitLoop {
 
   /** A broker that has just started may not know a topic yet, so it counts as deleted only after several attempts. */
   async #handleMissingTopics(positions: readonly HeldPosition[]): Promise<void> {
-    await this.#dependencies.link.refresh().catch(fallbackTo(undefined));
+    await this.#group.link.refresh().catch(fallbackTo(undefined));
     for (const position of positions) if (++position.held.unknownCount >= maxUnknown) accept(position);
   }
 
   #handleError(error: ClientError, membership: Membership, sent: MemberIdentity): void {
-    const { link, groupId, onFailure } = this.#dependencies;
+    const { link, options } = this.#group;
     if (isMembershipError(error, sent, membership.identity)) membership.poke();
-    else if (error.retriable) link.forgetCoordinator('group', groupId);
-    else onFailure(error);
+    else if (error.retriable) link.forgetCoordinator('group', options.group);
+    else this.#group.fail(error);
   }
 }

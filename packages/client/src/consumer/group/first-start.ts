@@ -1,10 +1,13 @@
 import { fetchGroupOffsets } from '../../admin/operations/group-offsets.ts';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
-import { ClientError } from '../../support/errors/client-error.ts';
+import { ClientError, isTopicMissing } from '../../support/errors/client-error.ts';
 import { findEnds } from '../read/find-ends.ts';
 import { commitPositions, type GroupPosition } from './group-offsets.ts';
 import type { GroupReadOptions } from './group-options.ts';
 import type { MemberIdentity } from './membership.ts';
+
+/** Topics, each with the id that it had at the start of the consumer. */
+type TopicIds = ReadonlyMap<string, string | undefined>;
 
 /** A partition that stays leaderless for longer is read from its beginning once it has a leader. */
 const findEndsMs = 5000;
@@ -17,8 +20,7 @@ const findEndsMs = 5000;
 export class FirstStart {
   readonly #link: ClusterLink;
   readonly #options: GroupReadOptions;
-  /** The topics at the start of this consumer, each with the id that it had then. */
-  readonly #topicIds: ReadonlyMap<string, string | undefined>;
+  readonly #topicIds: TopicIds;
   #committing: Promise<void> | undefined;
 
   constructor(link: ClusterLink, topics: readonly string[], options: GroupReadOptions) {
@@ -36,42 +38,45 @@ export class FirstStart {
     return this.#committing;
   }
 
-  /** Members that do this at once skip nothing, because each has looked up its ends before any offset existed. */
   async #commitEnds(member: MemberIdentity): Promise<void> {
-    const { group, instanceId = null } = this.#options;
-    if (this.#topicIds.size === 0 || (await this.#hasOffsets(member))) return;
-    const ends = await Promise.all(Array.from(this.#topicIds, ([topic, id]) => this.#findEnds(topic, id)));
-    const positions = ends.flat();
-    if (positions.length === 0 || (await this.#hasOffsets(member))) return;
-    const refused = await commitPositions(this.#link, group, instanceId, member, positions);
-    for (const error of refused.values()) if (error.code !== 'CLIENT_TOPIC_MISSING') throw error;
+    if (this.#topicIds.size === 0 || (await hasOffsets(this.#link, this.#options, member, this.#topicIds))) return;
+    // A topic that was deleted or is offline must not hold back the others.
+    await commitEnds(this.#link, this.#options, member, this.#topicIds, true);
   }
+}
 
-  async #hasOffsets(member: MemberIdentity): Promise<boolean> {
-    const partitions = [...this.#topicIds.keys()].flatMap((topic) =>
-      this.#partitionsOf(topic).map((partition) => ({ topic, partition })),
-    );
-    const query = { group: this.#options.group, member, partitions };
-    return (await fetchGroupOffsets(this.#link, query, { requireStable: true })).length > 0;
-  }
-
-  async #findEnds(topic: string, topicId: string | undefined): Promise<GroupPosition[]> {
-    const isolationLevel = this.#options.uncommitted === true ? 0 : 1;
-    try {
-      const ends = await findEnds(this.#link, topic, this.#partitionsOf(topic), isolationLevel, findEndsMs);
-      return Array.from(ends, ([partition, offset]) => ({
-        topic,
-        partition,
-        next: { offset, leaderEpoch: -1, topicId },
-      }));
-    } catch (thrown) {
-      // A topic that was deleted or is offline must not hold back the others.
-      if (thrown instanceof ClientError && (thrown.retriable || thrown.code === 'CLIENT_TOPIC_MISSING')) return [];
+/**
+ * Commits the ends of all partitions, unless the group has an offset in one of them. If several members do this at
+ * once, the last commit wins. It skips nothing, because each has looked up its ends before any offset existed.
+ *
+ * @param maySkip - whether to leave out topics that are deleted or offline
+ */
+export async function commitEnds(
+  link: ClusterLink,
+  options: GroupReadOptions,
+  member: MemberIdentity,
+  topicIds: TopicIds,
+  maySkip = false,
+): Promise<void> {
+  const find = async ([topic, topicId]: [string, string | undefined]): Promise<GroupPosition[]> => {
+    const indexes = link.view.partitionsOf(topic).map(({ partition }) => partition);
+    const ends = await findEnds(link, topic, indexes, options.uncommitted ? 0 : 1, findEndsMs).catch((thrown) => {
+      if (maySkip && thrown instanceof ClientError && (thrown.retriable || isTopicMissing(thrown))) return [];
       throw thrown;
-    }
-  }
+    });
+    return Array.from(ends, ([partition, offset]) => ({
+      topic,
+      partition,
+      next: { offset, leaderEpoch: -1, topicId },
+    }));
+  };
+  const positions = (await Promise.all(Array.from(topicIds, find))).flat();
+  if (positions.length === 0 || (await hasOffsets(link, options, member, topicIds))) return;
+  const refused = await commitPositions(link, options, member, positions);
+  for (const error of refused.values()) if (!maySkip || !isTopicMissing(error)) throw error;
+}
 
-  #partitionsOf(topic: string): readonly number[] {
-    return this.#link.view.topic(topic)?.partitions.map(({ index }) => index) ?? [];
-  }
+async function hasOffsets(link: ClusterLink, { group }: GroupReadOptions, member: MemberIdentity, topicIds: TopicIds) {
+  const partitions = [...topicIds.keys()].flatMap((topic) => link.view.partitionsOf(topic));
+  return (await fetchGroupOffsets(link, { group, member, partitions }, { requireStable: true })).length > 0;
 }

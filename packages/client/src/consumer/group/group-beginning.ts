@@ -2,9 +2,9 @@ import { delay, isDate } from '@streambus/runtime';
 import { fetchGroupOffsets } from '../../admin/operations/group-offsets.ts';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import { edges, type StartAt } from '../fetch/core/partition-fetch.ts';
-import { findEnds } from '../read/find-ends.ts';
 import { startAt } from '../read/read-options.ts';
-import { commitPositions, fetchPositions, isOutdated } from './group-offsets.ts';
+import { commitEnds } from './first-start.ts';
+import { fetchPositions, isOutdated } from './group-offsets.ts';
 import type { GroupReadOptions } from './group-options.ts';
 import type { MemberIdentity } from './membership.ts';
 
@@ -51,7 +51,7 @@ export class GroupBeginning {
     // Another member may have committed the ends since the first lookup.
     if (committed.size === 0) committed = await this.#fetch(member, indexes);
     if (!isSameTopic || committed.size > 0) return begin(() => ({ timestamp: edges.beginning }));
-    await this.#commitOrWait(member, indexes, partitions.includes(0));
+    await this.#commitOrWait(member, partitions.includes(0));
     return undefined;
   }
 
@@ -70,37 +70,19 @@ export class GroupBeginning {
     // Any offset suffices, and those of a busy transactional group are rarely all stable.
     const query = { group, member, partitions: indexes.map((partition) => ({ topic, partition })) };
     if ((await fetchGroupOffsets(this.#link, query, { requireStable: false })).length > 0) return true;
-    await this.#commitOrWait(member, indexes, false);
+    await this.#commitOrWait(member, false);
     return false;
   }
 
-  async #commitOrWait(member: MemberIdentity, partitions: readonly number[], ownsFirst: boolean): Promise<void> {
+  async #commitOrWait(member: MemberIdentity, ownsFirst: boolean): Promise<void> {
     const { clock } = this.#link.ports;
     this.#sinceMs ??= clock.monotonicMs();
     if (ownsFirst || clock.monotonicMs() - this.#sinceMs >= initialCommitTimeoutMs)
-      await this.#commitEnds(member, partitions);
+      await commitEnds(this.#link, this.#options, member, new Map([[this.#topic, this.#topicId]]));
     else await delay(clock, pollIntervalMs);
   }
 
   #fetch(member: MemberIdentity, partitions: readonly number[]): ReturnType<typeof fetchPositions> {
     return fetchPositions(this.#link, this.#options.group, member, this.#topic, partitions);
-  }
-
-  /**
-   * Several members may do this at once, and the last commit wins. It skips nothing, because each member commits only
-   * ends that it had looked up before any offset of the group existed.
-   */
-  async #commitEnds(member: MemberIdentity, partitions: readonly number[]): Promise<void> {
-    const { group, instanceId = null, uncommitted = false } = this.#options;
-    // A partition that stays leaderless for longer is read from its beginning once it has a leader.
-    const ends = await findEnds(this.#link, this.#topic, partitions, uncommitted ? 0 : 1, initialCommitTimeoutMs);
-    if ((await this.#fetch(member, partitions)).size > 0) return;
-    const positions = Array.from(ends, ([partition, offset]) => ({
-      topic: this.#topic,
-      partition,
-      next: { offset, leaderEpoch: -1, topicId: this.#topicId },
-    }));
-    const refused = await commitPositions(this.#link, group, instanceId, member, positions);
-    for (const error of refused.values()) throw error;
   }
 }

@@ -12,21 +12,20 @@ import type { Abandoned } from '../../support/closing/close-error.ts';
 import { Deadline } from '../../support/closing/deadline.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
 import { edges, type FetchedBatch, type StartAt } from '../fetch/core/partition-fetch.ts';
-import { Fetcher } from '../fetch/fetcher.ts';
-import { CallbackTimeouts } from '../read/callback-timeouts.ts';
 import { findPlaces } from '../read/find-ends.ts';
 import { reportMissing } from '../read/missing-records.ts';
-import { defaultAheadBytes } from '../read/read-options.ts';
 import type { DecodedRecord, LimitCodec } from '../read/received-record.ts';
 import { type PartitionFilter, RecordReader } from '../read/record-reader.ts';
 import { CommitLoop } from './commit-loop.ts';
 import type { ProgressPosition } from './core/partition-progress.ts';
+import type { GroupContext } from './group-context.ts';
 import { isOutdated } from './group-offsets.ts';
 import type { GroupConsumerOptions } from './group-options.ts';
 import { GroupShutdown } from './group-shutdown.ts';
 import { GroupWork, type OnWorkEnd } from './group-work.ts';
 import type { HeldPartition } from './held-partition.ts';
 import { HeldPartitions } from './held-partitions.ts';
+import type { Membership } from './membership.ts';
 import { PartitionPositions } from './partition-positions.ts';
 import { Rebalancing } from './rebalancing.ts';
 import { SharedMember, type Subscriber } from './shared-member.ts';
@@ -38,10 +37,12 @@ const seekCheckMs = 5000;
 const emptyAssignmentMs = 1000;
 
 /** Reads topics in a group. */
-export class GroupConsumer implements Subscriber, Closable {
+export class GroupConsumer implements GroupContext, Subscriber, Closable {
+  readonly link: ClusterLink;
   readonly options: GroupConsumerOptions;
   readonly subscription: Subscription;
   readonly partitions: HeldPartitions;
+  readonly limitCodec: LimitCodec;
   /** Called when work in progress may have become obsolete, lost or resumed. It must not start handlers itself. */
   onChange: () => void = () => {};
   /** Called before a seek. It returns true if the worker has taken the seek over. */
@@ -52,12 +53,9 @@ export class GroupConsumer implements Subscriber, Closable {
   readFailure: { readonly thrown: unknown } | undefined;
   /** The partitions that the latest {@link rewind} has restarted. */
   rewound: ReadonlySet<HeldPartition> = new Set();
-  readonly #link: ClusterLink;
-  readonly #fetcher: Fetcher;
   readonly #reader: RecordReader;
   readonly #commits: CommitLoop;
   readonly #rebalancing: Rebalancing;
-  readonly #codecTimeouts: CallbackTimeouts;
   readonly #shutdown: GroupShutdown;
   readonly #stop = new AbortController();
   readonly #ready = defer<void>();
@@ -73,58 +71,27 @@ export class GroupConsumer implements Subscriber, Closable {
 
   constructor(link: ClusterLink, topics: Subscription | Topic<AnyCodec, AnyCodec>, options: GroupConsumerOptions) {
     const subscription = topics instanceof Subscription ? topics : new Subscription(topics);
-    this.#link = link;
+    this.link = link;
     this.subscription = subscription;
     this.options = options;
     this.#ready.promise.catch(() => {});
-    this.#codecTimeouts = new CallbackTimeouts(link.ports.clock);
-    this.#fetcher = new Fetcher(link, {
-      maxAheadBytes: options.maxAheadBytes ?? defaultAheadBytes,
-      isCommittedOnly: options.uncommitted !== true,
-      checkCrcs: options.checkCrcs,
-      rack: options.rack ?? '',
+    this.#reader = new RecordReader(link, options, {
       isRequired: (topic) => subscription.isRequired(topic),
-    });
-    this.partitions = new HeldPartitions(this.#fetcher);
-    this.#reader = new RecordReader({
-      fetcher: this.#fetcher,
-      clock: link.ports.clock,
       topicOf: (name) => subscription.topic(name),
       isOver: () => this.isOver,
       onEnd: (batch) => this.#finishBatch(batch),
-      suspension: (nowMs) => this.#member?.membership?.lease.suspension(nowMs),
+      suspension: (nowMs) => this.membership?.lease.suspension(nowMs),
     });
-    this.#commits = new CommitLoop({
-      link,
-      groupId: options.group,
-      instanceId: options.instanceId ?? null,
-      membership: () => this.#member?.membership,
-      held: () => this.partitions,
-      onFailure: (error) => this.fail(error),
-    });
-    this.#rebalancing = new Rebalancing({
-      link,
-      options,
-      partitions: this.partitions,
-      commit: (partitions) => this.#commit(partitions),
-      onChange: () => this.notifyChange(),
-      onHookError: (thrown) => this.onError(thrown),
-      onFailure: (error) => this.fail(error),
-    });
-    this.#shutdown = new GroupShutdown({
-      clock: link.ports.clock,
-      options,
-      partitions: this.partitions,
-      rebalancing: this.#rebalancing,
-      codecTimeouts: this.#codecTimeouts,
-      onChange: () => this.notifyChange(),
-    });
+    this.limitCodec = this.#reader.limitCodec;
+    this.partitions = new HeldPartitions(this.#reader.fetcher);
+    this.#commits = new CommitLoop(this);
+    this.#rebalancing = new Rebalancing(this, (partitions) => this.#commit(partitions));
+    this.#shutdown = new GroupShutdown(this, this.#rebalancing, this.#reader);
   }
 
   /** Begins to join the group. @throws ClientError if a topic does not exist, or no broker responds */
   async start(): Promise<void> {
-    const link = this.#link;
-    const subscription = this.subscription;
+    const { link, subscription } = this;
     if (this.isOver) return;
     try {
       await Promise.race([loadTopics(link, subscription), this.#stopped.promise]);
@@ -133,13 +100,7 @@ export class GroupConsumer implements Subscriber, Closable {
       if (!this.isOver) throw thrown;
     }
     if (this.isOver) return;
-    this.#positions = new PartitionPositions({
-      link,
-      subscription,
-      options: this.options,
-      membership: () => this.#member?.membership,
-      onFound: (held, start) => this.#startReading(held, start),
-    });
+    this.#positions = new PartitionPositions(this, (held, start) => this.#startReading(held, start));
     const member = SharedMember.add(link, this);
     this.#member = member;
     member.update();
@@ -173,8 +134,8 @@ export class GroupConsumer implements Subscriber, Closable {
     return this.subscription.names;
   }
 
-  get hasFailed(): boolean {
-    return this.#failure !== undefined;
+  get membership(): Membership | undefined {
+    return this.#member?.membership;
   }
 
   /** Whether no further record is taken. */
@@ -188,7 +149,7 @@ export class GroupConsumer implements Subscriber, Closable {
   }
 
   get fetchProblem(): ConsumerProblem | undefined {
-    return this.#fetcher.outage.problem;
+    return this.#reader.fetcher.outage.problem;
   }
 
   /**
@@ -203,7 +164,7 @@ export class GroupConsumer implements Subscriber, Closable {
   /** The member's identity, for transactional offset commits. */
   get member(): GroupMember {
     const { group, instanceId = null } = this.options;
-    return { groupId: group, instanceId, ...this.#member?.membership?.identity };
+    return { groupId: group, instanceId, ...this.membership?.identity };
   }
 
   /** Whether records may be available right after {@link wait}, although none could be taken. */
@@ -216,19 +177,10 @@ export class GroupConsumer implements Subscriber, Closable {
     return this.#reader.yieldIfDue();
   }
 
-  /** Pass it to `decode` of a record. */
-  readonly limitCodec: LimitCodec = (result) =>
-    this.#codecTimeouts.limit('the codec', this.#link.settings.requestTimeoutMs, result);
-
   /** Resolves when no further record is taken. @throws what has made the consumer fail */
   async stopped(): Promise<void> {
     await this.#stopped.promise;
     if (this.#failure !== undefined) throw this.#failure;
-  }
-
-  /** Whether the consumer fails when this topic is deleted. A match of a pattern is not required. */
-  isRequired(topic: string): boolean {
-    return this.subscription.isRequired(topic);
   }
 
   refuseReady(thrown: unknown): void {
@@ -264,7 +216,7 @@ export class GroupConsumer implements Subscriber, Closable {
 
   /** Ends every {@link wait}. */
   wake(): void {
-    this.#fetcher.wake();
+    this.#reader.fetcher.wake();
   }
 
   /**
@@ -293,7 +245,7 @@ export class GroupConsumer implements Subscriber, Closable {
   }
 
   #startReading(held: HeldPartition, start: StartAt): void {
-    if (isOutdated(this.#link.view, held.topic, held.fallback?.topicId)) held.fallback = undefined;
+    if (isOutdated(this.link.view, held.topic, held.fallback?.topicId)) held.fallback = undefined;
     if (held.deferredSeek === undefined) this.partitions.startReading(held, held.resolve(start));
     else this.#seek(held, held.deferredSeek);
     // A seek may be waiting for records that turn out to be committed.
@@ -305,7 +257,7 @@ export class GroupConsumer implements Subscriber, Closable {
     held.deferredSeek = undefined;
     held.fallback = undefined;
     held.sought = start;
-    held.soughtTopicId = this.#link.view.topic(held.topic)?.id;
+    held.soughtTopicId = this.link.view.topic(held.topic)?.id;
     held.seekCheck = undefined;
     held.forgetFailure();
     this.#restart([held]);
@@ -317,7 +269,7 @@ export class GroupConsumer implements Subscriber, Closable {
   /** Continues at `origin` instead of the target of a seek, or at the committed offset if it is undefined. */
   undoSeek(held: HeldPartition, origin: StartAt | undefined): void {
     held.sought = origin;
-    held.soughtTopicId = this.#link.view.topic(held.topic)?.id;
+    held.soughtTopicId = this.link.view.topic(held.topic)?.id;
     this.#restart([held]);
   }
 
@@ -332,7 +284,7 @@ export class GroupConsumer implements Subscriber, Closable {
     );
     for (const held of kept) {
       // The target of a seek in a deleted topic would skip records of its successor.
-      if (held.sought !== undefined && isOutdated(this.#link.view, held.topic, held.soughtTopicId))
+      if (held.sought !== undefined && isOutdated(this.link.view, held.topic, held.soughtTopicId))
         held.sought = { timestamp: edges.beginning };
       else held.pinStart();
     }
@@ -348,7 +300,7 @@ export class GroupConsumer implements Subscriber, Closable {
   /** Stops taking records, waits for those in progress, commits, and leaves the group. */
   close(shared?: Deadline, flushed?: Promise<void>): Promise<Partial<Abandoned>> {
     if (shared === undefined && this.#closing !== undefined) return this.#closing;
-    const deadline = shared ?? Deadline.of(this.#link);
+    const deadline = shared ?? Deadline.of(this.link);
     this.#shutdown.addDeadline(deadline);
     this.#shutdown.flushed ??= flushed;
     this.#closing ??= this.#close().finally(() => shared ?? deadline.cancel());
@@ -360,7 +312,7 @@ export class GroupConsumer implements Subscriber, Closable {
     this.#hasAssignment = true;
     const added = partitions.map((partition) => this.partitions.add(partition));
     if (added.length === 0) {
-      this.#readyTimer ??= this.#link.ports.clock.setTimer(emptyAssignmentMs, () => {
+      this.#readyTimer ??= this.link.ports.clock.setTimer(emptyAssignmentMs, () => {
         if ([...this.partitions].length === 0) void this.#becomeReady();
       });
     } else void Promise.all([this.#rebalancing.open(added), this.#locate(added)]).then(() => this.#becomeReady());
@@ -435,7 +387,7 @@ export class GroupConsumer implements Subscriber, Closable {
     const find = async (timestamp: number, isolationLevel: number): Promise<number> => {
       const query = { timestamp, isolationLevel, partialAfterMs: seekCheckMs };
       return (
-        (await findPlaces(this.#link, topic, [partition], query).catch(fallbackTo(undefined)))?.get(partition) ?? -1
+        (await findPlaces(this.link, topic, [partition], query).catch(fallbackTo(undefined)))?.get(partition) ?? -1
       );
     };
     let offset: number;
@@ -491,11 +443,11 @@ export class GroupConsumer implements Subscriber, Closable {
     this.#state = 'closing';
     this.#stopTaking();
     this.#ready.reject(closedError());
-    this.#fetcher.close();
-    await this.#shutdown.release(this.hasFailed);
+    this.#reader.fetcher.close();
+    await this.#shutdown.release(this.#failure !== undefined);
     this.loseAll();
     this.#commits.stop();
-    this.#codecTimeouts.expire();
+    this.#reader.codecTimeouts.expire();
     await this.#member?.remove(this, this.#shutdown.due);
     this.#state = 'closed';
     return this.#shutdown.abandoned;

@@ -7,6 +7,7 @@ import type { TopicPartition } from '../../records/topic-partition.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
 import { protocolError } from '../../support/errors/protocol-error.ts';
 import type { ProgressPosition } from './core/partition-progress.ts';
+import type { GroupReadOptions } from './group-options.ts';
 import type { MemberIdentity } from './membership.ts';
 
 type SentIdentity = Pick<GroupMember, 'memberId' | 'generation'>;
@@ -33,8 +34,7 @@ export async function fetchPositions(
 /** Commits positions. @returns those that were refused, with the reason @throws ClientError if there is no response */
 export async function commitPositions<Position extends GroupPosition>(
   link: ClusterLink,
-  groupId: string,
-  instanceId: string | null,
+  { group: groupId, instanceId = null }: GroupReadOptions,
   identity: MemberIdentity,
   positions: readonly Position[],
 ): Promise<ReadonlyMap<Position, ClientError>> {

@@ -1,31 +1,22 @@
-import { type Clock, defer } from '@streambus/runtime';
+import { defer } from '@streambus/runtime';
 import type { Abandoned, GroupPartition } from '../../support/closing/close-error.ts';
 import type { Deadline } from '../../support/closing/deadline.ts';
-import type { CallbackTimeouts } from '../read/callback-timeouts.ts';
+import type { RecordReader } from '../read/record-reader.ts';
 import { partitionName } from './core/assignors.ts';
-import type { GroupConsumerOptions } from './group-options.ts';
+import type { GroupContext } from './group-context.ts';
 import type { HeldPartition } from './held-partition.ts';
-import type { HeldPartitions } from './held-partitions.ts';
 import type { Rebalancing } from './rebalancing.ts';
 
 /** How long `close` tries to commit at most. After much longer, the group has removed the member anyway. */
 const lastCommitMs = 20_000;
 
-export interface GroupShutdownDependencies {
-  readonly clock: Clock;
-  readonly options: GroupConsumerOptions;
-  readonly partitions: HeldPartitions;
-  readonly rebalancing: Rebalancing;
-  readonly codecTimeouts: CallbackTimeouts;
-  /** Called when handlers were abandoned. */
-  onChange(): void;
-}
-
 /** Waits for the handlers and the last commit of a consumer that closes, and collects what it has to abandon. */
 export class GroupShutdown {
   /** Set if the consumer closes with its client. Resolves when the client has sent its records. */
   flushed: Promise<void> | undefined;
-  readonly #dependencies: GroupShutdownDependencies;
+  readonly #group: GroupContext;
+  readonly #rebalancing: Rebalancing;
+  readonly #reader: RecordReader;
   readonly #drained = defer<void>();
   readonly #handlersDue = defer<void>();
   readonly #due = defer<void>();
@@ -33,8 +24,10 @@ export class GroupShutdown {
   readonly #unfinished = new Map<string, HeldPartition>();
   readonly #uncommitted = new Set<HeldPartition>();
 
-  constructor(dependencies: GroupShutdownDependencies) {
-    this.#dependencies = dependencies;
+  constructor(group: GroupContext, rebalancing: Rebalancing, reader: RecordReader) {
+    this.#rebalancing = rebalancing;
+    this.#reader = reader;
+    this.#group = group;
   }
 
   /** Resolves when no handler or hook is waited for any more. */
@@ -48,7 +41,7 @@ export class GroupShutdown {
   }
 
   get abandoned(): Partial<Abandoned> {
-    const { group } = this.#dependencies.options;
+    const { group } = this.#group.options;
     const describe = ({ topic, partition }: HeldPartition): GroupPartition => ({ group, topic, partition });
     return {
       unfinished: Array.from(this.#unfinished.values(), describe),
@@ -67,32 +60,32 @@ export class GroupShutdown {
 
   /** Waits for the handlers, then commits and releases the partitions. Call it when no further record is taken. */
   async release(hasFailed: boolean): Promise<void> {
-    const { clock, partitions, rebalancing } = this.#dependencies;
+    const { link, partitions } = this.#group;
     const held = [...partitions];
     // Handlers of partitions that were lost earlier are waited for too, but they must not delay the report of a failure.
     const lost = hasFailed ? [] : partitions.lostButBusy;
-    const released = rebalancing.release(held).then(() => rebalancing.hooksDone());
+    const released = this.#rebalancing.release(held).then(() => this.#rebalancing.hooksDone());
     await Promise.race([Promise.all(held.map((each) => each.idle())), this.due]);
     await Promise.race([Promise.all(lost.map((each) => each.ended())), this.#handlersDue.promise]);
     // The handlers of a partition that was lost meanwhile are no longer waited for.
     this.#noteUnfinished([...held, ...partitions.lostButBusy].filter(({ isBusy }) => isBusy));
-    await rebalancing.hooksDone();
+    await this.#rebalancing.hooksDone();
     this.#drained.resolve();
     await Promise.race([this.flushed, this.due]);
-    const timer = clock.setTimer(lastCommitMs, () => this.#due.resolve());
+    const timer = link.ports.clock.setTimer(lastCommitMs, () => this.#due.resolve());
     await Promise.race([released, this.due]);
     timer.cancel();
   }
 
   #abandonHandlers(): void {
-    const { partitions, rebalancing, codecTimeouts, onChange } = this.#dependencies;
-    const isInHook = rebalancing.expire();
+    const { partitions } = this.#group;
+    const isInHook = this.#rebalancing.expire();
     const busy = [...partitions].filter(({ isBusy }) => isBusy || isInHook);
     this.#noteUnfinished([...busy, ...partitions.lostButBusy]);
     this.#handlersDue.resolve();
-    codecTimeouts.expire();
+    this.#reader.codecTimeouts.expire();
     for (const held of busy) held.abandon();
-    onChange();
+    this.#group.notifyChange();
   }
 
   #noteUnfinished(partitions: readonly HeldPartition[]): void {

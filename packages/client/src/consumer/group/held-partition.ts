@@ -177,11 +177,6 @@ export class HeldPartition implements TopicPartition {
     this.#idle?.resolve();
   }
 
-  lose(): void {
-    this.isLost = true;
-    this.abandon();
-  }
-
   /** Resolves when no record is in progress, or they are abandoned. */
   async idle(): Promise<void> {
     if (this.#inProgress === 0 || this.isAbandoned) return;

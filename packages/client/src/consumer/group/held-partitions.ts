@@ -48,7 +48,10 @@ export class HeldPartitions implements Iterable<HeldPartition> {
     return held;
   }
 
-  delete(held: HeldPartition): void {
+  /** Forgets a partition that another member may own from now on. */
+  lose(held: HeldPartition): void {
+    held.isLost = true;
+    held.abandon();
     if (this.get(held) === held) this.#byName.delete(partitionName(held));
     if (!held.isBusy) return;
     this.#lostButBusy.add(held);

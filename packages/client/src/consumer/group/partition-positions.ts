@@ -1,34 +1,26 @@
 import { backoffMs, delay, fallbackTo } from '@streambus/runtime';
-import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import { retryBounds } from '../../cluster/retry-deadline.ts';
-import type { Subscription } from '../../records/topics/subscription.ts';
 import { ClientError, isTopicMissing } from '../../support/errors/client-error.ts';
 import type { StartAt } from '../fetch/core/partition-fetch.ts';
 import { FirstStart } from './first-start.ts';
 import { GroupBeginning } from './group-beginning.ts';
+import type { GroupContext } from './group-context.ts';
 import { isMembershipError } from './group-offsets.ts';
-import type { GroupReadOptions } from './group-options.ts';
 import type { HeldPartition } from './held-partition.ts';
-import type { MemberIdentity, Membership } from './membership.ts';
-
-export interface PartitionPositionsDependencies {
-  readonly link: ClusterLink;
-  readonly subscription: Subscription;
-  readonly options: GroupReadOptions;
-  membership(): Membership | undefined;
-  onFound(held: HeldPartition, start: StartAt): void;
-}
+import type { MemberIdentity } from './membership.ts';
 
 /** Looks up where a consumer starts in the partitions that it was assigned. */
 export class PartitionPositions {
-  readonly #dependencies: PartitionPositionsDependencies;
+  readonly #group: GroupContext;
+  readonly #onFound: (held: HeldPartition, start: StartAt) => void;
   readonly #beginnings = new Map<string, GroupBeginning>();
   readonly #firstStart: FirstStart | undefined;
 
   /** Create it when the subscription has its initial topics. */
-  constructor(dependencies: PartitionPositionsDependencies) {
-    const { link, subscription, options } = dependencies;
-    this.#dependencies = dependencies;
+  constructor(group: GroupContext, onFound: (held: HeldPartition, start: StartAt) => void) {
+    this.#onFound = onFound;
+    const { link, subscription, options } = group;
+    this.#group = group;
     const { names, hasPatterns } = subscription;
     this.#firstStart = hasPatterns && options.from === 'end' ? new FirstStart(link, names, options) : undefined;
     for (const topic of names)
@@ -49,11 +41,11 @@ export class PartitionPositions {
    * @throws ClientError that is not retriable
    */
   async fixStart(isWanted: (topic: string) => boolean): Promise<void> {
-    const { subscription, options, membership } = this.#dependencies;
+    const { subscription, options } = this.#group;
     if (options.from !== 'end') return;
     const fix = async (topic: string): Promise<void> => {
       for (let failures = 1; isWanted(topic); failures++) {
-        const identity = membership()?.identity;
+        const identity = this.#group.membership?.identity;
         if (identity === undefined) return;
         try {
           await this.#firstStart?.ensure(identity);
@@ -67,21 +59,20 @@ export class PartitionPositions {
   }
 
   async #findInTopic(topic: string, partitions: readonly HeldPartition[]): Promise<void> {
-    const { membership, onFound } = this.#dependencies;
     // A seek or a rewind replaces the progress, which makes this lookup outdated.
     const wanted = new Map(partitions.map((held) => [held, held.progress]));
     const unlocated = (): HeldPartition[] =>
       partitions.filter((held) => !held.isMoving && held.source === undefined && held.progress === wanted.get(held));
     for (let failures = 1; ; failures++) {
       const indexes = unlocated().map(({ partition }) => partition);
-      const identity = membership()?.identity;
+      const identity = this.#group.membership?.identity;
       if (indexes.length === 0 || identity === undefined) return;
       try {
         if (this.#firstStart !== undefined) await this.#firstStart.ensure(identity);
         const starts = await this.#beginningOf(topic).find(identity, indexes);
         for (const held of unlocated()) {
           const start = starts?.get(held.partition);
-          if (start !== undefined) onFound(held, start);
+          if (start !== undefined) this.#onFound(held, start);
         }
       } catch (thrown) {
         if (unlocated().length === 0) return;
@@ -92,7 +83,7 @@ export class PartitionPositions {
 
   /** @throws the error, unless it is transient */
   async #backOff(topic: string, thrown: unknown, sent: MemberIdentity, failures: number): Promise<void> {
-    const { link, options } = this.#dependencies;
+    const { link, options } = this.#group;
     if (!this.#isTransient(topic, thrown, sent)) throw thrown;
     link.forgetCoordinator('group', options.group);
     if (isTopicMissing(thrown)) await link.refresh().catch(fallbackTo(undefined));
@@ -100,15 +91,15 @@ export class PartitionPositions {
   }
 
   #beginningOf(topic: string): GroupBeginning {
-    const { link, options } = this.#dependencies;
+    const { link, options } = this.#group;
     // All records of a topic that a pattern has matched later are new, so `from` does not apply.
     return this.#beginnings.get(topic) ?? new GroupBeginning(link, topic, { ...options, from: 'beginning' });
   }
 
   #isTransient(topic: string, thrown: unknown, sent: MemberIdentity): boolean {
-    const { link, subscription, membership } = this.#dependencies;
+    const { link, subscription } = this.#group;
     if (!(thrown instanceof ClientError) || link.isClosed) return false;
     if (isTopicMissing(thrown) && !subscription.isRequired(topic)) return true;
-    return thrown.retriable || isMembershipError(thrown, sent, membership()?.identity);
+    return thrown.retriable || isMembershipError(thrown, sent, this.#group.membership?.identity);
   }
 }

@@ -1,48 +1,35 @@
-import { type Clock, defer } from '@streambus/runtime';
-import type { ClusterLink } from '../../cluster/cluster-link.ts';
+import { callSafely, defer } from '@streambus/runtime';
 import { warn } from '../../handlers/warn.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
 import { callHandler } from '../../support/closing/current-work.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
-import { awaitEach, callSafely, messageOf } from '../../support/options/callbacks.ts';
+import { awaitEach, messageOf } from '../../support/options/callbacks.ts';
 import { CallbackTimeouts } from '../read/callback-timeouts.ts';
-import { defaultRebalanceTimeoutMs, type GroupReadOptions } from './group-options.ts';
+import type { GroupContext } from './group-context.ts';
+import { defaultRebalanceTimeoutMs } from './group-options.ts';
 import type { HeldPartition } from './held-partition.ts';
-import type { HeldPartitions } from './held-partitions.ts';
-
-export interface RebalancingDependencies {
-  readonly link: ClusterLink;
-  readonly options: GroupReadOptions;
-  readonly partitions: HeldPartitions;
-  /** Resolves when the processed offsets of these partitions are committed, or the partitions are lost. */
-  commit(partitions: readonly HeldPartition[]): Promise<void>;
-  /** Called when partitions have begun to move, or were lost. */
-  onChange(): void;
-  onHookError(thrown: unknown): void;
-  /** Called when the consumer cannot continue. */
-  onFailure(error: ClientError): void;
-}
 
 /** The steps by which a consumer takes over and hands over partitions, with the application's hooks between them. */
 export class Rebalancing {
-  readonly #dependencies: RebalancingDependencies;
-  readonly #clock: Clock;
+  readonly #group: GroupContext;
+  readonly #commit: (partitions: readonly HeldPartition[]) => Promise<void>;
   readonly #timeoutMs: number;
   readonly #timeouts: CallbackTimeouts;
   /** Hooks run one at a time, in the order of their events. */
   #lastHook: Promise<void> = Promise.resolve();
   #isExpired = false;
 
-  constructor(dependencies: RebalancingDependencies) {
-    this.#dependencies = dependencies;
-    this.#clock = dependencies.link.ports.clock;
-    this.#timeoutMs = dependencies.options.rebalanceTimeoutMs ?? defaultRebalanceTimeoutMs;
-    this.#timeouts = new CallbackTimeouts(this.#clock);
+  /** @param commit - resolves when the processed offsets of these partitions are committed, or the partitions are lost */
+  constructor(group: GroupContext, commit: (partitions: readonly HeldPartition[]) => Promise<void>) {
+    this.#commit = commit;
+    this.#group = group;
+    this.#timeoutMs = group.options.rebalanceTimeoutMs ?? defaultRebalanceTimeoutMs;
+    this.#timeouts = new CallbackTimeouts(group.link.ports.clock);
   }
 
   /** Calls `onAssigned`, then lets the partitions deliver records. */
   async open(added: readonly HeldPartition[]): Promise<void> {
-    const { options, partitions } = this.#dependencies;
+    const { options, partitions } = this.#group;
     const { onAssigned } = options;
     if (onAssigned !== undefined && added.length > 0)
       await this.#callHook('onAssigned', () => onAssigned(plain(added)));
@@ -63,13 +50,9 @@ export class Rebalancing {
 
   /** Gives up partitions at once, without a commit. */
   lose(lost: readonly HeldPartition[]): void {
-    const { partitions, onChange } = this.#dependencies;
-    for (const held of lost) {
-      held.lose();
-      partitions.delete(held);
-    }
+    for (const held of lost) this.#group.partitions.lose(held);
     void this.release(lost);
-    onChange();
+    this.#group.notifyChange();
   }
 
   /** Resolves when no hook is running. */
@@ -84,34 +67,32 @@ export class Rebalancing {
   }
 
   async #release(moving: readonly HeldPartition[]): Promise<void> {
-    const { options, partitions, commit, onChange } = this.#dependencies;
+    const { options, partitions } = this.#group;
     for (const held of moving) {
       held.isMoving = true;
       partitions.stopReading(held);
     }
-    onChange();
+    this.#group.notifyChange();
     await Promise.all(moving.map((held) => held.idle()));
     const { onRevoked } = options;
     if (onRevoked !== undefined) {
       for (const [isLost, own] of Map.groupBy(moving, (held) => held.isLost))
         await this.#callHook('onRevoked', () => onRevoked(plain(own), { isLost }));
     }
-    await commit(moving);
-    for (const held of moving) {
-      held.lose();
-      partitions.delete(held);
-    }
+    await this.#commit(moving);
+    for (const held of moving) partitions.lose(held);
   }
 
   /** Like {@link release}, but handlers that take longer than the group waits lose their partitions. */
   async revoke(moving: readonly HeldPartition[]): Promise<void> {
-    const timer = this.#clock.setTimer(this.#timeoutMs, () => this.lose(moving.filter(({ isBusy }) => isBusy)));
+    const timer = this.#group.link.ports.clock.setTimer(this.#timeoutMs, () =>
+      this.lose(moving.filter(({ isBusy }) => isBusy)),
+    );
     await this.release(moving).finally(() => timer.cancel());
   }
 
   #callHook(name: string, hook: () => unknown): Promise<void> {
-    const { link, onHookError, onFailure } = this.#dependencies;
-    const call = (): Promise<unknown> => callHandler(link, () => awaitEach(hook()));
+    const call = (): Promise<unknown> => callHandler(this.#group.link, () => awaitEach(hook()));
     this.#lastHook = this.#lastHook
       .then(async () => {
         if (this.#isExpired) void callSafely(name, call);
@@ -120,9 +101,9 @@ export class Rebalancing {
       .catch((thrown: unknown) => {
         const error = new ClientError('CLIENT_ABORTED', `${name} failed: ${messageOf(thrown)}`, { cause: thrown });
         // Without the seeks of `onAssigned`, the consumer would read from the wrong place.
-        if (name === 'onAssigned' && !this.#isExpired) return onFailure(error);
+        if (name === 'onAssigned' && !this.#isExpired) return this.#group.fail(error);
         warn(error);
-        onHookError(thrown);
+        this.#group.onError(thrown);
       });
     return this.#lastHook;
   }

@@ -65,7 +65,13 @@ export class SharedMember implements PartitionOwner {
     const members = membersOfClients.get(link) ?? new Map<string, SharedMember>();
     membersOfClients.set(link, members);
     // One member cannot have two instance ids or session timeouts, or use two protocols.
-    const key = JSON.stringify([options.group, options.instanceId, options.assign !== undefined, options.isClassic, options.sessionTimeoutMs]);
+    const key = JSON.stringify([
+      options.group,
+      options.instanceId,
+      options.assign !== undefined,
+      options.isClassic,
+      options.sessionTimeoutMs,
+    ]);
     const member = members.get(key) ?? new SharedMember(link, options, () => members.delete(key));
     members.set(key, member);
     member.#subscribers.add(subscriber);

@@ -1,6 +1,6 @@
+import { callSafely } from '@streambus/runtime';
 import type { TopicPartition } from '../../records/topic-partition.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
-import { callSafely } from '../../support/options/callbacks.ts';
 import type { FetchedBatch } from '../fetch/core/partition-fetch.ts';
 import type { ReadLimits } from './read-options.ts';
 

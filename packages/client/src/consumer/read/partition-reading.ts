@@ -4,12 +4,10 @@ import { closedError } from '../../cluster/connections.ts';
 import type { AnyCodec } from '../../records/topics/codec.ts';
 import type { Topic } from '../../records/topics/topic.ts';
 import { edges, type FetchedBatch, type PartitionFetch, type StartAt } from '../fetch/core/partition-fetch.ts';
-import { Fetcher } from '../fetch/fetcher.ts';
-import { CallbackTimeouts } from './callback-timeouts.ts';
 import { findEnds } from './find-ends.ts';
 import { InitialEnds } from './initial-ends.ts';
 import { reportMissing } from './missing-records.ts';
-import { defaultAheadBytes, type ReadOptions, startAt } from './read-options.ts';
+import { type ReadOptions, startAt } from './read-options.ts';
 import type { DecodedRecord, LimitCodec } from './received-record.ts';
 import type { RecordSource } from './record-iterator.ts';
 import { RecordReader } from './record-reader.ts';
@@ -19,14 +17,13 @@ const growthMs = 60_000;
 
 /** Reads partitions of a topic without a group. */
 export class PartitionReading implements RecordSource {
+  readonly limitCodec: LimitCodec;
   readonly #link: ClusterLink;
   readonly #topic: Topic<AnyCodec, AnyCodec>;
   readonly #options: ReadOptions;
-  readonly #fetcher: Fetcher;
   readonly #reader: RecordReader;
   readonly #partitions = new Map<number, PartitionFetch>();
   #ends: InitialEnds | undefined;
-  readonly #timeouts: CallbackTimeouts;
   readonly #onCaughtUp: (() => void) | undefined;
   readonly #closed = defer<void>();
   #timer: Timer | undefined;
@@ -39,20 +36,12 @@ export class PartitionReading implements RecordSource {
     this.#link = link;
     this.#topic = topic;
     this.#options = options;
-    this.#timeouts = new CallbackTimeouts(link.ports.clock);
-    this.#fetcher = new Fetcher(link, {
-      maxAheadBytes: options.maxAheadBytes ?? defaultAheadBytes,
-      isCommittedOnly: options.uncommitted !== true,
-      checkCrcs: options.checkCrcs,
-      rack: options.rack ?? '',
-    });
-    this.#reader = new RecordReader({
-      fetcher: this.#fetcher,
-      clock: link.ports.clock,
+    this.#reader = new RecordReader(link, options, {
       topicOf: () => topic,
       isOver: () => this.#isOver,
       onEnd: (batch) => this.#finishBatch(batch),
     });
+    this.limitCodec = this.#reader.limitCodec;
   }
 
   async begin(): Promise<void> {
@@ -80,8 +69,8 @@ export class PartitionReading implements RecordSource {
     this.#isClosed = true;
     this.#closed.resolve();
     this.#timer?.cancel();
-    this.#timeouts.expire();
-    this.#fetcher.close();
+    this.#reader.codecTimeouts.expire();
+    this.#reader.fetcher.close();
   }
 
   /** Closes it for a reason that its loop does not know. With `until`, the loop fails instead of looking complete. */
@@ -141,7 +130,7 @@ export class PartitionReading implements RecordSource {
     if (needsEnds) {
       // Catching up includes the records that were acknowledged behind an open transaction.
       const isolationLevel = this.#options.uncommitted === true || this.#onCaughtUp !== undefined ? 0 : 1;
-      const ends = new InitialEnds(link, view, isolationLevel, () => this.#fetcher.wake());
+      const ends = new InitialEnds(link, view, isolationLevel, () => this.#reader.fetcher.wake());
       await ends.find(chosen);
       this.#ends = ends;
       await this.#checkStartOffsets(chosen, ends);
@@ -177,9 +166,6 @@ export class PartitionReading implements RecordSource {
     }
   }
 
-  readonly limitCodec: LimitCodec = (result) =>
-    this.#timeouts.limit('the codec', this.#link.settings.requestTimeoutMs, result);
-
   readonly #close = (): void => this.close();
 
   /** With `until`, whether the record existed when reading started. */
@@ -189,7 +175,7 @@ export class PartitionReading implements RecordSource {
   }
 
   #add(partition: number, start: StartAt): void {
-    this.#partitions.set(partition, this.#fetcher.add({ topic: this.#topic.name, partition }, start));
+    this.#partitions.set(partition, this.#reader.fetcher.add({ topic: this.#topic.name, partition }, start));
   }
 
   #watchGrowth(): void {
@@ -209,7 +195,7 @@ export class PartitionReading implements RecordSource {
   }
 
   #onEndReached(partition: PartitionFetch): void {
-    if (this.#options.until === 'end') this.#fetcher.delete(partition);
+    if (this.#options.until === 'end') this.#reader.fetcher.delete(partition);
     else if (this.#ends?.areReached && !this.#isClosed) this.#onCaughtUp?.();
   }
 }

@@ -1,16 +1,19 @@
 import { batchCompression, createCompression, KafkaError } from '@streambus/kafka';
-import { type Clock, toError } from '@streambus/runtime';
+import { type Clock, nextTurn, toError } from '@streambus/runtime';
+import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import type { AnyCodec } from '../../records/topics/codec.ts';
 import type { Topic } from '../../records/topics/topic.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
 import type { FetchedBatch, PartitionFetch } from '../fetch/core/partition-fetch.ts';
-import type { Fetcher } from '../fetch/fetcher.ts';
+import { Fetcher } from '../fetch/fetcher.ts';
 import { BatchRecords } from './batch-records.ts';
-import type { DecodedRecord } from './received-record.ts';
+import { CallbackTimeouts } from './callback-timeouts.ts';
+import { defaultAheadBytes, type ReadLimits } from './read-options.ts';
+import type { DecodedRecord, LimitCodec } from './received-record.ts';
 
 export interface RecordReaderDependencies {
-  readonly fetcher: Fetcher;
-  readonly clock: Clock;
+  /** Whether reading fails when this topic is deleted. Default: it does. */
+  readonly isRequired?: (topic: string) => boolean;
   topicOf(name: string): Topic<AnyCodec, AnyCodec>;
   /** Called after the last record of each batch was taken, even if the batch was empty. @throws to end the reading */
   onEnd(batch: FetchedBatch): void;
@@ -43,6 +46,11 @@ const maxOpenBytes = 64 * 1024 * 1024;
  * one at the end of a batch or of an event-loop turn, so with slow handlers after each record.
  */
 export class RecordReader {
+  readonly fetcher: Fetcher;
+  readonly codecTimeouts: CallbackTimeouts;
+  /** Pass it to `decode` of a record. */
+  readonly limitCodec: LimitCodec;
+  readonly #clock: Clock;
   readonly #dependencies: RecordReaderDependencies;
   readonly #compression = createCompression();
   #records: BatchRecords | undefined;
@@ -58,7 +66,13 @@ export class RecordReader {
   #clockReads = 0;
   #turnBeganMs = 0;
 
-  constructor(dependencies: RecordReaderDependencies) {
+  constructor(link: ClusterLink, options: ReadLimits, dependencies: RecordReaderDependencies) {
+    const { maxAheadBytes = defaultAheadBytes, uncommitted, checkCrcs, rack = '' } = options;
+    const { isRequired = () => true } = dependencies;
+    this.fetcher = new Fetcher(link, { maxAheadBytes, isCommittedOnly: !uncommitted, checkCrcs, rack, isRequired });
+    this.codecTimeouts = new CallbackTimeouts(link.ports.clock);
+    this.limitCodec = (result) => this.codecTimeouts.limit('the codec', link.settings.requestTimeoutMs, result);
+    this.#clock = link.ports.clock;
     this.#dependencies = dependencies;
   }
 
@@ -108,7 +122,7 @@ export class RecordReader {
 
   /** Resolves when {@link take} may have a record again. Call it in the same turn in which `take` returned nothing. */
   wait(): Promise<void> {
-    return this.#interruption ?? this.#dependencies.fetcher.arrival();
+    return this.#interruption ?? this.fetcher.arrival();
   }
 
   #suspend(): void {
@@ -118,7 +132,7 @@ export class RecordReader {
 
   /** @returns false if no partition has a batch */
   #changePartition(filter: PartitionFilter | undefined): boolean {
-    const { fetcher } = this.#dependencies;
+    const { fetcher } = this;
     this.#suspend();
     let next: BatchRecords | undefined;
     let openBytes = 0;
@@ -152,19 +166,17 @@ export class RecordReader {
   }
 
   #readClock(): void {
-    const { clock, suspension } = this.#dependencies;
-    const nowMs = clock.monotonicMs();
+    const nowMs = this.#clock.monotonicMs();
     // A turn begins with its first step, so a caller that returns late after an interruption still makes progress.
     if (this.#clockReads++ === 0) this.#turnBeganMs = nowMs;
     this.#untilClockRead = this.#clockReads < timedSteps ? 1 : stepsPerClockRead;
-    const wait = nowMs - this.#turnBeganMs > maxTurnMs ? this.#nextTurn() : suspension?.(nowMs);
+    const wait = nowMs - this.#turnBeganMs > maxTurnMs ? this.#nextTurn() : this.#dependencies.suspension?.(nowMs);
     if (wait !== undefined) this.#interrupt(wait);
   }
 
   async #nextTurn(): Promise<void> {
-    const { clock } = this.#dependencies;
     this.#suspend();
-    await new Promise<void>((resolve) => clock.nextTurn(resolve));
+    await nextTurn(this.#clock);
     this.#clockReads = 0;
     this.#untilClockRead = 1;
   }

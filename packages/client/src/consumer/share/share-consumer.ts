@@ -1,4 +1,4 @@
-import { defer, is } from '@streambus/runtime';
+import { callSafely, defer, is } from '@streambus/runtime';
 import { ClusterLink } from '../../cluster/cluster-link.ts';
 import { nodePorts } from '../../connection/node-ports.ts';
 import type { ClientPorts } from '../../connection/ports.ts';
@@ -8,7 +8,7 @@ import { retryBackoffMs } from '../../handlers/retry-policy.ts';
 import { warn } from '../../handlers/warn.ts';
 import { checkTopicName } from '../../records/topics/topic.ts';
 import { maxTimerMs } from '../../support/max-timer.ts';
-import { awaitEach, callSafely } from '../../support/options/callbacks.ts';
+import { awaitEach } from '../../support/options/callbacks.ts';
 import { readOptions } from '../../support/options/check-options.ts';
 import type { ConnectOptions } from '../../support/options/connect-options.ts';
 import type { Signal } from '../../support/options/node-types.ts';

@@ -186,7 +186,7 @@ export class TransactionInputs {
       if (isMembershipError(thrown, member, consumer.member)) throw lostPartitions(member.groupId, thrown);
       const isMissing = thrown instanceof ClientError && thrown.code === 'CLIENT_TOPIC_MISSING';
       // A consumer continues when a match of its pattern is deleted.
-      if (!isMissing || offsets.every(({ topic }) => consumer.isRequired(topic))) throw thrown;
+      if (!isMissing || offsets.every(({ topic }) => consumer.subscription.isRequired(topic))) throw thrown;
       throw new ClientError('CLIENT_ABORTED', thrown.message, { cause: thrown, retriable: true });
     });
     // The next owner waits for pending offsets, but it may have fetched its position before these arrived.

@@ -1,10 +1,9 @@
 import { partitionOfKey } from '@streambus/kafka';
-import { type Random, toError } from '@streambus/runtime';
+import { type Random, showValue, toError } from '@streambus/runtime';
 import type { TopicView } from '../../cluster/cluster-view.ts';
 import type { ChoosePartition } from '../../records/topics/topic.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
 import { isThenable } from '../../support/options/callbacks.ts';
-import { show } from '../../support/options/values.ts';
 
 /** The backlog of each partition. */
 export interface QueuedRecords {
@@ -93,6 +92,6 @@ function callPartitioner(topic: string, choose: ChoosePartition, key: Uint8Array
   if (Number.isInteger(partition) && partition >= 0 && partition < count) return partition;
   // An async partitioner is an error. Its promise must not also cause an unhandled rejection.
   if (isThenable<unknown>(partition)) partition.then(undefined, () => {});
-  const message = `choosePartition of ${topic} returned ${show(partition)}; it must be an integer from 0 to ${count - 1}`;
+  const message = `choosePartition of ${topic} returned ${showValue(partition)}; it must be an integer from 0 to ${count - 1}`;
   throw new ClientError('CLIENT_INVALID', message);
 }

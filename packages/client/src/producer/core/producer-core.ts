@@ -267,7 +267,9 @@ export class ProducerCore<Receipt> {
     const forgotten: string[] = [];
     for (const [topic, queues] of this.#queues) {
       if (!isDeleted(topic) || queues.some((queue) => queue !== undefined && this.#active.has(queue))) continue;
-      const usesId = queues.some((queue) => queue?.producerId !== undefined && queue.producerId === this.#producer?.producerId);
+      const usesId = queues.some(
+        (queue) => queue?.producerId !== undefined && queue.producerId === this.#producer?.producerId,
+      );
       // A transactional id keeps its sequences until its next epoch.
       if (usesId && this.#isTransactional) continue;
       if (usesId) this.#producer = undefined;

@@ -1,10 +1,10 @@
 import { apis, errorCodes } from '@streambus/kafka';
-import { fallbackTo } from '@streambus/runtime';
+import { fallbackTo, is } from '@streambus/runtime';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import { byTopic } from '../../records/by-topic.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
-import { show } from '../../support/options/values.ts';
+import { check } from '../../support/options/schemas.ts';
 import type { ProducerIdentity } from '../core/partition-queue.ts';
 import type { TransactionCoordinator } from './transaction-coordinator.ts';
 import { requireAllResults, requireSuccess } from './transaction-errors.ts';
@@ -30,18 +30,15 @@ export interface GroupMember {
 
 /** @throws ClientError `CLIENT_INVALID` */
 export function checkGroupOffsets(member: GroupMember, offsets: readonly GroupOffset[]): void {
-  const check = (name: string, value: unknown, isAllowed: boolean, allowed: string): void => {
-    if (!isAllowed)
-      throw new ClientError('CLIENT_INVALID', `${name} of commitOffsets is ${show(value)}; it must be ${allowed}`);
-  };
-  check('the group id', member?.groupId, typeof member?.groupId === 'string', 'a string');
-  check('offsets', offsets, Array.isArray(offsets), 'an array');
+  check('the group id of commitOffsets', member?.groupId, is.string);
+  check('offsets of commitOffsets', offsets, is.array);
   for (const each of offsets) {
-    const { topic, partition, offset } = each ?? {};
-    check('topic', topic, typeof topic === 'string', 'a topic name');
-    check('partition', partition, Number.isInteger(partition) && partition >= 0, 'an integer from 0');
-    const allowed = 'an integer from 0, or -1 to remove the committed offset';
-    check('offset', offset, Number.isSafeInteger(offset) && offset >= -1, allowed);
+    check('topic of commitOffsets', each?.topic, [is.string[0], 'a topic name']);
+    check('partition of commitOffsets', each.partition, [is.integer()[0], 'an integer from 0']);
+    check('offset of commitOffsets', each.offset, [
+      is.integer(-1)[0],
+      'an integer from 0, or -1 to remove the committed offset',
+    ]);
   }
 }
 

@@ -1,8 +1,7 @@
-import { defineOptions, is } from '@streambus/runtime';
+import { defineOptions, is, showValue } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import { ClientError, invalid } from '../../support/errors/client-error.ts';
 import { optional } from '../../support/options/schemas.ts';
-import { show } from '../../support/options/values.ts';
 import type { OutgoingRecord } from '../outgoing-record.ts';
 import type { AnyCodec, Codec, InputOf } from './codec.ts';
 import { codecRule } from './codec.ts';
@@ -12,7 +11,11 @@ import { raw } from './codecs.ts';
 export type ChoosePartition = (key: Uint8Array | null, partitionCount: number) => number;
 
 /** A topic and the types of its records. */
-export interface Topic<Key extends AnyCodec = typeof raw, Value extends AnyCodec = typeof raw, Name extends string = string> {
+export interface Topic<
+  Key extends AnyCodec = typeof raw,
+  Value extends AnyCodec = typeof raw,
+  Name extends string = string,
+> {
   readonly name: Name;
   readonly key: Key;
   readonly value: Value;
@@ -56,10 +59,11 @@ const readDefinition = defineOptions<TopicDefinition<AnyCodec, AnyCodec>>(
  *
  * @throws ClientError `CLIENT_INVALID` for a name that no cluster accepts, or an invalid option
  */
-export function topic<Key extends AnyCodec = typeof raw, Value extends AnyCodec = typeof raw, Name extends string = string>(
-  name: Name,
-  definition: TopicDefinition<Key, Value> = {},
-): Topic<Key, Value, Name> {
+export function topic<
+  Key extends AnyCodec = typeof raw,
+  Value extends AnyCodec = typeof raw,
+  Name extends string = string,
+>(name: Name, definition: TopicDefinition<Key, Value> = {}): Topic<Key, Value, Name> {
   const { key = raw, value = raw, choosePartition } = readDefinition(definition);
   return { name: checkTopicName(name) as Name, key: key as Key, value: value as Value, choosePartition };
 }
@@ -76,5 +80,5 @@ export function isTopicName(name: unknown): name is string {
 export function checkTopicName(name: unknown): string {
   if (isTopicName(name)) return name;
   const allowed = 'it must have 1 to 249 letters, digits, dots, hyphens and underscores';
-  throw new ClientError('CLIENT_INVALID', `the name of a topic is ${show(name)}; ${allowed}`);
+  throw new ClientError('CLIENT_INVALID', `the name of a topic is ${showValue(name)}; ${allowed}`);
 }

@@ -1,4 +1,4 @@
-import { type Clock, type LogFields, type Logger, toError, warnOnce } from '@streambus/runtime';
+import { type Clock, callSafely, type LogFields, type Logger, toError } from '@streambus/runtime';
 import { onAbort } from './on-abort.ts';
 
 /** Whether a value is a promise, including one from another library or realm. */
@@ -20,14 +20,12 @@ export interface Deadline {
 export function withinDeadline<T>(result: T | PromiseLike<T>, deadline: Deadline): Promise<T> {
   const { clock, timeoutMs, timeoutError, signal } = deadline;
   const { promise, resolve, reject } = Promise.withResolvers<T>();
-  const abort = (): void => reject(signal?.reason);
   const timer = clock.setTimer(timeoutMs, () => reject(timeoutError()));
-  if (signal?.aborted) abort();
-  const stopListening = signal && onAbort(signal, abort);
+  const stopListening = onAbort(signal, () => reject(signal?.reason));
   Promise.resolve(result).then(resolve, reject);
   return promise.finally(() => {
     timer.cancel();
-    stopListening?.();
+    stopListening();
   });
 }
 
@@ -38,28 +36,6 @@ export function messageOf(thrown: unknown): string {
   } catch {
     return 'a value that is not an error was thrown';
   }
-}
-
-/** Calls application code whose failure must not affect the client. A failure becomes a process warning. */
-export function callSafely<T>(name: string, callback: () => T): T | undefined {
-  const warn = (thrown: unknown): void => warnOnce(`${name} threw: ${messageOf(thrown)}`);
-  try {
-    const result = callback();
-    if (isThenable(result))
-      Promise.resolve(result)
-        .then((value) => catchEach(value, warn))
-        .catch(warn);
-    else catchEach(result, warn);
-    return result;
-  } catch (thrown) {
-    warn(thrown);
-    return undefined;
-  }
-}
-
-/** A callback may return `items.map(async …)`, whose rejections would otherwise end the process. */
-function catchEach(result: unknown, onRejected: (thrown: unknown) => void): void {
-  if (Array.isArray(result)) for (const each of result) if (isThenable(each)) each.then(undefined, onRejected);
 }
 
 /** Wraps the application's logger, so that it never throws. */

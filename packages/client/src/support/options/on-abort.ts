@@ -1,11 +1,13 @@
 const listeners = new WeakMap<AbortSignal, Set<() => void>>();
 
 /**
- * Calls a function when a signal is aborted. All callers share one event listener per signal, because Node warns above
+ * Calls a function when a signal is aborted, or at once if it is. All callers share one event listener per signal, because Node warns above
  * ten listeners and takes linear time to add one.
  * @returns a function that removes the listener
  */
-export function onAbort(signal: AbortSignal, listener: () => void): () => void {
+export function onAbort(signal: AbortSignal | undefined, listener: () => void): () => void {
+  if (signal?.aborted) listener();
+  if (signal === undefined || signal.aborted) return () => {};
   const all = listeners.get(signal) ?? listenTo(signal);
   all.add(listener);
   return () => void all.delete(listener);

@@ -1,8 +1,7 @@
-import { isObject, type OptionsReader, type Rule } from '@streambus/runtime';
+import { isObject, type OptionsReader, type Rule, showValue } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import { invalid } from '../errors/client-error.ts';
 import { maxTimerMs } from '../max-timer.ts';
-import { show } from './values.ts';
 
 /** The schema of a value that is accepted as it is. */
 export type Checked<Value> = z.ZodMiniCustom<Value, Value>;
@@ -30,7 +29,7 @@ export function milliseconds(min: number, max: number = maxTimerMs): Rule {
 
 /** Checks one argument. @param name - such as `the codec of nullable` @throws ClientError `CLIENT_INVALID` */
 export function check(name: string, value: unknown, [test, allowed]: Rule): void {
-  if (!test(value)) throw invalid(`${name} is ${show(value)}; it must be ${allowed}`);
+  if (!test(value)) throw invalid(`${name} is ${showValue(value)}; it must be ${allowed}`);
 }
 
 /** Refuses unknown options instead of warning. Unlike `z.strictObject`, it ignores those that are `undefined`. */

@@ -1,9 +1,8 @@
-import { type Clock, toError } from '@streambus/runtime';
+import { type Clock, callSafely, toError } from '@streambus/runtime';
 import { listHeaders } from '../../records/outgoing-headers.ts';
 import { type OutgoingRecord, type SentRecord, withHeaders, withListedHeaders } from '../../records/outgoing-record.ts';
 import { ClientError } from '../errors/client-error.ts';
 import { RetryAfter } from '../errors/handler-errors.ts';
-import { callSafely } from '../options/callbacks.ts';
 import type {
   Attributes,
   Counter,

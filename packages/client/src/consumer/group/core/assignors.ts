@@ -1,7 +1,7 @@
+import { showValue } from '@streambus/runtime';
 import type { TopicPartition } from '../../../records/topic-partition.ts';
 import { ClientError } from '../../../support/errors/client-error.ts';
 import { isThenable, messageOf } from '../../../support/options/callbacks.ts';
-import { show } from '../../../support/options/values.ts';
 
 /** A member of a group, as an assignor sees it. */
 export interface AssignableMember {
@@ -164,7 +164,7 @@ function callAssignor(assign: Assign, ...input: Parameters<Assign>): readonly (r
       [...chosen].map(({ topic, partition }) => ({ topic, partition })),
     ]);
   } catch {
-    throw new ClientError('CLIENT_INVALID', `assign returned ${show(result)}; ${allowed}`);
+    throw new ClientError('CLIENT_INVALID', `assign returned ${showValue(result)}; ${allowed}`);
   }
 }
 
