@@ -1,8 +1,10 @@
+import { basename, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { startApacheKafka } from '@streambus-testing/ecosystem';
 import { makeTemporaryDirectory, startBrokerProcess } from '@streambus-testing/harness';
 import { bulkClients, clientNames, javaScriptClients } from '../src/clients/driven-client.ts';
 import { measureSpeed, type SpeedTask, speedMeasures, type Window } from '../src/clients/speed/measure.ts';
+import { unpackClient } from '../src/clients/speed/unpack.ts';
 import type { Contender } from '../src/cluster/contender.ts';
 import { compileWithLibrdkafka } from '../src/compile-librdkafka.ts';
 import { printMachine } from '../src/machine.ts';
@@ -17,14 +19,22 @@ const { values } = parseArgs({
     brokers: { type: 'string' },
     clients: { type: 'string' },
     only: { type: 'string' },
+    packed: { type: 'string', multiple: true, default: [] },
+    'node-flag': { type: 'string', multiple: true, default: [] },
     'record-bytes': { type: 'string', default: '100,1024' },
     rounds: { type: 'string', default: '3' },
     seconds: { type: 'string', default: '5' },
   },
 });
 const wanted = readParts('brokers', values.brokers, ['streambus', 'kafka']);
+const tarballs = new Map(values.packed.map((file) => [basename(file, '.tgz'), file]));
 const plan = {
-  clients: readParts('clients', values.clients, clients),
+  clients: readParts('clients', values.clients, clients).flatMap((client) =>
+    client.startsWith('streambus') && tarballs.size > 0
+      ? Array.from(tarballs.keys(), (name) => `${client}@${name}`)
+      : client,
+  ),
+  nodeFlags: values['node-flag'],
   measures: readParts('only', values.only, speedMeasures),
   recordSizes: readNumbers('record-bytes', values['record-bytes']),
   rounds: readNumber('rounds', values.rounds),
@@ -38,6 +48,9 @@ for (const signal of ['SIGINT', 'SIGTERM'])
   process.once(signal, () => void stack.disposeAsync().finally(() => process.exit(1)));
 stack.use(program);
 const { path: directory } = stack.use(await makeTemporaryDirectory());
+const { path: packages } = stack.use(await makeTemporaryDirectory());
+const packed = new Map<string, string>();
+for (const [name, file] of tarballs) packed.set(name, await unpackClient(resolve(file), packages));
 const contenders: Contender[] = [];
 if (wanted.includes('streambus')) {
   // As Apache Kafka: the system writes to the disk when it wants to.
@@ -54,7 +67,7 @@ if (wanted.includes('kafka')) {
 
 printMachine();
 const figures = new Map<string, { readonly task: SpeedTask; readonly windows: Window[] }>();
-await measureSpeed({ ...plan, contenders, program: program.path }, (task, window) => {
+await measureSpeed({ ...plan, packed, contenders, program: program.path }, (task, window) => {
   const name = [task.contender.name, task.recordBytes, task.measure, task.client].join(' ');
   const known = figures.get(name) ?? { task, windows: [] };
   figures.set(name, known);

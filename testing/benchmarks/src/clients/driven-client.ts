@@ -16,14 +16,15 @@ export type OpenClient = (bootstrap: readonly string[], topic: string) => Promis
 /** The modules. */
 export const javaScriptClients = ['streambus', 'kafkajs', 'platformatic'] as const;
 
-/** Further modules, for the speed of the client's bulk calls. */
-export const bulkClients = ['streambus-batches', 'streambus-tracing-off'] as const;
+/** Further modules, for the throughput of the client's other calls. */
+export const bulkClients = ['streambus-batches', 'streambus-tracing-off', 'streambus-run'] as const;
 
 /** What tables call them. */
 export const clientNames = {
   streambus: '@streambus/client',
   'streambus-batches': 'sendAll, runBatches',
   'streambus-tracing-off': 'sendAll, runBatches, tracing off',
+  'streambus-run': 'run',
   kafkajs: 'kafkajs',
   platformatic: '@platformatic/kafka',
 } as const;

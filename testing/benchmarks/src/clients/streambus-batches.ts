@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
-import { type ConnectOptions, connect } from '@streambus/client';
+import type { ConnectOptions } from '@streambus/client';
 import type { DrivenClient } from './driven-client.ts';
+import { connect } from './streambus-package.ts';
 
 /** The client's calls for bulk work: `sendAll` and `runBatches`. */
 export async function open(

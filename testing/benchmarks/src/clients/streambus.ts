@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
-import { connect } from '@streambus/client';
 import type { DrivenClient } from './driven-client.ts';
+import { connect } from './streambus-package.ts';
 
 export async function open(bootstrap: readonly string[], topic: string): Promise<DrivenClient> {
   const cluster = connect(bootstrap);

@@ -37,6 +37,10 @@ export interface SpeedPlan {
   readonly clients: readonly string[];
   readonly recordSizes: readonly number[];
   readonly measures: readonly SpeedMeasure[];
+  /** Directories of packed clients by name. The client `streambus@NAME` uses one instead of the sources. */
+  readonly packed: ReadonlyMap<string, string>;
+  /** Given to Node for each JavaScript client. */
+  readonly nodeFlags: readonly string[];
   readonly rounds: number;
   readonly windowMs: number;
   /** The compiled `librdkafka-bench`. */
@@ -94,15 +98,18 @@ async function measureClients(
     records = filled.records;
   }
   for (const client of plan.clients) {
+    const [module = client, label = ''] = client.split('@');
     // The latency of a single record is not the purpose of bulk calls.
-    if (measure === 'through' && bulkClients.some((name) => name === client)) continue;
-    const topic = measure === 'consume' ? old : `${name}-${client}-${measure}`;
+    if (measure === 'through' && bulkClients.some((name) => name === module)) continue;
+    if (measure === 'produce' && module === 'streambus-run') continue;
+    const topic = measure === 'consume' ? old : `${name}-${plan.clients.indexOf(client)}-${measure}`;
     if (topic !== old) await create(topic);
     const durationMs = measure === 'consume' ? readWindows * plan.windowMs : plan.windowMs;
     const parameters = [contender.bootstrap, topic, records || recordBytes, durationMs];
+    const flags = [...plan.nodeFlags, '--conditions=@streambus/source'];
     const window = await (client === 'librdkafka'
       ? run<Window>(plan.program, [measure === 'consume' ? 'reread' : measure, ...parameters, partitions])
-      : run<Window>(process.execPath, ['--conditions=@streambus/source', driver, client, measure, ...parameters]));
+      : run<Window>(process.execPath, [...flags, driver, module, measure, ...parameters], plan.packed.get(label)));
     onWindow({ ...shape, client }, window);
     if (topic !== old) await cluster.admin.deleteTopic(topic);
   }
@@ -111,8 +118,13 @@ async function measureClients(
 
 const driver = fileURLToPath(new URL('./drive.ts', import.meta.url));
 
-async function run<Result>(program: string, parameters: readonly (string | number)[]): Promise<Result> {
-  const { code, stdout, stderr } = await runProgram(program, parameters.map(String));
+async function run<Result>(
+  program: string,
+  parameters: readonly (string | number)[],
+  packed?: string,
+): Promise<Result> {
+  const environment = packed === undefined ? {} : { PACKED_CLIENT: packed };
+  const { code, stdout, stderr } = await runProgram(program, parameters.map(String), { environment });
   if (code !== 0) throw new Error(`${parameters.join(' ')} failed: ${stderr.slice(-500)}`);
   return JSON.parse(stdout.toString());
 }
