@@ -41,7 +41,7 @@ export { checkTopicName } from './records/topics/topic.ts';
 export { callHandler, isCalledByWork } from './support/closing/current-work.ts';
 export { ClientError, invalid } from './support/errors/client-error.ts';
 export { protocolError } from './support/errors/protocol-error.ts';
-export { callSafely, withinDeadline } from './support/options/callbacks.ts';
+export { withinDeadline } from './support/options/callbacks.ts';
 export { isOpenTelemetry, readOptions } from './support/options/check-options.ts';
 export type { ClientSettings, Login, LoginExchange, TlsOptions } from './support/options/connect-options.ts';
 export { parseBrokers } from './support/options/parse-brokers.ts';

@@ -1,5 +1,5 @@
 import type { OpenTelemetryApi } from '@streambus/client';
-import { callSafely } from '@streambus/client/parts';
+import { callSafely } from '@streambus/runtime';
 import type { Row, StoredOptions, TraceContext } from './rows.ts';
 
 const getter = {

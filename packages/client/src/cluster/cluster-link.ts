@@ -34,6 +34,15 @@ export interface TopicOptions extends RetryOptions {
   readonly partition?: number;
 }
 
+/** Creates the topics that no broker may auto-create. */
+export interface TopicCreator {
+  has(topic: string): boolean;
+  /** Called for any topic that is needed and missing. */
+  create(topic: string): void;
+  /** Called for any topic that was deleted. */
+  forget(topic: string): void;
+}
+
 /** Metadata is refreshed after this time, to discover new partitions and leaders. */
 const metadataMaxAgeMs = 300_000;
 /** A request goes to another broker when the first has not responded for this long. */
@@ -48,13 +57,12 @@ export class ClusterLink {
   readonly ports: ClientPorts;
   readonly view: ClusterView = new ClusterView();
   readonly telemetry: Telemetry;
+  topicCreator: TopicCreator | undefined;
   readonly #closed = new AbortController();
   #bootstrap: readonly SocketAddress[];
   readonly #connections: Connections;
   readonly #coordinators = new Coordinators();
   readonly #metadata: MetadataLoader;
-  /** By topic; see {@link replaceAutoCreation}. */
-  readonly #creators = new Map<string, () => void>();
   #loadedMs = Number.NEGATIVE_INFINITY;
   #hasContact = false;
 
@@ -73,6 +81,7 @@ export class ClusterLink {
         this.view.apply(response);
         this.#loadedMs = ports.clock.monotonicMs();
       },
+      (topic) => settings.autoCreateTopics && !this.topicCreator?.has(topic),
     );
   }
 
@@ -159,7 +168,7 @@ export class ClusterLink {
     for (const topic of needed) this.#metadata.need(topic);
     await this.#metadata.refresh();
     for (const topic of needed)
-      if (this.view.errorOf(topic) === errorCodes.UNKNOWN_TOPIC_OR_PARTITION) this.#creators.get(topic)?.();
+      if (this.view.errorOf(topic) === errorCodes.UNKNOWN_TOPIC_OR_PARTITION) this.topicCreator?.create(topic);
   }
 
   /**
@@ -193,12 +202,6 @@ export class ClusterLink {
     return withinDeadline(result, { clock: this.ports.clock, timeoutMs, timeoutError, signal: this.#closed.signal });
   }
 
-  /** Lets no broker auto-create a topic from now on. `create` is called instead when the topic is needed and missing. */
-  replaceAutoCreation(topic: string, create: () => void): void {
-    this.#metadata.neverCreate(topic);
-    this.#creators.set(topic, create);
-  }
-
   /**
    * Returns a topic with its partitions, and keeps its metadata up to date from then on.
    *
@@ -208,7 +211,7 @@ export class ClusterLink {
     name: string,
     { mayCreate = false, partition = 0, newTopicMs = defaultNewTopicMs, ...options }: TopicOptions = {},
   ): Promise<TopicView> {
-    this.#metadata.want(name, mayCreate && this.settings.autoCreateTopics);
+    this.#metadata.want(name, mayCreate);
     const known = this.view.topic(name);
     if (known?.partitions[partition] !== undefined) {
       this.keepFresh();
@@ -241,7 +244,7 @@ export class ClusterLink {
    * @throws ClientError
    */
   async follow(names: readonly string[], mayCreate: boolean): Promise<void> {
-    for (const name of names) this.#metadata.want(name, mayCreate && this.settings.autoCreateTopics);
+    for (const name of names) this.#metadata.want(name, mayCreate);
     await this.refresh(mayCreate ? names : []);
   }
 
@@ -254,6 +257,7 @@ export class ClusterLink {
   forgetTopic(name: string): void {
     this.#metadata.drop(name);
     this.view.forget(name);
+    this.topicCreator?.forget(name);
   }
 
   close(): void {

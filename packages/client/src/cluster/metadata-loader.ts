@@ -9,33 +9,29 @@ export class MetadataLoader {
   readonly #apply: (response: MetadataResponse) => void;
   /** Maps each topic to whether the broker may auto-create it. */
   readonly #wanted = new Map<string, boolean>();
-  readonly #neverCreated = new Set<string>();
+  readonly #mayCreate: (topic: string) => boolean;
   /** Topics that have existed. A refresh must not recreate one that was deleted, unless it is needed again. */
   readonly #found = new Set<string>();
   #running: Promise<void> | undefined;
   #next: Promise<void> | undefined;
 
   constructor(
-    ask: (request: MetadataRequestInput) => Promise<MetadataResponse>,
+    send: (request: MetadataRequestInput) => Promise<MetadataResponse>,
     apply: (response: MetadataResponse) => void,
+    mayCreate: (topic: string) => boolean,
   ) {
-    this.#send = ask;
+    this.#mayCreate = mayCreate;
+    this.#send = send;
     this.#apply = apply;
   }
 
   want(topic: string, mayCreate: boolean): void {
-    this.#wanted.set(topic, (mayCreate || this.#wanted.get(topic) === true) && !this.#neverCreated.has(topic));
+    this.#wanted.set(topic, mayCreate || this.#wanted.get(topic) === true);
   }
 
   /** Lets a broker auto-create a deleted topic again, if {@link want} has allowed that. */
   need(topic: string): void {
     this.#found.delete(topic);
-  }
-
-  /** Lets no broker auto-create a topic from now on. */
-  neverCreate(topic: string): void {
-    this.#neverCreated.add(topic);
-    if (this.#wanted.has(topic)) this.#wanted.set(topic, false);
   }
 
   /** Forgets a topic that does not exist, so that later requests omit it. */
@@ -66,7 +62,7 @@ export class MetadataLoader {
 
   async #load(): Promise<void> {
     const { created = [], others = [] } = Object.groupBy(this.#wanted.keys(), (name) =>
-      this.#wanted.get(name) && !this.#found.has(name) ? 'created' : 'others',
+      this.#wanted.get(name) && !this.#found.has(name) && this.#mayCreate(name) ? 'created' : 'others',
     );
     // The auto-create flag applies to a whole request.
     if (others.length > 0 || created.length === 0) await this.#request(others, false);

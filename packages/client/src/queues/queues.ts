@@ -38,11 +38,19 @@ export class Queues {
   readonly #readings: ConsumerStarter;
   readonly #producer: JobProducer;
   readonly #shared = new Map<string, SharedQueue>();
+  /** A deleted queue is remembered only while the application has an object for it, or a call is pending. */
+  readonly #deleted = new Map<string, WeakRef<SharedQueue>>();
 
   constructor(link: ClusterLink, readings: ConsumerStarter, producer: JobProducer) {
     this.#link = link;
     this.#readings = readings;
     this.#producer = producer;
+    // An ordinary topic in the place of a deleted queue would run delayed jobs at once.
+    link.topicCreator = {
+      has: (name) => this.#find(name) !== undefined,
+      create: (name) => this.#find(name)?.sender.recreateQueue(),
+      forget: (name) => this.#forget(name),
+    };
   }
 
   /** @throws ClientError `CLIENT_INVALID` */
@@ -50,7 +58,7 @@ export class Queues {
     checkTopicName(name);
     const untyped = options as QueueOptions<never, unknown>;
     checkQueueOptions(untyped);
-    const shared = this.#shared.get(name) ?? this.#create(name);
+    const shared = this.#find(name) ?? this.#create(name);
     if (options.partitions ?? options.replicationFactor ?? options.config) shared.options = untyped;
     const queue = new ClusterQueue(name, untyped, {
       link: this.#link,
@@ -69,13 +77,28 @@ export class Queues {
 
   /** Waits until the producer has all added jobs. @returns the number of those that it has not at the deadline */
   async flush(deadline: Deadline): Promise<number> {
-    const heldAdds = () => [...this.#shared.values()].flatMap(({ order }) => order.heldAdds);
+    const heldAdds = () => this.#all.flatMap(({ order }) => order.heldAdds);
     const held = heldAdds();
     if (held.length > 0) await Promise.race([Promise.all(held), deadline.due]);
-    const senders = Array.from(this.#shared.values(), ({ sender }) => sender);
+    const senders = this.#all.map(({ sender }) => sender);
     const preparing = senders.flatMap((sender) => sender.preparing ?? []);
     if (preparing.length > 0) await Promise.race([Promise.all(preparing), deadline.due]);
     return senders.reduce((total, { waiting }) => total + waiting, heldAdds().length);
+  }
+
+  get #all(): SharedQueue[] {
+    return [...this.#shared.keys(), ...this.#deleted.keys()].flatMap((name) => this.#find(name) ?? []);
+  }
+
+  #find(name: string): SharedQueue | undefined {
+    return this.#shared.get(name) ?? this.#deleted.get(name)?.deref();
+  }
+
+  #forget(name: string): void {
+    for (const [other, held] of this.#deleted) if (held.deref() === undefined) this.#deleted.delete(other);
+    const shared = this.#shared.get(name);
+    if (shared !== undefined) this.#deleted.set(name, new WeakRef(shared));
+    this.#shared.delete(name);
   }
 
   #create(name: string): SharedQueue {
@@ -89,11 +112,10 @@ export class Queues {
         shared.exists = false;
       },
     });
-    // An ordinary topic in the place of a deleted queue would run delayed jobs at once.
-    this.#link.replaceAutoCreation(name, () => sender.recreateQueue());
     const jobTransport = new JobTransport(this.#link);
     const order = new CallOrder();
     const shared: SharedQueue = { sender, jobTransport, order, options: {}, exists: false, ensuring: undefined };
+    this.#deleted.delete(name);
     this.#shared.set(name, shared);
     return shared;
   }

@@ -226,7 +226,11 @@ it('delivers records that can be spread, logged and serialized', async () => {
   expect(inspect(order)).toContain("item: 'tea'");
   expect(JSON.parse(JSON.stringify(invalid))).toMatchObject({ offset: 1, key: 'customer-8' });
   expect(() => ({ ...invalid })).toThrow('is not valid');
+  const warnings = collectWarnings();
+  await cluster.send(copies, { ...order, value: 'packed', partition: undefined });
+  expect(warnings).toEqual([]);
   await cluster.send(copies, { ...order, value: 'packed' });
+  await expect.poll(() => warnings).toEqual([expect.stringContaining('add partition: undefined')]);
   const [copy] = await collect(cluster.read(copies, { until: 'end' }));
   expect([String(copy?.key), copy?.header('trace'), copy?.headers['tag']]).toEqual([
     'customer-7',

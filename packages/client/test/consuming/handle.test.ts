@@ -2,7 +2,7 @@ import { apis } from '@streambus/kafka';
 import { defer } from '@streambus/runtime';
 import { createRecordingLogger } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
-import { type Attempt, type Cluster, topic, type WorkHandle } from '../../src/index.ts';
+import { type Attempt, type Cluster, json, topic, type WorkHandle } from '../../src/index.ts';
 import { Interceptor } from '../support/intercept.ts';
 import {
   collectWarnings,
@@ -182,6 +182,30 @@ it('fails without calling the handler if onAssigned throws', async () => {
   const consumer = cluster.run(await filled(cluster), { group: unique('g'), onAssigned }, () => calls++);
   await expect(consumer).rejects.toThrow('onAssigned failed: no database');
   expect(calls).toBe(0);
+});
+
+it('narrows a record by its topic, and takes the positions of readers in admin calls', async () => {
+  const cluster = real.connect();
+  const orders = topic(`${unique('t')}.orders` as 'orders', { value: json<{ item: string }>() });
+  const payments = topic(`${unique('t')}.payments` as 'payments', { value: json<number>() });
+  await Promise.all([cluster.send(orders, { value: { item: 'tea' } }), cluster.send(payments, { value: 3 })]);
+  const seen: string[] = [];
+  cluster.run([orders, payments], { group: unique('g') }, (record) => {
+    seen.push(record.topic === orders.name ? record.value.item : record.value.toFixed(2));
+  });
+  await expect.poll(() => seen.toSorted()).toEqual(['3.00', 'tea']);
+  const total = async (position: 'beginning' | 'end') =>
+    (await cluster.admin.offsets(orders, position)).reduce((sum, { offset }) => sum + offset, 0);
+  expect([await total('beginning'), await total('end')]).toEqual([0, 1]);
+});
+
+it('asks the coordinator for its sessionTimeoutMs', async () => {
+  const [name, group, cluster] = [await real.topic(), unique('g'), real.connect()];
+  await cluster.run(name, { group, sessionTimeoutMs: 30_000 }, ignore).ready;
+  expect(await cluster.admin.groups()).toContainEqual({ id: group, type: 'classic', state: 'Stable' });
+  await expect(cluster.run(name, { group: unique('g'), sessionTimeoutMs: 2 ** 31 - 1 }, ignore)).rejects.toMatchObject({
+    kafkaError: 'INVALID_SESSION_TIMEOUT',
+  });
 });
 
 it('commits a seek to the end, past a failing record', async () => {

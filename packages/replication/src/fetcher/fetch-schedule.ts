@@ -142,7 +142,10 @@ export class FetchSchedule {
     if (before !== undefined) this.remove(before.partition);
     this.#slots.set(keyOf(slot), slot);
     this.#slotOf.set(partition, slot);
-    this.#topics.set(partition.topic, { id: topicId, count: (this.#topics.get(partition.topic)?.count ?? 0) + 1 });
+    this.#topics.set(partition.topic, {
+      id: topicId,
+      count: (this.#topics.get(partition.topic)?.count ?? 0) + (known ? 0 : 1),
+    });
     return slot;
   }
 

@@ -18,11 +18,11 @@ import {
 import { decodeAssignment, encodeAssignment, encodeSubscription, readMembers } from './core/consumer-protocol.ts';
 import { Lease } from './lease.ts';
 import {
+  defaultSessionTimeoutMs,
   type MemberIdentity,
   type MemberSettings,
   type Membership,
   type PartitionOwner,
-  defaultSessionTimeoutMs,
 } from './membership.ts';
 import { Pause } from './pause.ts';
 

@@ -34,10 +34,11 @@ export async function fetchPositions(
 /** Commits positions. @returns those that were refused, with the reason @throws ClientError if there is no response */
 export async function commitPositions<Position extends GroupPosition>(
   link: ClusterLink,
-  { group: groupId, instanceId = null }: GroupReadOptions,
+  options: GroupReadOptions,
   identity: MemberIdentity,
   positions: readonly Position[],
 ): Promise<ReadonlyMap<Position, ClientError>> {
+  const { group: groupId, instanceId = null } = options;
   const gone = await findGone(link, groupId, positions);
   const offsets = positions
     .filter((position) => !gone.has(position))

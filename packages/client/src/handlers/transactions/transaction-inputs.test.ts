@@ -21,7 +21,7 @@ function process(kafkaCode?: number): Promise<number> {
   };
   const commitOffsets = async (): Promise<void> => {
     if (kafkaCode !== undefined) throw new ClientError('CLIENT_REFUSED', 'cannot commit offsets', { kafkaCode });
-    held.lose();
+    held.abandon();
   };
   const transaction = { commitOffsets } as unknown as Transaction;
   const link = { ports: { clock: createManualClock() }, view: new ClusterView() } as unknown as ClusterLink;
