@@ -59,7 +59,7 @@ export interface Admin {
    * @throws ClientError `CLIENT_INVALID` for an offset beyond the end of a partition; nothing is changed
    */
   resetGroupOffsets(id: string, position: ResetPosition, options?: ResetOptions): Promise<readonly PlannedOffset[]>;
-  /** How far a group is behind, in total and in each partition. */
+  /** How far a group is behind, in total and in each partition. Without a committed offset, every record counts. */
   lag(id: string): Promise<GroupLag>;
 
   /** The ACLs that match a filter, or all ACLs without one. */

@@ -75,7 +75,7 @@ export interface Consuming {
   /**
    * Like {@link run}, and writes the handler's results exactly once: the records that it sends and the offset of the
    * input record are committed in one transaction. If the handler throws, the records of the transaction are
-   * redelivered.
+   * redelivered. A `send` after the handler has finished may come too late, which `onError` reports as `CLIENT_INVALID`.
    *
    * ```ts
    * await cluster.runInTransactions('shipping-1', orders, { group: 'shipping' }, (order, transaction) =>
@@ -112,7 +112,8 @@ export interface Consuming {
   ): WorkHandle;
   /**
    * Loads the latest value of each key of a topic, usually a compacted one. Resolves when it has read to the end; the
-   * table then stays current until it or the client is closed.
+   * table then stays current until it or the client is closed, or `signal` is aborted. It first waits up to `timeoutMs` for
+   * open transactions. If records are lost or deleted before it has read them, it drops the values that they may have changed.
    *
    * @throws ClientError
    */

@@ -82,6 +82,7 @@ export interface RunningConsumer extends RunningWorker {
   /**
    * Continues an assigned partition elsewhere. Handlers that are running finish, but no longer move its position. The
    * target is committed at once. In `runInTransactions`, only the next transaction commits it, and `close` starts none.
+   * There, aborted records before the target are processed again first; one that fails is skipped only by a seek to the next offset.
    *
    * @throws ClientError `CLIENT_INVALID` if the partition is not assigned to this consumer
    */

@@ -7,9 +7,9 @@ import { runScript } from '../src/index.ts';
 
 const manual = new URL('../../../../docs/transactions.md', import.meta.url);
 
-/** The program of the manual, for this broker. */
+/** The kafkajs program of the manual, for this broker. */
 async function billingProgram(bootstrap: string): Promise<string> {
-  const code = /```js\n([\s\S]*?)```/.exec(await readFile(manual, 'utf8'))?.[1] ?? '';
+  const code = /```js\n(import \{ Kafka \}[\s\S]*?)```/.exec(await readFile(manual, 'utf8'))?.[1] ?? '';
   expect(code).toContain('localhost:9092');
   return code.replace('localhost:9092', bootstrap);
 }

@@ -139,7 +139,7 @@ export const plans: Readonly<Record<string, PagePlan>> = {
   },
   'docs/from-kafkajs.md': { steps: { bakery: parcel } },
   'docs/from-platformatic-kafka.md': { steps: { bakery: parcel } },
-  'docs/groups.md': { setUp: `broker; ${orders}; streambus groups reset billing orders --to-beginning --yes` },
+  'docs/groups.md': { setUp: `broker; ${orders}; streambus groups reset billing orders --to-beginning --yes`, steps: { cooking: { until: 'cooking {' } } },
   'docs/install.md': { setUp: '', steps: { 'cd ': ofRepository, 'npm pack': ofRepository } },
   'docs/kubernetes.md': { setUp: '' },
   'docs/mirrors.md': {
@@ -221,6 +221,7 @@ export const plans: Readonly<Record<string, PagePlan>> = {
   'docs/transactions.md': {
     setUp: `broker; ${orders}`,
     steps: {
+      'shipping-1': { until: 'shipping {' },
       'billing-1': {
         within: client("EXCERPT\nfor await (const { value } of cluster.read('bills')) console.log(String(value));"),
         before: 'streambus topics create bills',

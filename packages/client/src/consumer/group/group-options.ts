@@ -10,6 +10,7 @@ export interface GroupReadOptions extends ReadLimits {
   readonly from?: ReadFrom | undefined;
   /**
    * A static member id (`group.instance.id`). It stays the same across restarts, so the process keeps its partitions.
+   * With KIP-848, a process waits up to two minutes for an id that is still in use, and then fails with `CLIENT_FENCED`.
    */
   readonly instanceId?: string | undefined;
   /** A custom assignor. All members must use the same one. Default: the coordinator assigns the partitions. */
@@ -26,7 +27,7 @@ export interface GroupReadOptions extends ReadLimits {
   readonly rebalanceTimeoutMs?: number | undefined;
   /**
    * Called when this consumer gets partitions. Their records are delivered once it has finished, so it can `seek`. If it
-   * throws, the consumer fails with `CLIENT_ABORTED`.
+   * throws, the consumer fails with `CLIENT_ABORTED`. `ready` waits for the first call, so do not await it there.
    */
   readonly onAssigned?: ((partitions: readonly TopicPartition[]) => unknown) | undefined;
   /**

@@ -4,7 +4,8 @@ import { edges, type MissingRecords, type StartAt } from '../fetch/core/partitio
 
 /**
  * The start position: the oldest record, the end, the first record at or after a time, or an offset per partition.
- * Partitions without an offset start at the oldest record.
+ * Partitions without an offset start at the oldest record. The end is looked up after reading has begun, so to read the
+ * reply to a request, start at a time before that request.
  */
 export type ReadFrom = 'beginning' | 'end' | Date | Readonly<Record<number, number>>;
 
@@ -15,7 +16,8 @@ export interface MissingPart extends TopicPartition, MissingRecords {}
 export interface ReadLimits {
   /**
    * Called when records are missing that should have been read, for example because retention deleted them. Reading
-   * continues after them. Default: it fails with `CLIENT_RECORDS_MISSING`.
+   * continues after them. A start offset beyond the end counts too. If it throws, reading fails; a promise is not awaited.
+   * Default: reading fails with `CLIENT_RECORDS_MISSING`.
    */
   readonly onMissing?: ((missing: MissingPart) => void) | undefined;
   /** Also read records of transactions that are not committed yet, or aborted. Default false. */
