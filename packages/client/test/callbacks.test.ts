@@ -115,7 +115,7 @@ it('handles the rejection of a key’s codec after the value’s codec has throw
 
 it.each([
   ['throws', () => JSON.parse('{'), 'choosePartition of orders threw'],
-  ['rejects', () => Promise.reject(new Error('no')), 'choosePartition of orders returned [object Promise]'],
+  ['rejects', () => Promise.reject(new Error('no')), 'choosePartition of orders returned of type Promise'],
 ])('fails the record when the partitioner %s', async (_name, choosePartition, message) => {
   const { clock, cluster } = await startFake();
   await expect(clock.until(cluster.send(topic('orders', { choosePartition }), { value: 'a' }))).rejects.toThrow(

@@ -74,7 +74,7 @@ it('lets the application choose partitions, and refuses ones that do not exist',
   expect(broker.partitions).toEqual([['0'], [], ['2']]);
   await expect(clock.until(cluster.send(orders, { key: '3', value: '' }))).rejects.toMatchObject({
     code: 'CLIENT_INVALID',
-    message: 'choosePartition of orders returned 3; it must be an integer from 0 to 2',
+    message: 'choosePartition of orders returned 3; it must return an integer from 0 to 2',
   });
 });
 

@@ -232,9 +232,9 @@ it.each([
   ['bakery', [{ ...position, offset: -5 }], 'offset of commitOffsets is -5'],
   ['bakery', [{ ...position, offset: '7' }], 'offset of commitOffsets is "7"'],
   ['bakery', [{ ...position, partition: -1 }], 'partition of commitOffsets is -1'],
-  ['bakery', [{ partition: 0, offset: 1 }], 'topic of commitOffsets is undefined'],
+  ['bakery', [{ partition: 0, offset: 1 }], 'topic of commitOffsets is missing'],
   ['bakery', position, 'offsets of commitOffsets is'],
-  [{ group: 'bakery' }, [position], 'the group id of commitOffsets is undefined'],
+  [{ group: 'bakery' }, [position], 'the group id of commitOffsets is missing'],
 ])('aborts a transaction with invalid offsets, even if the error is caught (%#)', async (group, offsets, message) => {
   const { clock, broker, cluster } = await startFake();
   const invalid = cluster.transaction('shipping', ({ commitOffsets }) =>

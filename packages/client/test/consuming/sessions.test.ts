@@ -108,7 +108,7 @@ it.each([
 
 it.each([
   ['returned a promise', () => Promise.reject(new Error('late'))],
-  ['returned undefined', ignore],
+  ['returned nothing', ignore],
   ['threw: ', () => (undefined as unknown as string).length],
 ])('fails if assign %s', async (message, wrong) => {
   const consumer = real.connect().run(await real.topic(), { group: unique('g'), assign: wrong as never }, ignore);

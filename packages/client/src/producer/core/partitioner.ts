@@ -1,9 +1,8 @@
 import { partitionOfKey } from '@streambus/kafka';
-import { type Random, showValue, toError } from '@streambus/runtime';
+import { checkResult, is, type Random, toError } from '@streambus/runtime';
 import type { TopicView } from '../../cluster/cluster-view.ts';
 import type { ChoosePartition } from '../../records/topics/topic.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
-import { isThenable } from '../../support/options/callbacks.ts';
 
 /** The backlog of each partition. */
 export interface QueuedRecords {
@@ -31,7 +30,7 @@ export class Partitioner {
 
   /**
    * @param choosePartition - the application's partitioner
-   * @throws ClientError `CLIENT_INVALID` if it chooses a partition that the topic does not have
+   * @throws if it fails, or chooses a partition that the topic does not have
    */
   choose(topic: TopicView, key: Uint8Array | null, choosePartition?: ChoosePartition): number {
     const { name, partitions } = topic;
@@ -89,9 +88,7 @@ function callPartitioner(topic: string, choose: ChoosePartition, key: Uint8Array
   } catch (cause) {
     throw new ClientError('CLIENT_INVALID', `choosePartition of ${topic} threw: ${toError(cause).message}`, { cause });
   }
+  // This runs for each record, so the rule and its message are created only for a mistake.
   if (Number.isInteger(partition) && partition >= 0 && partition < count) return partition;
-  // An async partitioner is an error. Its promise must not also cause an unhandled rejection.
-  if (isThenable<unknown>(partition)) partition.then(undefined, () => {});
-  const message = `choosePartition of ${topic} returned ${showValue(partition)}; it must be an integer from 0 to ${count - 1}`;
-  throw new ClientError('CLIENT_INVALID', message);
+  return checkResult(`choosePartition of ${topic}`, partition, is.integer(0, count - 1));
 }
