@@ -45,4 +45,4 @@ export { withinDeadline } from './support/options/callbacks.ts';
 export { isOpenTelemetry, readOptions } from './support/options/check-options.ts';
 export type { ClientSettings, Login, LoginExchange, TlsOptions } from './support/options/connect-options.ts';
 export { parseBrokers } from './support/options/parse-brokers.ts';
-export { copyFields, hasMethods, show } from './support/options/values.ts';
+export { copyFields, hasMethods } from './support/options/values.ts';

@@ -1,5 +1,6 @@
 import type { AddOptions } from '@streambus/client';
-import { ClientError, deliveryHeaders, type OutgoingRecord, show, toRecordInput } from '@streambus/client/parts';
+import { ClientError, deliveryHeaders, type OutgoingRecord, toRecordInput } from '@streambus/client/parts';
+import { showValue } from '@streambus/runtime';
 
 /** The header that has the id of a record's row, a UUID. A record that is sent again has the same one. */
 export const outboxIdHeader = 'streambus.outbox-id';
@@ -42,7 +43,7 @@ export function toRow(id: string, topic: string, record: OutgoingRecord, trace?:
   deliveryHeaders(record);
   const input = toRecordInput({ value, partition, headers: record.headers, timestamp: record.timestamp }, 0);
   if (!Number.isSafeInteger(input.timestamp) || input.timestamp < 0)
-    throw invalid(`timestamp is ${show(record.timestamp)}; it must be a Date or a Unix time in milliseconds`);
+    throw invalid(`timestamp is ${showValue(record.timestamp)}; it must be a Date or a Unix time in milliseconds`);
   const options: StoredOptions = {
     // A forwarded record may have the id of another row.
     headers: (input.headers ?? [])

@@ -1,4 +1,4 @@
-import { fallbackTo } from '@streambus/runtime';
+import { fallbackTo, showValue } from '@streambus/runtime';
 import {
   cancelJob,
   cancelJobs,
@@ -24,7 +24,6 @@ import type { OutgoingRecord } from '../records/outgoing-record.ts';
 import type { StandardSchema } from '../records/topics/standard-schema.ts';
 import { ClientError, invalid, isTopicMissing } from '../support/errors/client-error.ts';
 import { check } from '../support/options/schemas.ts';
-import { show } from '../support/options/values.ts';
 import type { CallKind, CallOrder } from './call-order.ts';
 import { JobData, parseLeniently } from './job-data.ts';
 import { defaultAttempts, headersOf, scheduleOf, timesOf } from './job-headers.ts';
@@ -268,7 +267,7 @@ export class ClusterQueue implements Queue {
       return await this.#call('clear', (transport) => cancelJobs(transport, this.name, state));
     throw new ClientError(
       'CLIENT_INVALID',
-      `the state to clear is ${show(state)}; it must be waiting, delayed or failed`,
+      `the state to clear is ${showValue(state)}; it must be waiting, delayed or failed`,
     );
   }
 

@@ -1,5 +1,5 @@
 import { jobHeaders, jobRef, jobRefHeader } from '@streambus/kafka';
-import { fallbackTo } from '@streambus/runtime';
+import { callSafely, fallbackTo } from '@streambus/runtime';
 import { DecodedRecord } from '../consumer/read/received-record.ts';
 import { type Delivery, DeliveryAttempt } from '../consumer/share/delivery.ts';
 import type { Processor, ProcessorHost } from '../consumer/share/share-consumption.ts';
@@ -7,7 +7,6 @@ import type { Runner } from '../handlers/runner.ts';
 import { type Topic, topic } from '../records/topics/topic.ts';
 import { ClientError } from '../support/errors/client-error.ts';
 import { NonRetryableError, RetryAfter } from '../support/errors/handler-errors.ts';
-import { callSafely } from '../support/options/callbacks.ts';
 import type { JobData } from './job-data.ts';
 import { encodeFailure } from './job-failure.ts';
 import { backoffOf, lastHeader, maxAttemptsOf, scheduleOf, timesOf } from './job-headers.ts';

@@ -53,7 +53,7 @@ export function checkFields(record: OutgoingRecord<unknown, unknown>): void {
 
 /** Warns of `{ ...record }` for another topic, whose `partition` may be either chosen or copied by accident. */
 export function checkForwarded(topic: string, record: OutgoingRecord<unknown, unknown>): void {
-  if ('topic' in record && record.topic !== topic && record.partition !== undefined)
+  if ('topic' in record && record.topic !== topic && record.partition !== undefined && (record.key ?? null) !== null)
     warnOnce(
       `a record of ${record.topic} is sent to ${topic} with its partition number, whatever its key; add partition: undefined to partition it by key, or pass only the fields that you need`,
     );

@@ -13,13 +13,3 @@ export function hasMethods(value: unknown, names: readonly string[]): boolean {
 function isMethod(value: object, name: string): boolean {
   return typeof Reflect.get(value, name) === 'function';
 }
-
-/** Formats any value for an error message. */
-export function show(value: unknown): string {
-  if (typeof value === 'string') return JSON.stringify(value);
-  if (typeof value === 'function') return 'a function';
-  if (Array.isArray(value) && value.length === 0) return 'an empty array';
-  // An object without a prototype cannot be converted to a string, and a plain one says only [object Object].
-  const isPlain = isObject(value) && (!('toString' in value) || String(value) === '[object Object]');
-  return isPlain ? 'an object' : String(value);
-}

@@ -164,7 +164,10 @@ function callAssignor(assign: Assign, ...input: Parameters<Assign>): readonly (r
       [...chosen].map(({ topic, partition }) => ({ topic, partition })),
     ]);
   } catch {
-    throw new ClientError('CLIENT_INVALID', `assign returned ${result === undefined ? 'nothing' : showValue(result)}; ${allowed}`);
+    throw new ClientError(
+      'CLIENT_INVALID',
+      `assign returned ${result === undefined ? 'nothing' : showValue(result)}; ${allowed}`,
+    );
   }
 }
 
