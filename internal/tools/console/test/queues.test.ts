@@ -2,10 +2,11 @@ import { connect } from '@streambus/client';
 import { apiRoutes } from '@streambus/console';
 import { createTopic, fresh, useBroker } from '@streambus-testing/broker';
 import { expect, it, onTestFinished } from 'vitest';
+import type { ResetRequest } from '../src/schemas/groups.ts';
 import type { JobPage } from '../src/schemas/queues.ts';
 import { callApi } from './console-client.ts';
 
-const { queues, schedules, access } = apiRoutes;
+const { queues, schedules, access, topics, groups } = apiRoutes;
 const test = useBroker({
   config: {
     adminListen: { host: '127.0.0.1', port: 0 },
@@ -98,6 +99,24 @@ it('lists the failed jobs of all partitions newest first, and finds text in thei
   expect(all).toEqual(all.toSorted((one, other) => (other.failedMs ?? 0) - (one.failedMs ?? 0)));
   expect(await find('http')).toEqual(all.filter(({ id }) => id !== 'mail-7'));
   for (const text of ['MAILBOX', 'to 7.', 'mail-7']) expect(await find(text)).toMatchObject([{ id: 'mail-7' }]);
+});
+
+it("marks a queue's topic and group, which has no lag and cannot be reset", async () => {
+  const { broker } = test;
+  const { queue, mails } = openQueue();
+  await createTopic(test.client, `${queue}-plain`, 1);
+  await mails.add('done');
+  mails.work(() => {});
+  await expect.poll(() => callApi(broker, queues.describe, { names: { queue } })).toMatchObject({ completed: 1 });
+  const query = { search: queue };
+  const marked = { topics: [{ isQueue: true }, { isQueue: false }] };
+  expect(await callApi(broker, topics.list, { query })).toMatchObject(marked);
+  expect(await callApi(broker, topics.listFigures, { query })).toMatchObject(marked);
+  expect(await callApi(broker, groups.list, { query })).toMatchObject({ groups: [{ isQueue: true, lag: null }] });
+  const names = { group: queue };
+  expect(await callApi(broker, groups.describe, { names })).toMatchObject({ isQueue: true, lag: null, topics: [] });
+  const body = { to: { kind: 'beginning' }, topics: [queue], preview: true } satisfies ResetRequest;
+  await expect(callApi(broker, groups.reset, { names, body })).rejects.toThrow('belongs to a job queue');
 });
 
 it('lists, pauses and deletes schedules', async () => {

@@ -21,6 +21,8 @@ const views = [
   ['queues/mails/jobs/welcome', 'welcome · mails · Job', 'pre'],
   ['groups', 'Groups', 'table'],
   ['groups/audit', 'audit · Group', 'table'],
+  ['groups/mails', 'mails · Group', '.facts'],
+  ['topics/mails/partitions', 'mails · Partitions', 'p a'],
   ['schemas', 'Schemas', 'table'],
   ['schemas/menu-value', 'menu-value · Schema', 'pre'],
   ['cluster', 'Cluster', 'table'],

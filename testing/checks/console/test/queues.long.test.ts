@@ -39,8 +39,64 @@ testInBrowser('a failed job is found, read and retried, by keyboard', desktop, a
 
   await page.getByRole('link', { name: 'Queue webhooks' }).press('Enter');
   await page.getByRole('button', { name: 'Retry all' }).press('Enter');
+  await page.getByRole('dialog').getByRole('button', { name: 'Retry all failed jobs' }).press('Enter');
   await page.getByRole('heading', { name: 'No failed jobs' }).waitFor();
   await expect.poll(() => delivered).toHaveLength(2);
+});
+
+testInBrowser('failed jobs are listed newest first, and filtered', desktop, async ({ page, open, bootstrap }) => {
+  await using cluster = connect(bootstrap);
+  const imports = cluster.queue<string>('imports', { attempts: 1 });
+  imports.work({ onError() {} }, ({ data }) => Promise.reject(new Error(data)));
+  for (const [index, error] of [markup, 'timeout', markup].entries()) {
+    await imports.add(error, { id: `file-${index}` });
+    await expect.poll(() => imports.counts()).toMatchObject({ failed: index + 1 });
+  }
+  const ids = () => page.getByRole('table', { name: 'Failed jobs' }).getByRole('link').allTextContents();
+  const filter = page.getByLabel('Filter failed jobs');
+  await open('queues/imports');
+  await expect.poll(ids).toEqual(['file-2', 'file-1', 'file-0']);
+  await filter.fill('<IMG src');
+  await filter.press('Enter');
+  await expect.poll(ids).toEqual(['file-2', 'file-0']);
+  expect(await page.getByRole('button', { name: /^(Retry|Delete) all/ }).count()).toBe(0);
+  await filter.fill('absent');
+  await filter.press('Enter');
+  await page.getByRole('heading', { name: 'No failed jobs match' }).waitFor();
+  await filter.fill('');
+  await expect.poll(ids).toHaveLength(3);
+});
+
+testInBrowser('a queue shows its workers and their rate; its topic and group lead to it', desktop, async (test) => {
+  const { page, open, bootstrap } = test;
+  await using cluster = connect(bootstrap, { clientId: markup });
+  const videos = cluster.queue('videos');
+  const { promise: released, resolve: release } = Promise.withResolvers<void>();
+  using _ = { [Symbol.dispose]: release };
+  videos.work(() => released);
+  await videos.add({}, { id: 'intro' });
+  await expect.poll(() => videos.counts()).toMatchObject({ active: 1 });
+
+  await page.getByRole('link', { name: 'Open the queue videos' }).click();
+  await page.getByRole('table', { name: 'Workers' }).getByText(markup).waitFor();
+  const active = page.getByRole('table', { name: 'Active jobs' });
+  await active
+    .getByRole('row', { name: /^intro \d{4}-\d\d-\d\d / })
+    .getByText(markup)
+    .waitFor();
+  const rate = () => page.locator('dt:text-is("Completed") + dd').textContent();
+  await expect.poll(rate).toBe('0/s');
+  release();
+  await expect.poll(rate).toMatch(/^0\.\d+\/s$/);
+
+  for (const place of ['topics/videos', 'groups/videos']) {
+    await open(place);
+    const link = page.getByRole('link', { name: 'Show its jobs' });
+    await link.waitFor();
+    expect(await page.locator('main').textContent()).not.toMatch(/Lag|Reset offsets/);
+    await link.click();
+    await page.getByRole('button', { name: 'Pause queue' }).waitFor();
+  }
 });
 
 testInBrowser('jobs and schedules are controlled on a phone', phone, async ({ page, open, bootstrap }) => {

@@ -1,4 +1,6 @@
+import type { Topic } from '@streambus/console/schemas';
 import type { ComponentChildren } from 'preact';
+import { useResource } from '../api/resource.ts';
 import { linkTo } from '../shell/router.ts';
 import { PageHead } from './page-head.tsx';
 import { Tabs } from './tabs.tsx';
@@ -25,10 +27,16 @@ export function TopicHeader({
   /** Buttons. */
   readonly children?: ComponentChildren;
 }) {
+  const { value } = useResource<Topic>(`/topics/${encodeURIComponent(topic)}`);
   return (
     <div class="topic-head">
       <a href={linkTo(['topics'])}>← All topics</a>
       <PageHead title={<Text value={topic} />}>{children}</PageHead>
+      {value.value?.isQueue === true && (
+        <p>
+          This topic stores a job queue. <a href={linkTo(['queues', topic])}>Show its jobs</a>
+        </p>
+      )}
       <Tabs
         label="Pages of this topic"
         tabs={pages.map(({ title, path }) => ({

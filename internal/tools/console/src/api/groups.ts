@@ -13,6 +13,7 @@ import type { ConsoleApp } from '../http/environment.ts';
 import { defineRoute, serve } from '../http/route.ts';
 import { hasClusterPermission } from '../operations/cluster-permissions.ts';
 import { readLags } from '../operations/figures.ts';
+import { findQueueGroups } from '../operations/find-queues.ts';
 import { findGroup, readPartitions } from '../operations/groups.ts';
 import { applyReset, planGroupReset } from '../operations/reset-offsets.ts';
 import { sortedPage } from '../operations/sorted-page.ts';
@@ -126,13 +127,18 @@ function addList(app: ConsoleApp): void {
       ({ group }) => (allLags === undefined ? group : (allLags.get(group) ?? null)),
       query,
     );
-    const [described, lags] = await Promise.all([describeGroups(cluster, shown), allLags ?? readFor(shown)]);
+    const [described, lags, queues] = await Promise.all([
+      describeGroups(cluster, shown),
+      allLags ?? readFor(shown),
+      findQueueGroups(cluster, shown),
+    ]);
     return {
       groups: shown.map((group) => ({
         ...group,
         type: group.type as GroupSummary['type'],
         members: described.values.get(group.group)?.members.length ?? null,
-        lag: lags.get(group.group) ?? null,
+        isQueue: queues.has(group.group),
+        lag: queues.has(group.group) ? null : (lags.get(group.group) ?? null),
       })),
       total: matching.length,
       next,
@@ -162,6 +168,12 @@ function addChanges(app: ConsoleApp): void {
   serve(app, groupRoutes.reset, async ({ context, name, body }) => {
     const { cluster } = context.var;
     const group = await findGroup(cluster, name('group'));
+    if (group.isQueue)
+      throw new ConsoleError(
+        400,
+        'INVALID_REQUEST',
+        `group ${group.group} belongs to a job queue, which has no offsets to reset; retry or cancel its jobs instead`,
+      );
     const plan = await planGroupReset(cluster, group, body);
     if (!body.preview) {
       requireIdle(group);

@@ -243,6 +243,8 @@ function toSummary(job: StoredJob, maxBytes: number): JobSummary {
     addedMs: job.addedMs,
     dueMs: job.dueMs ?? null,
     failedMs: job.failedMs ?? null,
+    startedMs: job.startedMs ?? null,
+    worker: job.worker ?? null,
     error: job.error === undefined ? null : { name: job.error.name, message: job.error.message },
   };
 }

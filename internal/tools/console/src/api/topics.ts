@@ -18,6 +18,7 @@ import type { ConsoleApp } from '../http/environment.ts';
 import { defineRoute, serve } from '../http/route.ts';
 import { hasClusterPermission } from '../operations/cluster-permissions.ts';
 import { readFigure, readFigures } from '../operations/figures.ts';
+import { findQueues } from '../operations/find-queues.ts';
 import { findOffsets, findSizes, findTopic } from '../operations/partitions.ts';
 import { changeSettings, readSettings } from '../operations/settings.ts';
 import { sortedPage } from '../operations/sorted-page.ts';
@@ -117,13 +118,14 @@ export function addTopicRoutes(app: ConsoleApp, clock: Pick<Clock, 'wallTimeMs'>
     const { cluster } = context.var;
     const { topics, total, isLast } = await find(cluster, query);
     const isRestricted = total === 0 && !(await hasClusterPermission(cluster, 'create'));
-    return { topics, total, next: isLast ? null : (topics.at(-1)?.name ?? null), isRestricted };
+    const next = isLast ? null : (topics.at(-1)?.name ?? null);
+    return { topics: await markQueues(cluster, topics), total, next, isRestricted };
   });
   serve(app, topicRoutes.listFigures, async ({ context, query }) => {
     const { cluster } = context.var;
     const nowMs = clock.wallTimeMs();
     const { page, total, next } = await findSorted(cluster, query, nowMs);
-    return { topics: await readFigures(cluster, page, nowMs), total, next };
+    return { topics: await readFigures(cluster, await markQueues(cluster, page), nowMs), total, next };
   });
   serve(app, topicRoutes.describe, ({ context, name }) => describe(context.var.cluster, name('topic')));
   serve(app, topicRoutes.figures, async ({ context, name }) => {
@@ -217,17 +219,27 @@ function find(
   });
 }
 
+type FoundTopic = Omit<TopicSummary, 'isQueue'>;
+
+async function markQueues(cluster: ClusterClient, topics: readonly FoundTopic[]): Promise<TopicSummary[]> {
+  const queues = await findQueues(
+    cluster,
+    topics.map(({ name }) => name),
+  );
+  return topics.map((topic) => ({ ...topic, isQueue: queues.has(topic.name) }));
+}
+
 async function findSorted(
   cluster: ClusterClient,
   query: z.infer<typeof figuresQuery>,
   nowMs: number,
-): Promise<{ readonly page: readonly TopicSummary[]; readonly total: number; readonly next: string | null }> {
+): Promise<{ readonly page: readonly FoundTopic[]; readonly total: number; readonly next: string | null }> {
   const { sort } = query;
   if (sort === 'name' && !query.descending) {
     const { topics: page, total, isLast } = await find(cluster, query);
     return { page, total, next: isLast ? null : (page.at(-1)?.name ?? null) };
   }
-  const all: TopicSummary[] = [];
+  const all: FoundTopic[] = [];
   for (let isWhole = false; !isWhole; ) {
     const { topics, total, isLast } = await find(cluster, { ...query, after: all.at(-1)?.name, limit: 1000 });
     if (total > maxSortedTopics) {
@@ -238,17 +250,18 @@ async function findSorted(
     isWhole = isLast;
   }
   const values = sort === 'name' ? undefined : await readFigure(cluster, all, sort, nowMs);
-  const nameOf = ({ name }: TopicSummary): string => name;
-  const rankOf = ({ name }: TopicSummary) => (values === undefined ? name : (values.get(name) ?? null));
+  const nameOf = ({ name }: FoundTopic): string => name;
+  const rankOf = ({ name }: FoundTopic) => (values === undefined ? name : (values.get(name) ?? null));
   return { ...sortedPage(all, nameOf, rankOf, query), total: all.length };
 }
 
 async function describe(cluster: ClusterClient, name: string): Promise<z.infer<typeof topicSchema>> {
-  const { partitions, id, isInternal } = await findTopic(cluster, name, 'Describe');
+  const { partitions, id, isInternal, isQueue = false } = await findTopic(cluster, name, 'Describe');
   return {
     name,
     topicId: id ?? '',
     isInternal,
+    isQueue,
     partitions: partitions.length,
     replicationFactor: partitions[0]?.replicas.length ?? 0,
     offline: partitions.filter(({ leader }) => leader < 0).length,

@@ -51,7 +51,7 @@ export async function readFigures(
 /** Reads one figure of each topic, to sort them by it; null: unknown. */
 export async function readFigure(
   cluster: ClusterClient,
-  topics: readonly TopicSummary[],
+  topics: readonly Pick<TopicSummary, 'name' | 'partitions'>[],
   figure: 'records' | 'size' | 'rate' | 'lag',
   nowMs: number,
 ): Promise<ReadonlyMap<string, number | null>> {

@@ -16,13 +16,16 @@ export const groupQuery = pageQuery.extend({
 export const groupSummary = z.object({
   group: z.string(),
   type: groupType,
+  isQueue: z.boolean().describe('whether its members are the workers of the job queue with its name'),
   state: z.string().describe('such as `Stable`, `Empty` or `PreparingRebalance`'),
   coordinator: z.number().describe('id of the broker that coordinates the group'),
   members: z.number().nullable().describe('null while the coordinator does not respond'),
   lag: z
     .number()
     .nullable()
-    .describe('records that the group has not read; null: it has read nothing yet, or a leader does not respond'),
+    .describe(
+      "records that the group has not read; null: it is a queue's, it has read nothing yet, or a leader does not respond",
+    ),
 });
 export type GroupSummary = z.infer<typeof groupSummary>;
 

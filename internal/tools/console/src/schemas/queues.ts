@@ -65,6 +65,8 @@ const job = z.object({
   addedMs: z.number().describe('Unix time in milliseconds'),
   dueMs: z.number().nullable().describe('null for a failed job'),
   failedMs: z.number().nullable(),
+  startedMs: z.number().nullable().describe('when a worker got an active job; null if unknown'),
+  worker: z.string().nullable().describe("the client id of an active job's worker; null if unknown"),
   error: z.object({ name: z.string(), message: z.string() }).nullable().describe('of the last failed attempt'),
 });
 export type JobSummary = z.infer<typeof job>;

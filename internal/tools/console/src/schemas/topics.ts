@@ -22,6 +22,7 @@ export const topicQuery = pageQuery.extend({
 export const topicSummary = z.object({
   name: z.string(),
   isInternal: z.boolean().describe('whether it is an internal topic'),
+  isQueue: z.boolean().describe('whether it is a job queue'),
   partitions: z.number(),
   replicationFactor: z.number(),
   offline: z.number().describe('partitions without a leader'),

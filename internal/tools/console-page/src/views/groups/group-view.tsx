@@ -37,15 +37,16 @@ export function GroupView({ names }: ViewProperties) {
     <>
       <a href={linkTo(['groups'])}>← All groups</a>
       <PageHead title={<Text value={group} />}>
-        <button
-          type="button"
-          disabled={known === undefined}
-          onClick={() => {
-            asked.value = 'reset';
-          }}
-        >
-          Reset offsets…
-        </button>
+        {known?.isQueue === false && (
+          <button
+            type="button"
+            onClick={() => {
+              asked.value = 'reset';
+            }}
+          >
+            Reset offsets…
+          </button>
+        )}
         <button
           type="button"
           class="danger"
@@ -59,7 +60,7 @@ export function GroupView({ names }: ViewProperties) {
         </button>
       </PageHead>
       <ErrorText error={error.value} />
-      {known !== undefined && <Description group={known} />}
+      {known !== undefined && (known.isQueue ? <QueueGroup group={known} /> : <Description group={known} />)}
       {asked.value === 'reset' && known !== undefined && (
         <ResetDialog group={known} path={path} onClose={close} onDone={refresh} />
       )}
@@ -74,9 +75,30 @@ export function GroupView({ names }: ViewProperties) {
             window.location.hash = linkTo(['groups']);
           }}
         >
-          Its offsets are lost. If its consumers start again, they begin where their settings say.
+          {known?.isQueue === true
+            ? 'The queue keeps its jobs.'
+            : 'Its offsets are lost. If its consumers start again, they begin where their settings say.'}
         </ConfirmDialog>
       )}
+    </>
+  );
+}
+
+function QueueGroup({ group }: { readonly group: GroupDescription }) {
+  return (
+    <>
+      <p>
+        The members of this group are the workers of a job queue.{' '}
+        <a href={linkTo(['queues', group.group])}>Show its jobs</a>
+      </p>
+      <Facts
+        facts={[
+          ['State', <GroupState key="state" state={group.state} />],
+          ['Coordinator', group.coordinator],
+        ]}
+      />
+      <h2>Members ({formatCount(group.memberCount)})</h2>
+      <Members group={group} />
     </>
   );
 }

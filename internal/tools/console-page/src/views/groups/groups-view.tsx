@@ -5,6 +5,7 @@ import { EmptyState } from '../../parts/empty-state.tsx';
 import { ErrorText } from '../../parts/error-text.tsx';
 import { nameAll } from '../../parts/format.ts';
 import { PageHead } from '../../parts/page-head.tsx';
+import { QueueBadge } from '../../parts/queue-badge.tsx';
 import { type Column, Table, useSort } from '../../parts/table.tsx';
 import { linkTo } from '../../shell/router.ts';
 import { Count, GroupLink } from '../lists/figures.tsx';
@@ -17,16 +18,25 @@ const pageLength = 50;
 const types = ['classic', 'consumer', 'share', 'streams'] as const;
 
 const columns: readonly Column<GroupSummary>[] = [
-  { title: 'Group', sort: 'name', cell: ({ group }) => <GroupLink group={group} /> },
+  {
+    title: 'Group',
+    sort: 'name',
+    cell: ({ group, isQueue }) => (
+      <>
+        <GroupLink group={group} /> {isQueue && <QueueBadge queue={group} />}
+      </>
+    ),
+  },
   { title: 'State', cell: ({ state }) => <GroupState state={state} /> },
   { title: 'Members', isNumber: true, cell: ({ members }) => <Count value={members} /> },
   {
     title: 'Lag',
     sort: 'lag',
     isNumber: true,
-    cell: ({ lag }) => (
-      <Count value={lag} reason="unknown: the group has committed no offset, or a leader does not respond" />
-    ),
+    cell: ({ lag, isQueue }) =>
+      !isQueue && (
+        <Count value={lag} reason="unknown: the group has committed no offset, or a leader does not respond" />
+      ),
   },
   { title: 'Type', cell: ({ type }) => type },
   { title: 'Coordinator', isNumber: true, cell: ({ coordinator }) => coordinator },

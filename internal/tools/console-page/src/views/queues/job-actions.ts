@@ -62,8 +62,14 @@ export function actionsOfState(queue: string, state: JobState): readonly RowActi
     perform: request('DELETE', `jobs?state=${state}`, 'Removed'),
   };
   if (state === 'waiting') return [clear];
-  if (state === 'failed')
-    return [{ label: 'Retry all', target: queue, perform: request('POST', 'retry', 'Retried') }, clear];
+  if (state === 'failed') {
+    const confirmation = {
+      preposition: 'of',
+      action: 'Retry all failed jobs',
+      consequence: 'They run again, also those on other pages. Of several with one id, only the last one does.',
+    };
+    return [{ label: 'Retry all', target: queue, confirmation, perform: request('POST', 'retry', 'Retried') }, clear];
+  }
   const confirmation = {
     preposition: 'of',
     action: 'Run all delayed jobs',

@@ -60,6 +60,7 @@ function Details({ job }: { readonly job: JobDescription }) {
   const times = [
     ['Added', job.addedMs],
     ['Due', job.dueMs],
+    ['Started', job.startedMs],
     ['Failed', job.failedMs],
   ] as const;
   return (
@@ -69,6 +70,14 @@ function Details({ job }: { readonly job: JobDescription }) {
           <dt>Failed attempts</dt>
           <dd>{job.attempts}</dd>
         </div>
+        {job.worker !== null && (
+          <div>
+            <dt>Worker</dt>
+            <dd>
+              <Text value={job.worker} length={60} />
+            </dd>
+          </div>
+        )}
         {times.map(
           ([title, ms]) =>
             ms !== null && (

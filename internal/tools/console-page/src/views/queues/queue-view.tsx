@@ -14,14 +14,19 @@ import { notify } from '../../parts/notices.tsx';
 import { PageHead } from '../../parts/page-head.tsx';
 import { Text } from '../../parts/text.tsx';
 import { linkTo, type ViewProperties } from '../../shell/router.ts';
+import { formatRate } from '../lists/figures.tsx';
+import { completionRate, type QueueSample } from './completion-rate.ts';
 import { pathOfQueue } from './job-actions.ts';
 import { JobList } from './job-list.tsx';
 import { jobStates, linkToJobs, StateBar, StateDot, stateTitles } from './job-states.tsx';
 import { Schedules } from './schedules.tsx';
+import { WorkerCount, Workers } from './workers.tsx';
 
 const refreshMs = 2000;
 /** Ten minutes. */
 const maxSamples = 300;
+/** One minute. */
+const rateSamples = 30;
 
 /** One queue: its counts, the jobs in one state, and its schedules. */
 export function QueueView({ names: { queue = '' }, parameters }: ViewProperties) {
@@ -35,6 +40,7 @@ function Queue({ queue, chosen }: { readonly queue: string; readonly chosen: Job
   const initial = useRef<JobState | undefined>(undefined);
   if (status !== undefined) initial.current ??= jobStates.findLast((each) => status.counts[each] > 0) ?? 'waiting';
   const state = chosen ?? initial.current;
+  const samples = useSamples(status);
   const isLimiting = useSignal(false);
   const setPaused = useAction(async (isPaused: boolean) => {
     await send('PATCH', pathOfQueue(queue), { isPaused });
@@ -75,10 +81,11 @@ function Queue({ queue, chosen }: { readonly queue: string; readonly chosen: Job
       <ErrorText error={error.value ?? setPaused.error.value} />
       {status !== undefined && state !== undefined && (
         <>
-          <Overview queue={queue} status={status} current={state} />
+          <Overview queue={queue} status={status} rate={completionRate(samples.slice(-rateSamples))} current={state} />
           <JobList key={state} queue={queue} state={state} total={status.counts[state]} onChange={refresh} />
+          <Workers workers={status.workers} />
           <Schedules topic={queue} onChange={refresh} />
-          <BacklogChart status={status} />
+          <Charts samples={samples} />
           {isLimiting.value && (
             <RateLimitDialog
               queue={queue}
@@ -98,10 +105,13 @@ function Queue({ queue, chosen }: { readonly queue: string; readonly chosen: Job
 function Overview({
   queue,
   status,
+  rate,
   current,
 }: {
   readonly queue: string;
   readonly status: QueueStatus;
+  /** Completed jobs per second. */
+  readonly rate: number | null;
   readonly current: JobState;
 }) {
   const { counts, rateLimit } = status;
@@ -123,6 +133,16 @@ function Overview({
       <StateBar counts={counts} />
       <dl class="facts">
         <div>
+          <dt>Workers</dt>
+          <dd>
+            <WorkerCount status={status} />
+          </dd>
+        </div>
+        <div>
+          <dt>Completed</dt>
+          <dd>{rate !== null ? formatRate(rate) : status.completed === null ? 'unknown' : 'measuring…'}</dd>
+        </div>
+        <div>
           <dt>Longest wait</dt>
           <dd>{counts.waiting > 0 ? formatDuration(status.oldestWaitingMs) : '–'}</dd>
         </div>
@@ -141,19 +161,30 @@ function Overview({
   );
 }
 
-function BacklogChart({ status }: { readonly status: QueueStatus }) {
-  const history = useRef<readonly { readonly seconds: number; readonly jobs: number }[]>([]);
+/** The statuses since the page was opened. */
+function useSamples(status: QueueStatus | undefined): readonly QueueSample[] {
+  const history = useRef<readonly QueueSample[]>([]);
   history.current = useMemo(() => {
-    const sample = { seconds: Date.now() / 1000, jobs: status.counts.waiting + status.counts.active };
+    if (status === undefined) return history.current;
+    const { counts, completed } = status;
+    const sample = { seconds: Date.now() / 1000, backlog: counts.waiting + counts.active, completed };
     return [...history.current, sample].slice(-maxSamples);
   }, [status]);
-  if (history.current.length < 2) return null;
+  return history.current;
+}
+
+function Charts({ samples }: { readonly samples: readonly QueueSample[] }) {
+  if (samples.length < 2) return null;
+  const times = samples.map(({ seconds }) => seconds);
+  const rates = samples.map((_, index) => completionRate(samples.slice(Math.max(0, index - 1), index + 1)));
   return (
-    <LineChart
-      title="Waiting and active jobs, since this page was opened"
-      times={history.current.map(({ seconds }) => seconds)}
-      values={history.current.map(({ jobs }) => jobs)}
-    />
+    <>
+      <h2>Since this page was opened</h2>
+      <div class="history">
+        <LineChart title="Waiting and active jobs" times={times} values={samples.map(({ backlog }) => backlog)} />
+        <LineChart title="Completed jobs" unit="per second" times={times} values={rates} />
+      </div>
+    </>
   );
 }
 

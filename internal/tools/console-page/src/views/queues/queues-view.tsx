@@ -13,6 +13,7 @@ import { Unknown } from '../lists/figures.tsx';
 import { Pager, useLatest, usePages } from '../lists/pages.tsx';
 import { jobStates, linkToJobs, StateBar, StateDot, stateTitles } from './job-states.tsx';
 import { Schedules } from './schedules.tsx';
+import { WorkerCount } from './workers.tsx';
 
 const refreshMs = 3000;
 const pageLength = 50;
@@ -36,6 +37,7 @@ const columns: readonly Column<QueueSummary>[] = [
     isNumber: true,
     cell: (queue: QueueSummary) => <StateCount queue={queue} state={state} />,
   })),
+  { title: 'Workers', isNumber: true, cell: ({ status }) => status !== null && <WorkerCount status={status} /> },
   {
     title: 'Longest wait',
     isNumber: true,

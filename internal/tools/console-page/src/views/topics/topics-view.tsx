@@ -7,6 +7,7 @@ import { ErrorText } from '../../parts/error-text.tsx';
 import { Check } from '../../parts/field.tsx';
 import { formatCount } from '../../parts/format.ts';
 import { PageHead } from '../../parts/page-head.tsx';
+import { QueueBadge } from '../../parts/queue-badge.tsx';
 import { type Column, Table, useSort } from '../../parts/table.tsx';
 import { Text } from '../../parts/text.tsx';
 import { linkTo } from '../../shell/router.ts';
@@ -25,12 +26,13 @@ const columns: readonly Column<Row>[] = [
   {
     title: 'Topic',
     sort: 'name',
-    cell: ({ name, isInternal }) => (
+    cell: ({ name, isInternal, isQueue }) => (
       <>
         <a href={linkTo(['topics', name])}>
           <Text value={name} />
         </a>{' '}
         {isInternal && <Badge>internal</Badge>}
+        {isQueue && <QueueBadge queue={name} />}
       </>
     ),
   },
