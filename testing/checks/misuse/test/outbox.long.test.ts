@@ -35,6 +35,7 @@ await misuse('@streambus/outbox', {
     'createOutbox().relay': { args: relay, use: () => new Promise(setImmediate) },
     'createOutbox().relay().close': () => [],
   },
+  exempt: { 'only the outbox calls it, with its own statements': 'fromKnex().query' },
   documented: {
     'null means now, as in the client': ['*(record.timestamp: null)'],
   },
