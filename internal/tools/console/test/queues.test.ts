@@ -116,7 +116,7 @@ it("marks a queue's topic and group, which has no lag and cannot be reset", asyn
   const names = { group: queue };
   expect(await callApi(broker, groups.describe, { names })).toMatchObject({ isQueue: true, lag: null, topics: [] });
   const body = { to: { kind: 'beginning' }, topics: [queue], preview: true } satisfies ResetRequest;
-  await expect(callApi(broker, groups.reset, { names, body })).rejects.toThrow('belongs to a job queue');
+  await expect(callApi(broker, groups.reset, { names, body })).rejects.toThrow('is a job queue');
 });
 
 it('lists, pauses and deletes schedules', async () => {

@@ -80,6 +80,7 @@ export function addGroupRoutes(app: ConsoleApp): void {
       uncommittedPartitions: all.length - partitions.length,
       ...rest,
       type: type as GroupSummary['type'],
+      isQueue: (await findQueueGroups(cluster, [group])).size > 0,
       lag: totalLag(all),
       memberCount: members.length,
       members: members.slice(0, maxMembers).map((member) => ({
@@ -138,7 +139,7 @@ function addList(app: ConsoleApp): void {
         type: group.type as GroupSummary['type'],
         members: described.values.get(group.group)?.members.length ?? null,
         isQueue: queues.has(group.group),
-        lag: queues.has(group.group) ? null : (lags.get(group.group) ?? null),
+        lag: lags.get(group.group) ?? null,
       })),
       total: matching.length,
       next,
@@ -168,12 +169,6 @@ function addChanges(app: ConsoleApp): void {
   serve(app, groupRoutes.reset, async ({ context, name, body }) => {
     const { cluster } = context.var;
     const group = await findGroup(cluster, name('group'));
-    if (group.isQueue)
-      throw new ConsoleError(
-        400,
-        'INVALID_REQUEST',
-        `group ${group.group} belongs to a job queue, which has no offsets to reset; retry or cancel its jobs instead`,
-      );
     const plan = await planGroupReset(cluster, group, body);
     if (!body.preview) {
       requireIdle(group);

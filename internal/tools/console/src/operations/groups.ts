@@ -9,20 +9,16 @@ import {
   valueAt,
 } from '@streambus/client/admin';
 import { ConsoleError, requireAll } from '../http/console-error.ts';
-import { findQueueGroups } from './find-queues.ts';
-
-export type FoundGroup = DescribedGroup & { readonly isQueue: boolean };
 
 /** Describes one group at its coordinator. @throws ConsoleError */
-export async function findGroup(cluster: AdminTransport, name: string): Promise<FoundGroup> {
+export async function findGroup(cluster: AdminTransport, name: string): Promise<DescribedGroup> {
   const { groups, errors: unavailable } = await listGroups(cluster);
   const { values, errors } = await describeGroups(
     cluster,
     groups.filter(({ group }) => group === name),
   );
   const described = values.get(name);
-  if (described !== undefined)
-    return { ...described, isQueue: (await findQueueGroups(cluster, [described])).has(name) };
+  if (described !== undefined) return described;
   if (kafkaErrorOf(errors.get(name)) !== 'GROUP_ID_NOT_FOUND') requireAll(errors, 'group', 'Describe');
   if (unavailable.size > 0) {
     const message = `cannot find group ${name}: no response from broker ${[...unavailable.keys()].join(', ')}`;
@@ -31,12 +27,11 @@ export async function findGroup(cluster: AdminTransport, name: string): Promise<
   throw new ConsoleError(404, 'GROUP_ID_NOT_FOUND', `there is no group ${name}`);
 }
 
-/** The progress of a group in the topics that it has committed, or that its members read. A queue's has none. @throws ConsoleError */
+/** The progress of a group in the topics that it has committed, or that its members read. @throws ConsoleError */
 export async function readPartitions(
   cluster: AdminTransport,
-  group: FoundGroup,
+  group: DescribedGroup,
 ): Promise<readonly PartitionProgress[]> {
-  if (group.isQueue) return [];
   const progress = await readProgress(cluster, [group]);
   requireAll(progress.errors, 'group', 'Describe');
   return valueAt(progress, group.group);

@@ -12,14 +12,14 @@ import {
 import type { z } from 'zod';
 import { ConsoleError, failAs } from '../http/console-error.ts';
 import type { resetRequest } from '../schemas/groups.ts';
-import { type FoundGroup, readPartitions } from './groups.ts';
+import { readPartitions } from './groups.ts';
 
 type Reset = z.infer<typeof resetRequest>;
 
 /** Selects the partitions of a reset, and finds their new offsets. @throws ConsoleError; ClientError */
 export async function planGroupReset(
   cluster: AdminTransport,
-  group: FoundGroup,
+  group: DescribedGroup,
   { to, topics, partition: only }: Reset,
 ): Promise<ResetPlan> {
   const progress = (await readPartitions(cluster, group)).filter(({ committedOffset }) => committedOffset !== null);
