@@ -50,7 +50,7 @@ export function UsersView() {
             { title: 'User', cell: ({ user }) => <Text value={user} /> },
             { title: 'Mechanisms', cell: ({ mechanisms }) => mechanisms.join(', ') },
             {
-              title: 'Rights',
+              title: 'Permissions',
               cell: ({ user }) => <a href={linkTo(['access', 'rules'], { principal: `User:${user}` })}>ACLs</a>,
             },
             {
