@@ -18,14 +18,17 @@ export interface BackoffOptions {
  * `add`, the queue object that added the job, the queue object of the worker. `backoff` counts as one value.
  */
 export interface JobRetryOptions {
-  /** The maximum number of attempts, the first one included. Default 5. */
+  /** The maximum number of attempts, the first one included: 1 to 32,767. Default 5. */
   readonly attempts?: number | undefined;
   readonly backoff?: BackoffOptions | undefined;
 }
 
 /** Options of `cluster.queue`. */
 export interface QueueOptions<Input = unknown, Output = Input> extends JobRetryOptions {
-  /** Any Standard Schema. It checks the JSON form of the data when a job is added, and again before it runs. */
+  /**
+   * Any Standard Schema. It checks the JSON form of the data when a job is added, and again before it runs. A job that
+   * does not fit fails at once; if the schema throws, the job is retried.
+   */
   readonly schema?: StandardSchema<Input, Output> | undefined;
   /** For a queue that does not exist yet. Default 1. */
   readonly partitions?: number | undefined;
@@ -95,9 +98,9 @@ export interface QueueWorkOptions<Data = unknown> extends Pick<HandlerOptions, '
   readonly concurrency?: number | undefined;
   /** Another name of `handlerTimeoutMs`, which takes precedence. */
   readonly timeoutMs?: number | undefined;
-  /** Fetches the jobs of the next 100 ms before a handler is free. They count as active. Default true. */
+  /** Fetches the jobs of the next 100 ms before a handler is free. They are active, so `pause` of the queue lets them start. Default true. */
   readonly prefetch?: boolean | undefined;
-  /** Receives the error of each failed attempt. Default: a process warning. */
+  /** Receives the error of each attempt that fails in this worker, so not that of a crash. Default: a process warning. */
   readonly onError?: ((error: unknown, job: Job<Data | undefined>) => unknown) | undefined;
   /**
    * Receives each job, and what its handler returned, once the broker has confirmed that it is done. It is not awaited,
@@ -111,6 +114,8 @@ export interface QueueWorkOptions<Data = unknown> extends Pick<HandlerOptions, '
 /**
  * Runs a job. The job is done when the handler returns. If it throws, the job is retried after its backoff; with a
  * `NonRetryableError` it fails at once, and with `RetryAfter` it runs again later without using an attempt.
+ *
+ * A handler that has read `signal` may have returned because of it. So if its lease was lost, the job runs again.
  */
 export type JobHandler<Data> = (job: Job<Data>, attempt: Attempt) => unknown;
 
@@ -123,6 +128,7 @@ export type JobCounts = Readonly<Record<JobState, number>>;
 export interface JobError {
   readonly name: string;
   readonly message: string;
+  /** It ends with the error's causes. */
   readonly stack: string | undefined;
 }
 
@@ -197,7 +203,10 @@ export interface QueueStatus {
  * A job queue. It is created at the first call.
  *
  * Every method rejects with a `ClientError`: `CLIENT_INVALID` for a bad argument, `CLIENT_UNSUPPORTED` if the cluster has
- * no queues.
+ * no queues. If the response to a change of one job is lost and the job has then left its state, the error has the
+ * `outcome` `unknown`. After a lost response, `clear` and `retryFailed` finish their work but can return too low a count.
+ *
+ * The calls of one client for the same id or schedule take effect in their order, even if they are not awaited.
  */
 export interface Queue<Input = unknown, Output = Input> extends JobRetryOptions {
   readonly name: string;
@@ -221,7 +230,9 @@ export interface Queue<Input = unknown, Output = Input> extends JobRetryOptions 
   work(options: QueueWorkOptions<Output>, handler: JobHandler<Output>): WorkHandle;
   work(handler: JobHandler<Output>): WorkHandle;
   /**
-   * Creates or updates a schedule that adds a job. Safe to call at every start, from any number of processes.
+   * Creates or updates a schedule that adds a job. Safe to call at every start, from any number of processes. A
+   * paused schedule stays paused. Its name in the cluster is `QUEUE/NAME`; replacing another topic's schedule of that
+   * name needs the Write permission there.
    *
    * @throws ClientError `CLIENT_INVALID` for a bad cron expression or time zone; `CLIENT_SCHEMA`, `CLIENT_TOO_LARGE`
    */
@@ -235,7 +246,7 @@ export interface Queue<Input = unknown, Output = Input> extends JobRetryOptions 
   schedules(): Promise<QueueSchedule[]>;
   counts(): Promise<JobCounts>;
   status(): Promise<QueueStatus>;
-  /** Lists the jobs in a state. Jobs that change their state meanwhile may be missing. */
+  /** Lists the jobs in a state. Jobs that change their state meanwhile may be missing; above 500,000, one may appear twice. */
   jobs(state: JobState): AsyncIterable<QueuedJob<Input>>;
   failed(): AsyncIterable<FailedJob<Input>>;
   /** Retries all failed jobs, except those whose id another job has. @returns the number of retried jobs */

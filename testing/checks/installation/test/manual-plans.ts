@@ -37,6 +37,8 @@ const source = `broker --kafka-listen 127.0.0.2:9092 --admin-listen none; (expor
 const copied = 'until streambus mirror status; do sleep 0.2; done';
 const client = (code: string): string =>
   `import { connect } from '@streambus/client';\nconst cluster = connect('localhost:9092');\n${code}\nawait cluster.close();`;
+const mails = (code: string): string => client(`const mails = cluster.queue('mails');\n${code}`);
+const withMails = { within: mails('EXCERPT') };
 const testBroker = (code: string): string => `
   import { connect } from '@streambus/client';
   import { startBroker } from 'streambus/testing';
@@ -123,7 +125,10 @@ export const plans: Readonly<Record<string, PagePlan>> = {
       },
     },
   },
-  'docs/first-steps.md': { setUp: '', steps: { '--brokers 3': { before: 'stop' } } },
+  'docs/first-steps.md': {
+    setUp: '',
+    steps: { '.work(': { until: 'mail to ann' }, '--brokers 3': { before: 'stop' } },
+  },
   'docs/from-bullmq.md': {
     steps: {
       "'bullmq'": { skip: 'needs Redis' },
@@ -139,7 +144,30 @@ export const plans: Readonly<Record<string, PagePlan>> = {
   },
   'docs/from-kafkajs.md': { steps: { bakery: parcel } },
   'docs/from-platformatic-kafka.md': { steps: { bakery: parcel } },
-  'docs/groups.md': { setUp: `broker; ${orders}; streambus groups reset billing orders --to-beginning --yes`, steps: { cooking: { until: 'cooking {' } } },
+  'docs/groups.md': {
+    setUp: `broker; ${orders}; streambus groups reset billing orders --to-beginning --yes`,
+    steps: { cooking: { until: 'cooking {' } },
+  },
+  'docs/guides/deploy-workers.md': {
+    steps: {
+      SIGTERM: { within: mails('EXCERPT\nawait mails.add({});\nawait mails.work(() => process.kill(process.pid));') },
+    },
+  },
+  'docs/guides/from-pg-boss.md': {
+    steps: { createQueue: { within: client('EXCERPT\nawait new Promise(() => {});'), until: 'mail to ann' } },
+  },
+  'docs/guides/jobs-during-outages.md': { setUp: '', steps: { AbortSignal: { ...withMails, until: 'not added' } } },
+  'docs/guides/long-jobs.md': {
+    steps: {
+      exportPage: {
+        within: client(
+          "const exportPage = (_, page) => page < 3 || console.log('exported');\nEXCERPT\nawait new Promise(() => {});",
+        ),
+        until: 'exported',
+      },
+    },
+  },
+  'docs/guides/nestjs.md': { setUp: '', steps: { '@nestjs': { skip: 'needs NestJS, and a compiler for decorators' } } },
   'docs/install.md': { setUp: '', steps: { 'cd ': ofRepository, 'npm pack': ofRepository } },
   'docs/kubernetes.md': { setUp: '' },
   'docs/mirrors.md': {
@@ -173,8 +201,15 @@ export const plans: Readonly<Record<string, PagePlan>> = {
   'docs/queues.md': {
     steps: {
       'welcome-ann': { until: 'mail to ann@example.com' },
-      'reports.schedule': { within: client("const reports = cluster.queue('reports');\nEXCERPT") },
-      'mails.failed': { within: client("const mails = cluster.queue('mails');\nEXCERPT") },
+      'tips-ann': withMails,
+      onCompleted: {
+        within: mails("const sendMail = () => {};\nawait mails.add({}, { id: 'a' });\nEXCERPT\nawait worker.done;"),
+        until: 'a took',
+      },
+      "cluster.queue('webhooks'": { within: client('EXCERPT') },
+      'mails.failed': withMails,
+      'reports.schedule': { within: client('EXCERPT') },
+      setRateLimit: { within: client("const webhooks = cluster.queue('webhooks');\nEXCERPT") },
     },
   },
   'docs/remote-storage.md': {
@@ -238,16 +273,6 @@ export const plans: Readonly<Record<string, PagePlan>> = {
     steps: { '/health/': healthCheck, 'upgrade finalize': { before: 'stop; broker' } },
   },
   'docs/work-queues.md': {
-    setUp: `broker; echo '{"to":"ann","text":"hello"}' | streambus produce mails`,
-    steps: {
-      'new ShareConsumer': { until: 'mail to ann: hello' },
-      'await send(': {
-        within: `import { ShareConsumer } from '@streambus/client';
-          const mails = new ShareConsumer({ brokers: ['localhost:9092'], groupId: 'others', topics: ['mails'], fromBeginning: true });
-          const send = console.log;
-          EXCERPT`,
-        until: 'hello',
-      },
-    },
+    steps: { 'cluster.work': { until: 'mail: hello' }, 'new ShareConsumer': { until: 'audit: hello' } },
   },
 };

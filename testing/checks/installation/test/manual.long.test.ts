@@ -8,7 +8,9 @@ import { publishAll, root, runIn, scriptOf, startLocalRegistry, stepsOf } from '
 import { common, otherHosts, plans } from './manual-plans.ts';
 
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
-const manual = readdirSync(join(root, 'docs')).filter((name) => name.endsWith('.md'));
+const manual = readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' }).filter(
+  (name) => name.endsWith('.md') && !/^(decisions|formats)\//.test(name),
+);
 const libraries = readdirSync(join(root, 'packages'));
 /** `pnpm verify` runs only complete programs; excerpts are `js` blocks. */
 const withExcerpts = libraries

@@ -11,7 +11,7 @@ export class NonRetryableError extends Error {
 
 /**
  * Thrown by a handler to get the record again after a delay, for example when it has reached a rate limit. This is not
- * a failure: `onError` is not called.
+ * a failure: `onError` is not called. The delay can be up to 24 days.
  */
 export class RetryAfter extends Error {
   override readonly name = 'RetryAfter';
