@@ -62,7 +62,8 @@ export class Connections {
     try {
       return await BrokerConnection.open(address, { ...this.#settings, connectTimeoutMs }, this.#ports, signal);
     } finally {
-      const nextMs = Math.min(2 * Math.round(clock.monotonicMs() - beganMs), maxMs);
+      // In whole seconds, because error messages show it.
+      const nextMs = Math.min(1000 * Math.round((clock.monotonicMs() - beganMs) / 500), maxMs);
       if (nextMs > minMs) this.#setupTimeoutsMs.set(name, nextMs);
       else this.#setupTimeoutsMs.delete(name);
     }

@@ -1,4 +1,5 @@
 import type { Clock, Logger } from '@streambus/runtime';
+import { ConnectionError } from '../connection/connection-error.ts';
 import { messageOf } from '../support/options/callbacks.ts';
 
 /** What keeps a consumer from making progress. */
@@ -40,7 +41,9 @@ export class Outage {
   note(error: Error | undefined): void {
     const { clock, logger } = this.#ports;
     if (error === undefined && this.#isLogged) logger.info({}, `can ${this.#what} again`);
-    if (error !== undefined && this.error === undefined) this.#sinceMs = clock.monotonicMs();
+    // An outage that begins with a timeout has lasted since the broker fell silent.
+    const silentMs = error instanceof ConnectionError ? error.silentMs : 0;
+    if (error !== undefined && this.error === undefined) this.#sinceMs = clock.monotonicMs() - silentMs;
     this.error = error;
     this.#isLogged &&= error !== undefined;
     const problem = this.#isLogged ? undefined : this.problem;

@@ -244,8 +244,10 @@ export class BrokerConnection {
       return new ConnectionError('CLIENT_LOGIN', message, { ...options, problem: 'needsSasl' });
     }
     const message = `${this.address} did not respond to ${api.name}: ${toError(thrown).message}`;
-    const problem = isTimeout(thrown) ? 'timeout' : 'closed';
-    return new ConnectionError('CLIENT_UNREACHABLE', message, { ...options, problem });
+    const details = isTimeout(thrown)
+      ? { problem: 'timeout' as const, silentMs: this.silentMs }
+      : { problem: 'closed' as const };
+    return new ConnectionError('CLIENT_UNREACHABLE', message, { ...options, ...details });
   }
 
   async #learnVersions(timeoutMs: number): Promise<void> {

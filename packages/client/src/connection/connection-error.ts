@@ -23,6 +23,7 @@ export type ConnectionProblem =
 export interface ConnectionErrorOptions extends ClientErrorOptions {
   readonly problem: ConnectionProblem;
   readonly mechanisms?: readonly string[];
+  readonly silentMs?: number;
 }
 
 /** A connection to one address has failed. */
@@ -31,11 +32,14 @@ export class ConnectionError extends ClientError {
   readonly problem: ConnectionProblem;
   /** The SASL mechanisms of the broker, if it lacks the one that was tried. */
   readonly mechanisms: readonly string[] | undefined;
+  /** For a request that has timed out, how long the broker has been silent. Otherwise 0. */
+  readonly silentMs: number;
 
   constructor(code: ClientErrorCode, message: string, options: ConnectionErrorOptions) {
     super(code, message, options);
     this.problem = options.problem;
     this.mechanisms = options.mechanisms;
+    this.silentMs = options.silentMs ?? 0;
   }
 }
 

@@ -1,5 +1,5 @@
 import { errorCodes } from '@streambus/kafka';
-import { Backoff, delay, fallbackTo, reportIfProgrammingError } from '@streambus/runtime';
+import { Backoff, delay, reportIfProgrammingError } from '@streambus/runtime';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import type { ConnectionId } from '../../cluster/connections.ts';
 import { retryBounds } from '../../cluster/retry-deadline.ts';
@@ -224,7 +224,13 @@ export class ClassicMembership implements Membership {
   async #beatWhileJoining(ended: AbortSignal): Promise<void> {
     while (!ended.aborted) {
       await delay(this.#link.ports.clock, 3 * this.#timing.heartbeatMs, ended).catch(() => {});
-      if (!ended.aborted) await this.#heartbeat('requests').catch(fallbackTo(undefined));
+      if (ended.aborted) return;
+      await this.#heartbeat('requests').catch((thrown: unknown) => {
+        reportIfProgrammingError(thrown);
+        // The join reports what the coordinator refuses, but it would notice an outage only at its own long timeout.
+        if (!ended.aborted && thrown instanceof ClientError && thrown.kafkaError === undefined)
+          this.#owner.onContact(thrown);
+      });
     }
   }
 

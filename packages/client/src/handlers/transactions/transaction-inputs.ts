@@ -5,7 +5,12 @@ import type { GroupConsumer } from '../../consumer/group/group-consumer.ts';
 import { isMembershipError, isOutdated } from '../../consumer/group/group-offsets.ts';
 import type { GroupWork } from '../../consumer/group/group-work.ts';
 import type { HeldPartition } from '../../consumer/group/held-partition.ts';
-import { type GroupOffset, recreatedError } from '../../producer/transactions/commit-offsets.ts';
+import {
+  currentMember,
+  type GroupOffset,
+  type OwnMember,
+  recreatedError,
+} from '../../producer/transactions/commit-offsets.ts';
 import type { Transaction } from '../../producer/transactions/transactional-producer.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
 
@@ -182,7 +187,10 @@ export class TransactionInputs {
       offsets.push({ topic, partition, offset: last.offset, leaderEpoch: last.leaderEpoch, topicId: last.topicId });
     }
     if (offsets.length === 0) return;
-    await transaction.commitOffsets(member, offsets).catch((thrown: unknown) => {
+    const helds = [...used.keys(), ...this.#checkpoints.map(({ held }) => held)];
+    const current = () => (helds.some(({ isAbandoned }) => isAbandoned) ? undefined : consumer.member);
+    const own: OwnMember = { ...member, [currentMember]: current };
+    await transaction.commitOffsets(own, offsets).catch((thrown: unknown) => {
       if (isMembershipError(thrown, member, consumer.member)) throw lostPartitions(member.groupId, thrown);
       const isMissing = thrown instanceof ClientError && thrown.code === 'CLIENT_TOPIC_MISSING';
       // A consumer continues when a match of its pattern is deleted.

@@ -28,6 +28,20 @@ export interface GroupMember {
   readonly instanceId?: string | null;
 }
 
+export const currentMember: unique symbol = Symbol('currentMember');
+
+/** A member of this client, whose generation may change while it keeps its partitions. */
+export interface OwnMember extends GroupMember {
+  /** @returns undefined once it has lost a partition of the commit */
+  readonly [currentMember]?: (() => GroupMember | undefined) | undefined;
+}
+
+const rebalanceErrors: readonly number[] = [
+  errorCodes.REBALANCE_IN_PROGRESS,
+  errorCodes.ILLEGAL_GENERATION,
+  errorCodes.STALE_MEMBER_EPOCH,
+];
+
 /** @throws ClientError `CLIENT_INVALID` */
 export function checkGroupOffsets(member: GroupMember, offsets: readonly GroupOffset[]): void {
   check('the group id of commitOffsets', member?.groupId, is.string);
@@ -58,7 +72,7 @@ export async function commitOffsets(
   link: ClusterLink,
   coordinator: TransactionCoordinator,
   producer: ProducerIdentity,
-  member: GroupMember,
+  member: OwnMember,
   offsets: readonly GroupOffset[],
   signal: AbortSignal,
 ): Promise<void> {
@@ -90,7 +104,7 @@ export async function commitOffsets(
     let usedVersion = 0;
     const requestFor = (version: number): typeof request => {
       usedVersion = version;
-      return request;
+      return { ...request, generationIdOrMemberEpoch: member[currentMember]?.()?.generation ?? generation };
     };
     const { topics } = await link.call(target, apis.txnOffsetCommit, requestFor, limits);
     const codes = topics.flatMap(({ partitions }) => partitions.map(({ errorCode }) => errorCode));
@@ -104,6 +118,9 @@ export async function commitOffsets(
       recreated = withIds.find(({ topic, topicId }) => (link.view.topic(topic)?.id ?? topicId) !== topicId);
       if (recreated !== undefined) return;
     }
+    // An abort would repeat the work on partitions that do not move.
+    if (codes.some((code) => rebalanceErrors.includes(code)) && member[currentMember]?.() !== undefined)
+      throw new ClientError('CLIENT_ABORTED', `cannot ${what}: the group is rebalancing`, { retriable: true });
     for (const code of codes) requireSuccess(what, transactionalId, code);
     requireAllResults(what, codes.length, offsets);
   };

@@ -12,7 +12,14 @@ import type { BatchCodec } from '../compress.ts';
 import type { ProducerIdentity } from '../core/partition-queue.ts';
 import { Producer, type ProducerTransaction } from '../producer.ts';
 import { checkMisplacedDelay, TopicSender } from '../topic-sender.ts';
-import { checkGroupOffsets, commitOffsets, type GroupMember, type GroupOffset } from './commit-offsets.ts';
+import {
+  checkGroupOffsets,
+  commitOffsets,
+  currentMember,
+  type GroupMember,
+  type GroupOffset,
+  type OwnMember,
+} from './commit-offsets.ts';
 import { TransactionCoordinator } from './transaction-coordinator.ts';
 import { isStale } from './transaction-errors.ts';
 
@@ -152,10 +159,10 @@ export class TransactionalProducer {
       commitOffsets: (group, offsets) => {
         // Without offsets, Kafka 4 would begin no transaction, and then refuse to commit it.
         if (isOpen && offsets?.length === 0) return Promise.resolve();
-        const member = typeof group === 'string' ? { groupId: group } : group;
+        const member: OwnMember = typeof group === 'string' ? { groupId: group } : group;
         return track(async () => {
           checkGroupOffsets(member, offsets);
-          const ownMember = copyFields(member, memberFields);
+          const ownMember = { ...copyFields(member, memberFields), [currentMember]: member[currentMember] };
           const own = offsets.map((offset) => copyFields(offset, offsetFields));
           // A retry of an earlier call would otherwise overwrite these offsets. If that call fails, so does this one.
           lastCommit = lastCommit.then(() => this.#commitOffsets(ownMember, own, aborted.signal));
@@ -182,7 +189,7 @@ export class TransactionalProducer {
     return result;
   }
 
-  async #commitOffsets(member: GroupMember, offsets: readonly GroupOffset[], signal: AbortSignal): Promise<void> {
+  async #commitOffsets(member: OwnMember, offsets: readonly GroupOffset[], signal: AbortSignal): Promise<void> {
     try {
       await commitOffsets(this.#link, this.#coordinator, this.#current, member, offsets, signal);
     } catch (thrown) {
