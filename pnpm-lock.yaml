@@ -1762,6 +1762,9 @@ importers:
       '@streambus/kafka':
         specifier: workspace:^
         version: link:../../../packages/kafka
+      '@streambus/kafkajs':
+        specifier: workspace:^
+        version: link:../../../packages/kafkajs
       '@streambus/metadata':
         specifier: workspace:^
         version: link:../../../packages/metadata

@@ -12,16 +12,14 @@ import {
   type ResponseInputOf,
 } from '@streambus/kafka';
 import { type Clock, type Connection, delay, type Listener, type Network, type Random } from '@streambus/runtime';
-import { groupApis, SimulatedGroup } from './simulated-group.ts';
 import { SimulatedPartition } from './simulated-partition.ts';
 
-const topicId = '11111111-2222-3333-4444-555555555555';
+export const topicId = '11111111-2222-3333-4444-555555555555';
 const host = '127.0.0.1';
 const firstPort = 9092;
 const served = [
-  ...[apis.apiVersions, apis.metadata, apis.initProducerId, apis.produce],
+  ...[apis.apiVersions, apis.metadata, apis.findCoordinator, apis.initProducerId, apis.produce],
   ...[apis.fetch, apis.listOffsets, apis.offsetForLeaderEpoch],
-  ...groupApis,
 ];
 
 interface Broker {
@@ -31,11 +29,19 @@ interface Broker {
   listener: Listener | undefined;
 }
 
-/** What {@link SimulatedBrokers} needs. */
+/** Serves the APIs of groups and transactions, on the first broker. */
+export interface SimulatedCoordinator {
+  readonly apis: readonly Api[];
+  respond(api: Api, request: unknown, clientId: string): object | Promise<object>;
+}
+
 export interface SimulatedBrokersDependencies {
   readonly clock: Clock;
   readonly random: Random;
   readonly network: Network;
+  readonly coordinator?: SimulatedCoordinator;
+  /** How long a fetch without records waits. Default 200. */
+  readonly emptyFetchMs?: number;
 }
 
 /** Three brokers with one topic, which die, lose connections and answers, refuse, and are slow, until they are healed. */
@@ -43,7 +49,6 @@ export class SimulatedBrokers {
   readonly topic = 'orders';
   readonly partitions: readonly SimulatedPartition[];
   readonly addresses: readonly string[];
-  readonly group: SimulatedGroup;
   readonly #parts: SimulatedBrokersDependencies;
   readonly #brokers: readonly Broker[];
   #producers = 0;
@@ -57,8 +62,6 @@ export class SimulatedBrokers {
       connections: new Set<Connection>(),
       listener: undefined,
     }));
-    const coordinator = { nodeId: 1, host, port: firstPort + 1 };
-    this.group = new SimulatedGroup(parts.clock, coordinator, topicId, partitions);
     this.addresses = this.#brokers.map(({ port }) => `${host}:${port}`);
     this.partitions = Array.from({ length: partitions }, (_, at) => new SimulatedPartition((at % 3) + 1));
   }
@@ -115,12 +118,12 @@ export class SimulatedBrokers {
   /** A broker answers one request of a connection after the other. */
   async #serve(broker: Broker, connection: Connection, frame: Uint8Array): Promise<void> {
     const { clock, random } = this.#parts;
-    const { apiKey, apiVersion, correlationId, bodyStart } = decodeRequestHeader(frame);
+    const { apiKey, apiVersion, correlationId, clientId, bodyStart } = decodeRequestHeader(frame);
     const api = apiByKey(apiKey) as Api;
     const chance = this.#isHealed ? 100 : random.below(100);
     if (chance < 2) connection.destroy();
     if (!broker.connections.has(connection) || chance < 2) return;
-    const response = await this.#respond(broker, api, decodeRequest(api, apiVersion, frame, bodyStart));
+    const response = await this.#respond(broker, api, decodeRequest(api, apiVersion, frame, bodyStart), clientId ?? '');
     await delay(clock, random.below(chance < 5 ? 2000 : 10));
     if (chance === 10) connection.destroy();
     else if (broker.connections.has(connection))
@@ -129,12 +132,19 @@ export class SimulatedBrokers {
       );
   }
 
-  async #respond({ id }: Broker, api: Api, request: unknown): Promise<object> {
+  async #respond({ id }: Broker, api: Api, request: unknown, clientId: string): Promise<object> {
+    const { coordinator } = this.#parts;
     if (api === apis.apiVersions) {
+      const apiKeys = apiVersionsRows([...served, ...(coordinator?.apis ?? [])]);
       const finalizedFeatures = [{ name: 'group.version', minVersionLevel: 1, maxVersionLevel: 1 }];
-      return { errorCode: 0, apiKeys: apiVersionsRows(served), finalizedFeaturesEpoch: 1, finalizedFeatures };
+      return { errorCode: 0, apiKeys, finalizedFeaturesEpoch: 1, finalizedFeatures };
     }
-    if (groupApis.includes(api)) return this.group.respond(api, request);
+    if (api === apis.findCoordinator) {
+      const found = { nodeId: 1, host, port: firstPort + 1, errorCode: 0, errorMessage: null };
+      const { coordinatorKeys } = request as RequestOf<typeof apis.findCoordinator>;
+      return { coordinators: coordinatorKeys.map((key) => ({ key, ...found })) };
+    }
+    if (coordinator?.apis.includes(api)) return await coordinator.respond(api, request, clientId);
     if (api === apis.metadata) return this.#metadata();
     if (api === apis.initProducerId) return { errorCode: 0, producerId: 1000 + this.#producers++, producerEpoch: 0 };
     if (api === apis.produce) return await this.#produce(id, request as RequestOf<typeof apis.produce>);
@@ -238,7 +248,7 @@ export class SimulatedBrokers {
     const hasChanges = responses.some(({ partitions }) =>
       partitions.some(({ errorCode, records }) => errorCode !== 0 || (records?.length ?? 0) > 0),
     );
-    if (!hasChanges) await delay(this.#parts.clock, 200);
+    if (!hasChanges) await delay(this.#parts.clock, this.#parts.emptyFetchMs ?? 200);
     return { errorCode: 0, sessionId: 0, responses };
   }
 

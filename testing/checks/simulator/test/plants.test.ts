@@ -1,12 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { leaseBugs } from '../src/plant/lease-bugs.ts';
 import { plantedBugs } from '../src/plant/planted-bugs.ts';
 import { productBugs } from '../src/plant/product-bugs.ts';
 
 const root = new URL('../../../../', import.meta.url);
 const edits = [
   ...Object.entries(plantedBugs).map(([name, edit]) => ({ ...edit, name })),
-  ...Object.entries(productBugs).flatMap(([name, bug]) => bug.edits.map((edit) => ({ ...edit, name }))),
+  ...Object.entries({ ...productBugs, ...leaseBugs }).flatMap(([name, bug]) => bug.edits.map((edit) => ({ ...edit, name }))),
 ];
 
 it.each(edits)('$name can be planted: its text is in $file exactly once', ({ file, right }) => {

@@ -1,5 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
+import { describeLeaseFailure, runLeaseSwarm } from '../leases/lease-swarm.ts';
 import { describeProductFailure, describeProductTally, runProductSwarm } from '../product/product-swarm.ts';
 import type { Focus } from '../setup/configuration.ts';
 import { configurationOf } from '../setup/draw-configuration.ts';
@@ -13,6 +14,7 @@ pnpm sim --seeds N [--from S] [--minutes M]     runs many, on all processors; en
     [--workers W] [--stop-at-first] [--plant BUG]
 both with --subject registers|metadata|brokers; without it, registers or metadata as the seed has it
 both with --subject product: two clusters, an object store, all features, and an operator
+both with --subject leases: every way to consume and the producer, with one fault each
 both with --disks: brokers whose disks lose what they have
 both with --journal: brokers that lose their power, or whose disk ignores syncs, while they use the journal
 both with --transactions: brokers whose clients use transactions
@@ -42,6 +44,8 @@ export async function run(args: readonly string[]): Promise<number> {
     },
   });
   const isProduct = values.subject === 'product';
+  if (values.subject === 'leases' && (values.seed ?? values.seeds ?? values.minutes) !== undefined)
+    return await leases(values);
   if (values.seed !== undefined && isProduct) return await replayProduct(integer('seed', values.seed), values);
   if (values.seed !== undefined) return await replay(integer('seed', values.seed), values);
   if (values.seeds === undefined && values.minutes === undefined) {
@@ -49,6 +53,18 @@ export async function run(args: readonly string[]): Promise<number> {
     return 2;
   }
   return await (isProduct ? swarmOfProduct(values) : swarm(values));
+}
+
+async function leases(
+  values: SwarmArguments & { readonly seed?: string | undefined; readonly trace: boolean },
+): Promise<number> {
+  const { seed, trace, plant: planted } = values;
+  const range = rangeOf(seed === undefined ? values : { ...values, from: seed, seeds: '1' });
+  const { seeds, failed } = await runLeaseSwarm({ ...range, planted, stopAtFirst: values['stop-at-first'] });
+  const lines = failed.flatMap((failure) => [...(trace ? failure.trace : []), describeLeaseFailure(failure)]);
+  const text = `${[...lines, `${seeds} seeds of every way, ${failed.length} runs failed`].join('\n')}\n`;
+  await new Promise((resolve) => process.stdout.write(text, resolve));
+  return failed.length === 0 ? 0 : 1;
 }
 
 async function replayProduct(
@@ -148,7 +164,7 @@ function aboutOf({ subject, disks, journal, transactions, groups, delays }: Abou
 function subjectNamed(name: string | undefined): SubjectType | undefined {
   const subject = subjectTypes.find((one) => one === name);
   if (name === undefined || subject !== undefined) return subject;
-  throw new Error(`--subject is ${name}; it must be one of ${subjectTypes.join(', ')}, product`);
+  throw new Error(`--subject is ${name}; it must be one of ${subjectTypes.join(', ')}, product, leases`);
 }
 
 async function swarm(values: SwarmArguments): Promise<number> {
