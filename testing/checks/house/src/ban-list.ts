@@ -98,11 +98,6 @@ export const allowances: readonly Allowance[] = [
     why: 'the client itself',
   },
   {
-    path: 'internal/tools/cli/src/client/exchange.ts',
-    what: '@streambus/kafka#createProtocolClient',
-    why: 'a command with a single request ends before the client would be loaded',
-  },
-  {
     path: 'examples/application-tests/',
     what: 'setTimeout',
     why: 'the tests of an application have no ports of this repository',
