@@ -3,6 +3,7 @@ import {
   type Cluster,
   type Codec,
   connect,
+  type Job,
   json,
   type ProcessEvent,
   type Queue,
@@ -51,11 +52,12 @@ async function stoppedGroup(t: Trial): Promise<string> {
 
 const consumed = new WeakSet<Trial>();
 
-/** A consumer resolves when it is closed, so its client closes after the first call of a handler. */
-function closeWhenHandled(t: Trial, cluster: Cluster, group: string): void {
+/** A consumer resolves when it is closed, so its client closes after some calls of a handler. */
+function closeWhenHandled(t: Trial, cluster: Cluster, group: string, calls = 1): void {
+  let left = calls;
   const channel = tracingChannel('streambus:client:process').asyncEnd;
   const onEnd = (event: unknown): void => {
-    if ((event as ProcessEvent).group === group) cluster.close().catch(() => {});
+    if ((event as ProcessEvent).group === group && --left <= 0) cluster.close().catch(() => {});
   };
   channel.subscribe(onEnd);
   t.defer(() => channel.unsubscribe(onEnd));
@@ -127,9 +129,9 @@ await misuse('@streambus/client', {
     'createCluster().close': () => [],
     'createCluster().queue().work': {
       async args(t, queue: Queue) {
-        await queue.add({});
-        closeWhenHandled(t, clusters.get(t) as Cluster, queue.name);
-        return [{ onError: t.report, ...stoppedIfSecond(t) }, failing];
+        await Promise.all([queue.add('completes'), queue.add('fails')]);
+        closeWhenHandled(t, clusters.get(t) as Cluster, queue.name, 2);
+        return [{ onError: t.report, ...stoppedIfSecond(t) }, ({ data }: Job) => data === 'completes' || failing()];
       },
     },
     'createCluster().run': consuming(missing),

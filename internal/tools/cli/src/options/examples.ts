@@ -36,6 +36,8 @@ const examples: Readonly<Record<string, readonly string[]>> = {
   'mirror pause': ['mirror pause old'],
   'mirror resume': ['mirror resume old'],
   'mirror stop': ['mirror stop old --topics orders', 'mirror stop old'],
+  'queues create': ['queues create mails', 'queues create mails --partitions 3 --if-not-exists'],
+  'queues add': [`queues add mails '{"to":"ann"}'`, `queues add mails '{"to":"ann"}' --id tips-ann --delay 3d`],
   'queues list': ['queues list', 'queues list --json'],
   'queues describe': ['queues describe mails'],
   'queues jobs': ['queues jobs mails --state failed', 'queues jobs mails --state delayed --limit 1000 --json'],
