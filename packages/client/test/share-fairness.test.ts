@@ -10,14 +10,13 @@ const healthy = { throttleTimeMs: 0, errorCode: 0, acquisitionLockTimeoutMs: 30_
 
 interface Scenario {
   /** What each broker announces. */
-  readonly prefetchDeliveryLimits?: readonly number[];
-  readonly deliveryCount?: number;
+  readonly attemptLimits?: readonly number[];
   readonly prefetch?: boolean;
 }
 
 /** The leader of one of three partitions, which always has another job. */
 function createLeader(partitionIndex: number, options: Scenario, requested: number[]): FakeCluster {
-  const { prefetchDeliveryLimits, deliveryCount = 1 } = options;
+  const { attemptLimits } = options;
   const broker = new FakeCluster('jobs', partitions.length);
   broker.override(apis.metadata, () => ({
     ...healthy,
@@ -53,10 +52,10 @@ function createLeader(partitionIndex: number, options: Scenario, requested: numb
     requested.push(maxRecords);
     const baseOffset = nextOffset++;
     const records = encodeRecordBatch([{ value: 'job' }], { baseOffset });
-    const acquiredRecords = [{ firstOffset: baseOffset, lastOffset: baseOffset, deliveryCount }];
+    const acquiredRecords = [{ firstOffset: baseOffset, lastOffset: baseOffset, deliveryCount: 1 }];
     const fetched = { ...partition, acknowledgeErrorCode: 0, records, acquiredRecords };
-    const prefetchDeliveryLimit = prefetchDeliveryLimits?.[partitionIndex] ?? 0;
-    return { ...healthy, prefetchDeliveryLimit, responses: [{ topicId, partitions: [fetched] }] };
+    const attemptLimit = attemptLimits?.[partitionIndex] ?? 0;
+    return { ...healthy, attemptLimit, responses: [{ topicId, partitions: [fetched] }] };
   });
   broker.override(apis.shareAcknowledge, () => ({ ...healthy, responses: [{ topicId, partitions: [partition] }] }));
   return broker;
@@ -99,12 +98,11 @@ it('a single slow worker takes jobs from all brokers in turn', async () => {
 });
 
 it.each<[string, boolean, Scenario]>([
-  ['all brokers take records back', true, { prefetchDeliveryLimits: [2, 2, 2] }],
+  ['all brokers take records back', true, { attemptLimits: [2, 2, 2] }],
   ['no broker does', false, {}],
-  ['one broker is not upgraded yet', false, { prefetchDeliveryLimits: [2, 0, 2] }],
-  ['the records have few deliveries left', false, { prefetchDeliveryLimits: [2, 2, 2], deliveryCount: 3 }],
+  ['one broker is not upgraded yet', false, { attemptLimits: [2, 0, 2] }],
   ['it is switched on', true, { prefetch: true }],
-  ['it is switched off', false, { prefetchDeliveryLimits: [2, 2, 2], prefetch: false }],
+  ['it is switched off', false, { attemptLimits: [2, 2, 2], prefetch: false }],
 ])('prefetching when %s: %s', async (_, isPrefetching, scenario) => {
   const { requested } = await runJobs(1, scenario);
   expect(Math.max(...requested) > 1).toBe(isPrefetching);

@@ -72,8 +72,9 @@ export type {
 } from './api/streams-groups.ts';
 export { type Acknowledgement, acknowledgeTypes } from './deliveries/acknowledgements.ts';
 export type { AcquiredRecords, AcquireRequest, DeliverySettings, ReadBatch } from './deliveries/acquire-records.ts';
-export { countCrash, isolatedFromCrashes } from './deliveries/crashes.ts';
+export { crashRule } from './deliveries/crashes.ts';
 export { Deliveries, type RefusedRecords } from './deliveries/deliveries.ts';
+export { countCrash, isolatedFromCrashes } from './deliveries/legacy.ts';
 export { createGroupCoordinator } from './driver/create-group-coordinator.ts';
 export {
   createProducerIdAllocator,

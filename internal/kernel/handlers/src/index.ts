@@ -25,6 +25,7 @@ export { ClientSeries } from './services/telemetry/client-series.ts';
 export { ClientTelemetry } from './services/telemetry/client-telemetry.ts';
 export { createTopicMeters, type TopicMeters } from './services/topic-meters.ts';
 export { appendBatch, produceForBroker } from './share-fetch/dead-letters/append-batch.ts';
+export { shareFetchHandlers } from './share-fetch/share-handlers.ts';
 export type {
   AcquireLimits,
   FoundPartition,

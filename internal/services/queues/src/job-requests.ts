@@ -1,16 +1,18 @@
 import {
   type ErrorName,
   type JobState,
+  jobLeaseHeader,
   jobStates,
   type manageQueue,
   parseJobRef,
   type QueueAction,
+  type RecordHeader,
   type RequestOf,
   type ResponseInputOf,
 } from '@streambus/kafka';
 import { PartitionError } from '@streambus/replication';
 import type { JobChange } from './log/queue-log.ts';
-import { changeTypes } from './log/state-batch.ts';
+import { changeTypes, type Holder } from './log/state-batch.ts';
 import type { LoadedQueue } from './queue.ts';
 import { type ReadJob, readJobs } from './read-jobs.ts';
 import { searchFailedJobs } from './search-jobs.ts';
@@ -82,18 +84,18 @@ async function list(queue: LoadedQueue, state: JobState, { fromOffset, limit }: 
 
 async function search(queue: LoadedQueue, { beforeMs, fromOffset, text, limit }: Request): Promise<QueueResult> {
   const { jobs, last } = await searchFailedJobs(queue, { timeMs: beforeMs, origin: fromOffset }, text, pageSize(limit));
-  return { ...toResult(jobs), nextOffset: last?.origin ?? -1, nextMs: last?.timeMs ?? 0 };
+  return { ...toResult(jobs, queue.dispatcher), nextOffset: last?.origin ?? -1, nextMs: last?.timeMs ?? 0 };
 }
 
 function pageSize(limit: number): number {
   return Math.min(Math.max(1, limit), maxListedJobs);
 }
 
-async function show({ log }: LoadedQueue, rows: readonly number[]): Promise<QueueResult> {
-  return toResult(await readJobs(log, rows));
+async function show({ log, dispatcher }: LoadedQueue, rows: readonly number[]): Promise<QueueResult> {
+  return toResult(await readJobs(log, rows), dispatcher);
 }
 
-function toResult(read: readonly ReadJob[]): QueueResult {
+function toResult(read: readonly ReadJob[], dispatcher: LoadedQueue['dispatcher']): QueueResult {
   const jobs = read.map(({ state, origin, attempts, timeMs, failure, record }) => ({
     origin,
     state: jobStates.findIndex((name) => rowStates[name] === state),
@@ -102,10 +104,21 @@ function toResult(read: readonly ReadJob[]): QueueResult {
     timeMs,
     key: record.key,
     value: record.value,
-    headers: record.headers.map(({ key, value }) => ({ key: key.slice(0, maxHeaderKeyLength), value })),
+    headers: [
+      ...record.headers.map(({ key, value }) => ({ key: key.slice(0, maxHeaderKeyLength), value })),
+      ...(state === rowStates.active ? [leaseHeader(dispatcher.holderOf(record.offset))] : []),
+    ],
     failure: Buffer.from(failure),
   }));
   return { jobs };
+}
+
+/** A job whose result is being written has no holder. It gets the header too, so that a producer cannot forge one. */
+function leaseHeader(holder: Holder | undefined): RecordHeader {
+  return {
+    key: jobLeaseHeader,
+    value: Buffer.from(holder ? `${Math.floor(holder.startedMs)} ${holder.clientId}` : '-'),
+  };
 }
 
 async function change(
@@ -131,9 +144,8 @@ async function change(
   for (const each of retriedIds) queue.retriedIds.add(each);
   const jobChange = changeOf(action, queue.clock.wallTimeMs());
   for (const row of allowed) {
-    const isSuspect = action === 'promote' && table.has(row, rowFlags.suspect);
     table.hold(row);
-    log.change(table.offsetOf(row), { ...jobChange, isSuspect });
+    log.change(table.offsetOf(row), jobChange);
   }
   // Without a change, the write proves that no later leader has accepted the job.
   log.checkpoint();
@@ -150,13 +162,13 @@ async function change(
 }
 
 function changeOf(action: ChangeAction, nowMs: number): JobChange {
-  if (action === 'retry') return { type: changeTypes.waiting, timeMs: nowMs, attempts: 0 };
+  if (action === 'retry') return { type: changeTypes.waiting, timeMs: nowMs, attempts: 0, crashes: 0 };
   return action === 'promote' ? { type: changeTypes.waiting, timeMs: nowMs } : { type: changeTypes.finished };
 }
 
 function withoutConflicts(queue: LoadedQueue, action: ChangeAction, rows: number[]): number[] {
   if (action === 'retry') return withFreeIds(queue, rows);
-  return action === 'cancel' ? rows.filter((row) => !queue.dispatcher.mayBeWithWorker(row)) : rows;
+  return rows.filter((row) => queue.log.state.table.rows.stateOf(row) !== rowStates.active);
 }
 
 /** An id names the job that failed last. Earlier ones hold outdated data, and are retried only by their position. */

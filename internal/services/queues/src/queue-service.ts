@@ -241,8 +241,8 @@ export class QueueService {
 
 type RequestArguments = Parameters<typeof executeRequest> extends [unknown, ...infer Rest] ? Rest : never;
 
-function count(outcomes: Outcomes, { type, attempts }: JobChange): void {
+function count(outcomes: Outcomes, { type, attempts, crashes }: JobChange): void {
   if (type === changeTypes.finished) outcomes.completed++;
   else if (type === changeTypes.failed) outcomes.failed++;
-  else if (attempts !== undefined) outcomes.retried++;
+  else if (attempts !== undefined || crashes !== undefined) outcomes.retried++;
 }

@@ -3,7 +3,6 @@ import type { JobBatch } from './log/job-batch.ts';
 import type { QueueLog } from './log/queue-log.ts';
 import { sizeOfContent } from './log/state-batch.ts';
 import type { RowState } from './table/job-rows.ts';
-import { rowFlags } from './table/job-table.ts';
 
 /** The limit for the jobs of one response or one move, which have at least one job. */
 export const maxReadBytes: number = 1024 * 1024;
@@ -15,7 +14,7 @@ export interface ReadJob {
   readonly origin: number;
   readonly attempts: number;
   readonly timeMs: number;
-  readonly isSuspect: boolean;
+  readonly crashes: number;
   readonly record: KafkaRecord;
   readonly failure: string;
 }
@@ -37,7 +36,7 @@ export async function readJobs(
       origin: table.originOf(row),
       attempts: table.get(row, 'attempts'),
       timeMs: table.get(row, 'timeMs'),
-      isSuspect: table.has(row, rowFlags.suspect),
+      crashes: table.get(row, 'crashes'),
     },
   }));
   const jobs: ReadJob[] = [];

@@ -152,8 +152,7 @@ it('a new leader has the jobs of the old one, and none is lost, resurrected or e
       await clock.advance(200);
       const before = await clock.until(world.list());
       world.failOver();
-      const expected = before.map((job) => (job.state === 'active' ? { ...job, state: 'waiting' } : job));
-      expect(await clock.until(world.list()), `TEST_SEED=${seed}, round ${round}`).toEqual(expected);
+      expect(await clock.until(world.list()), `TEST_SEED=${seed}, round ${round}`).toEqual(before);
     }
     await clock.advance(2 * lockMs);
     const jobs = await clock.until(world.list());
@@ -163,7 +162,8 @@ it('a new leader has the jobs of the old one, and none is lost, resurrected or e
     );
     expect([...wrong, ...clients.violations], `TEST_SEED=${seed}`).toEqual([]);
     expect(present.size).toBe(jobs.length);
-    for (const { value, state, error } of jobs) if (state === 'failed') expect(error).toBe(`${value} failed`);
+    for (const { value, state, error } of jobs)
+      if (state === 'failed') expect(error).toMatch(new RegExp(`^${value} failed$|lease ended`));
     if (world.partition.logStartOffset > (jobs[0]?.origin ?? 0)) runsWithMoves++;
     expect(world.logger.lines).toEqual([]);
   }

@@ -1,7 +1,7 @@
 import { encodeRecordBatch } from '@streambus/kafka';
 import { MetadataError } from '@streambus/metadata';
 import { describe, expect, it } from 'vitest';
-import { accept, createWorld, gzip, type HeldJob, lockMs, reject, release, renew, type World } from './world.ts';
+import { accept, createWorld, gzip, type HeldJob, lockMs, reject, release, type World } from './world.ts';
 
 const day = 86_400_000;
 const kafkaClient = { reportsAttempts: false, maxAttempts: 0 };
@@ -91,48 +91,17 @@ describe('ids', () => {
 });
 
 describe('cancel', () => {
-  it('does not succeed while a worker of the previous leader may hold the job', async () => {
+  it('does not succeed while a job has a lease, also of the previous leader', async () => {
     await using world = await createWorld(1);
     const { clock } = world;
     const cancel = (id: string) => clock.until(world.request('cancel', { id }));
     await clock.until(world.add(['held', 'free'].map((id) => ({ value: id, id }))));
     await fetchOne(world);
-    expect(await cancel('held')).toMatchObject({ changed: 0, skipped: 1 });
     world.failOver();
     expect([await cancel('held'), await cancel('free')]).toMatchObject([{ skipped: 1 }, { changed: 1 }]);
-    await clock.advance(lockMs);
+    await clock.advance(lockMs + 100);
     expect(await cancel('held')).toMatchObject({ changed: 1 });
-    expect(await valuesFetched(world)).toEqual([]);
   });
-
-  it('does not succeed either after a worker of the new leader has handed that job back', async () => {
-    await using world = await createWorld(1);
-    const cancel = () => world.clock.until(world.request('cancel', { id: 'a' }));
-    await world.clock.until(world.add([{ value: 'a', id: 'a' }]));
-    await fetchOne(world);
-    world.failOver();
-    await world.clock.until((await fetchOne(world)).acknowledge(release, { isUnused: true }));
-    expect(await cancel()).toMatchObject({ changed: 0, skipped: 1 });
-    await world.clock.advance(lockMs);
-    expect(await cancel()).toMatchObject({ changed: 1 });
-  });
-
-  it.each(['no failover', 'a failover'])(
-    'does not succeed while a disconnected worker may still receive the job, with %s',
-    async (event) => {
-      await using world = await createWorld(1);
-      const { clock } = world;
-      const cancel = (id: string) => clock.until(world.request('cancel', { id }));
-      await clock.until(world.add(['a', 'b'].map((id) => ({ value: id, id }))));
-      await clock.until(world.fetch('worker', 2));
-      await clock.until(world.lose('worker', 'crashed'));
-      if (event === 'a failover') world.failOver();
-      await clock.until((await fetchOne(world)).acknowledge(release, { releaseDelayMs: day }));
-      expect([await cancel('a'), await cancel('b')]).toMatchObject([{ skipped: 1 }, { skipped: 1 }]);
-      await clock.advance(lockMs);
-      expect([await cancel('a'), await cancel('b')]).toMatchObject([{ changed: 1 }, { changed: 1 }]);
-    },
-  );
 
   it('succeeds at once after the worker has left', async () => {
     await using world = await createWorld(1);
@@ -174,81 +143,16 @@ describe('attempts', () => {
     await clock.until(world.add([{ value: 'a' }]));
     await fetchOne(world);
     world.failOver();
-    await fetchOne(world);
     await clock.until(world.lose('worker', 'left'));
     await clock.until((await fetchOne(world)).acknowledge(release, { isUnused: true }));
     const job = await fetchOne(world);
-    expect(job).toMatchObject({ attempt: 1, isSuspect: false });
+    expect(job).toMatchObject({ attempt: 1 });
     await clock.until(job.acknowledge(release, { longReleaseDelayMs: 300 * day, failure: 'HTTP 503' }));
     clock.setWallTime(clock.wallTimeMs() + 300 * day - 1000);
     world.failOver();
     expect(await clock.until(world.list())).toMatchObject([{ state: 'delayed', attempts: 1, error: 'HTTP 503' }]);
     await clock.advance(1000);
     expect(await fetchOne(world)).toMatchObject({ attempt: 2 });
-  });
-
-  it('are used by a crash only if the job ran alone, and not for the first time', async () => {
-    await using world = await createWorld(1);
-    const { clock } = world;
-    await clock.until(
-      world.add([{ value: 'poison', headers: { 'streambus.job.attempts': '3' } }, { value: 'harmless' }]),
-    );
-    await clock.until(world.fetch('worker', 2));
-    await clock.until(world.lose('worker', 'crashed'));
-    for (const attempt of [1, 1, 2, 3]) {
-      world.failOver();
-      const [poison, harmless] = await clock.until(world.fetch('worker', 2));
-      expect([poison, harmless]).toMatchObject([attempt, 1].map((each) => ({ attempt: each, isSuspect: true })));
-      await clock.until(Promise.resolve(poison?.acknowledge(renew, { runsAlone: true })));
-      await (attempt === 2 ? clock.advance(lockMs + 100) : clock.until(world.lose('worker', 'crashed')));
-    }
-    expect(await clock.until(world.list())).toMatchObject([
-      { state: 'failed', attempts: 3, error: expect.stringContaining('crashed') },
-      { state: 'waiting', attempts: 0 },
-    ]);
-  });
-
-  it('are not used by crashes after the end of an isolation, which lengthen the next one', async () => {
-    await using world = await createWorld(1);
-    const { clock } = world;
-    await clock.until(world.add([{ value: 'a' }]));
-    const timedOut = [{ runsAlone: true }, { endsIsolation: true }, { runsAlone: true }];
-    const counts: number[] = [];
-    for (const renewals of [[], [], [], timedOut, timedOut]) {
-      const job = await fetchOne(world);
-      counts.push(job.crashes);
-      for (const renewal of renewals) await clock.until(job.acknowledge(renew, renewal));
-      await clock.until(world.lose('worker', 'crashed'));
-    }
-    const job = await fetchOne(world);
-    expect([...counts, job.crashes, job.attempt]).toEqual([0, 0, 2, 2, 3, 4, 1]);
-    // A handler that throws RetryAfter has survived the job.
-    await clock.until(job.acknowledge(renew, { endsIsolation: true }));
-    await clock.until(job.acknowledge(release, { isUnused: true, releaseDelayMs: 1 }));
-    await clock.advance(10);
-    expect(await fetchOne(world)).toMatchObject({ isSuspect: false });
-  });
-
-  it('are not used by a suspect that a pause takes back before its start', async () => {
-    await using world = await createWorld(1);
-    const { clock } = world;
-    await clock.until(world.add([{ value: 'a' }]));
-    for (let crashes = 0; crashes < 2; crashes++) {
-      await fetchOne(world);
-      await clock.until(world.lose('worker', 'crashed'));
-    }
-    for (const start of [{ runsAlone: true }, { endsIsolation: true }]) {
-      const waiting = await fetchOne(world);
-      world.configure('streambus.queue.paused', 'true');
-      expect(await clock.until(waiting.acknowledge(renew, start))).toBe('INVALID_RECORD_STATE');
-      await clock.advance(10);
-      world.configure('streambus.queue.paused', 'false');
-    }
-    const running = await fetchOne(world);
-    expect(running).toMatchObject({ attempt: 1, crashes: 2 });
-    await clock.until(running.acknowledge(renew, { runsAlone: true }));
-    world.configure('streambus.queue.paused', 'true');
-    expect(await clock.until(running.acknowledge(renew, { endsIsolation: true }))).toBeUndefined();
   });
 
   it("end at the group's delivery limit for Kafka's clients", async () => {
@@ -451,6 +355,7 @@ it('works again after its disk was full', async () => {
   world.disk.failNext({ operation: 'write', code: 'DISK_FULL' });
   await expect(world.clock.until(job.acknowledge(accept))).rejects.toThrow();
   await world.clock.advance(20_000);
+  await world.clock.until(world.lose('worker', 'left'));
   expect(await fetchOne(world)).toMatchObject({ value: 'a', attempt: 1 });
 });
 

@@ -54,8 +54,6 @@ export interface HeldJob {
   readonly value: string;
   readonly offset: number;
   readonly attempt: number;
-  readonly isSuspect: boolean;
-  readonly crashes: number;
   readonly headers: Readonly<Record<string, string>>;
   /** Resolves with the error of the acknowledgement, once it is stored. */
   acknowledge(type: number, fields?: Partial<Acknowledgement>): Promise<string | undefined>;
@@ -82,7 +80,9 @@ export async function createWorld(
 ) {
   const random = createSeededRandom(seed);
   const clock = createManualClock();
-  const disk = createMemoryDisk({ directories: ['/data'], beforeOperation: () => delay(clock, random.below(3)) });
+  let hangsUntilMs = 0;
+  const diskDelay = () => delay(clock, Math.max(random.below(3), hangsUntilMs - clock.monotonicMs()));
+  const disk = createMemoryDisk({ directories: ['/data'], beforeOperation: diskDelay });
   const logger = createRecordingLogger();
   const topic = {
     name: 'jobs',
@@ -158,6 +158,11 @@ export async function createWorld(
     request,
     share,
     cacheBytes: () => service.cacheBudget.usedBytes,
+    find: () => service.share(partition),
+    diskDelay,
+    hangDisk(durationMs: number): void {
+      hangsUntilMs = clock.monotonicMs() + durationMs;
+    },
     figures: () => service.figures(),
     /** Appends a batch as the handler of Produce does. @returns for each job, whether it was added */
     async add(jobs: readonly NewJob[], options: RecordBatchOptions = {}): Promise<boolean[]> {
@@ -177,7 +182,14 @@ export async function createWorld(
       const found = await share();
       const error = await found.loadNext(maxRecords);
       if (error !== 'NONE') throw new Error(error);
-      const limits = { maxRecords, mode: 'records', batchSize: 1, reportsAttempts: true, maxAttempts: 2 } as const;
+      const limits = {
+        maxRecords,
+        mode: 'records',
+        batchSize: 1,
+        reportsAttempts: true,
+        maxAttempts: 2,
+        maxCrashes: 3,
+      } as const;
       const { acquired, records } = found.acquire(memberId, { ...limits, nowMs: clock.monotonicMs(), ...changes }, 1e6);
       await found.changed();
       return records
@@ -189,8 +201,6 @@ export async function createWorld(
             value: text(value),
             offset,
             attempt: range.deliveryCount,
-            isSuspect: range.isSuspect === true,
-            crashes: range.crashes ?? 0,
             headers: Object.fromEntries(headers.map((header) => [header.key, text(header.value)])),
             async acknowledge(type, fields) {
               const one = { firstOffset: offset, lastOffset: offset, acknowledgeTypes: [type], ...fields };

@@ -111,6 +111,7 @@ export const readWorkOptions: OptionsReader<WorkOptions> = define('work', () =>
     from: optional<'beginning' | 'end'>(is.oneOf('beginning', 'end')),
     concurrency: count(),
     prefetch: flag(),
+    maxCrashes: optional<number>(is.integer(1, 100)),
     ...handling(),
     ...fetching(),
   }),

@@ -26,8 +26,8 @@ import { ClientError, invalid, isTopicMissing } from '../support/errors/client-e
 import { check } from '../support/options/schemas.ts';
 import type { CallKind, CallOrder } from './call-order.ts';
 import { JobData, parseLeniently } from './job-data.ts';
-import { defaultAttempts, headersOf, scheduleOf, timesOf } from './job-headers.ts';
-import { JobProcessor } from './job-processor.ts';
+import { headersOf, scheduleOf, timesOf } from './job-headers.ts';
+import { JobProcessor, jobIdOf } from './job-processor.ts';
 import type { JobSender } from './job-sender.ts';
 import type { JobTransport } from './job-transport.ts';
 import type {
@@ -162,7 +162,8 @@ export class ClusterQueue implements Queue {
           start: undefined,
           checkCrcs: undefined,
           prefetch: options.prefetch === false ? false : undefined,
-          queue: { maxAttempts: this.#options.attempts ?? defaultAttempts, ensure },
+          maxCrashes: options.maxCrashes,
+          queue: { idOf: jobIdOf, ensure },
         },
         createProcessor: (host) => new JobProcessor(dependencies, host),
       });

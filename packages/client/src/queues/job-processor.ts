@@ -23,6 +23,11 @@ export interface JobProcessorDependencies {
 
 type MutableJob = { -readonly [Field in keyof Job]: Job[Field] };
 
+export function jobIdOf(delivery: Delivery): string {
+  const { partition, offset } = delivery;
+  return lastHeader(delivery, jobHeaders.id) ?? lastHeader(delivery, jobRefHeader) ?? jobRef(partition, offset);
+}
+
 /** Runs the handler of a queue for each job, and tells the broker its result. */
 export class JobProcessor implements Processor {
   readonly #dependencies: JobProcessorDependencies;
@@ -39,18 +44,21 @@ export class JobProcessor implements Processor {
     const job = this.#toJob(delivery);
     let isDecoded = false;
     try {
+      // Only a broker without leases delivers such a job.
+      const crashError = this.#host.worker.crashErrorOf(delivery);
+      if (crashError !== undefined) throw crashError;
       const data = this.#dependencies.data.decode(delivery.value === null ? null : delivery.text());
       job.data = data instanceof Promise ? await data : data;
       isDecoded = true;
       // The lock can end while the schema runs, or while another handler blocks the event loop. The job may have been
       // cancelled since.
       if (!delivery.isLocked || this.#host.worker.mustHandBack(delivery)) {
-        this.#host.worker.finish(delivery, false);
+        this.#host.worker.finish(delivery);
         delivery.handBack();
         return;
       }
       const result = await this.#run(delivery, job);
-      this.#host.worker.finish(delivery, true);
+      this.#host.worker.finish(delivery);
       this.#complete(delivery, job, result);
     } catch (thrown) {
       const isInvalid = !isDecoded && thrown instanceof ClientError && thrown.code === 'CLIENT_SCHEMA';
@@ -62,10 +70,7 @@ export class JobProcessor implements Processor {
     const { queue, retry, runner } = this.#dependencies;
     const { addedAt, scheduledAt } = timesOf(delivery, delivery.timestamp);
     return {
-      id:
-        lastHeader(delivery, jobHeaders.id) ??
-        lastHeader(delivery, jobRefHeader) ??
-        jobRef(delivery.partition, delivery.offset),
+      id: jobIdOf(delivery),
       queue,
       data: undefined,
       attempt: delivery.deliveryCount,
@@ -87,15 +92,17 @@ export class JobProcessor implements Processor {
 
   #complete(delivery: Delivery, job: Job, result: unknown): void {
     const { onCompleted } = this.#dependencies;
-    const confirmed = delivery.accept();
+    if (onCompleted === undefined) delivery.complete();
     // The worker reports an acknowledgement that fails.
-    if (onCompleted !== undefined)
-      confirmed.then(() => void callSafely('onCompleted', () => onCompleted(job, result)), fallbackTo(undefined));
+    else
+      delivery
+        .accept()
+        .then(() => void callSafely('onCompleted', () => onCompleted(job, result)), fallbackTo(undefined));
   }
 
   #fail(delivery: Delivery, job: Job, thrown: unknown, isInvalid: boolean): void {
     const { retry, runner } = this.#dependencies;
-    this.#host.worker.finish(delivery, false);
+    this.#host.worker.finish(delivery);
     // The handler of a lost job has probably only obeyed its signal.
     if (delivery.isLost) delivery.handBack();
     // Without a delay the job would count as never started: it would stay first, and not count toward the rate limit.

@@ -91,6 +91,7 @@ export const readQueueWorkOptions: (options: QueueWorkOptions) => QueueWorkOptio
     concurrency: count(),
     handlerTimeoutMs: optional<number>(milliseconds(1, Infinity)),
     timeoutMs: optional<number>(milliseconds(1, Infinity)),
+    maxCrashes: optional<number>(is.integer(1, 100)),
     prefetch: optional<boolean>(is.boolean),
     onError: optional<QueueWorkOptions['onError']>(is.function),
     onCompleted: optional<QueueWorkOptions['onCompleted']>(is.function),

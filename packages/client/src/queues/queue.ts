@@ -98,6 +98,8 @@ export interface QueueWorkOptions<Data = unknown> extends Pick<HandlerOptions, '
   readonly concurrency?: number | undefined;
   /** Another name of `handlerTimeoutMs`, which takes precedence. */
   readonly timeoutMs?: number | undefined;
+  /** A job fails with `WorkerLost` when this many workers have crashed while they had it: 1 to 100. Default 3. */
+  readonly maxCrashes?: number | undefined;
   /** Fetches the jobs of the next 100 ms before a handler is free. They are active, so `pause` of the queue lets them start. Default true. */
   readonly prefetch?: boolean | undefined;
   /** Receives the error of each attempt that fails in this worker, so not that of a crash. Default: a process warning. */

@@ -7,9 +7,8 @@ import { collectWarnings, unique, useRealCluster } from '../support/real-cluster
 const real = useRealCluster();
 const empty = { waiting: 0, active: 0, delayed: 0, failed: 0 };
 
-/** Starts the job `parent`, and drops the worker's connections until it was redelivered this often during its first run. */
-async function redeliverParent(times: number, concurrency: number) {
-  // The worker warns of the locks that it loses with its connections.
+/** Starts the job `parent`, and drops the worker's connections this often during its run. */
+async function reconnectDuringRun(times: number, concurrency: number) {
   collectWarnings();
   const { dial } = nodePorts(undefined);
   const connections: Awaited<ReturnType<ClientPorts['dial']>>[] = [];
@@ -26,7 +25,7 @@ async function redeliverParent(times: number, concurrency: number) {
   const started: unknown[] = [];
   const worker = real
     .connect({}, ports)
-    .queue(queue.name)
+    .queue(queue.name, { backoff: { initialMs: 3_600_000 } })
     .work({ concurrency, onError() {} }, ({ data }) => {
       if (data !== 'probe') started.push(data);
       return data === 'parent' && started.length === 1 ? firstRun.promise : undefined;
@@ -34,15 +33,14 @@ async function redeliverParent(times: number, concurrency: number) {
   await expect.poll(() => started).toEqual(['parent']);
   for (let left = times; left > 0; left--) {
     for (const connection of connections.splice(0)) connection.destroy();
-    // The later job is delivered after the redelivery of the parent.
     await queue.add('probe');
     await expect.poll(() => queue.counts()).toEqual({ ...empty, active: 1 });
   }
   return { queue, worker, firstRun, started };
 }
 
-it.each([1, 3])('runs the child of a job that was redelivered %i times during its run', async (times) => {
-  const { queue, firstRun, started } = await redeliverParent(times, 2);
+it.each([1, 3])('runs the child of a job whose worker has reconnected %i times', async (times) => {
+  const { queue, firstRun, started } = await reconnectDuringRun(times, 2);
   await queue.add('child');
   await expect.poll(() => started).toEqual(['parent', 'child']);
   firstRun.resolve();
@@ -50,28 +48,16 @@ it.each([1, 3])('runs the child of a job that was redelivered %i times during it
   expect(started).toEqual(['parent', 'child']);
 });
 
-it.each(['queue', 'worker'] as const)('does not repeat a failed run while the %s is paused', async (paused) => {
-  const setup = await redeliverParent(1, 3);
-  const { queue, firstRun, started } = setup;
-  await setup[paused].pause();
-  firstRun.reject(new Error('interrupted'));
-  await expect.poll(() => queue.counts()).toEqual({ ...empty, waiting: 1 });
-  expect(started).toEqual(['parent']);
-  await setup[paused].resume();
-  await expect.poll(() => queue.counts()).toEqual(empty);
-  expect(started).toEqual(['parent', 'parent']);
-});
-
 it.each([
   ['returns', 0],
   ['throws', 1],
-])('starts nothing while it closes, if the earlier run then %s', async (end, waiting) => {
-  const { queue, worker, firstRun, started } = await redeliverParent(1, 3);
-  const closed = worker.close().catch(() => {});
+])('delivers the result of a job that %s after a reconnect, while it closes', async (end, delayed) => {
+  const { queue, worker, firstRun, started } = await reconnectDuringRun(1, 3);
+  const closed = worker.close();
   if (end === 'returns') firstRun.resolve();
   else firstRun.reject(new Error('interrupted'));
   await closed;
-  expect([started, await queue.counts()]).toEqual([['parent'], { ...empty, waiting }]);
+  expect([started, await queue.counts()]).toEqual([['parent'], { ...empty, delayed }]);
 });
 
 it.each(['pause', 'close'] as const)('starts no job whose schema was running at %s', async (method) => {

@@ -3,7 +3,6 @@ import { defer } from '@streambus/runtime';
 import { describe, expect, expectTypeOf, it, onTestFinished } from 'vitest';
 import { nodePorts } from '../../src/connection/node-ports.ts';
 import {
-  type ClientPorts,
   type Job,
   NonRetryableError,
   type ProcessEvent,
@@ -12,8 +11,7 @@ import {
   RetryAfter,
   type StandardSchema,
 } from '../../src/index.ts';
-import { createCrashingPorts } from '../support/crashing-client.ts';
-import { collect, collectWarnings, forever, unique, useRealCluster } from '../support/real-cluster.ts';
+import { collect, forever, unique, useRealCluster } from '../support/real-cluster.ts';
 
 const real = useRealCluster();
 const hourMs = 3_600_000;
@@ -157,30 +155,6 @@ it('uses no attempt for a job that close abandons', async () => {
   expect(await again.promise).toBe(1);
 });
 
-it('runs a job again whose handler returned because its lock was lost', async () => {
-  const warnings = collectWarnings();
-  const queue = open();
-  await queue.add('export');
-  const connections: ReturnType<ClientPorts['dial']>[] = [];
-  const dial: ClientPorts['dial'] = (...parameters) => {
-    const connection = nodePorts(undefined).dial(...parameters);
-    connections.push(connection);
-    return connection;
-  };
-  const aborted: boolean[] = [];
-  const cluster = real.connect({}, { dial });
-  cluster.queue(queue.name).work(async (_, { signal }) => {
-    if (aborted.length === 0) {
-      for (const connection of connections) void connection.then((open) => open.destroy());
-      await new Promise((resolve) => signal.addEventListener('abort', resolve));
-    }
-    aborted.push(signal.aborted);
-  });
-  await settled(queue);
-  expect(aborted).toEqual([true, false]);
-  await expect.poll(() => warnings).toContainEqual(expect.stringContaining('may be delivered again'));
-});
-
 it('does not start a job whose lock has expired while another handler blocked the event loop', async () => {
   const queue = open();
   await Promise.all([queue.add('blocks'), queue.add('may be cancelled')]);
@@ -199,45 +173,6 @@ it('does not start a job whose lock has expired while another handler blocked th
   worker.resume();
   await settled(queue);
   expect(started).toEqual(['blocks', 'may be cancelled']);
-});
-
-it('fails only the job that crashes its workers', async () => {
-  const queue = open();
-  await Promise.all(Array.from({ length: 20 }, (_, index) => queue.add(index)));
-  for (let crashes = 0; crashes < 4; crashes++) {
-    const { ports, crash } = createCrashingPorts();
-    const cluster = real.connect({}, ports);
-    const crashed = defer<void>();
-    cluster.queue(queue.name, { attempts: 1 }).work({ concurrency: 10 }, ({ data }) => {
-      if (data !== 4) return crashes < 2 ? forever() : undefined;
-      crash();
-      crashed.resolve();
-      return forever();
-    });
-    await crashed.promise;
-    await cluster.close({ timeoutMs: 0 }).catch(() => {});
-  }
-  queue.work(() => {});
-  await settled(queue, { failed: 1 });
-  expect(await collect(queue.failed())).toMatchObject([{ data: 4 }]);
-});
-
-it('runs the jobs of a crashed worker side by side, in all of its queues', async () => {
-  const queues = [open(), open()];
-  await Promise.all(queues.flatMap((queue) => [queue.add(1), queue.add(2)]));
-  for (let run = 0; run < 2; run++) {
-    const { ports, crash } = createCrashingPorts();
-    const cluster = real.connect({}, ports);
-    let started = 0;
-    const handler = (): Promise<unknown> => {
-      started++;
-      return forever();
-    };
-    for (const { name } of queues) cluster.queue(name).work({ concurrency: 2 }, handler);
-    await expect.poll(() => started).toBe(4);
-    crash();
-    await cluster.close({ timeoutMs: 0 }).catch(() => {});
-  }
 });
 
 it('pauses and limits all workers', async () => {

@@ -74,7 +74,12 @@ it.each([true, false])('close reports a lost lock unless the redelivery is confi
     await firstRun.promise;
   });
   await dropped.promise;
-  // The later record is delivered after the redelivery.
+  const redelivered = defer<void>();
+  broker.on(apis.shareFetch, (response) => {
+    if (response.responses[0]?.partitions[0]?.acquiredRecords.length) redelivered.resolve();
+    return response;
+  });
+  await redelivered.promise;
   await cluster.send(name, { value: 'probe' });
   await expect.poll(async () => (await cluster.admin.lag(group)).total).toBe(1);
   if (!isConfirmed) broker.on(apis.shareAcknowledge, forever);

@@ -87,20 +87,6 @@ it.each([
   expect(warnings.join().includes('aborted transactions')).toBe(isWarned);
 });
 
-it('hands back a record that waits in its last delivery when it closes', async () => {
-  const [name, group, cluster] = [await real.topic(), unique('g'), real.connect()];
-  await cluster.send(name, { value: 'busy' });
-  const [waiting, again] = [defer<void>(), defer<number>()];
-  const worker = cluster.work(name, { group }, (_, { attempt }) => {
-    if (attempt === 5) waiting.resolve();
-    throw new RetryAfter(attempt === 5 ? 3_600_000 : 1);
-  });
-  await waiting.promise;
-  await worker.close();
-  cluster.work(name, { group }, (_, { attempt }) => again.resolve(attempt));
-  expect(await again.promise).toBe(5);
-});
-
 it('runs other records while one waits in its last delivery', async () => {
   const [name, group, cluster] = [await real.topic(), unique('g'), real.connect()];
   await cluster.send(name, { value: 'busy' });
@@ -112,34 +98,6 @@ it('runs other records while one waits in its last delivery', async () => {
   await expect.poll(() => runs).toHaveLength(6);
   await cluster.send(name, { value: 'other' });
   await expect.poll(() => runs.slice(4)).toEqual(['busy 5', 'busy 5', 'other 1']);
-});
-
-it('on Kafka, repeats a failed run whose record was redelivered meanwhile, even while it closes', async () => {
-  collectWarnings();
-  const [name, group, broker] = [await real.topic(), unique('g'), hideGroupSettings()];
-  await real.connect().send(name, { value: 'parent' });
-  const firstRun = defer<void>();
-  const runs: unknown[] = [];
-  let signal: AbortSignal | undefined;
-  const cluster = real.connect({}, { dial: broker.dial });
-  const worker = cluster.work(name, { group, concurrency: 2, onError() {} }, ({ value }, attempt) => {
-    signal ??= attempt.signal;
-    return runs.push(String(value)) === 1 ? firstRun.promise : undefined;
-  });
-  await expect.poll(() => signal).toBeDefined();
-  let isDropped = false;
-  broker.on(apis.shareFetch, (response) => {
-    if (isDropped) return { ...response, attemptLimit: 0, prefetchDeliveryLimit: 0 };
-    isDropped = true;
-    return 'drop';
-  });
-  await expect.poll(() => signal?.aborted).toBe(true);
-  await real.connect().send(name, { value: 'child' });
-  await expect.poll(() => runs).toEqual(['parent', 'child']);
-  const closed = worker.close();
-  firstRun.reject(new Error('interrupted'));
-  await closed;
-  expect(runs).toEqual(['parent', 'child', 'parent']);
 });
 
 it('hands back a record whose handler close abandons in its last delivery', async () => {
@@ -267,31 +225,24 @@ it('takes nothing while it is paused, and hands back what close abandons', async
   expect([signal.aborted, await again.promise]).toEqual([true, 2]);
 });
 
-it('archives only the record that crashes its workers', async () => {
-  const [name, group] = [await real.topic(), unique('g')];
-  await real.connect().sendAll(name, numbered(30));
-  const attempts = new Map<number, number>();
-  const poisonAttempts: number[] = [];
-  for (let crashes = 0; crashes < 7; crashes++) {
-    const { ports, crash } = createCrashingPorts();
-    const cluster = real.connect({}, ports);
-    const crashed = defer<void>();
-    cluster.work(name, { group, concurrency: 10 }, ({ offset }, { attempt }) => {
-      if (offset !== 4) return crashes < 2 ? forever() : void attempts.set(offset, attempt);
-      poisonAttempts.push(attempt);
-      crash();
-      crashed.resolve();
-      return forever();
-    });
-    await crashed.promise;
-    await cluster.close({ timeoutMs: 0 }).catch(() => {});
-  }
-  real
-    .connect()
-    .work(name, { group, concurrency: 10 }, ({ offset }, { attempt }) => void attempts.set(offset, attempt));
-  await expect.poll(async () => (await real.connect().admin.lag(group)).total).toBe(0);
-  expect(poisonAttempts).toEqual([1, 1, 1, 2, 3, 4, 5]);
-  expect([...attempts.values()]).toEqual(Array(29).fill(1));
+it('dead-letters a record that has reached maxCrashes, without calling the handler', async () => {
+  const [name, dead, group] = [await real.topic(), await real.topic(), unique('g')];
+  await real.connect().sendAll(name, [{ value: 'poison' }]);
+  const { ports, crash } = createCrashingPorts();
+  const cluster = real.connect({}, ports);
+  const crashed = defer<void>();
+  cluster.work(name, { group }, () => {
+    crash();
+    crashed.resolve();
+    return forever();
+  });
+  await crashed.promise;
+  await cluster.close({ timeoutMs: 0 }).catch(() => {});
+  const errors: unknown[] = [];
+  const options = { group, maxCrashes: 1, deadLetterTopic: dead, onError: (error: unknown) => errors.push(error) };
+  real.connect().work(name, options, () => errors.push('the handler ran'));
+  await expect.poll(() => real.values(dead)).toEqual(['poison']);
+  expect(errors).toMatchObject([{ name: 'WorkerLost' }]);
 });
 
 it('gives every worker all partitions, so that no record waits behind a slow one', async () => {
@@ -321,40 +272,6 @@ it("keeps an operator's start setting when the broker fails to describe the grou
   expect(config.get('share.auto.offset.reset')?.value).toBe('latest');
   expect(config.get('share.isolation.level')?.value).toBe('read_committed');
 });
-
-it.each([
-  { maxAttempts: undefined, workers: 7 },
-  { maxAttempts: 1, workers: 4 },
-])(
-  'dead-letters a record that keeps crashing its workers, with maxAttempts $maxAttempts',
-  async ({ maxAttempts, workers }) => {
-    const [name, dead, group] = [await real.topic(), await real.topic(), unique('g')];
-    await real.connect().send(name, { value: 'poison' });
-    const errors: unknown[] = [];
-    const options = { group, maxAttempts, deadLetterTopic: dead, onError: (error: unknown) => errors.push(error) };
-    // The last of these workers calls no handler, and crashes before it has sent the dead letter.
-    for (let crashes = 0; crashes < workers; crashes++) {
-      const { ports, crash } = createCrashingPorts();
-      const cluster = real.connect({}, ports);
-      const crashed = defer<void>();
-      const crashNow = () => {
-        crash();
-        crashed.resolve();
-      };
-      cluster.work(name, { ...options, onError: crashNow }, () => {
-        crashNow();
-        return forever();
-      });
-      await crashed.promise;
-      await cluster.close({ timeoutMs: 0 }).catch(() => {});
-    }
-    let calls = 0;
-    real.connect().work(name, options, () => void calls++);
-    await expect.poll(async () => (await real.connect().admin.lag(group)).total).toBe(0);
-    expect([calls, await real.values(dead)]).toEqual([0, ['poison']]);
-    expect(errors).toMatchObject([{ code: 'CLIENT_ABORTED', message: expect.stringContaining('crashed') }]);
-  },
-);
 
 it('fixes the start of a by_duration group in a partition without a recent record', async () => {
   const [name, group, cluster] = [await real.topic(2), unique('g'), real.connect()];

@@ -13,9 +13,11 @@ export interface Acknowledgement {
   readonly longReleaseDelayMs?: number;
   /** The member has not begun to process the released records, so their delivery does not count. Default false. */
   readonly isUnused?: boolean;
-  /** The member begins to process only the renewed records, so its crash counts against them. Default false. */
+  /** The member has begun to close, so the end of the renewed locks is no crash. Default false. */
+  readonly isClosing?: boolean;
+  /** @deprecated It has no effect. */
   readonly runsAlone?: boolean;
-  /** The member no longer isolates the renewed records, whatever `runsAlone` says before or after. Default false. */
+  /** @deprecated It has no effect. */
   readonly endsIsolation?: boolean;
   /** Why the records failed. Only job queues keep it. */
   readonly failure?: string;

@@ -1,5 +1,6 @@
 import type { ShareGroupSettings } from '../api/group-settings.ts';
-import { isolatedFromCrashes } from './crashes.ts';
+import { crashRule } from './crashes.ts';
+import { suspectMark } from './legacy.ts';
 import { type RecordRuns, type RecordStatus, recordStates, untouched } from './record-runs.ts';
 
 /** The settings of a group that its deliveries depend on. They may change at any time. */
@@ -32,6 +33,8 @@ export interface AcquireRequest {
   readonly nowMs: number;
   /** Whether the member tells failed attempts from other deliveries, so that only those count. Default false. */
   readonly reportsAttempts?: boolean;
+  /** With `reportsAttempts`: the member rejects a record that has this crash count. Default 0: it does not. */
+  readonly maxCrashes?: number;
 }
 
 /** Consecutive records that a member has acquired. */
@@ -40,9 +43,9 @@ export interface AcquiredRecords {
   readonly lastOffset: number;
   /** The number of deliveries, this one included. */
   readonly deliveryCount: number;
-  /** Set for a member that reports attempts, if it should isolate these records. */
+  /** Set for a member without `maxCrashes`, if a further crash archives these records. */
   readonly isSuspect?: true;
-  /** The crash count of suspects. */
+  /** The number of locks that have ended without an acknowledgement. Default 0. */
   readonly crashes?: number;
 }
 
@@ -104,7 +107,7 @@ interface Acquisition {
 
 function createAcquisition(
   runs: RecordRuns,
-  { memberId, maxRecords, mode, nowMs, reportsAttempts = false }: AcquireRequest,
+  { memberId, maxRecords, mode, nowMs, reportsAttempts = false, maxCrashes = 0 }: AcquireRequest,
   { deliveryCountLimit, partitionMaxRecordLocks, recordLockDurationMs }: DeliverySettings,
 ): Acquisition {
   let count = 0;
@@ -118,14 +121,17 @@ function createAcquisition(
   } as const;
   const acquire = (firstOffset: number, lastOffset: number, before: RecordStatus): AcquiredRecords | undefined => {
     const { crashes } = before;
-    const deliveryCount = before.deliveryCount + 1;
+    const isFinal = reportsAttempts && maxCrashes === 0 && crashes >= crashRule.defaultMax;
+    const deliveryCount = isFinal ? deliveryCountLimit : before.deliveryCount + 1;
     if (!reportsAttempts) limit = Math.min(limit, maxTogether(deliveryCount, deliveryCountLimit));
+    else if (crashRule.isLastChance(crashes, maxCrashes || crashRule.defaultMax)) limit = 1;
     if (count >= limit) return undefined;
     const last = Math.min(lastOffset, firstOffset + limit - count - 1);
-    runs.set(firstOffset, last, { ...lock, deliveryCount, crashes });
+    runs.set(firstOffset, last, { ...lock, deliveryCount, crashes, counting: isFinal ? 'on-crash' : lock.counting });
     count += last - firstOffset + 1;
     const acquired = { firstOffset, lastOffset: last, deliveryCount };
-    return crashes >= isolatedFromCrashes && reportsAttempts ? { ...acquired, isSuspect: true, crashes } : acquired;
+    if (isFinal) return { ...acquired, ...suspectMark };
+    return crashes > 0 && maxCrashes > 0 ? { ...acquired, crashes } : acquired;
   };
   return {
     get count() {

@@ -8,7 +8,7 @@ import {
   freeLocks,
   maxRuns,
 } from './acquire-records.ts';
-import { countCrash, isolatedFromCrashes } from './crashes.ts';
+import { crashRule } from './crashes.ts';
 import { isFinished, type RecordRun, RecordRuns, type RecordStatus, recordStates, untouched } from './record-runs.ts';
 
 /** Once a member holds this many ranges, its finished ones are pruned. */
@@ -60,13 +60,15 @@ export class Deliveries {
   #logStartOffset = 0;
   #removed = 0;
   #isNew: boolean;
+  /** The latest time that a caller has passed. */
+  #nowMs = 0;
 
   /**
    * @param state - the stored state
    * @param startOffset - where the group begins if it has not started yet
    * @param logEndOffset - the end of the log. An unclean election loses records, and later records reuse their offsets,
    *   so the stored state of these offsets does not apply
-   * @param wallClockOffsetMs - Unix time minus the `nowMs` of this class; undefined while backoffs and suspects cannot
+   * @param wallClockOffsetMs - Unix time minus the `nowMs` of this class; undefined while backoffs and crashes cannot
    *   be stored
    */
   constructor(
@@ -148,6 +150,7 @@ export class Deliveries {
   /** Acquires records that were read from {@link nextOffset} on. */
   acquire(request: AcquireRequest): readonly AcquiredRecords[] {
     const settings = this.#settings();
+    this.#nowMs = request.nowMs;
     const acquired = acquireRecords(this.#runs, request, settings);
     if (acquired.length > 0) {
       this.#hold(request.memberId, acquired);
@@ -203,12 +206,12 @@ export class Deliveries {
   }
 
   /** Releases all records of a member that has ended its session, or whose connection has closed without that. */
-  releaseMember(memberId: string, cause: 'left' | 'crashed' = 'crashed'): void {
+  releaseMember(memberId: string, cause: 'left' | 'crashed' = 'crashed', nowMs: number = this.#nowMs): void {
     for (const { firstOffset, lastOffset } of this.#held.get(memberId) ?? []) {
       for (const run of this.#runs.between(firstOffset, lastOffset)) {
         if (run.state !== recordStates.acquired || run.memberId !== memberId) continue;
         if (cause === 'left' && run.counting !== 'always') this.#release(uncounted(run));
-        else this.#releaseLost(run);
+        else this.#releaseLost(run, nowMs);
       }
     }
     this.#held.delete(memberId);
@@ -226,7 +229,7 @@ export class Deliveries {
     for (const run of this.#runs.between(this.#startOffset, this.#runs.endOffset)) {
       if (run.lockedUntilMs <= nowMs && released < maxExpiredRuns) {
         if (run.state === recordStates.delayed) this.#release({ ...run, isChanged: true });
-        else this.#releaseLost(run);
+        else this.#releaseLost(run, nowMs);
         released++;
       } else this.#nextExpiryMs = Math.min(this.#nextExpiryMs, run.lockedUntilMs);
     }
@@ -300,11 +303,9 @@ export class Deliveries {
     this.#held.set(memberId, [...present, ...acquired]);
   }
 
-  #renew(run: RecordRun, { runsAlone, endsIsolation }: Acknowledgement, nowMs: number): void {
+  #renew(run: RecordRun, { isClosing }: Acknowledgement, nowMs: number): void {
     const lockedUntilMs = nowMs + this.#settings().recordLockDurationMs;
-    let { counting } = run;
-    if (endsIsolation && counting !== 'always') counting = 'after-isolation';
-    else if (runsAlone && counting === 'on-release') counting = 'on-crash';
+    const counting = isClosing && run.counting === 'on-release' ? 'closing' : run.counting;
     this.#runs.set(run.firstOffset, run.lastOffset, { ...run, lockedUntilMs, counting });
   }
 
@@ -319,9 +320,7 @@ export class Deliveries {
   #releaseAsRequested(run: RecordRun, source: Acknowledgement, nowMs: number): void {
     const { deliveryCountLimit, releaseDelayMaxMs = Number.POSITIVE_INFINITY } = this.#settings();
     const delayMs = Math.min(Math.max(source.releaseDelayMs ?? 0, source.longReleaseDelayMs ?? 0), releaseDelayMaxMs);
-    // A suspect is cleared once a handler has survived it.
-    const crashes = source.isUnused && run.counting !== 'on-crash' ? run.crashes : 0;
-    const released = { ...(source.isUnused ? uncounted(run) : counted(run)), crashes };
+    const released = source.isUnused ? uncounted(run) : counted(run);
     if (delayMs <= 0 || released.deliveryCount >= deliveryCountLimit) this.#release(released);
     else this.#delay(released, endOfBackoff(nowMs, delayMs));
   }
@@ -332,24 +331,27 @@ export class Deliveries {
     this.#nextExpiryMs = Math.min(this.#nextExpiryMs, lockedUntilMs);
   }
 
-  /**
-   * Releases records whose member has crashed or hangs. Any of them may be the cause, or may only have been prefetched,
-   * so the delivery counts only for a record that ran alone.
-   */
-  #releaseLost(run: RecordRun): void {
-    const crashes = countCrash(run.crashes, run.counting === 'after-isolation');
-    if (run.counting === 'always') this.#release(run);
-    else this.#release({ ...(run.counting === 'on-crash' ? counted(run) : uncounted(run)), crashes });
+  /** Releases records whose member has crashed or hangs. Any of them may be the cause, so none uses an attempt. */
+  #releaseLost(run: RecordRun, nowMs: number): void {
+    if (run.counting === 'closing') this.#release(uncounted(run));
+    else if (run.counting !== 'on-release') this.#release(counted(run));
+    else {
+      const crashed = { ...uncounted(run), crashes: crashRule.count(run.crashes) };
+      for (let offset = run.firstOffset; offset <= run.lastOffset; offset++) {
+        const delayMs = crashRule.delayMs(crashed.crashes, offset + nowMs);
+        this.#delay({ ...crashed, firstOffset: offset, lastOffset: offset }, endOfBackoff(nowMs, delayMs));
+      }
+    }
   }
 
   #restore({ deliveryState: state, deliveryCount, isSuspect = false, availableAtMs }: ShareStateBatch): RecordStatus {
     if (state !== recordStates.available) return { ...untouched, state };
     const offsetMs = this.#wallClockOffsetMs();
-    const crashes = isSuspect ? isolatedFromCrashes : 0;
+    const crashes = isSuspect ? 1 : 0;
     if (!availableAtMs || offsetMs === undefined) return { ...untouched, deliveryCount, crashes };
     const lockedUntilMs = availableAtMs - offsetMs;
     this.#nextExpiryMs = Math.min(this.#nextExpiryMs, lockedUntilMs);
-    return { ...untouched, state: recordStates.delayed, deliveryCount, lockedUntilMs };
+    return { ...untouched, state: recordStates.delayed, deliveryCount, crashes, lockedUntilMs };
   }
 
   #refuse({ firstOffset, lastOffset, deliveryCount, isChanged }: RecordRun, cause: RefusedRecords['cause']): void {
@@ -392,7 +394,7 @@ export class Deliveries {
 
 /** An acquired run whose delivery has failed. */
 function counted(run: RecordRun): RecordRun {
-  return run.counting === 'always' && run.crashes === 0 ? run : { ...run, isChanged: true };
+  return run.counting === 'always' ? run : { ...run, isChanged: true };
 }
 
 /** An acquired run without its current delivery. */

@@ -12,10 +12,10 @@ export const recordStates = { available: 0, acquired: 1, accepted: 2, refused: 3
  * When the current delivery of an acquired record counts as an attempt:
  * - `always`: as in Kafka. It is counted in storage before the member receives the record.
  * - `on-release`: only if the member releases the record.
- * - `on-crash`: also if the member crashes, because it has reported that it processes only this record.
- * - `after-isolation`: like `on-release`, for a record whose isolation has timed out.
+ * - `on-crash`: also if the member crashes; see `suspectMark`.
+ * - `closing`: like `on-release`, and the loss of the member is no crash.
  */
-export type Counting = 'always' | 'on-release' | 'on-crash' | 'after-isolation';
+export type Counting = 'always' | 'on-release' | 'on-crash' | 'closing';
 
 export type RecordState = (typeof recordStates)[keyof typeof recordStates];
 
@@ -32,7 +32,7 @@ export interface RecordRun {
   readonly lockedUntilMs: number;
   /** `always` unless the records are acquired. */
   readonly counting: Counting;
-  /** The crash count, as `countCrash` keeps it; 0 again once a handler has survived the records. */
+  /** The number of locks that have ended without an acknowledgement. Only whether it is above 0 is stored. */
   readonly crashes: number;
   /** Whether the state has still to be stored. */
   readonly isChanged: boolean;
@@ -182,7 +182,7 @@ export class RecordRuns {
   /**
    * Returns the changed runs in the form in which they are stored, and counts them as stored.
    *
-   * @param wallClockOffsetMs - Unix time minus the time of locks; undefined if backoffs and suspects cannot be stored
+   * @param wallClockOffsetMs - Unix time minus the time of locks; undefined if backoffs and crashes cannot be stored
    */
   takeChanges(wallClockOffsetMs?: number): ShareStateBatch[] {
     const changes: ShareStateBatch[] = [];
@@ -268,8 +268,8 @@ function storedForm(run: RecordRun, wallClockOffsetMs: number | undefined): Shar
   const { firstOffset, lastOffset, state, crashes } = run;
   const deliveryState = state === recordStates.accepted || state === recordStates.archived ? state : 0;
   const deliveryCount = run.counting === 'always' ? run.deliveryCount : run.deliveryCount - 1;
-  const batch = { firstOffset, lastOffset, deliveryState, deliveryCount } as const;
-  if (crashes > 0) return wallClockOffsetMs === undefined ? batch : { ...batch, isSuspect: true };
+  const plain = { firstOffset, lastOffset, deliveryState, deliveryCount } as const;
+  const batch = crashes > 0 && wallClockOffsetMs !== undefined ? { ...plain, isSuspect: true } : plain;
   if (state !== recordStates.delayed) return batch;
   // The next leader does not know the backoff and redelivers at once, which must not use up a delivery attempt.
   if (wallClockOffsetMs === undefined) return { ...batch, deliveryCount: Math.max(deliveryCount - 1, 0) };

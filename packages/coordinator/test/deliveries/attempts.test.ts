@@ -20,17 +20,25 @@ class Leaders {
   #wallClockOffsetMs = 1_700_000_000_000;
   deliveries = this.#load();
 
-  acquire(maxRecords: number, reportsAttempts = true) {
+  acquire(maxRecords: number, reportsAttempts = true, maxCrashes = 3) {
     const fromOffset = this.deliveries.nextOffset;
     if (fromOffset === undefined) return [];
     const batches = [{ firstOffset: fromOffset, lastOffset: fromOffset + 1000, isDelivered: true }];
     const limits = { maxRecords, batchSize: maxRecords, mode: 'records', nowMs: 0 } as const;
-    return this.deliveries.acquire({ memberId: 'a', fromOffset, batches, reportsAttempts, ...limits });
+    return this.deliveries.acquire({ memberId: 'a', fromOffset, batches, reportsAttempts, maxCrashes, ...limits });
   }
 
   acknowledge(offset: number, type: keyof typeof acknowledgeTypes, options: Partial<Acknowledgement> = {}): void {
     const range = { firstOffset: offset, lastOffset: offset, acknowledgeTypes: [acknowledgeTypes[type]] };
     expect(this.deliveries.acknowledge('a', [{ ...range, ...options }], 0)).toBeUndefined();
+  }
+
+  /** Acquires records, loses their member, and lets their delay pass. */
+  crash(maxRecords: number, maxCrashes = 3) {
+    const acquired = this.acquire(maxRecords, true, maxCrashes);
+    this.deliveries.releaseMember('a');
+    this.deliveries.expireLocks(dayMs);
+    return acquired;
   }
 
   /** @param elapsedMs - the wall time between the zeros of the two leaders' clocks */
@@ -82,72 +90,67 @@ describe('a member that reports attempts', () => {
   it.each<[string, (deliveries: Deliveries) => void]>([
     ['crash', (deliveries) => deliveries.releaseMember('a')],
     ['lock timeout', (deliveries) => deliveries.expireLocks(30_000)],
-  ])('uses one in a %s only for the record that ran alone', (_, crash) => {
+  ])('uses none in a %s, after which records return at scattered times', (_, crash) => {
     const leaders = new Leaders();
-    leaders.acquire(3);
+    leaders.acquire(50);
     crash(leaders.deliveries);
-    leaders.failOver();
-    expect(leaders.acquire(4)).toEqual([
-      { firstOffset: 0, lastOffset: 2, deliveryCount: 1, isSuspect: true, crashes: 2 },
-      { firstOffset: 3, lastOffset: 3, deliveryCount: 1 },
-    ]);
-    leaders.acknowledge(0, 'renew', { runsAlone: true });
-    crash(leaders.deliveries);
-    expect(leaders.acquire(2)).toEqual([
-      { firstOffset: 0, lastOffset: 0, deliveryCount: 2, isSuspect: true, crashes: 2 },
-      { firstOffset: 1, lastOffset: 1, deliveryCount: 1, isSuspect: true, crashes: 2 },
-    ]);
-    leaders.acknowledge(0, 'renew', { runsAlone: true });
-    crash(leaders.deliveries);
-    expect(leaders.deliveries.takeRefused()).toEqual([
-      { firstOffset: 0, lastOffset: 0, deliveryCount: 2, cause: 'limit' },
+    const times = new Set(leaders.deliveries.takeChange()?.batches.map(({ availableAtMs = 0 }) => availableAtMs));
+    expect(times.size).toBeGreaterThan(10);
+    expect(Math.max(...times) - Math.min(...times)).toBeLessThanOrEqual(4100);
+    leaders.deliveries.expireLocks(35_100);
+    expect(leaders.acquire(50)).toEqual([{ firstOffset: 0, lastOffset: 49, deliveryCount: 1, crashes: 1 }]);
+  });
+
+  it('gets a record alone if a further crash would fail it', () => {
+    const leaders = new Leaders();
+    const seen = [1, 2, 3].map(() => leaders.crash(3));
+    expect(seen.map((ranges) => ranges.map(({ lastOffset, crashes }) => [lastOffset, crashes]))).toEqual([
+      [[2, undefined]],
+      [[2, 1]],
+      [[0, 2]],
     ]);
   });
 
-  it('isolates a record after two crashes, and for longer after one that followed the end of its isolation', () => {
+  it('causes no crash once it has begun to close', () => {
     const leaders = new Leaders();
-    const reports = [[], [], [], [{ runsAlone: true }, { endsIsolation: true }, { runsAlone: true }], []];
-    const seen = reports.map((renewals) => {
-      const [range] = leaders.acquire(1);
-      for (const renewal of renewals) leaders.acknowledge(0, 'renew', renewal);
-      leaders.deliveries.releaseMember('a');
-      return range;
-    });
-    expect(seen.map((range) => range?.crashes)).toEqual([undefined, undefined, 2, 2, 3]);
-    expect(seen.at(-1)).toMatchObject({ firstOffset: 0, deliveryCount: 1 });
+    leaders.acquire(1);
+    leaders.acknowledge(0, 'renew', { isClosing: true });
+    leaders.deliveries.releaseMember('a');
+    expect(leaders.acquire(1)).toEqual([{ firstOffset: 0, lastOffset: 0, deliveryCount: 1 }]);
+  });
+
+  it('gets a record as a suspect in its last delivery after three crashes, if it sends no maxCrashes', () => {
+    const leaders = new Leaders();
+    const seen = [1, 2, 3, 4].map(() => leaders.crash(1, 0)[0]);
+    expect(seen.slice(2)).toEqual([
+      { firstOffset: 0, lastOffset: 0, deliveryCount: 1 },
+      { firstOffset: 0, lastOffset: 0, deliveryCount: 2, isSuspect: true, crashes: 2 },
+    ]);
+    expect(leaders.deliveries.takeRefused()).toMatchObject([{ firstOffset: 0, cause: 'limit' }]);
+  });
+
+  it('continues at one crash under a new leader', () => {
+    const leaders = new Leaders();
+    leaders.crash(1);
+    leaders.crash(1);
+    leaders.failOver();
+    expect(leaders.acquire(1)).toMatchObject([{ crashes: 1 }]);
   });
 
   it('stays in memory while a record has a crash count, which is not stored', () => {
     const leaders = new Leaders();
-    leaders.acquire(1);
-    leaders.deliveries.releaseMember('a');
+    leaders.crash(1);
     expect(leaders.deliveries.hasVolatileState).toBe(true);
     leaders.acquire(1);
     leaders.acknowledge(0, 'accept');
     expect(leaders.deliveries.hasVolatileState).toBe(false);
   });
-
-  it('clears a suspect whose handler has thrown, and not one that it hands back', () => {
-    const leaders = new Leaders();
-    leaders.acquire(2);
-    leaders.deliveries.releaseMember('a');
-    leaders.failOver();
-    leaders.acquire(2);
-    leaders.acknowledge(0, 'release');
-    leaders.acknowledge(1, 'release', { isUnused: true, releaseDelayMs: 500 });
-    leaders.deliveries.expireLocks(1000);
-    expect(leaders.acquire(2)).toEqual([
-      { firstOffset: 0, lastOffset: 0, deliveryCount: 2 },
-      { firstOffset: 1, lastOffset: 1, deliveryCount: 1, isSuspect: true, crashes: 2 },
-    ]);
-  });
 });
 
-it("shows no suspects to Kafka's clients", () => {
+it("shows no crashes to Kafka's clients", () => {
   const leaders = new Leaders();
-  leaders.acquire(1);
-  leaders.deliveries.releaseMember('a');
-  expect(leaders.acquire(2, false)).toEqual([{ firstOffset: 0, lastOffset: 1, deliveryCount: 1 }]);
+  leaders.crash(1);
+  expect(leaders.acquire(2, false, 0)).toEqual([{ firstOffset: 0, lastOffset: 1, deliveryCount: 1 }]);
 });
 
 describe('a backoff', () => {

@@ -42,10 +42,11 @@ export const shareAcknowledge = {
                 isUnused: { type: 'boolean', versions: '0+', tag: 10_001, tagged: '0+', default: false },
                 /** A StreamBus extension: replaces `releaseDelayMs` for delays that do not fit into it. */
                 longReleaseDelayMs: { type: 'int64', versions: '0+', tag: 10_002, tagged: '0+', default: 0 },
-                /** A StreamBus extension: the member begins to process only the renewed records. */
+                /** This field and the next serve brokers without `hasLeases`, which isolate records after crashes. */
                 runsAlone: { type: 'boolean', versions: '0+', tag: 10_003, tagged: '0+', default: false },
-                /** A StreamBus extension: the member no longer isolates the renewed records. It overrides `runsAlone`. */
                 endsIsolation: { type: 'boolean', versions: '0+', tag: 10_004, tagged: '0+', default: false },
+                /** A StreamBus extension: the member has begun to close, so the end of the renewed leases is no crash. */
+                isClosing: { type: 'boolean', versions: '0+', tag: 10_005, tagged: '0+', default: false },
               },
             },
           },
@@ -78,6 +79,8 @@ export const shareAcknowledge = {
                 leaderEpoch: { type: 'int32', versions: '0+' },
               },
             },
+            /** A StreamBus extension: the member no longer has these records. The other acknowledgements were applied. */
+            lostOffsets: { type: 'array', versions: '0+', items: 'int64', tag: 10_001, tagged: '0+' },
           },
         },
       },

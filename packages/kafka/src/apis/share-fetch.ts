@@ -42,6 +42,12 @@ export const shareFetch = {
                 failure: { type: 'string', versions: '0+', tag: 10_010, tagged: '0+', default: '' },
               },
             },
+            /**
+             * A StreamBus extension for queues: the member keeps the leases of `heldOffsets`, and has no others in this
+             * partition.
+             */
+            claimsLeases: { type: 'boolean', versions: '0+', tag: 10_000, tagged: '0+', default: false },
+            heldOffsets: { type: 'array', versions: '0+', items: 'int64', tag: 10_001, tagged: '0+' },
           },
         },
       },
@@ -56,16 +62,12 @@ export const shareFetch = {
     },
     /** A StreamBus extension: requests the StreamBus tagged fields in the response. Other brokers ignore it. */
     wantsExtensions: { type: 'boolean', versions: '0+', tag: 10_000, tagged: '0+', default: false },
-    /**
-     * A StreamBus extension: the member releases each record whose handler has failed, and runs suspect records alone.
-     * Its other deliveries do not count.
-     */
+    /** A StreamBus extension: the member releases each record whose handler has failed. No other delivery counts. */
     reportsAttempts: { type: 'boolean', versions: '0+', tag: 10_001, tagged: '0+', default: false },
-    /**
-     * A StreamBus extension for queues: the member decides when a job has failed for good. The broker applies this limit
-     * only if the member crashes.
-     */
+    /** A StreamBus extension for queues: above 0, the member decides which attempt of a job is the last. */
     maxAttempts: { type: 'int16', versions: '0+', tag: 10_010, tagged: '0+', default: 0 },
+    /** A StreamBus extension: the crash count at which a record fails. Above 0, the member also reads `lostOffsets`. */
+    maxCrashes: { type: 'int8', versions: '0+', tag: 10_011, tagged: '0+', default: 0 },
   },
   response: {
     throttleTimeMs: { type: 'int32', versions: '0+' },
@@ -102,14 +104,16 @@ export const shareFetch = {
                 firstOffset: { type: 'int64', versions: '0+' },
                 lastOffset: { type: 'int64', versions: '0+' },
                 deliveryCount: { type: 'int16', versions: '0+' },
-                /** A StreamBus extension: members have crashed repeatedly while they held these records. */
+                /** A StreamBus extension: only for members and brokers without `maxCrashes`: repeated crashes. */
                 isSuspect: { type: 'boolean', versions: '0+', tag: 10_000, tagged: '0+', default: false },
-                /** A StreamBus extension: the crash count of suspects. Brokers that send it support `endsIsolation`. */
+                /** A StreamBus extension: the number of leases of these records that have ended without a result. */
                 crashes: { type: 'int8', versions: '0+', tag: 10_001, tagged: '0+', default: 0 },
               },
             },
             /** A StreamBus extension: the number of records that were deleted before the group finished them. */
             removedRecords: { type: 'int64', versions: '0+', tag: 10_000, tagged: '0+', default: 0 },
+            /** A StreamBus extension, as in ShareAcknowledge. */
+            lostOffsets: { type: 'array', versions: '0+', items: 'int64', tag: 10_001, tagged: '0+' },
           },
         },
       },
@@ -133,6 +137,8 @@ export const shareFetch = {
     attemptLimit: { type: 'int16', versions: '0+', tag: 10_001, tagged: '0+', default: 0 },
     /** A StreamBus extension, sent with `attemptLimit`: the longest delay of a release. */
     maxReleaseDelayMs: { type: 'int64', versions: '0+', tag: 10_002, tagged: '0+', default: 0 },
+    /** A StreamBus extension: confirms `maxCrashes`. The broker supports `claimsLeases` and `isClosing` too. */
+    hasLeases: { type: 'boolean', versions: '0+', tag: 10_003, tagged: '0+', default: false },
   },
 } as const;
 

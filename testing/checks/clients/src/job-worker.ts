@@ -2,11 +2,10 @@
  * A worker of a job queue as a process of its own, to be stopped and killed. It prints `started` when it can be stopped,
  * and `EVENT JOB ATTEMPT TIME PID` when a handler has `began`, `threw` or `succeeded`.
  *
- * node job-worker.ts BOOTSTRAP QUEUE
+ * node job-worker.ts BOOTSTRAP QUEUE [CONCURRENCY] [CLIENT_MODULE]
  */
 import { writeSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
-import { connect } from '@streambus/client';
 import { type JobPlan, queueOptions } from './job-plan.ts';
 
 /** Synchronous, so that SIGKILL loses no line. */
@@ -21,7 +20,8 @@ function print(line: string): void {
   }
 }
 
-const [bootstrap = '', name = ''] = process.argv.slice(2);
+const [bootstrap = '', name = '', concurrency = '10', client = '@streambus/client'] = process.argv.slice(2);
+const { connect }: typeof import('@streambus/client') = await import(client);
 const cluster = connect(bootstrap);
 // A close that a broker's outage cuts short is part of the test.
 process.once('SIGTERM', () => void cluster.close({ timeoutMs: 10_000 }).catch(() => {}));
@@ -29,7 +29,7 @@ print('started');
 
 void cluster
   .queue<JobPlan>(name, queueOptions)
-  .work({ concurrency: 10, onError() {} }, async ({ id, data, attempt }) => {
+  .work({ concurrency: Number(concurrency), onError() {} }, async ({ id, data, attempt }) => {
     const report = (event: string): void => print(`${event} ${id} ${attempt} ${Date.now()} ${process.pid}`);
     report('began');
     if (data.isPoison) process.kill(process.pid, 'SIGKILL');

@@ -73,7 +73,7 @@ await misuse('@streambus/coordinator', {
   exempt: {
     [reasons.errorClass]: 'CoordinatorError',
     [reasons.pure]: 'decodeTransactionRecord transactionRecord markerEpoch committedBeyond sharedBeyond noTopics',
-    [reasons.brokerPart]: `countCrash Deliveries createGroupCoordinator() createTransactionCoordinator()
+    [reasons.brokerPart]: `countCrash crashRule Deliveries createGroupCoordinator() createTransactionCoordinator()
       createShareStateCoordinator() createProducerIdAllocator()`,
     [reasons.testTool]: 'testing:createMemoryOffsetsLog testing:createMemoryShareStateStore',
   },

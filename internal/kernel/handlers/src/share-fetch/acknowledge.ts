@@ -8,12 +8,16 @@ import { type SharedPartition, shareErrorName } from './shared-partition.ts';
 /** The longest time for which an acknowledgement waits to be stored. */
 const maxStoreMs = 10_000;
 
+/** A request with more records is refused as a whole if one of them is lost. */
+const maxSeparateRecords = 20_000;
+
 /** The member that acknowledges. */
 export interface AcknowledgingMember {
   readonly groupId: string;
   readonly memberId: string;
   /** Whether the request announces that it renews locks. */
   readonly renews: boolean;
+  readonly readsLostOffsets?: boolean;
 }
 
 /** The acknowledgements for one topic in a request. */
@@ -32,6 +36,7 @@ export interface Acknowledged {
   readonly topic: string | undefined;
   readonly error: ErrorName;
   readonly message: string | null;
+  readonly lostOffsets?: readonly number[];
 }
 
 /**
@@ -67,16 +72,16 @@ export function acknowledgeAll(
 
 async function acknowledge(
   services: ShareServices,
-  { groupId, memberId, renews }: AcknowledgingMember,
+  { groupId, memberId, renews, readsLostOffsets }: AcknowledgingMember,
   partition: SessionPartition,
   topic: string,
   acknowledgements: readonly Acknowledgement[],
-): Promise<Pick<Acknowledged, 'error' | 'message'>> {
+): Promise<Pick<Acknowledged, 'error' | 'message' | 'lostOffsets'>> {
   const { clock, sharePartitions, groupSettings } = services;
   if (!areValid(acknowledgements, renews)) return { error: 'INVALID_REQUEST', message: null };
   const isRenewal = acknowledgements.some(
-    ({ acknowledgeTypes: types, runsAlone, endsIsolation }) =>
-      !runsAlone && !endsIsolation && types.includes(acknowledgeTypes.renew),
+    ({ acknowledgeTypes: types, isClosing, runsAlone }) =>
+      !isClosing && !runsAlone && types.includes(acknowledgeTypes.renew),
   );
   if (isRenewal && !groupSettings(groupId).share.renewAcknowledgeEnable) {
     return { error: 'INVALID_RECORD_STATE', message: 'share.renew.acknowledge.enable is off for this group' };
@@ -84,8 +89,10 @@ async function acknowledge(
   const found = sharePartitions.find({ groupId, ...partition }, topic);
   const share = found instanceof Promise ? await found : found;
   if (typeof share === 'string') return { error: share, message: null };
-  const error = share.deliveries.acknowledge(memberId, acknowledgements, clock.monotonicMs());
-  if (error !== undefined) {
+  const apply = (some: readonly Acknowledgement[]) => share.deliveries.acknowledge(memberId, some, clock.monotonicMs());
+  const error = apply(acknowledgements);
+  const lostOffsets = error !== undefined && readsLostOffsets ? applySeparately(acknowledgements, apply) : undefined;
+  if (error !== undefined && lostOffsets === undefined) {
     return {
       error,
       message: 'a record is not acquired by this member: its lock has ended, or it was acknowledged before',
@@ -93,8 +100,26 @@ async function acknowledge(
   }
   const problem = await storeChange(share, services);
   return problem === undefined
-    ? { error: 'NONE', message: null }
+    ? { error: 'NONE', message: null, lostOffsets: lostOffsets ?? [] }
     : { error: problem, message: 'the acknowledgement may not be stored' };
+}
+
+/** Applies the acknowledgement of each record by itself. @returns the refused offsets; undefined if there are too many */
+function applySeparately(
+  all: readonly Acknowledgement[],
+  apply: (some: readonly Acknowledgement[]) => ErrorName | undefined,
+): number[] | undefined {
+  const count = all.reduce((total, { firstOffset, lastOffset }) => total + lastOffset - firstOffset + 1, 0);
+  if (count > maxSeparateRecords) return undefined;
+  const lost: number[] = [];
+  for (const source of all) {
+    const { firstOffset, lastOffset, acknowledgeTypes: types } = source;
+    for (let offset = firstOffset; offset <= lastOffset; offset++) {
+      const type = types.length === 1 ? types : types.slice(offset - firstOffset, offset - firstOffset + 1);
+      if (apply([{ ...source, firstOffset: offset, lastOffset: offset, acknowledgeTypes: type }])) lost.push(offset);
+    }
+  }
+  return lost;
 }
 
 /** Resolves when the changes of a partition are stored, or with the error for members that learn of them. */

@@ -139,6 +139,7 @@ async function load(
       fail(share);
       continue;
     }
+    resumeLeases(services, session, partition, share);
     const loading: ErrorName | Promise<ErrorName> =
       request.maxRecords <= 0 ? 'NONE' : share.loadNext(request.maxRecords, isRemoteLate);
     const error = loading instanceof Promise ? await loading : loading;
@@ -149,13 +150,31 @@ async function load(
   return { readable, failed };
 }
 
+/** Reconciles the leases that a member has from an earlier connection or leader with what it really holds. */
+function resumeLeases(
+  { clock }: ShareServices,
+  session: ShareSession,
+  partition: SessionPartition,
+  share: SharedPartition,
+): void {
+  if (share.claim === undefined || session.state !== 'open') return;
+  session.held.add(share);
+  const { claimed, unsent } = partition;
+  if (claimed === undefined && unsent === undefined) return;
+  partition.claimed = undefined;
+  partition.unsent = undefined;
+  if (claimed !== undefined) share.claim(session.memberId, claimed, clock.monotonicMs());
+  if (unsent !== undefined) share.deliveries.takeBack(session.memberId, unsent);
+  void share.changed().catch(fallbackTo(undefined));
+}
+
 /** Acquires records that are loaded, within the available memory. */
 function acquireLoaded(
   { clock, config, meters }: ShareServices,
   { memberId, held, partitions }: ShareSession,
-  { maxBytes, maxRecords, batchSize, shareAcquireMode, reportsAttempts, maxAttempts }: ShareFetchRequest,
+  { maxBytes, maxRecords, batchSize, shareAcquireMode, reportsAttempts, maxAttempts, maxCrashes }: ShareFetchRequest,
   { readable }: Pass,
-  { answerMemory, quotas }: RequestContext,
+  { answerMemory, quotas, clientId }: RequestContext,
 ): void {
   const allowedBytes = Math.min(maxBytes, config.fetchMaxBytes, quotas?.fetchableBytes() ?? maxBytes);
   const reservedBytes = answerMemory.reserve(allowedBytes);
@@ -171,6 +190,8 @@ function acquireLoaded(
       mode,
       reportsAttempts,
       maxAttempts,
+      maxCrashes,
+      clientId,
       nowMs: clock.monotonicMs(),
     };
     const found = share.acquire(memberId, limits, rest.bytes);
@@ -204,7 +225,8 @@ async function storeAcquired(services: ShareServices, session: ShareSession, one
     takeBack(session, [one]);
     one.acquired = [];
     one.records = [];
-    if (!share.isOver) one.error = fetchErrorOf(error);
+    if (share.isOver) one.partition.unsent = acquired;
+    else one.error = fetchErrorOf(error);
   } else if (clock.monotonicMs() - startedMs > longStoreMs) {
     // The member measures its lock duration from the time of the response.
     const renewed = acquired.map((range) => ({ ...range, acknowledgeTypes: [acknowledgeTypes.renew] }));

@@ -22,20 +22,21 @@ export function shareAcknowledgeHandler(services: ShareServices): Handler<typeof
     async handle(request, context) {
       const session = sessionOf(services, request, context);
       if (typeof session === 'string') return { ...emptyResponse, errorCode: errorCode(session) };
-      const { groupId, memberId } = session;
-      const member = { groupId, memberId, renews: request.isRenewAck };
+      const { groupId } = session;
+      const member = { ...session, renews: request.isRenewAck };
       const outcomes = await Promise.all(acknowledgeAll(services, member, request.topics, context));
       if (request.shareSessionEpoch === sessionEpochs.final) services.sessions.close(session, 'left');
 
       const hints = new LeaderHints(services, context);
       const responses: { topicId: string; partitions: PartitionInput[] }[] = [];
-      for (const { partition, topic, error, message } of outcomes) {
+      for (const { partition, topic, error, message, lostOffsets = [] } of outcomes) {
         const { topicId, partition: partitionIndex } = partition;
         const response = {
           partitionIndex,
           errorCode: errorCode(error),
           errorMessage: message,
           currentLeader: noLeader,
+          lostOffsets,
         };
         const hinted = hints.add(topic, partitionIndex, response);
         const last = responses.at(-1);

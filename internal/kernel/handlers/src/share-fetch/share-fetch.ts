@@ -47,7 +47,7 @@ function sessionOf(
     partitions.some(({ acknowledgementBatches }) => acknowledgementBatches.length > 0),
   );
   if (hasAcknowledgements) return 'INVALID_REQUEST';
-  // StreamBus's client opens one session per connection, and drops its records when that closes.
+  // StreamBus's client opens one session per connection, and claims its leases in it.
   return services.sessions.open(groupId, memberId, context.signal, !request.wantsExtensions);
 }
 
@@ -59,13 +59,10 @@ async function fetch(
 ): Promise<ShareFetchResponseInput> {
   const isFinal = request.shareSessionEpoch === sessionEpochs.final;
   if (!isFinal) updatePartitions(services, session, request);
-  const { groupId, memberId } = session;
-  const acknowledged = acknowledgeAll(
-    services,
-    { groupId, memberId, renews: request.isRenewAck },
-    request.topics,
-    context,
-  );
+  const { groupId } = session;
+  const hasLeases = request.maxCrashes > 0;
+  session.readsLostOffsets = hasLeases;
+  const acknowledged = acknowledgeAll(services, { ...session, renews: request.isRenewAck }, request.topics, context);
   const fetchesNothing = isFinal || request.isRenewAck;
   const acquired = fetchesNothing ? [] : await acquireForMember(services, session, request, context);
   const outcomes = await Promise.all(acknowledged);
@@ -79,9 +76,9 @@ async function fetch(
     const { partition, topic } = found;
     results.set(partitionKey(partition), { topicId: partition.topicId, topic, response: responseOf(found) });
   }
-  for (const { partition, topic, error, message } of outcomes) {
+  for (const { partition, topic, error, message, lostOffsets = [] } of outcomes) {
     const known = results.get(partitionKey(partition));
-    const acknowledgeError = { acknowledgeErrorCode: errorCode(error), acknowledgeErrorMessage: message };
+    const acknowledgeError = { acknowledgeErrorCode: errorCode(error), acknowledgeErrorMessage: message, lostOffsets };
     const response = { ...(known?.response ?? emptyPartitionResponse(partition.partition)), ...acknowledgeError };
     results.set(partitionKey(partition), { topicId: partition.topicId, topic, response });
   }
@@ -102,6 +99,7 @@ async function fetch(
     prefetchDeliveryLimit: request.wantsExtensions ? prefetchDeliveryLimit(deliveryCountLimit) : 0,
     attemptLimit: request.reportsAttempts ? deliveryCountLimit : 0,
     maxReleaseDelayMs: request.reportsAttempts ? releaseDelayMaxMs : 0,
+    hasLeases,
   };
 }
 
@@ -117,13 +115,18 @@ function prefetchDeliveryLimit(deliveryCountLimit: number): number {
 function updatePartitions(
   { sharePartitions }: ShareServices,
   { groupId, partitions }: ShareSession,
-  { topics, forgottenTopicsData }: ShareFetchRequest,
+  { topics, forgottenTopicsData, wantsExtensions }: ShareFetchRequest,
 ): void {
   for (const { topicId, partitions: named } of topics) {
-    for (const { partitionIndex: partition } of named) {
+    for (const { partitionIndex: partition, claimsLeases, heldOffsets } of named) {
       const key = partitionKey({ topicId, partition });
-      if (partitions.has(key)) continue;
-      partitions.set(key, { topicId, partition });
+      const known = partitions.get(key);
+      if (known !== undefined) {
+        if (claimsLeases) known.claimed = heldOffsets;
+        continue;
+      }
+      // An older worker of StreamBus has dropped its records, so it rightly claims none.
+      partitions.set(key, { topicId, partition, claimed: wantsExtensions ? heldOffsets : undefined });
       sharePartitions.refresh({ groupId, topicId, partition });
     }
   }

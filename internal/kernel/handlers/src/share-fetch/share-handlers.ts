@@ -16,7 +16,11 @@ const continuedPerTurn = 32;
 export function shareFetchHandlers(
   services: BrokerServices & { readonly shareHooks?: ShareHooks },
 ): readonly Handler[] {
-  const sessions = new ShareSessions(() => services.config.groupShareMaxShareSessions, services.stopping);
+  const sessions = new ShareSessions(
+    () => services.config.groupShareMaxShareSessions,
+    services.stopping,
+    services.clock,
+  );
   const sharePartitions = new SharePartitions({ ...services, deadLetters: new DeadLetters(services) });
   const continuations = new PacedCalls(services.clock, continuedPerTurn);
   const shared: ShareServices = { ...services, sessions, sharePartitions, continuations };

@@ -22,7 +22,7 @@ export interface SharePartitionDependencies {
   readonly settings: () => DeliverySettings;
   /** Whether the group receives only records of committed transactions. */
   readonly isCommitted: () => boolean;
-  /** Whether all brokers can store backoffs and suspects. */
+  /** Whether all brokers can store backoffs and crashes. */
   readonly storesBackoffs: () => boolean;
   write(change: ShareState): Promise<void>;
   /** Called once, when backoffs first fill the state; see {@link Deliveries.isFull}. */

@@ -1,5 +1,6 @@
+import type { AcquiredRecords } from '@streambus/coordinator';
 import type { ErrorName } from '@streambus/kafka';
-import { fallbackTo } from '@streambus/runtime';
+import { type Clock, fallbackTo } from '@streambus/runtime';
 import type { SharedPartition } from './shared-partition.ts';
 
 /** Epochs of a request that do not continue a session. */
@@ -13,6 +14,10 @@ export interface SessionPartition {
   readonly partition: number;
   /** The error in the last response for this partition. */
   reportedError?: ErrorName;
+  /** The offsets whose leases the member has claimed, until the partition is loaded. */
+  claimed?: readonly number[] | undefined;
+  /** Records that were not sent, because the leader epoch ended. The next one may have their leases. */
+  unsent?: readonly AcquiredRecords[] | undefined;
 }
 
 /** The partitions that one member of a share group reads from this broker, remembered between its requests. */
@@ -24,6 +29,8 @@ export interface ShareSession {
   /** Partitions in which the member may have acquired records. */
   readonly held: Set<SharedPartition>;
   nextEpoch: number;
+  /** Whether a lost record leaves the other acknowledgements of a request valid. */
+  readsLostOffsets?: boolean;
   /** `replaced`: a later session has taken over its records. `closed`: they were released. */
   state: 'open' | 'replaced' | 'closed';
   /** Stops watching the member's connection. */
@@ -34,10 +41,12 @@ export interface ShareSession {
 export class ShareSessions {
   readonly #maxSessions: () => number;
   readonly #stopping: AbortSignal;
+  readonly #clock: Clock;
   readonly #sessions = new Map<string, ShareSession>();
 
   /** @param stopping - aborted when the broker stops: the connections that close then are not crashes of members */
-  constructor(maxSessions: () => number, stopping: AbortSignal) {
+  constructor(maxSessions: () => number, stopping: AbortSignal, clock: Clock) {
+    this.#clock = clock;
     this.#stopping = stopping;
     this.#maxSessions = maxSessions;
   }
@@ -51,7 +60,7 @@ export class ShareSessions {
    *
    * @param connection - aborted when the member's connection is closed
    * @param keepsRecords - whether the member may still acknowledge the records of its earlier session, as Kafka's clients
-   * do. Otherwise they are released now, instead of when their locks expire
+   * do. Otherwise that session ends like one whose connection has closed
    */
   open(groupId: string, memberId: string, connection: AbortSignal, keepsRecords: boolean): ShareSession | ErrorName {
     const text = keyOf(groupId, memberId);
@@ -71,7 +80,7 @@ export class ShareSessions {
       state: 'open',
       stopWatching: () => connection.removeEventListener('abort', onClosed),
     };
-    const onClosed = (): void => this.close(session, this.#stopping.aborted ? 'left' : 'crashed');
+    const onClosed = (): void => this.close(session, this.#stopping.aborted ? 'stopping' : 'crashed');
     connection.addEventListener('abort', onClosed, { once: true });
     this.#sessions.set(text, session);
     return session;
@@ -88,14 +97,16 @@ export class ShareSessions {
   }
 
   /** Ends a session, and releases the records that its member has acquired. */
-  close(session: ShareSession, cause: 'left' | 'crashed'): void {
+  close(session: ShareSession, cause: 'left' | 'crashed' | 'stopping'): void {
     const text = keyOf(session.groupId, session.memberId);
     if (this.#sessions.get(text) !== session) return;
     this.#sessions.delete(text);
     session.state = 'closed';
     session.stopWatching();
     for (const partition of session.held) {
-      partition.deliveries.releaseMember(session.memberId, partition.isOver ? 'left' : cause);
+      if (cause === 'stopping' && partition.claim !== undefined) continue;
+      const isCrash = cause === 'crashed' && !partition.isOver;
+      partition.deliveries.releaseMember(session.memberId, isCrash ? 'crashed' : 'left', this.#clock.monotonicMs());
       void partition.changed().catch(fallbackTo(undefined));
     }
   }

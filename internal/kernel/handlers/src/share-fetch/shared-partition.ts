@@ -12,14 +12,20 @@ export interface WaitingFetch {
 }
 
 export interface AcquireLimits
-  extends Pick<AcquireRequest, 'maxRecords' | 'mode' | 'batchSize' | 'nowMs' | 'reportsAttempts'> {
-  /** The member's own limit on the attempts of a job; 0 for none. */
+  extends Pick<AcquireRequest, 'maxRecords' | 'mode' | 'batchSize' | 'nowMs' | 'reportsAttempts' | 'maxCrashes'> {
+  /** Above 0 if the member decides which attempt of a job is the last. */
   readonly maxAttempts?: number;
+  readonly clientId?: string;
 }
 
 /** A partition as the requests of share group members use it, for as long as this broker leads it in one epoch. */
 export interface SharedPartition {
   readonly deliveries: Pick<Deliveries, 'nextOffset' | 'hasChange' | 'acknowledge' | 'takeBack' | 'releaseMember'>;
+  /**
+   * Renews the member's leases of these offsets, and takes back its others. Only a partition whose leases outlast
+   * connections and leaders has it.
+   */
+  claim?(memberId: string, offsets: readonly number[], nowMs: number): void;
   /** Whether the partition has to be looked up again. */
   readonly isOver: boolean;
   /** Whether the remote storage did not respond in time to the last read. */

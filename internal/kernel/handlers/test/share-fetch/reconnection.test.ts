@@ -1,7 +1,7 @@
 import type { ShareFetchResponseInput } from '@streambus/kafka';
 import { defer, delay } from '@streambus/runtime';
 import { expect, it } from 'vitest';
-import { connect, groupId, topicId, World } from './world.ts';
+import { connect, groupId, type MemberConnection, topicId, World } from './world.ts';
 
 const ownClient = { wantsExtensions: true, reportsAttempts: true };
 const initial = { shareSessionEpoch: 0, topics: topicsWith() };
@@ -28,11 +28,18 @@ async function createWorld(): Promise<World> {
   return world;
 }
 
+/** Opens a session, and fetches once the delay after a crash is over. */
+async function fetchAfterDelay(world: World, member: MemberConnection): Promise<ShareFetchResponseInput> {
+  await world.fetch(member, { ...initial, ...ownClient, maxRecords: 0 });
+  await delay(world.clock, 5100);
+  return await world.fetch(member, { ...ownClient, shareSessionEpoch: 1 });
+}
+
 it('redelivers the records of a connection that only the StreamBus client knows to be closed', async () => {
   const world = await createWorld();
   world.produce(3);
   await world.clock.until(world.fetch(connect('a', 0), { ...initial, ...ownClient }));
-  const response = await world.clock.until(world.fetch(connect('a', 0), { ...initial, ...ownClient }));
+  const response = await world.clock.until(fetchAfterDelay(world, connect('a', 0)));
   expect(acquiredBy(response)).toMatchObject(all);
 });
 
@@ -67,10 +74,12 @@ it('keeps the locks of a new session when a fetch of the closed connection ends 
   await world.clock.until(delay(world.clock, 100));
   first.connection.abort();
   const second = connect('a', 0);
-  const current = world.fetch(second, { ...initial, ...ownClient });
-  await world.clock.until(delay(world.clock, 100));
+  const current = fetchAfterDelay(world, second);
+  await world.clock.until(delay(world.clock, 5500));
   unblocked.resolve();
   const [, response] = await world.clock.until(Promise.all([stale, current]));
   expect(acquiredBy(response)).toMatchObject(all);
-  expect(await world.clock.until(world.acknowledge(second, acceptAll))).toMatchObject(accepted);
+  expect(await world.clock.until(world.acknowledge(second, { ...acceptAll, shareSessionEpoch: 2 }))).toMatchObject(
+    accepted,
+  );
 });

@@ -1,13 +1,13 @@
-import { type AcquiredRecords, type DeliverySettings, isolatedFromCrashes } from '@streambus/coordinator';
+import { type AcquiredRecords, crashRule, type DeliverySettings } from '@streambus/coordinator';
 import type { AcquireLimits, SharedPartition, WaitingFetch } from '@streambus/handlers';
 import type { ErrorName } from '@streambus/kafka';
 import type { Clock, Timer } from '@streambus/runtime';
 import type { JobChange, QueueLog } from '../log/queue-log.ts';
-import { changeTypes } from '../log/state-batch.ts';
+import type { Holder } from '../log/state-batch.ts';
 import { rowStates } from '../table/job-rows.ts';
-import { type JobTable, rowFlags } from '../table/job-table.ts';
+import type { JobTable } from '../table/job-table.ts';
 import type { JobCache } from './job-cache.ts';
-import { Leases } from './leases.ts';
+import { Leases, maxIdLength } from './leases.ts';
 import type { QueueSettings } from './queue-settings.ts';
 import type { RateLimiter } from './rate-limiter.ts';
 
@@ -15,8 +15,6 @@ import type { RateLimiter } from './rate-limiter.ts';
 const maxPromotedJobs = 2000;
 /** Node.js limits the duration of timers. */
 const maxTimerMs = 60_000;
-/** A job with one of these flags may be with a worker of the previous leader, connected or not. */
-const handedOutFlags = rowFlags.started | rowFlags.suspect;
 
 export interface DispatcherDependencies {
   readonly log: QueueLog;
@@ -39,15 +37,6 @@ export class Dispatcher implements SharedPartition {
   readonly #leases: Leases;
   /** Each fetch, with the number of changes that it has seen. The one that has waited longest is first. */
   readonly #waiting = new Map<WaitingFetch, number>();
-  /**
-   * When the locks end that workers may still rely on although they have no lease, by the origin of the job: those of
-   * the previous leader, and those of closed connections, on which the response with the job may still be in transit.
-   */
-  readonly #orphanedLocks = new Map<number, number>();
-  /** The crash counts of the jobs that were in a crash under this leader, by offset. */
-  readonly #crashes = new Map<number, number>();
-  /** When the locks of the previous leader have expired, on the monotonic clock. */
-  readonly #earlierLocksEndMs: number;
   #changes = 0;
   #loading: Promise<ErrorName> | undefined;
   #timer: Timer | undefined;
@@ -57,23 +46,10 @@ export class Dispatcher implements SharedPartition {
     const { log, limiter, clock } = dependencies;
     this.#dependencies = dependencies;
     this.#table = log.state.table;
-    this.#earlierLocksEndMs = clock.monotonicMs() + dependencies.groupSettings().recordLockDurationMs;
-    const leases = new Leases({
-      settings: dependencies.groupSettings,
-      wallTimeMs: () => clock.wallTimeMs(),
-      isPaused: () => dependencies.settings().isPaused,
-      change: (offset, change, crashes) => {
-        if (crashes > 0) this.#crashes.set(offset, crashes);
-        else this.#crashes.delete(offset);
-        log.change(offset, change);
-        dependencies.onOutcome(change);
-      },
-      onUnused: ({ startedMs }) => limiter.refund(startedMs),
-      onDisconnected: (offset, { lockedUntilMs }) => {
-        const row = this.#table.rows.at(offset);
-        if (row !== undefined) this.#addOrphanedLock(row, lockedUntilMs);
-      },
-    });
+    const leases = new Leases({ ...dependencies, onUnused: ({ startedMs }) => limiter.refund(startedMs) });
+    const earlier = log.state.takeLeases();
+    // The leases of a mirrored queue are the source cluster's business.
+    if (!dependencies.settings().isMirrored) leases.restore(earlier, clock.monotonicMs());
     this.#leases = leases;
     const nextOffset = (): number | undefined => {
       const row = this.#next();
@@ -87,13 +63,7 @@ export class Dispatcher implements SharedPartition {
       hasChange: false,
       acknowledge: (memberId, acknowledgements, nowMs) => leases.acknowledge(memberId, acknowledgements, nowMs),
       takeBack: (memberId, acquired) => leases.takeBack(memberId, acquired),
-      releaseMember: (memberId, cause) => {
-        this.#forgetExpiredLocks();
-        // Cancelled and replaced jobs end without a lease.
-        for (const offset of this.#crashes.keys())
-          if (this.#table.rows.at(offset) === undefined) this.#crashes.delete(offset);
-        leases.releaseMember(memberId, cause);
-      },
+      releaseMember: (memberId, cause) => leases.releaseMember(memberId, cause),
     };
   }
 
@@ -101,24 +71,12 @@ export class Dispatcher implements SharedPartition {
     return this.#dependencies.log.isOver;
   }
 
-  /** Whether a worker holds a job, or may have got it from the previous leader or on a connection that has closed. */
-  mayBeWithWorker(row: number): boolean {
-    const table = this.#table;
-    if (table.rows.stateOf(row) === rowStates.active) return true;
-    const nowMs = this.#dependencies.clock.monotonicMs();
-    if (nowMs < (this.#orphanedLocks.get(table.originOf(row)) ?? nowMs)) return true;
-    return nowMs < this.#earlierLocksEndMs && table.has(row, handedOutFlags);
+  holderOf(offset: number): Holder | undefined {
+    return this.#leases.holderOf(offset);
   }
 
-  #addOrphanedLock(row: number, untilMs: number): void {
-    if (untilMs <= this.#dependencies.clock.monotonicMs()) return;
-    const origin = this.#table.originOf(row);
-    this.#orphanedLocks.set(origin, Math.max(untilMs, this.#orphanedLocks.get(origin) ?? untilMs));
-  }
-
-  #forgetExpiredLocks(): void {
-    const nowMs = this.#dependencies.clock.monotonicMs();
-    for (const [origin, untilMs] of this.#orphanedLocks) if (untilMs <= nowMs) this.#orphanedLocks.delete(origin);
+  claim(memberId: string, offsets: readonly number[], nowMs: number): void {
+    this.#leases.claim(memberId, offsets, nowMs);
   }
 
   /** Reports enough bytes for any fetch once a job is loaded, because no job should wait for others. */
@@ -148,13 +106,12 @@ export class Dispatcher implements SharedPartition {
     const table = this.#table;
     const startedMs = clock.wallTimeMs();
     const most = Math.min(limits.maxRecords, this.#room());
+    const maxCrashes = Math.max(limits.maxCrashes ?? 0, 0) || crashRule.defaultMax;
     const rows: number[] = [];
     for (let bytes = 0, row = table.waiting.first; row !== undefined && rows.length < most; row = table.waiting.first) {
       bytes += table.get(row, 'sizeBytes');
-      // Kafka's clients do not run suspects alone automatically.
-      const isAlone = !limits.reportsAttempts && table.has(row, rowFlags.suspect);
+      const isAlone = crashRule.isLastChance(table.get(row, 'crashes'), maxCrashes);
       if (!cache.has(row) || (rows.length > 0 && (isAlone || bytes > maxBytes))) break;
-      if (table.has(row, handedOutFlags)) this.#addOrphanedLock(row, this.#earlierLocksEndMs);
       table.setState(row, rowStates.active);
       rows.push(row);
       if (isAlone) break;
@@ -162,39 +119,20 @@ export class Dispatcher implements SharedPartition {
     if (rows.length > 0) limiter.take(rows.length, startedMs);
     rows.sort((one, other) => one - other);
     const records = cache.take(rows);
-    return { acquired: this.#lease(rows, memberId, limits, startedMs), records };
+    const clientId = (limits.clientId ?? '').slice(0, maxIdLength);
+    const holder = { memberId, clientId, startedMs, maxCrashes: limits.maxAttempts ? maxCrashes : 0 };
+    this.#leases.grant(rows, holder, limits.nowMs);
+    return { acquired: this.#rangesOf(rows), records };
   }
 
-  /** Locks active rows for a member. Their start is stored, so that the next leader does not report them cancelled. */
-  #lease(rows: readonly number[], memberId: string, limits: AcquireLimits, startedMs: number): AcquiredRecords[] {
-    const table = this.#table;
-    const { recordLockDurationMs, deliveryCountLimit } = this.#dependencies.groupSettings();
-    const { maxAttempts = 0, reportsAttempts = false } = limits;
+  #rangesOf(rows: readonly number[]): AcquiredRecords[] {
     const ranges: (AcquiredRecords & { lastOffset: number })[] = [];
     for (const row of rows) {
-      const offset = table.offsetOf(row);
-      const attempts = table.get(row, 'attempts');
-      const isSuspect = table.has(row, rowFlags.suspect);
-      const crashes = isSuspect ? (this.#crashes.get(offset) ?? isolatedFromCrashes) : 0;
-      this.#leases.add(offset, {
-        memberId,
-        attempts,
-        attemptLimit: table.get(row, 'maxAttempts') || (maxAttempts > 0 ? maxAttempts : deliveryCountLimit),
-        decidesFailure: maxAttempts > 0,
-        crashes,
-        startedMs,
-        lockedUntilMs: limits.nowMs + recordLockDurationMs,
-        isBlamed: !reportsAttempts,
-        hasIsolationEnded: false,
-        isForgiven: reportsAttempts && !table.has(row, rowFlags.lostAlone),
-      });
-      this.#dependencies.log.change(offset, { type: changeTypes.started, isSuspect });
-      const mark =
-        crashes >= isolatedFromCrashes && reportsAttempts ? ({ isSuspect: true, crashes } as const) : undefined;
+      const offset = this.#table.offsetOf(row);
+      const deliveryCount = this.#table.get(row, 'attempts') + 1;
       const last = ranges.at(-1);
-      if (last?.lastOffset === offset - 1 && last.deliveryCount === attempts + 1 && last.crashes === mark?.crashes)
-        last.lastOffset = offset;
-      else ranges.push({ firstOffset: offset, lastOffset: offset, deliveryCount: attempts + 1, ...mark });
+      if (last?.lastOffset === offset - 1 && last.deliveryCount === deliveryCount) last.lastOffset = offset;
+      else ranges.push({ firstOffset: offset, lastOffset: offset, deliveryCount });
     }
     return ranges;
   }
@@ -222,12 +160,12 @@ export class Dispatcher implements SharedPartition {
     }
   }
 
-  /** Makes due jobs wait, ends expired locks, and wakes a worker. Call it when jobs, settings or the time have changed. */
+  /** Makes due jobs wait, ends expired leases, and wakes a worker. Call it when jobs, settings or the time have changed. */
   refresh(): void {
     const { clock } = this.#dependencies;
     if (this.isOver) return;
     this.#table.promoteDue(clock.wallTimeMs(), maxPromotedJobs);
-    this.#leases.expireLocks(clock.monotonicMs());
+    this.#leases.expire(clock.monotonicMs());
     this.#changes++;
     this.wakeNext();
     this.#arm();

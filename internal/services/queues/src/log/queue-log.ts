@@ -38,7 +38,7 @@ export interface LogListener {
   onApplied(): void;
 }
 
-/** A change of one job. Fields that are left out keep their value, except `isSuspect`. */
+/** A change of one job. Fields that are left out keep their value. */
 export type JobChange = Pick<Change, 'type'> & Partial<Omit<Change, 'offset' | 'count'>>;
 
 interface Write {
@@ -122,7 +122,8 @@ export class QueueLog {
 
   /** Queues a change. Its job must be active or held until the change is applied. */
   change(offset: number, change: JobChange): void {
-    const { type, attempts = -1, timeMs = -1, failure = '', isSuspect = false, wasLostAlone = false } = change;
+    const { type, attempts = -1, timeMs = -1, failure = '', crashes = -1 } = change;
+    const { memberId = '', clientId = '', maxCrashes = 0 } = change;
     const write = this.#nextWrite();
     const last = write.changes.at(-1);
     const isNext = last !== undefined && last.offset + last.count === offset && last.type === type;
@@ -130,14 +131,15 @@ export class QueueLog {
       isNext &&
       last.attempts === attempts &&
       last.timeMs === timeMs &&
-      last.isSuspect === isSuspect &&
-      last.wasLostAlone === wasLostAlone &&
+      last.crashes === crashes &&
+      last.memberId === memberId &&
       last.failure === failure
     )
       last.count++;
     else {
-      write.changes.push({ type, offset, count: 1, attempts, timeMs, failure, isSuspect, wasLostAlone });
-      write.bytes += changeBytes + failure.length;
+      const holder = { memberId, clientId, maxCrashes };
+      write.changes.push({ type, offset, count: 1, attempts, timeMs, failure, crashes, ...holder });
+      write.bytes += changeBytes + failure.length + memberId.length + clientId.length;
     }
   }
 

@@ -18,6 +18,7 @@ import {
   type Checkpoint,
   changeTypes,
   decodeStateBatch,
+  type Holder,
   type MovedJob,
   sizeOfMoved,
 } from './state-batch.ts';
@@ -45,6 +46,8 @@ export class QueueState {
   readonly table: JobTable;
   /** Called for the jobs that the log shows as handed to workers. */
   onStarted: ((count: number, timeMs: number) => void) | undefined;
+  /** The holders of active jobs by offset, until {@link takeLeases}. */
+  #holders: Map<number, Holder> | undefined = new Map();
   #appliedOffset: number;
   #floorOffset: number;
   #checkpointOffset: number;
@@ -109,6 +112,13 @@ export class QueueState {
       replaced: dropped(false),
       changes,
     };
+  }
+
+  /** Returns the leases that earlier leaders have granted, by offset. From now on the caller keeps track of leases. */
+  takeLeases(): ReadonlyMap<number, Holder> {
+    const holders = this.#holders ?? new Map<number, Holder>();
+    this.#holders = undefined;
+    return holders;
   }
 
   /** Whether the record at an offset was recently dropped, because its id was taken. */
@@ -237,6 +247,9 @@ export class QueueState {
       for (let offset = change.offset; offset < change.offset + change.count; offset++) {
         const row = this.table.rows.at(offset);
         if (row !== undefined) this.#change(row, change, batchOffset);
+        if (row !== undefined && change.type === changeTypes.started)
+          this.#holders?.set(offset, { ...change, startedMs: writtenMs });
+        else this.#holders?.delete(offset);
         if (++count % jobsPerStep === 0) yield;
       }
     }
@@ -244,24 +257,17 @@ export class QueueState {
     this.#checkpointOffset = batchOffset;
   }
 
-  #change(
-    row: number,
-    { type, attempts, timeMs, failure, isSuspect, wasLostAlone }: Change,
-    batchOffset: number,
-  ): void {
+  #change(row: number, { type, attempts, timeMs, failure, crashes }: Change, batchOffset: number): void {
     const { table } = this;
     if (type === changeTypes.started) {
-      // In a replay, no timer has made the job wait.
-      if (table.rows.stateOf(row) === rowStates.delayed) table.setState(row, rowStates.waiting);
-      table.mark(row, rowFlags.started | (isSuspect ? rowFlags.suspect : 0));
+      if (table.rows.stateOf(row) !== rowStates.active) table.setState(row, rowStates.active);
     } else if (type === changeTypes.finished) table.remove(row);
     else {
       const pending = type === changeTypes.delayed ? rowStates.delayed : rowStates.waiting;
       table.setState(row, type === changeTypes.failed ? rowStates.failed : pending, timeMs < 0 ? undefined : timeMs);
       if (attempts >= 0) table.set(row, 'attempts', attempts);
       if (failure !== '') table.set(row, 'failureOffset', batchOffset);
-      if (isSuspect) table.mark(row, rowFlags.suspect);
-      if (wasLostAlone) table.mark(row, rowFlags.lostAlone);
+      if (crashes >= 0) table.set(row, 'crashes', crashes);
     }
   }
 
@@ -283,6 +289,6 @@ export class QueueState {
     table.setState(row, job.isFailed ? rowStates.failed : rowStates.delayed);
     table.set(row, 'attempts', job.attempts);
     if (job.failure !== '') table.set(row, 'failureOffset', batchOffset);
-    if (job.isSuspect) table.mark(row, rowFlags.suspect);
+    table.set(row, 'crashes', job.crashes);
   }
 }

@@ -45,10 +45,12 @@ const checkpointSchema = {
         attempts: { type: 'int16', versions: '0+', tag: 0, tagged: '0+', default: -1 },
         timeMs: { type: 'int64', versions: '0+', tag: 1, tagged: '0+', default: -1 },
         failure: { type: 'string', versions: '0+', tag: 2, tagged: '0+', default: '' },
-        /** Applies also if it is false. */
-        isSuspect: { type: 'boolean', versions: '0+', tag: 3, tagged: '0+', default: false },
-        /** A worker was lost while the job ran alone. The job keeps this mark. */
-        wasLostAlone: { type: 'boolean', versions: '0+', tag: 4, tagged: '0+', default: false },
+        /** Earlier versions wrote tags 3 and 4, which are skipped. */
+        crashes: { type: 'int8', versions: '0+', tag: 5, tagged: '0+', default: -1 },
+        /** For `started`: the holder of the lease, which begins at the timestamp of the batch. */
+        memberId: { type: 'string', versions: '0+', tag: 6, tagged: '0+', default: '' },
+        clientId: { type: 'string', versions: '0+', tag: 7, tagged: '0+', default: '' },
+        maxCrashes: { type: 'int8', versions: '0+', tag: 8, tagged: '0+', default: 0 },
       },
     },
   },
@@ -62,7 +64,8 @@ const movedJobSchema = {
     fromOffset: { type: 'int64', versions: '0+' },
     origin: { type: 'int64', versions: '0+' },
     isFailed: { type: 'boolean', versions: '0+' },
-    isSuspect: { type: 'boolean', versions: '0+' },
+    /** Earlier versions read it. */
+    hasCrashed: { type: 'boolean', versions: '0+' },
     attempts: { type: 'int16', versions: '0+' },
     timeMs: { type: 'int64', versions: '0+' },
     failure: { type: 'string', versions: '0+' },
@@ -75,11 +78,21 @@ const movedJobSchema = {
       // The name of a header can be longer than a string of the protocol.
       items: { key: { type: 'bytes', versions: '0+' }, value: { type: 'bytes', versions: '0+', nullable: '0+' } },
     },
+    crashes: { type: 'int8', versions: '0+', tag: 0, tagged: '0+', default: 0 },
   },
 } as const;
 
 export type Checkpoint = MessageOf<typeof checkpointSchema>;
 export type Change = Checkpoint['changes'][number];
+/** The worker that has a lease. */
+export interface Holder {
+  readonly memberId: string;
+  readonly clientId: string;
+  /** 0 for Kafka's clients, which neither claim leases nor decide which attempt is the last. */
+  readonly maxCrashes: number;
+  /** On the wall clock. */
+  readonly startedMs: number;
+}
 /** A delayed or failed job that continues at the offset of this record, so that the log before it can be removed. */
 export type MovedJob = Omit<MessageOf<typeof movedJobSchema>, 'headers'> & {
   readonly headers: readonly RecordHeader[];

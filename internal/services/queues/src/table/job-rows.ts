@@ -22,6 +22,7 @@ export class Page {
   readonly attempts: Uint16Array = new Uint16Array(pageRows);
   /** 0 unless the job has its own limit. */
   readonly maxAttempts: Uint16Array = new Uint16Array(pageRows);
+  readonly crashes: Uint8Array = new Uint8Array(pageRows);
   readonly state: Uint8Array = new Uint8Array(pageRows);
   readonly flags: Uint8Array = new Uint8Array(pageRows);
   /** By how many offsets the job has been moved since it was added. This column and the next are allocated on demand. */

@@ -3,16 +3,10 @@ import { RowHeap } from './row-heap.ts';
 import { hashBytes, hashNumber, RowIndex } from './row-index.ts';
 
 export const rowFlags = {
-  /** A worker crashed while it held the job. */
-  suspect: 1,
-  /** The log says that a worker holds the job, perhaps one of an earlier leader. */
-  started: 2,
   /** A change of the job is being written. */
-  held: 4,
+  held: 1,
   /** The job replaces others with its id when its transaction commits. */
-  replaces: 8,
-  /** A worker was lost while the job ran alone. */
-  lostAlone: 16,
+  replaces: 2,
 } as const;
 
 /** The columns that are read as they were written. */
@@ -25,6 +19,7 @@ type Column =
   | 'failureOffset'
   | 'sizeBytes'
   | 'attempts'
+  | 'crashes'
   | 'maxAttempts';
 
 export interface NewRow {
@@ -88,10 +83,10 @@ export class JobTable {
     return this.rows.page(row)[column]?.[slotOf(row)] ?? 0;
   }
 
-  set(row: number, column: 'attempts' | 'failureOffset', value: number): void {
+  set(row: number, column: 'attempts' | 'crashes' | 'failureOffset', value: number): void {
     const page = this.rows.page(row);
-    if (column === 'attempts') page.attempts[slotOf(row)] = value;
-    else page.store(column, slotOf(row), value);
+    if (column === 'failureOffset') page.store(column, slotOf(row), value);
+    else page[column][slotOf(row)] = value;
   }
 
   /** The offset at which the job was added. */
@@ -139,7 +134,7 @@ export class JobTable {
     return row;
   }
 
-  /** Changes the state of a row, and clears its flags except `lostAlone`, and `suspect` if it becomes active. */
+  /** Changes the state of a row, and clears its flags. */
   setState(row: number, state: RowState, timeMs?: number): void {
     const page = this.rows.page(row);
     const slot = slotOf(row);
@@ -148,8 +143,7 @@ export class JobTable {
     this.#counts[before] = this.count(before) - 1;
     this.#counts[state] = this.count(state) + 1;
     page.state[slot] = state;
-    const keptFlags = rowFlags.lostAlone | (state === rowStates.active ? rowFlags.suspect : 0);
-    page.flags[slot] = (page.flags[slot] ?? 0) & keptFlags;
+    page.flags[slot] = 0;
     if (timeMs !== undefined) page.timeMs[slot] = timeMs;
     this.#heaps[state]?.add(row, page.timeMs[slot] ?? 0);
     if (this.#indexesIds) this.#reindex(row, this.#indexFor(before), this.#indexFor(state));
@@ -173,12 +167,8 @@ export class JobTable {
   /** Makes up to `limit` delayed jobs wait that are due. @returns their number */
   promoteDue(nowMs: number, limit: number): number {
     let count = 0;
-    for (; count < limit && this.delayed.firstTimeMs <= nowMs; count++) {
-      const row = this.delayed.first ?? 0;
-      const kept = this.rows.page(row).flags[slotOf(row)] ?? 0;
-      this.setState(row, rowStates.waiting);
-      this.mark(row, kept);
-    }
+    for (; count < limit && this.delayed.firstTimeMs <= nowMs; count++)
+      this.setState(this.delayed.first ?? 0, rowStates.waiting);
     return count;
   }
 

@@ -10,9 +10,9 @@ export interface ReleaseOptions {
   readonly releaseDelayMs?: number;
   /** No handler has seen the records, so their delivery does not count. Default false. */
   readonly isUnused?: boolean;
-  /** For a renewal: the consumer begins to process only this record, so a crash counts against it. Default false. */
-  readonly runsAlone?: boolean;
-  /** For a renewal: other records run beside this one after all, so no crash counts against it. Default false. */
+  /** For a renewal: the worker has begun to close, so its end is no crash. Default false. */
+  readonly isClosing?: boolean;
+  /** For a renewal at a broker without leases; see `LegacySuspects`. Default false. */
   readonly endsIsolation?: boolean;
   /** For a queue: the error of the job, as JSON. Default: none. */
   readonly failure?: string;
@@ -25,18 +25,12 @@ export interface Acknowledgement extends ReleaseOptions {
   readonly type: AcknowledgeType;
 }
 
-/** Part of a ShareAcknowledge request. */
-export interface AcknowledgementBatch {
+/** Part of a ShareAcknowledge request. One type applies to all its offsets. */
+export interface AcknowledgementBatch extends Required<ReleaseOptions> {
   readonly firstOffset: number;
-  readonly lastOffset: number;
-  /** One type applies to all offsets. */
+  lastOffset: number;
   readonly acknowledgeTypes: readonly [AcknowledgeType];
-  readonly releaseDelayMs: number;
   readonly longReleaseDelayMs: number;
-  readonly isUnused: boolean;
-  readonly runsAlone: boolean;
-  readonly endsIsolation: boolean;
-  readonly failure: string;
 }
 
 const maxInt32 = 2 ** 31 - 1;
@@ -49,41 +43,38 @@ const maxInt32 = 2 ** 31 - 1;
 export function toBatches(acknowledgements: Acknowledgement[]): readonly AcknowledgementBatch[] {
   acknowledgements.sort((one, other) => one.firstOffset - other.firstOffset);
   const batches: AcknowledgementBatch[] = [];
-  let first: Acknowledgement | undefined;
-  let last: Acknowledgement | undefined;
-  const finish = (): void => {
-    if (first === undefined || last === undefined) return;
-    const { firstOffset, type, releaseDelayMs = 0, isUnused = false, runsAlone = false, failure = '' } = first;
-    batches.push({
-      firstOffset,
-      lastOffset: last.lastOffset,
-      acknowledgeTypes: [type],
-      releaseDelayMs: Math.min(releaseDelayMs, maxInt32),
-      longReleaseDelayMs: releaseDelayMs > maxInt32 ? releaseDelayMs : 0,
-      isUnused,
-      runsAlone,
-      endsIsolation: first.endsIsolation === true,
-      failure,
-    });
-  };
+  let previous: Acknowledgement | undefined;
   for (const each of acknowledgements) {
-    const continues = last !== undefined && each.firstOffset === last.lastOffset + 1 && isSame(each, last);
-    if (!continues) {
-      finish();
-      first = each;
-    }
-    last = each;
+    const last = batches.at(-1);
+    if (last?.lastOffset === each.firstOffset - 1 && previous && isSame(each, previous))
+      last.lastOffset = each.lastOffset;
+    else batches.push(toBatch(each));
+    previous = each;
   }
-  finish();
   return batches;
+}
+
+function toBatch({
+  firstOffset,
+  lastOffset,
+  type,
+  releaseDelayMs = 0,
+  ...options
+}: Acknowledgement): AcknowledgementBatch {
+  const { isUnused = false, isClosing = false, endsIsolation = false, failure = '' } = options;
+  const delays = {
+    releaseDelayMs: Math.min(releaseDelayMs, maxInt32),
+    longReleaseDelayMs: releaseDelayMs > maxInt32 ? releaseDelayMs : 0,
+  };
+  return { firstOffset, lastOffset, acknowledgeTypes: [type], ...delays, isUnused, isClosing, endsIsolation, failure };
 }
 
 function isSame(one: Acknowledgement, other: Acknowledgement): boolean {
   return (
     one.type === other.type &&
-    (one.releaseDelayMs ?? 0) === (other.releaseDelayMs ?? 0) &&
-    (one.isUnused ?? false) === (other.isUnused ?? false) &&
-    one.runsAlone === other.runsAlone &&
+    one.releaseDelayMs === other.releaseDelayMs &&
+    one.isUnused === other.isUnused &&
+    one.isClosing === other.isClosing &&
     one.endsIsolation === other.endsIsolation &&
     one.failure === other.failure
   );

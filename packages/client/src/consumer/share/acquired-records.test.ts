@@ -22,7 +22,8 @@ async function read(bytes: Uint8Array, ranges: readonly AcquiredRange[], checkCr
     { compression: createCompression(), checkCrcs },
     {
       onCorrupt: (offset) => found.push(`corrupt ${offset}`),
-      onRecord: ({ offset, value }, count) => found.push(`${offset}=${Buffer.from(value ?? [])} x${count}`),
+      onRecord: ({ offset, value }, { deliveryCount: count }) =>
+        found.push(`${offset}=${Buffer.from(value ?? [])} x${count}`),
       onGap: ({ firstOffset, lastOffset }) => found.push(`gap ${firstOffset}-${lastOffset}`),
       onMissing: ({ firstOffset, lastOffset }) => found.push(`missing ${firstOffset}-${lastOffset}`),
     },

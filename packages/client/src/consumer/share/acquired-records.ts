@@ -23,13 +23,15 @@ export interface OffsetRange {
 /** Offsets that a broker has locked for this consumer. */
 export interface AcquiredRange extends OffsetRange {
   readonly deliveryCount: number;
-  /** The crash count of records that should be isolated; otherwise 0. */
+  /** The number of earlier leases that have ended without a result. Default 0. */
   readonly crashes?: number;
+  /** Set only by a broker without leases; see `LegacySuspects`. */
+  readonly isSuspect?: boolean;
 }
 
 /** Receives the contents of {@link AcquiredRange}s. */
 export interface AcquiredHandlers {
-  onRecord(record: KafkaRecord, deliveryCount: number, crashes: number): void;
+  onRecord(record: KafkaRecord, range: AcquiredRange): void;
   /** Offsets without a record: compacted ones, and markers of transactions. They have to be acknowledged as well. */
   onGap(gap: OffsetRange): void;
   /** Offsets after the last received batch. */
@@ -89,7 +91,7 @@ export async function readAcquiredRecords(
     for (const record of records) {
       walk.skipTo(record.offset, handlers.onGap);
       const range = walk.take(record.offset);
-      if (range !== undefined) handlers.onRecord(record, range.deliveryCount, range.crashes ?? 0);
+      if (range !== undefined) handlers.onRecord(record, range);
     }
   }
   walk.skipTo(coveredOffset + 1, handlers.onGap);

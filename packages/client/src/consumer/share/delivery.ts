@@ -1,6 +1,13 @@
 import type { KafkaRecord } from '@streambus/kafka';
+import { type Deferred, defer } from '@streambus/runtime';
 import type { Attempt } from '../../handlers/attempt.ts';
-import { type AcknowledgeType, acknowledgeTypes, type ReleaseOptions } from './acknowledgements.ts';
+import {
+  type Acknowledgement,
+  type AcknowledgeType,
+  acknowledgeTypes,
+  type ReleaseOptions,
+} from './acknowledgements.ts';
+import type { AcquiredRange } from './acquired-records.ts';
 import type { ShareError } from './share-error.ts';
 import type { RetryOptions, ShareRecord, ShareRecordHeader } from './share-record.ts';
 
@@ -11,41 +18,27 @@ export interface SharedPartition {
   readonly partition: number;
 }
 
-/** Called with the result of an acknowledgement: undefined when the broker has confirmed it. */
-export type OnAcknowledged = (error: ShareError | undefined) => void;
-
-export type IsolationReport = Pick<ReleaseOptions, 'runsAlone' | 'endsIsolation'>;
-
-/** Sends acknowledgements to the broker that has locked the record. */
-export interface Acknowledger {
-  /** The highest delivery count with which a record may be prefetched; 0 if the broker counts every delivery. */
-  readonly prefetchDeliveryLimit: number;
-  acknowledge(
-    delivery: Delivery,
-    type: AcknowledgeType,
-    onAcknowledged: OnAcknowledged,
-    options?: ReleaseOptions,
-  ): void;
-  /** Whether the record's lock has certainly not expired yet. */
-  isLocked(delivery: Delivery): boolean;
-  /** Releases the record after a delay. */
-  releaseLater(delivery: Delivery, delayMs: number, onAcknowledged: OnAcknowledged): void;
-  /** Releases the record without counting its delivery. */
-  handBack(delivery: Delivery, onAcknowledged: OnAcknowledged, delayMs: number): void;
-  /** Tells the broker whether a crash counts against the record. */
-  reportIsolation(delivery: Delivery, report: IsolationReport, onAcknowledged: OnAcknowledged): void;
+export interface PendingAcknowledgement extends Acknowledgement {
+  /** Undefined for offsets without a record. */
+  readonly delivery?: Delivery;
+  readonly onDone?: (error: ShareError | undefined) => void;
 }
 
-export interface DeliveryOptions {
-  readonly deliveryCount: number;
-  readonly crashes?: number;
-  readonly lockedAtMs: number;
-  readonly acknowledger: Acknowledger;
+/** The partition that has the lease of a record. */
+export interface DeliverySource extends SharedPartition {
+  readonly canHandBack: boolean;
+  readonly session: unknown;
+  /** Whether the record's lease has certainly not expired yet. */
+  isLeased(delivery: Delivery): boolean;
+  receive(delivery: Delivery): boolean;
+  /** Sends the result of a record, and passes the outcome to {@link Delivery.confirm}. */
+  acknowledge(delivery: Delivery, type: AcknowledgeType, options?: ReleaseOptions): void;
+  add(acknowledgement: PendingAcknowledgement): void;
 }
 
-/** A record that a broker has locked for this consumer. */
+/** A record that a broker has leased to this consumer. */
 export class Delivery implements ShareRecord {
-  readonly from: SharedPartition;
+  readonly from: DeliverySource;
   readonly offset: number;
   readonly timestamp: number;
   readonly key: Buffer | null;
@@ -53,25 +46,32 @@ export class Delivery implements ShareRecord {
   readonly headers: readonly ShareRecordHeader[];
   /** Rises if the lock expires unnoticed, and this consumer acquires the record again. */
   deliveryCount: number;
-  /** The broker's crash count, if it asks for the record to be isolated; otherwise 0. */
+  /** The number of earlier leases that have ended without a result. */
   readonly crashes: number;
-  /** Whether the record must run alone. */
-  isSuspect: boolean;
-  /** When the broker locked the record, or renewed the lock, in monotonic milliseconds. */
-  lockedAtMs: number;
+  /** See `LegacySuspects`. */
+  readonly isSuspect: boolean;
+  /** When the lease began or was renewed, in monotonic milliseconds. */
+  leasedAtMs: number;
+  /** Whether the lease's session has ended, and no later one has confirmed it. */
+  isInDoubt = false;
+  isRenewing = false;
+  /** Whether an acknowledgement other than a renewal is on its way. A delayed release may be settled long before. */
+  hasResult = false;
   /** When the record began to wait for a worker, in monotonic milliseconds. */
   storedAtMs = 0;
   /** When a worker took the record, in monotonic milliseconds. */
   takenAtMs = 0;
-  readonly #acknowledger: Acknowledger;
   #controller: AbortController | undefined;
-  #isLost = false;
+  /** Why the lease is lost. */
+  #loss: ShareError | undefined;
   #isWatched = false;
-  #abortReason: Error | undefined;
-  #settled: Promise<void> | undefined;
   #settledAs: AcknowledgeType | undefined;
+  /** Null once the broker has confirmed the result. */
+  #outcome: ShareError | null | undefined;
+  /** Created only if the application asks for it. */
+  #confirmation: Deferred<void> | undefined;
 
-  constructor(from: SharedPartition, record: KafkaRecord, options: DeliveryOptions) {
+  constructor(from: DeliverySource, record: KafkaRecord, range: AcquiredRange, leasedAtMs: number) {
     this.from = from;
     this.offset = record.offset;
     this.timestamp = record.timestamp;
@@ -81,11 +81,10 @@ export class Delivery implements ShareRecord {
       record.headers.length === 0
         ? noHeaders
         : record.headers.map(({ key, value }) => ({ key, value: toBuffer(value) }));
-    this.deliveryCount = options.deliveryCount;
-    this.crashes = options.crashes ?? 0;
-    this.isSuspect = this.crashes > 0;
-    this.lockedAtMs = options.lockedAtMs;
-    this.#acknowledger = options.acknowledger;
+    this.deliveryCount = range.deliveryCount;
+    this.crashes = range.crashes ?? 0;
+    this.isSuspect = range.isSuspect === true;
+    this.leasedAtMs = leasedAtMs;
   }
 
   get topic(): string {
@@ -99,34 +98,34 @@ export class Delivery implements ShareRecord {
   get signal(): AbortSignal {
     this.#isWatched = true;
     this.#controller ??= new AbortController();
-    if (this.#abortReason !== undefined) this.#controller.abort(this.#abortReason);
+    if (this.#loss !== undefined) this.#controller.abort(this.#loss);
     return this.#controller.signal;
   }
 
-  /** Whether the record is no longer locked for this consumer. */
+  /** Whether the lease has expired, or a broker has refused it. */
   get isLost(): boolean {
-    return this.#isLost;
+    return this.#loss !== undefined;
   }
 
-  /** Unlike {@link isLost}, this reads the clock, so it is correct even after the event loop was blocked. */
+  /** Whether the record may start. This reads the clock, so it is correct even after the event loop was blocked. */
   get isLocked(): boolean {
-    return !this.#isLost && this.#acknowledger.isLocked(this);
+    return !this.isLost && !this.isInDoubt && this.from.isLeased(this);
   }
 
   /** {@link isLost}, as the application reads it. */
   checkLost(): boolean {
     this.#isWatched = true;
-    return this.#isLost;
+    return this.isLost;
   }
 
-  /** Whether the application could see the loss of the lock, and so may have returned without finishing its work. */
+  /** Whether the application could see the loss of the lease, and so may have returned without finishing its work. */
   get mayBeInterrupted(): boolean {
-    return this.#isLost && this.#isWatched;
+    return this.isLost && this.#isWatched;
   }
 
   /** Whether the application has acknowledged the record. */
   get isSettled(): boolean {
-    return this.#settled !== undefined;
+    return this.#settledAs !== undefined;
   }
 
   /** How the record was acknowledged. */
@@ -136,12 +135,7 @@ export class Delivery implements ShareRecord {
 
   /** Whether the broker supports {@link handBack}. */
   get canHandBack(): boolean {
-    return this.#acknowledger.prefetchDeliveryLimit > 0;
-  }
-
-  /** Whether the record has too few delivery attempts left to be prefetched, because a crash would use one up. */
-  get needsFreeWorker(): boolean {
-    return this.canHandBack && this.deliveryCount > this.#acknowledger.prefetchDeliveryLimit;
+    return this.from.canHandBack;
   }
 
   text(): string {
@@ -157,79 +151,87 @@ export class Delivery implements ShareRecord {
   }
 
   accept(): Promise<void> {
-    return this.#settle(acknowledgeTypes.accept);
+    return this.#settleAndWait(acknowledgeTypes.accept);
   }
 
   release(): Promise<void> {
-    return this.#settle(acknowledgeTypes.release);
+    return this.#settleAndWait(acknowledgeTypes.release);
   }
 
   reject(): Promise<void> {
-    return this.#settle(acknowledgeTypes.reject);
+    return this.#settleAndWait(acknowledgeTypes.reject);
   }
 
   retryLater({ delayMs }: RetryOptions): Promise<void> {
     if (!(delayMs >= 0 && Number.isFinite(delayMs)))
       return Promise.reject(new RangeError(`delayMs is ${delayMs}; allowed: a number of milliseconds, 0 or more`));
     // An async method would return a new promise, whose rejection crashes a caller that does not await it.
-    return this.#settle(acknowledgeTypes.release, { releaseDelayMs: Math.ceil(delayMs) });
+    return this.#settleAndWait(acknowledgeTypes.release, { releaseDelayMs: Math.ceil(delayMs) });
+  }
+
+  /** Like {@link accept}, without the cost of a promise. */
+  complete(): void {
+    this.settle(acknowledgeTypes.accept);
   }
 
   /** Releases the record without counting its delivery. No consumer gets it before the delay is over. */
   handBack(delayMs = 0): void {
-    void this.#settle(acknowledgeTypes.release, { isUnused: true, releaseDelayMs: delayMs });
+    this.settle(acknowledgeTypes.release, { isUnused: true, releaseDelayMs: delayMs });
   }
 
   /** Reports a failed attempt of a job. @param backoffMs - undefined if the job gets no further attempt */
   fail(failure: string, backoffMs: number | undefined): void {
     const type = backoffMs === undefined ? acknowledgeTypes.reject : acknowledgeTypes.release;
-    void this.#settle(type, { failure, releaseDelayMs: backoffMs ?? 0 });
+    this.settle(type, { failure, releaseDelayMs: backoffMs ?? 0 });
   }
 
-  /** Makes a crash of this consumer count against the record. @returns whether the record is still locked */
-  startAlone(): Promise<boolean> {
-    return this.#reportIsolation({ runsAlone: true });
+  /** The first acknowledgement counts. */
+  settle(type: AcknowledgeType, options?: ReleaseOptions): void {
+    if (this.#settledAs !== undefined) return;
+    this.#settledAs = type;
+    this.from.acknowledge(this, type, options);
   }
 
-  /** Makes a suspect an ordinary record. @returns whether the broker has confirmed that no crash counts against it */
-  endIsolation(): Promise<boolean> {
-    this.isSuspect = false;
-    return this.#reportIsolation({ endsIsolation: true });
+  /** Called with the outcome of the acknowledgement. The first one counts. */
+  confirm(error: ShareError | undefined): void {
+    if (this.#outcome === undefined) this.#outcome = error ?? null;
+    if (this.#outcome === null) this.#confirmation?.resolve();
+    else this.#confirmation?.reject(this.#outcome);
   }
 
-  #reportIsolation(report: IsolationReport): Promise<boolean> {
-    return new Promise((resolve) =>
-      this.#acknowledger.reportIsolation(this, report, (error) => resolve(error === undefined)),
-    );
+  /** A lease that was lost unnoticed by the application continues as if nothing had happened. */
+  renew(leasedAtMs: number): void {
+    this.leasedAtMs = leasedAtMs;
+    this.isInDoubt = false;
+    if ((!this.#isWatched || this.hasResult) && this.from.isLeased(this)) this.#loss = undefined;
   }
 
-  /** Resolves when the broker has responded to the acknowledgement; at once if none was made. Never rejects. */
-  get confirmation(): Promise<void> {
-    return this.#settled?.catch(() => {}) ?? Promise.resolve();
+  /** The broker has certainly ended the lease. */
+  revoke(error: ShareError): void {
+    this.leasedAtMs = Number.NEGATIVE_INFINITY;
+    this.lose(error);
   }
 
-  /** Called when this consumer has lost the record's lock. */
+  /** Tells the handler to stop. */
   lose(error: ShareError): void {
-    this.#isLost = true;
-    this.#abortReason ??= error;
-    this.#controller?.abort(error);
+    this.#loss ??= error;
+    if (this.#settledAs !== acknowledgeTypes.accept) this.#controller?.abort(error);
   }
 
-  /** The first acknowledgement counts; further calls return its result. */
-  #settle(type: AcknowledgeType, release?: ReleaseOptions): Promise<void> {
-    if (this.#settled === undefined) {
-      this.#settledAs = type;
-      this.#settled = new Promise((resolve, reject) => {
-        const onAcknowledged: OnAcknowledged = (error) => (error === undefined ? resolve() : reject(error));
-        if (release?.isUnused) this.#acknowledger.handBack(this, onAcknowledged, release.releaseDelayMs ?? 0);
-        else if (release?.releaseDelayMs && release.failure === undefined)
-          this.#acknowledger.releaseLater(this, release.releaseDelayMs, onAcknowledged);
-        else this.#acknowledger.acknowledge(this, type, onAcknowledged, release);
-      });
+  /** After an unclean election, another record may have the offset. */
+  isSame({ timestamp, value }: Delivery): boolean {
+    return timestamp === this.timestamp && (value && this.value ? value.equals(this.value) : value === this.value);
+  }
+
+  #settleAndWait(type: AcknowledgeType, options?: ReleaseOptions): Promise<void> {
+    if (this.#confirmation === undefined) {
+      this.#confirmation = defer();
       // The caller may not wait for the result.
-      this.#settled.catch(() => {});
+      this.#confirmation.promise.catch(() => {});
     }
-    return this.#settled;
+    this.settle(type, options);
+    if (this.#outcome !== undefined) this.confirm(undefined);
+    return this.#confirmation.promise;
   }
 }
 

@@ -5,36 +5,35 @@ import { ClientError } from '../../support/errors/client-error.ts';
 import { messageOf } from '../../support/options/callbacks.ts';
 import { acknowledgeTypes } from './acknowledgements.ts';
 import type { Delivery, SharedPartition } from './delivery.ts';
-import { ShareError, type ShareErrorCode } from './share-error.ts';
+import { ShareError } from './share-error.ts';
 import type { ShareRecord } from './share-record.ts';
 
 /** A failover takes less time than this, and is not worth reporting. */
 const reportAfterMs = 5000;
-/** A problem that recurs after this long is reported again. */
-const forgetMs = 30_000;
-
-/** A failure that persists recurs within this time. */
-const longestBackoffMs = 6000;
-
-interface Problem {
-  readonly sinceMs: number;
-  lastMs: number;
-  isReported: boolean;
-}
+/** A message names this many records. */
+const maxNamed = 10;
+const maxRemembered = 1000;
 
 /** Decides which errors the application sees: each problem once, and none that is only transient. */
 export class ErrorReports {
   readonly outage: Outage;
   readonly #clock: Clock;
   readonly #report: (error: ShareError) => void;
-  readonly #problems = new Map<string, Problem>();
-  #lost = new Map<ShareError, ShareRecord[]>();
+  readonly #nameOf: (record: Delivery) => string;
+  /** The messages that were reported during this outage. */
+  readonly #reported = new Set<string>();
+  readonly #unconfirmed: { readonly record: Delivery; readonly error: ShareError }[] = [];
   #wasReached = false;
-  #failedAtMs = 0;
   /** The group archives a record after this many deliveries. Undefined if unknown. */
   maxDeliveries: number | undefined;
 
-  constructor(ports: Pick<ClientPorts, 'clock' | 'logger'>, report: (error: ShareError) => void) {
+  /** @param idOf - for a queue */
+  constructor(
+    ports: Pick<ClientPorts, 'clock' | 'logger'>,
+    report: (error: ShareError) => void,
+    idOf?: (job: Delivery) => string,
+  ) {
+    this.#nameOf = idOf === undefined ? nameOf : (job) => `the job ${idOf(job)} of ${job.topic}`;
     this.outage = new Outage(ports, 'read as a worker');
     this.#clock = ports.clock;
     this.#report = report;
@@ -45,25 +44,19 @@ export class ErrorReports {
     this.#wasReached = true;
   }
 
-  /** Called while the worker is connected to its coordinator and all leaders. A paused one sends no fetch that could tell. */
-  connected(): void {
-    if (this.#clock.monotonicMs() - this.#failedAtMs > longestBackoffMs) this.outage.note(undefined);
+  recovered(): void {
+    this.outage.note(undefined);
+    this.#reported.clear();
   }
 
   /** Called when an attempt failed and will be retried. */
   failed(error: ShareError): void {
-    const nowMs = this.#clock.monotonicMs();
-    this.#failedAtMs = nowMs;
     this.outage.note(error);
-    for (const [message, { lastMs }] of this.#problems) {
-      if (nowMs - lastMs > forgetMs) this.#problems.delete(message);
-    }
-    const problem = this.#problems.get(error.message) ?? { sinceMs: nowMs, lastMs: nowMs, isReported: false };
-    this.#problems.set(error.message, problem);
-    problem.lastMs = nowMs;
     const isCorrupt = error.cause instanceof ClientError && error.cause.code === 'CLIENT_CORRUPT';
-    if (problem.isReported || (this.#wasReached && !isCorrupt && nowMs - problem.sinceMs < reportAfterMs)) return;
-    problem.isReported = true;
+    const isBrief = this.#wasReached && !isCorrupt && (this.outage.problem?.durationMs ?? 0) < reportAfterMs;
+    if (isBrief || this.#reported.has(error.message)) return;
+    if (this.#reported.size === maxRemembered) this.#reported.clear();
+    this.#reported.add(error.message);
     this.#report(error);
   }
 
@@ -99,14 +92,8 @@ export class ErrorReports {
   }
 
   /** Reports a failed acknowledgement. Records that failed for the same reason are reported together. */
-  notAcknowledged(record: ShareRecord, error: ShareError): void {
-    const records = this.#lost.get(error);
-    if (records !== undefined) {
-      records.push(record);
-      return;
-    }
-    if (this.#lost.size === 0) this.#clock.nextTurn(() => this.#reportLost());
-    this.#lost.set(error, [record]);
+  notAcknowledged(record: Delivery, error: ShareError): void {
+    if (this.#unconfirmed.push({ record, error }) === 1) this.#clock.nextTurn(() => this.#reportUnconfirmed());
   }
 
   #isLast({ deliveryCount }: ShareRecord): boolean {
@@ -117,25 +104,15 @@ export class ErrorReports {
     return `delivery ${record.deliveryCount}${this.#isLast(record) ? ', the last one' : ''}`;
   }
 
-  #reportLost(): void {
-    const lost = this.#lost;
-    this.#lost = new Map();
-    const byReason = new Map<
-      string,
-      { readonly code: ShareErrorCode; readonly cause: unknown; records: ShareRecord[] }
-    >();
-    for (const [error, records] of lost) {
-      const { code, message } = error;
-      const same = byReason.get(`${code} ${message}`);
-      if (same === undefined) byReason.set(`${code} ${message}`, { code, cause: error, records });
-      else same.records = [...same.records, ...records];
-    }
-    for (const [reason, { code, cause, records }] of byReason) {
-      const [first] = records;
-      if (first === undefined) continue;
-      const others = records.length === 1 ? '' : ` and ${records.length - 1} more`;
-      const message = `${nameOf(first)}${others} may be delivered again: ${reason.slice(code.length + 1)}`;
-      this.#report(new ShareError(code, message, { cause, records }));
+  #reportUnconfirmed(): void {
+    for (const all of Map.groupBy(this.#unconfirmed.splice(0), ({ error }) => error.code + error.message).values()) {
+      const records = all.map(({ record }) => record);
+      const others = records.length > maxNamed ? ` and ${records.length - maxNamed} more` : '';
+      const names = records.slice(0, maxNamed).map(this.#nameOf).join(', ') + others;
+      for (const { error: cause } of all.slice(0, 1))
+        this.#report(
+          new ShareError(cause.code, `${names} may be delivered again: ${cause.message}`, { cause, records }),
+        );
     }
   }
 }

@@ -14,7 +14,6 @@ import type { Delivery, SharedPartition } from './delivery.ts';
 import type { ErrorReports } from './error-reports.ts';
 import {
   findDifference,
-  type GroupLimits,
   type PreparedGroup,
   prepareGroup,
   prepareQueue,
@@ -22,11 +21,12 @@ import {
   type StartSetting,
 } from './group-settings.ts';
 import { LeaderLink } from './leader-link.ts';
+import { LeasedPartition, type LeaseHost } from './leased-partition.ts';
 import { type Assignment, Membership } from './membership.ts';
 import type { Demand, RecordStore } from './record-store.ts';
-import type { RecordTaker } from './record-taker.ts';
 import { ShareError } from './share-error.ts';
 import { ShareLink } from './share-link.ts';
+import type { Partitions, RecordTaker } from './share-session.ts';
 
 export interface GroupReaderOptions {
   readonly cluster: ClusterLink;
@@ -38,21 +38,19 @@ export interface GroupReaderOptions {
   readonly checkCrcs: boolean | undefined;
   /** If undefined, prefetches only from brokers that can release records without counting a delivery. */
   readonly prefetch: boolean | undefined;
+  readonly maxCrashes: number;
   readonly store: RecordStore;
   readonly reports: ErrorReports;
   /** Called with each assignment that has partitions, once the group's start in them is fixed. */
   onAssigned(): void;
-  /** Called with the fetched records, to add them to the store. */
-  onDeliveries(deliveries: readonly Delivery[]): void;
-  /** Called when records in progress have lost their locks. */
-  onLost(deliveries: readonly Delivery[], error: ShareError): void;
-  /** The broker has not confirmed that a record was processed. */
-  onUnacknowledged(delivery: Delivery, error: ShareError): void;
+  readonly onResult: LeaseHost['onResult'];
   /** The consumer cannot continue. */
   onFatal(error: Error): void;
 }
 
 const refreshBounds = { minMs: 50, maxMs: 5000 };
+/** How long a worker that leaves waits for a leader to which it can send its last results. */
+const lastResults = { timeoutMs: 5000, pollMs: 10 };
 
 /** Fetches a share group member's records into a store, following assignment and leader changes. */
 export class GroupReader implements RecordTaker {
@@ -65,9 +63,9 @@ export class GroupReader implements RecordTaker {
   /** By the address of the leader, the least recently fetched first. */
   readonly #leaders = new Map<string, LeaderLink>();
   /** Every partition that was ever assigned, by topic id and index, because sessions compare them by identity. */
-  readonly #partitions = new Map<string, SharedPartition>();
+  readonly #partitions = new Map<string, LeasedPartition>();
   #assignment: Assignment = new Map();
-  #assigned: readonly SharedPartition[] = [];
+  #assigned: readonly LeasedPartition[] = [];
   #refreshing: Promise<void> | undefined;
   /** Whether something changed since the last metadata request was sent. */
   #isStale = true;
@@ -83,11 +81,19 @@ export class GroupReader implements RecordTaker {
   /** Undefined for a queue. */
   #group: PreparedGroup | undefined;
   #isOffering = false;
-  #maxReleaseDelayMs = 0;
+  #hasMetadata = false;
+  readonly #host: LeaseHost;
 
   constructor(options: GroupReaderOptions) {
     const { cluster, groupId, topics, reports } = options;
     this.#options = options;
+    this.#host = {
+      clock: cluster.ports.clock,
+      isQueue: options.queue !== undefined,
+      leaving: this.#stop.signal,
+      onResult: options.onResult,
+      onOverdue: () => this.refresh(),
+    };
     this.#memberId = randomUuid(cluster.ports.random);
     this.#link = new ShareLink(cluster, groupId, () => reports.reached());
     this.#membership = new Membership({
@@ -100,15 +106,11 @@ export class GroupReader implements RecordTaker {
         this.#fetched.clear();
         return this.#restoreSettings();
       },
-      onContact: () => {
-        if ([...this.#leaders.values()].every(({ isConnected }) => isConnected)) reports.connected();
-      },
+      // The group only lists the workers of a queue. They need nothing from it.
+      onRefused: options.queue && (() => this.#followAll()),
+      onContact: () => this.#noteSuccess(),
       onFailure: (error) => reports.failed(error),
     });
-  }
-
-  get maxReleaseDelayMs(): number {
-    return this.#maxReleaseDelayMs;
   }
 
   get partitions(): readonly SharedPartition[] {
@@ -127,7 +129,7 @@ export class GroupReader implements RecordTaker {
       if (queue !== undefined) await prepareQueue(this.#link, queue, { reports, signal });
       if (start !== undefined) {
         const group = await prepareGroup(this.#link, groupId, { start, reports, signal });
-        this.onLimits(group);
+        reports.maxDeliveries = group.maxDeliveries;
         this.#group = group;
         this.#isFixingStart = !group.startsAtOldest;
       }
@@ -145,6 +147,7 @@ export class GroupReader implements RecordTaker {
    * @param due - ends the wait for the brokers
    */
   async end(due: Promise<void>): Promise<void> {
+    await Promise.race([this.#awaitLeaders(), due]);
     this.#stop.abort();
     const leave = async (): Promise<void> => {
       await Promise.all(Array.from(this.#leaders.values(), (leader) => leader.end()));
@@ -152,11 +155,27 @@ export class GroupReader implements RecordTaker {
     };
     await Promise.race([leave(), due]);
     await this.#link.closeSessions();
+    for (const partition of this.#partitions.values()) partition.end();
+  }
+
+  /** Waits a while if jobs have results that a leader change or a reconnect has held up. */
+  async #awaitLeaders(): Promise<void> {
+    const isHeldUp = (each: LeasedPartition): boolean => each.keepsLeases && !each.isEmpty;
+    for (let ms = 0; ms < lastResults.timeoutMs && !this.#stop.signal.aborted; ms += lastResults.pollMs) {
+      if (![...this.#partitions.values()].some(isHeldUp)) return;
+      await delay(this.#link.ports.clock, lastResults.pollMs, this.#stop.signal).catch(() => {});
+    }
+  }
+
+  /** Tells the leaders that the end of this worker is no crash, and ends the waits of open fetches. */
+  beginClosing(): void {
+    for (const partition of this.#partitions.values()) partition.announceClosing();
+    for (const { session } of this.#leaders.values()) session?.hurry();
   }
 
   /** Asks the leaders for records if some are wanted. */
   poke(): void {
-    for (const leader of this.#leaders.values()) leader.poke();
+    for (const leader of this.#leaders.values()) leader.session?.poke();
   }
 
   /**
@@ -180,32 +199,24 @@ export class GroupReader implements RecordTaker {
    */
   #mayPrefetch(): boolean {
     const { prefetch } = this.#options;
-    if (prefetch === false) return false;
-    for (const leader of this.#leaders.values()) if (!leader.allowsPrefetch(prefetch === true)) return false;
-    return true;
+    return prefetch ?? [...this.#leaders.values()].every(({ session }) => session?.allowsPrefetch ?? true);
   }
 
   #offerBefore(address: string): void {
     this.#isOffering = true;
     for (const [other, leader] of [...this.#leaders]) {
       if (other === address) break;
-      leader.fetch();
+      leader.session?.fetch();
     }
     this.#isOffering = false;
   }
 
-  /** Ends the waits of open fetches. */
-  hurry(): void {
-    for (const leader of this.#leaders.values()) leader.hurry();
-  }
-
-  onLimits({ maxDeliveries, maxReleaseDelayMs }: GroupLimits): void {
+  onLimit(maxDeliveries: number): void {
     this.#options.reports.maxDeliveries = maxDeliveries;
-    this.#maxReleaseDelayMs = maxReleaseDelayMs;
   }
 
   /** Apache Kafka ignores an empty fetch, so a leader that will get its turn for an ordinary one waits for that. */
-  needsEmptyFetch(partitions: ReadonlySet<SharedPartition>): boolean {
+  needsEmptyFetch(partitions: Partitions): boolean {
     return this.#isFixingStart && this.#lacksStart(partitions) && !this.#options.store.hasReserved;
   }
 
@@ -213,12 +224,20 @@ export class GroupReader implements RecordTaker {
     return [...partitions].some((partition) => !this.#fetched.has(partition));
   }
 
-  onFetched(partitions: ReadonlySet<SharedPartition>): void {
+  onFetched(partitions: Partitions): void {
     for (const partition of partitions) this.#fetched.add(partition);
     if (this.#isFixingStart) this.#announce();
+    this.#noteSuccess();
     // A leader that is cut off from its controller was replaced without knowing it, and responds without an error.
     this.#options.cluster.keepFresh();
     if (this.#link.view.version !== this.#connectedVersion) this.#connect();
+  }
+
+  /** An outage is over when the coordinator, the metadata and all leaders work. */
+  #noteSuccess(): void {
+    const { outage } = this.#options.reports;
+    if (outage.error === undefined || !this.#hasMetadata || this.contactError !== undefined) return;
+    if ([...this.#leaders.values()].every(({ isWorking }) => isWorking)) this.#options.reports.recovered();
   }
 
   unreserve(count: number): void {
@@ -227,16 +246,7 @@ export class GroupReader implements RecordTaker {
   }
 
   onDeliveries(deliveries: readonly Delivery[]): void {
-    this.#options.onDeliveries(deliveries);
-  }
-
-  onLost(deliveries: readonly Delivery[], error: ShareError): void {
-    this.#options.onLost(this.#options.store.remove(deliveries), error);
-    this.refresh();
-  }
-
-  onUnacknowledged(delivery: Delivery, error: ShareError): void {
-    this.#options.onUnacknowledged(delivery, error);
+    this.#options.store.add(deliveries);
   }
 
   onRemoved(from: SharedPartition, count: number): void {
@@ -267,7 +277,9 @@ export class GroupReader implements RecordTaker {
       this.#isStale = false;
       try {
         await this.#link.load(this.#options.topics);
+        this.#hasMetadata = true;
       } catch (thrown) {
+        this.#hasMetadata = false;
         if (!(thrown instanceof ShareError) || !thrown.retriable) throw thrown;
         this.#isStale = true;
         if (!signal.aborted) reports.failed(thrown);
@@ -298,7 +310,7 @@ export class GroupReader implements RecordTaker {
    *
    * @throws ShareError, which is retriable if the leader lags
    */
-  async #confirmSettings(leader: BrokerConnection, partitions: ReadonlySet<SharedPartition>): Promise<void> {
+  async #confirmSettings(leader: BrokerConnection, partitions: Partitions): Promise<void> {
     const { groupId } = this.#options;
     const group = this.#group;
     if (group === undefined || !this.#lacksStart(partitions)) return;
@@ -316,6 +328,12 @@ export class GroupReader implements RecordTaker {
     this.#announce();
   }
 
+  /** Reads all partitions of the queue. */
+  #followAll(): void {
+    const { id, partitions = [] } = this.#link.view.topic(this.#options.groupId) ?? {};
+    if (id !== undefined) this.#follow(new Map([[id, [...partitions.keys()]]]));
+  }
+
   #announce(): void {
     if (this.#assignment.size === 0) return;
     // The metadata may lack an assigned topic.
@@ -328,7 +346,7 @@ export class GroupReader implements RecordTaker {
   /** Passes each assigned partition to the link to its leader. */
   #connect(): void {
     if (this.#stop.signal.aborted) return;
-    const byLeader = new Map<string, { readonly address: SocketAddress; readonly partitions: Set<SharedPartition> }>();
+    const byLeader = new Map<string, { readonly address: SocketAddress; readonly partitions: Set<LeasedPartition> }>();
     const { view } = this.#link;
     this.#connectedVersion = view.version;
     this.#assigned = this.#findPartitions();
@@ -358,8 +376,8 @@ export class GroupReader implements RecordTaker {
    * Returns the assigned partitions whose topics the metadata has: a broker that has just started may not know them
    * yet.
    */
-  #findPartitions(): readonly SharedPartition[] {
-    const found: SharedPartition[] = [];
+  #findPartitions(): readonly LeasedPartition[] {
+    const found: LeasedPartition[] = [];
     for (const [topicId, indexes] of this.#assignment) {
       const topic = this.#link.view.nameOf(topicId);
       if (topic === undefined) {
@@ -368,7 +386,7 @@ export class GroupReader implements RecordTaker {
       }
       for (const partition of indexes) {
         const key = `${topicId} ${partition}`;
-        const known = this.#partitions.get(key) ?? { topicId, topic, partition };
+        const known = this.#partitions.get(key) ?? new LeasedPartition(topicId, topic, partition, this.#host);
         this.#partitions.set(key, known);
         found.push(known);
       }
@@ -377,12 +395,13 @@ export class GroupReader implements RecordTaker {
   }
 
   #open(address: SocketAddress): LeaderLink {
-    const { groupId, checkCrcs, onFatal } = this.#options;
+    const { groupId, checkCrcs, maxCrashes, onFatal } = this.#options;
     return new LeaderLink({
       checkCrcs,
       groupId,
       memberId: this.#memberId,
-      maxAttempts: this.#options.queue?.maxAttempts,
+      isQueue: this.#host.isQueue,
+      maxCrashes,
       address,
       link: this.#link,
       compression: this.#compression,

@@ -2,6 +2,7 @@ import { apis, errorByCode, errorCodes, errorNameOf } from '@streambus/kafka';
 import { Backoff, delay, warnOnce } from '@streambus/runtime';
 import type { BrokerConnection } from '../../connection/broker-connection.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
+import type { Delivery } from './delivery.ts';
 import type { ErrorReports } from './error-reports.ts';
 import { ShareError, toShareError } from './share-error.ts';
 import type { ShareLink } from './share-link.ts';
@@ -10,8 +11,6 @@ const groupResource = 32;
 const offsetReset = 'share.auto.offset.reset';
 const isolationLevel = 'share.isolation.level';
 const deliveryLimit = 'share.delivery.count.limit';
-/** Only StreamBus has this setting. */
-const releaseDelayLimit = 'streambus.share.release.delay.max.ms';
 const oldest = 'earliest';
 const committed = 'read_committed';
 const retryBounds = { minMs: 100, maxMs: 5000 };
@@ -36,7 +35,8 @@ export interface StartSetting {
 
 /** Makes a worker the worker of a queue, whose group needs no settings. */
 export interface QueueMembership {
-  readonly maxAttempts: number;
+  /** Names a job for the application. */
+  idOf(delivery: Delivery): string;
   /** Creates the queue unless it exists. @throws ClientError */
   ensure(): Promise<void> | undefined;
 }
@@ -47,15 +47,9 @@ export interface PrepareOptions {
   readonly signal: AbortSignal;
 }
 
-/** The limits of a group that its workers observe. */
-export interface GroupLimits {
+export interface PreparedGroup {
   /** The maximum number of deliveries of a record. */
   readonly maxDeliveries: number | undefined;
-  /** The longest redelivery delay that the brokers support; 0 if they support none. */
-  readonly maxReleaseDelayMs: number;
-}
-
-export interface PreparedGroup extends GroupLimits {
   readonly startsAtOldest: boolean;
   /** The group's own start and isolation settings by name, as far as they are known. */
   readonly settings: ReadonlyMap<string, string | null>;
@@ -95,7 +89,6 @@ export async function prepareGroup(
         settings.set(isolationLevel, committed);
       return {
         maxDeliveries: Number(present.get(deliveryLimit)?.value) || undefined,
-        maxReleaseDelayMs: Number(present.get(releaseDelayLimit)?.value ?? 0),
         startsAtOldest: (value ?? reset?.value) === oldest,
         settings,
         hasReplacedStart: value !== undefined && reset?.configSource === ownSource,
@@ -106,13 +99,7 @@ export async function prepareGroup(
     }
     await delay(link.ports.clock, backoff.next(), signal).catch(() => {});
   }
-  return {
-    maxDeliveries: undefined,
-    maxReleaseDelayMs: 0,
-    startsAtOldest: false,
-    settings: new Map(),
-    hasReplacedStart: false,
-  };
+  return { maxDeliveries: undefined, startsAtOldest: false, settings: new Map(), hasReplacedStart: false };
 }
 
 /** @returns undefined if the group's start setting stays */
@@ -166,7 +153,7 @@ async function describe(broker: Pick<ShareLink, 'call'>, groupId: string): Promi
       {
         resourceType: groupResource,
         resourceName: groupId,
-        configurationKeys: [offsetReset, isolationLevel, deliveryLimit, releaseDelayLimit],
+        configurationKeys: [offsetReset, isolationLevel, deliveryLimit],
       },
     ],
   });

@@ -1,37 +1,29 @@
-import type { Compression } from '@streambus/kafka';
 import { Backoff, delay, type SocketAddress, toError, untilAborted } from '@streambus/runtime';
 import type { BrokerConnection } from '../../connection/broker-connection.ts';
-import type { SharedPartition } from './delivery.ts';
-import type { RecordTaker } from './record-taker.ts';
 import { ShareError } from './share-error.ts';
 import type { ShareLink } from './share-link.ts';
-import { ShareSession } from './share-session.ts';
+import { type Partitions, ShareSession, type ShareSessionOptions } from './share-session.ts';
 
-export interface LeaderLinkOptions {
-  readonly groupId: string;
-  readonly memberId: string;
-  readonly maxAttempts: number | undefined;
+export interface LeaderLinkOptions extends Omit<ShareSessionOptions, 'connection' | 'clock' | 'random'> {
   readonly address: SocketAddress;
   readonly link: ShareLink;
-  readonly compression: Compression;
-  readonly checkCrcs: boolean | undefined;
-  readonly taker: RecordTaker;
   /** Awaited before the first fetch on a connection. @throws ShareError if the leader must not get that fetch */
-  confirm(connection: BrokerConnection, partitions: ReadonlySet<SharedPartition>): Promise<void>;
+  confirm(connection: BrokerConnection, partitions: Partitions): Promise<void>;
   /** Called when the connection is closed and no partition needs a new one. */
   onIdle(): void;
   onFatal(error: Error): void;
 }
 
-const retryBounds = { minMs: 100, maxMs: 5000 };
+/** The lease of a job outlasts its connection by only 5 seconds. */
+const retryBounds = { minMs: 100, maxMs: 2000 };
 
 /** Keeps a share session with the leader of some partitions, and opens another one when it ends. */
 export class LeaderLink {
+  session: ShareSession | undefined;
   readonly #options: LeaderLinkOptions;
   readonly #stop = new AbortController();
   readonly #backoff: Backoff;
-  #partitions: ReadonlySet<SharedPartition> = new Set();
-  #session: ShareSession | undefined;
+  #partitions: Partitions = new Set();
   #running: Promise<void> | undefined;
 
   constructor(options: LeaderLinkOptions) {
@@ -39,8 +31,8 @@ export class LeaderLink {
     this.#backoff = new Backoff(retryBounds, options.link.ports.random);
   }
 
-  get isConnected(): boolean {
-    return this.#session?.isOpening === false;
+  get isWorking(): boolean {
+    return this.#partitions.size === 0 || this.session?.isWorking === true;
   }
 
   /** Holds a session until {@link end}, or until the connection closes and no partition is assigned. */
@@ -49,35 +41,15 @@ export class LeaderLink {
   }
 
   /** Fetches from these partitions from now on. */
-  assign(partitions: ReadonlySet<SharedPartition>): void {
+  assign(partitions: Partitions): void {
     this.#partitions = partitions;
-    this.#session?.assign(partitions);
-  }
-
-  /** See {@link ShareSession.allowsPrefetch}. */
-  allowsPrefetch(isForced: boolean): boolean {
-    return this.#session?.allowsPrefetch(isForced) ?? true;
-  }
-
-  /** Asks for records if some are wanted. */
-  poke(): void {
-    this.#session?.poke();
-  }
-
-  /** Like {@link poke}, but reserves the records before it returns. */
-  fetch(): void {
-    this.#session?.fetch();
-  }
-
-  /** See {@link ShareSession.hurry}. */
-  hurry(): void {
-    this.#session?.hurry();
+    this.session?.assign(partitions);
   }
 
   /** Sends all acknowledgements, releases the other records, and closes the connection. */
   async end(): Promise<void> {
     this.#stop.abort();
-    await this.#session?.end();
+    await this.session?.end();
     await this.#running;
   }
 
@@ -124,10 +96,10 @@ export class LeaderLink {
     }
     const { clock, random } = link.ports;
     const session = new ShareSession({ ...this.#options, connection, clock, random });
-    this.#session = session;
+    this.session = session;
     session.assign(this.#partitions);
     await connection.closed;
-    this.#session = undefined;
+    this.session = undefined;
     throw session.failure ?? new ShareError('SHARE_UNREACHABLE', `${connection.address} closed the connection`);
   }
 }

@@ -14,6 +14,8 @@ export interface MembershipOptions {
   onAssignment(assignment: Assignment): void;
   /** Awaited before it joins again, after the group has lost this member. @throws ShareError */
   beforeRejoin?(): Promise<void>;
+  /** If set, it is called instead of failing when the group is full or of another type, and joining is retried. */
+  onRefused: (() => void) | undefined;
   /** Called after each successful heartbeat. */
   onContact(): void;
   /** Called when an attempt failed and will be retried. */
@@ -101,6 +103,11 @@ export class Membership {
       await this.#options.beforeRejoin?.();
       this.#epoch = 0;
       return 0;
+    }
+    const isRefused = errorCode === errorCodes.GROUP_ID_NOT_FOUND || errorCode === errorCodes.GROUP_MAX_SIZE_REACHED;
+    if (isRefused && this.#options.onRefused !== undefined) {
+      this.#options.onRefused();
+      return retryBounds.maxMs;
     }
     if (errorCode !== 0) this.#refuse(response);
     this.#epoch = response.memberEpoch;

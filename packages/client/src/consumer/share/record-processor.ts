@@ -1,5 +1,5 @@
 import { delay, warnOnce } from '@streambus/runtime';
-import { defaultMaxAttempts, isCodecOutage, isFinalFailure, retryBackoffMs } from '../../handlers/retry-policy.ts';
+import { isCodecOutage, isFinalFailure, retryBackoffMs } from '../../handlers/retry-policy.ts';
 import type { Handler, Runner } from '../../handlers/runner.ts';
 import type { Subscription } from '../../records/topics/subscription.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
@@ -48,7 +48,7 @@ export function consumeRecords(
       },
       checkCrcs: options.checkCrcs,
       prefetch: options.prefetch,
-      maxAttempts: options.deadLetterTopic === undefined ? undefined : (options.maxAttempts ?? defaultMaxAttempts),
+      maxCrashes: options.maxCrashes,
     },
     createProcessor: (host) => new RecordProcessor(runner, subscription, handler, host),
   });
@@ -87,15 +87,16 @@ class RecordProcessor implements Processor {
     if (this.#mayBeLast(delivery)) this.#lastDeliveries.set(delivery, record);
     for (let attempt = delivery.deliveryCount; ; attempt++) {
       try {
-        if (this.#host.worker.mustSkipHandler(delivery)) throw crashedError();
+        const crashError = this.#host.worker.crashErrorOf(delivery);
+        if (crashError !== undefined) throw crashError;
         if (!(await this.#attempt(delivery, record, attempt))) {
-          this.#host.worker.finish(delivery, false);
+          this.#host.worker.finish(delivery);
           delivery.handBack();
           return;
         }
         if (delivery.mayBeInterrupted) await this.#failInterrupted(delivery, delivery.signal.reason);
-        this.#host.worker.finish(delivery, true);
-        void delivery.accept();
+        this.#host.worker.finish(delivery);
+        delivery.complete();
         return;
       } catch (thrown) {
         const isRetried = await this.#handleFailure(delivery, { record, attempts: attempt, cause: thrown });
@@ -118,7 +119,7 @@ class RecordProcessor implements Processor {
     for (let record = first, outages = 0; ; record = record.copy()) {
       try {
         await record.decode(this.#limitCodec);
-        if (this.#host.worker.mustHandBack(delivery)) return false;
+        if (this.#host.worker.mustHandBack(delivery) || (delivery.canHandBack && !delivery.isLocked)) return false;
         await this.#runner.call(record, attempt, () => handler(record, attempt));
         return true;
       } catch (thrown) {
@@ -139,10 +140,8 @@ class RecordProcessor implements Processor {
     const { options } = this.#runner;
     const { record, attempts, cause } = failure;
     const mayBeLast = this.#mayBeLast(delivery);
-    // A suspect gets no extra attempts, because its handler may be skipped. A reset of the group restarts the count.
-    const postponed = delivery.isSuspect
-      ? 0
-      : Math.min(this.#postponements.countOf(delivery), delivery.deliveryCount - 1);
+    // A reset of the group restarts the count.
+    const postponed = Math.min(this.#postponements.countOf(delivery), delivery.deliveryCount - 1);
     if (cause instanceof RetryAfter && (!mayBeLast || delivery.canHandBack)) {
       if (!mayBeLast) this.#postponements.set(delivery, postponed + 1);
       this.#postpone(delivery, cause.delayMs);
@@ -166,8 +165,8 @@ class RecordProcessor implements Processor {
     if (mayBeLast && !isFinal && (await this.#holdForRetry(delivery, failures))) return true;
     const isMoved = (isFinal || mayBeLast) && (await this.#deadLetter(delivery, failure));
     if (!isMoved && delivery.isLost) await this.#failInterrupted(delivery, cause);
-    this.#host.worker.finish(delivery, isMoved);
-    if (isMoved) void delivery.accept();
+    this.#host.worker.finish(delivery);
+    if (isMoved) delivery.complete();
     else this.#release(delivery, { ...failure, attempts: failures });
     return false;
   }
@@ -188,13 +187,11 @@ class RecordProcessor implements Processor {
 
   /** A record gets here in its last delivery only if it can be handed back. */
   #postpone(delivery: Delivery, delayMs: number, { usesDelivery = true } = {}): void {
-    const { worker, closing } = this.#host;
-    worker.finish(delivery, false);
+    const { worker } = this.#host;
+    worker.finish(delivery);
     if (delivery.isLost) void delivery.release();
     else if (usesDelivery && !this.#mayBeLast(delivery)) void worker.retry(delivery, delayMs);
-    // While this worker held it, the broker would blame it for the crashes of other records.
-    else if (delivery.isSuspect) delivery.handBack(Math.ceil(delayMs));
-    else void worker.handBackLater(delivery, delayMs, closing);
+    else delivery.handBack(Math.ceil(delayMs));
   }
 
   /** Gives up a failed record that has no dead letter. */
@@ -255,13 +252,6 @@ class RecordProcessor implements Processor {
       () => false,
     );
   }
-}
-
-function crashedError(): ClientError {
-  return new ClientError(
-    'CLIENT_ABORTED',
-    'workers crashed while they held this record, so it gets no further attempt',
-  );
 }
 
 function archivedError(

@@ -1,23 +1,14 @@
 import type { Clock } from '@streambus/runtime';
-import { createManualClock, createSeededRandom } from '@streambus/runtime/testing';
+import { createManualClock } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
-import { type Acknowledger, Delivery } from './delivery.ts';
-import { Quarantine } from './quarantine.ts';
+import { Delivery, type DeliverySource } from './delivery.ts';
 import { RecordStore } from './record-store.ts';
 
-const from = { topicId: 'id', topic: 'orders', partition: 0 };
-const acknowledger: Acknowledger = {
-  prefetchDeliveryLimit: 0,
-  isLocked: () => true,
-  handBack: () => expect.unreachable('this broker counts every delivery'),
-  reportIsolation: (_delivery, _report, onAcknowledged) => onAcknowledged(undefined),
-  acknowledge: (_delivery, _type, onAcknowledged) => onAcknowledged(undefined),
-  releaseLater: (_delivery, _delayMs, onAcknowledged) => onAcknowledged(undefined),
-};
+const from = { topic: 'orders', canHandBack: false } as DeliverySource;
 
-function deliver(offset: number, deliveryCount = 1, broker = acknowledger): Delivery {
+function deliver(offset: number, deliveryCount = 1, source = from): Delivery {
   const record = { offset, timestamp: 0, key: null, value: null, headers: [] };
-  return new Delivery(from, record, { deliveryCount, lockedAtMs: 0, acknowledger: broker });
+  return new Delivery(source, record, { firstOffset: offset, lastOffset: offset, deliveryCount }, 0);
 }
 
 /** A store whose clock the test sets. */
@@ -30,7 +21,7 @@ function makeStore(): { readonly store: RecordStore; setTime(ms: number): void }
     nextTurn() {},
   };
   return {
-    store: new RecordStore(clock, new Quarantine(clock, createSeededRandom(1))),
+    store: new RecordStore(clock),
     setTime(ms) {
       nowMs = ms;
     },
@@ -65,18 +56,6 @@ it('fetches ahead of quick workers, and not of slow ones', async () => {
   expect(store.reserve(1, true)?.count).toBe(1);
 });
 
-it('forgets records that are no longer locked, and names those that a worker has', async () => {
-  const { store } = makeStore();
-  const [first, second, third] = [deliver(1), deliver(2), deliver(3)] as const;
-  store.add([first, second, third]);
-  expect(await store.take()).toBe(first);
-  expect(store.remove([first, second])).toEqual([first]);
-  expect(await store.take()).toBe(third);
-  const waiting = store.take();
-  store.close();
-  expect(await waiting).toBeUndefined();
-});
-
 it('gives the records with the most deliveries first, and the others in their order', async () => {
   const { store } = makeStore();
   const waiting = store.take();
@@ -91,17 +70,13 @@ it('gives the records with the most deliveries first, and the others in their or
 describe('with a broker that takes records back', () => {
   function createBroker() {
     const handedBack: number[] = [];
-    const broker: Acknowledger = {
-      ...acknowledger,
-      prefetchDeliveryLimit: 2,
-      handBack: ({ offset }) => void handedBack.push(offset),
-    };
+    const broker: DeliverySource = { ...from, canHandBack: true, acknowledge: ({ offset }) => handedBack.push(offset) };
     return { handedBack, record: (offset: number, deliveryCount = 1) => deliver(offset, deliveryCount, broker) };
   }
 
   it('hands back records that wait behind a slow handler, and stops prefetching', async () => {
     const clock = createManualClock();
-    const store = new RecordStore(clock, new Quarantine(clock, createSeededRandom(1)));
+    const store = new RecordStore(clock);
     const { handedBack, record } = createBroker();
     const quick = record(1);
     store.add([quick, record(2)]);
@@ -138,15 +113,5 @@ describe('with a broker that takes records back', () => {
     stop(store);
     store.add([record(2)]);
     expect(handedBack).toEqual([1, 2]);
-  });
-
-  it('never stores a record that has few deliveries left', async () => {
-    const { store } = makeStore();
-    const { handedBack, record } = createBroker();
-    const first = store.take();
-    store.add([record(1, 3), record(2, 5), record(3, 2)]);
-    const second = store.take();
-    store.add([record(4), record(5, 3)]);
-    expect([(await first)?.offset, (await second)?.offset, handedBack]).toEqual([3, 5, [1, 2]]);
   });
 });

@@ -1,6 +1,5 @@
 import type { Clock, Timer } from '@streambus/runtime';
 import type { Delivery } from './delivery.ts';
-import type { Quarantine, QuarantineMember } from './quarantine.ts';
 
 /** Records are fetched this long before they are needed. */
 const leadMs = 100;
@@ -22,16 +21,15 @@ export interface Demand {
 }
 
 /** The records that were fetched for the workers of a consumer, and the workers that wait for one. */
-export class RecordStore implements QuarantineMember {
+export class RecordStore {
   readonly #clock: Clock;
   readonly #readAhead = new ReadAhead();
   #records: Delivery[] = [];
   /** Index of the first record. */
   #first = 0;
   #workers: ((delivery: Delivery | undefined) => void)[] = [];
-  readonly #inProgress = new Set<Delivery>();
-  readonly #quarantine: Quarantine;
-  readonly #onWanted: () => void;
+  /** The records that workers have taken. */
+  readonly inProgress: Set<Delivery> = new Set();
   #reserved = 0;
   #postponed = 0;
   #waitTimer: Timer | undefined;
@@ -39,11 +37,8 @@ export class RecordStore implements QuarantineMember {
   #isDraining = false;
   #isClosed = false;
 
-  /** @param onWanted - called when records are wanted again after suspects */
-  constructor(clock: Clock, quarantine: Quarantine, onWanted: () => void = () => {}) {
+  constructor(clock: Clock) {
     this.#clock = clock;
-    this.#onWanted = onWanted;
-    this.#quarantine = quarantine;
   }
 
   /** Whether no further records are requested for now. */
@@ -53,7 +48,7 @@ export class RecordStore implements QuarantineMember {
 
   set isPaused(isPaused: boolean) {
     this.#isPaused = isPaused;
-    if (isPaused) this.#handBackAll();
+    if (isPaused) this.#handBackStored();
   }
 
   /** Whether the consumer is paused or stopping. */
@@ -61,27 +56,29 @@ export class RecordStore implements QuarantineMember {
     return this.#isClosed || this.#isDraining || this.#isPaused;
   }
 
-  /** Resolves with the next record; undefined after {@link close}. */
-  take(): Promise<Delivery | undefined> {
+  /** Returns the next record, or a promise of it; undefined after {@link close}. */
+  take(): Delivery | undefined | Promise<Delivery | undefined> {
     // Handlers that never yield to the event loop keep the timer from firing.
     if (this.#isOverdue(this.#records[this.#first])) this.#handBackOverdue();
     this.#closeIfDrained();
-    if (this.#isClosed) return Promise.resolve(undefined);
-    const record = this.#next();
+    if (this.#isClosed) return undefined;
+    const record = this.#records[this.#first];
     if (record === undefined) return new Promise((resolve) => this.#workers.push(resolve));
-    return Promise.resolve(record);
+    if (++this.#first === this.#records.length) {
+      this.#records = [];
+      this.#first = 0;
+    }
+    this.#give(record);
+    return record;
   }
 
-  /**
-   * Adds records. Those with the highest delivery count are taken first, because a record that waits here while the
-   * process is killed loses another delivery attempt.
-   */
+  /** Adds records. Those with the highest delivery count go first, because on Kafka a kill would cost them another. */
   add(deliveries: readonly Delivery[]): void {
-    const admitted = this.#admit(deliveries);
+    const admitted = this.isSuspended ? handBack(deliveries) : deliveries;
     if (this.#isClosed) return;
     const byCount = (one: Delivery, other: Delivery): number => other.deliveryCount - one.deliveryCount;
     const added = admitted.toSorted(byCount);
-    for (const delivery of added.splice(0, this.#quarantine.isActive ? 0 : this.#workers.length)) {
+    for (const delivery of added.splice(0, this.#workers.length)) {
       this.#give(delivery);
       this.#workers.shift()?.(delivery);
     }
@@ -101,37 +98,7 @@ export class RecordStore implements QuarantineMember {
 
   /** Called when a worker has finished with the record. */
   finish(delivery: Delivery): void {
-    if (!this.#inProgress.delete(delivery)) return;
-    this.#readAhead.worked(this.#clock.monotonicMs() - delivery.takenAtMs);
-    this.#quarantine.onFinished();
-    // The caller acknowledges the record next.
-    if (delivery.isSuspect) queueMicrotask(() => void this.#quarantine.finish(delivery));
-  }
-
-  /** Stops counting the records that workers still have, which would keep the client's other consumers from isolating. */
-  finishAll(): void {
-    for (const delivery of this.#inProgress) this.finish(delivery);
-  }
-
-  /** Serves the waiting workers after the quarantine has changed. */
-  resume(): void {
-    while (this.#workers.length > 0) {
-      const record = this.#next();
-      if (record === undefined) break;
-      this.#workers.shift()?.(record);
-    }
-    this.#onWanted();
-  }
-
-  /** @returns the records that a worker had already taken */
-  remove(deliveries: readonly Delivery[]): readonly Delivery[] {
-    const removed = new Set(deliveries);
-    const kept = this.#records.slice(this.#first).filter((delivery) => !removed.delete(delivery));
-    this.#records = kept;
-    this.#first = 0;
-    this.#quarantine.remove(removed);
-    this.resume();
-    return [...removed];
+    if (this.inProgress.delete(delivery)) this.#readAhead.worked(this.#clock.monotonicMs() - delivery.takenAtMs);
   }
 
   /** Counts a record that is held for redelivery. @returns a function to call when it is released */
@@ -145,11 +112,8 @@ export class RecordStore implements QuarantineMember {
   /** Reserves one broker's share of the wanted records. Returns undefined if none are wanted. */
   reserve(brokers: number, mayPrefetch: boolean): Demand | undefined {
     if (this.isSuspended || this.#postponed >= maxPostponed) return undefined;
-    // During a quarantine it fetches until it gets an ordinary record, because its next ones may be suspects too.
-    const { isActive } = this.#quarantine;
-    if (isActive && this.#quarantine.isBlocked(this)) return undefined;
-    const free = this.#workers.length - (isActive ? this.#quarantine.waitingOf(this) : 0);
-    const readAhead = mayPrefetch && !isActive ? this.#readAhead.size(free + this.#inProgress.size) : 0;
+    const free = this.#workers.length;
+    const readAhead = mayPrefetch ? this.#readAhead.size(free + this.inProgress.size) : 0;
     const stored = this.#records.length - this.#first;
     // Waits until the store is half empty, to keep the number of requests low.
     if (stored > readAhead / 2) return undefined;
@@ -176,65 +140,18 @@ export class RecordStore implements QuarantineMember {
    */
   drain(): void {
     this.#isDraining = true;
-    this.#handBackAll();
+    this.#handBackStored();
     this.#closeIfDrained();
   }
 
   /** Stops handing out records. */
   close(): void {
     this.#isClosed = true;
-    this.#handBackAll();
+    this.#handBackStored();
     this.#records = [];
     this.#first = 0;
     for (const worker of this.#workers) worker(undefined);
     this.#workers = [];
-  }
-
-  /** Hands back the new records that must not wait here. @returns the others */
-  #admit(deliveries: readonly Delivery[]): readonly Delivery[] {
-    if (this.isSuspended) return handBack(deliveries, ({ canHandBack }) => canHandBack);
-    const suspects = deliveries.filter(({ isSuspect }) => isSuspect);
-    if (suspects.length === 0 || !this.#quarantine.isOpen) return this.#admitOrdinary(deliveries);
-    const ordinary = deliveries.filter(({ isSuspect }) => !isSuspect);
-    this.#handBackStored();
-    this.#quarantine.add(this, suspects);
-    return this.#admitOrdinary(ordinary);
-  }
-
-  #admitOrdinary(deliveries: readonly Delivery[]): readonly Delivery[] {
-    if (this.#quarantine.isActive && deliveries.length > 0) {
-      this.#quarantine.block(this);
-      return handBack(deliveries, ({ canHandBack }) => canHandBack);
-    }
-    const needsFreeWorker = (delivery: Delivery): boolean => delivery.needsFreeWorker;
-    if (deliveries.filter(needsFreeWorker).length <= this.#workers.length) return deliveries;
-    // Hold off on all of these records: one could crash the process before the others are handed back.
-    return handBack(deliveries, needsFreeWorker);
-  }
-
-  /** Removes the record that may start now, if there is one. */
-  #next(): Delivery | undefined {
-    if (this.#quarantine.isActive) return this.#nextSuspect();
-    const record = this.#records[this.#first];
-    if (record === undefined) return undefined;
-    if (++this.#first === this.#records.length) {
-      this.#records = [];
-      this.#first = 0;
-    }
-    this.#give(record);
-    return record;
-  }
-
-  #nextSuspect(): Delivery | undefined {
-    if (this.#first < this.#records.length) this.#quarantine.block(this);
-    const suspect = this.#quarantine.take(this);
-    if (suspect !== undefined) this.#give(suspect);
-    return suspect;
-  }
-
-  #handBackAll(): void {
-    this.#handBackStored();
-    this.#quarantine.handBack(this);
   }
 
   #isOverdue(delivery: Delivery | undefined): boolean {
@@ -259,7 +176,7 @@ export class RecordStore implements QuarantineMember {
   #handBackStored(): void {
     this.#waitTimer?.cancel();
     this.#waitTimer = undefined;
-    this.#records = handBack(this.#records.slice(this.#first), ({ canHandBack }) => canHandBack);
+    this.#records = handBack(this.#records.slice(this.#first));
     this.#first = 0;
   }
 
@@ -268,20 +185,15 @@ export class RecordStore implements QuarantineMember {
   }
 
   #give(delivery: Delivery): void {
-    this.#inProgress.add(delivery);
-    this.#quarantine.onStarted();
+    this.inProgress.add(delivery);
     delivery.takenAtMs = this.#clock.monotonicMs();
   }
 }
 
-/** Hands back the selected records. @returns the others */
-function handBack(deliveries: readonly Delivery[], isSelected: (delivery: Delivery) => boolean): Delivery[] {
-  const kept: Delivery[] = [];
-  for (const delivery of deliveries) {
-    if (isSelected(delivery)) delivery.handBack();
-    else kept.push(delivery);
-  }
-  return kept;
+/** Hands back the records whose broker allows it. @returns the others */
+function handBack(deliveries: readonly Delivery[]): Delivery[] {
+  for (const delivery of deliveries) if (delivery.canHandBack) delivery.handBack();
+  return deliveries.filter(({ isSettled }) => !isSettled);
 }
 
 /**

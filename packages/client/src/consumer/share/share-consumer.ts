@@ -34,20 +34,7 @@ const leaveMs = 2000;
  * A worker of a share group (KIP-932): a topic as a work queue. Each record is given to one worker of the group, and is
  * delivered again to any of them unless it is accepted.
  *
- * ```ts
- * const mails = new ShareConsumer({ brokers: ['localhost:9092'], groupId: 'mailers', topics: ['mails'], fromBeginning: true });
- * await mails.run(async (mail) => {
- *   await send(mail.json()); // If this throws, the mail is delivered again.
- * }, { concurrency: 10 });
- * ```
- *
- * Or one record after the other: each is accepted when the loop asks for the next one.
- *
- * ```ts
- * for await (const mail of mails) await send(mail.json());
- * ```
- *
- * A record is locked for its worker as long as that processes it.
+ * @deprecated Use `work` of a client, which runs the same worker with typed records and dead letters.
  */
 export class ShareConsumer implements AsyncIterable<ShareRecord>, AsyncDisposable {
   readonly #retryDelayMs: number;
@@ -112,13 +99,14 @@ export class ShareConsumer implements AsyncIterable<ShareRecord>, AsyncDisposabl
     this.#worker.track(loop.promise);
     try {
       for (let record = await this.#worker.next(); record !== undefined; record = await this.#worker.next()) {
+        if (this.#failIfCrashed(record)) continue;
         let isProcessed = false;
         try {
           yield record;
           isProcessed = true;
         } finally {
-          this.#worker.finish(record, isProcessed);
-          if (!record.isSettled) void (isProcessed ? record.accept() : record.release());
+          this.#worker.finish(record);
+          void (isProcessed ? record.accept() : record.release());
           this.#worker.reports.finished(record);
         }
       }
@@ -165,18 +153,28 @@ export class ShareConsumer implements AsyncIterable<ShareRecord>, AsyncDisposabl
 
   async #process(record: Delivery, handler: (record: ShareRecord) => unknown): Promise<void> {
     const worker = this.#worker;
+    if (this.#failIfCrashed(record)) return;
     try {
       await awaitEach(handler(record));
-      worker.finish(record, true);
-      if (!record.isSettled) void record.accept();
+      worker.finish(record);
+      record.complete();
       worker.reports.finished(record);
     } catch (thrown) {
-      worker.finish(record, false);
+      worker.finish(record);
       worker.reports.handlerFailed(record, thrown);
       // Without a backoff, a handler that fails at once would use up all deliveries within a second.
       const delayMs = retryBackoffMs({ retryDelayMs: this.#retryDelayMs }, record.deliveryCount);
       if (!record.isSettled) void worker.retry(record, delayMs);
     }
+  }
+
+  #failIfCrashed(record: Delivery): boolean {
+    const error = this.#worker.crashErrorOf(record);
+    if (error === undefined) return false;
+    this.#worker.finish(record);
+    void record.reject();
+    this.#worker.reports.handlerFailed(record, error);
+    return true;
   }
 
   async #shutDown(): Promise<void> {

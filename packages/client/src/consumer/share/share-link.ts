@@ -44,7 +44,7 @@ export class ShareLink {
     this.#cluster.forgetCoordinator('group', this.#groupId);
   }
 
-  /** Opens a dedicated connection for one session, because its locks end with the connection. @throws ShareError */
+  /** Opens a dedicated connection for one session, because its fetches wait. @throws ShareError */
   async open(address: SocketAddress, signal: AbortSignal): Promise<BrokerConnection> {
     const connection = await this.#cluster.openConnection(address, signal).catch((thrown) => {
       throw toShareError(thrown);

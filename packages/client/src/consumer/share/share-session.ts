@@ -1,33 +1,51 @@
-import { apis, type Compression, type ShareFetchResponse } from '@streambus/kafka';
-import { Backoff, type Clock, delay, type Random, reportIfProgrammingError, toError } from '@streambus/runtime';
+import { apis, type Compression, errorCodes, type ShareFetchResponse } from '@streambus/kafka';
+import {
+  Backoff,
+  type Clock,
+  delay,
+  type Random,
+  reportIfProgrammingError,
+  type Timer,
+  toError,
+} from '@streambus/runtime';
 import type { BrokerConnection } from '../../connection/broker-connection.ts';
 import { byTopicId } from '../../records/by-topic.ts';
 import { corruptBatchError } from '../../support/errors/corrupt-batch.ts';
-import { AcknowledgementSender, type Groups } from './acknowledgement-sender.ts';
-import { type AcknowledgeType, acknowledgeTypes, type ReleaseOptions, toBatches } from './acknowledgements.ts';
+import { acknowledgeTypes, toBatches } from './acknowledgements.ts';
 import { readAcquiredRecords } from './acquired-records.ts';
-import {
-  type Acknowledger,
-  Delivery,
-  type IsolationReport,
-  type OnAcknowledged,
-  type SharedPartition,
-} from './delivery.ts';
-import { HeldRecords } from './held-records.ts';
-import { KnownRecords } from './known-records.ts';
-import { PrefetchGate } from './prefetch-gate.ts';
+import { Delivery } from './delivery.ts';
+import { type LeasedPartition, leaseLost, type Outgoing } from './leased-partition.ts';
 import type { Demand } from './record-store.ts';
-import type { RecordTaker } from './record-taker.ts';
 import { ResponseSize } from './response-size.ts';
-import { SessionEpoch } from './session-epoch.ts';
 import { isMovedLeader, partitionError, sessionError } from './session-errors.ts';
 import { ShareError, toShareError } from './share-error.ts';
+
+export type Partitions = ReadonlySet<LeasedPartition>;
+
+/** The consumer to which a share session gives its records. */
+export interface RecordTaker {
+  /** Reserves records to request from the broker at this address; undefined while none are wanted. */
+  reserve(address: string): Demand | undefined;
+  /** Called when the request for reserved records has its response. */
+  unreserve(count: number): void;
+  /** Whether to fetch from these partitions although no records are wanted, to fix the start of a new group. */
+  needsEmptyFetch(partitions: Partitions): boolean;
+  /** Called when a broker has fetched from partitions without an error. */
+  onFetched(partitions: Partitions): void;
+  /** Called with the group's current limit, by brokers that count only failed attempts. */
+  onLimit(maxDeliveries: number): void;
+  onDeliveries(deliveries: readonly Delivery[]): void;
+  /** Called when records were deleted before the group processed them. */
+  onRemoved(from: LeasedPartition, count: number): void;
+  /** Called when a partition cannot be read, possibly because its leader changed. */
+  onFailure(error: ShareError): void;
+}
 
 export interface ShareSessionOptions {
   readonly groupId: string;
   readonly memberId: string;
-  /** For a queue: the attempts of a job whose workers crash. */
-  readonly maxAttempts?: number | undefined;
+  readonly isQueue: boolean;
+  readonly maxCrashes: number;
   readonly connection: BrokerConnection;
   readonly compression: Compression;
   readonly checkCrcs?: boolean | undefined;
@@ -39,111 +57,81 @@ export interface ShareSessionOptions {
 const retryBounds = { minMs: 50, maxMs: 2000 };
 /** The same default as in Kafka's consumers. */
 const maxWaitMs = 500;
-/**
- * The initial fetch wait while records are in progress. It is short because Apache Kafka queues their acknowledgements
- * behind the fetch.
- */
+/** The initial fetch wait while records are in progress. Apache Kafka queues their acknowledgements behind the fetch. */
 const minWaitMs = 10;
 /** The fetch wait while other brokers wait for their turn. */
 const scarceWaitMs = 100;
-/** The fraction of the lock duration that the transfer of a response should take at most. */
+/** How long the results of jobs wait for the open fetch to return, so that the next one can carry them. */
+const lingerMs = 5;
+/** The fraction of the lease duration that the transfer of a response should take at most. */
 const transferShare = 0.1;
 /** Locks no more records than a request asks for, so that other consumers get the rest of a batch. */
 const recordLimitMode = 1;
+const maxInt16 = 2 ** 15 - 1;
+const epochs = { final: -1, max: 2 ** 31 - 1 };
+const noDemand: Demand = { count: 0, isScarce: false };
 
 type PartitionResponse = ShareFetchResponse['responses'][number]['partitions'][number];
+type Acknowledged = Pick<PartitionResponse, 'errorCode' | 'errorMessage' | 'lostOffsets'>;
 
-interface FetchResult {
-  /** Whether all partitions could be read. */
-  readonly isHealthy: boolean;
-  readonly hasRecords: boolean;
-}
-
-/**
- * The share session on a connection to one broker: fetches records of the partitions that it leads, and acknowledges
- * them.
- *
- * The broker locks records for a connection. When that closes, the locks are gone, and the records are delivered again.
- */
-export class ShareSession implements Acknowledger {
+/** The share session on a connection to one broker: it fetches records, and carries their acknowledgements. */
+export class ShareSession {
+  /** The reason for which the session has closed its connection. */
+  failure: ShareError | undefined;
   readonly #options: ShareSessionOptions;
   readonly #stop = new AbortController();
-  readonly #epoch = new SessionEpoch();
-  readonly #held: HeldRecords;
-  readonly #sender: AcknowledgementSender;
-  readonly #known = new KnownRecords();
-  readonly #prefetch = new PrefetchGate();
   readonly #responseSize = new ResponseSize();
-  /** Records whose locks are being renewed. A broker refuses a request that names a record twice. */
-  readonly #renewing = new WeakSet<Delivery>();
-  readonly #backoff: Backoff;
-  #partitions: ReadonlySet<SharedPartition> = new Set();
+  readonly #fetchBackoff: Backoff;
+  readonly #sendBackoff: Backoff;
+  #partitions: Partitions = new Set();
   /** The partitions in the broker's session. */
-  #fetched: ReadonlySet<SharedPartition> = new Set();
-  #isFetching = false;
-  #hasResponded = false;
-  #lastFetch: Promise<void> | undefined;
-  /** Fetching waits until hand-backs are confirmed, so that those records are redelivered before later ones. */
-  #unconfirmedHandBacks = 0;
+  #fetched: Partitions = new Set();
+  /** Every partition that was fetched. A record can still be acknowledged when its partition is no longer assigned. */
+  readonly #known = new Set<LeasedPartition>();
+  #epoch = 0;
+  #fetching: Promise<void> | undefined;
+  #sending: Promise<void> | undefined;
+  /** Responses are handled in the order of their requests, although decoding a fetch can take a while. */
+  #handled: Promise<unknown> = Promise.resolve();
+  /** Whether the last fetch could read all partitions; undefined before the first response. */
+  #isHealthy: boolean | undefined;
+  #takesBack = false;
   #isScheduled = false;
+  #retryTimer: Timer | undefined;
+  #lingerTimer: Timer | undefined;
   #waitMs = minWaitMs;
-  #failure: ShareError | undefined;
 
   constructor(options: ShareSessionOptions) {
-    const { clock, random, connection } = options;
+    const { random, connection } = options;
     this.#options = options;
-    this.#backoff = new Backoff(retryBounds, random);
-    this.#held = new HeldRecords(clock, (deliveries) => {
-      for (const delivery of deliveries) if (!this.#renewing.has(delivery)) this.#renew(delivery);
-    });
-    this.#sender = new AcknowledgementSender({
-      ...options,
-      epoch: this.#epoch,
-      held: this.#held,
-      onMoved: (partition, error) => this.#drop(error, partition),
-      onFailure: (error) => this.#fail(error),
-    });
-    void connection.closed.then(() => {
-      const why = this.#failure?.message ?? `the connection to ${connection.address} closed`;
-      this.#sender.fail(new ShareError('SHARE_UNCONFIRMED', why));
-      this.#drop(new ShareError('SHARE_LOCK_LOST', why));
+    this.#fetchBackoff = new Backoff(retryBounds, random);
+    this.#sendBackoff = new Backoff(retryBounds, random);
+    void connection.closed.then(async () => {
+      this.#retryTimer?.cancel();
+      this.#lingerTimer?.cancel();
+      await this.#handled;
+      const reason = this.failure?.message ?? `the connection to ${connection.address} closed`;
+      for (const partition of this.#attached()) partition.detach(reason);
     });
   }
 
-  /** The reason for which the session has closed its connection. */
-  get failure(): ShareError | undefined {
-    return this.#failure;
+  /** False while it tries to fetch, and has not succeeded since the start or the last error. */
+  get isWorking(): boolean {
+    return this.#isHealthy === true || (this.#fetching === undefined && !this.#isScheduled);
   }
 
-  /** Whether the first fetch is under way. Until its response, an open connection does not show that fetches work. */
-  get isOpening(): boolean {
-    return !this.#hasResponded && (this.#isFetching || this.#isScheduled);
+  /** Whether the broker takes prefetched records back, or none are fetched here. */
+  get allowsPrefetch(): boolean {
+    return this.#takesBack || this.#partitions.size === 0;
   }
 
-  /** Fetches carry acknowledgements only for a queue: elsewhere, a handler may wait for the confirmation. */
-  get #isQueue(): boolean {
-    return this.#options.maxAttempts !== undefined;
-  }
-
-  get prefetchDeliveryLimit(): number {
-    return this.#prefetch.deliveryLimit;
-  }
-
-  /** Whether the consumer may prefetch as far as this broker is concerned; see {@link PrefetchGate.isOpen}. */
-  allowsPrefetch(isForced: boolean): boolean {
-    return this.#partitions.size === 0 || this.#prefetch.isOpen(isForced);
-  }
-
-  /** Fetches from these partitions from now on. Records of others can still be acknowledged. */
-  assign(partitions: ReadonlySet<SharedPartition>): void {
+  /** Fetches from these partitions from now on. */
+  assign(partitions: Partitions): void {
     this.#partitions = partitions;
     this.poke();
   }
 
-  /**
-   * Asks for records if some are wanted, and sends acknowledgements; those of one turn of the event loop share a
-   * request.
-   */
+  /** Asks for records if some are wanted, and sends acknowledgements. Those of one event loop turn share a request. */
   poke(): void {
     if (this.#isScheduled) return;
     this.#isScheduled = true;
@@ -152,167 +140,198 @@ export class ShareSession implements Acknowledger {
       if (this.#options.connection.isClosed || this.#stop.signal.aborted) return;
       // Fetch first: responses keep the order of requests, and an acknowledgement waits for a disk write.
       this.fetch();
-      if (!this.#epoch.isOpen) return;
-      if (this.#isQueue && this.#isFetching) this.#sender.sendSoon();
-      else this.#sender.send();
+      if (this.#fetching === undefined || !this.#hasOnlyResults()) this.#send();
+      else this.#lingerTimer ??= this.#options.clock.setTimer(lingerMs, () => this.#send());
     });
   }
 
   /** Requests records now, if some are wanted and no request is open. */
   fetch(): void {
     const { taker, connection } = this.#options;
-    if (connection.isClosed || this.#stop.signal.aborted) return;
-    if (this.#isFetching || this.#unconfirmedHandBacks > 0 || this.#partitions.size === 0) return;
-    const demand = taker.reserve(connection.address);
-    if (demand !== undefined) this.#lastFetch = this.#fetch(demand);
-    else if (taker.needsEmptyFetch(this.#partitions)) this.#lastFetch = this.#fetch({ count: 0, isScarce: false });
-  }
-
-  isLocked(delivery: Delivery): boolean {
-    return this.#held.isLocked(delivery);
-  }
-
-  handBack(delivery: Delivery, onAcknowledged: OnAcknowledged, releaseDelayMs: number): void {
-    this.#unconfirmedHandBacks++;
-    const settle: OnAcknowledged = (error) => {
-      if (--this.#unconfirmedHandBacks === 0) this.poke();
-      onAcknowledged(error);
-    };
-    this.acknowledge(delivery, acknowledgeTypes.release, settle, { isUnused: true, releaseDelayMs });
-  }
-
-  reportIsolation(delivery: Delivery, report: IsolationReport, onAcknowledged: OnAcknowledged): void {
-    if (!this.#held.has(delivery)) onAcknowledged(lockLost());
-    // A broker refuses a request that names a record twice.
-    else if (this.#renewing.has(delivery))
-      this.#options.clock.setTimer(minWaitMs, () => this.reportIsolation(delivery, report, onAcknowledged));
-    else this.#renew(delivery, report, onAcknowledged);
-  }
-
-  /** Makes a StreamBus broker respond to the open fetch now. */
-  hurry(): void {
-    const isSupported = this.prefetchDeliveryLimit > 0 || this.#options.taker.maxReleaseDelayMs > 0 || this.#isQueue;
-    if (isSupported && this.#isFetching) this.#sender.sendEvenIfEmpty();
-  }
-
-  releaseLater(delivery: Delivery, delayMs: number, onAcknowledged: OnAcknowledged): void {
-    const { clock, taker } = this.#options;
-    if (delayMs <= taker.maxReleaseDelayMs) {
-      this.acknowledge(delivery, acknowledgeTypes.release, onAcknowledged, { releaseDelayMs: delayMs });
+    const partitions = this.#partitions;
+    if (connection.isClosed || this.#stop.signal.aborted || this.#fetching !== undefined || partitions.size === 0)
       return;
-    }
-    // The lock is renewed meanwhile.
-    delay(clock, delayMs, this.#stop.signal)
-      .catch(() => {})
-      .then(() => this.acknowledge(delivery, acknowledgeTypes.release, onAcknowledged));
+    const mustClaim = [...partitions].some((each) => each.keepsLeases && each.session !== this);
+    // Results from before a claim, and hand-backs, must arrive before their records can be fetched again.
+    const isEarly = mustClaim
+      ? this.#isHealthy !== false
+      : this.#retryTimer === undefined && this.#attached().some(({ handBacks }) => handBacks > 0);
+    const demand = isEarly ? undefined : taker.reserve(connection.address);
+    if (demand !== undefined || mustClaim || taker.needsEmptyFetch(partitions))
+      this.#fetching = this.#fetch(demand ?? noDemand);
   }
 
-  acknowledge(
-    delivery: Delivery,
-    type: AcknowledgeType,
-    onAcknowledged: OnAcknowledged,
-    release?: ReleaseOptions,
-  ): void {
-    const isDone = type !== acknowledgeTypes.release;
-    const isAccepted = type === acknowledgeTypes.accept;
-    // A rejected job can return too, when it is retried.
-    if (!isAccepted) this.#known.forget(delivery);
-    const settle: OnAcknowledged = (error) => {
-      if (isAccepted) this.#known.answer(delivery);
-      // A failed release is harmless, because the record is already unlocked.
-      if (error !== undefined && isDone) this.#options.taker.onUnacknowledged(delivery, error);
-      onAcknowledged(error);
-    };
-    if (this.#held.remove(delivery)) this.#add(delivery, type, settle, release);
-    else settle(lockLost());
+  /** Makes a StreamBus broker respond to the open fetch now, which it does when another request arrives. */
+  hurry(): void {
+    if ((this.#takesBack || this.#options.isQueue) && this.#fetching !== undefined) this.#send(true);
   }
 
   /** Sends all acknowledgements, releases the other records, and closes the connection. */
   async end(): Promise<void> {
     this.#stop.abort();
     const { connection } = this.#options;
-    if (this.#isFetching && this.prefetchDeliveryLimit > 0) {
+    if (this.#takesBack) {
       // Hand back this fetch's records first, because ending the session would count them as delivered.
       this.hurry();
-      await this.#lastFetch;
+      await this.#fetching;
     }
-    if (this.#epoch.isOpen && !connection.isClosed) await this.#sender.finish();
+    this.#retryTimer?.cancel();
+    this.#retryTimer = undefined;
+    for (this.#send(); this.#sending !== undefined; this.#send()) await this.#sending;
+    if (this.#epoch > 0 && !connection.isClosed) await this.#acknowledge(epochs.final, []);
     connection.close();
   }
 
-  #add(delivery: Delivery, type: AcknowledgeType, onAcknowledged: OnAcknowledged, release?: ReleaseOptions): void {
-    const { offset, from } = delivery;
-    this.#sender.add(from, { firstOffset: offset, lastOffset: offset, type, delivery, onAcknowledged, ...release });
+  #attached(): LeasedPartition[] {
+    return [...this.#known].filter(({ session }) => session === this);
+  }
+
+  #takeAll(): Outgoing[] {
+    this.#lingerTimer?.cancel();
+    this.#lingerTimer = undefined;
+    return this.#attached().flatMap((partition) => (partition.toSend === 'nothing' ? [] : (partition.take() ?? [])));
+  }
+
+  /** Whether a fetch can carry what waits. It does only for a queue: elsewhere, a handler may wait for a confirmation. */
+  #hasOnlyResults(): boolean {
+    if (!this.#options.isQueue || this.#retryTimer !== undefined) return false;
+    const waiting = this.#attached().filter(({ toSend }) => toSend !== 'nothing');
+    // Naming another partition would add it to the broker's session.
+    return waiting.length > 0 && waiting.every((each) => each.toSend === 'results' && this.#partitions.has(each));
+  }
+
+  #nextEpoch(): number {
+    const epoch = this.#epoch;
+    this.#epoch = epoch === epochs.max ? 1 : epoch + 1;
+    return epoch;
+  }
+
+  /** Sends the waiting acknowledgements, one request at a time. */
+  #send(evenIfEmpty = false): void {
+    this.#lingerTimer?.cancel();
+    this.#lingerTimer = undefined;
+    if (this.#sending !== undefined || this.#retryTimer !== undefined || this.#options.connection.isClosed) return;
+    const all = this.#takeAll();
+    if (all.length === 0 && !evenIfEmpty) return;
+    this.#sending = this.#acknowledge(this.#nextEpoch(), all).then(() => {
+      this.#sending = undefined;
+      this.#send();
+    });
+  }
+
+  /** Handles a response in its turn. Any failure closes the connection, since the state of the session is unknown. */
+  #exchange<Response extends Pick<ShareFetchResponse, 'errorCode' | 'errorMessage'>>(
+    call: Promise<Response>,
+    handle: (response: Response) => unknown,
+  ): Promise<void> {
+    const { groupId, connection } = this.#options;
+    const handled = Promise.all([call, this.#handled])
+      .then(async ([response]) => {
+        if (response.errorCode !== 0) throw sessionError(groupId, connection.address, response);
+        await handle(response);
+      })
+      .catch((thrown: unknown) => {
+        reportIfProgrammingError(thrown);
+        const error = toShareError(thrown);
+        const message = `${connection.address}: ${toError(thrown).message}`;
+        this.failure ??=
+          error instanceof ShareError ? error : new ShareError('SHARE_BROKER_FAILED', message, { cause: thrown });
+        connection.close();
+      });
+    this.#handled = handled;
+    return handled;
+  }
+
+  #acknowledge(shareSessionEpoch: number, all: readonly Outgoing[]): Promise<void> {
+    const { groupId, memberId, connection } = this.#options;
+    const batches = batchesOf(all);
+    const call = connection.call(apis.shareAcknowledge, {
+      groupId,
+      memberId,
+      shareSessionEpoch,
+      isRenewAck: all.some((each) => each.acknowledgements.some(({ type }) => type === acknowledgeTypes.renew)),
+      topics: byTopicId(batches.keys(), (from) => ({
+        partitionIndex: from.partition,
+        acknowledgementBatches: batches.get(from) ?? [],
+      })),
+    });
+    return this.#exchange(call, ({ responses }) => {
+      for (const outgoing of all) this.#onAcknowledged(outgoing, find(responses, outgoing.partition));
+    });
+  }
+
+  /** @param result - undefined if the response omits the partition */
+  #onAcknowledged(outgoing: Outgoing, result: Acknowledged | undefined): void {
+    const { partition } = outgoing;
+    const { errorCode = errorCodes.UNKNOWN_SERVER_ERROR, errorMessage = null } = result ?? {};
+    if (errorCode === 0) {
+      this.#sendBackoff.reset();
+      partition.confirm(outgoing, result?.lostOffsets ?? []);
+    } else if (errorCode === errorCodes.INVALID_RECORD_STATE) partition.refuse(outgoing, leaseLost());
+    else if (errorCode === errorCodes.INVALID_REQUEST)
+      partition.refuse(outgoing, partitionError(partition, errorCode, errorMessage));
+    else if (isMovedLeader(errorCode)) this.#onPartitionError(partition, errorCode, errorMessage);
+    else {
+      partition.retry(outgoing);
+      this.#retryTimer ??= this.#options.clock.setTimer(this.#sendBackoff.next(), () => {
+        this.#retryTimer = undefined;
+        this.#send();
+      });
+    }
+  }
+
+  #onPartitionError(partition: LeasedPartition, errorCode: number, errorMessage: string | null): void {
+    const error = partitionError(partition, errorCode, errorMessage);
+    if (!error.retriable) throw error;
+    if (isMovedLeader(errorCode) && partition.session === this) partition.detach(error.message);
+    this.#options.taker.onFailure(error);
     this.poke();
   }
 
-  #renew(delivery: Delivery, options?: ReleaseOptions, onRenewed?: OnAcknowledged): void {
-    const sentAtMs = this.#options.clock.monotonicMs();
-    this.#renewing.add(delivery);
-    const onAcknowledged: OnAcknowledged = (error) => {
-      this.#renewing.delete(delivery);
-      if (error === undefined) this.#held.renewed(delivery, sentAtMs);
-      // If a broker cannot renew a lock, the lock still holds until it expires.
-      else if (error.code === 'SHARE_LOCK_LOST' || !this.#held.isLocked(delivery)) {
-        this.#known.forget(delivery);
-        if (this.#held.remove(delivery)) this.#options.taker.onLost([delivery], error);
-      }
-      onRenewed?.(error);
-    };
-    this.#add(delivery, acknowledgeTypes.renew, onAcknowledged, options);
-  }
-
   async #fetch(demand: Demand): Promise<void> {
-    const { taker, clock } = this.#options;
-    this.#isFetching = true;
-    try {
-      const sentAtMs = clock.monotonicMs();
-      const response = await this.#exchange(demand);
-      const { isHealthy, hasRecords } = await this.#handleFetchResponse(response, sentAtMs);
-      if (isHealthy) taker.onFetched(this.#fetched);
-      // A partition that fails must not throttle the others.
-      if (isHealthy || hasRecords) this.#backoff.reset();
-      else await delay(clock, this.#backoff.next(), this.#stop.signal).catch(() => {});
-    } catch (thrown) {
-      reportIfProgrammingError(thrown);
-      this.#fail(thrown);
-    } finally {
-      this.#isFetching = false;
-      taker.unreserve(demand.count);
-      this.poke();
-    }
+    const { taker, clock, connection } = this.#options;
+    const sentAtMs = clock.monotonicMs();
+    // In a request of their own, results would hold up the next fetch for a disk write.
+    const carried = this.#sending === undefined && this.#hasOnlyResults() ? this.#takeAll() : [];
+    let hasRecords = false;
+    await this.#exchange(this.#request(demand, carried), async (response) => {
+      for (const outgoing of carried) {
+        const found = find(response.responses, outgoing.partition);
+        const result = found && { ...found, errorCode: found.acknowledgeErrorCode };
+        this.#onAcknowledged(outgoing, result && { ...result, errorMessage: result.acknowledgeErrorMessage });
+      }
+      hasRecords = await this.#onFetched(response, sentAtMs);
+    });
+    // A partition that fails must not throttle the others.
+    if (this.#isHealthy || hasRecords || connection.isClosed) this.#fetchBackoff.reset();
+    else await delay(clock, this.#fetchBackoff.next(), this.#stop.signal).catch(() => {});
+    this.#fetching = undefined;
+    taker.unreserve(demand.count);
+    this.poke();
   }
 
-  /** Sends a fetch, with the acknowledgements that it can carry. */
-  async #exchange(demand: Demand): Promise<ShareFetchResponse> {
-    const { groupId, connection } = this.#options;
-    const carried = this.#isQueue && this.#epoch.isOpen ? this.#sender.takeForFetch(this.#partitions) : undefined;
-    try {
-      const response = await this.#request(demand, carried);
-      if (response.errorCode !== 0) throw sessionError(groupId, connection.address, response);
-      if (carried !== undefined) this.#sender.confirm(carried, response);
-      return response;
-    } catch (thrown) {
-      if (carried !== undefined) this.#sender.abandon(carried, thrown);
-      throw thrown;
-    }
-  }
-
-  #request({ count, isScarce }: Demand, carried: Groups | undefined): Promise<ShareFetchResponse> {
-    const { groupId, memberId, connection } = this.#options;
-    const isIdle = this.#held.size === 0 && this.#sender.isIdle;
-    // Renewals of locks queue behind the fetch as well.
-    const slackMs = Math.floor(this.#held.slackMs / 2);
-    this.#known.beginFetch();
+  #request({ count, isScarce }: Demand, carried: readonly Outgoing[]): Promise<ShareFetchResponse> {
+    const { groupId, memberId, connection, isQueue, maxCrashes } = this.#options;
     const before = this.#fetched;
     this.#fetched = this.#partitions;
-    const named = [...this.#fetched].filter((partition) => !before.has(partition) || carried?.has(partition));
+    const added = new Set([...this.#fetched].filter((each) => !before.has(each) || each.session !== this));
+    for (const partition of added) {
+      if (partition.session !== undefined && partition.session !== this)
+        partition.detach(`the leader of ${partition.topic}[${partition.partition}] has changed`);
+      partition.session = this;
+      this.#known.add(partition);
+    }
+    // Renewals queue behind the fetch as well.
+    const waits = this.#attached().map(({ isEmpty, leader }) =>
+      Math.min(isEmpty ? maxWaitMs : this.#waitMs, Math.floor(leader.leaseMs / 4)),
+    );
+    const batches = batchesOf(carried);
     const forgotten = [...before].filter((partition) => !this.#fetched.has(partition));
     return connection.call(apis.shareFetch, {
       groupId,
       memberId,
-      shareSessionEpoch: this.#epoch.next(),
-      maxWaitMs: Math.min(isScarce ? scarceWaitMs : maxWaitMs, isIdle ? maxWaitMs : this.#waitMs, slackMs),
+      shareSessionEpoch: this.#nextEpoch(),
+      maxWaitMs: Math.min(isScarce ? scarceWaitMs : maxWaitMs, ...waits),
       minBytes: 1,
       maxBytes: this.#responseSize.limitBytes,
       maxRecords: count,
@@ -320,132 +339,82 @@ export class ShareSession implements Acknowledger {
       shareAcquireMode: recordLimitMode,
       wantsExtensions: true,
       reportsAttempts: true,
-      maxAttempts: this.#options.maxAttempts ?? 0,
-      topics: byTopicId(named, (from) => ({
+      maxAttempts: isQueue ? maxInt16 : 0,
+      maxCrashes,
+      topics: byTopicId(new Set([...added, ...batches.keys()]), (from) => ({
         partitionIndex: from.partition,
-        acknowledgementBatches: toBatches(carried?.get(from) ?? []),
+        acknowledgementBatches: batches.get(from) ?? [],
+        ...(isQueue && added.has(from) && { claimsLeases: true, heldOffsets: from.heldOffsets }),
       })),
       forgottenTopicsData: byTopicId(forgotten, ({ partition }) => partition),
     });
   }
 
-  async #handleFetchResponse(response: ShareFetchResponse, sentAtMs: number): Promise<FetchResult> {
-    this.#held.lockMs = response.acquisitionLockTimeoutMs;
-    this.#measure(response, sentAtMs);
-    const { attemptLimit, maxReleaseDelayMs } = response;
-    // A broker that counts only failed attempts charges nothing for a prefetched record.
-    this.#prefetch.deliveryLimit = attemptLimit > 0 ? Number.POSITIVE_INFINITY : response.prefetchDeliveryLimit;
-    if (attemptLimit > 0) this.#options.taker.onLimits({ maxDeliveries: attemptLimit, maxReleaseDelayMs });
+  /** @returns whether the response has new records */
+  async #onFetched(response: ShareFetchResponse, sentAtMs: number): Promise<boolean> {
+    const { taker, clock, connection } = this.#options;
+    const { acquisitionLockTimeoutMs, attemptLimit, maxReleaseDelayMs, hasLeases } = response;
+    const leaseMs = acquisitionLockTimeoutMs || 30_000;
+    const durationMs = clock.monotonicMs() - sentAtMs;
+    this.#takesBack = attemptLimit > 0;
+    if (attemptLimit > 0) taker.onLimit(attemptLimit);
+    const leader = { leaseMs, takesBack: this.#takesBack, hasLeases, maxReleaseDelayMs };
     const deliveries: Delivery[] = [];
-    let isHealthy = true;
-    for (const { topicId, partitions } of response.responses) {
-      for (const each of partitions) {
-        const from = this.#find(topicId, each.partitionIndex);
-        if (from === undefined) continue;
-        if (each.errorCode !== 0) {
-          isHealthy = false;
-          this.#refuse(from, each);
-        }
-        if (each.removedRecords > 0) this.#options.taker.onRemoved(from, each.removedRecords);
-        await this.#read(from, each, sentAtMs, deliveries);
-      }
-    }
-    // If the connection has closed while a codec was loaded, the locks are gone, and no acknowledgement would get a result.
-    if (this.#options.connection.isClosed) return { isHealthy, hasRecords: false };
-    this.#hasResponded = true;
-    this.#waitMs = deliveries.length > 0 ? minWaitMs : Math.min(this.#waitMs * 2, maxWaitMs);
-    this.#prefetch.onFetched(deliveries, this.#fetched.size);
-    const added = deliveries.filter((delivery) => !this.#mergeWithEarlier(delivery));
-    this.#known.endFetch();
-    for (const delivery of added) this.#held.add(delivery);
-    // After a long stall the locks have expired, and the jobs may have been cancelled since.
-    const isStale = this.#isQueue && added[0] !== undefined && !this.#held.isLocked(added[0]);
-    if (isStale) for (const delivery of added) delivery.handBack();
-    else this.#options.taker.onDeliveries(added);
-    return { isHealthy, hasRecords: added.length > 0 };
-  }
-
-  #measure({ responses }: ShareFetchResponse, sentAtMs: number): void {
     let bytes = 0;
-    for (const { partitions } of responses) for (const { records } of partitions) bytes += records?.length ?? 0;
-    const durationMs = this.#options.clock.monotonicMs() - sentAtMs;
-    this.#responseSize.onResponse(bytes, durationMs, maxWaitMs + this.#held.lockMs * transferShare);
-  }
-
-  /**
-   * Handles a record that returns because its lock has expired unnoticed. The broker has counted another delivery,
-   * which may be the last. @returns false if the record has to be processed
-   */
-  #mergeWithEarlier(delivery: Delivery): boolean {
-    const known = this.#known.add(delivery);
-    if (known === undefined) return false;
-    if (known.settledAs === acknowledgeTypes.release) {
-      // The delayed release would end this delivery, which no handler has seen.
-      this.#held.remove(known);
-      this.#known.forget(known);
-      this.#known.add(delivery);
-      return false;
+    let isHealthy = true;
+    for (const from of this.#fetched) {
+      const found = find(response.responses, from);
+      const { errorCode = 0, errorMessage = null, removedRecords = 0 } = found ?? {};
+      isHealthy &&= errorCode === 0;
+      if (errorCode !== 0) this.#onPartitionError(from, errorCode, errorMessage);
+      if (removedRecords > 0) taker.onRemoved(from, removedRecords);
+      if (from.session !== this) continue;
+      from.leader = leader;
+      bytes += found?.records?.length ?? 0;
+      if (found?.acquiredRecords.length) await this.#read(from, found, sentAtMs, deliveries);
     }
-    if (known.settledAs === acknowledgeTypes.accept) this.#add(delivery, acknowledgeTypes.accept, () => {});
-    else {
-      known.deliveryCount = delivery.deliveryCount;
-      this.#held.renewed(known, delivery.lockedAtMs);
-    }
-    return true;
+    this.#isHealthy = isHealthy;
+    this.#responseSize.onResponse(bytes, durationMs, maxWaitMs + leaseMs * transferShare);
+    this.#waitMs = deliveries.length > 0 ? minWaitMs : Math.min(this.#waitMs * 2, maxWaitMs);
+    // Another session has claimed the partition's leases without these, or they have ended with the connection.
+    const added = deliveries.filter(
+      (each) => each.from.session === this && !connection.isClosed && each.from.receive(each),
+    );
+    taker.onDeliveries(added);
+    if (isHealthy) taker.onFetched(this.#fetched);
+    return added.length > 0;
   }
 
-  #find(topicId: string, partition: number): SharedPartition | undefined {
-    for (const each of this.#fetched) if (each.partition === partition && each.topicId === topicId) return each;
-    return undefined;
-  }
-
-  async #read(
-    from: SharedPartition,
-    { records, acquiredRecords }: PartitionResponse,
-    lockedAtMs: number,
-    deliveries: Delivery[],
-  ): Promise<void> {
-    await readAcquiredRecords(records ?? new Uint8Array(), acquiredRecords, this.#options, {
-      onRecord: (record, deliveryCount, crashes) =>
-        deliveries.push(new Delivery(from, record, { deliveryCount, crashes, lockedAtMs, acknowledger: this })),
-      onGap: (gap) => this.#sender.add(from, { ...gap, type: acknowledgeTypes.gap }),
-      onMissing: (missing) => this.#sender.add(from, { ...missing, type: acknowledgeTypes.release }),
+  async #read(from: LeasedPartition, found: PartitionResponse, sentAtMs: number, into: Delivery[]): Promise<void> {
+    const { taker, isQueue } = this.#options;
+    await readAcquiredRecords(found.records ?? new Uint8Array(), found.acquiredRecords, this.#options, {
+      onRecord: (record, range) => into.push(new Delivery(from, record, range, sentAtMs)),
+      onGap: (gap) => from.add({ ...gap, type: acknowledgeTypes.gap }),
+      onMissing: (missing) => from.add({ ...missing, type: acknowledgeTypes.release }),
       onUnreadable: (range) => {
-        // Otherwise the lock would expire without counting, and the records would never reach the limit.
-        if (this.prefetchDeliveryLimit === Number.POSITIVE_INFINITY)
-          this.#sender.add(from, { ...range, type: acknowledgeTypes.renew, runsAlone: true });
+        // The expiry of their leases would use no attempt, so they would never reach the limit.
+        if (from.canHandBack && !isQueue)
+          from.add({ ...range, type: acknowledgeTypes.release, releaseDelayMs: from.leader.leaseMs });
       },
       onCorrupt: (offset, reason) => {
         const cause = corruptBatchError(from, offset, reason);
-        this.#options.taker.onFailure(new ShareError('SHARE_BROKER_FAILED', cause.message, { cause }));
+        taker.onFailure(new ShareError('SHARE_BROKER_FAILED', cause.message, { cause }));
       },
     });
   }
-
-  #refuse(from: SharedPartition, { errorCode, errorMessage }: PartitionResponse): void {
-    const error = partitionError(from, errorCode, errorMessage);
-    if (!error.retriable) throw error;
-    if (isMovedLeader(errorCode)) this.#drop(error, from);
-    this.#options.taker.onFailure(error);
-  }
-
-  /** Closes the connection, since the state of the session is unknown. */
-  #fail(thrown: unknown): void {
-    const { connection } = this.#options;
-    const message = `${connection.address}: ${toError(thrown).message}`;
-    const error = toShareError(thrown);
-    this.#failure ??=
-      error instanceof ShareError ? error : new ShareError('SHARE_BROKER_FAILED', message, { cause: thrown });
-    connection.close();
-  }
-
-  #drop(error: ShareError, partition?: SharedPartition): void {
-    const dropped = this.#held.drain(partition);
-    for (const delivery of dropped) this.#known.forget(delivery);
-    if (dropped.length > 0) this.#options.taker.onLost(dropped, error);
-  }
 }
 
-function lockLost(): ShareError {
-  return new ShareError('SHARE_LOCK_LOST', 'the record is no longer locked for this consumer');
+function batchesOf(all: readonly Outgoing[]): Map<LeasedPartition, ReturnType<typeof toBatches>> {
+  return new Map(all.map(({ partition, acknowledgements }) => [partition, toBatches(acknowledgements)]));
+}
+
+function find<Response extends { readonly partitionIndex: number }>(
+  topics: readonly { readonly topicId: string; readonly partitions: readonly Response[] }[],
+  from: LeasedPartition,
+): Response | undefined {
+  for (const { topicId, partitions } of topics) {
+    const found = topicId === from.topicId && partitions.find((each) => each.partitionIndex === from.partition);
+    if (found) return found;
+  }
+  return undefined;
 }

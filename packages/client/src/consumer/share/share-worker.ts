@@ -1,13 +1,13 @@
-import { type Clock, defer, delay } from '@streambus/runtime';
+import { type Clock, defer } from '@streambus/runtime';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
+import { NonRetryableError } from '../../support/errors/handler-errors.ts';
 import { type Delivery, keyOf, type SharedPartition } from './delivery.ts';
 import { ErrorReports } from './error-reports.ts';
 import { GroupReader } from './group-reader.ts';
 import type { QueueMembership, StartSetting } from './group-settings.ts';
-import { Quarantine } from './quarantine.ts';
+import { LegacySuspects } from './legacy.ts';
 import { RecordStore } from './record-store.ts';
 import { ShareError } from './share-error.ts';
-import { UnconfirmedWork } from './unconfirmed-work.ts';
 
 export interface ShareWorkerOptions {
   readonly link: ClusterLink;
@@ -18,8 +18,7 @@ export interface ShareWorkerOptions {
   readonly queue?: QueueMembership;
   readonly checkCrcs: boolean | undefined;
   readonly prefetch: boolean | undefined;
-  /** The attempts after which a record becomes a dead letter; undefined without a dead-letter topic. */
-  readonly maxAttempts?: number | undefined;
+  readonly maxCrashes?: number | undefined;
   /** Receives the errors that do not stop the worker. */
   onError(error: ShareError): void;
   /** Called whenever the worker has been assigned partitions. */
@@ -31,13 +30,7 @@ export interface ShareWorkerOptions {
 /** A fetch returns within half a second unless its broker hangs. */
 const lastFetchMs = 2000;
 
-const quarantines = new WeakMap<ClusterLink, Quarantine>();
-
-function quarantineOf(link: ClusterLink): Quarantine {
-  const quarantine = quarantines.get(link) ?? new Quarantine(link.ports.clock, link.ports.random);
-  quarantines.set(link, quarantine);
-  return quarantine;
-}
+const defaultMaxCrashes = 3;
 
 /** The share group member behind `work` and `ShareConsumer`. It hands out records and handles shutdown. */
 export class ShareWorker {
@@ -51,38 +44,35 @@ export class ShareWorker {
   readonly #reader: GroupReader;
   readonly #isPrefetchForced: boolean;
   readonly #isQueue: boolean;
-  readonly #maxAttempts: number | undefined;
+  readonly #maxCrashes: number;
   readonly #onAbandoned: ShareWorkerOptions['onAbandoned'];
   readonly #loops = new Set<Promise<void>>();
-  readonly #inProgress = new Set<Delivery>();
-  readonly #unconfirmed = new UnconfirmedWork();
-  /** Redeliveries whose earlier run has just ended. They wait for {@link next}, when that run has its acknowledgement. */
-  readonly #redeliveries: Delivery[] = [];
+  readonly #suspects = new LegacySuspects();
   readonly #abandoned = defer<void>();
   readonly #failed = defer<void>();
   #failure: Error | undefined;
   #drained: Promise<void> | undefined;
 
-  constructor({ link, onError, onAssigned, onAbandoned, maxAttempts, ...options }: ShareWorkerOptions) {
+  constructor({ link, onError, onAssigned, onAbandoned, ...options }: ShareWorkerOptions) {
     this.#clock = link.ports.clock;
-    this.#store = new RecordStore(this.#clock, quarantineOf(link), () => this.#reader.poke());
+    this.#store = new RecordStore(this.#clock);
     this.#isPrefetchForced = options.prefetch === true;
     this.#isQueue = options.queue !== undefined;
-    this.#maxAttempts = maxAttempts;
+    this.#maxCrashes = options.maxCrashes ?? defaultMaxCrashes;
     this.#onAbandoned = onAbandoned;
-    this.reports = new ErrorReports(link.ports, onError);
+    this.reports = new ErrorReports(link.ports, onError, options.queue?.idOf);
     this.#reader = new GroupReader({
       ...options,
       cluster: link,
       store: this.#store,
       reports: this.reports,
       onAssigned: () => onAssigned?.(),
-      onDeliveries: (records) => this.#store.add(records.filter((record) => !this.#deduplicate(record))),
-      onLost: (records, error) => this.#lose(records, error),
-      onUnacknowledged: (record, error) => {
-        this.#unconfirmed.add(record);
-        if (this.#drained !== undefined) this.#unacknowledged.set(keyOf(record), record.from);
-        this.reports.notAcknowledged(record, error);
+      maxCrashes: this.#maxCrashes,
+      onResult: (record, error) => {
+        if (error !== undefined) this.reports.notAcknowledged(record, error);
+        if (this.#drained === undefined) return;
+        if (error === undefined) this.#unacknowledged.delete(keyOf(record));
+        else this.#unacknowledged.set(keyOf(record), record.from);
       },
       onFatal: (error) => this.fail(error),
     });
@@ -150,21 +140,14 @@ export class ShareWorker {
   /** Resolves with the next record; undefined when the worker has stopped. */
   async next(): Promise<Delivery | undefined> {
     for (;;) {
-      const record = this.#resolveRedeliveries() ?? (await this.#take());
+      const taken = this.#store.take();
+      this.#reader.poke();
+      const record = taken instanceof Promise ? await taken : taken;
       if (record === undefined) return undefined;
-      // The loss of an earlier delivery may have been noticed only after this one had arrived.
-      if (record.isLost || this.#deduplicate(record)) {
-        this.#store.finish(record);
-        continue;
-      }
-      const mustRunAlone = record.isSuspect && !this.mustSkipHandler(record) && !this.mustHandBack(record);
-      if ((mustRunAlone && !(await record.startAlone())) || this.mustHandBack(record)) {
-        this.#store.finish(record);
-        record.handBack();
-        continue;
-      }
-      this.#inProgress.add(record);
-      return record;
+      const isAdmitted = !record.isSuspect || this.crashErrorOf(record) || (await this.#suspects.admit(record));
+      if (isAdmitted && record.isLocked && !this.mustHandBack(record)) return record;
+      this.#store.finish(record);
+      record.handBack();
     }
   }
 
@@ -173,34 +156,25 @@ export class ShareWorker {
     return this.#store.isSuspended && record.canHandBack;
   }
 
-  /**
-   * Whether a suspect becomes a dead letter at once: it has used up its attempts, or a crash in the handler would archive
-   * it without its dead letter. No crash counts against it then.
-   */
-  mustSkipHandler({ isSuspect, deliveryCount }: Delivery): boolean {
-    if (!isSuspect || this.#maxAttempts === undefined) return false;
-    const limit = this.reports.maxDeliveries ?? Number.POSITIVE_INFINITY;
-    return deliveryCount > this.#maxAttempts || deliveryCount >= limit;
+  /** Returns the error with which a record fails instead of running, because it has reached `maxCrashes`. */
+  crashErrorOf({ crashes }: Delivery): Error | undefined {
+    if (crashes < this.#maxCrashes) return undefined;
+    const error = new NonRetryableError(`the lease ended without a result in ${crashes} runs (maxCrashes)`);
+    return Object.defineProperty(error, 'name', { value: 'WorkerLost' });
   }
 
   /** Called when the application has finished with the record, which still has to be acknowledged. */
-  finish(record: Delivery, isProcessed: boolean): void {
+  finish(record: Delivery): void {
     this.#store.finish(record);
-    this.#inProgress.delete(record);
-    if (this.#drained !== undefined && isProcessed && !record.isSettled) this.#unacknowledged.delete(keyOf(record));
-    const held = this.#unconfirmed.finish(record, isProcessed);
-    if (held !== undefined) this.#redeliveries.push(...held);
   }
 
   /** Releases a record for redelivery after a delay. */
-  retry(record: Delivery, delayMs: number): Promise<void> {
-    return this.#postpone(record.retryLater({ delayMs }));
-  }
-
-  /** Hands back a finished record after a delay, or when the signal is aborted. */
-  async handBackLater(record: Delivery, delayMs: number, signal: AbortSignal): Promise<void> {
-    await this.#postpone(delay(this.#clock, delayMs, signal));
-    record.handBack();
+  async retry(record: Delivery, delayMs: number): Promise<void> {
+    const release = this.#store.postpone();
+    await record.retryLater({ delayMs }).catch(() => {});
+    release();
+    // Fetching was paused while too many records waited.
+    this.#reader.poke();
   }
 
   /** Stops fetching, and resolves when the records that the worker has are processed or abandoned. */
@@ -223,74 +197,22 @@ export class ShareWorker {
     return this.#reader.end(due);
   }
 
-  async #postpone(wait: Promise<void>): Promise<void> {
-    const release = this.#store.postpone();
-    await wait.catch(() => {});
-    release();
-    // Fetching was paused while too many records waited.
-    this.#reader.poke();
-  }
-
-  #take(): Promise<Delivery | undefined> {
-    const taken = this.#store.take();
-    this.#reader.poke();
-    return taken;
-  }
-
-  /**
-   * Accepts a redelivery that was already processed, and holds one whose earlier run is in progress. That one must not
-   * occupy a handler, because the run may be waiting for another record. @returns false if the record has to run
-   */
-  #deduplicate(record: Delivery): boolean {
-    if (this.#unconfirmed.hold(record)) return true;
-    if (!this.#unconfirmed.take(record)) return false;
-    this.#unacknowledged.delete(keyOf(record));
-    void record.accept();
-    return true;
-  }
-
-  /**
-   * Hands back the redeliveries whose earlier run has failed, because their queue may have been paused since.
-   *
-   * @returns one that cannot be handed back, and so takes the place of that run
-   */
-  #resolveRedeliveries(): Delivery | undefined {
-    for (let record = this.#redeliveries.pop(); record !== undefined; record = this.#redeliveries.pop()) {
-      if (record.isLost || this.#deduplicate(record)) continue;
-      if (!record.canHandBack) return record;
-      record.handBack();
-    }
-    return undefined;
-  }
-
   async #drain(): Promise<void> {
     // There may be too many prefetched records to wait for, and they cannot be handed back.
     if (this.#isPrefetchForced) this.#store.close();
     else this.#store.drain();
-    this.#reader.hurry();
+    this.#reader.beginClosing();
     const timer = this.#clock.setTimer(lastFetchMs, () => this.#store.close());
     await Promise.race([Promise.all(this.#loops), this.#abandoned.promise]);
     timer.cancel();
     this.#store.close();
     const error = new ShareError('SHARE_STOPPED', 'the consumer was stopped');
-    for (const record of this.#inProgress) {
+    for (const record of this.#store.inProgress) {
       this.unfinished.add(record.from);
       this.#onAbandoned?.(record, error);
       // The handler has timed out, which counts as an attempt. But a deployment must never make a job fail.
       if (this.#isQueue) record.handBack();
       else void record.release();
-      record.lose(error);
-      this.#redeliveries.push(...(this.#unconfirmed.finish(record, false) ?? []));
-    }
-    for (let left = this.#resolveRedeliveries(); left !== undefined; left = this.#resolveRedeliveries())
-      void left.release();
-    this.#store.finishAll();
-  }
-
-  /** Handles records that lost their locks while in progress. */
-  #lose(records: readonly Delivery[], error: ShareError): void {
-    for (const record of records) {
-      if (this.#inProgress.has(record)) this.#unconfirmed.addRunning(record);
       record.lose(error);
     }
   }

@@ -19,6 +19,8 @@ export interface WorkOptions extends HandlerOptions, Pick<RunOptions, 'onError' 
    * transactions. Default false: sets it to `read_committed` unless the group has the setting, and warns if it cannot.
    */
   readonly uncommitted?: boolean | undefined;
+  /** A record fails with `WorkerLost` when this many workers have crashed while they had it: 1 to 100. Default 3. */
+  readonly maxCrashes?: number | undefined;
   /** The number of records processed concurrently, in no particular order. Default 1. */
   readonly concurrency?: number | undefined;
   /**

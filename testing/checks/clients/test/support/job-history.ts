@@ -1,5 +1,7 @@
 import { type JobPlan, queueOptions } from '../../src/job-plan.ts';
 
+const maxCrashes = 3;
+
 /** What a test has done with a job. */
 export interface SentJob {
   readonly plan: JobPlan;
@@ -46,8 +48,8 @@ export function violationsOf(job: SentJob, events: readonly HandlerEvent[], isLi
       succeeded.length === 0 && !isListedAsFailed && !isCancelled && !mayBeCancelled,
       'has neither succeeded nor is it listed as failed',
     ],
-    [isListedAsFailed && threw.length + died < queueOptions.attempts, 'has failed with attempts left'],
-    [began.some(({ attempt }) => attempt > threw.length + died + 1), 'has used an attempt that did not fail'],
+    [isListedAsFailed && threw.length < queueOptions.attempts && died < maxCrashes, 'has failed with attempts left'],
+    [began.some(({ attempt }) => attempt > threw.length + 1), 'has used an attempt that did not fail'],
     [began.some((event) => event.atMs < job.dueMs || skipsBackoff(event)), 'ran early'],
     [isCancelled && (isListedAsFailed || began.some(({ atMs }) => atMs > cancelledMs)), 'ran after it was cancelled'],
   ];

@@ -1,0 +1,74 @@
+import { jobLeaseHeader } from '@streambus/kafka';
+import { expect, it } from 'vitest';
+import { accept, createWorld, lockMs, renew, type World } from './world.ts';
+
+async function statesOf(world: World): Promise<string[]> {
+  return (await world.clock.until(world.list())).map(({ state }) => state);
+}
+
+async function acknowledge(world: World, offset: number, type: number): Promise<string | undefined> {
+  const share = await world.clock.until(world.share());
+  const one = { firstOffset: offset, lastOffset: offset, acknowledgeTypes: [type] };
+  const error = share.deliveries.acknowledge('worker', [one], world.clock.monotonicMs());
+  await world.clock.until(share.changed());
+  return error;
+}
+
+it('a new leader honors leases, shows their worker, and takes back those that the worker does not claim', async () => {
+  await using world = await createWorld(1);
+  const { clock } = world;
+  await clock.until(world.add([{ value: 'received', id: 'a' }, { value: 'never received' }]));
+  const startedMs = clock.wallTimeMs();
+  await clock.until(world.fetch('worker', 2, { clientId: 'mailer 1' }));
+  await clock.advance(lockMs - 1000);
+  world.failOver();
+  await clock.advance(lockMs - 1000);
+  expect(await clock.until(world.fetch('other', 2))).toEqual([]);
+  const { key, value } = (await clock.until(world.request('get', { id: 'a' }))).jobs?.[0]?.headers.at(-1) ?? {};
+  const [time, ...name] = String(value).split(' ');
+  expect([key, name.join(' ')]).toEqual([jobLeaseHeader, 'mailer 1']);
+  expect(Number(time) - startedMs).toBeLessThan(50);
+
+  (await world.share()).claim?.('worker', [0], clock.monotonicMs());
+  await clock.advance(lockMs - 1000);
+  expect(await statesOf(world)).toEqual(['active', 'waiting']);
+  // The second result is repeated after a lost response.
+  expect([await acknowledge(world, 0, accept), await acknowledge(world, 0, accept)]).toEqual([undefined, undefined]);
+  expect(await acknowledge(world, 1, accept)).toBe('INVALID_RECORD_STATE');
+});
+
+it('a job returns 5 s and a growing delay after each crash, and fails at maxCrashes, across failovers', async () => {
+  await using world = await createWorld(1);
+  const { clock } = world;
+  await clock.until(world.add([{ value: 'poison', id: 'a' }]));
+  const crash = async (): Promise<void> => {
+    expect(await clock.until(world.fetch('worker', 1))).toMatchObject([{ attempt: 1 }]);
+    await clock.until(world.lose('worker', 'crashed'));
+    await clock.advance(4900);
+    expect(await statesOf(world)).toEqual(['active']);
+    await clock.advance(200);
+  };
+  for (const longestMs of [5000, 60_000]) {
+    await crash();
+    world.failOver();
+    await clock.advance(longestMs / 5 - 300);
+    expect(await statesOf(world)).toEqual(['delayed']);
+    await clock.advance(longestMs);
+  }
+  await crash();
+  const error = expect.stringContaining('in 3 of its runs');
+  expect(await clock.until(world.list())).toMatchObject([{ state: 'failed', attempts: 0, error }]);
+  await clock.until(world.request('retry', { id: 'a' }));
+  await crash();
+  expect(await statesOf(world)).toEqual(['delayed']);
+});
+
+it('a worker that has begun to close causes no crash', async () => {
+  await using world = await createWorld(1);
+  const { clock } = world;
+  await clock.until(world.add([{ value: 'closing' }, { value: 'crashed' }]));
+  const [job] = await clock.until(world.fetch('worker', 2, { maxCrashes: 1 }));
+  await clock.until(Promise.resolve(job?.acknowledge(renew, { isClosing: true })));
+  await clock.advance(lockMs + 100);
+  expect(await statesOf(world)).toEqual(['waiting', 'failed']);
+});

@@ -1,0 +1,166 @@
+import { defaultGroupSettings } from '@streambus/coordinator';
+import { createMemoryShareStateStore } from '@streambus/coordinator/testing';
+import { createTopicMeters, shareFetchHandlers } from '@streambus/handlers';
+import {
+  type Api,
+  apiByKey,
+  apis,
+  apiVersionsRows,
+  decodeRequest,
+  decodeRequestHeader,
+  encodeResponse,
+  errorCodes,
+  type ResponseInputOf,
+  type ShareFetchResponseInput,
+} from '@streambus/kafka';
+import { latestMetadataLevel } from '@streambus/metadata';
+import { delay } from '@streambus/runtime';
+import type { World } from '../world.ts';
+
+const topicId = '00000000-0000-4000-8000-000000000001';
+const host = '127.0.0.1';
+const served = [
+  ...[apis.apiVersions, apis.metadata, apis.findCoordinator, apis.describeConfigs],
+  ...[apis.shareGroupHeartbeat, apis.shareFetch, apis.shareAcknowledge],
+];
+const share = { ...defaultGroupSettings.share, autoOffsetReset: 'earliest' };
+
+/** The broker's end of a connection. */
+export interface Peer {
+  readonly name: string;
+  readonly closed: AbortController;
+  respond(chunks: readonly Uint8Array[]): void;
+}
+
+interface Broker {
+  readonly stopping: AbortController;
+  readonly handlers: ReturnType<typeof shareFetchHandlers>;
+  readonly peers: Set<Peer>;
+}
+
+/**
+ * Two brokers, whose port is their id, with the real share handlers over the world's partition. The group `jobs` gets
+ * it from the queue service, and any other as an ordinary topic. Metadata and heartbeats are canned.
+ */
+export class Brokers {
+  readonly addresses = [`${host}:1`, `${host}:2`];
+  /** The process to which each offset was last leased. */
+  readonly owners = new Map<number, string>();
+  leader = 1;
+  /** The error of every heartbeat. */
+  groupError = 0;
+  readonly #world: World;
+  readonly #store = createMemoryShareStateStore();
+  readonly #running = new Map<number, Broker>();
+
+  constructor(world: World) {
+    this.#world = world;
+    void this.#store.initialize({ groupId: 'workers', topicId, partition: 0 }, { stateEpoch: 0, startOffset: 0 });
+    for (const id of [1, 2]) this.start(id);
+  }
+
+  start(id: number): void {
+    const world = this.#world;
+    const stopping = new AbortController();
+    const state = {
+      topics: new Map([['jobs', { partitions: [] }]]),
+      brokers: new Map(),
+      featureLevels: new Map([['streambus.metadata', latestMetadataLevel]]),
+      topicNamesById: new Map([[topicId, 'jobs']]),
+    };
+    const store = this.#store;
+    const services = {
+      ...{ clock: world.clock, random: world.random, logger: world.logger, stopping: stopping.signal },
+      authorizer: { allows: () => true },
+      config: { fetchMaxBytes: 1 << 20, groupShareMaxShareSessions: 100 },
+      store: { state, read: async () => state },
+      partitions: {
+        lookup: () => ({ kind: this.leader === id ? 'leading' : 'notLeading', partition: world.partition }),
+      },
+      meters: createTopicMeters(),
+      groupSettings: () => ({ share }),
+      shareHooks: { find: (groupId: string) => (groupId === 'jobs' ? world.find() : undefined) },
+      shareState: {
+        read: (...parameters: Parameters<typeof store.read>) => store.read(...parameters),
+        write: (...parameters: Parameters<typeof store.write>) =>
+          world.diskDelay().then(() => store.write(...parameters)),
+      },
+    };
+    const handlers = shareFetchHandlers(services as unknown as Parameters<typeof shareFetchHandlers>[0]);
+    this.#running.set(id, { stopping, handlers, peers: new Set() });
+  }
+
+  stop(id: number): void {
+    this.#running.get(id)?.stopping.abort();
+    for (const { closed } of this.#running.get(id)?.peers ?? []) closed.abort();
+    this.#running.delete(id);
+  }
+
+  elect(id: number): void {
+    this.leader = id;
+    this.#world.failOver();
+  }
+
+  resetConnections(): void {
+    for (const { peers } of this.#running.values()) for (const { closed } of peers) closed.abort();
+  }
+
+  /** @returns the function that takes the connection's requests; undefined if the broker is down */
+  accept(id: number, peer: Peer): ((frame: Uint8Array) => void) | undefined {
+    const broker = this.#running.get(id);
+    if (broker === undefined) return undefined;
+    broker.peers.add(peer);
+    let last = Promise.resolve();
+    let hurry = new AbortController();
+    return (frame) => {
+      hurry.abort();
+      hurry = new AbortController();
+      const { signal } = hurry;
+      last = last.then(() => (peer.closed.signal.aborted ? undefined : this.#serve(broker, peer, frame, signal)));
+    };
+  }
+
+  async #serve({ handlers }: Broker, peer: Peer, frame: Uint8Array, hurry: AbortSignal): Promise<void> {
+    const { apiKey, apiVersion, correlationId, bodyStart } = decodeRequestHeader(frame);
+    const api = apiByKey(apiKey) as Api;
+    const context = {
+      signal: peer.closed.signal,
+      clientId: peer.name,
+      onHurry: (listener: () => void) => (hurry.aborted ? listener() : hurry.addEventListener('abort', listener)),
+      answerMemory: { reserve: (bytes: number) => bytes, release() {} },
+    };
+    const request = decodeRequest(api, apiVersion, frame, bodyStart);
+    const handler = handlers.find((each) => each.api === api);
+    const response = (await handler?.handle(request as never, context as never)) ?? this.#canned(api);
+    if (api === apis.shareFetch) this.#noteOwner(peer.name, response as ShareFetchResponseInput);
+    await delay(this.#world.clock, 0);
+    const full = { throttleTimeMs: 0, errorCode: 0, ...response } as ResponseInputOf<Api>;
+    peer.respond(encodeResponse(api, apiVersion, correlationId, full));
+  }
+
+  #noteOwner(name: string, { responses }: ShareFetchResponseInput): void {
+    for (const { firstOffset, lastOffset } of responses[0]?.partitions[0]?.acquiredRecords ?? [])
+      for (let offset = firstOffset; offset <= lastOffset; offset++) this.owners.set(offset, name);
+  }
+
+  #canned(api: Api): object {
+    const brokers = [...this.#running.keys()].map((id) => ({ nodeId: id, host, port: id }));
+    if (api === apis.apiVersions) return { apiKeys: apiVersionsRows(served) };
+    if (api === apis.findCoordinator)
+      return { coordinators: ['jobs', 'workers'].map((key) => ({ key, errorCode: 0, ...brokers[0] })) };
+    if (api === apis.describeConfigs)
+      return { results: [{ errorCode: errorCodes.GROUP_AUTHORIZATION_FAILED, ...group }] };
+    if (api === apis.shareGroupHeartbeat) {
+      const assignment = { topicPartitions: [{ topicId, partitions: [0] }] };
+      return { errorCode: this.groupError, memberId: null, memberEpoch: 1, heartbeatIntervalMs: 5000, assignment };
+    }
+    const leaderId = this.#running.has(this.leader) ? this.leader : -1;
+    const replicas = { replicaNodes: [1, 2], isrNodes: [1, 2], offlineReplicas: [] };
+    const { leaderEpoch } = this.#world.partition;
+    const partitions = [{ errorCode: 0, partitionIndex: 0, leaderId, leaderEpoch, ...replicas }];
+    const topics = [{ errorCode: 0, name: 'jobs', topicId, isQueue: true, partitions }];
+    return { clusterId: 'simulated', controllerId: 1, brokers, topics };
+  }
+}
+
+const group = { errorMessage: null, resourceType: 32, resourceName: 'workers', configs: [] };

@@ -1,0 +1,219 @@
+/** The rules that hold for every lease and every delay, with the real client and share handlers, in virtual time. */
+import { errorCodes } from '@streambus/kafka';
+import { delay } from '@streambus/runtime';
+import { beforeAll, expect, it, vi } from 'vitest';
+import { createWorld, lockMs, type World } from '../world.ts';
+import { Brokers } from './brokers.ts';
+import { type Way, WorkerProcess, ways } from './worker-process.ts';
+
+const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
+const seeds = Array.from({ length: Number(process.env['WORKER_FAULT_SEEDS'] ?? 60) }, (_, index) => firstSeed + index);
+
+beforeAll(() => void vi.spyOn(process, 'emitWarning').mockImplementation(() => {}));
+
+/** Segments are large, so that no job is moved to another offset. */
+const open = (seed: number) => createWorld(seed, {}, { segmentBytes: 2 ** 26 });
+
+/** Workers, and what their handlers have done. */
+class Run {
+  readonly brokers: Brokers;
+  readonly processes: WorkerProcess[] = [];
+  readonly done = new Set<number>();
+  readonly violations: string[] = [];
+  starts = 0;
+  /** Whether handlers stop when their signal is aborted. */
+  obeysSignal = false;
+  latencyMs = 1;
+  durationOf = (_offset: number, _process: WorkerProcess): number => 1000;
+  readonly #running = new Map<number, { readonly process: WorkerProcess; readonly signal: AbortSignal }>();
+  readonly world: World;
+  readonly #way: Way;
+  readonly #concurrency: number;
+
+  constructor(world: World, way: Way, concurrency: number) {
+    this.world = world;
+    this.#way = way;
+    this.#concurrency = concurrency;
+    this.brokers = new Brokers(world);
+  }
+
+  /** The value of each job is its offset. */
+  async add(count: number): Promise<void> {
+    await this.world.clock.until(this.world.add(Array.from({ length: count }, (_, at) => ({ value: `${at}` }))));
+  }
+
+  spawn() {
+    const process = new WorkerProcess(`worker ${this.processes.length}`, this.world, this.brokers);
+    process.latencyMs = this.latencyMs;
+    this.processes.push(process);
+    const close = process.work(this.#way, this.#concurrency, async (offset, context) => {
+      if (process.isFrozen) return await new Promise(() => {});
+      const signal = this.obeysSignal ? context.signal : undefined;
+      this.#checkStart(offset, process, signal);
+      await delay(process.clock, this.durationOf(offset, process), signal).catch(() => {});
+      if (this.#running.get(offset)?.signal === signal) this.#running.delete(offset);
+      if (!signal?.aborted) this.done.add(offset);
+    });
+    return { process, close };
+  }
+
+  async advanceUntil(isOver: () => boolean, limitMs: number): Promise<void> {
+    for (let ms = 0; ms < limitMs && !isOver(); ms += 500) await this.world.clock.advance(500);
+  }
+
+  #checkStart(offset: number, process: WorkerProcess, signal: AbortSignal | undefined): void {
+    this.starts++;
+    const at = `${process.name} starts ${offset} at ${this.world.clock.monotonicMs()} ms`;
+    if (this.brokers.owners.get(offset) !== process.name) this.violations.push(`${at} without its lease`);
+    const other = this.#running.get(offset);
+    if (other?.signal.aborted === false && !other.process.isFrozen)
+      this.violations.push(`${at}, and the signal of ${other.process.name} is not aborted`);
+    if (signal !== undefined) this.#running.set(offset, { process, signal });
+  }
+}
+
+type Fault = (run: Run, victim: ReturnType<Run['spawn']>, durationMs: number) => unknown;
+
+/** These repeat no job of a queue. */
+const planned: Record<string, Fault> = {
+  async 'a worker restarts'(run, { close }) {
+    run.spawn();
+    await run.world.clock.until(close());
+  },
+  'the connections are reset': ({ brokers }) => brokers.resetConnections(),
+  'the leader moves': ({ brokers, world }) => brokers.elect(1 + world.random.below(2)),
+  async 'the brokers restart'({ brokers, world: { clock, random } }) {
+    for (const id of [1, 2]) {
+      const movesFirst = random.below(2) === 0;
+      if (movesFirst) brokers.elect(3 - id);
+      await clock.advance(random.below(20));
+      brokers.stop(id);
+      await clock.advance(random.below(12_000));
+      brokers.start(id);
+      if (brokers.leader === id) brokers.elect(id);
+      await clock.advance(3000 + random.below(3000));
+    }
+  },
+};
+
+const unplanned: Record<string, Fault> = {
+  async 'a worker freezes'({ world }, { process }, durationMs) {
+    process.freeze();
+    await world.clock.advance(durationMs);
+    process.thaw();
+  },
+  async 'a worker is cut off'({ world }, { process }, durationMs) {
+    process.isCutOff = true;
+    await world.clock.advance(durationMs);
+    process.isCutOff = false;
+    process.resetConnections();
+  },
+  'a worker is killed'(run, { process }) {
+    process.kill();
+    run.spawn();
+  },
+  async 'a link is slow'({ world, latencyMs }, { process }, durationMs) {
+    process.latencyMs = 1000 + world.random.below(Math.min(durationMs, 40_000));
+    await world.clock.advance(durationMs);
+    const lastMs = process.latencyMs;
+    process.latencyMs = latencyMs;
+    await world.clock.advance(lastMs);
+  },
+  async 'the disk hangs'({ world }, _, durationMs) {
+    world.hangDisk(durationMs);
+    await world.clock.advance(durationMs);
+  },
+};
+
+const faults = Object.entries({ ...planned, ...unplanned });
+const cases = seeds.map((seed) => {
+  const [name, fault] = faults[Math.floor(seed / ways.length) % faults.length] as [string, Fault];
+  return [ways[seed % ways.length] as Way, name, seed, fault] as const;
+});
+
+it.each(cases)('%s has one owner and catches up when %s (TEST_SEED=%i)', async (way, name, seed, fault) => {
+  await using world = await open(seed);
+  const { clock, random } = world;
+  const pick = (...values: number[]): number => values[random.below(values.length)] as number;
+  const [concurrency, workers] = [pick(2, 10, 200), pick(1, 2)];
+  const run = new Run(world, way, concurrency);
+  run.obeysSignal = random.below(2) === 0;
+  run.latencyMs = pick(1, 20, 200);
+  const longMs = name in planned ? pick(1000, 45_000) : 1000;
+  run.durationOf = (offset) => (offset === 0 ? longMs : 500 + 250 * (offset % 3));
+  const count = 4 * concurrency * workers;
+  await run.add(count);
+  const victim = run.spawn();
+  if (workers === 2) run.spawn();
+  await run.advanceUntil(() => run.starts > 0, 10_000);
+  await clock.advance(random.below(1500));
+
+  await fault(run, victim, 1000 + random.below(119_000));
+  const rounds = Math.ceil((count - run.done.size) / (concurrency * workers));
+  const workMs = rounds * (1000 + 2 * run.latencyMs) + (run.done.has(0) ? 0 : longMs);
+  await run.advanceUntil(() => run.done.size === count, 2 * workMs + lockMs);
+  expect(run.done.size, 'jobs done within twice their work and a lease').toBe(count);
+  expect(run.violations).toEqual([]);
+  if (name === 'a worker restarts' || (way === 'queue.work' && name in planned))
+    expect(run.starts, 'starts').toBe(count);
+  if (way === 'queue.work') {
+    // Results that were held up may follow.
+    await run.advanceUntil(
+      () => Object.values(world.figures()[0]?.counts ?? [1]).every((each) => each === 0),
+      2 * lockMs,
+    );
+    expect(await clock.until(world.list())).toEqual([]);
+  }
+  for (const process of run.processes) process.kill();
+});
+
+it.each(ways)('%s fails a record after three crashes, and none of its neighbors', async (way) => {
+  await using world = await open(firstSeed);
+  const run = new Run(world, way, 10);
+  await run.add(200);
+  run.durationOf = (offset, process) => {
+    if (offset !== 100) return 5;
+    process.kill();
+    // As late as the backoff of a supervisor.
+    world.clock.setTimer(10_000, () => run.spawn());
+    return 0;
+  };
+  run.spawn();
+  const errors = () => run.processes.flatMap((process) => process.errors).map(String);
+  await run.advanceUntil(
+    () => run.done.size === 199 && (world.figures()[0]?.counts.failed ?? 0) + errors().length > 0,
+    600_000,
+  );
+  expect([run.processes.filter(({ isFrozen }) => isFrozen).length, run.done.size]).toEqual([3, 199]);
+  if (way === 'queue.work')
+    expect(await world.clock.until(world.list())).toMatchObject([{ value: '100', state: 'failed' }]);
+  else expect(errors()).toEqual([expect.stringContaining('in 3 runs')]);
+});
+
+it('a worker that is killed while it closes causes no crash', async () => {
+  await using world = await open(firstSeed);
+  const run = new Run(world, 'queue.work', 1);
+  await run.add(1);
+  run.durationOf = () => 3_600_000;
+  for (let deployments = 1; deployments <= 5; deployments++) {
+    const { process, close } = run.spawn();
+    await run.advanceUntil(() => run.starts === deployments, 7000);
+    void close();
+    await world.clock.advance(10_000);
+    process.kill();
+  }
+  expect(run.starts).toBe(5);
+});
+
+it.each(['GROUP_ID_NOT_FOUND', 'GROUP_MAX_SIZE_REACHED'] as const)(
+  'the worker of a queue runs although its group responds with %s',
+  async (error) => {
+    await using world = await open(firstSeed);
+    const run = new Run(world, 'queue.work', 1);
+    run.brokers.groupError = errorCodes[error];
+    await run.add(10);
+    run.spawn();
+    await run.advanceUntil(() => run.done.size === 10, 20_000);
+    expect(run.done.size).toBe(10);
+  },
+);
