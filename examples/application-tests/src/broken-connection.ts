@@ -17,7 +17,7 @@ export const brokenConnection = example<ProducerConfig, TestBroker>({
     const producer = createKafka(broker.bootstrap).producer(config);
     await producer.connect();
     try {
-      const slow = await broker.delayAnswers('Produce', 60_000, { topic: orders.name });
+      const slow = await broker.delayResponses('Produce', 60_000, { topic: orders.name });
       const taken = producer.send({ topic: orders.name, messages: [{ value: 'two coffees' }] });
       taken.catch(() => {});
       await slow.done;

@@ -5,7 +5,7 @@ import { createKafka } from './clients.ts';
 import { example } from './example.ts';
 
 export const repeatedSend = example<(kafka: Kafka) => Producer, TestBroker>({
-  title: 'a payment is stored once when the response is lost (loseAnswers)',
+  title: 'a payment is stored once when the response is lost (loseResponses)',
 
   right: (kafka) => kafka.producer({ idempotent: true, maxInFlightRequests: 1 }),
 
@@ -17,7 +17,7 @@ export const repeatedSend = example<(kafka: Kafka) => Producer, TestBroker>({
     const producer = createProducer(createKafka(broker.bootstrap));
     await producer.connect();
     try {
-      const lost = await broker.loseAnswers('Produce', { topic: payments.name });
+      const lost = await broker.loseResponses('Produce', { topic: payments.name });
       await producer.send({ topic: payments.name, messages: [{ value: '9.50' }] });
       assert.equal(lost.count, 1);
       assert.equal((await payments.records()).length, 1);

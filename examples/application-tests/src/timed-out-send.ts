@@ -6,7 +6,7 @@ import { example } from './example.ts';
 type Send = () => Promise<unknown>;
 
 export const timedOutSend = example<(send: Send) => Promise<unknown>, TestBroker>({
-  title: 'a payment is stored once when the broker is slow (delayAnswers)',
+  title: 'a payment is stored once when the broker is slow (delayResponses)',
 
   right: (send) => send(),
 
@@ -26,7 +26,7 @@ export const timedOutSend = example<(send: Send) => Promise<unknown>, TestBroker
       serializers: stringSerializers,
     });
     try {
-      await broker.delayAnswers('Produce', 500, { topic: payments.name });
+      await broker.delayResponses('Produce', 500, { topic: payments.name });
       await pay(() => producer.send({ messages: [{ topic: payments.name, value: '9.50' }] }));
       assert.equal((await payments.records()).length, 1);
     } finally {

@@ -148,7 +148,7 @@ describe('failRequests', () => {
 
 describe('slow and lost responses', () => {
   it('delays the response to a request that has taken effect', async () => {
-    const fault = await broker.delayAnswers('Produce', 60_000);
+    const fault = await broker.delayResponses('Produce', 60_000);
     let outcome = '';
     const sending = send('a').then((result) => {
       outcome = result;
@@ -161,7 +161,7 @@ describe('slow and lost responses', () => {
   });
 
   it('delays an error too', async () => {
-    const slow = await broker.delayAnswers('Produce', 60_000);
+    const slow = await broker.delayResponses('Produce', 60_000);
     const failing = await broker.failRequests('Produce', 'MESSAGE_TOO_LARGE');
     let outcome = '';
     const sending = send('a').then((result) => {
@@ -177,13 +177,13 @@ describe('slow and lost responses', () => {
   });
 
   it('keeps the order of requests whose responses are late', async () => {
-    await broker.delayAnswers('Produce', 20);
+    await broker.delayResponses('Produce', 20);
     await Promise.all(['a', 'b', 'c'].map(send));
     expect(await values()).toEqual(['a', 'b', 'c']);
   });
 
   it('closes the connection in place of a response', async () => {
-    await broker.loseAnswers('Produce');
+    await broker.loseResponses('Produce');
     await expect(send('a')).rejects.toThrow('closed');
     expect(await values()).toEqual(['a']);
   });
@@ -210,7 +210,7 @@ describe('slow and lost responses', () => {
     const other = await startBroker();
     const { name } = await other.topic();
     await using otherClient = await connectClient(other.bootstrap);
-    const fault = await other.delayAnswers('Produce', 600_000);
+    const fault = await other.delayResponses('Produce', 600_000);
     const sending = produce(otherClient, { topic: name }, [{ value: 'a' }]);
     await fault.done;
     await other.pause();
@@ -290,12 +290,12 @@ describe('what there is not is refused', () => {
       /failRequests has no option time; did you mean times/,
     ],
     [
-      'loseAnswers',
+      'loseResponses',
       ['Produce', { times: 0 }],
-      /times of loseAnswers is 0; it must be an integer of at least 1, or Infinity/,
+      /times of loseResponses is 0; it must be an integer of at least 1, or Infinity/,
     ],
-    ['loseAnswers', ['Produce', { groupId: 'a' }], /Produce names no group, such as "a"; those that do: .*Heartbeat/],
-    ['delayAnswers', ['Produce', -1], /delayMs of delayAnswers is -1; it must be a number of milliseconds/],
+    ['loseResponses', ['Produce', { groupId: 'a' }], /Produce names no group, such as "a"; those that do: .*Heartbeat/],
+    ['delayResponses', ['Produce', -1], /delayMs of delayResponses is -1; it must be a number of milliseconds/],
     ['applyRetention', ['1 day'], /afterMs of applyRetention is "1 day"/],
     ['topic', [{ partition: 3 }], /topic has no option partition; did you mean partitions/],
     ['topic', [{ partitions: 0 }], /partitions of topic is 0; it must be an integer of at least 1/],

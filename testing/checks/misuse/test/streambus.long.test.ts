@@ -14,6 +14,8 @@ await misuse('streambus', {
     'startBroker().topic().records': () => [],
     'startBroker().topic().lag': () => ['group'],
     'startBroker().failRequests': { args: () => [api, 'UNKNOWN_SERVER_ERROR'], ...once },
+    'startBroker().delayResponses': { args: () => [api, 1], ...once },
+    'startBroker().loseResponses': { args: () => [api], ...once },
     'startBroker().delayAnswers': { args: () => [api, 1], ...once },
     'startBroker().loseAnswers': { args: () => [api], ...once },
     'startBroker().applyRetention': () => [0],

@@ -69,8 +69,12 @@ export interface TestControls {
    */
   failRequests(api: FaultApiName, error: ErrorName, options?: FailOptions): Promise<Fault>;
   /** Carries out the next requests of an API at once, and responds later. */
-  delayAnswers(api: FaultApiName, delayMs: number, options?: FaultOptions): Promise<Fault>;
+  delayResponses(api: FaultApiName, delayMs: number, options?: FaultOptions): Promise<Fault>;
   /** Executes the next requests of an API, then closes the connection instead of responding. */
+  loseResponses(api: FaultApiName, options?: FaultOptions): Promise<Fault>;
+  /** @deprecated Use {@link delayResponses}. */
+  delayAnswers(api: FaultApiName, delayMs: number, options?: FaultOptions): Promise<Fault>;
+  /** @deprecated Use {@link loseResponses}. */
   loseAnswers(api: FaultApiName, options?: FaultOptions): Promise<Fault>;
   /** Closes the connections of all clients. They can connect again. */
   disconnectClients(): Promise<void>;
@@ -161,15 +165,23 @@ export class BrokerControls implements TestControls {
     return this.#add(api, { kind: 'fail', error }, options);
   }
 
-  async delayAnswers(api: FaultApiName, delayMs: number, options: FaultOptions = {}): Promise<Fault> {
-    checkFaultOptions('delayAnswers')(options);
-    checkValue('delayMs of delayAnswers', delayMs, isDuration);
+  async delayResponses(api: FaultApiName, delayMs: number, options: FaultOptions = {}): Promise<Fault> {
+    checkFaultOptions('delayResponses')(options);
+    checkValue('delayMs of delayResponses', delayMs, isDuration);
     return this.#add(api, { kind: 'delay', delayMs }, { ...options, isCarriedOut: true });
   }
 
-  async loseAnswers(api: FaultApiName, options: FaultOptions = {}): Promise<Fault> {
-    checkFaultOptions('loseAnswers')(options);
+  async loseResponses(api: FaultApiName, options: FaultOptions = {}): Promise<Fault> {
+    checkFaultOptions('loseResponses')(options);
     return this.#add(api, { kind: 'disconnect' }, { ...options, isCarriedOut: true });
+  }
+
+  delayAnswers(api: FaultApiName, delayMs: number, options?: FaultOptions): Promise<Fault> {
+    return this.delayResponses(api, delayMs, options);
+  }
+
+  loseAnswers(api: FaultApiName, options?: FaultOptions): Promise<Fault> {
+    return this.loseResponses(api, options);
   }
 
   async disconnectClients(): Promise<void> {
