@@ -91,7 +91,7 @@ export class Runner<Options extends RunnerOptions = RunnerOptions> {
   }
 
   /**
-   * Rejects with what the handler throws, or with `CLIENT_TIMEOUT`. It never throws synchronously.
+   * Resolves with the handler's result. Rejects with what it throws, or with `CLIENT_TIMEOUT`. It never throws synchronously.
    *
    * @param recordOf - the record of a job, which only telemetry needs
    */
@@ -100,7 +100,7 @@ export class Runner<Options extends RunnerOptions = RunnerOptions> {
     attempt: AbortableAttempt,
     handler: () => unknown,
     recordOf?: () => DecodedRecord,
-  ): Promise<void> {
+  ): Promise<unknown> {
     const { link } = this;
     const work = new CurrentWork(link);
     let slot: number | undefined;
@@ -108,10 +108,11 @@ export class Runner<Options extends RunnerOptions = RunnerOptions> {
       const isPlain = this.#timeoutMs > maxTimerMs && !link.telemetry.isActive;
       let result = work.run(isPlain ? handler : () => this.#observe(subject, attempt, handler, recordOf));
       // This is `awaitEach` without its promise, which would cost a tenth of the CPU time of a quick handler.
-      if (!isThenable(result) && !Array.isArray(result)) return;
+      if (!isThenable(result) && !Array.isArray(result)) return result;
       slot = this.#running.add({ subject, sinceMs: link.ports.clock.monotonicMs() });
       result = await result;
       if (isPlain && Array.isArray(result)) await awaitEach(result);
+      return result;
     } catch (thrown) {
       throw toInspectable(thrown);
     } finally {
