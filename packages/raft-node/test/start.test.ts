@@ -150,6 +150,85 @@ it.each([[[1, 2]], [[1, 2, 3]]])('a node of another cluster of the voters %j sto
   await write(world, 2, 3);
 });
 
+it('a node of another cluster with the same first voters, and an id that is not a member’s, stops no member', async () => {
+  await using world = new World();
+  await found(world);
+  await add(world, 4, 1);
+  for (const id of [1, 2, 3, 4]) await world.stop(id);
+  const others = { 1: addressAt(8001), 2: addressAt(8002), 3: addressAt(8003) };
+  for (const id of [1, 2, 3]) await world.start(id, { peers: others, directory: '/other' });
+  await write(world, 1, 2, 3);
+  await world.start(4, { peers: { ...peersOf(4), 2: others[2] } });
+  await world.clock.advance(6000);
+  expect(
+    world
+      .process(2)
+      .node.transport.connectedPeers()
+      .map(({ id }) => id),
+  ).toContain(4);
+  expect(world.running.map(({ node }) => node.status().phase)).toEqual(['running', 'running', 'running', 'running']);
+  await write(world, 1, 2, 3);
+});
+
+it('a node of another cluster, which has removed a node with the same id, removes no member', async () => {
+  await using world = new World();
+  const others = { 1: addressAt(8001), 2: addressAt(8002), 3: addressAt(8003) };
+  for (const id of [1, 2, 3]) await world.start(id, { peers: others, directory: '/other' });
+  for (let round = 0; round < 5; round++) await write(world, 1);
+  await world.clock.until(world.process(1).node.changeMembership([{ type: 'remove', id: 2 }]));
+  await write(world, 1);
+  for (const id of [1, 2, 3]) await world.stop(id);
+  await found(world);
+  for (const id of [1, 3]) await world.stop(id);
+  const events: string[] = [];
+  world.process(2).node.subscribe(({ type }) => events.push(type));
+  await world.start(1, { peers: { ...others, 2: addressAt(7002) }, directory: '/other' });
+  await world.clock.advance(6000);
+  expect(world.process(2).node.transport.connectedPeers()).toMatchObject([{ id: 1 }]);
+  expect(events).not.toContain('removed');
+});
+
+describe('a node that has joined stays in the cluster of its leader', () => {
+  /** Node 1 has lost its directory and waits to found a cluster of 1 and 2. It reaches only node 4. */
+  async function foundAgain(world: World): Promise<void> {
+    await found(world);
+    await lead(world, 2);
+    await world.wipe(1);
+    world.cut((one, other) => [one, other].includes(1) && ![one, other].includes(4));
+  }
+  const startStray = (world: World) => world.start(1, { peers: peersOf(1, 2) });
+
+  it('if it meets a node of another one while it catches up', async () => {
+    await using world = new World();
+    await foundAgain(world);
+    await startStray(world);
+    // Long ticks: everything happens before the first one.
+    const joiner = await world.start(4, { peers: peersOf(1, 2, 4), whenEmpty: 'join', tickIntervalMs: 60_000 });
+    await world.clock.advance(2000);
+    await world.clock.until(world.process(2).node.changeMembership([{ type: 'addLearner', id: 4 }]));
+    await world.clock.until(joiner.waitFor(({ members }) => members.learners.length > 0));
+    await world.stop(1);
+    await startStray(world);
+    await world.clock.advance(2000);
+    await write(world, 4);
+  });
+
+  it('if it restarts, and meets a node of another one first', async () => {
+    await using world = new World();
+    await foundAgain(world);
+    await add(world, 4, 2);
+    await write(world, 4);
+    await world.stop(4);
+    world.partition([1, 4]);
+    await world.start(4, { peers: peersOf(2, 4), whenEmpty: 'join' });
+    const stray = await startStray(world);
+    await world.clock.advance(3000);
+    expect(stray.status().failure).toMatchObject({ code: 'RAFT_NODE_IDENTITY_MISMATCH' });
+    world.partition([]);
+    await write(world, 4);
+  });
+});
+
 it('a member’s address must be one that its peers can dial', async () => {
   await using world = new World();
   const node = await world.start(1, { peers });

@@ -342,10 +342,11 @@ export class CoreLoop {
     raft.resign();
   }
 
-  #onRefused(by: NodeId, { knownStorageId, isOlderCopy }: Refusal, isForeign: boolean): void {
+  #onRefused(by: NodeId, { knownStorageId, isOlderCopy }: Refusal, isStranger: boolean): void {
     const { identity, isNew, logger, raft } = this.#parts;
-    if (isForeign && this.#founding.isEstablished(this.members)) {
-      logger.error({ peer: by }, `node ${by} belongs to another cluster with the same clusterId; check its addresses`);
+    if (isStranger && this.#founding.isEstablished(this.members)) {
+      const what = 'is not a member, or belongs to another cluster with the same clusterId';
+      logger.error({ peer: by }, `node ${by} ${what}; check its addresses`);
       return;
     }
     if (isOlderCopy === true) {

@@ -11,7 +11,7 @@ export interface IntroductionsDependencies {
   readonly storageId: string;
   /**
    * The voters with which this node's cluster began; empty on a node that was added later, which learns them from its
-   * leader.
+   * first leader, and stores them.
    */
   readonly firstVoters: readonly number[];
   /** A string that changes whenever this node has voted or acknowledged entries. */
@@ -39,9 +39,9 @@ export interface IntroductionsDependencies {
   /**
    * A peer refuses this node, because it knows this node with different storage, or in a later state.
    *
-   * @param isForeign - the peer belongs to another cluster, so it may mean another node with the same id
+   * @param isStranger - the peer is not a member of this node's cluster, so it may mean another node with the same id
    */
-  readonly onRefused: (by: NodeId, refusal: Refusal, isForeign: boolean) => void;
+  readonly onRefused: (by: NodeId, refusal: Refusal, isStranger: boolean) => void;
   /** A peer belongs to another cluster: its cluster began with other voters. Its messages are ignored. */
   readonly onForeign: (peer: NodeId, itsFirstVoters: readonly number[], ownFirstVoters: readonly number[]) => void;
 }
@@ -80,7 +80,7 @@ export class Introductions {
 
   constructor(parts: IntroductionsDependencies) {
     this.#parts = parts;
-    this.#firstVoters = parts.firstVoters;
+    this.#firstVoters = parts.firstVoters.length > 0 ? parts.firstVoters : parts.knownPeers.marks.joinedCluster;
     this.#sentAddresses = parts.addresses.connected;
   }
 
@@ -125,7 +125,8 @@ export class Introductions {
       acquaintance.unwritten = undefined;
       void this.#checkIntroduction(from, acquaintance, introduction);
     } else {
-      if (introduction.removedAt !== undefined) this.#parts.onRemoved(introduction.removedAt);
+      const { removedAt } = introduction;
+      if (removedAt !== undefined && this.#isFellowMember(from, acquaintance.latest)) this.#parts.onRemoved(removedAt);
       this.#accepted(from, acquaintance, { acceptedThere: true });
     }
   }
@@ -133,6 +134,7 @@ export class Introductions {
   /** Stores the storage ids of new members, and notifies removed peers, which may not have received the entry. */
   onMembers(): void {
     const { removedAt, isMember, knownPeers } = this.#parts;
+    this.#learnCluster();
     for (const [id, acquaintance] of this.#connected) {
       const { acceptedHere, latest } = acquaintance;
       if (!acceptedHere || latest === undefined) continue;
@@ -145,7 +147,7 @@ export class Introductions {
 
   /** Retries what has failed, and adds a mark if one is due. */
   onTick(): void {
-    if (this.#firstVoters.length === 0) this.#learn(this.#connected.get(this.#parts.leader())?.firstVoters ?? []);
+    this.#learnCluster();
     if (++this.#ticksSinceMark >= markTicks) void this.#mark();
     if (++this.#ticksSinceAddresses >= addressTicks) this.#passOnAddresses();
     for (const [id, acquaintance] of this.#connected) {
@@ -225,7 +227,6 @@ export class Introductions {
     acquaintance.firstVoters = firstVoters;
     // A known peer stays accepted. Earlier versions did not compare initial voters, and the peer has followed this
     // cluster ever since.
-    if (known !== undefined && this.#firstVoters.length === 0) this.#learn(firstVoters);
     if (known === undefined && this.#isForeign(firstVoters)) {
       // A peer that started after the connection was made has missed the first introduction, and would form a cluster
       // of its own.
@@ -267,11 +268,16 @@ export class Introductions {
     // A removed node gets no entries, so it never learns that this node was added again.
     const hasJoined = this.#parts.firstVoters.length === 0;
     if (refusal.isRemoved === true && refusal.isOlderCopy !== true && hasJoined) return;
-    const { storageId = latest?.storageId, firstVoters = latest?.firstVoters ?? [] } = refusal;
-    const known = this.#parts.knownPeers.storageIdOf(by);
-    // Within one cluster, two nodes cannot each have known a predecessor of the other.
-    const isMutual = known !== undefined && storageId !== undefined && known !== storageId;
-    this.#parts.onRefused(by, refusal, refusal.isOlderCopy !== true && (isMutual || this.#isForeign(firstVoters)));
+    // Only a peer that knows this very storage can call it an older copy.
+    const isStranger = refusal.isOlderCopy !== true && !this.#isFellowMember(by, { ...latest, ...refusal });
+    this.#parts.onRefused(by, refusal, isStranger);
+  }
+
+  /** Whether the peer is a member of this node's cluster: it has the known storage, and the same first voters. */
+  #isFellowMember(id: NodeId, claim: Partial<Pick<Introduce, 'storageId' | 'firstVoters'>> = {}): boolean {
+    const known = this.#parts.knownPeers.storageIdOf(id);
+    const { storageId = known, firstVoters = [] } = claim;
+    return (known === undefined ? this.#parts.isMember(id) : storageId === known) && !this.#isForeign(firstVoters);
   }
 
   #accept(to: NodeId): void {
@@ -284,13 +290,19 @@ export class Introductions {
     return own !== '' && other !== '' && own !== other;
   }
 
-  /** The first voters are known now. Peers that were accepted before may turn out to belong to another cluster. */
-  #learn(firstVoters: readonly number[]): void {
+  /** A node that joins belongs to the cluster of its first leader. Peers that it accepted before may not. */
+  #learnCluster(): void {
+    if (this.#firstVoters.length > 0) return;
+    const { leader, knownPeers } = this.#parts;
+    const firstVoters = this.#connected.get(leader())?.firstVoters ?? [];
+    if (firstVoters.length === 0) return;
     this.#firstVoters = firstVoters;
+    // If the write fails, the next start learns them again.
+    void knownPeers.marks.rememberCluster(firstVoters).catch(fallbackTo(undefined));
     for (const [id, acquaintance] of this.#connected) {
       if (!this.#isForeign(acquaintance.firstVoters)) continue;
       acquaintance.acceptedHere = false;
-      void this.#parts.knownPeers.forget(id).catch(fallbackTo(undefined));
+      void knownPeers.forget(id).catch(fallbackTo(undefined));
       this.#parts.onForeign(id, acquaintance.firstVoters, firstVoters);
     }
   }

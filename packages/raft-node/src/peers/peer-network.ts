@@ -23,7 +23,7 @@ export interface PeerNetworkHandlers {
   /** The peer is connected, and both nodes have accepted each other. */
   onUp(id: NodeId): void;
   /** See {@link IntroductionsDependencies.onRefused}. */
-  onRefused(by: NodeId, refusal: Refusal, isForeign: boolean): void;
+  onRefused(by: NodeId, refusal: Refusal, isStranger: boolean): void;
   /** A peer belongs to another cluster, which began with other voters. Its messages are ignored. */
   onForeign(peer: NodeId, itsFirstVoters: readonly number[], ownFirstVoters: readonly number[]): void;
   /** A peer reports that the entry at this index has removed this node from the cluster. */

@@ -18,6 +18,9 @@ export interface StorageMarks {
   forget(peer: number, removedAt: number | undefined): Promise<void>;
   /** The last entry that removed this peer. It is applied again after each restart. */
   forgottenAt(peer: number): number | undefined;
+  /** The first voters of the cluster that this node has joined; empty on a founder, and before the first leader. */
+  readonly joinedCluster: readonly number[];
+  rememberCluster(firstVoters: readonly number[]): Promise<void>;
 }
 
 const keptMarks = 100;
@@ -32,6 +35,7 @@ interface Content {
   readonly own: readonly string[];
   readonly peers: Readonly<Record<string, string>>;
   readonly forgotten?: Readonly<Record<string, number>>;
+  readonly joinedCluster?: readonly number[];
 }
 
 const nothing: Content = { own: [], peers: {} };
@@ -84,6 +88,14 @@ class Marks implements StorageMarks {
 
   forgottenAt(peer: number): number | undefined {
     return this.#content.forgotten?.[peer];
+  }
+
+  get joinedCluster(): readonly number[] {
+    return this.#content.joinedCluster ?? [];
+  }
+
+  rememberCluster(firstVoters: readonly number[]): Promise<void> {
+    return this.#change((content) => ({ ...content, joinedCluster: firstVoters }));
   }
 
   async forget(peer: number, removedAt: number | undefined): Promise<void> {
