@@ -1,5 +1,6 @@
 import type { ClusterDescription } from '@streambus/cli';
 import { apis } from '@streambus/kafka';
+import { freePort } from '@streambus/runtime/node';
 import { connectClient, createTopic, fresh } from '@streambus-testing/broker';
 import { type RunningCluster, startCluster } from 'streambus';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
@@ -104,7 +105,7 @@ describe('cluster', () => {
     await alone.line(/^streambus ready/);
     alone.process.kill('SIGTERM');
     await alone.ended;
-    const join = ['--join', cluster.peerAddressOf(1), '--peer-listen', '127.0.0.1:1'];
+    const join = ['--join', cluster.peerAddressOf(1), '--peer-listen', `127.0.0.1:${await freePort()}`];
     const { code, stderr } = await runCli([...other, '--admin-listen', 'none', ...join]);
     expect([code, stderr]).toEqual([
       1,

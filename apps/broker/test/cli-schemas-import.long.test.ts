@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
+import { freePort } from '@streambus/runtime/node';
 import { useBroker } from '@streambus-testing/broker';
 import { describe, expect, it, onTestFinished } from 'vitest';
 
@@ -346,7 +347,7 @@ describe('streambus schemas import', () => {
       code: 2,
       stderr: expect.stringContaining('http://HOST:PORT'),
     });
-    expect(await run('--from', 'http://127.0.0.1:1')).toMatchObject({
+    expect(await run('--from', `http://127.0.0.1:${await freePort()}`)).toMatchObject({
       code: 1,
       stderr: expect.stringContaining('cannot reach'),
     });

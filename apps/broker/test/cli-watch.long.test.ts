@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { freePort } from '@streambus/runtime/node';
 import { useBroker, useDirectory } from '@streambus-testing/broker';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { makeDirectory, runCli, startCli } from './cli-process.ts';
@@ -73,7 +74,7 @@ it('prints JSON, and reports a cluster that is gone', async () => {
 });
 
 it('fails at once when there is no cluster', async () => {
-  const { code, stderr } = await runCli([...watch, '--bootstrap', '127.0.0.1:1']);
+  const { code, stderr } = await runCli([...watch, '--bootstrap', `127.0.0.1:${await freePort()}`]);
   expect([code, stderr]).toEqual([
     1,
     expect.stringMatching(/^streambus: cannot watch the cluster: no Kafka broker responds/),

@@ -1,3 +1,4 @@
+import { freePort } from '@streambus/runtime/node';
 import original, { type EachMessagePayload, type KafkaMessage, type PartitionAssigner } from 'kafkajs';
 import { startBroker, type TestBroker } from 'streambus/testing';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
@@ -216,7 +217,7 @@ describe.for<[name: string, library: Kafkajs]>([
 
   it('learns from errors what went wrong', async () => {
     const nobody = new Kafka({
-      brokers: ['127.0.0.1:1'],
+      brokers: [`127.0.0.1:${await freePort()}`],
       logLevel: logLevel.NOTHING,
       retry: { retries: 1, initialRetryTime: 10 },
     });

@@ -1,4 +1,4 @@
-import { createNodeNetwork, createNodeTls, nodeClock, nodeRandom } from '@streambus/runtime/node';
+import { createNodeNetwork, createNodeTls, freePort, nodeClock, nodeRandom } from '@streambus/runtime/node';
 import { createRecordingLogger } from '@streambus/runtime/testing';
 import { ask, createTransport, defineChannel, jsonCodec, type TransportOptions } from '@streambus/transport';
 import { createCertificateAuthority } from '@streambus-testing/certificates';
@@ -87,7 +87,7 @@ describe('one-off requests from clients that are not peers', () => {
   });
 
   it('fail if they are too long, would leave the machine without TLS, or reach no listener', async () => {
-    const address = { host: '127.0.0.1', port: 1 };
+    const address = { host: '127.0.0.1', port: await freePort() };
     const dependencies = { clock: nodeClock, network };
     await expect(ask({ address, question: new Uint8Array(8193) }, dependencies)).rejects.toMatchObject({
       code: 'TRANSPORT_INVALID_OPTION',

@@ -1,4 +1,4 @@
-import { createNodeNetwork, nodeClock, nodeRandom } from '@streambus/runtime/node';
+import { createNodeNetwork, freePort, nodeClock, nodeRandom } from '@streambus/runtime/node';
 import { createRecordingLogger, type RecordingLogger } from '@streambus/runtime/testing';
 import { createTransport, defineChannel, jsonCodec, type Transport } from '@streambus/transport';
 import { describe, expect, it } from 'vitest';
@@ -15,7 +15,7 @@ import {
 import { until } from './tls/tls-node.ts';
 
 const notes = defineChannel<unknown>({ name: 'notes', codec: jsonCodec() });
-const nobody = { host: '127.0.0.1', port: 1 };
+const nobody = { host: '127.0.0.1', port: await freePort() };
 const ownId = 50;
 const maxMessageBytes = 10 * 1024 * 1024;
 

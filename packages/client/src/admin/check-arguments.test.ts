@@ -1,11 +1,14 @@
+import { freePort } from '@streambus/runtime/node';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { nodePorts } from '../connection/node-ports.ts';
 import { createCluster } from '../index.ts';
 import type { Admin } from './admin.ts';
 
+const unused = `127.0.0.1:${await freePort()}`;
+
 /** Calls a method of a closed client, which fails with `CLIENT_CLOSED` if the arguments are accepted. */
 async function call(method: keyof Admin, values: readonly unknown[]): Promise<unknown> {
-  const cluster = createCluster('127.0.0.1:1', {}, nodePorts(undefined));
+  const cluster = createCluster(unused, {}, nodePorts(undefined));
   await cluster.close();
   return await Reflect.apply(cluster.admin[method], undefined, values);
 }

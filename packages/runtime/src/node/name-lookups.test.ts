@@ -1,6 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import type { Connection, Listener } from '../ports/network.ts';
 import { type Deferred, defer } from '../tools/waiting.ts';
+import { freePort } from './free-port.ts';
 import { createNodeNetwork } from './node-network.ts';
 
 /** A resolver whose responses the test gives, one lookup after the other. */
@@ -68,7 +69,7 @@ describe('connecting to a name', () => {
     lookups[1]?.reject(new Error('the resolver is away'));
     expect(await second).toBe('127.0.0.1');
     expect(await connect(50)).toBe('127.0.0.1');
-    const elsewhere = network.connect({ ...address, port: 1 }, { timeoutMs: 5000 });
+    const elsewhere = network.connect({ ...address, port: await freePort() }, { timeoutMs: 5000 });
     lookups[2]?.reject(new Error('the resolver is away'));
     await expect(elsewhere).rejects.toThrow(
       /ECONNREFUSED.*at 127.0.0.1, the last known address; the lookup failed: the resolver is away/,

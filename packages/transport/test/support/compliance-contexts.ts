@@ -1,4 +1,5 @@
 import type { Clock, Network, Random, Tls } from '@streambus/runtime';
+import { freePort } from '@streambus/runtime/node';
 import { createTransport } from '@streambus/transport';
 import {
   createMemoryTransportHub,
@@ -10,6 +11,7 @@ import { ca } from '../tls/tls-node.ts';
 
 type Faults = Required<Pick<TransportComplianceContext, 'disconnect' | 'kill' | 'cut' | 'heal'>>;
 
+const unusedPort = await freePort();
 const credentialsById = new Map<number, ReturnType<typeof ca.issue>>();
 
 export function hubContext(options: MemoryTransportHubOptions): TransportComplianceContext {
@@ -38,6 +40,7 @@ function contextOf(
   return {
     clock,
     listen: { host: '127.0.0.1', port: 0 },
+    unusedPort,
     createTransport,
     disconnect: (one, other) => faults.disconnect(one, other),
     kill: (id) => faults.kill(id),

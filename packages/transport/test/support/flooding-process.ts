@@ -1,4 +1,4 @@
-import { createNodeNetwork, nodeClock, nodeRandom } from '@streambus/runtime/node';
+import { createNodeNetwork, freePort, nodeClock, nodeRandom } from '@streambus/runtime/node';
 import {
   bytesCodec,
   createTransport,
@@ -69,7 +69,7 @@ const commands = {
 
   /** Code is compiled and caches are filled by a transport that is gone before anything is measured. */
   async warmUp(): Promise<void> {
-    const peers = [{ id: peerId, address: { host, port: 1 } }];
+    const peers = [{ id: peerId, address: { host, port: await freePort() } }];
     await using other = create({ nodeId: 1, clusterId: 'flood', peers });
     await other.start();
     for (let count = 0; count < 50_000; count++) sendOne(other, count);

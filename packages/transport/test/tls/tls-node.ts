@@ -1,5 +1,5 @@
 import type { LogFields, Network, Tls, TlsCertificate, TlsCredentials } from '@streambus/runtime';
-import { createNodeNetwork, createNodeTls, nodeClock, nodeRandom } from '@streambus/runtime/node';
+import { createNodeNetwork, createNodeTls, freePort, nodeClock, nodeRandom } from '@streambus/runtime/node';
 import { createRecordingLogger, type RecordingLogger } from '@streambus/runtime/testing';
 import {
   bytesCodec,
@@ -19,7 +19,7 @@ import { longTimeouts } from '../support/long-timeouts.ts';
 export const host = '127.0.0.1';
 
 /** Where nobody listens: the address of a peer that is to dial and not to be dialled. */
-export const nowhere = { host, port: 1 } as const;
+export const nowhere = { host, port: await freePort() } as const;
 
 /** Whom every node trusts, unless a test says otherwise. */
 export const ca: CertificateAuthority = createCertificateAuthority({ name: 'Test authority' });

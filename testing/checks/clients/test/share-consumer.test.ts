@@ -1,4 +1,5 @@
 import { apis } from '@streambus/kafka';
+import { freePort } from '@streambus/runtime/node';
 import { connectKafka, ignoreKafkajsTimerWarning } from '@streambus-testing/harness';
 import { Kafka, type Producer } from 'kafkajs';
 import { type RunningBroker, ShareConsumer, type ShareConsumerOptions, type ShareError, startBroker } from 'streambus';
@@ -285,7 +286,7 @@ it('names all topics that do not exist, and reads the others', async () => {
 
 it('reports an address where no broker is, and continues to try', async () => {
   const reported = Promise.withResolvers<ShareError>();
-  const { worker } = makeWorker('any', { brokers: ['127.0.0.1:1'], onError: reported.resolve });
+  const { worker } = makeWorker('any', { brokers: [`127.0.0.1:${await freePort()}`], onError: reported.resolve });
   const running = worker.run(() => {});
   expect(await reported.promise).toMatchObject({ code: 'SHARE_UNREACHABLE', retriable: true });
   await worker.stop();

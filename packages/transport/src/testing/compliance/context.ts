@@ -9,11 +9,10 @@ export type TransportFault = 'disconnect' | 'kill' | 'cut';
 export interface TransportComplianceContext {
   /** The clock of the transports. It must be real time, or the caller must advance it until the case ends. */
   readonly clock: Clock;
-  /**
-   * The listen address of each node, with port 0 so that each gets its own port. Port 1 of the host must stay
-   * unused.
-   */
+  /** The listen address of each node, with port 0 so that each gets its own port. */
   readonly listen: SocketAddress;
+  /** A port of that host on which nothing listens. On real sockets, give one from `freePort()`. Default 1. */
+  readonly unusedPort?: number;
   /** Creates a transport in this network, adding any options that the network requires, such as TLS. */
   createTransport(options: TransportOptions): Transport;
   /** Breaks the connection of two nodes, which may connect again at once. */

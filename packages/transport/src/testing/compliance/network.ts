@@ -108,7 +108,7 @@ export class ComplianceNetwork {
 
   /** An address on which nothing is listening. */
   get nowhere(): SocketAddress {
-    return { host: this.context.listen.host, port: 1 };
+    return { host: this.context.listen.host, port: this.context.unusedPort ?? 1 };
   }
 
   /** Creates a node, without starting it. It has handlers for all its channels except those in `silent`. */
