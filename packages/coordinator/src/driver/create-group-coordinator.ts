@@ -1,5 +1,14 @@
 import type { ErrorName } from '@streambus/kafka';
-import { callSafely, checkFields, checkResult, is, type Logger, silentLogger } from '@streambus/runtime';
+import {
+  callSafely,
+  checkFields,
+  checkResult,
+  is,
+  isJsonObject,
+  type Logger,
+  type Rule,
+  silentLogger,
+} from '@streambus/runtime';
 import type { CallOptions } from '../api/call-options.ts';
 import type { ConsumerGroups } from '../api/consumer-groups.ts';
 import { CoordinatorError, cancelled } from '../api/errors.ts';
@@ -251,7 +260,7 @@ class DrivenGroupCoordinator implements GroupCoordinator {
       random,
       logger: this.#logger,
       log: offsetsLog,
-      surroundings: { topics, settingsOf: (groupId) => checkResult('settingsOf', settingsOf(groupId), is.object) },
+      surroundings: { topics, settingsOf: (groupId) => checkResult('settingsOf', settingsOf(groupId), settingsRule) },
       responses: this.#responses,
       onDeadlineMs: (deadlineMs) => this.#timer.notAfter(deadlineMs),
     });
@@ -355,3 +364,8 @@ const noShareState: ShareStateStore = {
   summarize: async () => undefined,
   delete: unavailable,
 };
+
+const settingsRule: Rule = [
+  (value) => isJsonObject(value) && ['consumer', 'share', 'streams'].every((kind) => isJsonObject(value[kind])),
+  '{ consumer, share, streams }, like defaultGroupSettings',
+];

@@ -1,5 +1,4 @@
 import {
-  assert,
   type Clock,
   checkFields,
   checkResult,
@@ -7,8 +6,10 @@ import {
   defer,
   defineOptions,
   is,
+  isJsonObject,
   type Logger,
   type OptionsReader,
+  type Rule,
   reportIfProgrammingError,
   silentLogger,
   type Timer,
@@ -23,6 +24,14 @@ export interface ProducerIdBlock {
   readonly firstProducerId: number;
   readonly length: number;
 }
+
+const blockRule: Rule = [
+  (value) => {
+    const { firstProducerId: first, length } = isJsonObject(value) ? value : {};
+    return is.integer()[0](first) && is.integer(1, Number.MAX_SAFE_INTEGER - Number(first))[0](length);
+  },
+  '{ firstProducerId, length }: a range of at least one safe integer, from 0',
+];
 
 /** Allocates blocks, by a command of the cluster's metadata. */
 export interface ProducerIdBlockSource {
@@ -175,7 +184,7 @@ class BlockProducerIdAllocator implements ProducerIdAllocator {
   #request(): void {
     if (this.#isRequesting || this.#isClosed) return;
     this.#isRequesting = true;
-    const allocate = async () => checkResult('allocateBlock', await this.#blockSource.allocateBlock(), is.object);
+    const allocate = async () => checkResult('allocateBlock', await this.#blockSource.allocateBlock(), blockRule);
     allocate().then(
       (block) => this.#onBlock(block),
       (thrown: unknown) => {
@@ -188,8 +197,6 @@ class BlockProducerIdAllocator implements ProducerIdAllocator {
   #onBlock({ firstProducerId, length }: ProducerIdBlock): void {
     this.#isRequesting = false;
     const end = firstProducerId + length;
-    const isValid = Number.isSafeInteger(firstProducerId) && firstProducerId >= 0 && length >= 1;
-    assert(isValid && Number.isSafeInteger(end), () => `a block of ${length} producer ids from ${firstProducerId}`);
     if (this.#isClosed) return;
     const prefetchFrom = end - Math.floor((length * this.#options.prefetchPercent) / 100);
     this.#blocks.push({ next: firstProducerId, end, prefetchFrom });

@@ -8,6 +8,8 @@ import {
   DiskError,
   type DiskLock,
   is,
+  isJsonObject,
+  type Rule,
   reportIfProgrammingError,
 } from '@streambus/runtime';
 import { LogSyncer } from '../append/log-syncer.ts';
@@ -222,7 +224,7 @@ export class SegmentedLog implements Log {
       throw new LogError('LOG_INVALID_OPTION', `the format ${format.name} encodes no payloads; append encoded frames`);
     }
     checkArgument('payload', frame.payload, is.array);
-    return checkResult('format.encode', format.encode({ ...frame, firstOffset: endOffset }), is.object);
+    return checkResult('format.encode', format.encode({ ...frame, firstOffset: endOffset }), encodedRule);
   }
 
   startWriting(): void {
@@ -548,3 +550,5 @@ export class SegmentedLog implements Log {
     if (this.#state.closing) throw new LogError('LOG_CLOSED', `the log in ${this.directory} is closed`);
   }
 }
+
+const encodedRule: Rule = [(value) => isJsonObject(value) && Array.isArray(value['chunks']), 'a frame with chunks'];

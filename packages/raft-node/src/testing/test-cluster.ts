@@ -1,4 +1,14 @@
-import { assert, type Clock, type Deferred, defer, delay, type Logger } from '@streambus/runtime';
+import {
+  assert,
+  type Clock,
+  checkArgument,
+  checkResult,
+  type Deferred,
+  defer,
+  delay,
+  is,
+  type Logger,
+} from '@streambus/runtime';
 import {
   createManualClock,
   createMemoryDisk,
@@ -13,6 +23,7 @@ import type { RaftNodeOptions } from '../api/options.ts';
 import type { RaftNode } from '../api/raft-node.ts';
 import type { StateMachine } from '../api/state-machine.ts';
 import { createRaftNode } from '../create-raft-node.ts';
+import { stateMachineRule } from '../driver/dependencies.ts';
 import { createRaftChannels } from '../messages/raft-channels.ts';
 import { createMortalDisk, type MortalDisk } from './mortal-disk.ts';
 
@@ -77,6 +88,8 @@ export async function startTestCluster<Machine extends StateMachine>(
   createMachine: () => Machine,
   options: TestClusterOptions = {},
 ): Promise<TestCluster<Machine>> {
+  checkArgument('createMachine', createMachine, is.function);
+  checkArgument('options', options, is.object);
   const cluster = new ClusterOfMemory(createMachine, options);
   await cluster.start();
   return cluster;
@@ -123,7 +136,10 @@ class ClusterOfMemory<Machine extends StateMachine> implements TestCluster<Machi
 
   constructor(createMachine: () => Machine, settings: TestClusterOptions) {
     const { size = 3, seed = 1, messageDelayMs = 0, storage = 'disk', logger, ...options } = settings;
-    this.#createMachine = createMachine;
+    checkArgument('size', size, is.integer(1));
+    checkArgument('messageDelayMs', messageDelayMs, is.number());
+    checkArgument('storage', storage, is.oneOf('disk', 'memory'));
+    this.#createMachine = () => checkResult('createMachine', createMachine(), stateMachineRule);
     this.#options = options;
     this.#storage = storage;
     this.#logger = logger;
@@ -216,10 +232,10 @@ class ClusterOfMemory<Machine extends StateMachine> implements TestCluster<Machi
     const whenEmpty = joins ? ('join' as const) : ('bootstrap' as const);
     const onDisk = byDefault ? { directory: '/raft' } : { directory: '/raft', whenEmpty };
     const storage = this.#storage === 'memory' ? ('memory' as const) : onDisk;
-    const { members: given = this.#ids, ...options } = this.#options;
+    const { members: given = this.#ids, clusterId: ownClusterId = clusterId, ...options } = this.#options;
     const members = joins || byDefault ? {} : { members: given };
     const node = createRaftNode(
-      { clusterId, nodeId: id, storage, ...members, ...options },
+      { clusterId: ownClusterId, nodeId: id, storage, ...members, ...options },
       {
         disk: mortalDisk,
         clock,

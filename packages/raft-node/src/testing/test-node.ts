@@ -1,4 +1,4 @@
-import type { Disk, Logger } from '@streambus/runtime';
+import { checkArgument, type Disk, is, type Logger } from '@streambus/runtime';
 import { createManualClock, createMemoryDisk, createSeededRandom, type ManualClock } from '@streambus/runtime/testing';
 import type { RaftNodeOptions } from '../api/options.ts';
 import type { RaftNode } from '../api/raft-node.ts';
@@ -28,9 +28,11 @@ export interface TestNode extends AsyncDisposable {
  * @throws RaftNodeError as {@link RaftNode.start}
  */
 export async function startTestNode(stateMachine: StateMachine, options: TestNodeOptions = {}): Promise<TestNode> {
-  const { clock = createManualClock(), disk = createMemoryDisk(), logger, ...nodeOptions } = options;
+  checkArgument('options', options, is.object);
+  const { clock = createManualClock(), disk = createMemoryDisk(), logger, ...given } = options;
+  const { clusterId = 'test', nodeId = 1, storage = 'memory' } = given;
   const node = createRaftNode(
-    { clusterId: 'test', nodeId: 1, storage: 'memory', ...nodeOptions },
+    { ...given, clusterId, nodeId, storage },
     { disk, clock, random: createSeededRandom(1), stateMachine, ...(logger === undefined ? {} : { logger }) },
   );
   await clock.until(node.start());

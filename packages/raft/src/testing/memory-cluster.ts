@@ -1,4 +1,4 @@
-import { assert } from '@streambus/runtime';
+import { assert, checkFields, is } from '@streambus/runtime';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { createConfState } from '../types/conf-state.ts';
 import { isProposalDropped, isRaftError } from '../types/errors.ts';
@@ -77,6 +77,9 @@ export interface MemoryCluster {
 
 /** Creates a {@link MemoryCluster} without a leader. */
 export function createMemoryCluster(options: MemoryClusterOptions): MemoryCluster {
+  const count = is.optional(is.integer());
+  const rules = { voters: is.integer(), learners: count, spares: count, raft: is.optional(is.object) };
+  checkFields('createMemoryCluster', options, { ...rules, seed: is.integer(Number.MIN_SAFE_INTEGER) });
   return new ScriptedCluster(options);
 }
 
@@ -89,7 +92,8 @@ class ScriptedCluster implements MemoryCluster {
 
   constructor(options: MemoryClusterOptions) {
     const { voters, learners = 0, spares = 0, seed } = options;
-    const shared: SharedOptions = { electionTimeoutTicks: 10, heartbeatTimeoutTicks: 1, ...options.raft };
+    const { electionTimeoutTicks = 10, heartbeatTimeoutTicks = 1 } = options.raft ?? {};
+    const shared: SharedOptions = { ...options.raft, electionTimeoutTicks, heartbeatTimeoutTicks };
     const random = createSeededRandom(seed);
     const ids = (from: number, count: number): NodeId[] => Array.from({ length: count }, (_, at) => nodeId(from + at));
     const initial = createInitialSnapshot(createConfState(ids(1, voters), ids(voters + 1, learners)));

@@ -1,3 +1,4 @@
+import { checkArgument, is } from '@streambus/runtime';
 import { canonicalAddress } from '../quotas/address.ts';
 
 /**
@@ -6,6 +7,7 @@ import { canonicalAddress } from '../quotas/address.ts';
  * @returns a test for IP addresses; undefined if the string is not a subnet
  */
 export function parseSubnet(text: string): ((address: string) => boolean) | undefined {
+  checkArgument('text', text, is.string);
   const [, base = '', length] = /^([^/]+)\/(\d{1,3})$/.exec(text) ?? [];
   const network = bitsOf(base);
   // An IPv4 subnet in IPv6 notation is refused, because its prefix length is ambiguous.

@@ -1,3 +1,4 @@
+import { checkArgument, is } from '@streambus/runtime';
 import { compileJavaPattern } from './java-pattern.ts';
 import type { Principal } from './principal.ts';
 
@@ -18,6 +19,7 @@ type Rule = (subject: string) => string | undefined;
  * @returns undefined if the text has another format; {@link principalMappingProblem} says why
  */
 export function parsePrincipalMapping(text: string): PrincipalMapping | undefined {
+  checkArgument('text', text, is.string);
   const rules = readRules(text);
   if (typeof rules === 'string') return undefined;
   return (subject) => {

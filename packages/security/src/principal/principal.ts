@@ -1,4 +1,4 @@
-import { isJsonObject, type Rule } from '@streambus/runtime';
+import { checkArgument, is, isJsonObject, type Rule } from '@streambus/runtime';
 
 /** The identity of a client, which Kafka writes as `User:alice`. */
 export interface Principal {
@@ -19,6 +19,7 @@ export function formatPrincipal({ type, name }: Principal): string {
 
 /** Parses `User:alice`. The name may contain colons. Returns undefined if there is no type. */
 export function parsePrincipal(text: string): Principal | undefined {
+  checkArgument('text', text, is.string);
   const colon = text.indexOf(':');
   return colon < 1 ? undefined : { type: text.slice(0, colon), name: text.slice(colon + 1) };
 }

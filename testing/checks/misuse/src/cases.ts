@@ -13,6 +13,8 @@ export interface Example {
   readonly close?: (result: never) => unknown;
   /** The result is costly, so all calls of its methods share one. Their examples must then be repeatable. */
   readonly isShared?: boolean;
+  /** A valid call starts a process. So defaults are not tried, and a valid call follows only the last mistake. */
+  readonly isCostly?: boolean;
 }
 
 /**
@@ -30,6 +32,8 @@ export interface Cases {
   readonly exempt?: Readonly<Record<string, string>>;
   /** Names of types, besides the ports of `runtime`, whose values only the product makes. They are misused only as a whole. */
   readonly opaque?: readonly string[];
+  /** Names of types with hundreds of members. Only those that the example sets are misused. */
+  readonly sampled?: readonly string[];
 }
 
 /** The usual reasons for an exemption. testing/README.md has the rule. */

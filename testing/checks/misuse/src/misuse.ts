@@ -64,7 +64,7 @@ export async function misuse(packageName: string, cases: Cases): Promise<void> {
     it(name, async () => {
       const findings: string[] = [];
       const args = await runExample(subjects, name);
-      for (const mutation of mutationsOf(callsOf(resolve(shapes, name)), args, cases.opaque ?? [])) {
+      for (const mutation of mutationsOf(callsOf(resolve(shapes, name)), args, cases)) {
         const call = `${name}(${mutation.label})`;
         log(`call ${call}`);
         const verdict = await judge(subjects, name, mutation);

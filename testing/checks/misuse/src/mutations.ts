@@ -1,3 +1,4 @@
+import type { Cases } from './cases.ts';
 import type { Call, Kind, Member, Shape } from './types.ts';
 
 export type Path = readonly (string | number)[];
@@ -6,9 +7,10 @@ export type Path = readonly (string | number)[];
 export interface Mutation {
   /** Such as `options.retentionMs: -1`. */
   readonly label: string;
-  readonly kind: 'wrong' | 'default' | 'misspelled' | 'throws' | 'rejects' | 'returns nothing';
+  readonly kind: 'wrong' | 'default' | 'misspelled' | 'throws' | 'rejects' | 'returns';
   /** Into the array of arguments. */
   readonly path: Path;
+  /** The wrong argument, or the wrong result of a callback. */
   readonly value?: unknown;
   /** An error must contain one of these. */
   readonly names: readonly string[];
@@ -22,20 +24,21 @@ interface Place {
   readonly isInOptions: boolean;
 }
 
+type Limits = Pick<Cases, 'opaque' | 'sampled'>;
+
 const ports = ['Clock', 'Random', 'Disk', 'Network', 'Tls', 'Logger', 'Connection', 'AbortSignal'];
 const maxDepth = 5;
 
-export function mutationsOf(calls: readonly Call[], args: readonly unknown[], opaque: readonly string[]): Mutation[] {
+export function mutationsOf(calls: readonly Call[], args: readonly unknown[], limits: Limits): Mutation[] {
   const fits = ({ parameters }: Call): boolean =>
     (args.length <= parameters.length || parameters.at(-1)?.isRest === true) &&
     parameters.every(({ shape, isOptional }, at) => (args[at] === undefined ? isOptional : allows(shape, args[at])));
-  const opaqueNames = new Set([...ports, ...opaque]);
   return ((calls.find(fits) ?? calls[0])?.parameters ?? []).flatMap(({ name, shape, isOptional }, index) => {
     // The compiler numbers a parameter that is destructured.
     const label = name.startsWith('__') ? 'options' : name;
     const isInOptions = /options|dependencies|ports/i.test(label) && !name.startsWith('__');
     const names = shape.alternatives.some(({ kind }) => kind === 'object') ? [label, 'options'] : [label];
-    return [...mutate(shape, args[index], { path: [index], label, names, isOptional, isInOptions }, opaqueNames)];
+    return [...mutate(shape, args[index], { path: [index], label, names, isOptional, isInOptions }, limits)];
   });
 }
 
@@ -43,7 +46,7 @@ function allows({ kinds }: Shape, value: unknown): boolean {
   return kinds.has('any') || kinds.has(typeof value as Kind) || (typeof value === 'string' && kinds.has('literal'));
 }
 
-function* mutate(shape: Shape, value: unknown, place: Place, opaque: ReadonlySet<string>): Generator<Mutation> {
+function* mutate(shape: Shape, value: unknown, place: Place, limits: Limits): Generator<Mutation> {
   const { kinds } = shape;
   if (kinds.has('any')) return;
   const { path, names } = place;
@@ -64,11 +67,13 @@ function* mutate(shape: Shape, value: unknown, place: Place, opaque: ReadonlySet
   if (callback !== undefined && (value === undefined || typeof value === 'function')) {
     yield mutation('throws', 'throws');
     yield mutation('rejects', 'rejects');
-    const results = callback.result.awaitedKinds;
-    if (!results.has('undefined') && !results.has('any')) yield mutation('returns nothing', 'returns nothing');
+    for (const [text, result] of wrongResults(callback)) yield mutation('returns', `returns ${text}`, result);
   }
-  if (path.length < maxDepth && !shape.alternatives.some(({ name }) => opaque.has(name)))
-    yield* mutateInside(shape, value, place, opaque);
+  if (
+    path.length < maxDepth &&
+    !shape.alternatives.some(({ name }) => ports.includes(name) || limits.opaque?.includes(name))
+  )
+    yield* mutateInside(shape, value, place, limits);
 }
 
 function wrongValues(kinds: ReadonlySet<Kind>): unknown[] {
@@ -80,7 +85,27 @@ function wrongValues(kinds: ReadonlySet<Kind>): unknown[] {
   ];
 }
 
-function* mutateInside(shape: Shape, value: unknown, place: Place, opaque: ReadonlySet<string>): Generator<Mutation> {
+/** Whether the type restricts the result. Any function may be given for one that returns `void`. */
+function hasResult({ result }: Call): boolean {
+  const kinds = result.awaitedAlternatives.map(({ kind }) => kind);
+  return !kinds.includes('any') && kinds.some((kind) => kind !== 'undefined');
+}
+
+function wrongResults(callback: Call): (readonly [text: string, result: unknown])[] {
+  if (!hasResult(callback)) return [];
+  const allowed = callback.result.awaitedAlternatives;
+  const unless = (kind: Kind, text: string, result: unknown) =>
+    allowed.some((each) => each.kind === kind) ? [] : [[text, result] as const];
+  return [
+    ...unless('undefined', 'nothing', undefined),
+    ...unless('string', 'a string', 'wrong'),
+    ...unless('number', 'a number', 7),
+    ...(allowed.some((each) => each.allowsEmptyObject) ? [] : [['an object', {}] as const]),
+    ...(callback.allowsPromise ? [] : [['a promise', Promise.resolve()] as const]),
+  ];
+}
+
+function* mutateInside(shape: Shape, value: unknown, place: Place, limits: Limits): Generator<Mutation> {
   const objects = shape.alternatives.filter(({ kind }) => kind === 'object');
   const inside = (key: string | number, names: readonly string[], isOptional: boolean, isInOptions: boolean): Place => {
     const label = typeof key === 'number' ? `${place.label}[${key}]` : `${place.label}.${key}`;
@@ -89,7 +114,7 @@ function* mutateInside(shape: Shape, value: unknown, place: Place, opaque: Reado
   if (Array.isArray(value)) {
     const item = objects.find((each) => each.item !== undefined)?.item;
     if (item !== undefined && value.length > 0)
-      yield* mutate(item, value[0], inside(0, place.names, false, false), opaque);
+      yield* mutate(item, value[0], inside(0, place.names, false, false), limits);
     return;
   }
   // An options object that the example omits is misused too, if an empty one is valid.
@@ -100,16 +125,17 @@ function* mutateInside(shape: Shape, value: unknown, place: Place, opaque: Reado
   const { members, item } = object;
   const isInOptions = place.isInOptions || /(Options|Dependencies)$/.test(object.name);
   for (const { name, shape: inner, isOptional } of members) {
+    if (limits.sampled?.includes(object.name) && !(name in given)) continue;
     // The message may name the enclosing value instead, unless that is a whole options object.
     const names = [
       name,
       ...(place.path.length > 1 || !isInOptions ? place.names.filter((each) => each !== 'options') : []),
     ];
-    yield* mutate(inner, given[name], inside(name, names, isOptional, isInOptions && /options/i.test(name)), opaque);
+    yield* mutate(inner, given[name], inside(name, names, isOptional, isInOptions && /options/i.test(name)), limits);
   }
   const [key] = Object.keys(given);
   if (item !== undefined && members.length === 0 && key !== undefined)
-    yield* mutate(item, given[key], inside(key, [key, ...place.names], false, false), opaque);
+    yield* mutate(item, given[key], inside(key, [key, ...place.names], false, false), limits);
   const misspelled = isInOptions && item === undefined ? toMisspell(members, given) : undefined;
   if (misspelled !== undefined)
     yield { label: `${place.label}: misspelled`, kind: 'misspelled', path: [...place.path, misspelled], names: [] };

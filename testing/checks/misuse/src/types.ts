@@ -40,6 +40,7 @@ export interface Call {
   readonly parameters: readonly (Member & { readonly isRest: boolean })[];
   /** Awaited. */
   readonly result: Shape;
+  readonly allowsPromise: boolean;
 }
 
 /** A type of the compiler, read on demand. */
@@ -115,19 +116,27 @@ export class Shape {
         const shape = this.#of(this.#checker.getParameterType(signature, index));
         return { name: parameter.name, shape, isRest, isOptional: isRest || isOptionalParameter(parameter) };
       });
+      const result = this.#of(this.#checker.getReturnTypeOfSignature(signature));
       return {
         id: `${declaration?.path}:${declaration?.index}`,
         file: declaration?.path ?? '',
         isConstructor: signature.isConstruct,
         parameters,
-        result: this.#of(this.#checker.getReturnTypeOfSignature(signature)).#awaited(),
+        result: result.#awaited(),
+        allowsPromise: result.alternatives.some((each) => each.#awaited() !== each),
       };
     });
   }
 
-  /** The kinds of a callback's result, whether or not it is a promise. */
-  get awaitedKinds(): ReadonlySet<Kind> {
-    return new Set(this.alternatives.flatMap((each) => [...each.#awaited().kinds]));
+  /** The alternatives of a callback's result, whether or not it is a promise. */
+  get awaitedAlternatives(): readonly Shape[] {
+    return this.alternatives.flatMap((each) => each.#awaited().alternatives);
+  }
+
+  /** Whether `{}` has this type. */
+  get allowsEmptyObject(): boolean {
+    const properties = this.#checker.getPropertiesOfType(this.#type);
+    return this.kind === 'object' && properties.every(({ flags }) => flags & SymbolFlags.Optional);
   }
 
   #awaited(): Shape {

@@ -59,10 +59,11 @@ const judges: Record<Mutation['kind'], (attempt: Attempt, mutation: Mutation) =>
     const failed = await failureOf(target.call(replaced(args, path, value)));
     if (failed === undefined) return 'accepted';
     if (!namesOne(failed.thrown, names)) return `not named: ${summary(failed.thrown)}`;
-    return worksAfterwards(target);
+    return target.example.isCostly ? undefined : worksAfterwards(target);
   },
 
   async default({ target, args }, { path }) {
+    if (target.example.isCostly) return undefined;
     const failed = await failureOf(callAndUse(target, replaced(args, path, undefined)));
     if (failed === undefined) return undefined;
     const ofOmitted = await failureOf(callAndUse(target, replaced(await target.args(), path, omitted)));
@@ -81,7 +82,7 @@ const judges: Record<Mutation['kind'], (attempt: Attempt, mutation: Mutation) =>
     }),
   rejects: (attempt, mutation) =>
     judgeCallback(attempt, mutation, () => Promise.reject(new Error(`${failure} (${failures++})`))),
-  'returns nothing': (attempt, mutation) => judgeCallback(attempt, mutation, () => undefined),
+  returns: (attempt, mutation) => judgeCallback(attempt, mutation, () => mutation.value),
 };
 
 async function judgeCallback({ target, args, output }: Attempt, mutation: Mutation, behave: () => unknown) {

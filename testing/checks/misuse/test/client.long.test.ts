@@ -208,7 +208,7 @@ await misuse('@streambus/client', {
     "as in Node's tls.connect": ['*(options.tls.*: null)', '*(options.tls.pfx: a string)'],
     'the broker of this test has no TLS': [
       '*(options.tls.checkServerIdentity: throws)',
-      '*(options.tls.checkServerIdentity: rejects)',
+      '*(options.tls.checkServerIdentity: re*)',
     ],
     'a reader chooses no partition': ['*(topic.choosePartition: throws)', '*(topic.choosePartition: re*)'],
     'passed to the constructor of Error': ['RetryAfter(options: *)'],

@@ -5,6 +5,7 @@ import {
   type RaftNode,
   type StateMachine,
 } from '@streambus/raft-node';
+import type { TestNode } from '@streambus/raft-node/testing';
 import { delay } from '@streambus/runtime';
 import { freePort } from '@streambus/runtime/node';
 import { createTransport } from '@streambus/transport';
@@ -117,6 +118,11 @@ await misuse('@streambus/raft-node', {
     },
     'discoverPeers().setMembers': () => [peers],
     foundCluster: (t) => [{ ...identity, directory: `${t.directory()}/raft`, state: [bytes] }, environment(t)],
+    'testing:startTestNode': {
+      args: (t) => [machine(), { logger: t.logger }],
+      use: ({ node, clock }: TestNode) => clock.until(write(node)),
+    },
+    'testing:startTestCluster': (t) => [machine, { size: 1, storage: 'memory', logger: t.logger }],
     forceNewCluster: async (t) => {
       const directory = await founded(t);
       const options = { ...identity, storage: { directory } };
@@ -127,7 +133,15 @@ await misuse('@streambus/raft-node', {
     },
   },
   documented: {
-    'counts as false': ['createRaftNode().waitFor(condition: returns nothing)'],
+    'a new node has no snapshot; the example of createRaftNode restores one': [
+      'testing:startTestNode(stateMachine.restore: throws)',
+      'testing:startTestNode(stateMachine.beginRestore: throws)',
+      'testing:startTestNode(stateMachine.restore: rejects)',
+      'testing:startTestNode(stateMachine.beginRestore: re*)',
+    ],
+    'any value counts as true or false': ['nothing', 'a string', 'a number', 'an object'].map(
+      (result) => `createRaftNode().waitFor(condition: returns ${result})`,
+    ),
     'no result counts as an empty one': ['*stateMachine.apply: returns nothing)'],
     'called only for snapshots between nodes; all observers are isolated in one place': [
       '*observer.onSnapshotSent: throws)',
@@ -140,7 +154,8 @@ await misuse('@streambus/raft-node', {
   },
   exempt: {
     [reasons.errorClass]: 'RaftNodeError',
-    [reasons.testTool]: 'testing:startTestNode testing:startTestCluster testing:lookInside testing:createMortalDisk',
+    [reasons.testTool]:
+      'testing:startTestNode() testing:startTestCluster() testing:lookInside testing:createMortalDisk',
   },
 });
 

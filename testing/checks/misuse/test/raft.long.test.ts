@@ -61,6 +61,7 @@ await misuse('@streambus/raft', {
     'createRaft().transferLeadership': () => [two],
     'createRaft().reportUnreachable': () => [two],
     'createRaft().reportSnapshot': () => [two, 'finished'],
+    'testing:createMemoryCluster': () => [{ voters: 1, seed: 1 }],
     MemoryStorage: { args: () => [initial], complete: withEntries },
     'MemoryStorage().append': () => [[entry]],
     'MemoryStorage().setHardState': () => [{ term: 1, vote: 1, commit: 1 }],
@@ -74,7 +75,7 @@ await misuse('@streambus/raft', {
     [reasons.pure]: `decodeConfChange encodeConfChange isConfChangeV1 toConfChangeV2 createConfState namesMember entryBytes
       isProposalDropped isRaftError hardStatesEqual isEmptyHardState isLocalThread logIndex nodeId term createMessage
       isLocalMessage isResponseMessage messageTypeName createInitialSnapshot isEmptySnapshot`,
-    [reasons.testTool]: `testing:createMemoryCluster testing:createMemoryCluster() testing:MemoryNode testing:MemoryNode()
+    [reasons.testTool]: `testing:createMemoryCluster() testing:MemoryNode testing:MemoryNode()
       testing:runRandomSchedule testing:SafetyCheck testing:SafetyCheck() testing:storageCompliance`,
   },
 });

@@ -26,13 +26,16 @@ await misuse('@streambus/security', {
     saltPassword: () => ['secret', { mechanism, salt, iterations: 1 }],
     scramKeys: () => [mechanism, salt],
     scramHash: () => [mechanism],
+    parseSubnet: () => ['10.0.0.0/8'],
+    parsePrincipal: () => ['User:alice'],
+    parsePrincipalMapping: () => ['DEFAULT'],
     ClientQuotas: () => [],
   },
   documented: {
     'Node encodes it as UTF-8': ['saltPassword(options.salt: a string)'],
   },
   exempt: {
-    [reasons.pure]: `parseSubnet formatPrincipal parsePrincipal parsePrincipalMapping principalMappingProblem canonicalAddress
+    [reasons.pure]: `parseSubnet() formatPrincipal parsePrincipalMapping() principalMappingProblem canonicalAddress
       entityProblem quotaNameProblem quotaValueProblem openAuthorizer`,
     [reasons.brokerPart]: 'createAuthorizer() ClientQuotas()',
   },

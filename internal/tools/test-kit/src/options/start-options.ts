@@ -23,7 +23,17 @@ export function invalidOptions(message: string, problems: readonly string[] = []
 export const directory = (): z.ZodMiniType<{ dir: string }> =>
   z.strictObject({ dir: z.string().check(z.minLength(1)) });
 export const config = (): z.ZodMiniDefault<z.ZodMiniType<Partial<BrokerConfig>>> =>
-  z._default(z.custom<Partial<BrokerConfig>>(is.object[0], 'an object of settings, such as { numPartitions: 6 }'), {});
+  z._default(
+    z.pipe(
+      z.custom<Partial<BrokerConfig>>(is.object[0], 'an object of settings, such as { numPartitions: 6 }'),
+      z.transform(withoutUndefined),
+    ),
+    {},
+  );
+
+function withoutUndefined(settings: Partial<BrokerConfig>): Partial<BrokerConfig> {
+  return Object.fromEntries(Object.entries(settings).filter(([, value]) => value !== undefined));
+}
 
 export const readBrokerOptions: OptionsReader<
   StartBrokerOptions,
