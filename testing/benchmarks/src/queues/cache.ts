@@ -50,24 +50,26 @@ export async function measureDueOrder(
 /**
  * Runs a megabyte of jobs through each of many queues of a new broker, and leaves their workers idle.
  *
- * @returns the broker's resident memory in MiB, with one such queue and with all
+ * @returns the broker's resident memory in MiB, after 100 MB through a single queue, which fill the
+ * caches that all topics share, and with all queues
  */
 export async function measureIdleQueues(queues: number): Promise<readonly [number, number]> {
   await using directory = await makeTemporaryDirectory();
   await using broker = await startBrokerProcess({ dataDir: directory.path });
   await using cluster = connect(broker.bootstrap);
   const large = { text: '.'.repeat(50_000) };
-  async function useQueue(index: number): Promise<void> {
+  async function useQueue(index: number, jobs = 20): Promise<void> {
     const queue = cluster.queue(`idle-${index}`);
-    await Promise.all(Array.from({ length: 20 }, () => queue.add(large)));
+    for (let added = 0; added < jobs; added += 20)
+      await Promise.all(Array.from({ length: 20 }, () => queue.add(large)));
     const done = Promise.withResolvers<void>();
     let finished = 0;
     queue.work({ concurrency: 20 }, () => {
-      if (++finished === 20) done.resolve();
+      if (++finished === jobs) done.resolve();
     });
     await done.promise;
   }
-  await useQueue(0);
+  await useQueue(0, 2000);
   const one = residentBytes(broker.pid ?? 0) / mebibyte;
   for (let first = 1; first < queues; first += 10)
     await Promise.all(Array.from({ length: Math.min(10, queues - first) }, (_, index) => useQueue(first + index)));

@@ -1,6 +1,6 @@
 import { type AcquiredRecords, acknowledgeTypes } from '@streambus/coordinator';
 import type { ErrorName, ShareFetchRequest } from '@streambus/kafka';
-import { createTurns, fallbackTo } from '@streambus/runtime';
+import { createTurns, fallbackTo, returnMemory } from '@streambus/runtime';
 import type { RequestContext } from '@streambus/server';
 import { hurrySignal } from '../records/fetch.ts';
 import { storeChange } from './acknowledge.ts';
@@ -88,6 +88,7 @@ export async function acquireForMember(
     if (isOver || pass.readable.some(({ acquired }) => acquired.length > 0)) {
       for (const { partition, error } of pass.failed) partition.reportedError = error;
       if (request.wantsExtensions) addRemovals(pass.readable);
+      returnWhenSent(pass.readable, context);
       return [...pass.readable, ...pass.failed];
     }
     // Markers and records of aborted transactions are not delivered, and a group may have been started again.
@@ -104,6 +105,11 @@ export async function acquireForMember(
 /** A session must not keep the state of earlier leader epochs in memory. */
 function forgetEnded({ held }: ShareSession): void {
   for (const share of held) if (share.isOver) held.delete(share);
+}
+
+function returnWhenSent(readable: readonly Acquired[], context: RequestContext): void {
+  const copies = readable.flatMap(({ share, records }) => (share.copiesRecords ? records : []));
+  if (copies.length > 0) context.onSent(() => returnMemory(copies));
 }
 
 function addRemovals(readable: readonly Acquired[]): void {

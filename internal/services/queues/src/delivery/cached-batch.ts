@@ -11,13 +11,15 @@ import {
   jobRef,
   jobRefHeader,
 } from '@streambus/kafka';
-import { assert } from '@streambus/runtime';
+import { assert, returnMemory, takeMemory } from '@streambus/runtime';
 import { decodeStateBatch, type MovedJob } from '../log/state-batch.ts';
 import { countBelow } from '../table/job-rows.ts';
 
 /** The memory for a job's entries in the index. */
 export const indexBytes = 16;
 const objectBytes = 512;
+/** Larger buffers are reused: they outlive young garbage collections, and hundreds of megabytes would await a full one. */
+const minReusedBytes = 128 * 1024;
 
 /** Some jobs of one batch of the log, as encoded records in memory of their own. */
 export class CachedBatch {
@@ -58,14 +60,20 @@ export class CachedBatch {
   }
 
   get sizeBytes(): number {
-    return objectBytes + this.#bytes.length + indexBytes * this.offsets.length;
+    const { length, buffer } = this.#bytes;
+    return objectBytes + (length < minReusedBytes ? length : buffer.byteLength) + indexBytes * this.offsets.length;
+  }
+
+  /** Ends the use of this object. */
+  release(): void {
+    returnMemory([this.#bytes]);
   }
 
   has(offset: number): boolean {
     return this.offsets[this.#indexOf(offset)] === offset;
   }
 
-  /** A record batch with only these jobs. It has gaps, like a compacted one. @param offsets - in ascending order */
+  /** A record batch with only these jobs. It has gaps, like a compacted one. It is a copy, for `returnMemory`. @param offsets - in ascending order */
   encode(offsets: readonly number[]): Uint8Array {
     const ranges = new Ranges();
     for (const offset of offsets) {
@@ -100,8 +108,16 @@ class Ranges {
 
   /** The header of a batch, followed by the ranges of `source`. */
   copy(batch: Uint8Array, source: Uint8Array): Buffer {
-    const parts = this.#ranges.map(({ start, end }) => source.subarray(start, end));
-    return Buffer.concat([batch.subarray(0, batchHeaderBytes), ...parts]);
+    const length = batchHeaderBytes + this.#bytes;
+    const copy =
+      length < minReusedBytes ? Buffer.allocUnsafe(length) : Buffer.from(takeMemory(length).buffer, 0, length);
+    copy.set(batch.subarray(0, batchHeaderBytes));
+    let at = batchHeaderBytes;
+    for (const { start, end } of this.#ranges) {
+      copy.set(source.subarray(start, end), at);
+      at += end - start;
+    }
+    return copy;
   }
 }
 

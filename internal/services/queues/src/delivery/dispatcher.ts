@@ -32,6 +32,7 @@ export interface DispatcherDependencies {
 /** Hands the waiting jobs of a partition to the members of its share group, in the order of their due times. */
 export class Dispatcher implements SharedPartition {
   readonly deliveries: SharedPartition['deliveries'];
+  readonly copiesRecords = true;
   readonly #dependencies: DispatcherDependencies;
   readonly #table: JobTable;
   readonly #leases: Leases;

@@ -163,6 +163,7 @@ export class JobCache {
     if (entry === undefined) return;
     this.#budget.remove(entry);
     this.#entries.delete(baseOffset);
+    entry.jobs.release();
     if (this.#entries.size === 0) this.#budget.users.delete(this);
   }
 }
