@@ -1,10 +1,10 @@
 import { type CompressionCodec, errorCodes, type RecordInput } from '@streambus/kafka';
-import { Backoff, delay, reportIfProgrammingError, type Timer } from '@streambus/runtime';
+import { reportIfProgrammingError } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import type { TopicView } from '../cluster/cluster-view.ts';
 import { closedError } from '../cluster/connections.ts';
 import { Outage } from '../cluster/outage.ts';
-import { retryBounds } from '../cluster/retry-deadline.ts';
+import { PlanLoop } from '../cluster/plan-loop.ts';
 import { watchBroker } from '../cluster/watch-broker.ts';
 import { copyBytes, type OutgoingRecord, type SentRecord, toRecordInput } from '../records/outgoing-record.ts';
 import type { TopicPartition } from '../records/topic-partition.ts';
@@ -57,17 +57,13 @@ export class Producer {
   #viewVersion = 0;
   #wallTimeMs = 0;
   #monotonicMs = 0;
-  #isScheduled = false;
   #isIdentifying = false;
   #isRegistering = false;
-  #isRefreshing = false;
-  readonly #refreshBackoff: Backoff;
+  readonly #loop: PlanLoop;
   readonly #acks: Acks | undefined;
   #isClosed = false;
   /** The number of records that any call of {@link close} has failed. */
   #abandoned = 0;
-  #timer: Timer | undefined;
-  #wakeAtMs = Number.POSITIVE_INFINITY;
   readonly #idle = new Set<() => void>();
 
   /** @param transaction - for a producer whose id and epoch come from {@link identify} */
@@ -80,7 +76,7 @@ export class Producer {
     const limits = endsAtFailure === true ? { ...link.settings, endsAtFailure } : link.settings;
     this.#core = new ProducerCore(limits, link.view, link.ports.random, transaction !== undefined);
     this.#partitioner = new Partitioner(this.#core, link.ports.random);
-    this.#refreshBackoff = new Backoff(retryBounds, link.ports.random);
+    this.#loop = new PlanLoop(link.ports, () => this.#run());
   }
 
   /** The size of the unacknowledged records. */
@@ -128,7 +124,7 @@ export class Producer {
 
   /** Removes a record that no broker can have written. @returns false if it is too late */
   withdraw(topic: string, receipt: Receipt): boolean {
-    this.#schedule();
+    this.#loop.schedule();
     return this.#early.withdraw(receipt) || this.#core.withdraw(topic, receipt);
   }
 
@@ -136,7 +132,7 @@ export class Producer {
   #readClock(known?: number): number {
     const { clock } = this.#link.ports;
     const wallTimeMs = known ?? clock.wallTimeMs();
-    if (wallTimeMs !== this.#wallTimeMs || !this.#isScheduled) this.#monotonicMs = clock.monotonicMs();
+    if (wallTimeMs !== this.#wallTimeMs || !this.#loop.isScheduled) this.#monotonicMs = clock.monotonicMs();
     this.#wallTimeMs = wallTimeMs;
     return wallTimeMs;
   }
@@ -173,13 +169,13 @@ export class Producer {
     this.#missingSince.delete(topic);
     this.#core.failAll(error, topic);
     this.#link.forgetTopic(topic);
-    this.#schedule();
+    this.#loop.schedule();
   }
 
   /** Resolves when every record sent so far has its result. */
   async flush(): Promise<void> {
     if (this.#isIdle) return;
-    this.#schedule();
+    this.#loop.schedule();
     await new Promise<void>((resolve) => this.#idle.add(resolve));
   }
 
@@ -199,13 +195,13 @@ export class Producer {
     const timer = timeoutMs < Number.POSITIVE_INFINITY ? clock.setTimer(timeoutMs, giveUp) : undefined;
     await this.flush();
     timer?.cancel();
-    this.#wakeAt(Number.POSITIVE_INFINITY);
+    this.#loop.wakeAt(Number.POSITIVE_INFINITY);
     return this.#abandoned;
   }
 
   /** @returns the number of records */
   #failAll(error: ClientError): number {
-    this.#schedule();
+    this.#loop.schedule();
     return this.#early.failAll(error) + this.#core.failAll(error);
   }
 
@@ -255,7 +251,7 @@ export class Producer {
       if (compression !== 'none') this.#codec ??= await loadCodec(compression);
       return await this.#link.topic(topic, { mayCreate: true, partition });
     } finally {
-      this.#schedule();
+      this.#loop.schedule();
     }
   }
 
@@ -270,17 +266,7 @@ export class Producer {
     const key = (input.key as Uint8Array | null) ?? null;
     const partition = wanted ?? this.#partitioner.choose(view, key, choosePartition);
     this.#core.append(view.name, partition, input, receipt, this.#monotonicMs, codec);
-    this.#schedule();
-  }
-
-  /** Records of one event-loop turn are sent together. */
-  #schedule(): void {
-    if (this.#isScheduled) return;
-    this.#isScheduled = true;
-    this.#link.ports.clock.nextTurn(() => {
-      this.#isScheduled = false;
-      this.#run();
-    });
+    this.#loop.schedule();
   }
 
   #run(): void {
@@ -292,13 +278,13 @@ export class Producer {
     for (const request of plan.requests) void this.#produce(request);
     this.#results.add(plan.settled);
     this.#results.deliverSome();
-    if (!this.#results.isEmpty) this.#schedule();
+    if (!this.#results.isEmpty) this.#loop.schedule();
     if (plan.needsProducerId) void this.#identify();
     if (plan.unregistered.length > 0) void this.#register(plan.unregistered);
-    if (plan.needsMetadata) void this.#refresh();
+    if (plan.needsMetadata) void this.#loop.refresh(() => this.#refresh());
     if (plan.needsMetadata || this.#outage.error !== undefined) this.#outage.note(this.#core.retryError);
     // The deadline of a record that `close` has abandoned must not keep the process alive.
-    this.#wakeAt(this.#isClosed && this.#isIdle ? Number.POSITIVE_INFINITY : plan.wakeAtMs);
+    this.#loop.wakeAt(this.#isClosed && this.#isIdle ? Number.POSITIVE_INFINITY : plan.wakeAtMs);
     if (this.#isIdle) {
       for (const resolve of this.#idle) resolve();
       this.#idle.clear();
@@ -311,18 +297,6 @@ export class Producer {
     const isDeleted = (topic: string): boolean =>
       view.topic(topic) === undefined || view.errorOf(topic) === errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
     for (const topic of this.#core.forgetTopics(isDeleted)) this.#partitioner.forget(topic);
-  }
-
-  #wakeAt(wakeAtMs: number): void {
-    if (wakeAtMs === this.#wakeAtMs) return;
-    this.#wakeAtMs = wakeAtMs;
-    this.#timer?.cancel();
-    if (wakeAtMs === Number.POSITIVE_INFINITY) return;
-    const { clock } = this.#link.ports;
-    this.#timer = clock.setTimer(Math.min(Math.max(1, wakeAtMs - clock.monotonicMs()), 60_000), () => {
-      this.#wakeAtMs = Number.POSITIVE_INFINITY;
-      this.#schedule();
-    });
   }
 
   async #produce(request: ProduceAction<Receipt>): Promise<void> {
@@ -353,7 +327,7 @@ export class Producer {
     const nowMs = this.#link.ports.clock.monotonicMs();
     for (const [batch, response] of responses) this.#core.handleResponse(batch, response, nowMs);
     this.#run();
-    if (this.#core.noteDelivered(request)) this.#schedule();
+    if (this.#core.noteDelivered(request)) this.#loop.schedule();
   }
 
   async #identify(): Promise<void> {
@@ -368,7 +342,7 @@ export class Producer {
       if (!error.retriable) this.#core.failAll(error);
     } finally {
       this.#isIdentifying = false;
-      this.#schedule();
+      this.#loop.schedule();
     }
   }
 
@@ -382,7 +356,7 @@ export class Producer {
       this.#core.failAll(toClientError(thrown));
     } finally {
       this.#isRegistering = false;
-      this.#schedule();
+      this.#loop.schedule();
     }
   }
 
@@ -411,21 +385,8 @@ export class Producer {
   }
 
   async #refresh(): Promise<void> {
-    if (this.#isRefreshing) return;
-    this.#isRefreshing = true;
-    const { clock, logger } = this.#link.ports;
-    try {
-      await this.#link.refresh(Array.from(this.#core.activeTopics(), ([topic]) => topic));
-      this.#refreshBackoff.reset();
-      await this.#failMissing();
-    } catch (thrown) {
-      reportIfProgrammingError(thrown);
-      logger.debug({ err: thrown }, 'no broker responds; retrying');
-      await delay(clock, this.#refreshBackoff.next());
-    } finally {
-      this.#isRefreshing = false;
-      this.#schedule();
-    }
+    await this.#link.refresh([...this.#core.activeTopics().keys()]);
+    await this.#failMissing();
   }
 }
 

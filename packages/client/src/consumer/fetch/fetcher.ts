@@ -1,8 +1,8 @@
-import { Backoff, type Deferred, defer, delay, reportIfProgrammingError, type Timer } from '@streambus/runtime';
+import { type Deferred, defer } from '@streambus/runtime';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import { type ConnectionId, closedError } from '../../cluster/connections.ts';
 import { Outage } from '../../cluster/outage.ts';
-import { retryBounds } from '../../cluster/retry-deadline.ts';
+import { PlanLoop } from '../../cluster/plan-loop.ts';
 import { watchBroker } from '../../cluster/watch-broker.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
@@ -26,11 +26,8 @@ export class Fetcher {
   readonly #connectionId: ConnectionId;
   readonly #sessions = new Map<number, FetchSession>();
   #waiting: Deferred<void> | undefined;
-  #timer: Timer | undefined;
   #hasJustTaken = false;
-  #isScheduled = false;
-  #isRefreshing = false;
-  readonly #refreshBackoff: Backoff;
+  readonly #loop: PlanLoop;
   #isClosed = false;
 
   constructor(link: ClusterLink, { rack, ...limits }: FetcherOptions) {
@@ -38,7 +35,7 @@ export class Fetcher {
     this.outage = new Outage(link.ports, 'fetch records');
     this.#core = new FetchCore(link.view, link.ports.random, limits);
     this.#connectionId = link.reserveConnection('fetch');
-    this.#refreshBackoff = new Backoff(retryBounds, link.ports.random);
+    this.#loop = new PlanLoop(link.ports, () => this.#run());
     this.#parts = {
       link,
       connectionId: this.#connectionId,
@@ -51,14 +48,14 @@ export class Fetcher {
   add(partition: TopicPartition, start: StartAt): PartitionFetch {
     const added = new PartitionFetch(partition, start);
     this.#core.add(added);
-    this.#schedule();
+    this.#loop.schedule();
     return added;
   }
 
   /** Stops reading a partition and drops its prefetched records. */
   delete(partition: PartitionFetch): void {
     this.#core.delete(partition);
-    if (this.outage.error !== undefined) this.#schedule();
+    if (this.outage.error !== undefined) this.#loop.schedule();
   }
 
   /** Stops delivering the records of a partition until it is resumed. */
@@ -69,7 +66,7 @@ export class Fetcher {
   resume(partition: PartitionFetch): void {
     partition.isPaused = false;
     this.wake();
-    this.#schedule();
+    this.#loop.schedule();
   }
 
   /**
@@ -82,7 +79,7 @@ export class Fetcher {
     const batch = this.#core.take(mayTake);
     const isCollecting = this.#hasJustTaken;
     this.#hasJustTaken = batch !== undefined;
-    if (batch !== undefined) this.#schedule();
+    if (batch !== undefined) this.#loop.schedule();
     // A caller that collects batches until there is none must be able to deliver them before it fails.
     else if (this.#core.failure !== undefined && !isCollecting) throw this.#core.failure;
     return batch;
@@ -102,7 +99,7 @@ export class Fetcher {
 
   close(): void {
     this.#isClosed = true;
-    this.#timer?.cancel();
+    this.#loop.wakeAt(Number.POSITIVE_INFINITY);
     this.#link.releaseConnection(this.#connectionId);
     this.wake();
   }
@@ -113,27 +110,15 @@ export class Fetcher {
     this.#waiting = undefined;
   }
 
-  #schedule(): void {
-    if (this.#isScheduled || this.#isClosed) return;
-    this.#isScheduled = true;
-    this.#link.ports.clock.nextTurn(() => {
-      this.#isScheduled = false;
-      if (!this.#isClosed) this.#run();
-    });
-  }
-
   #run(): void {
-    const { clock } = this.#link.ports;
-    const plan = this.#core.plan(clock.monotonicMs());
+    if (this.#isClosed) return;
+    const plan = this.#core.plan(this.#link.ports.clock.monotonicMs());
     this.outage.note(this.#core.retryError);
     for (const action of plan.fetches) void this.#fetch(action);
     for (const action of plan.positions) void this.#position(action);
     if (this.#core.failure !== undefined) this.wake();
-    if (plan.needsMetadata) void this.#refresh();
-    this.#timer?.cancel();
-    this.#timer = undefined;
-    if (plan.wakeAtMs === Number.POSITIVE_INFINITY) return;
-    this.#timer = clock.setTimer(Math.max(1, plan.wakeAtMs - clock.monotonicMs()), () => this.#schedule());
+    if (plan.needsMetadata) void this.#loop.refresh(() => this.#refresh());
+    this.#loop.wakeAt(plan.wakeAtMs);
   }
 
   async #fetch(action: FetchAction): Promise<void> {
@@ -146,8 +131,9 @@ export class Fetcher {
     const endWatch = watchBroker(this.#link, { broker, connectionId: this.#connectionId, led });
     const responses = await sendFetch(this.#parts, action, session);
     endWatch();
-    if (responses instanceof ClientError) this.#log(responses, 'records cannot be fetched; retrying');
     if (this.#isClosed) return;
+    if (responses instanceof ClientError)
+      this.#link.ports.logger.debug({ err: responses }, 'records cannot be fetched; retrying');
     this.#core.handleFetchResponse(action, responses, this.#link.ports.clock.monotonicMs());
     // The next request leaves before the application gets these records, so that the broker works meanwhile.
     this.#run();
@@ -166,7 +152,7 @@ export class Fetcher {
     }
     for (const partition of partitions) partition.isBusy = false;
     this.wake();
-    this.#schedule();
+    this.#loop.schedule();
   }
 
   async #locate(broker: number, partitions: readonly PartitionFetch[]): Promise<void> {
@@ -184,13 +170,7 @@ export class Fetcher {
   }
 
   async #validate(broker: number, partitions: readonly PartitionFetch[]): Promise<void> {
-    const queries = partitions.map(({ topic, partition, leaderEpoch, offsetEpoch }) => ({
-      topic,
-      partition,
-      leaderEpoch,
-      epoch: offsetEpoch,
-    }));
-    const found = await findEpochEnds(this.#link, broker, queries);
+    const found = await findEpochEnds(this.#link, broker, partitions);
     for (const [at, partition] of partitions.entries())
       this.#handlePositionResult(partition, found[at], ({ offset, leaderEpoch }) =>
         this.#core.validate(partition, offset, leaderEpoch),
@@ -232,26 +212,13 @@ export class Fetcher {
   }
 
   async #refresh(): Promise<void> {
-    if (this.#isRefreshing) return;
-    this.#isRefreshing = true;
     try {
       // The link forgets a topic when this client deletes it.
       await this.#link.follow(this.#core.topics, false);
-      this.#refreshBackoff.reset();
-    } catch (thrown) {
-      reportIfProgrammingError(thrown);
-      if (this.#link.isClosed) this.#core.fail(closedError());
-      this.#log(thrown, 'no broker responds; retrying');
-      await delay(this.#link.ports.clock, this.#refreshBackoff.next());
     } finally {
-      this.#isRefreshing = false;
+      if (this.#link.isClosed) this.#core.fail(closedError());
       this.wake();
-      this.#schedule();
     }
-  }
-
-  #log(err: unknown, message: string): void {
-    if (!this.#isClosed) this.#link.ports.logger.debug({ err }, message);
   }
 }
 

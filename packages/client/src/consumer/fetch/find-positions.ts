@@ -47,17 +47,17 @@ export async function findOffsets(
 /**
  * Asks the partition leader for the end offset of the epoch of the last record that was read (KIP-320).
  *
- * @param queries - `epoch` is the leader epoch of the last record that was read
+ * @param queries - `offsetEpoch` is the leader epoch of the last record that was read
  */
 export async function findEpochEnds(
   link: ClusterLink,
   broker: number,
-  queries: readonly (TopicPartition & { readonly leaderEpoch: number; readonly epoch: number })[],
+  queries: readonly (TopicPartition & { readonly leaderEpoch: number; readonly offsetEpoch: number })[],
 ): Promise<readonly (FoundOffset | ClientError)[]> {
   const asked = byTopic(queries, (each) => ({
     partition: each.partition,
     currentLeaderEpoch: each.leaderEpoch,
-    leaderEpoch: each.epoch,
+    leaderEpoch: each.offsetEpoch,
   }));
   const request = { replicaId: -1, topics: asked.map(({ name, partitions }) => ({ topic: name, partitions })) };
   const { topics } = await link.call({ broker }, apis.offsetForLeaderEpoch, request);

@@ -1,6 +1,7 @@
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import { toCloseError } from '../../support/closing/close-error.ts';
 import { type CurrentWork, enterLoop, isCalledByWork } from '../../support/closing/current-work.ts';
+import { onAbort } from '../../support/options/on-abort.ts';
 import type { DecodedRecord } from '../read/received-record.ts';
 import type { RecordSource } from '../read/record-iterator.ts';
 import type { GroupConsumer } from './group-consumer.ts';
@@ -11,7 +12,7 @@ type Next = DecodedRecord | undefined | Promise<DecodedRecord | undefined>;
 /** Delivers a group's records one at a time. Each counts as processed when the loop asks for the next one. */
 export class GroupReading implements RecordSource {
   readonly #consumer: GroupConsumer;
-  readonly #signal: AbortSignal | undefined;
+  #stopListening: (() => void) | undefined;
   readonly #link: ClusterLink;
   #work: GroupWork | undefined;
   #body: CurrentWork | undefined;
@@ -20,13 +21,11 @@ export class GroupReading implements RecordSource {
   constructor(link: ClusterLink, consumer: GroupConsumer) {
     this.#link = link;
     this.#consumer = consumer;
-    this.#signal = consumer.options.signal;
   }
 
   async begin(): Promise<void> {
-    this.#signal?.addEventListener('abort', this.#close, { once: true });
-    if (this.#signal?.aborted) this.#close();
-    else await this.#consumer.start();
+    this.#stopListening = onAbort(this.#consumer.options.signal, () => void this.#consumer.close());
+    await this.#consumer.start();
   }
 
   enter(): void {
@@ -46,15 +45,13 @@ export class GroupReading implements RecordSource {
     // The loop exited while processing a record, so the next owner reads that record again.
     this.#work?.abandon();
     this.#deliver(undefined);
-    this.#signal?.removeEventListener('abort', this.#close);
+    this.#stopListening?.();
     // A handler or transaction that contains this loop must end before the client can finish closing.
     if (this.#consumer.closesWithClient && isCalledByWork(this.#link)) return;
     const error = toCloseError([await this.#consumer.close()]);
     // Throwing would replace the result or the error with which the loop exits.
     if (error !== undefined) this.#link.ports.logger.warn({ err: error }, 'a loop over a group did not end cleanly');
   }
-
-  readonly #close = (): void => void this.#consumer.close();
 
   #decode(work: GroupWork | undefined): Next {
     const decoding = work?.record.decode(this.#consumer.limitCodec);

@@ -3,6 +3,7 @@ import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import { closedError } from '../../cluster/connections.ts';
 import type { AnyCodec } from '../../records/topics/codec.ts';
 import type { Topic } from '../../records/topics/topic.ts';
+import { onAbort } from '../../support/options/on-abort.ts';
 import { edges, type FetchedBatch, type PartitionFetch, type StartAt } from '../fetch/core/partition-fetch.ts';
 import { findEnds } from './find-ends.ts';
 import { InitialEnds } from './initial-ends.ts';
@@ -45,9 +46,7 @@ export class PartitionReading implements RecordSource {
   }
 
   async begin(): Promise<void> {
-    const { signal } = this.#options;
-    signal?.addEventListener('abort', this.#close, { once: true });
-    if (signal?.aborted) this.#close();
+    void this.#closed.promise.then(onAbort(this.#options.signal, () => this.close()));
     if (this.#isClosed) return;
     await Promise.race([this.#findBeginning(), this.#closed.promise]).catch((thrown) => {
       // A startup failure is not reported once the reader is closed.
@@ -61,7 +60,6 @@ export class PartitionReading implements RecordSource {
   }
 
   async end(): Promise<void> {
-    this.#options.signal?.removeEventListener('abort', this.#close);
     this.close();
   }
 
@@ -165,8 +163,6 @@ export class PartitionReading implements RecordSource {
         reportMissing({ source: { topic, partition }, missing: { reason: 'replaced', from, to } }, this.#options);
     }
   }
-
-  readonly #close = (): void => this.close();
 
   /** With `until`, whether the record existed when reading started. */
   #isWanted({ partition, offset }: DecodedRecord): boolean {

@@ -33,17 +33,9 @@ export interface TransactionalWorkerDependencies {
 }
 
 /** The retry state of a record whose handler threw. It outlives the aborted transactions. */
-class Retry extends Retries implements RecordPlace {
-  readonly offset: number;
-  readonly timestamp: number;
+interface Retry extends Retries, RecordPlace {
   /** An index of `omissions`. */
-  omission = 0;
-
-  constructor({ offset, timestamp }: RecordPlace) {
-    super();
-    this.offset = offset;
-    this.timestamp = timestamp;
-  }
+  omission: number;
 }
 
 /** Processes records in one transaction after the other. A failing record delays only its own partition. */
@@ -216,14 +208,15 @@ export class TransactionalWorker {
     if (held.isAbandoned) return;
     this.#maxRecords = Math.ceil(this.#maxRecords / 4);
     const retries = this.#retries.get(held) ?? new Map<string, Retry>();
-    const retry = retries.get(id) ?? new Retry(record);
+    const { offset, timestamp } = record;
+    const retry = retries.get(id) ?? Object.assign(new Retries(), { offset, timestamp, omission: 0 });
     this.#retries.set(held, retries.set(id, retry));
     if (retry.final !== undefined && isTooLarge(thrown) && retry.omission < omissions.length - 1) {
       retry.omission++;
       return;
     }
     if (!(thrown instanceof RetryAfter)) {
-      if (!this.#seeks.maySkip(held, retry)) held.noteFailure(record.offset, thrown, link.ports.clock.monotonicMs());
+      if (!this.#seeks.maySkip(held, retry)) held.noteFailure(offset, thrown, link.ports.clock.monotonicMs());
       this.#runner.report(thrown, record);
     }
     const delayMs = retry.count(options, thrown);
