@@ -31,7 +31,7 @@ export type { MissingRecords } from './consumer/fetch/core/partition-fetch.ts';
 export type { Assign, AssignableMember } from './consumer/group/core/assignors.ts';
 export type { PartitionSelector } from './consumer/group/core/paused-partitions.ts';
 export type { GroupReadOptions } from './consumer/group/group-options.ts';
-export type { BatchOptions, RunOptions } from './consumer/group/run-options.ts';
+export type { BatchOptions, RunOptions, TransactionalRunOptions } from './consumer/group/run-options.ts';
 export type { ProcessingTransaction } from './consumer/processing-transactions.ts';
 export type { MissingPart, ReadFrom, ReadLimits, ReadOptions } from './consumer/read/read-options.ts';
 export type { ReceivedHeaders, ReceivedRecord, RecordFrom, RecordOf } from './consumer/read/received-record.ts';
@@ -54,7 +54,6 @@ export type {
   WorkHandle,
 } from './handlers/consumer-handle.ts';
 export type { HandlerOptions, RetryPolicy } from './handlers/handler-options.ts';
-export type { TransactionalRunOptions } from './handlers/transactions/transactional-run.ts';
 export type { SendOptions } from './producer/sending.ts';
 export type { GroupMember, GroupOffset } from './producer/transactions/commit-offsets.ts';
 export type { Transaction } from './producer/transactions/transactional-producer.ts';

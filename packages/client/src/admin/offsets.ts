@@ -1,17 +1,12 @@
 import { isDate } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
-import type { TopicPartition } from '../records/topic-partition.ts';
+import { findEnds, findPlaces } from '../consumer/read/find-ends.ts';
+import { byTopic } from '../records/by-topic.ts';
 import { ClientError } from '../support/errors/client-error.ts';
 import { check } from '../support/options/schemas.ts';
-import {
-  deleteRecords as deleteAtLeaders,
-  type ListOffsetsOptions,
-  listOffsets,
-  logEnd,
-  logStart,
-} from './operations/offsets.ts';
-import { type LedPartition, partitionName } from './operations/partitions.ts';
-import { type Errors, throwIfAny } from './operations/results.ts';
+import { deleteRecords as deleteAtLeaders, type ListOffsetsOptions, logEnd, logStart } from './operations/offsets.ts';
+import { partitionName } from './operations/partitions.ts';
+import { throwIfAny } from './operations/results.ts';
 import { refreshCached } from './refresh-cached.ts';
 
 export interface PartitionOffset {
@@ -35,16 +30,15 @@ export async function findOffsets(
   const timestamp = isDate(position) ? Math.max(0, position.getTime()) : timestamps[position];
   check('the position', position, [() => Number.isInteger(timestamp), "'beginning', 'end' or a valid Date"]);
   await refreshCached(link, [topic]);
-  const partitions = (await link.topic(topic)).partitions.map(({ index }) => ({ topic, partition: index }));
-  const options = { committed, timeoutMs: link.settings.requestTimeoutMs };
-  const find = (time: number) => listAtLeaders(link, `find offsets of the topic ${topic}`, partitions, time, options);
+  const partitions = (await link.topic(topic)).partitions.map(({ index }) => index);
+  const isolationLevel = committed ? 1 : 0;
   // If no record is that recent, the result is the end. It is read first, so that no record that arrives between the
   // two requests lies before it.
-  const ends = isDate(position) ? await find(logEnd) : undefined;
-  const found = await find(timestamp);
+  const ends = isDate(position) ? await findEnds(link, topic, partitions, isolationLevel) : undefined;
+  const found = await findPlaces(link, topic, partitions, { timestamp, isolationLevel });
   return partitions.map((partition) => {
-    const name = partitionName(partition);
-    return { ...partition, offset: found.get(name) ?? ends?.get(name) ?? -1 };
+    const offset = found.get(partition) ?? -1;
+    return { topic, partition, offset: offset < 0 ? (ends?.get(partition) ?? -1) : offset };
   });
 }
 
@@ -53,53 +47,22 @@ export async function deleteRecords(link: ClusterLink, offsets: readonly Partiti
   await refreshCached(link, topics);
   for (const { topic, partition } of offsets) await link.topic(topic, { partition });
   const ids = new Map(topics.map((topic) => [topic, link.view.topic(topic)?.id]));
-  const options = { timeoutMs: link.settings.requestTimeoutMs };
   // A retry must not delete records that arrived after the first attempt, or those of a new topic of the same name.
+  let remaining = offsets.filter(({ offset }) => offset !== logEnd);
   const toEnd = offsets.filter(({ offset }) => offset === logEnd);
-  const ends = await listAtLeaders(link, 'delete records', toEnd, logEnd, options);
-  const fixed = offsets.map((one) =>
-    one.offset === logEnd ? { ...one, offset: ends.get(partitionName(one)) ?? logEnd } : one,
-  );
+  for (const { name: topic, partitions } of byTopic(toEnd, ({ partition }) => partition))
+    for (const [partition, offset] of await findEnds(link, topic, [...new Set(partitions)], 0))
+      remaining.push({ topic, partition, offset });
   let isRetry = false;
-  await retryAtLeaders(link, 'delete records', fixed, (led) => {
-    const replaced = led.find(({ topic }) => link.view.topic(topic)?.id !== ids.get(topic));
+  await link.retry('delete records', async () => {
+    const replaced = remaining.find(({ topic }) => link.view.topic(topic)?.id !== ids.get(topic));
     if (replaced !== undefined) {
       const message = `cannot delete records: the topic ${replaced.topic} was deleted or recreated meanwhile`;
       throw new ClientError('CLIENT_ABORTED', message, isRetry ? { outcome: 'unknown' } : {});
     }
     isRetry = true;
-    return deleteAtLeaders(link, led, options);
-  });
-}
-
-/** @returns the offsets by partition name; none for a partition without a record that recent */
-async function listAtLeaders(
-  link: ClusterLink,
-  what: string,
-  partitions: readonly TopicPartition[],
-  timestamp: number,
-  options: ListOffsetsOptions,
-): Promise<ReadonlyMap<string, number>> {
-  const found = new Map<string, number>();
-  await retryAtLeaders(link, what, partitions, async (led) => {
-    const { values, errors } = await listOffsets(link, led, timestamp, options);
-    for (const [name, offset] of values) if (offset >= 0) found.set(name, offset);
-    return errors;
-  });
-  return found;
-}
-
-/** Runs an operation with the cached leaders, and repeats it for the partitions that failed. */
-function retryAtLeaders<Partition extends TopicPartition>(
-  link: ClusterLink,
-  what: string,
-  partitions: readonly Partition[],
-  attempt: (led: readonly (Partition & LedPartition)[]) => Promise<Errors<string>>,
-): Promise<void> {
-  let remaining = partitions;
-  return link.retry(what, async () => {
     const led = remaining.map((one) => ({ ...one, leader: link.view.leaderOf(one.topic, one.partition)?.id ?? -1 }));
-    const errors = await attempt(led);
+    const errors = await deleteAtLeaders(link, led, { timeoutMs: link.settings.requestTimeoutMs });
     remaining = remaining.filter((partition) => errors.has(partitionName(partition)));
     if ([...errors.values()].some((error) => error instanceof ClientError && error.retriable)) await link.refresh();
     throwIfAny(errors);

@@ -1,7 +1,6 @@
 import { defineOptions, is, isObject, type OptionsReader, type Rule, warnOnce } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import type { RetryPolicy } from '../handlers/handler-options.ts';
-import type { TransactionalRunOptions } from '../handlers/transactions/transactional-run.ts';
 import { isTopic } from '../records/topics/subscription.ts';
 import { copyTopic } from '../records/topics/topic.ts';
 import { invalid } from '../support/errors/client-error.ts';
@@ -9,7 +8,7 @@ import { maxTimerMs } from '../support/max-timer.ts';
 import { milliseconds, optional, required } from '../support/options/schemas.ts';
 import type { Assign } from './group/core/assignors.ts';
 import type { GroupReadOptions } from './group/group-options.ts';
-import type { BatchOptions, RunOptions } from './group/run-options.ts';
+import type { BatchOptions, RunOptions, TransactionalRunOptions } from './group/run-options.ts';
 import type { ReadFrom, ReadOptions } from './read/read-options.ts';
 import type { WorkOptions } from './share/work-options.ts';
 import type { TableOptions } from './table.ts';

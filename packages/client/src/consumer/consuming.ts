@@ -1,13 +1,12 @@
 import type { Attempt } from '../handlers/attempt.ts';
 import type { ConsumerHandle, WorkHandle } from '../handlers/consumer-handle.ts';
-import type { TransactionalRunOptions } from '../handlers/transactions/transactional-run.ts';
 import type { Transaction } from '../producer/transactions/transactional-producer.ts';
 import type { AnyCodec, OutputOf } from '../records/topics/codec.ts';
 import type { raw } from '../records/topics/codecs.ts';
 import type { TopicSelector } from '../records/topics/subscription.ts';
 import type { RawValue, Topic } from '../records/topics/topic.ts';
 import type { GroupReadOptions } from './group/group-options.ts';
-import type { BatchOptions, RunOptions } from './group/run-options.ts';
+import type { BatchOptions, RunOptions, TransactionalRunOptions } from './group/run-options.ts';
 import type { ReadOptions } from './read/read-options.ts';
 import type { RecordFrom, RecordOf } from './read/received-record.ts';
 import type { Reading, Readings } from './readings.ts';

@@ -11,7 +11,6 @@ import {
 import type { SendRecord } from '../handlers/dead-letter.ts';
 import { checkHandler } from '../handlers/handler-options.ts';
 import { type Handler, Runner, type RunnerOptions } from '../handlers/runner.ts';
-import type { TransactionalRunOptions } from '../handlers/transactions/transactional-run.ts';
 import { type TransactionalHandler, TransactionalWorker } from '../handlers/transactions/transactional-worker.ts';
 import { checkTransactionalId, type Transactions } from '../producer/transactions/transactions.ts';
 import type { AnyCodec } from '../records/topics/codec.ts';
@@ -37,7 +36,7 @@ import type { GroupConsumerOptions, GroupReadOptions } from './group/group-optio
 import { GroupReading } from './group/group-reading.ts';
 import type { GroupHandler } from './group/group-worker.ts';
 import { KeyedWorker } from './group/keyed-worker.ts';
-import type { BatchOptions, RunOptions } from './group/run-options.ts';
+import type { BatchOptions, RunOptions, TransactionalRunOptions } from './group/run-options.ts';
 import { ProcessingTransactions } from './processing-transactions.ts';
 import { PartitionReading } from './read/partition-reading.ts';
 import type { ReadOptions } from './read/read-options.ts';
@@ -241,14 +240,7 @@ export class Readings {
     const iterate = (): RecordIterator => {
       if (isUsed) throw new ClientError('CLIENT_INVALID', 'these records were read before; call read again');
       isUsed = true;
-      const onEnd = register();
-      const tracked: RecordSource = {
-        begin: () => source.begin(),
-        enter: () => source.enter?.(),
-        next: () => source.next(),
-        end: () => source.end().finally(onEnd),
-      };
-      return new RecordIterator(tracked, isEndless);
+      return new RecordIterator(source, isEndless, register());
     };
     return { [Symbol.asyncIterator]: iterate, close, [Symbol.asyncDispose]: close };
   }

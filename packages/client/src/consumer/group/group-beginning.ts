@@ -64,11 +64,10 @@ export class GroupBeginning {
   async fixStart(member: MemberIdentity): Promise<boolean> {
     const { from, group } = this.#options;
     if (from !== 'end') return true;
-    const { id, name: topic, partitions: all } = await this.#link.topic(this.#topic);
+    const { id } = await this.#link.topic(this.#topic);
     if (this.#topicId !== undefined && this.#topicId !== id) return true;
-    const indexes = all.map(({ index }) => index);
     // Any offset suffices, and those of a busy transactional group are rarely all stable.
-    const query = { group, member, partitions: indexes.map((partition) => ({ topic, partition })) };
+    const query = { group, member, partitions: this.#link.view.partitionsOf(this.#topic) };
     if ((await fetchGroupOffsets(this.#link, query, { requireStable: false })).length > 0) return true;
     await this.#commitOrWait(member, false);
     return false;

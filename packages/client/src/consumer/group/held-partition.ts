@@ -61,7 +61,7 @@ export class HeldPartition implements TopicPartition {
   #earlierEnd = -1;
   #failure: Failure | undefined;
   #inProgress = 0;
-  #idle: Deferred<void> | undefined;
+  readonly #abandoned = defer<void>();
   #ended: Deferred<void> | undefined;
 
   constructor({ topic, partition }: TopicPartition) {
@@ -131,9 +131,7 @@ export class HeldPartition implements TopicPartition {
   end(step: WorkStep, isProcessed: boolean): void {
     if (isProcessed && !this.isAbandoned) this.progress.finish(step);
     this.#inProgress--;
-    if (this.#inProgress > 0) return;
-    this.#idle?.resolve();
-    this.#ended?.resolve();
+    if (this.#inProgress === 0) this.#ended?.resolve();
   }
 
   /** Keeps the offset that was found for a seek or a start timestamp. A second lookup of the end would skip records. */
@@ -174,14 +172,12 @@ export class HeldPartition implements TopicPartition {
   abandon(): void {
     this.isMoving = true;
     this.isAbandoned = true;
-    this.#idle?.resolve();
+    this.#abandoned.resolve();
   }
 
   /** Resolves when no record is in progress, or they are abandoned. */
   async idle(): Promise<void> {
-    if (this.#inProgress === 0 || this.isAbandoned) return;
-    this.#idle ??= defer<void>();
-    await this.#idle.promise;
+    if (this.isBusy && !this.isAbandoned) await Promise.race([this.ended(), this.#abandoned.promise]);
   }
 
   /** Like {@link idle}, but also waits for abandoned records. Call it only after reading has stopped for good. */

@@ -23,13 +23,15 @@ const over: Result = { done: true, value: undefined };
 export class RecordIterator implements AsyncIterator<DecodedRecord, unknown> {
   readonly #source: RecordSource;
   readonly #isEndless: boolean;
+  readonly #onEnd: () => void;
   #hasBegun = false;
   #ending: Promise<void> | undefined;
   /** Resolves after the latest call. Undefined when no call is pending. */
   #lastCall: Promise<void> | undefined;
 
   /** @param isEndless - whether the source waits for new records. If so, `return` ends the pending calls of `next` */
-  constructor(source: RecordSource, isEndless: boolean) {
+  constructor(source: RecordSource, isEndless: boolean, onEnd: () => void) {
+    this.#onEnd = onEnd;
     this.#source = source;
     this.#isEndless = isEndless;
   }
@@ -108,7 +110,7 @@ export class RecordIterator implements AsyncIterator<DecodedRecord, unknown> {
   }
 
   #end(): Promise<void> {
-    this.#ending ??= this.#source.end();
+    this.#ending ??= this.#source.end().finally(this.#onEnd);
     return this.#ending;
   }
 }

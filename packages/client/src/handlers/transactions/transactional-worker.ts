@@ -2,6 +2,7 @@ import { delay, type Timer } from '@streambus/runtime';
 import type { GroupConsumer } from '../../consumer/group/group-consumer.ts';
 import type { GroupWork } from '../../consumer/group/group-work.ts';
 import type { HeldPartition } from '../../consumer/group/held-partition.ts';
+import type { TransactionalRunOptions } from '../../consumer/group/run-options.ts';
 import type { RecordOf } from '../../consumer/read/received-record.ts';
 import type { Transaction } from '../../producer/transactions/transactional-producer.ts';
 import type { AnyCodec } from '../../records/topics/codec.ts';
@@ -13,7 +14,6 @@ import { Retries, retryBackoffMs } from '../retry-policy.ts';
 import type { Runner } from '../runner.ts';
 import { DeferredSeeks, type RecordPlace } from './deferred-seeks.ts';
 import { maxTransactionRecords, type TransactionInputs } from './transaction-inputs.ts';
-import type { TransactionalRunOptions } from './transactional-run.ts';
 
 /** Processes a record of a group in a transaction. */
 export type TransactionalHandler = (
