@@ -56,7 +56,11 @@ async function filled(cluster: Cluster): Promise<string> {
 /** Only StreamBus has queues, and older versions of Apache Kafka have no share groups. */
 const isExternal = process.env['TEST_KAFKA_BOOTSTRAP'] !== undefined;
 const eachWay = it.each(Object.entries(ways).filter(([name]) => !isExternal || name.startsWith('run')));
-const subject = 'the (record at offset 0 of partition 0 of orders|job welcome of mails)-\\w+';
+const [record, job] = [
+  'the record at offset 0 of partition 0 of orders-\\w+',
+  'the job welcome of mails-\\w+ \\(attempt 1 of 5\\)',
+];
+const subject = `(${record}|${job})`;
 
 eachWay('%s times out a handler, names its record in the warning, and tries again', async (_, start) => {
   const [clock, warnings] = [createSkippingClock(), collectWarnings()];
@@ -69,7 +73,9 @@ eachWay('%s times out a handler, names its record in the warning, and tries agai
   await expect.poll(() => attempts[0]?.signal.reason).toMatchObject({ code: 'CLIENT_TIMEOUT' });
   await expect.poll(clock.skipping(200, () => attempts[1]?.attempt)).toBe(2);
   expect(attempts.map(({ isLost }) => isLost)).toEqual([false, false]);
-  expect(warnings).toEqual([expect.stringMatching(`of the group .+ failed on ${subject}: .+ within 50 ms`)]);
+  expect(warnings).toEqual([
+    expect.stringMatching(`(of the group .+ failed on ${record}|${job} failed): .+ within 50 ms`),
+  ]);
 });
 
 eachWay('%s is not healthy while a handler without a timeout does not finish', async (_, start) => {
