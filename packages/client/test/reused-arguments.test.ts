@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { type Admin, type ClientError, type Cluster, type ReceivedRecord, text, topic } from '../src/index.ts';
 import { readOptions } from '../src/support/options/check-options.ts';
 import { Interceptor } from './support/intercept.ts';
-import { collect, numbered, unique, useRealCluster } from './support/real-cluster.ts';
+import { collect, isExternal, numbered, unique, useRealCluster } from './support/real-cluster.ts';
 
 const real = useRealCluster();
 
@@ -32,7 +32,7 @@ describe('sending', () => {
     expect(await real.values(name)).toHaveLength(300);
   });
 
-  it('keeps the deduplication id of a record that waits', async () => {
+  it.skipIf(isExternal)('keeps the deduplication id of a record that waits', async () => {
     const [name, cluster] = [await real.topic(1, { 'streambus.delay.enable': 'true' }), real.connect()];
     await lending((lend) => cluster.send(name, lend({ value: 'a', deduplicate: lend({ id: 'first' }) })));
     await expect.poll(() => real.values(name)).toEqual(['a']);

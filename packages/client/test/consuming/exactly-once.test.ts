@@ -69,8 +69,10 @@ it('continues with the other matches of a pattern when a topic is deleted during
   const seen = defer<string>();
   const options = { group: unique('g'), retryDelayMs: 1, onError: () => void other.send(kept, { value: 'new' }) };
   const consumer = cluster.runInTransactions(unique('id'), new RegExp(`^${prefix}`), options, async (record) => {
-    if (record.topic === deleted) await other.admin.deleteTopic(deleted);
-    else seen.resolve(String(record.value));
+    if (record.topic !== deleted) return seen.resolve(String(record.value));
+    await other.admin.deleteTopic(deleted);
+    // Apache Kafka responds before its brokers know of the deletion, and would still accept the offsets.
+    await expect.poll(async () => JSON.stringify(await other.admin.topics())).not.toContain(deleted);
   });
   expect(await Promise.race([seen.promise, consumer])).toBe('new');
 });

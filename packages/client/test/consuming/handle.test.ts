@@ -8,6 +8,7 @@ import {
   collectWarnings,
   createSkippingClock,
   forever,
+  isExternal,
   numbered,
   unique,
   useRealCluster,
@@ -54,7 +55,6 @@ async function filled(cluster: Cluster): Promise<string> {
 }
 
 /** Only StreamBus has queues, and older versions of Apache Kafka have no share groups. */
-const isExternal = process.env['TEST_KAFKA_BOOTSTRAP'] !== undefined;
 const eachWay = it.each(Object.entries(ways).filter(([name]) => !isExternal || name.startsWith('run')));
 const [record, job] = [
   'the record at offset 0 of partition 0 of orders-\\w+',

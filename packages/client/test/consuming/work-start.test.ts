@@ -1,26 +1,30 @@
 import { apis, errorCodes } from '@streambus/kafka';
 import { expect, it } from 'vitest';
 import { Interceptor } from '../support/intercept.ts';
-import { collectWarnings, unique, useRealCluster } from '../support/real-cluster.ts';
+import { collectWarnings, isExternal, unique, useRealCluster } from '../support/real-cluster.ts';
 
 const real = useRealCluster();
 
-it.each([false, true])('fixes the start of a new group before it is ready (paused: %s)', async (isPaused) => {
-  const [name, cluster] = [await real.topic(2), real.connect()];
-  const options = { group: unique('g'), from: 'end' } as const;
-  const seen: string[] = [];
-  const work = () => cluster.work(name, options, ({ value }) => seen.push(`${value}`));
-  await cluster.send(name, { value: 'old' });
-  const first = work();
-  if (isPaused) first.pause();
-  await first.ready;
-  await first.close();
-  for (const partition of [0, 1]) await cluster.send(name, { partition, value: 'new' });
-  work();
-  await expect.poll(() => seen).toEqual(['new', 'new']);
-});
+// Apache Kafka opens a share partition only for a fetch that asks for records.
+it.skipIf(isExternal).each([false, true])(
+  'fixes the start of a new group before it is ready (paused: %s)',
+  async (isPaused) => {
+    const [name, cluster] = [await real.topic(2), real.connect()];
+    const options = { group: unique('g'), from: 'end' } as const;
+    const seen: string[] = [];
+    const work = () => cluster.work(name, options, ({ value }) => seen.push(`${value}`));
+    await cluster.send(name, { value: 'old' });
+    const first = work();
+    if (isPaused) first.pause();
+    await first.ready;
+    await first.close();
+    for (const partition of [0, 1]) await cluster.send(name, { partition, value: 'new' });
+    work();
+    await expect.poll(() => seen).toEqual(['new', 'new']);
+  },
+);
 
-it('is not ready while a partition cannot be read', async () => {
+it.skipIf(isExternal)('is not ready while a partition cannot be read', async () => {
   collectWarnings();
   let fetches = 0;
   const { dial } = new Interceptor().on(apis.shareFetch, (response) => {

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { json, NonRetryableError, RetryAfter, ShareConsumer, topic } from '../../src/index.ts';
 import { createCrashingPorts } from '../support/crashing-client.ts';
 import { Interceptor } from '../support/intercept.ts';
-import { collectWarnings, forever, numbered, unique, useRealCluster } from '../support/real-cluster.ts';
+import { collectWarnings, forever, isExternal, numbered, unique, useRealCluster } from '../support/real-cluster.ts';
 
 const real = useRealCluster();
 
@@ -87,7 +87,7 @@ it.each([
   expect(warnings.join().includes('aborted transactions')).toBe(isWarned);
 });
 
-it('runs other records while one waits in its last delivery', async () => {
+it.skipIf(isExternal)('runs other records while one waits in its last delivery', async () => {
   const [name, group, cluster] = [await real.topic(), unique('g'), real.connect()];
   await cluster.send(name, { value: 'busy' });
   const runs: string[] = [];
@@ -100,7 +100,7 @@ it('runs other records while one waits in its last delivery', async () => {
   await expect.poll(() => runs.slice(4)).toEqual(['busy 5', 'busy 5', 'other 1']);
 });
 
-it('hands back a record whose handler close abandons in its last delivery', async () => {
+it.skipIf(isExternal)('hands back a record whose handler close abandons in its last delivery', async () => {
   const [name, group, cluster] = [await real.topic(), unique('g'), real.connect()];
   await cluster.send(name, { value: 'slow' });
   const last = defer<void>();
@@ -188,7 +188,7 @@ it('gives the records behind a slow one to another worker, in their first delive
   mayEnd.resolve();
 });
 
-it('reports records that were deleted before the group had processed them', async () => {
+it.skipIf(isExternal)('reports records that were deleted before the group had processed them', async () => {
   const [name, groupId, cluster] = [await real.topic(), unique('g'), real.connect()];
   const errors: Error[] = [];
   const processOne = async (): Promise<void> => {
@@ -225,7 +225,7 @@ it('takes nothing while it is paused, and hands back what close abandons', async
   expect([signal.aborted, await again.promise]).toEqual([true, 2]);
 });
 
-it('dead-letters a record that has reached maxCrashes, without calling the handler', async () => {
+it.skipIf(isExternal)('dead-letters a record that has reached maxCrashes, without calling the handler', async () => {
   const [name, dead, group] = [await real.topic(), await real.topic(), unique('g')];
   await real.connect().sendAll(name, [{ value: 'poison' }]);
   const { ports, crash } = createCrashingPorts();
@@ -245,7 +245,7 @@ it('dead-letters a record that has reached maxCrashes, without calling the handl
   expect(errors).toMatchObject([{ name: 'WorkerLost' }]);
 });
 
-it('gives every worker all partitions, so that no record waits behind a slow one', async () => {
+it.skipIf(isExternal)('gives every worker all partitions, so that no record waits behind a slow one', async () => {
   const [name, group, cluster] = [await real.topic(3), unique('g'), real.connect()];
   const mayEnd = defer<void>();
   let done = 0;
@@ -273,7 +273,7 @@ it("keeps an operator's start setting when the broker fails to describe the grou
   expect(config.get('share.isolation.level')?.value).toBe('read_committed');
 });
 
-it('fixes the start of a by_duration group in a partition without a recent record', async () => {
+it.skipIf(isExternal)('fixes the start of a by_duration group in a partition without a recent record', async () => {
   const [name, group, cluster] = [await real.topic(2), unique('g'), real.connect()];
   await cluster.admin.configure({ group }, { 'share.auto.offset.reset': 'by_duration:PT1H' });
   const timestamp = Date.now() - 2 * 3_600_000;
@@ -289,7 +289,8 @@ it('fixes the start of a by_duration group in a partition without a recent recor
   await expect.poll(() => values).toEqual(['after', 'after']);
 });
 
-it.each([
+// On Apache Kafka, each RetryAfter uses up a delivery.
+it.skipIf(isExternal).each([
   { waits: 2, maxAttempts: 3, failures: 3 },
   { waits: 7, maxAttempts: 3, failures: 3 },
   { waits: 4, maxAttempts: 9, failures: 5 },

@@ -9,6 +9,8 @@ import { type ClientPorts, type Cluster, type ConnectOptions, createCluster } fr
 
 /** `HOST:PORT` of a cluster to test against. Without it, each test file starts a StreamBus broker. */
 const external = process.env['TEST_KAFKA_BOOTSTRAP'];
+/** Tests of what only StreamBus has are then skipped. */
+export const isExternal = external !== undefined;
 /** The broker depends on this package, so it is run as a program instead of being imported. */
 const program = fileURLToPath(new URL('../../../../apps/broker/bin/streambus.js', import.meta.url));
 
