@@ -82,8 +82,9 @@ export class Shape {
 
   get kind(): Kind {
     const type = this.#type;
-    // A branded number is an intersection.
-    const flags = type.isIntersectionType() ? type.getTypes().reduce((all, each) => all | each.flags, 0) : type.flags;
+    // A branded number is an intersection. A generic part does not widen the other parts.
+    const parts = type.isIntersectionType() ? type.getTypes().map((each) => each.flags) : [];
+    const flags = parts.reduce((all, each) => all | (each & ~TypeFlags.Instantiable), 0) || type.flags;
     if (flags & TypeFlags.TemplateLiteral) return 'string';
     const kind = kindsByFlag.find(([flag]) => flags & flag)?.[1];
     return kind ?? (this.#signatures().length > 0 ? 'function' : 'object');
