@@ -30,7 +30,7 @@ describe('invalid input', () => {
     ['t', { value: { total: 1 } }, /the value is of type object/],
     ['t', { value: 'x', key: 7 }, /the key is of type number/],
     ['t', { value: 'x', partition: -1 }, /partition is -1/],
-    ['t', { value: 'x', timestamp: new Date(Number.NaN) }, /timestamp is Invalid Date/],
+    ['t', { value: 'x', timestamp: new Date(Number.NaN) }, /timestamp is an invalid Date/],
     ['t', { value: 'x', delayMs: 2 ** 50 }, /100 years/],
     [topic('t', { choosePartition: () => 0 }), { value: 'x' }, /choosePartition/],
   ])('%j with %j is refused before the transaction is used', async (name, record, message) => {
