@@ -1,5 +1,5 @@
 import type { BrokerServices } from '../services/services.ts';
-import { isGroupOfQueue } from '../share-groups/queue-group.ts';
+import { isGroupOfQueue } from './queue-group.ts';
 
 /** How much of a partition a group has read. */
 export interface ReadPosition {

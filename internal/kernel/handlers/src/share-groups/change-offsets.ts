@@ -2,10 +2,10 @@ import type { ShareGroupTopic } from '@streambus/coordinator';
 import { type AlterShareGroupOffsetsRequest, apis, type ErrorName, errorCode } from '@streambus/kafka';
 import type { Handler, RequestContext } from '@streambus/server';
 import { hasManagedGroups } from '../cluster/features.ts';
+import { isGroupOfQueue } from '../groups/queue-group.ts';
 import { noTopicId } from '../responses/topic-id.ts';
 import type { BrokerServices } from '../services/services.ts';
 import { duringUpgrade } from './membership.ts';
-import { isGroupOfQueue } from './queue-group.ts';
 
 type Services = Pick<BrokerServices, 'authorizer' | 'coordinator' | 'store'>;
 type AlteredPartition = AlterShareGroupOffsetsRequest['topics'][number]['partitions'][number];

@@ -9,10 +9,10 @@ import {
 import { reportIfProgrammingError, toError } from '@streambus/runtime';
 import type { Handler, RequestContext } from '@streambus/server';
 import { hasManagedGroups } from '../cluster/features.ts';
+import { isGroupOfQueue } from '../groups/queue-group.ts';
 import { noTopicId } from '../responses/topic-id.ts';
 import type { BrokerServices } from '../services/services.ts';
 import { duringUpgrade } from './membership.ts';
-import { isGroupOfQueue } from './queue-group.ts';
 
 type Services = Pick<BrokerServices, 'authorizer' | 'coordinator' | 'replicaPositions' | 'store'>;
 type Group = DescribeShareGroupOffsetsRequest['groups'][number];
