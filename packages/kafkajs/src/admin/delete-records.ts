@@ -2,7 +2,7 @@ import { type ClusterLink, deleteRecords, findOffsets } from '@streambus/client/
 import { checkNonEmptyArray, checkString } from '../arguments/check.ts';
 import { checkOffset } from '../consumer/check-arguments.ts';
 import { convertError } from '../errors/convert-error.ts';
-import { type KafkaJSError, KafkaJSNonRetriableError } from '../errors/errors.ts';
+import { KafkaJSNonRetriableError, KafkaJSOffsetOutOfRange, type KafkaJSProtocolError } from '../errors/errors.ts';
 import { KafkaJSBrokerNotFound, KafkaJSDeleteTopicRecordsError } from '../errors/state-errors.ts';
 import { refreshTopic } from '../topics/topic-offsets.ts';
 import type { Logger } from '../types/logger.ts';
@@ -32,7 +32,11 @@ export async function deleteTopicRecords(
       await deleteRecords(link, [{ topic, partition, offset: Number(offset) }]);
       return [];
     } catch (thrown) {
-      return [{ partition, offset, error: convertError(thrown) as KafkaJSError }];
+      const error = convertError(thrown) as KafkaJSProtocolError;
+      const isOutOfRange = error.type === 'OFFSET_OUT_OF_RANGE';
+      return [
+        { partition, offset, error: isOutOfRange ? new KafkaJSOffsetOutOfRange(error, { topic, partition }) : error },
+      ];
     }
   });
   const failed = (await Promise.all(results)).flat();
