@@ -26,6 +26,7 @@ export abstract class Group {
   }
 
   abstract respond(api: Api, request: unknown, clientId: string): object | Promise<object>;
+  protected abstract checkGeneration(memberId: string, generation: number): number;
   protected abstract onRemoved(memberId: string): void;
 
   /** The client id of a partition's owner; undefined while any member could get it. */
@@ -36,7 +37,7 @@ export abstract class Group {
   /** @returns the error code for a request of a member */
   check(memberId: string, generation: number): number {
     if (!this.members.has(memberId)) return errorCodes.UNKNOWN_MEMBER_ID;
-    return generation === this.generation ? 0 : errorCodes.ILLEGAL_GENERATION;
+    return this.checkGeneration(memberId, generation);
   }
 
   /** Adds a member, or renews its session. */
@@ -57,10 +58,14 @@ export abstract class Group {
 /** A group of KIP-848, whose oldest member gets all partitions. */
 export class ModernGroup extends Group {
   readonly apis: readonly Api[] = [apis.consumerGroupHeartbeat];
+  /** By member id. Each join gets a new one, which fences earlier commits. */
+  readonly #epochs = new Map<string, number>();
 
   respond(_api: Api, request: unknown, clientId: string): object {
     const { memberId, memberEpoch, subscribedTopicNames } = request as RequestOf<typeof apis.consumerGroupHeartbeat>;
-    const response = { errorCode: 0, memberId, memberEpoch: 1, heartbeatIntervalMs: 5000, assignment: null };
+    if (memberEpoch === 0) this.#epochs.set(memberId, ++this.generation);
+    const epoch = this.#epochs.get(memberId) ?? 0;
+    const response = { errorCode: 0, memberId, memberEpoch: epoch, heartbeatIntervalMs: 5000, assignment: null };
     if (memberEpoch < 0) {
       this.remove(memberId);
       return response;
@@ -72,6 +77,10 @@ export class ModernGroup extends Group {
     if (isOldest) for (const partition of partitions) this.owners.set(partition, memberId);
     if (!hasChanged && subscribedTopicNames === null) return response;
     return { ...response, assignment: { topicPartitions: isOldest ? [{ topicId, partitions }] : [] } };
+  }
+
+  protected checkGeneration(memberId: string, epoch: number): number {
+    return epoch === this.#epochs.get(memberId) ? 0 : errorCodes.STALE_MEMBER_EPOCH;
   }
 
   protected onRemoved(memberId: string): void {
@@ -113,6 +122,10 @@ export class ClassicGroup extends Group {
 
   override check(memberId: string, generation: number): number {
     return super.check(memberId, generation) || (this.#state === 'syncing' ? errorCodes.REBALANCE_IN_PROGRESS : 0);
+  }
+
+  protected checkGeneration(_memberId: string, generation: number): number {
+    return generation === this.generation ? 0 : errorCodes.ILLEGAL_GENERATION;
   }
 
   protected onRemoved(memberId: string): void {

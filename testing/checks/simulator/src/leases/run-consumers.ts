@@ -39,6 +39,8 @@ export class ConsumerRun {
   readonly #members = new Set<Member>();
   /** The values that no handler has got yet: a partition and an offset. */
   readonly #waiting = new Set<string>();
+  /** In the order of their first starts. */
+  readonly #started: { readonly value: string; readonly name: string }[] = [];
   #workMs = slowWorkMs;
   #mayRepeat = false;
 
@@ -169,6 +171,19 @@ export class ConsumerRun {
     const partition = Number.parseInt(value, 10);
     const owner = this.#hasGroup ? stage.coordinator.group.ownerOf(partition) : name;
     if (owner !== name) stage.fail(`${name} works on partition ${partition}, whose owner is ${owner ?? 'nobody'}`);
-    if (!this.#waiting.delete(value) && !this.#mayRepeat) stage.fail(`${name} repeats the record ${value}`);
+    if (this.#waiting.delete(value)) this.#started.push({ value, name });
+    else if (!this.#mayRepeat && !this.#wasAhead(name, value)) stage.fail(`${name} repeats the record ${value}`);
+  }
+
+  /**
+   * Whether another member ran a record ahead of an earlier one that it left to this member. It could commit no offset
+   * between the two.
+   */
+  #wasAhead(name: string, value: string): boolean {
+    const [partition, offset = 0] = value.split(' ').map(Number);
+    const at = this.#started.findIndex((start) => start.value === value);
+    const isEarlier = ([own, ownOffset = 0]: readonly number[]): boolean => own === partition && ownOffset < offset;
+    const taken = this.#started.slice(at + 1).filter((start) => start.name === name);
+    return this.#started[at]?.name !== name && taken.some((start) => isEarlier(start.value.split(' ').map(Number)));
   }
 }

@@ -58,15 +58,21 @@ function ofAdapter(handlers: (program: Program) => ConsumerRunConfig): Way {
       });
       const consumer = kafka.consumer({ groupId: group, sessionTimeout: sessionMs });
       const ended = Promise.withResolvers<void>();
+      let isClosing = false;
+      // `disconnect` cancels the restart after a crash.
       consumer.on('consumer.crash', ({ payload: { error, restart } }) =>
-        restart ? program.onCrash() : ended.reject(error),
+        restart || isClosing ? program.onCrash() : ended.reject(error),
       );
       const run = async (): Promise<void> => {
         await consumer.subscribe({ topic, fromBeginning: true });
         await consumer.run({ partitionsConsumedConcurrently: 2, ...handlers(program) });
       };
       run().catch(ended.reject);
-      return { ended: ended.promise, close: () => consumer.disconnect().then(ended.resolve) };
+      const close = (): Promise<void> => {
+        isClosing = true;
+        return consumer.disconnect().then(ended.resolve);
+      };
+      return { ended: ended.promise, close };
     },
   };
 }

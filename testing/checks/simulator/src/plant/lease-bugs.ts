@@ -45,8 +45,8 @@ export const leaseBugs: Readonly<Record<string, LeaseBug>> = {
     edits: [
       {
         file: 'packages/client/src/consumer/read/record-reader.ts',
-        right: 'this.#suspend();\n    await new Promise',
-        wrong: 'await new Promise',
+        right: 'this.#suspend();\n    await nextTurn',
+        wrong: 'await nextTurn',
       },
     ],
   },
