@@ -283,7 +283,9 @@ export class ClassicMembership implements Membership {
     // A static leader that has restarted assigns nothing, but must still notice new partitions (KIP-814).
     else if (joined.skipAssignment) await this.#watchTopics(readMembers(joined.members));
     const assigned = decodeAssignment(assignment);
-    this.#mustJoin = topics !== this.#settings.topics;
+    // The leader withholds claimed partitions that move until the next join, even if this member has lost them since.
+    const hasLost = owned.length > 0 && owned !== this.#owned;
+    this.#mustJoin = hasLost || topics !== this.#settings.topics;
     this.#host?.onJoined({ joined, assignment });
     await this.#accept(assigned);
     if (this.#mayHaveInherited) this.#pause.poke();
