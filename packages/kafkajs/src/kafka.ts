@@ -14,11 +14,11 @@ import { consumerSettings } from './consumer/consumer-settings.ts';
 import { emitFetchEvent } from './consumer/fetch-events.ts';
 import { RunningMembers } from './consumer/running-members.ts';
 import { Emitter } from './events/emitter.ts';
-import { adminEvents, consumerEvents, producerEvents } from './events/event-names.ts';
 import { createLogger } from './logging/create-logger.ts';
 import { createProducer } from './producer/create-producer.ts';
 import type { KafkaConfig, RetryOptions } from './types/connection.ts';
 import type { Consumer, ConsumerConfig } from './types/consumer.ts';
+import { adminEvents, consumerEvents, producerEvents } from './types/event-names.ts';
 import type { Logger } from './types/logger.ts';
 import type { Producer, ProducerConfig } from './types/producer.ts';
 

@@ -1,5 +1,4 @@
 import type { KafkaJSProtocolError } from '../errors/errors.ts';
-import type { adminEvents, EventNames } from '../events/event-names.ts';
 import type { ListPartitionReassignmentsResponse } from '../types/cluster.ts';
 import type { RetryOptions } from '../types/connection.ts';
 import type { GroupDescription } from '../types/consumer.ts';
@@ -11,6 +10,7 @@ import type {
   ConfigSource,
   ResourcePatternTypes,
 } from '../types/enums.ts';
+import type { adminEvents, EventNames } from '../types/event-names.ts';
 import type {
   AnyEvent,
   ConnectEvent,

@@ -1,7 +1,7 @@
 import { delay, toError } from '@streambus/runtime';
 import { backoffAfter, retriesOf } from '../connection/retry-times.ts';
 import { KafkaJSNonRetriableError, KafkaJSNumberOfRetriesExceeded } from '../errors/errors.ts';
-import { consumerEvents } from '../events/event-names.ts';
+import { consumerEvents } from '../types/event-names.ts';
 import { emitIdleFetchEvents } from './fetch-events.ts';
 import type { Generation } from './generation.ts';
 import type { TakenBatch } from './partition-reader.ts';

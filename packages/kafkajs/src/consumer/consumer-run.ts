@@ -2,7 +2,7 @@ import { type GroupMember, partitionName, withinDeadline } from '@streambus/clie
 import { untilAborted } from '@streambus/runtime';
 import { convertError, exhausted } from '../errors/convert-error.ts';
 import { KafkaJSNonRetriableError, KafkaJSProtocolError } from '../errors/errors.ts';
-import { consumerEvents } from '../events/event-names.ts';
+import { consumerEvents } from '../types/event-names.ts';
 import type { Offsets } from '../types/topics.ts';
 import type { AssignedPartition } from './assigned-partition.ts';
 import { backOff, consumeGeneration, requireRetriable } from './consume-generation.ts';

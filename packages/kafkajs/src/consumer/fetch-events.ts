@@ -1,6 +1,6 @@
 import { delay } from '@streambus/runtime';
 import type { Emitter } from '../events/emitter.ts';
-import { consumerEvents } from '../events/event-names.ts';
+import { consumerEvents } from '../types/event-names.ts';
 import type { Generation } from './generation.ts';
 
 /**

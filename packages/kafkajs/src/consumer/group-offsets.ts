@@ -8,9 +8,9 @@ import {
 import { ClientError, type ClusterLink, isOutdated, partitionName, protocolError } from '@streambus/client/parts';
 import { errorCodes } from '@streambus/kafka';
 import { convertError } from '../errors/convert-error.ts';
-import { consumerEvents } from '../events/event-names.ts';
 import { findEdge } from '../topics/topic-offsets.ts';
 import type { ConsumerRunConfig } from '../types/consumer.ts';
+import { consumerEvents } from '../types/event-names.ts';
 import type { TopicOffsets } from '../types/topics.ts';
 import type { AssignedPartition } from './assigned-partition.ts';
 import type { GroupMembership, MembershipDependencies } from './group-membership.ts';

@@ -1,5 +1,5 @@
 import { ClientError, type ClusterLink } from '@streambus/client/parts';
-import { consumerEvents } from '../events/event-names.ts';
+import { consumerEvents } from '../types/event-names.ts';
 import { AssignedPartition } from './assigned-partition.ts';
 import type { Generation } from './generation.ts';
 

@@ -8,7 +8,7 @@ import type { Session } from '../connection/session.ts';
 import type { RunningMembers } from '../consumer/running-members.ts';
 import { KafkaJSError, KafkaJSNonRetriableError } from '../errors/errors.ts';
 import type { Emitter } from '../events/emitter.ts';
-import { producerEvents } from '../events/event-names.ts';
+import { producerEvents } from '../types/event-names.ts';
 import type { Logger } from '../types/logger.ts';
 import type { Message } from '../types/messages.ts';
 import type {

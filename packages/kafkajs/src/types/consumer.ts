@@ -1,6 +1,6 @@
-import type { consumerEvents, EventNames } from '../events/event-names.ts';
 import type { Broker, PartitionAssigner } from './cluster.ts';
 import type { RetryOptions } from './connection.ts';
+import type { consumerEvents, EventNames } from './event-names.ts';
 import type {
   AnyEvent,
   ConnectEvent,

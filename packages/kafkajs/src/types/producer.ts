@@ -1,6 +1,6 @@
-import type { EventNames, producerEvents } from '../events/event-names.ts';
 import type { RetryOptions } from './connection.ts';
 import type { CompressionTypes } from './enums.ts';
+import type { EventNames, producerEvents } from './event-names.ts';
 import type {
   AnyEvent,
   ConnectEvent,
