@@ -96,8 +96,8 @@ export function createCluster(
     });
   return {
     admin: createAdmin(link),
-    send: (topic, record, options) => sender.send(topic, record, options),
-    sendAll: (topic, records, options) => sender.sendAll(topic, records, options),
+    send: sender.send.bind(sender),
+    sendAll: sender.sendAll.bind(sender),
     queue: (name, options) => queues.open(name, options),
     ping: (options) => ping(link, options),
     ...consumingOf(readings),

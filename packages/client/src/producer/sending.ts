@@ -1,5 +1,5 @@
 import type { PingOptions } from '../cluster/ping.ts';
-import type { SentRecord } from '../records/outgoing-record.ts';
+import type { OutgoingRecord, SentRecord } from '../records/outgoing-record.ts';
 import type { AnyCodec } from '../records/topics/codec.ts';
 import type { raw } from '../records/topics/codecs.ts';
 import type { RawValue, RecordFor, Topic } from '../records/topics/topic.ts';
@@ -26,6 +26,8 @@ export interface Sending {
    *
    * @throws ClientError
    */
+  send(topic: string, record: OutgoingRecord, options?: SendOptions): Promise<SentRecord>;
+  /** Also takes a topic with codecs. TypeScript explains a wrong call by the last signature, so this one accepts both. */
   send<Key extends AnyCodec = typeof raw, Value extends AnyCodec = RawValue>(
     topic: string | Topic<Key, Value>,
     record: RecordFor<Key, Value>,
