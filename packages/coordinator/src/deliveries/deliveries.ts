@@ -338,7 +338,7 @@ export class Deliveries {
     else {
       const crashed = { ...uncounted(run), crashes: crashRule.count(run.crashes) };
       for (let offset = run.firstOffset; offset <= run.lastOffset; offset++) {
-        const delayMs = crashRule.delayMs(crashed.crashes, offset + nowMs);
+        const delayMs = crashRule.delayMs(crashed.crashes, this.#settings().recordLockDurationMs, offset + nowMs);
         this.#delay({ ...crashed, firstOffset: offset, lastOffset: offset }, endOfBackoff(nowMs, delayMs));
       }
     }

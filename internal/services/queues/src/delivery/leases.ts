@@ -13,7 +13,7 @@ import { rowStates } from '../table/job-rows.ts';
 import { type JobTable, rowFlags } from '../table/job-table.ts';
 import { failureOf, readFailure } from './failures.ts';
 
-/** How long a lease outlasts the connection of its worker. */
+/** How long a lease outlasts the connection of its worker. The client's `ShareSession` knows this too. */
 const reconnectMs = 5000;
 /** The ids of a worker are stored with each lease, up to this length. */
 export const maxIdLength = 200;
@@ -210,8 +210,9 @@ export class Leases {
     const { maxCrashes, clientId } = lease.holder;
     const nowMs = this.#dependencies.clock.wallTimeMs();
     const crashes = crashRule.count(this.#read(lease, 'crashes'));
+    const delayMs = crashRule.delayMs(crashes, this.#dependencies.groupSettings().recordLockDurationMs, offset + nowMs);
     if (crashes < (maxCrashes || crashRule.defaultMax))
-      return { type: changeTypes.delayed, crashes, timeMs: nowMs + crashRule.delayMs(crashes, offset + nowMs) };
+      return { type: changeTypes.delayed, crashes, timeMs: nowMs + delayMs };
     const message = `the job's lease ended without a result in ${crashes} of its runs, last in the worker ${clientId}`;
     return { type: changeTypes.failed, crashes, timeMs: nowMs, failure: failureOf('WorkerLost', message) };
   }

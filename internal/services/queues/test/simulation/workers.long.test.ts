@@ -25,7 +25,10 @@ class Run {
   obeysSignal = false;
   latencyMs = 1;
   durationOf = (_offset: number, _process: WorkerProcess): number => 1000;
-  readonly #running = new Map<number, { readonly process: WorkerProcess; readonly signal: AbortSignal }>();
+  readonly #running = new Map<
+    number,
+    { readonly process: WorkerProcess; readonly signal: AbortSignal; readonly epoch: number }
+  >();
   readonly world: World;
   readonly #way: Way;
   readonly #concurrency: number;
@@ -66,9 +69,11 @@ class Run {
     const at = `${process.name} starts ${offset} at ${this.world.clock.monotonicMs()} ms`;
     if (this.brokers.owners.get(offset) !== process.name) this.violations.push(`${at} without its lease`);
     const other = this.#running.get(offset);
-    if (other?.signal.aborted === false && !other.process.isFrozen)
+    // On an ordinary topic a lease ends with its leader, which a busy worker learns only from its next request.
+    const epoch = this.#way === 'queue.work' ? 0 : this.world.partition.leaderEpoch;
+    if (other?.signal.aborted === false && !other.process.isFrozen && other.epoch === epoch)
       this.violations.push(`${at}, and the signal of ${other.process.name} is not aborted`);
-    if (signal !== undefined) this.#running.set(offset, { process, signal });
+    if (signal !== undefined) this.#running.set(offset, { process, signal, epoch });
   }
 }
 

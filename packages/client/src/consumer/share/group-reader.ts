@@ -21,12 +21,12 @@ import {
   type StartSetting,
 } from './group-settings.ts';
 import { LeaderLink } from './leader-link.ts';
-import { LeasedPartition, type LeaseHost } from './leased-partition.ts';
+import { awaitResults, LeasedPartition, type LeaseHost } from './leased-partition.ts';
 import { type Assignment, Membership } from './membership.ts';
 import type { Demand, RecordStore } from './record-store.ts';
+import type { Partitions, RecordTaker } from './record-taker.ts';
 import { ShareError } from './share-error.ts';
 import { ShareLink } from './share-link.ts';
-import type { Partitions, RecordTaker } from './share-session.ts';
 
 export interface GroupReaderOptions {
   readonly cluster: ClusterLink;
@@ -49,8 +49,6 @@ export interface GroupReaderOptions {
 }
 
 const refreshBounds = { minMs: 50, maxMs: 5000 };
-/** How long a worker that leaves waits for a leader to which it can send its last results. */
-const lastResults = { timeoutMs: 5000, pollMs: 10 };
 
 /** Fetches a share group member's records into a store, following assignment and leader changes. */
 export class GroupReader implements RecordTaker {
@@ -147,7 +145,7 @@ export class GroupReader implements RecordTaker {
    * @param due - ends the wait for the brokers
    */
   async end(due: Promise<void>): Promise<void> {
-    await Promise.race([this.#awaitLeaders(), due]);
+    await Promise.race([awaitResults([...this.#partitions.values()], this.#host), due]);
     this.#stop.abort();
     const leave = async (): Promise<void> => {
       await Promise.all(Array.from(this.#leaders.values(), (leader) => leader.end()));
@@ -156,15 +154,6 @@ export class GroupReader implements RecordTaker {
     await Promise.race([leave(), due]);
     await this.#link.closeSessions();
     for (const partition of this.#partitions.values()) partition.end();
-  }
-
-  /** Waits a while if jobs have results that a leader change or a reconnect has held up. */
-  async #awaitLeaders(): Promise<void> {
-    const isHeldUp = (each: LeasedPartition): boolean => each.keepsLeases && !each.isEmpty;
-    for (let ms = 0; ms < lastResults.timeoutMs && !this.#stop.signal.aborted; ms += lastResults.pollMs) {
-      if (![...this.#partitions.values()].some(isHeldUp)) return;
-      await delay(this.#link.ports.clock, lastResults.pollMs, this.#stop.signal).catch(() => {});
-    }
   }
 
   /** Tells the leaders that the end of this worker is no crash, and ends the waits of open fetches. */

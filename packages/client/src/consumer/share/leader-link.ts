@@ -1,8 +1,9 @@
 import { Backoff, delay, type SocketAddress, toError, untilAborted } from '@streambus/runtime';
 import type { BrokerConnection } from '../../connection/broker-connection.ts';
+import type { Partitions } from './record-taker.ts';
 import { ShareError } from './share-error.ts';
 import type { ShareLink } from './share-link.ts';
-import { type Partitions, ShareSession, type ShareSessionOptions } from './share-session.ts';
+import { ShareSession, type ShareSessionOptions } from './share-session.ts';
 
 export interface LeaderLinkOptions extends Omit<ShareSessionOptions, 'connection' | 'clock' | 'random'> {
   readonly address: SocketAddress;

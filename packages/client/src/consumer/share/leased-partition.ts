@@ -1,5 +1,5 @@
 import { type Clock, delay, type Timer } from '@streambus/runtime';
-import { type AcknowledgeType, acknowledgeTypes, type ReleaseOptions } from './acknowledgements.ts';
+import { type AcknowledgeType, acknowledgeTypes, type ReleaseOptions, toBatches } from './acknowledgements.ts';
 import type { Delivery, DeliverySource, PendingAcknowledgement } from './delivery.ts';
 import { ShareError } from './share-error.ts';
 
@@ -8,6 +8,7 @@ const renewAfter = 1 / 3;
 const checksPerLease = 10;
 /** Above this limit, the oldest unconfirmed records are forgotten, and run again if they are redelivered. */
 const maxUnconfirmed = 10_000;
+const lastResults = { timeoutMs: 5000, pollMs: 10 };
 
 /** The acknowledgements of a partition in one request. */
 export interface Outgoing {
@@ -310,4 +311,34 @@ export class LeasedPartition implements DeliverySource {
 
 export function leaseLost(): ShareError {
   return new ShareError('SHARE_LOCK_LOST', 'the record is no longer locked for this consumer');
+}
+
+export function batchesOf(all: readonly Outgoing[]): Map<LeasedPartition, ReturnType<typeof toBatches>> {
+  return new Map(all.map(({ partition, acknowledgements }) => [partition, toBatches(acknowledgements)]));
+}
+
+/** Finds a partition in a response. */
+export function find<Response extends { readonly partitionIndex: number }>(
+  topics: readonly { readonly topicId: string; readonly partitions: readonly Response[] }[],
+  from: LeasedPartition,
+): Response | undefined {
+  for (const { topicId, partitions } of topics) {
+    const found = topicId === from.topicId && partitions.find((each) => each.partitionIndex === from.partition);
+    if (found) return found;
+  }
+  return undefined;
+}
+
+/** Waits a while if jobs have results that a leader change or a reconnect has held up. */
+export async function awaitResults(
+  partitions: readonly LeasedPartition[],
+  { clock, leaving }: LeaseHost,
+): Promise<void> {
+  const isHeldUp = ({ keepsLeases, isEmpty }: LeasedPartition): boolean => keepsLeases && !isEmpty;
+  for (
+    let ms = 0;
+    ms < lastResults.timeoutMs && !leaving.aborted && partitions.some(isHeldUp);
+    ms += lastResults.pollMs
+  )
+    await delay(clock, lastResults.pollMs, leaving).catch(() => {});
 }

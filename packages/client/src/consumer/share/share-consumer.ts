@@ -62,6 +62,7 @@ export class ShareConsumer implements AsyncIterable<ShareRecord>, AsyncDisposabl
       start: { oldest: options.fromBeginning ? 'always' : 'never', alternative: 'leave out fromBeginning' },
       checkCrcs: options.checkCrcs,
       prefetch: options.prefetch,
+      maxCrashes: options.maxCrashes,
       // Deferred, so that the callback cannot interfere with the code that reports.
       onError: (error) => queueMicrotask(() => callSafely('onError', () => onError(error))),
     });

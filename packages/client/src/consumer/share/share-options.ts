@@ -35,6 +35,8 @@ export interface ShareConsumerOptions {
    * to 5 minutes. Default 1000; 0 redelivers at once.
    */
   readonly retryDelayMs?: number | undefined;
+  /** A record is rejected when this many workers have crashed while they had it: 1 to 100. Default 3. */
+  readonly maxCrashes?: number | undefined;
   /**
    * Verifies the checksum of each batch. The records of a corrupt one are not delivered, and `onError` is called.
    * Default true.
@@ -73,6 +75,7 @@ export const readShareOptions: (options: ShareConsumerOptions) => ShareConsumerO
         fromBeginning: optional<boolean>(is.boolean),
         checkCrcs: optional<boolean>(is.boolean),
         prefetch: optional<boolean>(is.boolean),
+        maxCrashes: optional<number>(is.integer(1, 100)),
         retryDelayMs: optional<number>(milliseconds(0, Number.MAX_VALUE)),
         onError: optional<ShareConsumerOptions['onError']>(is.function),
       }),

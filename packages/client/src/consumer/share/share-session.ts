@@ -11,35 +11,15 @@ import {
 import type { BrokerConnection } from '../../connection/broker-connection.ts';
 import { byTopicId } from '../../records/by-topic.ts';
 import { corruptBatchError } from '../../support/errors/corrupt-batch.ts';
-import { acknowledgeTypes, toBatches } from './acknowledgements.ts';
+import { acknowledgeTypes } from './acknowledgements.ts';
 import { readAcquiredRecords } from './acquired-records.ts';
 import { Delivery } from './delivery.ts';
-import { type LeasedPartition, leaseLost, type Outgoing } from './leased-partition.ts';
+import { batchesOf, find, type LeasedPartition, leaseLost, type Outgoing } from './leased-partition.ts';
 import type { Demand } from './record-store.ts';
+import type { Partitions, RecordTaker } from './record-taker.ts';
 import { ResponseSize } from './response-size.ts';
 import { isMovedLeader, partitionError, sessionError } from './session-errors.ts';
 import { ShareError, toShareError } from './share-error.ts';
-
-export type Partitions = ReadonlySet<LeasedPartition>;
-
-/** The consumer to which a share session gives its records. */
-export interface RecordTaker {
-  /** Reserves records to request from the broker at this address; undefined while none are wanted. */
-  reserve(address: string): Demand | undefined;
-  /** Called when the request for reserved records has its response. */
-  unreserve(count: number): void;
-  /** Whether to fetch from these partitions although no records are wanted, to fix the start of a new group. */
-  needsEmptyFetch(partitions: Partitions): boolean;
-  /** Called when a broker has fetched from partitions without an error. */
-  onFetched(partitions: Partitions): void;
-  /** Called with the group's current limit, by brokers that count only failed attempts. */
-  onLimit(maxDeliveries: number): void;
-  onDeliveries(deliveries: readonly Delivery[]): void;
-  /** Called when records were deleted before the group processed them. */
-  onRemoved(from: LeasedPartition, count: number): void;
-  /** Called when a partition cannot be read, possibly because its leader changed. */
-  onFailure(error: ShareError): void;
-}
 
 export interface ShareSessionOptions {
   readonly groupId: string;
@@ -67,6 +47,8 @@ const lingerMs = 5;
 const transferShare = 0.1;
 /** Locks no more records than a request asks for, so that other consumers get the rest of a batch. */
 const recordLimitMode = 1;
+/** After this long, a lease may have ended with its connection. A close that follows the response gets time to arrive. */
+const late = { afterMs: 5000, waitMs: 50 };
 const maxInt16 = 2 ** 15 - 1;
 const epochs = { final: -1, max: 2 ** 31 - 1 };
 const noDemand: Demand = { count: 0, isScarce: false };
@@ -373,6 +355,7 @@ export class ShareSession {
       bytes += found?.records?.length ?? 0;
       if (found?.acquiredRecords.length) await this.#read(from, found, sentAtMs, deliveries);
     }
+    if (durationMs > late.afterMs && deliveries.length > 0) await delay(clock, late.waitMs);
     this.#isHealthy = isHealthy;
     this.#responseSize.onResponse(bytes, durationMs, maxWaitMs + leaseMs * transferShare);
     this.#waitMs = deliveries.length > 0 ? minWaitMs : Math.min(this.#waitMs * 2, maxWaitMs);
@@ -402,19 +385,4 @@ export class ShareSession {
       },
     });
   }
-}
-
-function batchesOf(all: readonly Outgoing[]): Map<LeasedPartition, ReturnType<typeof toBatches>> {
-  return new Map(all.map(({ partition, acknowledgements }) => [partition, toBatches(acknowledgements)]));
-}
-
-function find<Response extends { readonly partitionIndex: number }>(
-  topics: readonly { readonly topicId: string; readonly partitions: readonly Response[] }[],
-  from: LeasedPartition,
-): Response | undefined {
-  for (const { topicId, partitions } of topics) {
-    const found = topicId === from.topicId && partitions.find((each) => each.partitionIndex === from.partition);
-    if (found) return found;
-  }
-  return undefined;
 }

@@ -14,12 +14,16 @@ interface QueueState {
   readonly records: Map<number, RecordState>;
   /** Fetches without a response. Each may have delivered any record once more. */
   lostFetches: number;
+  /** Whether a member that reports attempts has got records. */
+  countsCrashes?: boolean;
 }
 
 /** As the brokers of these runs are set. */
 const deliveryLimit = 5;
 /** A lock lasts for a second. Its record is delivered again soon afterwards. */
 const redeliveredWithinMs = 4000;
+/** A member that reports attempts causes a crash instead, which delays a record by up to ten locks. */
+const maxCrashDelayMs = 10_000;
 
 /** A share group delivers each record until a member has accepted it, and no more often than it may. */
 export const workQueue: CreateInvariant = (violated) => {
@@ -36,6 +40,7 @@ export const workQueue: CreateInvariant = (violated) => {
     source: 'KIP-932, "In-flight records"',
     onDelivered({ group, partition, firstOffset, lastOffset, deliveryCount, reportsAttempts, atMs }) {
       const { records, lostFetches } = queueOf(group, partition);
+      if (reportsAttempts) queueOf(group, partition).countsCrashes = true;
       for (let offset = firstOffset; offset <= lastOffset; offset++) {
         const { deliveries = 0, end = 'none' } = records.get(offset) ?? {};
         const where = `offset ${offset} of ${partition}`;
@@ -57,13 +62,13 @@ export const workQueue: CreateInvariant = (violated) => {
       }
     },
     onSettled(_group, _partitions, atMs) {
-      for (const [where, { records, lostFetches }] of queues) {
+      for (const [where, { records, lostFetches, countsCrashes }] of queues) {
+        const withinMs = redeliveredWithinMs + (countsCrashes ? maxCrashDelayMs : 0);
         const offsets = [...records.keys()].sort((one, other) => one - other);
         for (const [at, offset] of offsets.entries()) {
           if (at > 0 && offsets[at - 1] !== offset - 1) violated(`${where}: no record was given offset ${offset - 1}`);
           const record = records.get(offset);
-          if (record === undefined || record.end !== 'none' || atMs - record.deliveredAtMs <= redeliveredWithinMs)
-            continue;
+          if (record === undefined || record.end !== 'none' || atMs - record.deliveredAtMs <= withinMs) continue;
           const { deliveries } = record;
           if (deliveries + lostFetches - record.lostFetches < deliveryLimit)
             violated(`${where}: offset ${offset} was delivered ${deliveries} times, and never again`);

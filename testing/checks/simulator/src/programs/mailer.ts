@@ -42,6 +42,8 @@ export class Mailer {
     const consumer = new ShareConsumer(
       {
         ...options,
+        // Faults end many leases, and the invariants expect every record to reach a handler.
+        maxCrashes: 100,
         requestTimeoutMs: client.parts.traits.requestTimeoutMs,
         onError: ({ message }) => note(() => message),
       },

@@ -6,6 +6,8 @@ import { drawTransactionRun, type ShortRunTraits } from './transaction-run-trait
 
 /** Until a quiet group has shared all partitions. Coordinators look for new topics that match a pattern every 10 seconds. */
 const settledAfterMs = { names: 6000, patterns: 16_000 } as const;
+/** Ten locks, for which a record can wait after the crashes of mailers. */
+const maxCrashDelayMs = 10_000;
 
 /** Draws a small cluster whose groups are never at rest, until it is healed and they are. */
 export function drawGroupRun(random: SeededRandom): ShortRunTraits {
@@ -15,7 +17,7 @@ export function drawGroupRun(random: SeededRandom): ShortRunTraits {
   const percent = pick(random, [10, 30, 60]);
   return {
     ...traits,
-    calmMs: settledAfterMs[groups.usePatterns ? 'patterns' : 'names'],
+    calmMs: settledAfterMs[groups.usePatterns ? 'patterns' : 'names'] + (groups.mailers > 0 ? maxCrashDelayMs : 0),
     faults: new Set([pick(random, brokerFaultKinds), ...brokerFaultKinds.filter(() => random.below(100) < percent)]),
     brokers: {
       ...others,

@@ -5,6 +5,8 @@ import { chance } from '../setup/product-traits.ts';
 import type { Program } from './program.ts';
 
 const attempts = 3;
+/** Faults end many leases, and the ledger expects no harmless job to fail. */
+const maxCrashes = 100;
 const maxJobsAtOnce = 5;
 
 function queueOf({ stage }: Program, client: Cluster): Queue {
@@ -80,7 +82,7 @@ class JobWorker {
     });
     program.note('starts a worker');
     void queueOf(program, this.#client)
-      .work({ concurrency: 1 + program.random.below(4), onError() {} }, (job) => this.#handle(job))
+      .work({ concurrency: 1 + program.random.below(4), maxCrashes, onError() {} }, (job) => this.#handle(job))
       .catch((thrown: unknown) => program.tolerate(thrown))
       .finally(() => {
         this.isRunning = false;
