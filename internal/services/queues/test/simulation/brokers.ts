@@ -46,6 +46,8 @@ export class Brokers {
   readonly addresses = [`${host}:1`, `${host}:2`];
   /** The process to which each offset was last leased. */
   readonly owners = new Map<number, string>();
+  /** The leader epoch in which a process last asked for an offset, by `${name} ${offset}`. */
+  readonly epochs = new Map<string, number>();
   leader = 1;
   /** The error of every heartbeat. */
   groupError = 0;
@@ -129,18 +131,22 @@ export class Brokers {
       onHurry: (listener: () => void) => (hurry.aborted ? listener() : hurry.addEventListener('abort', listener)),
       answerMemory: { reserve: (bytes: number) => bytes, release() {} },
     };
+    const { leaderEpoch } = this.#world.partition;
     const request = decodeRequest(api, apiVersion, frame, bodyStart);
     const handler = handlers.find((each) => each.api === api);
     const response = (await handler?.handle(request as never, context as never)) ?? this.#canned(api);
-    if (api === apis.shareFetch) this.#noteOwner(peer.name, response as ShareFetchResponseInput);
+    if (api === apis.shareFetch) this.#noteOwner(peer.name, leaderEpoch, response as ShareFetchResponseInput);
     await delay(this.#world.clock, 0);
     const full = { throttleTimeMs: 0, errorCode: 0, ...response } as ResponseInputOf<Api>;
     peer.respond(encodeResponse(api, apiVersion, correlationId, full));
   }
 
-  #noteOwner(name: string, { responses }: ShareFetchResponseInput): void {
+  #noteOwner(name: string, leaderEpoch: number, { responses }: ShareFetchResponseInput): void {
     for (const { firstOffset, lastOffset } of responses[0]?.partitions[0]?.acquiredRecords ?? [])
-      for (let offset = firstOffset; offset <= lastOffset; offset++) this.owners.set(offset, name);
+      for (let offset = firstOffset; offset <= lastOffset; offset++) {
+        this.owners.set(offset, name);
+        this.epochs.set(`${name} ${offset}`, leaderEpoch);
+      }
   }
 
   #canned(api: Api): object {

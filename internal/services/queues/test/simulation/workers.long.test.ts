@@ -66,11 +66,12 @@ class Run {
 
   #checkStart(offset: number, process: WorkerProcess, signal: AbortSignal | undefined): void {
     this.starts++;
+    // On an ordinary topic a lease ends with its leader, which a worker learns only from its next response.
+    const epoch = this.#way === 'queue.work' ? 0 : this.world.partition.leaderEpoch;
+    if (this.#way !== 'queue.work' && (this.brokers.epochs.get(`${process.name} ${offset}`) ?? epoch) < epoch) return;
     const at = `${process.name} starts ${offset} at ${this.world.clock.monotonicMs()} ms`;
     if (this.brokers.owners.get(offset) !== process.name) this.violations.push(`${at} without its lease`);
     const other = this.#running.get(offset);
-    // On an ordinary topic a lease ends with its leader, which a busy worker learns only from its next request.
-    const epoch = this.#way === 'queue.work' ? 0 : this.world.partition.leaderEpoch;
     if (other?.signal.aborted === false && !other.process.isFrozen && other.epoch === epoch)
       this.violations.push(`${at}, and the signal of ${other.process.name} is not aborted`);
     if (signal !== undefined) this.#running.set(offset, { process, signal, epoch });
@@ -143,7 +144,8 @@ it.each(cases)('%s has one owner and catches up when %s (TEST_SEED=%i)', async (
   const [concurrency, workers] = [pick(2, 10, 200), pick(1, 2)];
   const run = new Run(world, way, concurrency);
   run.obeysSignal = random.below(2) === 0;
-  run.latencyMs = pick(1, 20, 200);
+  // A cost for each record shows only with many records on a slow link.
+  run.latencyMs = concurrency === 200 ? pick(1, 200, 200, 200) : pick(1, 20, 200);
   const longMs = name in planned ? pick(1000, 45_000) : 1000;
   run.durationOf = (offset) => (offset === 0 ? longMs : 500 + 250 * (offset % 3));
   const count = 4 * concurrency * workers;
@@ -158,7 +160,7 @@ it.each(cases)('%s has one owner and catches up when %s (TEST_SEED=%i)', async (
   const workMs = rounds * (1000 + 2 * run.latencyMs) + (run.done.has(0) ? 0 : longMs);
   await run.advanceUntil(() => run.done.size === count, 2 * workMs + lockMs);
   expect(run.done.size, 'jobs done within twice their work and a lease').toBe(count);
-  expect(run.violations).toEqual([]);
+  expect(run.violations.slice(0, 5)).toEqual([]);
   if (name === 'a worker restarts' || (way === 'queue.work' && name in planned))
     expect(run.starts, 'starts').toBe(count);
   if (way === 'queue.work') {
