@@ -128,6 +128,7 @@ export class Brokers {
     const context = {
       signal: peer.closed.signal,
       clientId: peer.name,
+      onSent() {},
       onHurry: (listener: () => void) => (hurry.aborted ? listener() : hurry.addEventListener('abort', listener)),
       answerMemory: { reserve: (bytes: number) => bytes, release() {} },
     };

@@ -55,12 +55,17 @@ export class WorkerProcess {
     const ports = { clock: this.clock, random: this.#world.random, logger: silentLogger, dial };
     const { addresses } = this.#brokers;
     const onError = (error: unknown): number => this.errors.push(error);
+    // With the longer one, a connection outlasts the leases of a frozen worker.
+    const requestTimeoutMs = this.#world.random.below(2) === 0 ? 30_000 : 180_000;
     if (way === 'ShareConsumer') {
-      const consumer = new ShareConsumer({ brokers: addresses, groupId: 'workers', topics: ['jobs'], onError }, ports);
+      const consumer = new ShareConsumer(
+        { brokers: addresses, groupId: 'workers', topics: ['jobs'], requestTimeoutMs, onError },
+        ports,
+      );
       void consumer.run((record) => handle(record.offset, record as never), { concurrency });
       return () => consumer.stop();
     }
-    const cluster = createCluster(addresses, {}, ports);
+    const cluster = createCluster(addresses, { requestTimeoutMs }, ports);
     const group = { group: 'workers', from: 'end', uncommitted: true } as const;
     const worker =
       way === 'work'

@@ -131,6 +131,8 @@ const unplanned: Record<string, Fault> = {
   },
 };
 
+const sum = (counts: object): number => Object.values(counts).reduce((total, each) => total + each, 0);
+
 const faults = Object.entries({ ...planned, ...unplanned });
 const cases = seeds.map((seed) => {
   const [name, fault] = faults[Math.floor(seed / ways.length) % faults.length] as [string, Fault];
@@ -146,31 +148,26 @@ it.each(cases)('%s has one owner and catches up when %s (TEST_SEED=%i)', async (
   run.obeysSignal = random.below(2) === 0;
   // A cost for each record shows only with many records on a slow link.
   run.latencyMs = concurrency === 200 ? pick(1, 200, 200, 200) : pick(1, 20, 200);
+  // Quick jobs are prefetched.
+  const shortMs = pick(200, 1000);
   const longMs = name in planned ? pick(1000, 45_000) : 1000;
-  run.durationOf = (offset) => (offset === 0 ? longMs : 500 + 250 * (offset % 3));
-  const count = 4 * concurrency * workers;
+  run.durationOf = (offset) => (offset === 0 ? longMs : (shortMs * (2 + (offset % 3))) / 4);
+  const count = 6 * concurrency * workers;
   await run.add(count);
   const victim = run.spawn();
   if (workers === 2) run.spawn();
   await run.advanceUntil(() => run.starts > 0, 10_000);
-  await clock.advance(random.below(1500));
+  await clock.advance(random.below(2 * (shortMs + run.latencyMs)));
 
   await fault(run, victim, 1000 + random.below(119_000));
   const rounds = Math.ceil((count - run.done.size) / (concurrency * workers));
-  const workMs = rounds * (1000 + 2 * run.latencyMs) + (run.done.has(0) ? 0 : longMs);
-  await run.advanceUntil(() => run.done.size === count, 2 * workMs + lockMs);
-  expect(run.done.size, 'jobs done within twice their work and a lease').toBe(count);
+  const workMs = rounds * (shortMs + 2 * run.latencyMs) + (run.done.has(0) ? 0 : longMs);
+  const unfinished = (): number => (way === 'queue.work' ? sum(world.figures()[0]?.counts ?? { loading: 1 }) : 0);
+  await run.advanceUntil(() => run.done.size === count && unfinished() === 0, 2 * workMs + lockMs);
+  expect([count - run.done.size, unfinished()], 'jobs left after twice their work and a lease').toEqual([0, 0]);
   expect(run.violations.slice(0, 5)).toEqual([]);
   if (name === 'a worker restarts' || (way === 'queue.work' && name in planned))
     expect(run.starts, 'starts').toBe(count);
-  if (way === 'queue.work') {
-    // Results that were held up may follow.
-    await run.advanceUntil(
-      () => Object.values(world.figures()[0]?.counts ?? [1]).every((each) => each === 0),
-      2 * lockMs,
-    );
-    expect(await clock.until(world.list())).toEqual([]);
-  }
   for (const process of run.processes) process.kill();
 });
 
