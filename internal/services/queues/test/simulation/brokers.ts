@@ -72,7 +72,10 @@ export class Brokers {
     };
     const store = this.#store;
     const services = {
-      ...{ clock: world.clock, random: world.random, logger: world.logger, stopping: stopping.signal },
+      clock: world.clock,
+      random: world.random,
+      logger: world.logger,
+      stopping: stopping.signal,
       authorizer: { allows: () => true },
       config: { fetchMaxBytes: 1 << 20, groupShareMaxShareSessions: 100 },
       store: { state, read: async () => state },

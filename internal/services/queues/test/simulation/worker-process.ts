@@ -130,15 +130,13 @@ export class WorkerProcess {
     const cutter = createFrameCutter({ copies: true });
     const address = { host: '127.0.0.1', port };
     return {
-      ...{
-        localAddress: address,
-        remoteAddress: address,
-        queuedBytes: 0,
-        pause() {},
-        resume() {},
-        end: destroy,
-        destroy,
-      },
+      localAddress: address,
+      remoteAddress: address,
+      queuedBytes: 0,
+      pause() {},
+      resume() {},
+      end: destroy,
+      destroy,
       start: (given) => {
         events = given;
       },

@@ -76,7 +76,6 @@ export class GroupReader implements RecordTaker {
   #isFixingStart = false;
   /** The partitions that were fetched since the member last joined. */
   readonly #fetched = new Set<SharedPartition>();
-  /** Undefined for a queue. */
   #group: PreparedGroup | undefined;
   #isOffering = false;
   #hasMetadata = false;
@@ -119,7 +118,6 @@ export class GroupReader implements RecordTaker {
     return this.#membership.contactError;
   }
 
-  /** Reads until {@link end}. */
   async run(): Promise<void> {
     const { groupId, start, queue, reports, onFatal } = this.#options;
     const { signal } = this.#stop;
@@ -162,7 +160,6 @@ export class GroupReader implements RecordTaker {
     for (const { session } of this.#leaders.values()) session?.hurry();
   }
 
-  /** Asks the leaders for records if some are wanted. */
   poke(): void {
     for (const leader of this.#leaders.values()) leader.session?.poke();
   }
@@ -317,7 +314,6 @@ export class GroupReader implements RecordTaker {
     this.#announce();
   }
 
-  /** Reads all partitions of the queue. */
   #followAll(): void {
     const { id, partitions = [] } = this.#link.view.topic(this.#options.groupId) ?? {};
     if (id !== undefined) this.#follow(new Map([[id, [...partitions.keys()]]]));

@@ -113,7 +113,7 @@ export class LeasedPartition implements DeliverySource {
     }
     known?.revoke(leaseLost());
     this.#held.set(offset, delivery);
-    if (this.#timer === undefined) this.#checkIn(this.leader.leaseMs / checksPerLease);
+    if (this.#timer === undefined) this.#checkIn(this.leader.leaseMs / 100);
     if (this.#unconfirmed.size === 0) return true;
     const isProcessed = this.#unconfirmed.get(offset)?.isSame(delivery) === true;
     this.#unconfirmed.delete(offset);

@@ -35,7 +35,6 @@ export interface ShareSessionOptions {
 }
 
 const retryBounds = { minMs: 50, maxMs: 2000 };
-/** The same default as in Kafka's consumers. */
 const maxWaitMs = 500;
 /** The initial fetch wait while records are in progress. Apache Kafka queues their acknowledgements behind the fetch. */
 const minWaitMs = 10;
@@ -43,6 +42,8 @@ const minWaitMs = 10;
 const scarceWaitMs = 100;
 /** How long the results of jobs wait for the open fetch to return, so that the next one can carry them. */
 const lingerMs = 5;
+/** On a slow link, a round trip of waiting for the previous acknowledgement would let leases expire. */
+const maxSendWaitMs = 1000;
 /** The fraction of the lease duration that the transfer of a response should take at most. */
 const transferShare = 0.1;
 /** Locks no more records than a request asks for, so that other consumers get the rest of a batch. */
@@ -77,6 +78,8 @@ export class ShareSession {
   #handled: Promise<unknown> = Promise.resolve();
   /** Whether the last fetch could read all partitions; undefined before the first response. */
   #isHealthy: boolean | undefined;
+  /** Whether the last response took so long that its leases had no use. Fetches are empty then, to cause no crashes. */
+  #isTooSlow = false;
   #takesBack = false;
   #isScheduled = false;
   #retryTimer: Timer | undefined;
@@ -138,7 +141,7 @@ export class ShareSession {
     const isEarly = mustClaim
       ? this.#isHealthy !== false
       : this.#retryTimer === undefined && this.#attached().some(({ handBacks }) => handBacks > 0);
-    const demand = isEarly ? undefined : taker.reserve(connection.address);
+    const demand = this.#isTooSlow ? noDemand : isEarly ? undefined : taker.reserve(connection.address);
     if (demand !== undefined || mustClaim || taker.needsEmptyFetch(partitions))
       this.#fetching = this.#fetch(demand ?? noDemand);
   }
@@ -188,17 +191,22 @@ export class ShareSession {
     return epoch;
   }
 
-  /** Sends the waiting acknowledgements, one request at a time. */
+  /** Sends the waiting acknowledgements. Later ones wait for the response, and so share a request. */
   #send(evenIfEmpty = false): void {
     this.#lingerTimer?.cancel();
     this.#lingerTimer = undefined;
     if (this.#sending !== undefined || this.#retryTimer !== undefined || this.#options.connection.isClosed) return;
     const all = this.#takeAll();
     if (all.length === 0 && !evenIfEmpty) return;
-    this.#sending = this.#acknowledge(this.#nextEpoch(), all).then(() => {
+    const sendNext = (): void => {
+      timer.cancel();
+      if (this.#sending !== sending) return;
       this.#sending = undefined;
       this.#send();
-    });
+    };
+    const timer = this.#options.clock.setTimer(maxSendWaitMs, sendNext);
+    const sending: Promise<void> = this.#acknowledge(this.#nextEpoch(), all).then(sendNext);
+    this.#sending = sending;
   }
 
   /** Handles a response in its turn. Any failure closes the connection, since the state of the session is unknown. */
@@ -357,6 +365,7 @@ export class ShareSession {
     }
     if (durationMs > late.afterMs && deliveries.length > 0) await delay(clock, late.waitMs);
     this.#isHealthy = isHealthy;
+    this.#isTooSlow = durationMs > leaseMs * (1 - transferShare);
     this.#responseSize.onResponse(bytes, durationMs, maxWaitMs + leaseMs * transferShare);
     this.#waitMs = deliveries.length > 0 ? minWaitMs : Math.min(this.#waitMs * 2, maxWaitMs);
     // Another session has claimed the partition's leases without these, or they have ended with the connection.
