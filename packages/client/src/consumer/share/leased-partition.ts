@@ -238,10 +238,11 @@ export class LeasedPartition implements DeliverySource {
     this.#held.clear();
   }
 
-  /** One lost lease would make a broker without leases refuse the whole request. */
-  #maySend({ delivery }: PendingAcknowledgement): boolean {
+  /** A broker may still honor a lease that has expired here. But one without `hasLeases` would refuse the whole request. */
+  #maySend({ delivery }: Pick<PendingAcknowledgement, 'delivery'>): boolean {
     if (delivery === undefined) return true;
-    return this.#held.get(delivery.offset) === delivery && (this.keepsLeases || this.isLeased(delivery));
+    if (this.#held.get(delivery.offset) !== delivery) return false;
+    return this.leader.hasLeases ? Number.isFinite(delivery.leasedAtMs) : this.isLeased(delivery);
   }
 
   #addAgain(each: PendingAcknowledgement): void {
@@ -292,9 +293,7 @@ export class LeasedPartition implements DeliverySource {
         delivery.lose(expired);
       }
       isOverdue ||= ageMs > leaseMs / 2 && (delivery.isRenewing || delivery.hasResult);
-      // A new leader may still honor an expired lease, unless a broker has refused it.
-      const isRenewable = !delivery.isLost || (this.keepsLeases && Number.isFinite(ageMs));
-      if (isRenewable && ageMs >= leaseMs * renewAfter && !delivery.isRenewing && !delivery.hasResult)
+      if (ageMs >= leaseMs * renewAfter && !delivery.isRenewing && !delivery.hasResult && this.#maySend({ delivery }))
         this.#renew(delivery);
     }
     if (isOverdue) this.#host.onOverdue();
