@@ -171,8 +171,8 @@ for (const cell of cells) {
     const [one, all] = await measureIdleQueues(queues);
     printTable(
       'Idle queues with workers',
-      ['queues', 'broker, MiB', 'more than with one'],
-      [[String(queues), all, all - one]],
+      ['queues', 'live, MiB', 'more than with one', 'resident, MiB', 'more than with one'],
+      [[String(queues), all.live, all.live - one.live, all.resident, all.resident - one.resident]],
     );
   } else if (cell === 'backlog') {
     const rows: (string | number)[][] = [];

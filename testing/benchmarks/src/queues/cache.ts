@@ -47,15 +47,46 @@ export async function measureDueOrder(
   };
 }
 
+/** A broker's memory in MiB. */
+export interface MemoryFigures {
+  /** Heap and buffers after a full garbage collection. */
+  readonly live: number;
+  /** Before that collection. It includes garbage, and what the allocator has not returned. */
+  readonly resident: number;
+}
+
+/** Makes a broker print its live bytes at SIGUSR2. Buffers are freed after the collection that finds them unused. */
+const reportMemory = `process.on('SIGUSR2', () => {
+  gc();
+  setTimeout(() => {
+    gc();
+    const { heapUsed, external } = process.memoryUsage();
+    console.error('live bytes: ' + (heapUsed + external));
+  }, 500);
+});`;
+
 /**
  * Runs a megabyte of jobs through each of many queues of a new broker, and leaves their workers idle.
  *
- * @returns the broker's resident memory in MiB, after 100 MB through a single queue, which fill the
- * caches that all topics share, and with all queues
+ * @returns the broker's memory after 100 MB through a single queue, and with all queues
  */
-export async function measureIdleQueues(queues: number): Promise<readonly [number, number]> {
+export async function measureIdleQueues(queues: number): Promise<readonly [MemoryFigures, MemoryFigures]> {
   await using directory = await makeTemporaryDirectory();
-  await using broker = await startBrokerProcess({ dataDir: directory.path });
+  let report = Promise.withResolvers<number>();
+  await using broker = await startBrokerProcess({
+    dataDir: directory.path,
+    nodeOptions: ['--expose-gc', '--import', `data:text/javascript,${encodeURIComponent(reportMemory)}`],
+    onStderr(text) {
+      const bytes = /live bytes: (\d+)/.exec(text)?.[1];
+      if (bytes !== undefined) report.resolve(Number(bytes));
+    },
+  });
+  async function measure(): Promise<MemoryFigures> {
+    const resident = residentBytes(broker.pid) / mebibyte;
+    report = Promise.withResolvers();
+    process.kill(broker.pid, 'SIGUSR2');
+    return { resident, live: (await report.promise) / mebibyte };
+  }
   await using cluster = connect(broker.bootstrap);
   const large = { text: '.'.repeat(50_000) };
   async function useQueue(index: number, jobs = 20): Promise<void> {
@@ -70,10 +101,10 @@ export async function measureIdleQueues(queues: number): Promise<readonly [numbe
     await done.promise;
   }
   await useQueue(0, 2000);
-  const one = residentBytes(broker.pid ?? 0) / mebibyte;
+  const one = await measure();
   for (let first = 1; first < queues; first += 10)
     await Promise.all(Array.from({ length: Math.min(10, queues - first) }, (_, index) => useQueue(first + index)));
   // V8 returns freed memory only after some idle time.
   await sleep(30_000);
-  return [one, residentBytes(broker.pid ?? 0) / mebibyte];
+  return [one, await measure()];
 }

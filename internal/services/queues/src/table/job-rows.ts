@@ -1,6 +1,6 @@
 import { assert } from '@streambus/runtime';
 
-const pageRows = 1024;
+const pageRows = 256;
 const noId = new Uint8Array(0);
 
 /** The state of a row. `uncommitted` jobs belong to an open transaction. */
