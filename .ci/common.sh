@@ -14,7 +14,7 @@ missing=()
 # The Debian packages of each tool. Tools without an entry have a function install_TOOL, or cannot be installed.
 declare -A debian=(
   [chromium]=chromium [curl]=curl [fish]=fish [go]=golang-go [ip]=iproute2 [jq]=jq [kcat]=kcat [keytool]=default-jdk-headless
-  [librdkafka]=librdkafka-dev [mvn]=maven [openssl]=openssl [postgresql]=postgresql [prometheus]=prometheus [promtool]=prometheus
+  [librdkafka]=librdkafka-dev [mvn]=maven [openssl]=openssl [pgbouncer]=pgbouncer [postgresql]=postgresql [prometheus]=prometheus [promtool]=prometheus
   [python3]='python3 python3-venv' [script]=bsdutils [wine]='wine wine64' [zsh]=zsh
 )
 
@@ -24,6 +24,7 @@ has() {
     confluent-kafka) python3 -c 'import confluent_kafka' ;;
     git-history) [ "$(git rev-parse --is-shallow-repository)" = false ] && git merge-base --is-ancestor 4ebdeab HEAD ;;
     librdkafka) [ -e /usr/include/librdkafka/rdkafka.h ] ;;
+    pgbouncer) command -v pgbouncer || [ -x /usr/sbin/pgbouncer ] ;;
     postgresql) compgen -G '/usr/lib/postgresql/*/bin/initdb' || command -v initdb ;;
     root) unshare --net --mount mount -t tmpfs none "$scratch" ;;
     user-namespaces) unshare --user --map-root-user --net --pid --fork true ;;
