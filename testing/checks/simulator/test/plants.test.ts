@@ -7,7 +7,9 @@ import { productBugs } from '../src/plant/product-bugs.ts';
 const root = new URL('../../../../', import.meta.url);
 const edits = [
   ...Object.entries(plantedBugs).map(([name, edit]) => ({ ...edit, name })),
-  ...Object.entries({ ...productBugs, ...leaseBugs }).flatMap(([name, bug]) => bug.edits.map((edit) => ({ ...edit, name }))),
+  ...Object.entries({ ...productBugs, ...leaseBugs }).flatMap(([name, bug]) =>
+    bug.edits.map((edit) => ({ ...edit, name })),
+  ),
 ];
 
 it.each(edits)('$name can be planted: its text is in $file exactly once', ({ file, right }) => {

@@ -57,7 +57,7 @@ it('sends version 1 to no leader that would close the connection on it', async (
     versions.add(options?.version);
     return { errorCode: 0, counts: [0, 0, 0, 1], jobs: [], nextOffset: 5 };
   };
-  const transport = { call } as AdminTransport;
+  const transport = { call } as unknown as AdminTransport;
   expect(await searchFailedJobs(transport, 'mails')).toEqual({ jobs: [], cursor: '@0-5' });
   await expect(searchFailedJobs(transport, 'mails', { text: 'a' })).rejects.toThrow('until its brokers are upgraded');
   expect([...versions]).toEqual([0]);
