@@ -78,6 +78,22 @@ describe('in an outage', () => {
     await expect(producer.connect()).rejects.toMatchObject(error);
   });
 
+  it('a consumer crashes if its session ends while a commit fails', async () => {
+    const testTopic = await clients.broker.topic();
+    await testTopic.send('a');
+    const groupId = testTopic.name;
+    const kafka = clients.kafka({ requestTimeout: 2000, retry: { retries: 1, initialRetryTime: 1 } });
+    const retry = { restartOnFailure: async () => false };
+    const consumer = await clients.consumer(groupId, { heartbeatInterval: 10, retry }, kafka);
+    const crashed = new Promise((resolve) => consumer.on(consumer.events.CRASH, ({ payload }) => resolve(payload)));
+    const always = { groupId, times: Number.POSITIVE_INFINITY };
+    const fault = await clients.broker.failRequests('OffsetCommit', 'NOT_COORDINATOR', always);
+    await consumer.run({ eachMessage: async () => {} });
+    await expect.poll(() => fault.count).toBeGreaterThan(0);
+    await clients.broker.failRequests('Heartbeat', 'UNKNOWN_MEMBER_ID', always);
+    expect(await crashed).toMatchObject({ error: { cause: { type: 'NOT_COORDINATOR_FOR_GROUP' } } });
+  });
+
   it('a consumer crashes if only its fetches fail', async () => {
     const { name: topic } = await clients.broker.topic();
     const kafka = clients.kafka({ clientId: topic, retry: { retries: 1, initialRetryTime: 1 } });
@@ -195,11 +211,18 @@ describe('with endless retries and an unavailable coordinator', () => {
 it('a stopping consumer retries its last commit', async () => {
   const testTopic = await clients.broker.topic();
   const groupId = testTopic.name;
-  const consumer = disconnectLater(clients.kafka().consumer({ groupId }));
+  await testTopic.send('a');
+  const consumer = await clients.consumer(groupId);
   const commits = payloadsOf(consumer, 'COMMIT_OFFSETS');
-  await consumer.subscribe({ topic: groupId });
-  await consumer.run({ eachMessage: async () => {} });
+  const paused = Promise.withResolvers<EachBatchPayload>();
+  const eachBatch = async (payload: EachBatchPayload): Promise<void> => {
+    payload.pause();
+    paused.resolve(payload);
+  };
+  await consumer.run({ eachBatch, eachBatchAutoResolve: false });
+  const { resolveOffset } = await paused.promise;
   const fault = await clients.broker.failRequests('OffsetCommit', 'NOT_COORDINATOR', { groupId });
+  resolveOffset('0');
   await consumer.stop();
   expect([fault.count, commits.length]).toEqual([1, 1]);
 });

@@ -1,6 +1,6 @@
 import type { ErrorName } from '@streambus/kafka';
 import { expect, it, onTestFinished } from 'vitest';
-import type { Consumer, EachBatchPayload, EachMessagePayload } from '../src/index.ts';
+import type { Consumer, ConsumerRunConfig, EachBatchPayload, EachMessagePayload } from '../src/index.ts';
 import { disconnectLater, payloadsOf, useBroker } from './support/use-broker.ts';
 
 const clients = useBroker();
@@ -94,14 +94,14 @@ it('a group that is reset to the end receives a transaction that was open then',
 });
 
 /** Runs a handler that pauses its partition and returns, and waits for the end of its first call. */
-async function runInBackground(consumer: Consumer): Promise<EachBatchPayload[]> {
+async function runInBackground(consumer: Consumer, config: ConsumerRunConfig = {}): Promise<EachBatchPayload[]> {
   const payloads: EachBatchPayload[] = [];
   const ends = payloadsOf(consumer, 'END_BATCH_PROCESS');
   const eachBatch = async (payload: EachBatchPayload): Promise<void> => {
     payload.pause();
     payloads.push(payload);
   };
-  await consumer.run({ eachBatch, eachBatchAutoResolve: false });
+  await consumer.run({ ...config, eachBatch, eachBatchAutoResolve: false });
   await expect.poll(() => ends).toHaveLength(1);
   return payloads;
 }
@@ -339,6 +339,19 @@ it('redelivers a failed message that follows a position beyond the end', async (
   await consumer.run({ eachMessage });
   await busy.send('work');
   await expect.poll(() => received).toEqual(['a', 'a']);
+});
+
+it('commits no offset of a batch from before a rebalance', async () => {
+  const { topic, consumer, committed } = await setUp();
+  const joins = payloadsOf(consumer, 'GROUP_JOIN');
+  const [late] = await runInBackground(consumer, { autoCommitThreshold: 1 });
+  await clients.broker.failRequests('Heartbeat', 'REBALANCE_IN_PROGRESS', { groupId: topic });
+  await expect.poll(() => joins).toHaveLength(2);
+  await consumer.commitOffsets([{ topic, partition: 0, offset: '3' }]);
+  late?.resolveOffset('0');
+  await late?.commitOffsetsIfNecessary();
+  await late?.commitOffsetsIfNecessary(late.uncommittedOffsets());
+  expect(await committed()).toBe('3');
 });
 
 it('reads a recreated topic from its beginning if it rejoins before it has fetched from it', async () => {

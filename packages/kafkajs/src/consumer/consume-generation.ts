@@ -35,7 +35,7 @@ export async function consumeGeneration(generation: Generation, onProgress: () =
   const length = Math.max(1, generation.parts.config.partitionsConsumedConcurrently ?? 1);
   await Promise.all(Array.from({ length }, () => work().catch((thrown) => generation.end(thrown))));
   // An offset that the application has committed stays, unless its partition has moved on since.
-  await generation.autoCommit(generation.assigned.filter((one) => one.position !== one.manuallyCommittedAt));
+  await generation.autoCommit((one) => one.position !== one.manuallyCommittedAt);
 }
 
 async function consumeBatch(generation: Generation, taken: TakenBatch): Promise<void> {

@@ -19,6 +19,7 @@ import { ConsumerRun } from './consumer-run.ts';
 import { type ConsumerSettings, consumerSettings } from './consumer-settings.ts';
 import { describeGroups } from './describe-groups.ts';
 import type { RunningMembers } from './running-members.ts';
+import { StartOffsets } from './start-offsets.ts';
 
 export interface ConsumerDependencies {
   readonly session: Session;
@@ -49,6 +50,8 @@ export class ConsumerLifecycle {
   readonly #settings: ConsumerSettings;
   readonly #assigners: readonly Assigner[];
   readonly #subscriptions: Subscriptions;
+  /** Lasts until the application stops the consumer. */
+  #starts = new StartOffsets();
   #link: ClusterLink | undefined;
   #attempt: Attempt | undefined;
   #stopping: Promise<void> | undefined;
@@ -185,7 +188,7 @@ export class ConsumerLifecycle {
     const { config, paused, seeks } = attempt;
     const consumer = { logger, emitter, retry, settings: this.#settings, assigners: this.#assigners };
     const onCrash = (error: Error): void => void this.#crash(error, attempt);
-    return new ConsumerRun({ ...consumer, link, topics, config, paused, seeks, onCrash });
+    return new ConsumerRun({ ...consumer, link, topics, config, paused, seeks, starts: this.#starts, onCrash });
   }
 
   /**
@@ -194,6 +197,7 @@ export class ConsumerLifecycle {
    */
   async #stopForApplication(stop: () => Promise<void>): Promise<void> {
     this.#cancelRestart();
+    this.#starts = new StartOffsets();
     const isInHandler = this.#isInHandler;
     const stopped = stop();
     const settled = Promise.allSettled([stopped]).then(() => {

@@ -122,7 +122,7 @@ export class ConsumerRun implements RunningMember {
     const { seeks } = this.#parts;
     const seeking = generation.reader.seek(partition, offset);
     const { name, seekCount } = partition;
-    if (await seeking) return generation.autoCommit([partition]);
+    if (await seeking) return generation.autoCommit((one) => one === partition);
     if (partition.seekCount !== seekCount || seeks.has(name)) return;
     // The generation ended during the offset lookup.
     seeks.set(name, offset);

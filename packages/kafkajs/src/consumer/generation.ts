@@ -8,17 +8,19 @@ import type { AssignedPartition } from './assigned-partition.ts';
 import type { GroupMembership, JoinedGroup, MembershipDependencies } from './group-membership.ts';
 import type { GroupOffsets, TopicCommits } from './group-offsets.ts';
 import { PartitionReader } from './partition-reader.ts';
+import type { StartOffsets } from './start-offsets.ts';
 
 export interface RunDependencies extends MembershipDependencies {
   readonly logger: Logger;
   readonly config: ConsumerRunConfig;
   readonly paused: PausedPartitions;
   readonly retry: RetryOptions;
+  readonly starts: StartOffsets;
 }
 
 export interface GenerationDependencies extends RunDependencies {
   /** Identifies the consumer, so that `stop` can detect that it is called from one of its own handlers. */
-  readonly consumer: { applyPauses(): void };
+  readonly consumer: { applyPauses(): void; commit(topics: TopicCommits): Promise<void> };
   readonly stopping: AbortSignal;
   readonly membership: GroupMembership;
   readonly offsets: GroupOffsets;
@@ -43,6 +45,14 @@ export class Generation {
 
   get assigned(): readonly AssignedPartition[] {
     return [...this.partitions.values()];
+  }
+
+  /**
+   * The partitions whose positions may be committed: none once the member has joined again, because the coordinator
+   * would accept the outdated positions under its new identity.
+   */
+  get committable(): readonly AssignedPartition[] {
+    return this.parts.membership.identity === this.joined.identity ? this.assigned : [];
   }
 
   /** Aborted when the generation ends. */
@@ -80,13 +90,22 @@ export class Generation {
     });
   }
 
-  async autoCommit(partitions: readonly AssignedPartition[] = this.assigned): Promise<void> {
-    if (this.parts.config.autoCommit) await this.#commitProcessed(partitions);
+  /** Stores where the group starts, so that a successor skips nothing. @throws ClientError */
+  async commitStarts(): Promise<void> {
+    if (!this.parts.config.autoCommit) return;
+    await this.parts.offsets.commitStarts(this.committable).catch((thrown) => {
+      this.#endIfOutdated(thrown);
+      throw thrown;
+    });
+  }
+
+  async autoCommit(isWanted: (partition: AssignedPartition) => boolean = () => true): Promise<void> {
+    if (this.parts.config.autoCommit) await this.#commitProcessed(this.committable.filter(isWanted));
   }
 
   /** Commits if `autoCommitInterval` or `autoCommitThreshold` is reached, even if `autoCommit` is false. */
   async commitIfNecessary(): Promise<void> {
-    if (this.parts.offsets.isDue(this.partitions.values())) await this.#commitProcessed(this.assigned);
+    if (this.parts.offsets.isDue(this.partitions.values())) await this.#commitProcessed(this.committable);
   }
 
   async #commitProcessed(partitions: readonly AssignedPartition[]): Promise<void> {

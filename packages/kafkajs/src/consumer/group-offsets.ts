@@ -8,7 +8,6 @@ import {
 import { ClientError, type ClusterLink, isOutdated, partitionName, protocolError } from '@streambus/client/parts';
 import { errorCodes } from '@streambus/kafka';
 import { convertError } from '../errors/convert-error.ts';
-import { findEdge } from '../topics/topic-offsets.ts';
 import type { ConsumerRunConfig } from '../types/consumer.ts';
 import { consumerEvents } from '../types/event-names.ts';
 import type { TopicOffsets } from '../types/topics.ts';
@@ -33,10 +32,6 @@ export class GroupOffsets {
   readonly #parts: OffsetsDependencies;
   readonly #link: ClusterLink;
   readonly #membership: GroupMembership;
-  /** The start offsets that this consumer chose for partitions without a committed offset. */
-  readonly #startOffsets = new Map<string, { readonly offset: number; readonly topicId: string | undefined }>();
-  /** The id that each topic had when this consumer was first assigned one of its partitions. */
-  readonly #firstTopicIds = new Map<string, string | undefined>();
   readonly #stopping: AbortSignal;
   /** On the monotonic clock; undefined while commits reach the coordinator. */
   #failingSinceMs: number | undefined;
@@ -53,8 +48,6 @@ export class GroupOffsets {
   /** Fetches the group's committed offsets into the partitions. @throws ClientError */
   async load(partitions: readonly AssignedPartition[]): Promise<void> {
     if (partitions.length === 0) return;
-    for (const { topic, topicId } of partitions)
-      if (!this.#firstTopicIds.has(topic)) this.#firstTopicIds.set(topic, topicId);
     const query = { group: this.#membership.identity.groupId, partitions };
     // Wait for open transactions that may still commit an offset (KIP-447).
     const committed = await withRetries(this.#link, `read the offsets of the group ${query.group}`, (transport) =>
@@ -64,20 +57,12 @@ export class GroupOffsets {
     for (const partition of partitions) partition.committed = found.get(partition.name);
   }
 
-  /**
-   * The start offset for a partition without a committed offset. The first result is cached, so that messages that
-   * arrive in the meantime are not skipped after a rebalance. For the same reason, a recreated topic is read from its
-   * beginning.
-   */
-  async startOf(partition: AssignedPartition, isCommittedOnly: boolean): Promise<number> {
-    const { name, topic, topicId, fromBeginning } = partition;
-    const known = this.#startOffsets.get(name);
-    if (known !== undefined && known.topicId === topicId) return known.offset;
-    const isRecreated = this.#firstTopicIds.get(topic) !== topicId;
-    const edge = fromBeginning || isRecreated ? 'earliest' : 'latest';
-    const offset = await findEdge(this.#link, partition, edge, isCommittedOnly);
-    this.#startOffsets.set(name, { offset, topicId });
-    return offset;
+  /** Commits start offsets. Nothing was processed, so there is no `COMMIT_OFFSETS` event. @throws ClientError */
+  async commitStarts(partitions: readonly AssignedPartition[]): Promise<void> {
+    const topics = uncommittedOffsets(partitions);
+    if (topics.length === 0) return;
+    await this.#send(partitions, topics);
+    this.note(partitions, topics);
   }
 
   /** Whether `autoCommitInterval` or `autoCommitThreshold` calls for a commit in the middle of a batch. */
@@ -173,10 +158,13 @@ export class GroupOffsets {
       try {
         const result = await attempt(transport);
         this.#failingSinceMs = undefined;
+        this.#membership.onContact();
         return result;
       } catch (thrown) {
         const nowMs = ports.clock.monotonicMs();
         const isRetriable = thrown instanceof ClientError && thrown.retriable;
+        // A member that has lost its partitions sends no heartbeats while it waits for its last commit.
+        if (isRetriable) this.#membership.onContact(thrown);
         this.#failingSinceMs = isRetriable ? (this.#failingSinceMs ?? nowMs) : undefined;
         const failingMs = nowMs - (this.#failingSinceMs ?? nowMs);
         const isOver = this.#stopping.aborted && failingMs >= Math.min(stopGraceMs, settings.requestTimeoutMs);

@@ -3,10 +3,11 @@ import { consumerEvents } from '../types/event-names.ts';
 import { AssignedPartition } from './assigned-partition.ts';
 import type { Generation } from './generation.ts';
 
-/** Determines the position of each assigned partition and starts fetching. @throws ClientError */
+/** Determines the position of each assigned partition, commits new ones, and starts fetching. @throws ClientError */
 export async function prepareGeneration(generation: Generation): Promise<void> {
-  const { link, topics, settings, offsets } = generation.parts;
+  const { link, topics, settings, offsets, starts } = generation.parts;
   reportUnsubscribed(generation);
+  await starts.noteTopics(link, [...topics.keys()]);
   const partitions: AssignedPartition[] = [];
   for (const [topic, indexes] of Object.entries(generation.joined.assignment))
     if (topics.has(topic) && (await exists(link, topic, Math.max(0, ...indexes))))
@@ -14,11 +15,12 @@ export async function prepareGeneration(generation: Generation): Promise<void> {
   for (const partition of partitions) partition.topicId = link.view.topic(partition.topic)?.id;
   await offsets.load(partitions);
   for (const partition of partitions) {
-    partition.position = partition.committed ?? (await offsets.startOf(partition, !settings.readUncommitted));
-    // The latest offset keeps moving, so it is left marked as uncommitted, and the next commit stores it.
+    partition.position = partition.committed ?? (await starts.find(link, partition, !settings.readUncommitted));
+    // Another process would find the same beginning, but a later end.
     if (partition.fromBeginning) partition.committed = partition.position;
     generation.partitions.set(partition.name, partition);
   }
+  await generation.commitStarts();
   for (const partition of partitions) generation.reader.begin(partition);
 }
 

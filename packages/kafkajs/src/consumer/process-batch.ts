@@ -66,9 +66,9 @@ async function wholeBatch(
     ...controlsOf(generation, partition),
     async commitOffsetsIfNecessary(offsets) {
       if (offsets) checkOffsets(offsets);
-      await (offsets ? generation.commit(copyOffsets(offsets).topics) : generation.commitIfNecessary());
+      await (offsets ? generation.parts.consumer.commit(copyOffsets(offsets).topics) : generation.commitIfNecessary());
     },
-    uncommittedOffsets: () => ({ topics: uncommittedOffsets(generation.assigned) }),
+    uncommittedOffsets: () => ({ topics: uncommittedOffsets(generation.committable) }),
     isRunning() {
       wasToldToStop ||= generation.isOver || generation.parts.membership.suspension() !== undefined;
       return !wasToldToStop;
