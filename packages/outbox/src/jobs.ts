@@ -1,7 +1,15 @@
 import type { AddOptions, JobRetryOptions, StandardSchema } from '@streambus/client';
 import { ClientError } from '@streambus/client/parts';
 import { rawJson, toError } from '@streambus/runtime';
-import { type NewRow, type Row, type StoredOptions, type TraceContext, toBase64, toStoredDelay } from './rows.ts';
+import {
+  dueTimeOf,
+  type NewRow,
+  type Row,
+  type StoredOptions,
+  type TraceContext,
+  toBase64,
+  toStoredDelay,
+} from './rows.ts';
 
 /** A queue of `cluster.queue`, or its name and options. */
 export interface QueueDefinition<Input> extends JobRetryOptions {
@@ -43,12 +51,12 @@ export function toJobRow(
 export function toJob(row: Row): { readonly data: unknown; readonly options: AddOptions } | undefined {
   const { job } = JSON.parse(row.options) as StoredOptions;
   if (job === undefined) return undefined;
-  const delayMs = Number(row.delayMs);
+  const runAt = dueTimeOf(row) ?? job.runAt;
   // `add` would take a small number for seconds, and refuse it.
-  const options = job.runAt === undefined ? job : { ...job, runAt: new Date(Math.ceil(Number(job.runAt))) };
+  const options = runAt === undefined ? job : { ...job, runAt: new Date(Math.ceil(Number(runAt))) };
   return {
     data: row.value === null ? undefined : parseData(Buffer.from(row.value, 'base64').toString()),
-    options: delayMs > 0 ? { ...options, delayMs } : options,
+    options,
   };
 }
 

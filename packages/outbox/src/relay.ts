@@ -192,6 +192,7 @@ export class OutboxRelay implements Relay {
       const result = await sendBatch(cluster, rows, {
         mayContinue: () => !this.#stop.signal.aborted && session.hasLease,
         abort: session.ended,
+        clock: this.#clock,
         openTelemetry: this.#openTelemetry,
       });
       await this.#finishBatch(session, plan, result);

@@ -13,12 +13,13 @@ export interface NewRow {
   readonly value: string | null;
   /** {@link StoredOptions} as JSON. */
   readonly options: string;
-  /** The remaining delay. */
   readonly delayMs: string | null;
 }
 
-export interface Row extends NewRow {
+export interface Row extends Omit<NewRow, 'delayMs'> {
   readonly position: string;
+  /** The end of the delay, as Unix time in milliseconds. */
+  readonly dueMs?: string | null;
 }
 
 /** The fields of a propagator, such as `traceparent`. */
@@ -31,6 +32,8 @@ export interface StoredOptions extends Pick<OutgoingRecord, 'partition' | 'times
   readonly trace?: TraceContext | undefined;
 }
 
+type Header = readonly [name: string, value: Uint8Array | string | null];
+
 /** No broker accepts a larger request, and a much larger row would not fit into a string of the relay. */
 const maxRowBytes = 100 * 1024 * 1024;
 /** 100 years, which keeps the due time within the range of PostgreSQL's timestamps. */
@@ -39,7 +42,7 @@ const maxDelayMs = 100 * 365 * 86_400_000;
 /** @throws ClientError `CLIENT_INVALID`, `CLIENT_TOO_LARGE` */
 export function toRow(id: string, topic: string, record: OutgoingRecord, trace?: TraceContext): NewRow {
   const { key = null, value, partition, delayMs, deduplicate } = record;
-  // The relay passes the delivery options to the client, which verifies that the topic supports them.
+  // The relay verifies that the topic supports the delivery options.
   deliveryHeaders(record);
   const input = toRecordInput({ value, partition, headers: record.headers, timestamp: record.timestamp }, 0);
   if (!Number.isSafeInteger(input.timestamp) || input.timestamp < 0)
@@ -66,7 +69,8 @@ export function toRow(id: string, topic: string, record: OutgoingRecord, trace?:
   };
 }
 
-export function toRecord(row: Row): OutgoingRecord {
+/** Returns the record of a row, without its delay. */
+export function toRecord(row: Row): OutgoingRecord & { readonly headers: readonly Header[] } {
   const { headers = [], partition, timestamp, deduplicate } = JSON.parse(row.options) as StoredOptions;
   return {
     key: fromBase64(row.key),
@@ -75,7 +79,6 @@ export function toRecord(row: Row): OutgoingRecord {
     partition,
     timestamp,
     deduplicate,
-    delayMs: Number(row.delayMs),
   };
 }
 
@@ -84,6 +87,10 @@ export function orderingKey(row: Row): string {
   if (row.key !== null) return `${row.topic} key ${row.key}`;
   const partition = partitionOf(row);
   return partition === undefined ? row.id : `${row.topic} partition ${partition}`;
+}
+
+export function dueTimeOf({ dueMs = null }: Row): number | undefined {
+  return dueMs === null ? undefined : Number(dueMs);
 }
 
 export function partitionOf(row: Row): number | undefined {

@@ -1,14 +1,16 @@
 import type { AddOptions, OpenTelemetryApi } from '@streambus/client';
 import { ClientError, type OutgoingRecord } from '@streambus/client/parts';
-import { reportIfProgrammingError, toError, untilAborted } from '@streambus/runtime';
+import { type Clock, fallbackTo, reportIfProgrammingError, toError, untilAborted } from '@streambus/runtime';
+import { BatchTopics, type RelayAdmin } from './batch-topics.ts';
 import { toJob } from './jobs.ts';
-import { orderingKey, partitionOf, type Row, toRecord } from './rows.ts';
+import { dueTimeOf, orderingKey, partitionOf, type Row, toRecord } from './rows.ts';
 import { inTraceOf } from './traces.ts';
 
 /** The result of `connect()` of `@streambus/client`. */
 export interface RelayCluster {
   send(topic: string, record: OutgoingRecord, options: { readonly signal: AbortSignal }): Promise<unknown>;
   queue(name: string): { add(data: unknown, options: AddOptions): Promise<unknown> };
+  readonly admin?: RelayAdmin;
 }
 
 export interface BatchResult {
@@ -24,8 +26,12 @@ export interface BatchContext {
   readonly mayContinue: () => boolean;
   /** Rows in flight are abandoned. */
   readonly abort: AbortSignal;
+  readonly clock: Pick<Clock, 'wallTimeMs'>;
   readonly openTelemetry?: OpenTelemetryApi | undefined;
 }
+
+/** A record that arrives after its due time is appended at once, and would overtake those that are being delivered. */
+const minDelayMs = 1000;
 
 /**
  * Sends rows. Different keys are sent concurrently, and a row only after the previous one of its key is acknowledged or
@@ -34,19 +40,46 @@ export interface BatchContext {
 export async function sendBatch(
   cluster: RelayCluster,
   rows: readonly Row[],
-  { mayContinue, abort, openTelemetry }: BatchContext,
+  { mayContinue, abort, clock, openTelemetry }: BatchContext,
 ): Promise<BatchResult> {
   const result: BatchResult = { acknowledged: [], refused: new Map(), errors: new Map() };
   const maySend = (row: Row): boolean => mayContinue() && !abort.aborted && !result.errors.has(row.topic);
 
+  const topics = new BatchTopics(cluster.admin);
+
+  async function sendRow(row: Row): Promise<unknown> {
+    const job = toJob(row);
+    if (job !== undefined) return untilAborted(cluster.queue(row.topic).add(job.data, job.options), abort);
+    const record = toRecord(row);
+    const dueMs = dueTimeOf(row);
+    const sendWith = (changes: Partial<OutgoingRecord>) =>
+      cluster.send(row.topic, { ...record, ...changes }, { signal: abort });
+    if (dueMs === undefined) return sendWith({});
+    // Given `delayMs`, the client explains why the topic cannot delay the record.
+    if (!(await untilAborted(topics.delays(row.topic), abort)))
+      return sendWith({ delayMs: Math.max(0, dueMs - clock.wallTimeMs()) });
+    // The broker would count a delay from each record's arrival, so the due times of a key would lose their order.
+    const deliverAt = String(Math.max(dueMs, clock.wallTimeMs() + minDelayMs));
+    const headers = record.headers.filter(([name]) => name !== 'streambus.delay-ms');
+    return sendWith({ headers: [...headers, ['streambus.deliver-at', deliverAt]] });
+  }
+
+  /** The error for a missing topic also stands for a missing partition, which must not block the rest of the topic. */
+  async function isPartitionMissing(thrown: ClientError, row: Row): Promise<boolean> {
+    const partition = partitionOf(row);
+    if (thrown.code !== 'CLIENT_TOPIC_MISSING' || partition === undefined) return false;
+    return untilAborted(topics.lacksPartition(row.topic, partition), abort).catch(fallbackTo(false));
+  }
+
   /** Removes the row from its chain once it is acknowledged. @returns the error if it was refused */
   async function send(row: Row, chain: Row[], isAlone: boolean): Promise<ClientError | undefined> {
     try {
-      await inTraceOf(openTelemetry, row, () => sendRow(cluster, row, abort));
+      await inTraceOf(openTelemetry, row, () => sendRow(row));
       result.acknowledged.push(row);
       chain.shift();
     } catch (thrown) {
-      if (isRefusal(thrown, row) || (!isAlone && mayFitAlone(thrown))) return thrown;
+      if (!isAlone && mayFitAlone(thrown)) return thrown;
+      if (isRejected(thrown) && (isRefusal(thrown) || (await isPartitionMissing(thrown, row)))) return thrown;
       reportIfProgrammingError(thrown);
       if (!result.errors.has(row.topic)) result.errors.set(row.topic, toError(thrown));
     }
@@ -69,10 +102,8 @@ export async function sendBatch(
   return result;
 }
 
-function sendRow(cluster: RelayCluster, row: Row, signal: AbortSignal): Promise<unknown> {
-  const job = toJob(row);
-  if (job === undefined) return cluster.send(row.topic, toRecord(row), { signal });
-  return untilAborted(cluster.queue(row.topic).add(job.data, job.options), signal);
+function isRejected(thrown: unknown): thrown is ClientError {
+  return thrown instanceof ClientError && thrown.outcome === 'rejected';
 }
 
 /** A queue may have refused the row because of the other rows in its record batch. */
@@ -81,8 +112,7 @@ function mayFitAlone(thrown: unknown): thrown is ClientError {
 }
 
 /** Whether the error concerns the record itself, and not the state of its topic or of the cluster. */
-function isRefusal(thrown: unknown, row: Row): thrown is ClientError {
-  if (!(thrown instanceof ClientError) || thrown.outcome !== 'rejected') return false;
+function isRefusal(thrown: ClientError): boolean {
   switch (thrown.code) {
     case 'CLIENT_INVALID':
     case 'CLIENT_SCHEMA':
@@ -90,9 +120,6 @@ function isRefusal(thrown: unknown, row: Row): thrown is ClientError {
       return true;
     case 'CLIENT_REFUSED':
       return thrown.kafkaError === 'INVALID_RECORD' || thrown.kafkaError === 'INVALID_TIMESTAMP';
-    case 'CLIENT_TOPIC_MISSING':
-      // The code also stands for a missing partition, which must not block the rest of the topic.
-      return partitionOf(row) !== undefined;
     default:
       return false;
   }

@@ -106,7 +106,7 @@ export class OutboxTable {
     const text = `select position::text, id::text, topic, encode(key, 'base64') as key,
         encode(value, 'base64') as value, options::text, $4::text::regclass::oid::text as "tableOid",
         current_setting('streambus.session', true) as "sessionId",
-        greatest(0, ceil(extract(epoch from due_at - clock_timestamp()) * 1000))::bigint::text as "delayMs"
+        ceil(extract(epoch from due_at) * 1000)::bigint::text as "dueMs"
       from (
         select *, sum(bytes) over (order by position) - bytes as bytes_before
         from (

@@ -3,6 +3,7 @@ import { ClientError, connect, json, type StandardSchema, text, topic } from '@s
 import { rawJson } from '@streambus/runtime';
 import { hasPostgres } from '@streambus-testing/harness';
 import pg from 'pg';
+import { startBroker } from 'streambus/testing';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createOutbox, outboxIdHeader, type Queryable, type RelayCluster, type RelayOptions } from '../src/index.ts';
 import {
@@ -255,6 +256,41 @@ describe.skipIf(!hasPostgres())('an outbox (needs PostgreSQL)', () => {
     expect(hours).toEqual([3, 0]);
   });
 
+  it('keeps the order of a key with equal delays across batches, and refuses a delay that a topic would ignore', async () => {
+    const { pool } = servers;
+    const { outbox, startRelay } = await setUp('ordered');
+    // Advancing the time of the shared broker would make the jobs of other tests due.
+    await using broker = await startBroker();
+    await using cluster = connect(broker.bootstrap);
+    await cluster.admin.createTopic('ordered', { partitions: 1, config: { 'streambus.delay.enable': 'true' } });
+    await cluster.admin.createTopic('undelayed', { partitions: 1 });
+    const values = Array.from({ length: 40 }, (_, index) => String(index));
+    await inTransaction(pool, 'commit', async (transaction) => {
+      for (const value of values) await outbox.send(transaction, 'ordered', { key: 'k', value, delayMs: 3_600_000 });
+    });
+    const id = await outbox.send(pool, 'undelayed', { value: 'early', delayMs: 3_600_000 });
+    startRelay({ cluster, maxBatchRows: 20 });
+    await untilRelayed(pool, 'ordered');
+    expect(await readTopic(cluster, 'ordered')).toEqual([]);
+    expect(await outbox.failed(pool)).toMatchObject([{ id, error: expect.stringContaining('would ignore delayMs') }]);
+    await broker.advanceTime(3_601_000);
+    expect((await readTopic(cluster, 'ordered')).map(({ value }) => value)).toEqual(values);
+  });
+
+  it('sets aside a row for a missing partition, but waits for a missing topic', async () => {
+    const { pool, cluster, broker } = servers;
+    const { outbox, startRelay, relayed, errors } = await setUp('narrow');
+    await using strict = connect(broker.bootstrap, { autoCreateTopics: false });
+    await outbox.send(pool, 'deployed-later', { partition: 0, value: 'first' });
+    const id = await outbox.send(pool, 'narrow', { partition: 1, value: 'nowhere' });
+    startRelay({ cluster: strict });
+    await expect.poll(() => errors.map(({ message }) => message).join()).toContain('deployed-later does not exist');
+    await cluster.admin.createTopic('deployed-later', { partitions: 1 });
+    await relayed();
+    expect(await outbox.failed(pool)).toMatchObject([{ id }]);
+    expect(await readTopic(cluster, 'deployed-later')).toMatchObject([{ value: 'first' }]);
+  });
+
   it('adds the jobs of committed transactions to their queue', async () => {
     const { pool, cluster } = servers;
     const { outbox, startRelay, relayed, errors } = await setUp('jobs');
@@ -383,7 +419,10 @@ describe.skipIf(!hasPostgres())('an outbox (needs PostgreSQL)', () => {
     startRelay({ cluster: { queue: () => ({ add }) } });
     await relayed();
     expect(add.mock.calls).toEqual([
-      [undefined, { id: 'tips', delayMs: expect.toSatisfy((ms) => Math.ceil(ms / 3_600_000) === 1), ...retries }],
+      [
+        undefined,
+        { id: 'tips', runAt: expect.toSatisfy((at) => Math.round((at - Date.now()) / 3_600_000) === 1), ...retries },
+      ],
       [null, { id: 'tips', runAt: new Date(2e12), replace: true }],
     ]);
   });
