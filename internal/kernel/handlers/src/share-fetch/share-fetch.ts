@@ -10,6 +10,7 @@ import { hasManagedGroups } from '../cluster/features.ts';
 import { LeaderHints } from '../responses/leader-hints.ts';
 import { acknowledgeAll } from './acknowledge.ts';
 import { type AcquiredPartition, acquireForMember, modes } from './acquire-for-member.ts';
+import { updatePartitions } from './session-partitions.ts';
 import { emptyResponse, noLeader, type ShareServices } from './share-services.ts';
 import { partitionKey, type ShareSession, sessionEpochs } from './share-sessions.ts';
 
@@ -58,7 +59,8 @@ async function fetch(
   context: RequestContext,
 ): Promise<ShareFetchResponseInput> {
   const isFinal = request.shareSessionEpoch === sessionEpochs.final;
-  if (!isFinal) updatePartitions(services, session, request);
+  if (!isFinal && !updatePartitions(services, session, request))
+    return { ...emptyResponse, errorCode: errorCode('SHARE_SESSION_LIMIT_REACHED') };
   const { groupId } = session;
   const hasLeases = request.maxCrashes > 0;
   session.readsLostOffsets = hasLeases;
@@ -109,30 +111,6 @@ async function fetch(
  */
 function prefetchDeliveryLimit(deliveryCountLimit: number): number {
   return Math.floor(deliveryCountLimit / 2);
-}
-
-/** Adds the partitions that the member names to its session, and removes those that it forgets. */
-function updatePartitions(
-  { sharePartitions }: ShareServices,
-  { groupId, partitions }: ShareSession,
-  { topics, forgottenTopicsData, wantsExtensions }: ShareFetchRequest,
-): void {
-  for (const { topicId, partitions: named } of topics) {
-    for (const { partitionIndex: partition, claimsLeases, heldOffsets } of named) {
-      const key = partitionKey({ topicId, partition });
-      const known = partitions.get(key);
-      if (known !== undefined) {
-        if (claimsLeases) known.claimed = heldOffsets;
-        continue;
-      }
-      // An older worker of StreamBus has dropped its records, so it rightly claims none.
-      partitions.set(key, { topicId, partition, claimed: wantsExtensions ? heldOffsets : undefined });
-      sharePartitions.refresh({ groupId, topicId, partition });
-    }
-  }
-  for (const { topicId, partitions: forgotten } of forgottenTopicsData) {
-    for (const partition of forgotten) partitions.delete(partitionKey({ topicId, partition }));
-  }
 }
 
 function responseOf({ partition, error, records, acquired, removedRecords = 0 }: AcquiredPartition): PartitionInput {

@@ -28,6 +28,8 @@ export interface ShareSession {
   readonly partitions: Map<string, SessionPartition>;
   /** Partitions in which the member may have acquired records. */
   readonly held: Set<SharedPartition>;
+  /** The memory that `partitions` took at its last change, counted in partitions. */
+  weight: number;
   nextEpoch: number;
   /** Whether a lost record leaves the other acknowledgements of a request valid. */
   readsLostOffsets?: boolean;
@@ -55,6 +57,13 @@ export class ShareSessions {
     return this.#sessions.size;
   }
 
+  /** The sum of {@link ShareSession.weight}. */
+  get weight(): number {
+    let sum = 0;
+    for (const { weight } of this.#sessions.values()) sum += weight;
+    return sum;
+  }
+
   /**
    * Opens a session. It replaces the member's earlier one, whose connection may be closed without the broker's knowledge.
    *
@@ -76,6 +85,7 @@ export class ShareSessions {
       memberId,
       partitions: new Map(),
       held: earlier?.state === 'replaced' ? earlier.held : new Set(),
+      weight: 0,
       nextEpoch: 1,
       state: 'open',
       stopWatching: () => connection.removeEventListener('abort', onClosed),
