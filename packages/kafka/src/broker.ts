@@ -12,6 +12,7 @@ export {
   encodeSendableResponse,
   encodeSendableResponseInSteps,
 } from './codec/messages.ts';
+export { delayHeaderPrefix, findDelayMistake, readDueTime, readNumberHeader } from './extensions/delay-headers.ts';
 export {
   createRecordProcessor,
   createThreadedRecordProcessor,

@@ -366,7 +366,8 @@ it.each([
   [{ 'streambus.delay-ms': 'soon' }, 'is "soon"; it must be a decimal number'],
   [{ 'streambus.delay-ms': String(400 * day) }, 'streambus.delay.max.ms of the topic allows'],
   [{ 'streambus.deliver-at': '1900000000' }, 'looks like seconds'],
-  [{ 'streambus.delay': '1000' }, 'use streambus.delay-ms'],
+  [{ 'streambus.delay': '1000' }, 'must be one of streambus.delay-ms'],
+  [{ 'streambus.delay-sec': '60' }, '"streambus.delay-sec" is unknown'],
   [{ 'streambus.deduplicate': 'a' }, 'use streambus.job.id'],
   [{ padding: 'x'.repeat(100) }, 'bytes, and streambus.queue.max.bytes allows 100 for the queue jobs'],
 ])('refuses a job with the headers %j', async (headers, reason) => {

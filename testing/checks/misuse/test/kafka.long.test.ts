@@ -53,6 +53,7 @@ await misuse('@streambus/kafka', {
       decodeResponseHeader requestHeaderVersion responseHeaderVersion readCommonRequestHeader readCorrelationId
       rewriteRequestHeader rewriteResponseHeader encodeUnsupportedApiVersions decodeRequestInSteps encodeResponseInSteps
       encodeSendableResponse encodeSendableResponseInSteps isClientSoftwareText defaultOf errorByCode errorCode errorName
+      findDelayMistake readDueTime readNumberHeader
       errorNameOf jobRef parseJobRef isInternalTopic apiByKey apiVersionsRows isServed versionsOf batchBaseOffset batchBaseSequence
       batchBaseTimestamp batchBytes batchCompression batchCrc batchDeleteHorizon batchesIn batchIsControl batchIsGap
       batchIsTransactional batchLastOffset batchLastOffsetDelta batchMagic batchMaxTimestamp batchPartitionLeaderEpoch

@@ -1,11 +1,19 @@
-import type { RecordHeader } from '@streambus/kafka';
-import { readMilliseconds } from './due-time.ts';
+import { jobHeaders, type RecordHeader } from '@streambus/kafka';
+import { readNumberHeader } from '@streambus/kafka/broker';
 
 /** The header with the deduplication id. Within a time window, a partition keeps only the first record with each id. */
 export const deduplicateHeader = 'streambus.deduplicate';
 
 /** The header with the deduplication window, in milliseconds. */
 export const deduplicateTimeHeader = 'streambus.deduplicate-ms';
+
+/** All headers that a topic with delays interprets. */
+export const deliveryHeaders: readonly string[] = [
+  jobHeaders.deliverAt,
+  jobHeaders.delayMs,
+  deduplicateHeader,
+  deduplicateTimeHeader,
+];
 
 const defaultMs = 60 * 60 * 1000;
 const maxIdBytes = 255;
@@ -33,7 +41,7 @@ export function deduplicationOf(
   const bytes = value?.length ?? 0;
   if (value === null || bytes === 0 || bytes > maxIdBytes)
     return { problem: `header ${deduplicateHeader} has ${bytes} bytes; it must have 1 to ${maxIdBytes}` };
-  const read = time === undefined ? { number: defaultMs } : readMilliseconds(time);
+  const read = time === undefined ? { number: defaultMs } : readNumberHeader(time);
   if ('problem' in read) return read;
   if (read.number > 0 && read.number <= maxMs) return { id: Buffer.from(value).toString('latin1'), forMs: read.number };
   return {

@@ -1,8 +1,8 @@
 import { createRecordCursor, headersOf, type RecordCursor } from '@streambus/kafka';
+import { findDelayMistake, readDueTime } from '@streambus/kafka/broker';
 import type { RecordError } from '@streambus/replication';
 import { type Clock, createTurns } from '@streambus/runtime';
-import { deduplicateHeader, deduplicationOf } from './deduplication.ts';
-import { dueTimeOf, findMistake } from './due-time.ts';
+import { deduplicateHeader, deduplicationOf, deliveryHeaders } from './deduplication.ts';
 
 /** The internal topic accepts batches of 16 MiB. */
 export const maxWaitingBytes: number = 15 * 1024 * 1024;
@@ -77,9 +77,9 @@ function dueTimeIn(
   { maxDelayMs, partitionCount, maxRecordBytes, onMistake }: DelayRules,
 ): { readonly dueMs: number } | { readonly problem: string; readonly isTooLarge?: true } | undefined {
   const headers = headersOf(section, cursor);
-  const mistake = onMistake && findMistake(headers);
+  const mistake = onMistake && findDelayMistake(headers, deliveryHeaders);
   if (mistake !== undefined) onMistake?.(mistake);
-  const due = dueTimeOf(headers, receivedMs, maxDelayMs) ?? { dueMs: receivedMs };
+  const due = readDueTime(headers, receivedMs, maxDelayMs) ?? { dueMs: receivedMs };
   if ('problem' in due) return due;
   const same = deduplicationOf(headers, maxDelayMs);
   if (same === undefined && due.dueMs <= receivedMs) return undefined;

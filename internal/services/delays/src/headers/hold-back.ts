@@ -5,10 +5,10 @@ import {
   type RecordProcessor,
   retainRecordsInSteps,
 } from '@streambus/kafka';
+import { delayHeaderPrefix } from '@streambus/kafka/broker';
 import type { AppendOptions, CheckedBatch, RecordError } from '@streambus/replication';
 import { assert, isUint8Array } from '@streambus/runtime';
 import { encodeHeldBack, encodePlaceholder, type HeldBackRecords } from '../records/held-back.ts';
-import { headerPrefix } from './due-time.ts';
 import { type DelayRules, findDelayed } from './find-delayed.ts';
 
 /** The batches to append instead of a batch with delayed records. */
@@ -30,7 +30,7 @@ export type HeldBack =
       readonly recordErrors?: readonly RecordError[];
     };
 
-const prefix = new TextEncoder().encode(headerPrefix);
+const prefix = new TextEncoder().encode(delayHeaderPrefix);
 
 export interface HoldBackOptions extends Omit<DelayRules, 'maxProblems'> {
   readonly processor: RecordProcessor;

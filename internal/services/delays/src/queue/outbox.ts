@@ -1,4 +1,4 @@
-import { decodeRecords, type ErrorName, encodeRecordBatch, type RecordInput } from '@streambus/kafka';
+import { decodeRecords, type ErrorName, encodeRecordBatch, jobHeaders, type RecordInput } from '@streambus/kafka';
 import {
   Backoff,
   type Clock,
@@ -9,8 +9,7 @@ import {
   type Random,
   reportIfProgrammingError,
 } from '@streambus/runtime';
-import { deduplicateHeader, deduplicateTimeHeader } from '../headers/deduplication.ts';
-import { delayHeader, deliverAtHeader } from '../headers/due-time.ts';
+import { deliveryHeaders } from '../headers/deduplication.ts';
 import {
   deliveryRecord,
   type StoredDelivery,
@@ -20,8 +19,6 @@ import {
 } from '../records/stored-records.ts';
 import { withinBytes } from '../records/within-bytes.ts';
 import { type QueueLog, RefusedAppend } from './queue-log.ts';
-
-const ownHeaders = [delayHeader, deliverAtHeader, deduplicateHeader, deduplicateTimeHeader];
 
 /** The maximum records and bytes of one delivery. A single record may exceed the byte limit. */
 const maxRecords = 1000;
@@ -300,10 +297,10 @@ export class Outbox {
  */
 function deliveredRecord({ batch, dueMs }: Pick<WaitingRecord, 'batch' | 'dueMs'>): RecordInput {
   const [record] = decodeRecords(batch);
-  const headers = (record?.headers ?? []).filter(({ key }) => !ownHeaders.includes(key));
+  const headers = (record?.headers ?? []).filter(({ key }) => !deliveryHeaders.includes(key));
   return {
     key: record?.key ?? null,
     value: record?.value ?? null,
-    headers: [...headers, { key: deliverAtHeader, value: String(dueMs) }],
+    headers: [...headers, { key: jobHeaders.deliverAt, value: String(dueMs) }],
   };
 }

@@ -10,13 +10,13 @@ import {
   createRecordProcessor,
   decodeRecords,
   encodeRecordBatch,
+  jobHeaders,
   type KafkaRecord,
   maxUnpackedBytes,
 } from '@streambus/kafka';
 import type { Partition } from '@streambus/replication';
 import { type Clock, createTurns, type Random } from '@streambus/runtime';
 import { deduplicateHeader, deduplicateTimeHeader } from '../headers/deduplication.ts';
-import { deliverAtHeader } from '../headers/due-time.ts';
 import { decodeHeldBack } from '../records/held-back.ts';
 import { detachedOffset, type WaitingRecord } from '../records/stored-records.ts';
 import { scheduleHeader } from '../schedules/schedules.ts';
@@ -95,7 +95,7 @@ async function deliveredIn(batch: Uint8Array, compression: Compression) {
       : { codec: await compression.load(type), maxDecompressedBytes: maxUnpackedBytes(batch.length) };
   for (const record of decodeRecords(batch, 0, options)) {
     const last = record.headers.at(-1);
-    if (last?.key !== deliverAtHeader || last.value === null) break;
+    if (last?.key !== jobHeaders.deliverAt || last.value === null) break;
     const dueMs = Number(Buffer.from(last.value).toString());
     if (Number.isSafeInteger(dueMs) && !record.headers.some(({ key }) => key === scheduleHeader))
       found.push({ record, dueMs });

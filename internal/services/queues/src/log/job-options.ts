@@ -1,13 +1,12 @@
 import { jobHeaders, type RecordHeader } from '@streambus/kafka';
+import { findDelayMistake, readDueTime, readNumberHeader } from '@streambus/kafka/broker';
 
 const maxIdBytes = 255;
 const refPrefix = '@'.charCodeAt(0);
 /** A delivery count has 16 bits on the wire. */
 export const maxAttempts = 32_766;
 const attemptsHeader = 'streambus.job.attempts';
-
-/** Clients write numbers as strings. Some compute them with fractions. */
-const decimal = /^[+-]?\d{1,20}(\.\d{1,20})?$/;
+const delayHeaders = [jobHeaders.delayMs, jobHeaders.deliverAt];
 const maxShownBytes = 40;
 
 /** The options of a job, from the headers of its record. An invalid header counts as absent. */
@@ -24,7 +23,6 @@ export interface JobOptions {
 
 export function readJobOptions(headers: readonly RecordHeader[], addedMs: number): JobOptions {
   const options: JobOptions = { id: undefined, replaces: false, dueMs: addedMs, maxAttempts: 0, problem: undefined };
-  let delayMs: number | undefined;
   for (const header of headers) {
     switch (header.key) {
       case jobHeaders.id:
@@ -33,25 +31,18 @@ export function readJobOptions(headers: readonly RecordHeader[], addedMs: number
       case jobHeaders.replace:
         options.replaces = readBoolean(header, options);
         break;
-      case jobHeaders.delayMs:
-        delayMs = readNumber(header, options);
-        break;
-      case jobHeaders.deliverAt:
-        options.dueMs = readTime(header, options) ?? addedMs;
-        break;
       case attemptsHeader:
-        options.maxAttempts = Math.min(Math.max(0, readNumber(header, options) ?? 0), maxAttempts);
-        break;
-      case 'streambus.delay':
-        options.problem = `header ${header.key} is unknown; use ${jobHeaders.delayMs}`;
+        options.maxAttempts = readAttempts(header, options);
         break;
       case 'streambus.deduplicate':
         options.problem = `a queue does not support the header ${header.key}; use ${jobHeaders.id}`;
     }
   }
-  // The delay wins, because applications copy the headers of a record that they resend.
-  const dueMs = Math.ceil(delayMs === undefined ? options.dueMs : addedMs + delayMs);
-  options.dueMs = Math.min(Math.max(addedMs, dueMs), Number.MAX_SAFE_INTEGER);
+  // The limit of the delay applies only to new jobs, not to those in the log.
+  const due = readDueTime(headers, addedMs, Number.POSITIVE_INFINITY) ?? { dueMs: addedMs };
+  if ('problem' in due) options.problem = due.problem;
+  else options.dueMs = Math.min(Math.max(addedMs, due.dueMs), Number.MAX_SAFE_INTEGER);
+  options.problem ??= findDelayMistake(headers, delayHeaders);
   return options;
 }
 
@@ -71,19 +62,11 @@ function readBoolean({ key, value }: RecordHeader, options: JobOptions): boolean
   return text === 'true';
 }
 
-function readNumber({ key, value }: RecordHeader, options: JobOptions): number | undefined {
-  const text = textOf(value);
-  if (decimal.test(text)) return Number(text);
-  options.problem = `header ${key} is ${shown(value)}; it must be a decimal number`;
-  return undefined;
-}
-
-function readTime(header: RecordHeader, options: JobOptions): number | undefined {
-  const timeMs = readNumber(header, options);
-  // As milliseconds, these are times from 1970 to 1973.
-  if (timeMs !== undefined && timeMs >= 1e9 && timeMs < 1e11)
-    options.problem = `header ${header.key} is ${timeMs}, which looks like seconds; it must be Unix time in milliseconds`;
-  return timeMs;
+function readAttempts(header: RecordHeader, options: JobOptions): number {
+  const read = readNumberHeader(header, 'a decimal number');
+  if ('number' in read) return Math.min(Math.max(0, read.number), maxAttempts);
+  options.problem = read.problem;
+  return 0;
 }
 
 function textOf(value: Uint8Array | null): string {
