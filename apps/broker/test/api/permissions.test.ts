@@ -116,7 +116,7 @@ const variants: ReadonlyMap<Api, (name: string) => readonly Body[]> = new Map<Ap
   [
     manageSchedules,
     () =>
-      (['create', 'list'] as const).map((action) => ({
+      scheduleActions.map((action) => ({
         action: scheduleActions.indexOf(action),
         topic: 'hidden',
         cron: '0 0 1 1 *',
@@ -166,7 +166,11 @@ function exampleOf(field: Field, name: string): unknown {
   return field.type === 'bytes' || field.type === 'records' ? new Uint8Array() : 0;
 }
 
-/** A machine under load is slow. */
+function hasResult(response: Body): boolean {
+  return (
+    response['errorCode'] === 0 && Object.values(response).some((value) => Array.isArray(value) && value.length > 0)
+  );
+}
 
 /** Adds a topic to the transaction of a new producer. */
 async function beginTransaction(client: ProtocolClient, transactionalId: string, name: string): Promise<void> {
@@ -302,6 +306,9 @@ describe('the permissions of APIs', () => {
         expect(JSON.stringify(responses).replaceAll('hidden', 'absent')).toBe(JSON.stringify(others));
       }
       expect(store.state).toBe(before);
+      // A service does no work for such a client: it refuses, or lists nothing.
+      if (permissions.length > 0 && serviceApis.some((each) => each.api === api))
+        expect((responses as Body[]).filter(hasResult)).toEqual([]);
       open = allTypes.filter((type) => type !== 'cluster');
       await responsesOf(api, 'allowed');
       open = allTypes;

@@ -46,7 +46,8 @@ async function execute(request: Request, { allows, client, context, load }: ApiC
 
   const action = scheduleActions[request.action];
   if (action === undefined) return refused('INVALID_REQUEST', `there is no action ${request.action}`);
-  if (action === 'preview') return send(action);
+  if (action === 'preview')
+    return allows('describe', 'topic', request.topic) ? send(action) : refused('TOPIC_AUTHORIZATION_FAILED', null);
   if (action === 'create' || action === 'replace') {
     if (!mayWrite(request.topic)) return refused('TOPIC_AUTHORIZATION_FAILED', null);
     const refusal = await checkScheduledRecord(context, request);

@@ -24,7 +24,7 @@ import { assert, type Clock, fallbackTo } from '@streambus/runtime';
 import { type DelayQueues, ledPartitions, queueOfName } from './queue/delay-queues.ts';
 import { areExpected, QueueLeaders } from './queue-leaders.ts';
 import type { StoredSchedule } from './records/stored-records.ts';
-import { CronError, type CronTimes, checkSteps, checkTimeZone, isExtended, parseCron } from './schedules/cron.ts';
+import { CronError, type CronTimes, checkNewCron, isExtended, parseCron } from './schedules/cron.ts';
 import { contentOf, type NamedSchedule } from './schedules/schedules.ts';
 
 export type ScheduleRequest = RequestOf<typeof manageSchedules>;
@@ -120,9 +120,12 @@ export class ScheduleRequests {
       // Permissions are checked on the name of the topic, which lagging metadata does not have yet.
       if (found.some(({ schedule }) => !store.state.topicNamesById.has(schedule.topicId)))
         await store.read({ barrier: true });
-      return succeeded(
-        found.filter(({ name }) => request.name === '' || name === request.name).map((each) => this.#describe(each)),
-      );
+      if (request.name !== '')
+        return succeeded(found.filter(({ name }) => name === request.name).map((each) => this.#describe(each)));
+      const { topic, sendsMissed: withRecords } = request;
+      const names = store.state.topicNamesById;
+      const listed = found.filter(({ schedule }) => topic === '' || names.get(schedule.topicId) === topic);
+      return succeeded(listed.map((each) => this.#describe(each, withRecords)));
     }
     const { name } = request;
     // Lagging metadata may have a deleted topic under this name, and the schedule would be removed with it.
@@ -168,9 +171,7 @@ export class ScheduleRequests {
   #problemOf(request: ScheduleRequest, action: ScheduleAction): ScheduleResponse | undefined {
     const { name, topic, partition, cron, timeZone, key, value } = request;
     try {
-      checkTimeZone(timeZone);
-      parseCron(cron, timeZone);
-      checkSteps(cron);
+      checkNewCron(cron, timeZone);
     } catch (thrown) {
       if (thrown instanceof CronError) return failed('INVALID_REQUEST', thrown.message);
       throw thrown;
@@ -201,14 +202,14 @@ export class ScheduleRequests {
     const nextMs = parseCron(cron, timeZone).next(clock.wallTimeMs());
     assert(nextMs !== undefined, () => `the valid cron expression ${cron} has no next time`);
     const batch = encodeRecordBatch([{ key, value }]);
-    return { topicId, partition, cron, timeZone, batch, sendsMissed, isPaused: false, nextMs, owner };
+    return { topicId, partition, cron, timeZone, batch, sendsMissed, isPaused: false, isDenied: false, nextMs, owner };
   }
 
-  #describe({ name, schedule }: NamedSchedule): DescribedSchedule {
+  #describe({ name, schedule }: NamedSchedule, withRecord = true): DescribedSchedule {
     const { topicId, partition, cron, timeZone, sendsMissed, isPaused, nextMs } = schedule;
     const topic = this.#dependencies.store.state.topicNamesById.get(topicId);
     // The permission to read a deleted topic cannot be checked.
-    const { key = null, value = null } = topic === undefined ? {} : contentOf(schedule);
+    const { key = null, value = null } = topic === undefined || !withRecord ? {} : contentOf(schedule);
     return {
       name,
       partition,

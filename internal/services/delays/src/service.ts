@@ -99,5 +99,11 @@ export const delays: ServiceDefinition<DelayService> = {
       help: 'Delayed records that this broker has appended to their topics.',
       source: () => service?.queues.delivered ?? 0,
     }),
+    declareMetric({
+      type: 'gauge',
+      name: 'streambus_schedules_denied',
+      help: 'Schedules on this broker that are paused because their owner had no Write permission.',
+      source: () => service?.queues.deniedSchedules ?? 0,
+    }),
   ],
 };

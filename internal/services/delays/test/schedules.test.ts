@@ -5,6 +5,7 @@ import { manageSchedulesApi } from '../src/manage-schedules.ts';
 import { QueueLog } from '../src/queue/queue-log.ts';
 import { scheduleValue } from '../src/records/schemas.ts';
 import { decodeStoredRecord, scheduleRecord } from '../src/records/stored-records.ts';
+import { findShortage } from '../src/schedules/capacity.ts';
 import { createWorld } from './world.ts';
 
 const minuteMs = 60_000;
@@ -191,7 +192,7 @@ describe('a schedule', () => {
     expect(await ask(world, 'delete')).toMatchObject({ errorCode: 0 });
     expect(await ask(world, 'list', { name: '' })).toMatchObject({ schedules: [] });
     expect(await ask(world, 'create', { cron: '0 0 30 2 *' })).toMatchObject({
-      errorMessage: '"0 0 30 2 *" never matches: none of its months has such a day',
+      errorMessage: expect.stringContaining('"0 0 30 2 *" never matches'),
     });
     expect(await ask(world, 'preview')).toMatchObject({ schedules: [{ nextTimes: { length: 10 } }] });
     await world.clock.until(world.close());
@@ -320,10 +321,32 @@ describe('the owner of a schedule', () => {
     await clock.until(world.close());
   });
 
+  it.each([
+    ['ends the pause of the broker', false],
+    ['does not end a pause that an operator has confirmed', true],
+  ])('that stores it again with the permission %s', async (_title, isPaused) => {
+    const world = await createWorld(1);
+    const { clock, denied } = world;
+    await clock.advance(100);
+    await ask(world, 'create', {}, 'alice');
+    denied.add('alice');
+    await clock.advance(hourMs);
+    await clock.until(world.crash());
+    await clock.advance(100);
+    expect(world.delays.queues.deniedSchedules).toBe(1);
+    denied.clear();
+    if (isPaused) await ask(world, 'pause', {}, 'bob');
+    expect(await ask(world, 'replace', {}, 'alice')).toMatchObject({ schedules: [{ isPaused }] });
+    await clock.advance(10 * minuteMs);
+    expect(await timesOf(world)).toHaveLength(isPaused ? 0 : 1);
+    expect(world.delays.queues.deniedSchedules).toBe(0);
+    await clock.until(world.close());
+  });
+
   it('is stored so that brokers with and without owners read each other’s schedules', () => {
-    const { owner: _, ...fields } = scheduleValue.fields;
+    const { owner: _, isDenied: __, ...fields } = scheduleValue.fields;
     const withoutOwner = { ...scheduleValue, fields };
-    const { key, value } = scheduleRecord('report', { ...storedSchedule, owner: 'alice' });
+    const { key, value } = scheduleRecord('report', { ...storedSchedule, owner: 'alice', isDenied: true });
     expect(decodeMessage(withoutOwner, 0, value as Uint8Array, 2, false)).toMatchObject({ nextMs: 7 });
     const earlier = encodeMessage(withoutOwner, 0, storedSchedule, true);
     expect(decodeStoredRecord(key as Uint8Array, earlier)).toMatchObject({ schedule: { nextMs: 7, owner: '' } });
@@ -338,8 +361,57 @@ const storedSchedule = {
   batch: encodeRecordBatch([{ value: 'report' }]),
   sendsMissed: false,
   isPaused: false,
+  isDenied: false,
   nextMs: 7,
 };
+
+describe('large schedules', () => {
+  const value = new Uint8Array(500_000);
+  const full = { errorCode: errorCodes.POLICY_VIOLATION };
+
+  it('that were stored beyond the limit run and can be replaced, but cannot grow', async () => {
+    const world = await createWorld(1);
+    const { clock } = world;
+    await clock.advance(100);
+    const schedule = { ...storedSchedule, cron: '*/10 * * * *', batch: encodeRecordBatch([{ value }]), owner: '' };
+    for (let index = 0; index < 9; index++)
+      await clock.until(new QueueLog(world.queue, clock).append([scheduleRecord(`big ${index}`, schedule)]));
+    await clock.until(world.crash());
+    await clock.advance(5000);
+    expect(await timesOf(world)).toHaveLength(9);
+    expect(await ask(world, 'create')).toMatchObject({ ...full, errorMessage: expect.stringContaining('its topic') });
+    expect(await ask(world, 'replace', { name: 'big 0', value })).toMatchObject({ errorCode: 0 });
+    expect(await ask(world, 'replace', { name: 'big 0', value, key: new Uint8Array(9) })).toMatchObject(full);
+    await ask(world, 'delete', { name: 'big 0' });
+    expect(await ask(world, 'create')).toMatchObject({ errorCode: 0 });
+    await clock.until(world.close());
+  });
+
+  it('of one topic leave room for others, up to a limit for all', () => {
+    const large = { ...storedSchedule, batch: value, owner: '' };
+    const stored = new Map<string, { schedule: typeof large }>();
+    const admitted = ['a', 'b', 'c'].map((topicId) => {
+      const schedule = { ...large, topicId };
+      const before = stored.size;
+      while (stored.size < 100 && findShortage(stored, `${stored.size}`, schedule) === undefined)
+        stored.set(`${stored.size}`, { schedule });
+      return stored.size - before;
+    });
+    expect(admitted).toEqual([8, 8, 0]);
+  });
+
+  it('are not in the listing of another topic, and their records only on request', async () => {
+    const world = await createWorld(1, 2);
+    await world.clock.advance(100);
+    await ask(world, 'create', { value });
+    const sizes = async (request: object) =>
+      (await ask(world, 'list', { name: '', ...request })).schedules.map((schedule) => schedule.value?.length);
+    expect(await sizes({ topic: 'other' })).toEqual([]);
+    expect(await sizes({ sendsMissed: false })).toEqual([undefined]);
+    expect(await sizes({ topic: '' })).toEqual([value.length]);
+    await world.clock.until(world.close());
+  });
+});
 
 describe('the time zone of a schedule', () => {
   it('is a name of the tz database', async () => {

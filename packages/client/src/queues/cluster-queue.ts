@@ -212,7 +212,7 @@ export class ClusterQueue implements Queue {
 
   async schedules(): Promise<QueueSchedule[]> {
     const all = await this.#call('list the schedules of', (transport) =>
-      listSchedules(transport, { topic: this.name }),
+      listSchedules(transport, { topic: this.name, withRecords: false }),
     );
     const prefix = this.#scheduleName('');
     return all

@@ -15,7 +15,10 @@ export const manageSchedules = {
     action: { type: 'int8', versions: '0+' },
     /** Empty to list all. */
     name: { type: 'string', versions: '0+' },
-    /** The fields below are for new schedules and previews. */
+    /**
+     * The fields below are for new schedules and previews. A listing of all schedules is limited to this topic unless it
+     * is empty; older brokers ignore that.
+     */
     topic: { type: 'string', versions: '0+', default: '' },
     /**
      * -1: chosen by the key, or a different partition each time without a key. In a listing between brokers, a checksum
@@ -26,7 +29,10 @@ export const manageSchedules = {
     timeZone: { type: 'string', versions: '0+', default: 'UTC' },
     key: { type: 'bytes', versions: '0+', nullable: '0+', default: null },
     value: { type: 'bytes', versions: '0+', nullable: '0+', default: null },
-    /** Whether all times that pass during an outage get a record later, or only the latest. */
+    /**
+     * Whether all times that pass during an outage get a record later, or only the latest. In a listing of all
+     * schedules, whether it includes their keys and values; older brokers always send them.
+     */
     sendsMissed: { type: 'boolean', versions: '0+', default: true },
   },
   response: {

@@ -44,6 +44,12 @@ export class DelayQueues {
     return waiting;
   }
 
+  /** Number of schedules that are paused because their owner had no Write permission. */
+  get deniedSchedules(): number {
+    const all = [...this.#led.values()].flatMap(({ queue }) => queue?.schedules.list() ?? []);
+    return all.filter(({ schedule }) => schedule.isDenied).length;
+  }
+
   /** Number of records that this broker has delivered. */
   get delivered(): number {
     return this.#delivered;

@@ -112,6 +112,8 @@ export const scheduleValue = {
      * field, so that brokers without owners read the record.
      */
     owner: { type: 'string', versions: '0+', tag: 0, tagged: '0+', default: '' },
+    /** Whether it was the broker that paused the schedule, because the owner had no Write permission. */
+    isDenied: { type: 'boolean', versions: '0+', tag: 1, tagged: '0+', default: false },
   },
 } as const;
 

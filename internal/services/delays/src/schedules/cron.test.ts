@@ -1,6 +1,6 @@
 import { createSeededRandom } from '@streambus/runtime/testing';
-import { describe, expect, it } from 'vitest';
-import { checkSteps, isExtended, parseCron } from './cron.ts';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { checkNewCron, checkSteps, isExtended, parseCron } from './cron.ts';
 
 /** The next times, as clocks in the zone show them with their distance from UTC. */
 function timesOf(expression: string, timeZone: string, after: string, count: number): string[] {
@@ -92,6 +92,7 @@ describe('a cron expression', () => {
 
   it.each([
     ['0 0 30 2 *', 'UTC', 'never matches'],
+    ['0 0 */31 * 1L', 'UTC', 'has both the day of the month "*/31" and the day of the week "1L"'],
     ['0 0 31 4,6,9,11 *', 'UTC', 'never matches'],
     ['0 0 * feb fri#5', 'UTC', 'matches too rarely: it must match in a year from 2024 to 2032'],
     ['0 7 * *', 'UTC', 'has 4 fields'],
@@ -144,3 +145,38 @@ function matches(field: string, value: number): boolean {
     return value >= Number(first) && value <= Number(last) && (value - Number(first)) % Number(step) === 0;
   });
 }
+
+describe('a long expression', () => {
+  const lastMondays = (count: number): string => Array(count).fill('1L').join();
+
+  it('is refused for a new schedule, and quoted in part', () => {
+    expect(() => checkNewCron(`0 0 * * ${lastMondays(10_000)}`, 'UTC')).toThrow('30007 characters; the limit is 1000');
+    expect(() => checkNewCron(`0 0 */31 * ${lastMondays(300)}`, 'UTC')).toThrow(/^.{0,300}$/);
+    expect(() => checkNewCron('@daily', 'x'.repeat(30_000))).toThrow(/^.{0,200}$/);
+  });
+
+  it('that is stored has the times of its short form, and finds them with the same work', () => {
+    const spy = vi.spyOn(Date.prototype, 'getUTCDay');
+    onTestFinished(() => spy.mockRestore());
+    const [short, long] = [1, 10_000].map((count) => {
+      spy.mockClear();
+      return { times: timesOf(`0 0 * * ${lastMondays(count)}`, 'UTC', '2026-01-01', 3), calls: spy.mock.calls.length };
+    });
+    expect(long).toEqual(short);
+  });
+});
+
+it('computes fixed offsets without a formatter, which would stay in memory', () => {
+  const spy = vi.spyOn(Intl, 'DateTimeFormat');
+  onTestFinished(() => spy.mockRestore());
+  const minutes = ['+05:30', '+0530', '-08', '\u221208:00', '-00:00', '+23:59'].map(
+    (zone) => (parseCron('@daily', zone).next(0) ?? 0) / 60_000,
+  );
+  expect(minutes).toEqual([1110, 1110, 480, 480, 1440, 1]);
+  expect(spy).not.toHaveBeenCalled();
+});
+
+it.each(['+24:00', '+05:60', '+5', 'Asia/To\u212ayo'])('refuses the time zone %s', (zone) => {
+  checkNewCron('@daily', 'Asia/Tokyo');
+  expect(() => checkNewCron('@daily', zone)).toThrow('is not a time zone');
+});

@@ -70,6 +70,9 @@ const threeLetterZones = ['CET', 'EET', 'EST', 'GMT', 'HST', 'MET', 'MST', 'PRC'
 
 const intervalUnits: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 const minIntervalMs = 100;
+/** Enough to list every value of every field. */
+const maxExpressionLength = 1000;
+const maxQuotedLength = 60;
 
 const minuteMs = 60_000;
 const hourMs = 60 * minuteMs;
@@ -95,7 +98,7 @@ export function parseCron(expression: string, timeZone: string): CronTimes {
   if (/^\s*@every\b/i.test(expression)) return parseInterval(expression);
   const texts = fieldsOf(expression);
   if (texts.length !== fields.length) {
-    const message = `${JSON.stringify(expression)} has ${texts.length} fields; a cron expression has ${fields.length}: minute, hour, day of the month, month, day of the week`;
+    const message = `${quote(expression)} has ${texts.length} fields; a cron expression has ${fields.length}: minute, hour, day of the month, month, day of the week`;
     throw new CronError(message);
   }
   const [minutes = [], hours = [], days = [], monthNumbers = [], weekdayNumbers = []] = fields.map((field, index) =>
@@ -108,7 +111,7 @@ export function parseCron(expression: string, timeZone: string): CronTimes {
       isHourly: hours.length === 24,
       days: new Set(days),
       isOnLastDay: partsOf(2).some((part) => lastDay.test(part)),
-      nthWeekdays: partsOf(4).flatMap(readNthWeekday),
+      nthWeekdays: new Set(partsOf(4).flatMap(readNthWeekday)),
       months: new Set(monthNumbers),
       weekdays: new Set(weekdayNumbers.map((day) => day % 7)),
       matchesEitherDay: !texts[2]?.startsWith('*') && !texts[4]?.startsWith('*'),
@@ -118,9 +121,26 @@ export function parseCron(expression: string, timeZone: string): CronTimes {
   if (cron.next(requiredPeriod.fromMs, requiredPeriod.days) !== undefined) return cron;
   const reason =
     cron.next(requiredPeriod.fromMs) === undefined
-      ? 'never matches: none of its months has such a day'
+      ? `never matches: no date in the month ${quote(texts[3])} has both the day of the month ${quote(texts[2])} and the day of the week ${quote(texts[4])}`
       : 'matches too rarely: it must match in a year from 2024 to 2032';
-  throw new CronError(`${JSON.stringify(expression)} ${reason}`);
+  throw new CronError(`${quote(expression)} ${reason}`);
+}
+
+/**
+ * Checks the times of a new schedule. Stored schedules only have to pass {@link parseCron}, so that they keep running.
+ *
+ * @throws CronError
+ */
+export function checkNewCron(expression: string, timeZone: string): void {
+  if (expression.length > maxExpressionLength)
+    throw new CronError(`the cron expression has ${expression.length} characters; the limit is ${maxExpressionLength}`);
+  checkTimeZone(timeZone);
+  parseCron(expression, timeZone);
+  checkSteps(expression);
+}
+
+function quote(text = ''): string {
+  return JSON.stringify(text.length > maxQuotedLength ? `${text.slice(0, maxQuotedLength)}…` : text);
 }
 
 function fieldsOf(expression: string): string[] {
@@ -135,12 +155,12 @@ function parseInterval(expression: string): CronTimes {
   if (intervalMs >= minIntervalMs && intervalMs <= 366 * dayMs)
     return { next: (afterMs) => (Math.floor(afterMs / intervalMs) + 1) * intervalMs };
   throw new CronError(
-    `the interval is ${JSON.stringify(expression)}; it must be from ${minIntervalMs}ms to 366d, such as "@every 90s" (ms, s, m, h or d)`,
+    `the interval is ${quote(expression)}; it must be from ${minIntervalMs}ms to 366d, such as "@every 90s" (ms, s, m, h or d)`,
   );
 }
 
 /**
- * Refuses a step that is longer than its field: every 90th minute of an hour is hourly. Only new schedules are checked.
+ * Refuses a step that is longer than its field: every 90th minute of an hour is hourly.
  *
  * @throws CronError
  */
@@ -150,7 +170,7 @@ export function checkSteps(expression: string): void {
     const steps = Array.from(text.matchAll(/\/(\d+)/g), ([, step]) => Number(step));
     if (field === undefined || steps.every((step) => step <= field.max - field.min + 1)) continue;
     throw new CronError(
-      `the ${field.name} is ${JSON.stringify(text)}; a step must not exceed ${field.max - field.min + 1}. For a longer one, use an interval such as "@every 90m"`,
+      `the ${field.name} is ${quote(text)}; a step must not exceed ${field.max - field.min + 1}. For a longer one, use an interval such as "@every 90m"`,
     );
   }
 }
@@ -158,38 +178,41 @@ export function checkSteps(expression: string): void {
 const lastDay = /^l$/i;
 const nthWeekday = /^([0-7]|[a-z]{3})(?:#([1-5])|l)$/i;
 
-/** A weekday in one week of the month. */
-interface NthWeekday {
-  readonly weekday: number;
-  /** From 1; undefined for the last one. */
-  readonly nth: number | undefined;
+/** Numbers the 42 weekdays of a month. @param nth - from 1; 0 for the last one */
+function nthWeekdayOf(weekday: number, nth: number): number {
+  return nth * 7 + weekday;
 }
 
 /** Reads `mon#2` and `5L`. @returns nothing for other parts of the field */
-function readNthWeekday(part: string): NthWeekday[] {
+function readNthWeekday(part: string): number[] {
   const [, day, nth] = nthWeekday.exec(part) ?? [];
   if (day === undefined) return [];
-  return [{ weekday: numberOf(weekdayField, day, part) % 7, nth: nth === undefined ? undefined : Number(nth) }];
+  return [nthWeekdayOf(numberOf(weekdayField, day, part) % 7, Number(nth ?? 0))];
 }
 
 /**
- * Refuses the abbreviations that ICU accepts beside the tz database, where `BST` is Bangladesh and `AST` Alaska. Only
- * new schedules are checked: stored ones keep their times.
+ * Refuses the abbreviations that ICU accepts beside the tz database, where `BST` is Bangladesh and `AST` Alaska.
  *
  * @throws CronError
  */
-export function checkTimeZone(timeZone: string): void {
+function checkTimeZone(timeZone: string): void {
+  // Whether ICU accepts other characters depends on its version, and every broker must be able to load the schedule.
+  if (!/^[\w/+:-]+$/.test(timeZone)) throw unknownZone(timeZone);
   if (!/^[a-z]{3}$/i.test(timeZone) || threeLetterZones.includes(timeZone.toUpperCase())) return;
   const reason = 'abbreviations are ambiguous; use a name such as Europe/London, or UTC';
-  throw new CronError(`${JSON.stringify(timeZone)} is not a time zone of the tz database: ${reason}`);
+  throw new CronError(`${quote(timeZone)} is not a time zone of the tz database: ${reason}`);
 }
 
 function readZone(timeZone: string): Zone {
   try {
     return zoneOf(timeZone);
   } catch {
-    throw new CronError(`${JSON.stringify(timeZone)} is not a time zone; use a name such as Europe/Berlin or UTC`);
+    throw unknownZone(timeZone);
   }
+}
+
+function unknownZone(timeZone: string): CronError {
+  return new CronError(`${quote(timeZone)} is not a time zone; use a name such as Europe/Berlin or UTC`);
 }
 
 /** Returns the values of a field in ascending order. */
@@ -226,7 +249,7 @@ function numberOf(field: Field, text: string, part: string): number {
 function invalid({ name, min, max, names }: Field, part: string): CronError {
   const examples = names === undefined ? '' : `, names such as ${names[1]}`;
   return new CronError(
-    `the ${name} is ${JSON.stringify(part)}; it must consist of numbers from ${min} to ${max}${examples}, ascending ranges (1-5), lists (1,3) and steps (*/2)`,
+    `the ${name} is ${quote(part)}; it must consist of numbers from ${min} to ${max}${examples}, ascending ranges (1-5), lists (1,3) and steps (*/2)`,
   );
 }
 
@@ -236,7 +259,7 @@ interface CronRules {
   readonly isHourly: boolean;
   readonly days: ReadonlySet<number>;
   readonly isOnLastDay: boolean;
-  readonly nthWeekdays: readonly NthWeekday[];
+  readonly nthWeekdays: ReadonlySet<number>;
   readonly months: ReadonlySet<number>;
   readonly weekdays: ReadonlySet<number>;
   readonly matchesEitherDay: boolean;
@@ -275,10 +298,10 @@ class Cron implements CronTimes {
     if (!wantedMonths.has(date.getUTCMonth() + 1)) return false;
     const isNextMonthIn = (later: number): boolean =>
       new Date((day + later) * dayMs).getUTCMonth() !== date.getUTCMonth();
-    const isNth = ({ weekday, nth }: NthWeekday): boolean =>
-      weekday === date.getUTCDay() && (nth === undefined ? isNextMonthIn(7) : Math.ceil(date.getUTCDate() / 7) === nth);
+    const isNth = (nth: number): boolean => nthWeekdays.has(nthWeekdayOf(date.getUTCDay(), nth));
     const isDate = days.has(date.getUTCDate()) || (isOnLastDay && isNextMonthIn(1));
-    const isWeekday = wantedWeekdays.has(date.getUTCDay()) || nthWeekdays.some(isNth);
+    const isWeekday =
+      wantedWeekdays.has(date.getUTCDay()) || isNth(Math.ceil(date.getUTCDate() / 7)) || (isNth(0) && isNextMonthIn(7));
     return matchesEitherDay ? isDate || isWeekday : isDate && isWeekday;
   }
 

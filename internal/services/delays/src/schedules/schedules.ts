@@ -23,6 +23,7 @@ import {
   type WaitingRecord,
   waitingRecord,
 } from '../records/stored-records.ts';
+import { findShortage } from './capacity.ts';
 import { type CronTimes, latestTime, parseCron } from './cron.ts';
 
 /** The header with the name of the schedule that has sent a record. */
@@ -116,19 +117,23 @@ export class Schedules {
     return !this.#isCatchingUp;
   }
 
-  /** Adds a schedule for its owner. Applications replace theirs at every start, so that ends no pause and skips no run. */
+  /**
+   * Adds a schedule for its owner. Applications replace theirs at every start, so that skips no run, and ends no pause
+   * of an operator.
+   */
   create(name: string, schedule: StoredSchedule, replaces: boolean): Promise<ScheduleChange> {
     return this.#changes.run(async () => {
       const { partitionCount, mayWrite } = this.#dependencies;
       const present = this.#running.get(name)?.schedule;
       if (present === undefined || (await partitionCount(present.topicId)) === undefined)
-        return this.#replace(name, schedule);
+        return this.#admit(name, schedule);
       if (!replaces)
         return refused('INVALID_REQUEST', `there is a schedule ${name} already; replace it, or choose another name`);
       if (!(await mayWrite(schedule.owner, present.topicId))) return refused('TOPIC_AUTHORIZATION_FAILED', null);
+      if (present.isDenied) return this.#admit(name, schedule);
       const hasSameTimes = present.cron === schedule.cron && present.timeZone === schedule.timeZone;
       const nextMs = hasSameTimes ? present.nextMs : schedule.nextMs;
-      return this.#replace(name, { ...schedule, isPaused: present.isPaused, nextMs });
+      return this.#admit(name, { ...schedule, isPaused: present.isPaused, nextMs });
     });
   }
 
@@ -145,7 +150,8 @@ export class Schedules {
       const nowMs = this.#dependencies.clock.wallTimeMs();
       const isBehind = !isPaused && schedule.isPaused && schedule.nextMs <= nowMs;
       const nextMs = isBehind ? (times.next(nowMs) ?? schedule.nextMs) : schedule.nextMs;
-      return this.#replace(name, { ...schedule, isPaused, nextMs, owner: isPaused ? schedule.owner : client });
+      const owner = isPaused ? schedule.owner : client;
+      return this.#replace(name, { ...schedule, isPaused, isDenied: false, nextMs, owner });
     });
   }
 
@@ -184,6 +190,11 @@ export class Schedules {
   async #remove(name: string): Promise<void> {
     await this.#dependencies.append([scheduleRecord(name, null)]);
     this.#running.delete(name);
+  }
+
+  async #admit(name: string, schedule: StoredSchedule): Promise<ScheduleChange> {
+    const shortage = findShortage(this.#running, name, schedule);
+    return shortage === undefined ? this.#replace(name, schedule) : refused('POLICY_VIOLATION', shortage);
   }
 
   async #replace(name: string, schedule: StoredSchedule): Promise<ScheduleChange> {
@@ -246,7 +257,7 @@ export class Schedules {
     if (!(await mayWrite(schedule.owner, schedule.topicId))) {
       const message = 'paused a schedule, because its owner has no Write permission on its topic';
       logger.warn({ schedule: name, owner: schedule.owner }, message);
-      return [{ name, due: [], records: [], next: { ...schedule, isPaused: true } }];
+      return [{ name, due: [], records: [], next: { ...schedule, isPaused: true, isDenied: true } }];
     }
     const nowMs = clock.wallTimeMs();
     const due: number[] = [];

@@ -15,11 +15,19 @@ export interface Zone {
 const dayMs = 24 * 60 * 60 * 1000;
 const fields = ['year', 'month', 'day', 'hour', 'minute', 'second'] as const;
 
-/** Cached by lowercase name: a formatter takes much memory, and thousands of schedules may share a zone. */
+/** The offsets that `Intl` accepts as time zones. U+2212 is the minus sign. */
+const fixedOffset = /^([+\u2212-])([01]\d|2[0-3])(?::?([0-5]\d))?$/;
+
+/** The zones of the tz database by lowercase name: a formatter takes much memory, and many schedules share a zone. */
 const zones = new Map<string, Zone>();
 
 /** @throws RangeError for an unknown name */
 export function zoneOf(timeZone: string): Zone {
+  const [, sign, hours, minutes = 0] = fixedOffset.exec(timeZone) ?? [];
+  if (sign !== undefined) {
+    const offsetMs = (sign === '+' ? 1 : -1) * (Number(hours) * 60 + Number(minutes)) * 60_000;
+    return { offsetAt: () => offsetMs, instantsOf: (localMs) => [localMs - offsetMs] };
+  }
   const key = timeZone.toLowerCase();
   const zone = zones.get(key) ?? createZone(timeZone);
   zones.set(key, zone);

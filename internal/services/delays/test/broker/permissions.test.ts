@@ -40,6 +40,12 @@ describe('delayed records, schedules and dead letters on a broker where resource
       expect(await ask(action, 'payroll'), action).toMatchObject({ schedules: [{ key: null, value: null }] });
   });
 
+  it('previews a schedule only with a permission on its topic', async () => {
+    expect(await ask('preview', 'secret')).toMatchObject({ errorCode: 0 });
+    await addAcl(topicType, 'secret', permissions.deny, operations.all);
+    expect(await ask('preview', 'secret')).toMatchObject({ errorCode: errorCodes.TOPIC_AUTHORIZATION_FAILED });
+  });
+
   it('lets a group name a dead-letter queue only with Write on it', async () => {
     await addAcl(topicType, 'dlq.payroll', permissions.allow, operations.read);
     const nameQueue = async (value: string): Promise<number | undefined> => {

@@ -165,7 +165,8 @@ async function readSchedules(
   { link }: SourceCluster,
   isWanted: (topic: string) => boolean,
 ): Promise<SourceState['schedules']> {
-  const request = { action: scheduleActions.indexOf('list'), name: '' };
+  // In a listing, `sendsMissed` requests the keys and values.
+  const request = { action: scheduleActions.indexOf('list'), name: '', sendsMissed: false };
   const { errorCode, schedules } = await link.call('any', manageSchedules, request, { version: 0 });
   if (errorCode !== 0) throw protocolError('cannot list schedules', errorCode);
   return schedules.filter(({ topic }) => isWanted(topic));

@@ -87,7 +87,9 @@ function defineList(command: Command, context: CliContext): void {
   command.description('list schedules');
   addCommonOptions(command);
   command.action(async (options: CommonOptions) => {
-    const schedules = await call(options, context, 'list', 'cannot list schedules', { name: '' });
+    // In a listing, `sendsMissed` requests the keys and values, which the table does not show.
+    const request = { name: '', sendsMissed: options.json === true };
+    const schedules = await call(options, context, 'list', 'cannot list schedules', request);
     const sorted = schedules.toSorted((one, other) => (one.name < other.name ? -1 : 1));
     const rows = sorted.map(({ name, topic, cron, timeZone, isPaused, nextTimes: [nextMs] }) => [
       ...[name, topic, cron, timeZone],

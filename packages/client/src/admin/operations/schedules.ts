@@ -53,12 +53,16 @@ export async function upsertSchedule(transport: AdminTransport, schedule: NewSch
   return stored;
 }
 
-/** Lists the schedules of one topic, or of all that the user may describe, in name order. */
+/**
+ * Lists the schedules of one topic, or of all that the user may describe, in name order. With `withRecords: false`, the
+ * broker omits their keys and values.
+ */
 export async function listSchedules(
   transport: AdminTransport,
-  { topic }: { readonly topic?: string | undefined } = {},
+  { topic, withRecords = true }: { readonly topic?: string | undefined; readonly withRecords?: boolean } = {},
 ): Promise<readonly Schedule[]> {
-  return (await call(transport, 'list', { name: '' }))
+  // Older brokers ignore the topic.
+  return (await call(transport, 'list', { name: '', topic: topic ?? '', sendsMissed: withRecords }))
     .filter((schedule) => topic === undefined || schedule.topic === topic)
     .sort((one, other) => (one.name < other.name ? -1 : 1));
 }
