@@ -1,4 +1,13 @@
-import { type Clock, type Connection, callSafely, is, NetworkError, type Timer, toError } from '@streambus/runtime';
+import {
+  type Clock,
+  type Connection,
+  callSafely,
+  checkResult,
+  is,
+  NetworkError,
+  type Timer,
+  toError,
+} from '@streambus/runtime';
 import { checkOptions, checkValue } from '../codec/failures.ts';
 import { decodeResponseHeader } from '../codec/headers.ts';
 import { decodeResponse, encodeRequest } from '../codec/messages.ts';
@@ -137,11 +146,9 @@ class Client implements ProtocolClient {
   }
 
   #observe(api: Api, version: number, response: Promise<Uint8Array>): void {
-    let onEnd: ((outcome: number | Error) => void) | undefined;
-    callSafely('onCall', () => {
-      onEnd = this.#options.onCall?.(api, version, this.#lastCorrelationId);
-      return onEnd;
-    });
+    const onEnd = callSafely('onCall', () =>
+      checkResult('onCall', this.#options.onCall?.(api, version, this.#lastCorrelationId), is.function),
+    );
     const end = (outcome: number | Error): void => callSafely('onCall', () => onEnd?.(outcome));
     response.then(({ length }) => end(length), end);
   }
