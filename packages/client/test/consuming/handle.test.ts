@@ -134,9 +134,12 @@ it.each(isExternal ? ['run'] : ['run', 'work'])(
     await expect
       .poll(clock.skipping(3000, () => consumer.status()))
       .toMatchObject({ state: 'running', isHealthy: false, lag: undefined, problem: { type: 'cluster' } });
+    const levels = () => logger.lines.map(({ level }) => level).filter((level) => level !== 'debug');
+    // The warning comes with the next failure, which a skipped clock can outrun.
+    await expect.poll(clock.skipping(3000, levels)).toEqual(['warn']);
     for (const api of [apis.fetch, apis.shareFetch]) broker.off(api);
     await expect.poll(clock.skipping(3000, () => consumer.status().problem)).toBeUndefined();
-    expect(logger.lines.map(({ level }) => level).filter((level) => level !== 'debug')).toEqual(['warn', 'info']);
+    expect(levels()).toEqual(['warn', 'info']);
   },
 );
 
