@@ -46,7 +46,7 @@ const unhealthyAfterMs = 30_000;
 
 /** A running consumer. Unlike its {@link WorkHandle} it is not a promise, so an async function can return it. */
 export interface RunningWorker extends AsyncDisposable {
-  /** Resolves when the consumer was closed, and rejects when it fails or abandons work. */
+  /** Resolves when the consumer was closed, and rejects when it fails. Only after an abort of its `signal` does it reject with a `CloseError`. */
   readonly done: Promise<void>;
   status(): ConsumerStatus;
   /** Takes no further records until {@link resume}. The consumer stays in its group. */
@@ -141,8 +141,9 @@ export function startConsumption(
     runner.end();
     onEnd();
     if (failure !== undefined) throw failure.thrown;
-    if (error === undefined) return;
-    // `close` reports the same error, so a program that does not await the handle must not crash.
+    // A caller of `close` gets the error there. An abort of the signal has no caller.
+    if (error === undefined || !signal?.aborted) return;
+    // A program that does not await the handle must not crash.
     done.catch(() => {});
     throw error;
   };

@@ -93,7 +93,8 @@ it.each(['run', 'runBatches'] as const)(
       code: 'CLIENT_TIMEOUT',
       abandoned: { unfinished: [{ group, topic: name, partition: 0 }] },
     });
-    await expect(consumer).rejects.toThrow(`running handlers of ${name}[0] in the group ${group}`);
+    expect(String(error)).toContain(`running handlers of ${name}[0] in the group ${group}`);
+    await expect(consumer).resolves.toBeUndefined();
     expect([signal.aborted, await real.committed(group, name)]).toEqual([true, { 0: 2 }]);
   },
 );
@@ -165,11 +166,14 @@ it('reports that the last transaction of runInTransactions could not be committe
   await cluster.send(name, { value: 'coffee' });
   const [started, fenced] = [defer<void>(), defer<void>()];
   const errors: unknown[] = [];
-  const consumer = cluster.runInTransactions(id, name, { group, onError: (error) => errors.push(error) }, () => {
+  const stop = new AbortController();
+  const options = { group, signal: stop.signal, onError: (error: unknown) => errors.push(error) };
+  const consumer = cluster.runInTransactions(id, name, options, () => {
     started.resolve();
     return fenced.promise;
   });
   await started.promise;
+  stop.abort();
   const closing = cluster.close();
   await real.connect().transaction(id, async () => {});
   fenced.resolve();
