@@ -171,7 +171,7 @@ function withoutConflicts(queue: LoadedQueue, action: ChangeAction, rows: number
   return rows.filter((row) => queue.log.state.table.rows.stateOf(row) !== rowStates.active);
 }
 
-/** An id names the job that failed last. Earlier ones hold outdated data, and are retried only by their position. */
+/** An id names the job that failed last. Earlier ones stay failed, and the id names the next of them afterwards. */
 function isLastFailure(table: JobTable, row: number): boolean {
   const id = table.idOf(row);
   return id.length === 0 || table.failedWith(id) === row;

@@ -254,6 +254,36 @@ describe('a queue on a broker, used through the client', () => {
     expect(await listed(cluster.queue(name), 'failed')).toMatchObject([{ data: 'new' }]);
   });
 
+  it.each([
+    [1, 5],
+    [2, 3],
+  ])('notices taken ids after a queue of %i partitions is created again with %i', async (before, partitions) => {
+    const queue = cluster.queue(fresh('repartitioned'), { partitions: before });
+    await queue.add(0, { id: 'first' });
+    await using other = connect(test.broker.bootstrap);
+    await other.admin.deleteTopic(queue.name);
+    const addAll = (to: Queue) => Promise.all([...'abcdefghij'].map((id) => to.add(1, { id })));
+    await addAll(other.queue(queue.name, { partitions }));
+    expect((await addAll(queue)).filter(({ added }) => added)).toEqual([]);
+    expect(await queue.counts()).toEqual({ ...none, waiting: 10 });
+  });
+
+  it('refuses a rate limit that leaves a partition no share, and honors a stored one', async () => {
+    const queue = cluster.queue(fresh('shares'), { partitions: 3, config: { 'streambus.queue.rate.max': 2 } });
+    await expect(queue.setRateLimit({ max: 1, perMs: hour })).rejects.toThrow('is 1; it must be at least 3');
+    expect((await queue.status()).rateLimit).toEqual({ max: 2, perMs: 1000 });
+    await queue.setRateLimit({ max: 3, perMs: hour });
+  });
+
+  it("refuses work of the cluster in the queue's group, but in no other", async () => {
+    const queue = cluster.queue(fresh('direct'));
+    await queue.add(1);
+    const refused = cluster.work(queue.name, { group: queue.name }, () => {});
+    await expect(refused.ready).rejects.toThrow(`use cluster.queue('${queue.name}').work()`);
+    await using _reader = await cluster.work(queue.name, { group: fresh('audit') }, () => {}).ready;
+    expect(await queue.counts()).toEqual({ ...none, waiting: 1 });
+  });
+
   it('names the mistake in a call', async () => {
     const misspelt = cluster.queue(fresh('misspelt'), { config: { 'streambus.queue.maxjobs': 1 } });
     await expect(misspelt.add(1)).rejects.toThrow('"streambus.queue.maxjobs" is unknown');

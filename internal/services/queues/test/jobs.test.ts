@@ -52,7 +52,10 @@ describe('ids', () => {
       await clock.until((await fetchOne(world)).acknowledge(reject));
     }
     expect(await clock.until(world.request('retry', { state: 'failed' }))).toMatchObject({ changed: 1, skipped: 2 });
-    expect(await valuesFetched(world)).toEqual(['third']);
+    const third = await fetchOne(world);
+    await clock.until(third.acknowledge(accept));
+    await clock.until(world.request('retry', { state: 'failed' }));
+    expect([third.value, ...(await valuesFetched(world))]).toEqual(['third', 'second']);
   });
 
   it('give a producer the same response when it repeats a batch for the next leader', async () => {

@@ -72,3 +72,26 @@ it('a worker that has begun to close causes no crash', async () => {
   await clock.advance(lockMs + 100);
   expect(await statesOf(world)).toEqual(['waiting', 'failed']);
 });
+
+it('confirms no late result of a job that has failed, however often it was moved since', async () => {
+  await using world = await createWorld(1);
+  const { clock } = world;
+  const finishOthers = async (): Promise<void> => {
+    await clock.until(world.add([{ value: 'x'.repeat(5000) }]));
+    for (const job of await clock.until(world.fetch('other', 1))) await clock.until(job.acknowledge(accept));
+    await clock.advance(3000);
+  };
+  await clock.until(world.add([{ value: 'late', id: 'a' }]));
+  const offsets: number[] = [];
+  for (let moves = 0; moves < 2; moves++) {
+    await clock.until(world.request('retry', { id: 'a' }));
+    offsets.push(...(await clock.until(world.fetch('worker', 1, { maxCrashes: 1 }))).map(({ offset }) => offset));
+    await clock.advance(lockMs + 100);
+    await finishOthers();
+  }
+  expect(new Set(offsets).size).toBe(2);
+  for (const failsOver of [false, true]) {
+    if (failsOver) world.failOver();
+    for (const offset of offsets) expect(await acknowledge(world, offset, accept)).toBe('INVALID_RECORD_STATE');
+  }
+});

@@ -265,6 +265,7 @@ export class Producer {
   ): void {
     const key = (input.key as Uint8Array | null) ?? null;
     const partition = wanted ?? this.#partitioner.choose(view, key, choosePartition);
+    if (view.isQueue && key !== null && wanted === undefined) receipt.partitionCount = view.partitions.length;
     this.#core.append(view.name, partition, input, receipt, this.#monotonicMs, codec);
     this.#loop.schedule();
   }

@@ -5,6 +5,8 @@ import type { ClientError } from '../support/errors/client-error.ts';
 export interface Receipt {
   /** The producer sets it to the timestamp of the record. */
   timestamp: number;
+  /** For a job, the producer sets it to the number of partitions among which the key has chosen. */
+  partitionCount?: number | undefined;
   /** @param batch - the result of the record's batch; its timestamp is -1 unless the broker has set one */
   written(batch: SentRecord, offset: number): void;
   failed(error: ClientError): void;

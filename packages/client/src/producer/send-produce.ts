@@ -5,6 +5,7 @@ import { ClientError } from '../support/errors/client-error.ts';
 import type { Batch } from './core/batch.ts';
 import type { BatchResult, ProduceAction } from './core/producer-core.ts';
 import type { DelaySupport } from './delay-support.ts';
+import type { Receipt as RecordReceipt } from './receipt.ts';
 
 /** Later versions identify topics only by topic id. */
 const lastVersionWithNames = 12;
@@ -41,7 +42,7 @@ export interface ProduceDependencies<Receipt> {
 }
 
 /** Sends a Produce request. Never rejects: every batch has a response, or the reason why there is none. */
-export async function sendProduce<Receipt>(
+export async function sendProduce<Receipt extends RecordReceipt>(
   link: ClusterLink,
   { broker, batches }: ProduceAction<Receipt>,
   { encode, delays, transaction, acks = -1 }: ProduceDependencies<Receipt>,
@@ -54,6 +55,8 @@ export async function sendProduce<Receipt>(
       ({ topic, delayed }) => delayed !== undefined && delays.isRecreated(topic, ids.get(topic)),
     );
     if (outdated !== undefined) return await holdBack(batches, outdated.topic, delays.recheck(outdated.topic));
+    const misplaced = refuseMisplaced(link, batches);
+    if (misplaced !== undefined) return misplaced;
     const hasIds = [...ids.values()].every((id) => id !== undefined);
     const topics = new Map([...ids].map(([name, topicId]) => [name, { name, topicId, partitionData: [] as Data[] }]));
     for (const batch of batches) {
@@ -101,6 +104,32 @@ async function holdBack<Receipt>(
     batches.map((batch): [Batch<Receipt>, BatchResult] => {
       const indexes = batch.topic === recreated ? batch.delayed : undefined;
       return [batch, invalid !== undefined && indexes !== undefined ? { invalid, indexes } : { lost }];
+    }),
+  );
+}
+
+/**
+ * Ids are unique only within a partition. So a job is not sent if its queue was created again with another number of
+ * partitions since its key chose one; `add` repeats it. @returns undefined if there is no such job
+ */
+function refuseMisplaced<Receipt extends RecordReceipt>(
+  { view }: ClusterLink,
+  batches: readonly Batch<Receipt>[],
+): BatchResults<Receipt> | undefined {
+  const misplacedIn = ({ topic, receipts }: Batch<Receipt>): number[] => {
+    const queue = view.topic(topic);
+    if (!queue?.isQueue) return [];
+    const count = queue.partitions.length;
+    return [...receipts.keys()].filter((index) => (receipts[index]?.partitionCount ?? count) !== count);
+  };
+  if (batches.every((batch) => misplacedIn(batch).length === 0)) return undefined;
+  const message = 'the queue was created again with another number of partitions';
+  const invalid = new ClientError('CLIENT_TOPIC_MISSING', message);
+  const lost = new ClientError('CLIENT_TOPIC_MISSING', message, { retriable: true });
+  return new Map(
+    batches.map((batch): [Batch<Receipt>, BatchResult] => {
+      const indexes = new Set(misplacedIn(batch));
+      return [batch, indexes.size > 0 ? { invalid, indexes } : { lost }];
     }),
   );
 }

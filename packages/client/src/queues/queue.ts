@@ -100,7 +100,7 @@ export interface QueueWorkOptions<Data = unknown> extends Pick<HandlerOptions, '
   readonly timeoutMs?: number | undefined;
   /** A job fails with `WorkerLost` when this many workers have crashed while they had it: 1 to 100. Default 3. */
   readonly maxCrashes?: number | undefined;
-  /** Fetches the jobs of the next 100 ms before a handler is free. They are active, so `pause` of the queue lets them start. Default true. */
+  /** Fetches the jobs of the next 100 ms before a handler is free. They are active, so `pause` of the queue lets them start. Default true, except under a rate limit. */
   readonly prefetch?: boolean | undefined;
   /** Receives the error of each attempt that fails in this worker, so not that of a crash. Default: a process warning. */
   readonly onError?: ((error: unknown, job: Job<Data | undefined>) => unknown) | undefined;
@@ -251,13 +251,16 @@ export interface Queue<Input = unknown, Output = Input> extends JobRetryOptions 
   /** Lists the jobs in a state. Jobs that change their state meanwhile may be missing; above 500,000, one may appear twice. */
   jobs(state: JobState): AsyncIterable<QueuedJob<Input>>;
   failed(): AsyncIterable<FailedJob<Input>>;
-  /** Retries all failed jobs, except those whose id another job has. @returns the number of retried jobs */
+  /**
+   * Retries the failed jobs whose id is free. Of several with one id it retries the one that failed last; the others
+   * stay failed, and a later call retries the next. @returns the number of retried jobs
+   */
   retryFailed(): Promise<number>;
   /** Removes all jobs in a state. @returns their number */
   clear(state: 'waiting' | 'delayed' | 'failed'): Promise<number>;
   /** Gives no worker further jobs until {@link resume}. Jobs can still be added. */
   pause(): Promise<void>;
   resume(): Promise<void>;
-  /** Sets the rate limit; `null` removes it. */
+  /** Sets the rate limit; `null` removes it. Each partition gets an even share, so `max` must be at least their number. */
   setRateLimit(limit: RateLimit | null): Promise<void>;
 }

@@ -114,6 +114,8 @@ export const shareFetch = {
             removedRecords: { type: 'int64', versions: '0+', tag: 10_000, tagged: '0+', default: 0 },
             /** A StreamBus extension, as in ShareAcknowledge. */
             lostOffsets: { type: 'array', versions: '0+', items: 'int64', tag: 10_001, tagged: '0+' },
+            /** A StreamBus extension: a rate limit has counted these records as started, so none may wait in the member. */
+            isRateLimited: { type: 'boolean', versions: '0+', tag: 10_002, tagged: '0+', default: false },
           },
         },
       },

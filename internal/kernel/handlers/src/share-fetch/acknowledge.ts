@@ -79,12 +79,11 @@ async function acknowledge(
 ): Promise<Pick<Acknowledged, 'error' | 'message' | 'lostOffsets'>> {
   const { clock, sharePartitions, groupSettings } = services;
   if (!areValid(acknowledgements, renews)) return { error: 'INVALID_REQUEST', message: null };
-  const isRenewal = acknowledgements.some(
-    ({ acknowledgeTypes: types, isClosing, runsAlone }) =>
-      !isClosing && !runsAlone && types.includes(acknowledgeTypes.renew),
-  );
+  const isRenewal = acknowledgements.some(({ acknowledgeTypes: types }) => types.includes(acknowledgeTypes.renew));
   if (isRenewal && !groupSettings(groupId).share.renewAcknowledgeEnable) {
-    return { error: 'INVALID_RECORD_STATE', message: 'share.renew.acknowledge.enable is off for this group' };
+    // Kafka's code means a lost lease to our client, which would stop handlers whose leases still hold.
+    const error = readsLostOffsets ? 'INVALID_REQUEST' : 'INVALID_RECORD_STATE';
+    return { error, message: 'share.renew.acknowledge.enable is off for this group' };
   }
   const found = sharePartitions.find({ groupId, ...partition }, topic);
   const share = found instanceof Promise ? await found : found;

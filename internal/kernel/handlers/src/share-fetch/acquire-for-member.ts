@@ -34,6 +34,7 @@ export interface AcquiredPartition {
   acquired: readonly AcquiredRecords[];
   /** The number of records that were deleted before the group had finished them. */
   removedRecords?: number;
+  isRateLimited?: boolean;
 }
 
 /** A partition of the session that can be read. */
@@ -87,7 +88,7 @@ export async function acquireForMember(
     }
     if (isOver || pass.readable.some(({ acquired }) => acquired.length > 0)) {
       for (const { partition, error } of pass.failed) partition.reportedError = error;
-      if (request.wantsExtensions) addRemovals(pass.readable);
+      if (request.wantsExtensions) addExtensions(pass.readable);
       returnWhenSent(pass.readable, context);
       return [...pass.readable, ...pass.failed];
     }
@@ -112,8 +113,11 @@ function returnWhenSent(readable: readonly Acquired[], context: RequestContext):
   if (copies.length > 0) context.onSent(() => returnMemory(copies));
 }
 
-function addRemovals(readable: readonly Acquired[]): void {
-  for (const one of readable) one.removedRecords = one.share.takeUnreportedRemovals();
+function addExtensions(readable: readonly Acquired[]): void {
+  for (const one of readable) {
+    one.removedRecords = one.share.takeUnreportedRemovals();
+    one.isRateLimited = one.share.isRateLimited === true;
+  }
 }
 
 /** Whether the member has to wait for its quota. */

@@ -113,13 +113,15 @@ function prefetchDeliveryLimit(deliveryCountLimit: number): number {
   return Math.floor(deliveryCountLimit / 2);
 }
 
-function responseOf({ partition, error, records, acquired, removedRecords = 0 }: AcquiredPartition): PartitionInput {
+function responseOf(found: AcquiredPartition): PartitionInput {
+  const { partition, error, records, acquired, removedRecords = 0, isRateLimited = false } = found;
   return {
     ...emptyPartitionResponse(partition.partition),
     errorCode: errorCode(error),
     records,
     acquiredRecords: acquired,
     removedRecords,
+    isRateLimited,
   };
 }
 

@@ -30,6 +30,8 @@ export interface SharedPartition {
   readonly isOver: boolean;
   /** Whether the remote storage did not respond in time to the last read. */
   readonly isLate?: boolean;
+  /** Whether a rate limit counts each acquired record as started. Default false. */
+  readonly isRateLimited?: boolean;
   /** Whether {@link acquire} returns copies, whose memory can be reused once they are sent. Default false. */
   readonly copiesRecords?: boolean;
   /**

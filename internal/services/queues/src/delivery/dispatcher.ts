@@ -72,6 +72,10 @@ export class Dispatcher implements SharedPartition {
     return this.#dependencies.log.isOver;
   }
 
+  get isRateLimited(): boolean {
+    return this.#dependencies.settings().rateLimit.max > 0;
+  }
+
   holderOf(offset: number): Holder | undefined {
     return this.#leases.holderOf(offset);
   }

@@ -162,7 +162,8 @@ export class Leases {
   #isFinished(offset: number): boolean {
     const table = this.#table;
     const row = table.rows.at(offset);
-    return row === undefined || (table.rows.stateOf(row) === rowStates.active && table.has(row, rowFlags.held));
+    if (row === undefined) return offset >= this.#dependencies.log.state.movedEndOffset;
+    return table.rows.stateOf(row) === rowStates.active && table.has(row, rowFlags.held);
   }
 
   #renew(lease: Lease, nowMs: number, isClosing: boolean): void {

@@ -52,6 +52,7 @@ export class QueueState {
   #floorOffset: number;
   #checkpointOffset: number;
   #jobsEndOffset = 0;
+  #movedEndOffset = 0;
   #logBytes = 0;
   #isInBatch = false;
   /** The checkpoint at which the replay begins to decide conflicts. */
@@ -83,6 +84,11 @@ export class QueueState {
   /** The next replay starts here, so the log must be kept from here on. */
   get floorOffset(): number {
     return this.#floorOffset;
+  }
+
+  /** A job that is missing below this offset may live on as a copy. The move of every live copy is replayed. */
+  get movedEndOffset(): number {
+    return this.#movedEndOffset;
   }
 
   /** The size of the log from the oldest job on. */
@@ -274,6 +280,7 @@ export class QueueState {
   #move(job: MovedJob, offset: number, batchOffset: number): void {
     const { table } = this;
     if (offset < this.#appliedOffset) return;
+    this.#movedEndOffset = Math.max(this.#movedEndOffset, job.fromOffset + 1);
     const { origin, timeMs } = job;
     const { id, maxAttempts } = readJobOptions(job.headers, job.addedMs);
     const original = table.rows.at(job.fromOffset);

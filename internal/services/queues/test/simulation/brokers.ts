@@ -23,7 +23,6 @@ const served = [
   ...[apis.apiVersions, apis.metadata, apis.findCoordinator, apis.describeConfigs],
   ...[apis.shareGroupHeartbeat, apis.shareFetch, apis.shareAcknowledge],
 ];
-const share = { ...defaultGroupSettings.share, autoOffsetReset: 'earliest' };
 
 /** The broker's end of a connection. */
 export interface Peer {
@@ -48,6 +47,7 @@ export class Brokers {
   readonly owners = new Map<number, string>();
   /** The leader epoch in which a process last asked for an offset, by `${name} ${offset}`. */
   readonly epochs = new Map<string, number>();
+  readonly groupSettings = { ...defaultGroupSettings.share, autoOffsetReset: 'earliest' };
   leader = 1;
   /** The error of every heartbeat. */
   groupError = 0;
@@ -83,7 +83,7 @@ export class Brokers {
         lookup: () => ({ kind: this.leader === id ? 'leading' : 'notLeading', partition: world.partition }),
       },
       meters: createTopicMeters(),
-      groupSettings: () => ({ share }),
+      groupSettings: () => ({ share: this.groupSettings }),
       shareHooks: { find: (groupId: string) => (groupId === 'jobs' ? world.find() : undefined) },
       shareState: {
         read: (...parameters: Parameters<typeof store.read>) => store.read(...parameters),

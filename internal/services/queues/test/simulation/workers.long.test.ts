@@ -221,3 +221,43 @@ it.each(['GROUP_ID_NOT_FOUND', 'GROUP_MAX_SIZE_REACHED'] as const)(
     expect(run.done.size).toBe(10);
   },
 );
+
+it.each(seeds.slice(0, 12))('handlers start within the rate limit, and reach it (TEST_SEED=%i)', async (seed) => {
+  await using world = await open(seed);
+  const { clock, random } = world;
+  const run = new Run(world, 'queue.work', 1 + random.below(2));
+  const starts: number[] = [];
+  // Quick jobs make the worker prefetch, and a slow one holds those up.
+  run.durationOf = () => {
+    starts.push(clock.monotonicMs());
+    return random.below(15) === 0 ? 250 : 1;
+  };
+  const limit = (): void => world.configure('streambus.queue.rate.max', '10');
+  if (seed % 2 === 0) limit();
+  await run.add(10);
+  run.spawn();
+  await run.advanceUntil(() => run.done.size === 10, 10_000);
+  limit();
+  await clock.advance(1000);
+  await run.add(100);
+  await run.advanceUntil(() => run.starts === 110, 20_000);
+  expect(run.starts).toBe(110);
+  // The window leaves room for the latency between the broker's count and a start.
+  expect(Math.max(...starts.map((from) => starts.filter((ms) => ms >= from && ms < from + 950).length))).toBe(10);
+});
+
+it.each(ways)('%s keeps a lease for exactly its duration if renewals are off, also while it closes', async (way) => {
+  await using world = await open(firstSeed);
+  const run = new Run(world, way, 1);
+  run.brokers.groupSettings.renewAcknowledgeEnable = false;
+  run.obeysSignal = true;
+  run.durationOf = (offset) => (offset === 0 ? 0.8 : 3) * lockMs;
+  await run.add(2);
+  const { close } = run.spawn();
+  await run.advanceUntil(() => run.starts === 2, lockMs);
+  expect([...run.done]).toEqual([0]);
+  close().catch(() => {});
+  run.spawn();
+  await run.advanceUntil(() => run.starts === 3, 1.5 * lockMs);
+  expect([run.starts, run.violations]).toEqual([3, []]);
+});

@@ -105,7 +105,7 @@ export function completedOf({ counts }: QueueResponse): number | undefined {
 
 /** Resolves when every leader has applied the change. Workers still finish the jobs that they hold. */
 export async function setQueuePaused(transport: AdminTransport, name: string, isPaused: boolean): Promise<void> {
-  await configure(transport, name, [[queueSettings.paused, isPaused ? 'true' : null]]);
+  await configure(transport, await findQueue(transport, name), [[queueSettings.paused, isPaused ? 'true' : null]]);
 }
 
 /** @param limit - undefined removes the limit */
@@ -120,7 +120,13 @@ export async function setQueueRateLimit(
     const message = `${field} of the rate limit is ${value}; it must be an integer from 1 to ${highest}`;
     throw new ClientError('CLIENT_INVALID', message);
   }
-  await configure(transport, name, [
+  const queue = await findQueue(transport, name);
+  const { length } = queue.partitions;
+  if (limit !== undefined && limit.max < length) {
+    const message = `max of the rate limit is ${limit.max}; it must be at least ${length}, because each partition of the queue ${name} gets a share. Raise max and perMs together, or use a queue with one partition`;
+    throw new ClientError('CLIENT_INVALID', message);
+  }
+  await configure(transport, queue, [
     [queueSettings.rateMax, limit === undefined ? null : String(limit.max)],
     [queueSettings.rateMs, limit === undefined ? null : String(limit.perMs)],
   ]);
@@ -128,10 +134,9 @@ export async function setQueueRateLimit(
 
 async function configure(
   transport: AdminTransport,
-  name: string,
+  { name, partitions }: TopicMetadata,
   changes: readonly (readonly [string, string | null])[],
 ): Promise<void> {
-  const { partitions } = await findQueue(transport, name);
   throwIfAny(await alterConfigs(transport, 'topic', [name], changes));
   await Promise.all(partitions.map((partition) => callQueue(transport, partition, 'sync')));
 }

@@ -35,6 +35,8 @@ export interface GroupReaderOptions {
   /** Undefined for a queue. */
   readonly start: StartSetting | undefined;
   readonly queue?: QueueMembership;
+  /** Awaited before the group is touched. @throws ClientError; it is called again after a retriable one */
+  readonly check?: QueueMembership['ensure'] | undefined;
   readonly checkCrcs: boolean | undefined;
   /** If undefined, prefetches only from brokers that can release records without counting a delivery. */
   readonly prefetch: boolean | undefined;
@@ -119,10 +121,10 @@ export class GroupReader implements RecordTaker {
   }
 
   async run(): Promise<void> {
-    const { groupId, start, queue, reports, onFatal } = this.#options;
+    const { groupId, start, queue, check: ensure = queue?.ensure, reports, onFatal } = this.#options;
     const { signal } = this.#stop;
     try {
-      if (queue !== undefined) await prepareQueue(this.#link, queue, { reports, signal });
+      if (ensure !== undefined) await prepareQueue(this.#link, { ensure }, { reports, signal });
       if (start !== undefined) {
         const group = await prepareGroup(this.#link, groupId, { start, reports, signal });
         reports.maxDeliveries = group.maxDeliveries;
@@ -195,6 +197,10 @@ export class GroupReader implements RecordTaker {
       leader.session?.fetch();
     }
     this.#isOffering = false;
+  }
+
+  onRateLimit(isLimited: boolean): void {
+    this.#options.store.isRateLimited = isLimited;
   }
 
   onLimit(maxDeliveries: number): void {

@@ -127,10 +127,10 @@ export async function findDifference(
   return undefined;
 }
 
-/** Creates a queue unless it exists, however long the cluster is unreachable. @throws ClientError that is not retriable */
+/** Calls `ensure` until it succeeds, however long the cluster is unreachable. @throws ClientError that is not retriable */
 export async function prepareQueue(
   { ports }: ShareLink,
-  queue: QueueMembership,
+  queue: Pick<QueueMembership, 'ensure'>,
   { reports, signal }: Omit<PrepareOptions, 'start'>,
 ): Promise<void> {
   const backoff = new Backoff(retryBounds, ports.random);

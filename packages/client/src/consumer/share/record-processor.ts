@@ -41,6 +41,7 @@ export function consumeRecords(
     worker: {
       groupId: options.group,
       topics: subscription.names,
+      check: subscription.names.includes(options.group) ? () => refuseQueue(runner, options.group) : undefined,
       start: {
         oldest: ({ beginning: 'always', end: 'end', unset: 'unless-set' } as const)[options.from ?? 'unset'],
         alternative: options.from === 'end' ? 'leave out from' : "set from: 'end'",
@@ -52,6 +53,14 @@ export function consumeRecords(
     },
     createProcessor: (host) => new RecordProcessor(runner, subscription, handler, host),
   });
+}
+
+/** The group with a queue's name gets its jobs, whose attempts and failures follow other rules than those of `work`. */
+async function refuseQueue({ link }: Runner<WorkOptions>, name: string): Promise<void> {
+  await link.follow([name], false);
+  if (!link.view.topic(name)?.isQueue) return;
+  const message = `the group ${name} runs the jobs of the queue ${name}; use cluster.queue('${name}').work(), or another group to read its records`;
+  throw new ClientError('CLIENT_INVALID', message);
 }
 
 /** Calls a handler for each record of a share group. Records and errors behave as in `run`. */

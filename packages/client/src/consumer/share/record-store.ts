@@ -30,6 +30,8 @@ export class RecordStore {
   #workers: ((delivery: Delivery | undefined) => void)[] = [];
   /** The records that workers have taken. */
   readonly inProgress: Set<Delivery> = new Set();
+  /** A rate limit counts a record when it is fetched, so it starts at once or is handed back. */
+  isRateLimited = false;
   #reserved = 0;
   #postponed = 0;
   #waitTimer: Timer | undefined;
@@ -77,11 +79,12 @@ export class RecordStore {
     const admitted = this.isSuspended ? handBack(deliveries) : deliveries;
     if (this.#isClosed) return;
     const byCount = (one: Delivery, other: Delivery): number => other.deliveryCount - one.deliveryCount;
-    const added = admitted.toSorted(byCount);
+    let added = admitted.toSorted(byCount);
     for (const delivery of added.splice(0, this.#workers.length)) {
       this.#give(delivery);
       this.#workers.shift()?.(delivery);
     }
+    if (this.isRateLimited) added = handBack(added);
     const [urgent] = added;
     if (urgent === undefined) return;
     const nowMs = this.#clock.monotonicMs();
@@ -113,7 +116,7 @@ export class RecordStore {
   reserve(brokers: number, mayPrefetch: boolean): Demand | undefined {
     if (this.isSuspended || this.#postponed >= maxPostponed) return undefined;
     const free = this.#workers.length;
-    const readAhead = mayPrefetch ? this.#readAhead.size(free + this.inProgress.size) : 0;
+    const readAhead = mayPrefetch && !this.isRateLimited ? this.#readAhead.size(free + this.inProgress.size) : 0;
     const stored = this.#records.length - this.#first;
     // Waits until the store is half empty, to keep the number of requests low.
     if (stored > readAhead / 2) return undefined;

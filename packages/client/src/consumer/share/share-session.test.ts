@@ -29,6 +29,7 @@ function openSession(clock: Clock, connection: object): readonly Delivery[] {
       onFetched() {},
       onDeliveries: (added) => deliveries.push(...added.filter(({ isLocked }) => isLocked)),
       onLimit() {},
+      onRateLimit() {},
       onRemoved() {},
       onFailure() {},
     },

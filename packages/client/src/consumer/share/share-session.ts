@@ -379,6 +379,7 @@ export class ShareSession {
 
   async #read(from: LeasedPartition, found: PartitionResponse, sentAtMs: number, into: Delivery[]): Promise<void> {
     const { taker, isQueue } = this.#options;
+    taker.onRateLimit(found.isRateLimited);
     await readAcquiredRecords(found.records ?? new Uint8Array(), found.acquiredRecords, this.#options, {
       onRecord: (record, range) => into.push(new Delivery(from, record, range, sentAtMs)),
       onGap: (gap) => from.add({ ...gap, type: acknowledgeTypes.gap }),

@@ -3,7 +3,7 @@ import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import { NonRetryableError } from '../../support/errors/handler-errors.ts';
 import { type Delivery, keyOf, type SharedPartition } from './delivery.ts';
 import { ErrorReports } from './error-reports.ts';
-import { GroupReader } from './group-reader.ts';
+import { GroupReader, type GroupReaderOptions } from './group-reader.ts';
 import type { QueueMembership, StartSetting } from './group-settings.ts';
 import { LegacySuspects } from './legacy.ts';
 import { RecordStore } from './record-store.ts';
@@ -16,6 +16,7 @@ export interface ShareWorkerOptions {
   /** Undefined for a queue. */
   readonly start: StartSetting | undefined;
   readonly queue?: QueueMembership;
+  readonly check?: GroupReaderOptions['check'];
   readonly checkCrcs: boolean | undefined;
   readonly prefetch: boolean | undefined;
   readonly maxCrashes?: number | undefined;
