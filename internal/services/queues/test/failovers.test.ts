@@ -148,6 +148,9 @@ it('a new leader has the jobs of the old one, and none is lost, resurrected or e
       // The next round may begin while jobs are being moved.
       await clock.advance([100, 1000, 2500][random.below(3)] ?? 0);
       await clock.until(world.applyRetention());
+      const active = (await clock.until(world.list())).filter(({ state }) => state === 'active');
+      const ids = active.flatMap(({ value }) => clients.known.get(value)?.id ?? []);
+      expect(ids, `active jobs, TEST_SEED=${seed}`).toEqual([...new Set(ids)]);
       if (random.below(2) === 0) continue;
       await clock.advance(200);
       const before = await clock.until(world.list());

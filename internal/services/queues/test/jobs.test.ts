@@ -83,14 +83,26 @@ describe('ids', () => {
     expect(await send()).toEqual([true, true, false]);
   });
 
-  it('let a job replace an active one, which is then not retried', async () => {
-    await using world = await createWorld(1);
-    await world.clock.until(world.add([{ value: 'old', id: 'ann' }]));
-    const old = await fetchOne(world);
-    expect(await world.clock.until(world.add([{ value: 'new', id: 'ann', replace: true }]))).toEqual([true]);
-    expect(await world.clock.until(old.acknowledge(release))).toBeUndefined();
-    expect(await valuesFetched(world)).toEqual(['new']);
-  });
+  it.each([undefined, 0, 3000])(
+    'let a job replace an active one, which finishes first and is not retried (failover after %s ms)',
+    async (failoverMs) => {
+      await using world = await createWorld(1);
+      const { clock } = world;
+      const replace = (value: string) => clock.until(world.add([{ value, id: 'ann', replace: true }]));
+      await replace('old');
+      await fetchOne(world);
+      await replace('cancelled');
+      expect(await clock.until(world.request('cancel', { id: 'ann' }))).toMatchObject({ changed: 1, skipped: 1 });
+      for (const value of ['outdated', 'new']) expect(await replace(value)).toEqual([true]);
+      await clock.until(world.add([{ value: 'other' }]));
+      if (failoverMs !== undefined) await clock.advance(failoverMs).then(world.failOver);
+      expect((await clock.until(world.fetch('another', 5))).map(({ value }) => value)).toEqual(['other']);
+      const states = (await clock.until(world.list())).map(({ value, state }) => `${value} ${state}`);
+      expect(states).toEqual(['old active', 'new waiting', 'other active']);
+      await clock.until(world.lose('worker', 'left'));
+      expect(await valuesFetched(world)).toEqual(['new']);
+    },
+  );
 });
 
 describe('cancel', () => {

@@ -95,3 +95,15 @@ it('confirms no late result of a job that has failed, however often it was moved
     for (const offset of offsets) expect(await acknowledge(world, offset, accept)).toBe('INVALID_RECORD_STATE');
   }
 });
+
+it('the time in which its broker was frozen is no crash of a worker', async () => {
+  await using world = await createWorld(1);
+  const { clock } = world;
+  await clock.until(world.add([{ value: 'done' }, { value: 'crashed' }]));
+  await clock.until(world.fetch('worker', 2, { maxCrashes: 1 }));
+  world.freeze(2 * lockMs);
+  await clock.advance(2 * lockMs + 2000);
+  expect(await acknowledge(world, 0, accept)).toBeUndefined();
+  await clock.advance(lockMs);
+  expect(await statesOf(world)).toEqual(['failed']);
+});

@@ -13,7 +13,7 @@ import {
 } from '@streambus/kafka';
 import type { MetadataDelta } from '@streambus/metadata';
 import { openPartition, type Partition, type PartitionSettings, soleReplica } from '@streambus/replication';
-import { delay, silentLogger } from '@streambus/runtime';
+import { type Clock, delay, silentLogger } from '@streambus/runtime';
 import {
   createManualClock,
   createMemoryDisk,
@@ -83,6 +83,18 @@ export async function createWorld(
   let hangsUntilMs = 0;
   const diskDelay = () => delay(clock, Math.max(random.below(3), hangsUntilMs - clock.monotonicMs()));
   const disk = createMemoryDisk({ directories: ['/data'], beforeOperation: diskDelay });
+  let frozenUntilMs = 0;
+  /** Calls back now, or when the broker runs again. */
+  const whenRunning = (callback: () => void): void => {
+    if (frozenUntilMs > clock.monotonicMs()) clock.setTimer(frozenUntilMs - clock.monotonicMs(), callback);
+    else callback();
+  };
+  const brokerClock: Clock = {
+    monotonicMs: () => clock.monotonicMs(),
+    wallTimeMs: () => clock.wallTimeMs(),
+    nextTurn: (callback) => clock.nextTurn(callback),
+    setTimer: (delayMs, callback) => clock.setTimer(delayMs, () => whenRunning(callback)),
+  };
   const logger = createRecordingLogger();
   const topic = {
     name: 'jobs',
@@ -116,7 +128,7 @@ export async function createWorld(
     const context = {
       nodeId: 1,
       config: { jobCacheBytes },
-      clock,
+      clock: brokerClock,
       random,
       logger,
       compression: createCompression(),
@@ -162,6 +174,11 @@ export async function createWorld(
     diskDelay,
     hangDisk(durationMs: number): void {
       hangsUntilMs = clock.monotonicMs() + durationMs;
+    },
+    whenRunning,
+    /** Holds up the timers of the service. */
+    freeze(durationMs: number): void {
+      frozenUntilMs = clock.monotonicMs() + durationMs;
     },
     figures: () => service.figures(),
     /** Appends a batch as the handler of Produce does. @returns for each job, whether it was added */

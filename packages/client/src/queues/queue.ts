@@ -50,8 +50,8 @@ export interface AddOptions extends JobRetryOptions {
   /** Runs the job at this time at the earliest: a date, or Unix time in milliseconds. */
   readonly runAt?: Date | number | undefined;
   /**
-   * Replaces the job that has this `id`. If that one is active, it finishes its attempt, possibly beside the new job,
-   * and is not retried. `cancel` no longer sees it.
+   * Replaces the job that has this `id`. If that one is active, it finishes its attempt and is not retried; the new
+   * job starts only afterwards.
    */
   readonly replace?: boolean | undefined;
   /**

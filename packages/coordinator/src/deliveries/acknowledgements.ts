@@ -21,6 +21,8 @@ export interface Acknowledgement {
   readonly endsIsolation?: boolean;
   /** Why the records failed. Only job queues keep it. */
   readonly failure?: string;
+  /** The attempt that has failed, so that a repeated report does not fail the next one. Only job queues read it. */
+  readonly attempt?: number;
 }
 
 /** Consecutive records with the same acknowledgement type. */

@@ -31,6 +31,8 @@ export const shareAcknowledge = {
                 acknowledgeTypes: { type: 'array', versions: '0+', items: 'int8' },
                 /** A StreamBus extension for queues: why the jobs failed, as JSON with `name`, `message` and `stack`. */
                 failure: { type: 'string', versions: '0+', tag: 10_010, tagged: '0+', default: '' },
+                /** A StreamBus extension for queues: the attempt that has failed. Any other attempt is left alone. */
+                attempt: { type: 'int16', versions: '0+', tag: 10_011, tagged: '0+', default: 0 },
                 /**
                  * A StreamBus extension: how long released records wait until they are available. Other brokers ignore
                  * it.

@@ -40,6 +40,7 @@ export const shareFetch = {
                 releaseDelayMs: { type: 'int32', versions: '0+', tag: 10_000, tagged: '0+', default: 0 },
                 longReleaseDelayMs: { type: 'int64', versions: '0+', tag: 10_002, tagged: '0+', default: 0 },
                 failure: { type: 'string', versions: '0+', tag: 10_010, tagged: '0+', default: '' },
+                attempt: { type: 'int16', versions: '0+', tag: 10_011, tagged: '0+', default: 0 },
               },
             },
             /**

@@ -113,7 +113,7 @@ export class Dispatcher implements SharedPartition {
     const most = Math.min(limits.maxRecords, this.#room());
     const maxCrashes = Math.max(limits.maxCrashes ?? 0, 0) || crashRule.defaultMax;
     const rows: number[] = [];
-    for (let bytes = 0, row = table.waiting.first; row !== undefined && rows.length < most; row = table.waiting.first) {
+    for (let bytes = 0, row = table.nextWaiting(); row !== undefined && rows.length < most; row = table.nextWaiting()) {
       bytes += table.get(row, 'sizeBytes');
       const isAlone = crashRule.isLastChance(table.get(row, 'crashes'), maxCrashes);
       if (!cache.has(row) || (rows.length > 0 && (isAlone || bytes > maxBytes))) break;
@@ -191,7 +191,7 @@ export class Dispatcher implements SharedPartition {
   }
 
   #next(): number | undefined {
-    const row = this.#table.waiting.first;
+    const row = this.#table.nextWaiting();
     return row !== undefined && this.#room() > 0 ? row : undefined;
   }
 

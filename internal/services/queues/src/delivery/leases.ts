@@ -15,6 +15,8 @@ import { failureOf, readFailure } from './failures.ts';
 
 /** How long a lease outlasts the connection of its worker. The client's `ShareSession` knows this too. */
 const reconnectMs = 5000;
+/** A leader checks its leases every second. After a longer gap than this, its process did not run. */
+const frozenMs = 3000;
 /** The ids of a worker are stored with each lease, up to this length. */
 export const maxIdLength = 200;
 /** Keeps due times within safe integers. */
@@ -47,13 +49,15 @@ export interface LeasesDependencies {
 /**
  * The leases of active jobs, by offset. It turns their results and their expiry into changes of jobs.
  *
- * A lease is stored when it is granted, without its expiry: a new leader gives it the full duration again.
+ * A lease is stored when it is granted, without its expiry: a new leader gives it the full duration again. So does one
+ * that was frozen, because no worker could renew meanwhile.
  */
 export class Leases {
   readonly #dependencies: LeasesDependencies;
   readonly #table: JobTable;
   readonly #leases = new Map<number, Lease>();
   #nextExpiryMs = Number.POSITIVE_INFINITY;
+  #checkedAtMs = Number.POSITIVE_INFINITY;
 
   constructor(dependencies: LeasesDependencies) {
     this.#dependencies = dependencies;
@@ -103,6 +107,8 @@ export class Leases {
         const lease = this.#leases.get(offset);
         const type = types[offset - firstOffset] ?? types[0];
         if (lease?.holder.memberId !== memberId) continue;
+        // A worker repeats a failure whose response it has missed, and may have the next attempt by then.
+        if (source.attempt && source.attempt !== this.#read(lease, 'attempts') + 1) continue;
         if (type === acknowledgeTypes.renew) this.#renew(lease, nowMs, source.isClosing === true);
         else this.#end(offset, this.#outcome(lease, type, source, failure));
       }
@@ -142,6 +148,9 @@ export class Leases {
   }
 
   expire(nowMs: number): void {
+    if (nowMs - this.#checkedAtMs > frozenMs)
+      for (const lease of this.#leases.values()) lease.untilMs = this.#expiryFrom(nowMs);
+    this.#checkedAtMs = nowMs;
     if (nowMs < this.#nextExpiryMs) return;
     this.#nextExpiryMs = Number.POSITIVE_INFINITY;
     for (const [offset, lease] of this.#leases) {
@@ -218,7 +227,7 @@ export class Leases {
     return { type: changeTypes.failed, crashes, timeMs: nowMs, failure: failureOf('WorkerLost', message) };
   }
 
-  /** A job can be replaced while a worker has it. Its changes have no effect then. */
+  /** DeleteRecords can remove a job while a worker has it. Its changes have no effect then. */
   #read({ row }: Lease, column: 'attempts' | 'maxAttempts' | 'crashes'): number {
     return this.#table.rows.stateOf(row) === rowStates.gone ? 0 : this.#table.get(row, column);
   }

@@ -57,6 +57,8 @@ export class QueueState {
   #isInBatch = false;
   /** The checkpoint at which the replay begins to decide conflicts. */
   #resumeFrom: Pick<Checkpoint, 'appliedOffset' | 'duplicates' | 'replaced'> | undefined;
+  /** The leases that the last checkpoint grants, until it is replayed. Its leader knew them before it wrote it. */
+  #comingLeases: readonly Change[];
   #drops: Drop[] = [];
   readonly #recentDuplicates = new Set<number>();
   /** The rows of open transactions, by producer id. */
@@ -69,6 +71,7 @@ export class QueueState {
     this.#floorOffset = this.#appliedOffset;
     this.#checkpointOffset = this.#appliedOffset;
     this.#resumeFrom = last ?? { appliedOffset: 0, duplicates: [], replaced: [] };
+    this.#comingLeases = last?.changes.filter(({ type }) => type === changeTypes.started) ?? [];
   }
 
   /** The offset of the next batch to apply. */
@@ -206,7 +209,8 @@ export class QueueState {
   #admit(row: number, causeOffset: number, nowMs: number): void {
     const { table } = this;
     const id = table.idOf(row);
-    const holders = id.length === 0 || this.#resumeFrom !== undefined ? [] : table.unfinishedWith(id);
+    const all = id.length === 0 || this.#resumeFrom !== undefined ? [] : table.unfinishedWith(id);
+    const holders = all.length === 0 ? all : all.filter((each) => !table.isReplaced(each));
     if (holders.length > 0 && !table.has(row, rowFlags.replaces)) {
       this.#drop(row, causeOffset, true);
       return;
@@ -219,7 +223,18 @@ export class QueueState {
     const offset = this.table.offsetOf(row);
     this.#drops.push({ causeOffset, offset, isDuplicate });
     if (isDuplicate) this.rememberDuplicate(offset);
-    this.table.remove(row);
+    this.#removeUnlessLeased(row);
+  }
+
+  /** A replaced job stays active until its lease ends, so that its successor does not run beside it. */
+  #removeUnlessLeased(row: number): void {
+    const { table } = this;
+    const at = table.offsetOf(row);
+    const isLeased =
+      table.rows.stateOf(row) === rowStates.active ||
+      this.#comingLeases.some(({ offset, count }) => at >= offset && at < offset + count);
+    if (isLeased) table.keepReplaced(row);
+    else table.remove(row);
   }
 
   rememberDuplicate(offset: number): void {
@@ -233,7 +248,7 @@ export class QueueState {
     for (const offset of duplicates) this.rememberDuplicate(offset);
     for (const offset of [...duplicates, ...replaced]) {
       const row = this.table.rows.at(offset);
-      if (row !== undefined) this.table.remove(row);
+      if (row !== undefined) this.#removeUnlessLeased(row);
     }
   }
 
@@ -245,7 +260,6 @@ export class QueueState {
   }
 
   *#applyCheckpoint(checkpoint: Checkpoint, batchOffset: number, writtenMs: number): Generator<void, void> {
-    if (this.#resumeFrom !== undefined) this.#applyDrops(checkpoint);
     this.#drops = this.#drops.filter(({ causeOffset }) => causeOffset >= checkpoint.appliedOffset);
     let count = 0;
     for (const change of checkpoint.changes) {
@@ -259,6 +273,8 @@ export class QueueState {
         if (++count % jobsPerStep === 0) yield;
       }
     }
+    if (this.#resumeFrom === undefined) this.#comingLeases = [];
+    else this.#applyDrops(checkpoint);
     this.#floorOffset = Math.max(this.#floorOffset, checkpoint.floorOffset);
     this.#checkpointOffset = batchOffset;
   }
@@ -267,7 +283,7 @@ export class QueueState {
     const { table } = this;
     if (type === changeTypes.started) {
       if (table.rows.stateOf(row) !== rowStates.active) table.setState(row, rowStates.active);
-    } else if (type === changeTypes.finished) table.remove(row);
+    } else if (type === changeTypes.finished || table.isReplaced(row)) table.remove(row);
     else {
       const pending = type === changeTypes.delayed ? rowStates.delayed : rowStates.waiting;
       table.setState(row, type === changeTypes.failed ? rowStates.failed : pending, timeMs < 0 ? undefined : timeMs);

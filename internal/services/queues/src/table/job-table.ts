@@ -37,9 +37,10 @@ export interface NewRow {
  * The unfinished and failed jobs of a partition, without their data.
  *
  * Invariants:
- * 1. A waiting, delayed or failed row is in the heap of its state, unless it is held.
+ * 1. A waiting, delayed or failed row is in the heap of its state, unless it is held or blocked.
  * 2. Once ids are indexed, every waiting, active or delayed row with an id is in `#unfinishedIds`, and `#failedIds` has one
  *    row for each id that has failed. The other failed rows with that id are linked to it through `#earlierFailed`.
+ * 3. A replaced row is active. It is removed when its lease ends.
  */
 export class JobTable {
   readonly rows: JobRows = new JobRows();
@@ -53,6 +54,9 @@ export class JobTable {
   readonly #earlierFailed = new Map<number, number>();
   readonly #laterFailed = new Map<number, number>();
   readonly #movedOrigins = new RowIndex();
+  readonly #replaced = new Set<number>();
+  /** Waiting rows whose id an active row has. */
+  readonly #blocked = new Set<number>();
   readonly #seed: number;
   #indexesIds = false;
   #size = 0;
@@ -147,6 +151,11 @@ export class JobTable {
     if (timeMs !== undefined) page.timeMs[slot] = timeMs;
     this.#heaps[state]?.add(row, page.timeMs[slot] ?? 0);
     if (this.#indexesIds) this.#reindex(row, this.#indexFor(before), this.#indexFor(state));
+    if (this.#blocked.size === 0) return;
+    this.#blocked.delete(row);
+    if (before !== rowStates.active) return;
+    for (const other of this.unfinishedWith(this.idOf(row)))
+      if (this.#blocked.has(other) && !this.has(other, rowFlags.held)) this.setState(other, rowStates.waiting);
   }
 
   remove(row: number): void {
@@ -155,7 +164,31 @@ export class JobTable {
     this.#bytes -= this.get(row, 'sizeBytes');
     const origin = this.originOf(row);
     if (origin !== this.offsetOf(row)) this.#movedOrigins.remove(hashNumber(origin, this.#seed), row);
+    this.#replaced.delete(row);
     this.rows.remove(row);
+  }
+
+  /** Keeps a leased row whose job was replaced. */
+  keepReplaced(row: number): void {
+    if (this.rows.stateOf(row) !== rowStates.active) this.setState(row, rowStates.active);
+    this.#replaced.add(row);
+  }
+
+  isReplaced(row: number): boolean {
+    return this.#replaced.has(row);
+  }
+
+  /** Returns the first waiting row whose id no active row has. Those before it leave the heap until that changes. */
+  nextWaiting(): number | undefined {
+    for (;;) {
+      const row = this.waiting.first;
+      if (row === undefined) return undefined;
+      const id = this.idOf(row);
+      const twins = id.length === 0 ? [] : this.unfinishedWith(id);
+      if (!twins.some((other) => this.rows.stateOf(other) === rowStates.active)) return row;
+      this.waiting.remove(row);
+      this.#blocked.add(row);
+    }
   }
 
   /** Keeps workers, timers and other requests away from a row until its next change of state. */
@@ -182,9 +215,10 @@ export class JobTable {
     this.#indexesIds = true;
   }
 
-  /** The waiting, active and delayed rows with an id. There are several only if a retry and an add have raced. */
+  /** The waiting, active and delayed rows with an id. A replaced one is last; otherwise there are several only if a retry and an add have raced. */
   unfinishedWith(id: Uint8Array): readonly number[] {
-    return this.#find(this.#unfinishedIds, id);
+    const rows = this.#find(this.#unfinishedIds, id);
+    return rows.length < 2 ? rows : rows.toSorted((one, other) => +this.isReplaced(one) - +this.isReplaced(other));
   }
 
   /** The row with an id that failed last. */

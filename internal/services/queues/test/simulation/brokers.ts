@@ -126,6 +126,7 @@ export class Brokers {
   }
 
   async #serve({ handlers }: Broker, peer: Peer, frame: Uint8Array, hurry: AbortSignal): Promise<void> {
+    await new Promise<void>((resolve) => this.#world.whenRunning(resolve));
     const { apiKey, apiVersion, correlationId, bodyStart } = decodeRequestHeader(frame);
     const api = apiByKey(apiKey) as Api;
     const context = {

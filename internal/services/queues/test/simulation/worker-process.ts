@@ -8,7 +8,10 @@ export const ways = ['queue.work', 'work', 'ShareConsumer'] as const;
 export type Way = (typeof ways)[number];
 
 /** @param context - reading its `signal` tells the client that the handler may stop early */
-export type Handle = (offset: number, context: { readonly signal: AbortSignal }) => Promise<void>;
+export type Handle = (
+  offset: number,
+  context: { readonly signal: AbortSignal; readonly attempt?: number },
+) => Promise<void>;
 
 /** A process with a worker of the real client. It can be frozen, cut off, slowed down and killed. */
 export class WorkerProcess {

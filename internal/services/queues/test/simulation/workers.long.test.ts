@@ -25,6 +25,8 @@ class Run {
   obeysSignal = false;
   latencyMs = 1;
   durationOf = (_offset: number, _process: WorkerProcess): number => 1000;
+  /** May throw, to fail the attempt. */
+  onEnd = (_offset: number, _attempt: number | undefined): void => {};
   readonly #running = new Map<
     number,
     { readonly process: WorkerProcess; readonly signal: AbortSignal; readonly epoch: number }
@@ -54,6 +56,7 @@ class Run {
       const signal = this.obeysSignal ? context.signal : undefined;
       this.#checkStart(offset, process, signal);
       await delay(process.clock, this.durationOf(offset, process), signal).catch(() => {});
+      this.onEnd(offset, context.attempt);
       if (this.#running.get(offset)?.signal === signal) this.#running.delete(offset);
       if (!signal?.aborted) this.done.add(offset);
     });
@@ -127,6 +130,10 @@ const unplanned: Record<string, Fault> = {
   },
   async 'the disk hangs'({ world }, _, durationMs) {
     world.hangDisk(durationMs);
+    await world.clock.advance(durationMs);
+  },
+  async 'the broker freezes'({ world }, _, durationMs) {
+    world.freeze(durationMs);
     await world.clock.advance(durationMs);
   },
 };
@@ -260,4 +267,30 @@ it.each(ways)('%s keeps a lease for exactly its duration if renewals are off, al
   run.spawn();
   await run.advanceUntil(() => run.starts === 3, 1.5 * lockMs);
   expect([run.starts, run.violations]).toEqual([3, []]);
+});
+
+const queueCases = seeds.map((seed) => {
+  const [name, fault] = faults[seed % faults.length] as [string, Fault];
+  return [name, seed, fault] as const;
+});
+
+it.each(queueCases)('every attempt of a failing job runs when %s (TEST_SEED=%i)', async (_, seed, fault) => {
+  await using world = await open(seed);
+  const { clock, random } = world;
+  const run = new Run(world, 'queue.work', 20);
+  run.latencyMs = [1, 200, 1000][random.below(3)] as number;
+  run.durationOf = () => random.below(1000);
+  const attempts = new Set<string>();
+  run.onEnd = (offset, attempt) => {
+    attempts.add(`${offset} ${attempt}`);
+    throw new Error('down');
+  };
+  await run.add(10);
+  const victim = run.spawn();
+  await run.advanceUntil(() => attempts.size > 0, 30_000);
+  await clock.advance(random.below(1000));
+  await fault(run, victim, 1000 + random.below(40_000));
+  await run.advanceUntil(() => world.figures()[0]?.counts.failed === 10, 300_000);
+  expect([attempts.size, run.violations]).toEqual([10 * 5, []]);
+  for (const process of run.processes) process.kill();
 });

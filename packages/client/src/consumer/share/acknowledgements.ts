@@ -16,6 +16,8 @@ export interface ReleaseOptions {
   readonly endsIsolation?: boolean;
   /** For a queue: the error of the job, as JSON. Default: none. */
   readonly failure?: string;
+  /** For a queue: the attempt that has failed. Default: the current one. */
+  readonly attempt?: number;
 }
 
 /** An acknowledgement of consecutive offsets, both inclusive. */
@@ -61,12 +63,13 @@ function toBatch({
   releaseDelayMs = 0,
   ...options
 }: Acknowledgement): AcknowledgementBatch {
-  const { isUnused = false, isClosing = false, endsIsolation = false, failure = '' } = options;
+  const { isUnused = false, isClosing = false, endsIsolation = false, failure = '', attempt = 0 } = options;
   const delays = {
     releaseDelayMs: Math.min(releaseDelayMs, maxInt32),
     longReleaseDelayMs: releaseDelayMs > maxInt32 ? releaseDelayMs : 0,
   };
-  return { firstOffset, lastOffset, acknowledgeTypes: [type], ...delays, isUnused, isClosing, endsIsolation, failure };
+  const flags = { isUnused, isClosing, endsIsolation };
+  return { firstOffset, lastOffset, acknowledgeTypes: [type], ...delays, ...flags, failure, attempt };
 }
 
 function isSame(one: Acknowledgement, other: Acknowledgement): boolean {
@@ -76,6 +79,7 @@ function isSame(one: Acknowledgement, other: Acknowledgement): boolean {
     one.isUnused === other.isUnused &&
     one.isClosing === other.isClosing &&
     one.endsIsolation === other.endsIsolation &&
-    one.failure === other.failure
+    one.failure === other.failure &&
+    one.attempt === other.attempt
   );
 }

@@ -57,6 +57,8 @@ export class Delivery implements ShareRecord {
   isRenewing = false;
   /** Whether an acknowledgement other than a renewal is on its way. A delayed release may be settled long before. */
   hasResult = false;
+  /** Whether the result is a failed attempt of a job. */
+  hasFailed = false;
   /** When the record began to wait for a worker, in monotonic milliseconds. */
   storedAtMs = 0;
   /** When a worker took the record, in monotonic milliseconds. */
@@ -182,7 +184,8 @@ export class Delivery implements ShareRecord {
   /** Reports a failed attempt of a job. @param backoffMs - undefined if the job gets no further attempt */
   fail(failure: string, backoffMs: number | undefined): void {
     const type = backoffMs === undefined ? acknowledgeTypes.reject : acknowledgeTypes.release;
-    this.settle(type, { failure, releaseDelayMs: backoffMs ?? 0 });
+    this.hasFailed = true;
+    this.settle(type, { failure, attempt: this.deliveryCount, releaseDelayMs: backoffMs ?? 0 });
   }
 
   /** The first acknowledgement counts. */

@@ -45,7 +45,8 @@ export interface LeaseHost {
  * Invariants:
  * 1. A record is held from its arrival until its result is confirmed or has failed, even if its lease is lost.
  * 2. A lease counts from the sending of the request that got or renewed it, so it ends here before it does on the broker.
- * 3. A record that arrives again while it is held does not start again, unless its handler may have stopped early.
+ * 3. A record that arrives again while it is held does not start again, unless its handler may have stopped early,
+ *    or the broker has counted its failure.
  */
 export class LeasedPartition implements DeliverySource {
   readonly topicId: string;
@@ -106,7 +107,12 @@ export class LeasedPartition implements DeliverySource {
   receive(delivery: Delivery): boolean {
     const { offset } = delivery;
     const known = this.#held.get(offset);
-    if (known?.isSame(delivery) && (known.hasResult || !(known.isSettled || known.mayBeInterrupted))) {
+    const isNextAttempt = this.keepsLeases && known?.hasFailed && known.deliveryCount !== delivery.deliveryCount;
+    if (
+      !isNextAttempt &&
+      known?.isSame(delivery) &&
+      (known.hasResult || !(known.isSettled || known.mayBeInterrupted))
+    ) {
       known.deliveryCount = delivery.deliveryCount;
       known.renew(delivery.leasedAtMs);
       return false;
