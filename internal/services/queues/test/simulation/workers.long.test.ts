@@ -132,6 +132,14 @@ const unplanned: Record<string, Fault> = {
     world.hangDisk(durationMs);
     await world.clock.advance(durationMs);
   },
+  async 'the leader dies during a write, and the next one loads slowly'({ world, brokers }, _, durationMs) {
+    const hangMs = 2000 + (durationMs % 12_000);
+    world.hangDisk(hangMs);
+    await world.clock.advance(world.random.below(1000));
+    brokers.stop(1);
+    brokers.elect(2);
+    await world.clock.advance(hangMs);
+  },
   async 'the broker freezes'({ world }, _, durationMs) {
     world.freeze(durationMs);
     await world.clock.advance(durationMs);
