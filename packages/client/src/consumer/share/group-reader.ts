@@ -199,10 +199,6 @@ export class GroupReader implements RecordTaker {
     this.#isOffering = false;
   }
 
-  onRateLimit(isLimited: boolean): void {
-    this.#options.store.isRateLimited = isLimited;
-  }
-
   onLimit(maxDeliveries: number): void {
     this.#options.reports.maxDeliveries = maxDeliveries;
   }
@@ -237,8 +233,8 @@ export class GroupReader implements RecordTaker {
     this.poke();
   }
 
-  onDeliveries(deliveries: readonly Delivery[]): void {
-    this.#options.store.add(deliveries);
+  onDeliveries(deliveries: readonly Delivery[], isRateLimited: boolean): void {
+    this.#options.store.add(deliveries, isRateLimited);
   }
 
   onRemoved(from: SharedPartition, count: number): void {
@@ -363,10 +359,7 @@ export class GroupReader implements RecordTaker {
     if (this.#isStale) this.refresh();
   }
 
-  /**
-   * Returns the assigned partitions whose topics the metadata has: a broker that has just started may not know them
-   * yet.
-   */
+  /** Returns the assigned partitions whose topics the metadata has. A broker that has just started may lack some. */
   #findPartitions(): readonly LeasedPartition[] {
     const found: LeasedPartition[] = [];
     for (const [topicId, indexes] of this.#assignment) {

@@ -31,7 +31,7 @@ export class RecordStore {
   /** The records that workers have taken. */
   readonly inProgress: Set<Delivery> = new Set();
   /** A rate limit counts a record when it is fetched, so it starts at once or is handed back. */
-  isRateLimited = false;
+  #isRateLimited = false;
   #reserved = 0;
   #postponed = 0;
   #waitTimer: Timer | undefined;
@@ -75,7 +75,9 @@ export class RecordStore {
   }
 
   /** Adds records. Those with the highest delivery count go first, because on Kafka a kill would cost them another. */
-  add(deliveries: readonly Delivery[]): void {
+  add(deliveries: readonly Delivery[], isRateLimited = false): void {
+    // A response without records omits its partitions.
+    if (deliveries.length > 0) this.#isRateLimited = isRateLimited;
     const admitted = this.isSuspended ? handBack(deliveries) : deliveries;
     if (this.#isClosed) return;
     const byCount = (one: Delivery, other: Delivery): number => other.deliveryCount - one.deliveryCount;
@@ -84,7 +86,7 @@ export class RecordStore {
       this.#give(delivery);
       this.#workers.shift()?.(delivery);
     }
-    if (this.isRateLimited) added = handBack(added);
+    if (isRateLimited) added = handBack(added);
     const [urgent] = added;
     if (urgent === undefined) return;
     const nowMs = this.#clock.monotonicMs();
@@ -116,7 +118,7 @@ export class RecordStore {
   reserve(brokers: number, mayPrefetch: boolean): Demand | undefined {
     if (this.isSuspended || this.#postponed >= maxPostponed) return undefined;
     const free = this.#workers.length;
-    const readAhead = mayPrefetch && !this.isRateLimited ? this.#readAhead.size(free + this.inProgress.size) : 0;
+    const readAhead = mayPrefetch && !this.#isRateLimited ? this.#readAhead.size(free + this.inProgress.size) : 0;
     const stored = this.#records.length - this.#first;
     // Waits until the store is half empty, to keep the number of requests low.
     if (stored > readAhead / 2) return undefined;

@@ -17,9 +17,8 @@ export interface RecordTaker {
   onFetched(partitions: Partitions): void;
   /** Called with the group's current limit, by brokers that count only failed attempts. */
   onLimit(maxDeliveries: number): void;
-  /** Called before {@link onDeliveries}, with whether a rate limit has counted the records as started. */
-  onRateLimit(isLimited: boolean): void;
-  onDeliveries(deliveries: readonly Delivery[]): void;
+  /** @param isRateLimited - whether a rate limit has counted the records as started */
+  onDeliveries(deliveries: readonly Delivery[], isRateLimited: boolean): void;
   /** Called when records were deleted before the group processed them. */
   onRemoved(from: LeasedPartition, count: number): void;
   /** Called when a partition cannot be read, possibly because its leader changed. */

@@ -29,7 +29,6 @@ function openSession(clock: Clock, connection: object): readonly Delivery[] {
       onFetched() {},
       onDeliveries: (added) => deliveries.push(...added.filter(({ isLocked }) => isLocked)),
       onLimit() {},
-      onRateLimit() {},
       onRemoved() {},
       onFailure() {},
     },

@@ -372,14 +372,14 @@ export class ShareSession {
     const added = deliveries.filter(
       (each) => each.from.session === this && !connection.isClosed && each.from.receive(each),
     );
-    taker.onDeliveries(added);
+    const isRateLimited = response.responses.some(({ partitions }) => partitions.some((each) => each.isRateLimited));
+    taker.onDeliveries(added, isRateLimited);
     if (isHealthy) taker.onFetched(this.#fetched);
     return added.length > 0;
   }
 
   async #read(from: LeasedPartition, found: PartitionResponse, sentAtMs: number, into: Delivery[]): Promise<void> {
     const { taker, isQueue } = this.#options;
-    taker.onRateLimit(found.isRateLimited);
     await readAcquiredRecords(found.records ?? new Uint8Array(), found.acquiredRecords, this.#options, {
       onRecord: (record, range) => into.push(new Delivery(from, record, range, sentAtMs)),
       onGap: (gap) => from.add({ ...gap, type: acknowledgeTypes.gap }),
