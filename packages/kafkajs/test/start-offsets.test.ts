@@ -5,8 +5,8 @@ import { disconnectLater, payloadsOf, useBroker } from './support/use-broker.ts'
 const clients = useBroker();
 
 /** Runs a consumer without `fromBeginning`, in a group with the name of the topic. */
-async function runAtEnd(topic: string, config: ConsumerRunConfig = {}) {
-  const options = { heartbeatInterval: 20, metadataMaxAge: 20, retry: { initialRetryTime: 1, retries: 0 } };
+async function runAtEnd(topic: string, config: ConsumerRunConfig = {}, metadataMaxAge = 20) {
+  const options = { heartbeatInterval: 20, metadataMaxAge, retry: { initialRetryTime: 1, retries: 0 } };
   const consumer = disconnectLater(clients.kafka().consumer({ groupId: topic, ...options }));
   const commits = payloadsOf(consumer, 'COMMIT_OFFSETS');
   const received: string[] = [];
@@ -61,15 +61,41 @@ it('starts at the end again after stop, if nothing is committed', async () => {
   await expect.poll(() => received).toEqual(['a']);
 });
 
-it('reads an added partition from its beginning', async () => {
+it('reads an added partition from its beginning without any commit', async () => {
   const { name: topic } = await clients.broker.topic();
-  const { received } = await runAtEnd(topic);
+  const { received } = await runAtEnd(topic, { autoCommit: false });
   const always = { groupId: topic, times: Number.POSITIVE_INFINITY };
   const fault = await clients.broker.failRequests('JoinGroup', 'REBALANCE_IN_PROGRESS', always);
   await clients.admin().createPartitions({ topicPartitions: [{ topic, count: 2 }] });
   await (await clients.producer()).send({ topic, messages: [{ partition: 1, value: 'a' }] });
   await fault.clear();
   await expect.poll(() => received).toEqual(['a']);
+});
+
+it('reads a partition that was added while no member ran, and hides the metadata that shows it', async () => {
+  const { name: topic } = await clients.broker.topic();
+  await (await runAtEnd(topic)).consumer.disconnect();
+  const admin = clients.admin();
+  await admin.createPartitions({ topicPartitions: [{ topic, count: 2 }] });
+  await (await clients.producer()).send({ topic, messages: [{ partition: 1, value: 'a' }] });
+  const { received, commits } = await runAtEnd(topic);
+  await expect.poll(() => commits).toHaveLength(1);
+  expect(received).toEqual(['a']);
+  expect((await admin.fetchOffsets({ groupId: topic, topics: [topic] }))[0]?.partitions).toEqual([
+    { partition: 0, offset: '0', metadata: null },
+    { partition: 1, offset: '1', metadata: null },
+  ]);
+});
+
+it('a new member reads an added partition although another member has the old one', async () => {
+  const { name: topic } = await clients.broker.topic();
+  // This member does not notice the partition before the rebalance.
+  const first = await runAtEnd(topic, {}, 3_600_000);
+  await clients.admin().createPartitions({ topicPartitions: [{ topic, count: 3 }] });
+  const messages = [1, 2].map((partition) => ({ partition, value: String(partition) }));
+  await (await clients.producer()).send({ topic, messages });
+  const second = await runAtEnd(topic);
+  await expect.poll(() => [...first.received, ...second.received].sort()).toEqual(['1', '2']);
 });
 
 it('does not replay a partition in which kafkajs has committed nothing', async () => {

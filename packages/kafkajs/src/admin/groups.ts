@@ -4,6 +4,7 @@ import { errorCodes } from '@streambus/kafka';
 import { checkArray, checkNonEmptyArray, checkString } from '../arguments/check.ts';
 import { checkOffset, checkPlace } from '../consumer/check-arguments.ts';
 import { describeGroups } from '../consumer/describe-groups.ts';
+import { readStartMarker } from '../consumer/start-offsets.ts';
 import { convertError, protocolErrorOf } from '../errors/convert-error.ts';
 import { KafkaJSNonRetriableError, KafkaJSProtocolError } from '../errors/errors.ts';
 import { KafkaJSDeleteGroupsError } from '../errors/state-errors.ts';
@@ -61,7 +62,7 @@ export async function fetchOffsets(
       const stored = (byTopic.get(topic) ?? []).map(({ partition, offset, metadata }) => ({
         partition,
         offset: String(offset),
-        metadata: metadata || null,
+        metadata: readStartMarker(metadata) === undefined ? metadata || null : null,
       }));
       return {
         topic,

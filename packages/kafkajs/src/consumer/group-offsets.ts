@@ -13,6 +13,7 @@ import { consumerEvents } from '../types/event-names.ts';
 import type { TopicOffsets } from '../types/topics.ts';
 import type { AssignedPartition } from './assigned-partition.ts';
 import type { GroupMembership, MembershipDependencies } from './group-membership.ts';
+import type { StartOffsets } from './start-offsets.ts';
 
 export interface OffsetToCommit {
   readonly partition: number;
@@ -22,7 +23,10 @@ export interface OffsetToCommit {
 
 export type TopicCommits = readonly { readonly topic: string; readonly partitions: readonly OffsetToCommit[] }[];
 
-type OffsetsDependencies = MembershipDependencies & { readonly config: ConsumerRunConfig };
+type OffsetsDependencies = MembershipDependencies & {
+  readonly config: ConsumerRunConfig;
+  readonly starts: StartOffsets;
+};
 
 /** How long commits may keep failing before a stopping consumer gives up. It covers a coordinator failover. */
 const stopGraceMs = 5000;
@@ -48,20 +52,35 @@ export class GroupOffsets {
   /** Fetches the group's committed offsets into the partitions. @throws ClientError */
   async load(partitions: readonly AssignedPartition[]): Promise<void> {
     if (partitions.length === 0) return;
-    const query = { group: this.#membership.identity.groupId, partitions };
     // Wait for open transactions that may still commit an offset (KIP-447).
-    const committed = await withRetries(this.#link, `read the offsets of the group ${query.group}`, (transport) =>
-      fetchGroupOffsets(transport, query, { requireStable: true }),
-    );
-    const found = new Map(committed.map((one) => [partitionName(one), one.offset]));
+    const found = await this.#fetch(partitions, true);
     for (const partition of partitions) partition.committed = found.get(partition.name);
+    const unknown = partitions.filter(({ committed, fromBeginning }) => committed === undefined && !fromBeginning);
+    const siblings = [...new Set(unknown.map(({ topic }) => topic))].flatMap((topic) =>
+      this.#link.view.partitionsOf(topic),
+    );
+    // Their metadata tells whether the partitions without an offset were added after the group's start.
+    if (siblings.length > 0) await this.#fetch(siblings, false);
+  }
+
+  /** @returns the committed offsets by partition name */
+  async #fetch(
+    partitions: readonly { readonly topic: string; readonly partition: number }[],
+    requireStable: boolean,
+  ): Promise<Map<string, number>> {
+    const query = { group: this.#membership.identity.groupId, partitions };
+    const committed = await withRetries(this.#link, `read the offsets of the group ${query.group}`, (transport) =>
+      fetchGroupOffsets(transport, query, { requireStable }),
+    );
+    for (const { topic, metadata } of committed) this.#parts.starts.noteCommitted(topic, metadata);
+    return new Map(committed.map((one) => [partitionName(one), one.offset]));
   }
 
   /** Commits start offsets. Nothing was processed, so there is no `COMMIT_OFFSETS` event. @throws ClientError */
   async commitStarts(partitions: readonly AssignedPartition[]): Promise<void> {
     const topics = uncommittedOffsets(partitions);
     if (topics.length === 0) return;
-    await this.#send(partitions, topics);
+    await this.#send(partitions, topics, true);
     this.note(partitions, topics);
   }
 
@@ -86,7 +105,7 @@ export class GroupOffsets {
     const topics = requested ?? uncommittedOffsets(partitions);
     if (topics.length > 0) {
       const positions = new Map(partitions.map((one) => [one, one.position]));
-      const deleted = await this.#send(partitions, topics);
+      const deleted = await this.#send(partitions, topics, requested === undefined);
       if (requested !== undefined && deleted.size > 0) {
         const what = `cannot commit offsets of ${[...deleted].join(', ')}, which was deleted after it was read`;
         throw protocolError(what, errorCodes.UNKNOWN_TOPIC_OR_PARTITION);
@@ -120,17 +139,20 @@ export class GroupOffsets {
    * @returns the topics whose offsets were not committed, because they were deleted after they were read
    * @throws ClientError if an offset was rejected; the others may still be committed
    */
-  async #send(assigned: readonly AssignedPartition[], topics: TopicCommits): Promise<ReadonlySet<string>> {
+  async #send(
+    assigned: readonly AssignedPartition[],
+    topics: TopicCommits,
+    isAutomatic: boolean,
+  ): Promise<ReadonlySet<string>> {
     const { groupId: group, ...member } = this.#membership.identity;
-    const topicIds = new Map(assigned.map(({ name, topicId }) => [name, topicId]));
+    const byName = new Map(assigned.map((one) => [one.name, one]));
     const offsets = topics.flatMap(({ topic, partitions }) =>
-      partitions.map(({ partition, offset, metadata }) => ({
-        topic,
-        partition: Number(partition),
-        offset: Number(offset),
-        metadata,
-        topicId: topicIds.get(partitionName({ topic, partition: Number(partition) })),
-      })),
+      partitions.map(({ partition, offset, metadata }) => {
+        const place = { topic, partition: Number(partition) };
+        const own = byName.get(partitionName(place));
+        const stored = isAutomatic && own !== undefined ? this.#parts.starts.markerOf(own) : metadata;
+        return { ...place, offset: Number(offset), metadata: stored, topicId: own?.topicId };
+      }),
     );
     return this.#retryCommit(`commit offsets of the group ${group}`, async (transport) => {
       const deleted = new Set(offsets.filter(({ topic, topicId }) => isOutdated(this.#link.view, topic, topicId)));
