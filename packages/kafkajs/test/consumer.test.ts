@@ -84,6 +84,18 @@ it('assigns a new partition of a topic that the group leader does not read', asy
   await expect.poll(follower.received).toContain('f');
 });
 
+it('lists the assigned topics in the order of the subscription', async () => {
+  const topics = [(await clients.broker.topic()).name, (await clients.broker.topic()).name].sort().reverse();
+  const consumer = disconnectLater(clients.kafka().consumer({ groupId: 'ordered' }));
+  let assigned: string[] = [];
+  consumer.on(consumer.events.GROUP_JOIN, ({ payload }) => {
+    assigned = Object.keys(payload.memberAssignment);
+  });
+  await consumer.subscribe({ topics });
+  await consumer.run({ eachMessage: async () => {} });
+  expect(assigned).toEqual(topics);
+});
+
 it('connects with an unlimited maxRetryTime', async () => {
   const { consumer, eachMessage, received } = await setUp({ retry: { maxRetryTime: Infinity } });
   await consumer.run({ eachMessage });

@@ -22,7 +22,9 @@ const roundRobin: PartitionAssigner = ({ cluster }) => ({
     );
     return [...assigned.keys()].sort().map((memberId) => {
       const own = byTopic(assigned.get(memberId) ?? [], ({ partition }) => partition);
-      const assignment = Object.fromEntries(own.map((topic) => [topic.name, topic.partitions]));
+      // As in kafkajs, `GROUP_JOIN` lists the topics in the order of the subscription.
+      const ordered = own.toSorted((a, b) => topics.indexOf(a.name) - topics.indexOf(b.name));
+      const assignment = Object.fromEntries(ordered.map((topic) => [topic.name, topic.partitions]));
       return {
         memberId,
         memberAssignment: MemberAssignment.encode({ version, assignment, userData: Buffer.alloc(0) }),
