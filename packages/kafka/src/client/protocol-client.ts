@@ -118,8 +118,8 @@ class Client implements ProtocolClient {
     this.#calls.set(this.#lastCorrelationId, response);
     const timer = this.#startTimer(api, timeoutMs);
     this.#connection.write(chunks);
-    if (this.#options.onCall !== undefined) this.#observe(api, version, response.promise);
     try {
+      if (this.#options.onCall !== undefined) this.#observe(api, version, response.promise);
       const frame = await response.promise;
       return decodeResponse(api, version, frame, decodeResponseHeader(api, version, frame).bodyStart);
     } finally {
@@ -146,11 +146,10 @@ class Client implements ProtocolClient {
   }
 
   #observe(api: Api, version: number, response: Promise<Uint8Array>): void {
-    const onEnd = callSafely('onCall', () =>
-      checkResult('onCall', this.#options.onCall?.(api, version, this.#lastCorrelationId), is.function),
-    );
+    let onEnd: ((outcome: number | Error) => void) | undefined;
     const end = (outcome: number | Error): void => callSafely('onCall', () => onEnd?.(outcome));
     response.then(({ length }) => end(length), end);
+    onEnd = checkResult('onCall', this.#options.onCall?.(api, version, this.#lastCorrelationId), is.function);
   }
 
   #startTimer(api: Api, timeoutMs: number | undefined): Timer | undefined {
