@@ -1,3 +1,4 @@
+import { errorCodes, zeroUuid } from '@streambus/kafka';
 import { type SocketAddress, silentLogger } from '@streambus/runtime';
 import { createManualClock, createMemoryNetwork, createSeededRandom } from '@streambus/runtime/testing';
 import { expect, it, onTestFinished } from 'vitest';
@@ -12,7 +13,11 @@ async function start() {
   const clock = createManualClock();
   const network = createMemoryNetwork({ clock });
   const brokers = [0, 1, 2].map((nodeId) => ({ nodeId, host: '127.0.0.1', port: 9092 + nodeId, rack: null }));
-  const state = { ids: [oldId, oldId, oldId] as (string | undefined)[], next: undefined as string | undefined };
+  const state = {
+    ids: [oldId, oldId, oldId] as (string | undefined)[],
+    next: undefined as string | undefined,
+    count: 1,
+  };
   const partition = { errorCode: 0, partitionIndex: 0, leaderId: 0, leaderEpoch: 0, replicaNodes: [0], isrNodes: [0] };
   for (const { nodeId, port } of brokers) {
     const broker = new FakeCluster('orders', 1);
@@ -20,7 +25,12 @@ async function start() {
       const topicId = state.next ?? state.ids[nodeId];
       state.next = undefined;
       if (topicId === undefined) return 'drop';
-      return { brokers, controllerId: 0, topics: [{ errorCode: 0, name: 'orders', topicId, partitions: [partition] }] };
+      const partitions = Array.from({ length: state.count }, (_, partitionIndex) => ({ ...partition, partitionIndex }));
+      const topic =
+        topicId === zeroUuid
+          ? { errorCode: errorCodes.UNKNOWN_TOPIC_OR_PARTITION, partitions: [] }
+          : { errorCode: 0, partitions };
+      return { brokers, controllerId: 0, topics: [{ ...topic, name: 'orders', topicId }] };
     });
     await broker.listen(network, port);
   }
@@ -37,7 +47,7 @@ async function start() {
     await clock.until(link.follow(['orders'], false));
     return link.view.topic('orders')?.id;
   };
-  return { clock, link, refresh };
+  return { clock, link, state, refresh };
 }
 
 it('does not return to the old id of a recreated topic because one broker lags', async () => {
@@ -58,6 +68,39 @@ it('returns to an earlier id that the brokers agree on', async () => {
   const { refresh } = await start();
   for (const id of [oldId, newId, oldId]) expect(await refresh(id, [id, id, undefined])).toBe(id);
 });
+
+it('lowers the partition count of a topic only when it is recreated', async () => {
+  const { link, state, refresh } = await start();
+  const counts = [];
+  for (const [id, count] of [
+    [oldId, 3],
+    [oldId, 2],
+    [newId, 2],
+  ] as const) {
+    state.count = count;
+    await refresh(id, [id, id, id]);
+    counts.push(link.view.partitionsOf('orders').length);
+  }
+  expect(counts).toEqual([3, 3, 2]);
+});
+
+it.each([
+  { deleted: 'all brokers', ids: [zeroUuid, zeroUuid, zeroUuid], isUsed: false, isKept: false },
+  { deleted: 'all brokers', ids: [zeroUuid, zeroUuid, zeroUuid], isUsed: true, isKept: true },
+  { deleted: 'one broker', ids: [zeroUuid, oldId, oldId], isUsed: false, isKept: true },
+])(
+  'a topic that $deleted have missed for a minute, in use: $isUsed, stays cached: $isKept',
+  async ({ ids, isUsed, isKept }) => {
+    const { clock, link, state, refresh } = await start();
+    await refresh(oldId, [oldId, oldId, oldId]);
+    await refresh(zeroUuid, ids);
+    await clock.advance(60_000);
+    state.next = zeroUuid;
+    await clock.until(link.refresh(isUsed ? ['orders'] : []));
+    await clock.advance(2000);
+    expect(link.view.topic('orders') !== undefined).toBe(isKept);
+  },
+);
 
 it.each(['is opening', 'waits for metadata'])('releases a reserved connection that %s', async (stage) => {
   const { clock, link, refresh } = await start();

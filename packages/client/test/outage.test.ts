@@ -110,3 +110,39 @@ it('does not believe one broker alone that a topic is missing', async () => {
   await clock.until(cluster.send('orders', { value: 'found' }));
   expect(other.partitions[0]).toEqual(['found']);
 });
+
+it('rejects at timeoutMs while a request to a silent broker is in flight', async () => {
+  const { clock, broker, cluster, send } = await startFake({ timeoutMs: 1000 });
+  await clock.until(send(0, 1));
+  broker.hang();
+  const errors: unknown[] = [];
+  for (const call of [cluster.send('other', { value: 'a' }), cluster.admin.growTopic('orders', 2)])
+    call.catch((thrown: unknown) => errors.push(thrown));
+  await clock.advance(1001);
+  expect(errors).toHaveLength(2);
+  for (const outcome of ['rejected', 'unknown'])
+    expect(errors).toContainEqual(expect.objectContaining({ code: 'CLIENT_TIMEOUT', outcome }));
+});
+
+it('counts the lookup of a topic toward the timeout of its record', async () => {
+  const { clock, broker, send } = await startFake({ timeoutMs: 5000 });
+  broker.override(apis.metadata, () => (clock.monotonicMs() < dueMs - 2000 ? 'drop' : undefined));
+  broker.override(apis.produce, () => 'drop');
+  const dueMs = clock.monotonicMs() + 5000;
+  let error: unknown;
+  send(0, 1).catch((thrown) => {
+    error = thrown;
+  });
+  await clock.advance(5100);
+  expect(error).toMatchObject({ code: 'CLIENT_TIMEOUT', message: expect.stringContaining('a record for orders-0') });
+});
+
+it('does not report a commit as aborted if the timeout passes while it is in flight', async () => {
+  const { clock, broker, cluster } = await startFake({ timeoutMs: 1000 });
+  broker.override(apis.endTxn, () => void broker.hang());
+  const committed = cluster.transaction('shop', (transaction) => transaction.send('orders', { value: 'a' }));
+  await expect(clock.until(committed)).rejects.toMatchObject({
+    outcome: 'unknown',
+    message: expect.stringContaining('may have been committed'),
+  });
+});

@@ -1,5 +1,6 @@
 import { fallbackTo } from '@streambus/runtime';
 import type { ClusterLink, Target } from '../cluster/cluster-link.ts';
+import { ClientError } from '../support/errors/client-error.ts';
 import type { AdminTransport } from './operations/transport.ts';
 
 /**
@@ -16,13 +17,16 @@ export function withRetries<T>(
 ): Promise<T> {
   const used: Target[] = [];
   let mayBeApplied = false;
+  let isOver = false;
   const transport: AdminTransport = {
     call(target, api, request, limits) {
+      // An attempt that has outlasted the timeout must not take its next step.
+      if (isOver) return Promise.reject(new ClientError('CLIENT_TIMEOUT', `cannot ${what} after its timeout`));
       used.push(target);
       return link.call(target, api, request, limits);
     },
   };
-  return link.retry(what, () => attempt(transport, mayBeApplied), {
+  const result = link.retry(what, () => attempt(transport, mayBeApplied), {
     onRetry({ outcome }) {
       mayBeApplied ||= outcome === 'unknown';
       let needsMetadata = false;
@@ -33,5 +37,8 @@ export function withRetries<T>(
       }
       if (needsMetadata) link.refresh().catch(fallbackTo(undefined));
     },
+  });
+  return result.finally(() => {
+    isOver = true;
   });
 }

@@ -80,6 +80,7 @@ export class ClusterLink {
       (response) => {
         this.view.apply(response);
         this.#loadedMs = ports.clock.monotonicMs();
+        for (const name of this.#metadata.takeUnused(response, this.#loadedMs)) void this.#forgetIfMissing(name);
       },
       (topic) => settings.autoCreateTopics && !this.topicCreator?.has(topic),
     );
@@ -167,8 +168,7 @@ export class ClusterLink {
     if (this.isClosed) throw closedError();
     for (const topic of needed) this.#metadata.need(topic);
     await this.#metadata.refresh();
-    for (const topic of needed)
-      if (this.view.errorOf(topic) === errorCodes.UNKNOWN_TOPIC_OR_PARTITION) this.topicCreator?.create(topic);
+    for (const topic of needed) if (this.view.isMissing(topic)) this.topicCreator?.create(topic);
   }
 
   /**
@@ -184,7 +184,9 @@ export class ClusterLink {
     const { timeoutMs = overallMs } = options;
     const firstMs = Number.isFinite(overallMs) ? Math.min(timeoutMs, connectTimeoutMs) : timeoutMs;
     // The deadline is extended if a broker responds to any other request meanwhile.
-    return retryUntilDeadline(what, this.ports, () => (this.#hasContact ? timeoutMs : firstMs), options, attempt);
+    const retryMs = (): number => (this.#hasContact ? timeoutMs : firstMs);
+    // A shorter internal timeout must not end an attempt, or none would succeed on a slow link.
+    return retryUntilDeadline(what, this.ports, retryMs, Math.max(timeoutMs, overallMs), options, attempt);
   }
 
   /**
@@ -212,7 +214,8 @@ export class ClusterLink {
     { mayCreate = false, partition = 0, newTopicMs = defaultNewTopicMs, ...options }: TopicOptions = {},
   ): Promise<TopicView> {
     this.#metadata.want(name, mayCreate);
-    const known = this.view.topic(name);
+    const existing = (): TopicView | undefined => (this.view.isMissing(name) ? undefined : this.view.topic(name));
+    const known = existing();
     if (known?.partitions[partition] !== undefined) {
       this.keepFresh();
       return known;
@@ -222,17 +225,17 @@ export class ClusterLink {
     let missingSinceMs: number | undefined;
     const load = async (): Promise<TopicView> => {
       await this.refresh(mayCreate ? [name] : []);
-      const topic = this.view.topic(name);
+      const topic = existing();
       if (topic?.partitions[partition] !== undefined) return topic;
       const error = protocolError(`cannot ${what}`, this.view.errorOf(name) || errorCodes.UNKNOWN_TOPIC_OR_PARTITION);
       if (error.code !== 'CLIENT_TOPIC_MISSING') throw error;
       missingSinceMs ??= clock.monotonicMs();
       if (clock.monotonicMs() - missingSinceMs < newTopicMs) throw error;
       const isMissing = await this.isMissing(name, partition);
-      const late = this.view.topic(name);
+      const late = existing();
       if (late?.partitions[partition] !== undefined) return late;
       if (!isMissing) throw error;
-      if (topic === undefined) this.#metadata.drop(name);
+      if (this.view.topic(name) === undefined) this.#metadata.drop(name);
       throw new ClientError('CLIENT_TOPIC_MISSING', describeMissing(name, partition, topic), { cause: error });
     };
     return this.retry(what, load, { ...options, newTopicMs: Number.POSITIVE_INFINITY });
@@ -274,6 +277,11 @@ export class ClusterLink {
       reportIfProgrammingError(thrown);
       this.ports.logger.debug({ err: thrown }, 'cannot refresh the metadata');
     });
+  }
+
+  async #forgetIfMissing(name: string): Promise<void> {
+    const isMissing = await this.isMissing(name, 0);
+    if (isMissing && this.#metadata.isUnused(name)) this.forgetTopic(name);
   }
 
   async #addressOf(broker: number): Promise<SocketAddress> {

@@ -94,6 +94,11 @@ export class ClusterView {
     return this.#errors.get(name) ?? 0;
   }
 
+  /** Whether the last response said that a topic does not exist. Its partitions are kept, because a broker may lag. */
+  isMissing(name: string): boolean {
+    return this.#errors.get(name) === errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
+  }
+
   /** The leader of a partition and its epoch; undefined while there is no known leader. */
   leaderOf(topic: string, partition: number): { readonly id: number; readonly epoch: number } | undefined {
     const view = this.#topics.get(topic)?.partitions[partition];
@@ -151,6 +156,8 @@ export class ClusterView {
     const views = partitions
       .map((partition) => newer(partition, isSame ? known.partitions[partition.partitionIndex] : undefined))
       .sort((one, other) => one.index - other.index);
+    // A topic never shrinks, so a response with fewer partitions is stale.
+    if (isSame && id !== undefined) views.push(...known.partitions.slice((views.at(-1)?.index ?? -1) + 1));
     if (known?.id !== undefined && !isSame) {
       this.#names.delete(known.id);
       this.#previousIds.set(name, known.id);

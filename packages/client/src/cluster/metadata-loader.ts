@@ -1,4 +1,7 @@
-import type { MetadataRequestInput, MetadataResponse } from '@streambus/kafka';
+import { errorCodes, type MetadataRequestInput, type MetadataResponse } from '@streambus/kafka';
+
+/** Readers and senders of a missing topic ask for it far more often. */
+const unusedAfterMs = 60_000;
 
 /**
  * Requests the metadata of the topics in use. Callers that arrive while a request is in flight share the next request,
@@ -12,6 +15,8 @@ export class MetadataLoader {
   readonly #mayCreate: (topic: string) => boolean;
   /** Topics that have existed. A refresh must not recreate one that was deleted, unless it is needed again. */
   readonly #found = new Set<string>();
+  /** Since when each topic has been missing without a caller asking for it. */
+  readonly #unusedSince = new Map<string, number>();
   #running: Promise<void> | undefined;
   #next: Promise<void> | undefined;
 
@@ -27,10 +32,12 @@ export class MetadataLoader {
 
   want(topic: string, mayCreate: boolean): void {
     this.#wanted.set(topic, mayCreate || this.#wanted.get(topic) === true);
+    this.#unusedSince.delete(topic);
   }
 
   /** Lets a broker auto-create a deleted topic again, if {@link want} has allowed that. */
   need(topic: string): void {
+    this.#unusedSince.delete(topic);
     this.#found.delete(topic);
   }
 
@@ -38,6 +45,26 @@ export class MetadataLoader {
   drop(topic: string): void {
     this.#wanted.delete(topic);
     this.#found.delete(topic);
+    this.#unusedSince.delete(topic);
+  }
+
+  /** Returns the topics that have been missing and unused for a minute, and starts their next minute. */
+  takeUnused({ topics }: MetadataResponse, nowMs: number): string[] {
+    const unused: string[] = [];
+    for (const { name, errorCode } of topics) {
+      if (name === null) continue;
+      const sinceMs = this.#unusedSince.get(name) ?? nowMs;
+      const isDue = nowMs - sinceMs >= unusedAfterMs;
+      if (errorCode !== errorCodes.UNKNOWN_TOPIC_OR_PARTITION) this.#unusedSince.delete(name);
+      else this.#unusedSince.set(name, isDue ? nowMs : sinceMs);
+      if (isDue && this.isUnused(name)) unused.push(name);
+    }
+    return unused;
+  }
+
+  /** Whether a topic was missing in the last response, and no caller has asked for it since. */
+  isUnused(topic: string): boolean {
+    return this.#unusedSince.has(topic);
   }
 
   /** Resolves after a request that was sent later than this call. @throws ClientError */

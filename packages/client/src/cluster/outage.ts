@@ -21,11 +21,16 @@ export class Outage {
   error: Error | undefined;
   readonly #ports: { readonly clock: Clock; readonly logger: Logger };
   readonly #what: string;
+  readonly #ongoing: Set<Outage> | undefined;
   #sinceMs = 0;
   #isLogged = false;
 
-  /** @param what - completes "cannot", such as `fetch records` */
-  constructor(ports: { readonly clock: Clock; readonly logger: Logger }, what: string) {
+  /**
+   * @param what - completes "cannot", such as `fetch records`
+   * @param ongoing - contains this outage while it lasts, for the status of a consumer
+   */
+  constructor(ports: { readonly clock: Clock; readonly logger: Logger }, what: string, ongoing?: Set<Outage>) {
+    this.#ongoing = ongoing;
     this.#ports = ports;
     this.#what = what;
   }
@@ -34,21 +39,33 @@ export class Outage {
     const { error } = this;
     if (error === undefined) return undefined;
     const durationMs = Math.round(this.#ports.clock.monotonicMs() - this.#sinceMs);
-    return { type: 'cluster', message: `cannot ${this.#what}: ${messageOf(error)}`, durationMs, error };
+    const [prefix, reason] = [`cannot ${this.#what}: `, messageOf(error)];
+    return { type: 'cluster', message: reason.startsWith(prefix) ? reason : prefix + reason, durationMs, error };
   }
 
   /** @param error - undefined after a success */
   note(error: Error | undefined): void {
     const { clock, logger } = this.#ports;
     if (error === undefined && this.#isLogged) logger.info({}, `can ${this.#what} again`);
+    if (error === undefined) {
+      this.end();
+      return;
+    }
     // An outage that begins with a timeout has lasted since the broker fell silent.
     const silentMs = error instanceof ConnectionError ? error.silentMs : 0;
-    if (error !== undefined && this.error === undefined) this.#sinceMs = clock.monotonicMs() - silentMs;
+    if (this.error === undefined) this.#sinceMs = clock.monotonicMs() - silentMs;
     this.error = error;
-    this.#isLogged &&= error !== undefined;
+    this.#ongoing?.add(this);
     const problem = this.#isLogged ? undefined : this.problem;
     if (problem === undefined || problem.durationMs < warnAfterMs) return;
     this.#isLogged = true;
     logger.warn({ err: error, durationMs: problem.durationMs }, `${problem.message}; still retrying`);
+  }
+
+  /** Ends it without a success, because the request is no longer retried. */
+  end(): void {
+    this.error = undefined;
+    this.#isLogged = false;
+    this.#ongoing?.delete(this);
   }
 }

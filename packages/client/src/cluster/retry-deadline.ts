@@ -1,6 +1,9 @@
 import { backoffMs, delay } from '@streambus/runtime';
 import type { ClientPorts } from '../connection/ports.ts';
 import { ClientError, copyError } from '../support/errors/client-error.ts';
+import { maxTimerMs } from '../support/max-timer.ts';
+import { withinDeadline } from '../support/options/callbacks.ts';
+import { Outage } from './outage.ts';
 
 /** The backoff between attempts. A failover takes a few attempts. */
 export const retryBounds = { minMs: 50, maxMs: 1000 } as const;
@@ -8,8 +11,11 @@ export const retryBounds = { minMs: 50, maxMs: 1000 } as const;
 /** A missing topic may be so new that not every broker knows it yet. */
 export const defaultNewTopicMs = 3000;
 
+/** A known topic counts as deleted after this time, because a broker that has just started may not know it yet. */
+export const deletedTopicMs = 10_000;
+
 export interface RetryOptions {
-  /** Default: `timeoutMs` of the client. */
+  /** No attempt starts after this time. Default: `timeoutMs` of the client. */
   readonly timeoutMs?: number | undefined;
   /** Ends the wait early and rejects with its reason. */
   readonly signal?: AbortSignal | undefined;
@@ -17,42 +23,68 @@ export interface RetryOptions {
   readonly onRetry?: (error: ClientError) => void;
   /** How long a missing topic is retried. */
   readonly newTopicMs?: number;
+  /** Makes the retries an {@link Outage} in this set. */
+  readonly outages?: Set<Outage>;
 }
 
 /**
  * Retries an attempt while it throws retriable errors, until the deadline.
  *
  * @param what - the operation, for the error message: `create the topic orders`
- * @param timeoutMs - may increase later
+ * @param timeoutMs - no attempt starts after this time, which may increase later
+ * @param limitMs - a running attempt is not waited for after this time, and its outcome is unknown
  * @throws ClientError the first non-retriable error, or the last error at the deadline
  */
 export async function retryUntilDeadline<T>(
   what: string,
-  { clock, random }: ClientPorts,
+  ports: ClientPorts,
   timeoutMs: () => number,
-  { signal, onRetry, newTopicMs = defaultNewTopicMs }: RetryOptions,
+  limitMs: number,
+  { signal, onRetry, outages, newTopicMs = defaultNewTopicMs }: RetryOptions,
   attempt: () => Promise<T>,
 ): Promise<T> {
+  const { clock, random } = ports;
   const beganMs = clock.monotonicMs();
+  const outage = outages && new Outage(ports, what, outages);
+  let last: ClientError | undefined;
   let isUnknown = false;
+  let isLate = false;
   let missingSinceMs: number | undefined;
-  for (let failures = 1; ; failures++) {
-    signal?.throwIfAborted();
-    try {
-      return await attempt();
-    } catch (thrown) {
-      if (!(thrown instanceof ClientError) || !thrown.retriable) throw thrown;
-      isUnknown ||= thrown.outcome === 'unknown';
-      missingSinceMs = thrown.code === 'CLIENT_TOPIC_MISSING' ? (missingSinceMs ?? clock.monotonicMs()) : undefined;
-      if (missingSinceMs !== undefined && clock.monotonicMs() - missingSinceMs >= newTopicMs)
-        throw copyError(thrown, { retriable: false });
-      const waitMs = backoffMs(failures, retryBounds, random);
-      if (clock.monotonicMs() + waitMs >= beganMs + timeoutMs()) {
-        const message = `cannot ${what} within ${timeoutMs()} ms: ${thrown.message}`;
-        throw copyError(thrown, { message, outcome: isUnknown ? 'unknown' : 'rejected' });
+  const timeoutError = (): ClientError => {
+    isLate = true;
+    const message = `cannot ${what} within ${limitMs} ms: ${last?.message ?? 'the cluster has not responded'}`;
+    const options = { outcome: 'unknown', retriable: true } as const;
+    return last ? copyError(last, { message, ...options }) : new ClientError('CLIENT_TIMEOUT', message, options);
+  };
+  const limited = (result: Promise<T>): Promise<T> => {
+    const leftMs = Math.max(0, beganMs + limitMs - clock.monotonicMs());
+    return leftMs > maxTimerMs ? result : withinDeadline(result, { clock, timeoutMs: leftMs, timeoutError });
+  };
+  try {
+    for (let failures = 1; ; failures++) {
+      signal?.throwIfAborted();
+      try {
+        const result = await limited(attempt());
+        outage?.note(undefined);
+        return result;
+      } catch (thrown) {
+        if (!(thrown instanceof ClientError) || !thrown.retriable || isLate) throw thrown;
+        last = thrown;
+        isUnknown ||= thrown.outcome === 'unknown';
+        missingSinceMs = thrown.code === 'CLIENT_TOPIC_MISSING' ? (missingSinceMs ?? clock.monotonicMs()) : undefined;
+        if (missingSinceMs !== undefined && clock.monotonicMs() - missingSinceMs >= newTopicMs)
+          throw copyError(thrown, { retriable: false });
+        const waitMs = backoffMs(failures, retryBounds, random);
+        if (clock.monotonicMs() + waitMs >= beganMs + timeoutMs()) {
+          const message = `cannot ${what} within ${timeoutMs()} ms: ${thrown.message}`;
+          throw copyError(thrown, { message, outcome: isUnknown ? 'unknown' : 'rejected' });
+        }
+        outage?.note(thrown);
+        onRetry?.(thrown);
+        await delay(clock, waitMs, signal);
       }
-      onRetry?.(thrown);
-      await delay(clock, waitMs, signal);
     }
+  } finally {
+    outage?.end();
   }
 }

@@ -31,7 +31,7 @@ import {
 } from './consumer-options.ts';
 import { BatchWorker } from './group/batch-worker.ts';
 import { GroupConsumer } from './group/group-consumer.ts';
-import { GroupConsumption } from './group/group-consumption.ts';
+import { GroupConsumption, type GroupRun } from './group/group-consumption.ts';
 import type { GroupConsumerOptions, GroupReadOptions } from './group/group-options.ts';
 import { GroupReading } from './group/group-reading.ts';
 import type { GroupHandler } from './group/group-worker.ts';
@@ -129,6 +129,7 @@ export class Readings {
         consumer,
         handler,
         retainId: () => this.#transactions.retain(id),
+        outages: () => this.#transactions.outagesOf(id),
         transact: (work) => this.processing.transact(id, work, { timeoutMs: runner.options.timeoutMs }),
       });
     return this.start('runInTransactions', readOptions, handler, this.#inGroup(topics, createWorker));
@@ -145,7 +146,7 @@ export class Readings {
 
   #inGroup<Options extends RunnerOptions & GroupConsumerOptions>(
     topics: Topics,
-    createWorker: (runner: Runner<Options>, consumer: GroupConsumer) => { run(): Promise<void> },
+    createWorker: (runner: Runner<Options>, consumer: GroupConsumer) => GroupRun,
   ): (runner: Runner<Options>) => Consumption {
     return (runner) => {
       const { options } = runner;

@@ -1,4 +1,7 @@
+import type { ClusterLink } from '../cluster/cluster-link.ts';
 import type { DecodedRecord } from '../consumer/read/received-record.ts';
+import { loadCodec } from '../producer/compress.ts';
+import type { CompressedTopic } from '../producer/topic-sender.ts';
 import type { OutgoingRecord } from '../records/outgoing-record.ts';
 import type { AnyCodec } from '../records/topics/codec.ts';
 import { raw } from '../records/topics/codecs.ts';
@@ -44,9 +47,13 @@ export function toDeadLetter(failed: FailedRecord, omitted: (typeof omissions)[n
   return { key: `${record.topic}-${record.partition}-${record.offset}`, value: null, headers };
 }
 
-/** The dead-letter topic without its codecs, because a failed record may not fit any. */
-export function asRawTopic(topic: string | Topic<AnyCodec, AnyCodec>): Topic {
-  return typeof topic === 'string' ? { name: topic, key: raw, value: raw } : { ...topic, key: raw, value: raw };
+/**
+ * The dead-letter topic without its codecs, because a failed record may not fit any. It is always compressed, because
+ * the record may have fitted its own topic only that way.
+ */
+export async function toTarget(link: ClusterLink, topic: string | Topic<AnyCodec, AnyCodec>): Promise<CompressedTopic> {
+  const batchCodec = link.settings.compression === 'none' ? await loadCodec('gzip') : undefined;
+  return { ...(typeof topic === 'string' ? { name: topic } : topic), key: raw, value: raw, batchCodec };
 }
 
 export function isTooLarge(thrown: unknown): boolean {
@@ -54,14 +61,10 @@ export function isTooLarge(thrown: unknown): boolean {
 }
 
 /** Sends as much of a failed record as the topic accepts. @throws ClientError */
-export async function sendDeadLetter(
-  send: SendRecord,
-  topic: string | Topic<AnyCodec, AnyCodec>,
-  failed: FailedRecord,
-): Promise<void> {
+export async function sendDeadLetter(send: SendRecord, topic: Topic, failed: FailedRecord): Promise<void> {
   for (const omitted of omissions) {
     try {
-      await send(asRawTopic(topic), toDeadLetter(failed, omitted));
+      await send(topic, toDeadLetter(failed, omitted));
       return;
     } catch (thrown) {
       if (!isTooLarge(thrown) || omitted === omissions.at(-1)) throw thrown;

@@ -8,7 +8,7 @@ import { ClientError } from '../support/errors/client-error.ts';
 import { maxTimerMs } from '../support/max-timer.ts';
 import { awaitEach, isThenable, withinDeadline } from '../support/options/callbacks.ts';
 import type { Attempt } from './attempt.ts';
-import { type SendRecord, sendDeadLetter } from './dead-letter.ts';
+import { type SendRecord, sendDeadLetter, toTarget } from './dead-letter.ts';
 import type { HandlerOptions } from './handler-options.ts';
 import { Slots } from './slots.ts';
 import { warn } from './warn.ts';
@@ -143,7 +143,12 @@ export class Runner<Options extends RunnerOptions = RunnerOptions> {
     const { deadLetterTopic, group } = this.options;
     try {
       if (deadLetterTopic !== undefined)
-        await sendDeadLetter(this.#send, deadLetterTopic, { record, group, attempts, cause });
+        await sendDeadLetter(this.#send, await toTarget(this.link, deadLetterTopic), {
+          record,
+          group,
+          attempts,
+          cause,
+        });
       return true;
     } catch (thrown) {
       this.report(thrown, this.#method === 'runBatches' ? [record] : record);

@@ -1,10 +1,11 @@
-import { type CompressionCodec, errorCodes, type RecordInput } from '@streambus/kafka';
+import type { CompressionCodec, RecordInput } from '@streambus/kafka';
 import { reportIfProgrammingError } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import type { TopicView } from '../cluster/cluster-view.ts';
 import { closedError } from '../cluster/connections.ts';
 import { Outage } from '../cluster/outage.ts';
 import { PlanLoop } from '../cluster/plan-loop.ts';
+import { deletedTopicMs } from '../cluster/retry-deadline.ts';
 import { watchBroker } from '../cluster/watch-broker.ts';
 import { copyBytes, type OutgoingRecord, type SentRecord, toRecordInput } from '../records/outgoing-record.ts';
 import type { TopicPartition } from '../records/topic-partition.ts';
@@ -24,6 +25,7 @@ import { WaitingRecords } from './waiting-records.ts';
 
 /** The additional behavior of a transactional producer. */
 export interface ProducerTransaction extends TransactionOfBatches {
+  readonly outages: Set<Outage>;
   /** Adds partitions to the transaction. @throws ClientError */
   register(partitions: readonly TopicPartition[]): Promise<void>;
 }
@@ -36,7 +38,7 @@ export interface ProducerOptions {
   readonly endsAtFailure?: boolean;
 }
 
-type Appended = [RecordInput, number | undefined, ChoosePartition | undefined, Receipt, BatchCodec | undefined];
+type Appended = [RecordInput, number | undefined, ChoosePartition | undefined, Receipt, BatchCodec | undefined, number];
 
 /** Sends records by executing the plans of a {@link ProducerCore}. */
 export class Producer {
@@ -72,7 +74,7 @@ export class Producer {
     this.delays = new DelaySupport(link);
     this.#transaction = transaction;
     this.#acks = acks;
-    this.#outage = new Outage(link.ports, 'send records');
+    this.#outage = new Outage(link.ports, 'send records', transaction?.outages);
     const limits = endsAtFailure === true ? { ...link.settings, endsAtFailure } : link.settings;
     this.#core = new ProducerCore(limits, link.view, link.ports.random, transaction !== undefined);
     this.#partitioner = new Partitioner(this.#core, link.ports.random);
@@ -104,6 +106,7 @@ export class Producer {
     choosePartition: ChoosePartition | undefined,
     receipt: Receipt,
     wallTimeMs?: number,
+    codec: BatchCodec | undefined = this.#codecOverride,
   ): void {
     try {
       if (this.#isClosed) throw closedError();
@@ -113,10 +116,10 @@ export class Producer {
       const view = this.#link.view.topic(topic);
       if (view === undefined) checkTopicName(topic);
       const isTopicKnown = view !== undefined && !this.#lacksCodec && !this.#early.has(topic);
-      const codec = this.#codecOverride;
+      const takenMs = this.#monotonicMs;
       if (isTopicKnown && !this.#lacksPartition(view, partition))
-        this.#append(view, input, partition, choosePartition, receipt, codec);
-      else this.#wait(topic, isTopicKnown, detachInput(input), partition, choosePartition, receipt, codec);
+        this.#append(view, input, partition, choosePartition, receipt, codec, takenMs);
+      else this.#wait(topic, isTopicKnown, detachInput(input), partition, choosePartition, receipt, codec, takenMs);
     } catch (thrown) {
       receipt.failed(toClientError(thrown));
     }
@@ -165,7 +168,7 @@ export class Producer {
   /** Fails the records of a topic that cannot be created again, unless a broker still knows it. */
   async failIfMissing(topic: string, error: ClientError): Promise<void> {
     const isMissing = await this.#link.isMissing(topic, 0);
-    if (!isMissing || this.#link.view.errorOf(topic) !== errorCodes.UNKNOWN_TOPIC_OR_PARTITION) return;
+    if (!isMissing || !this.#link.view.isMissing(topic)) return;
     this.#missingSince.delete(topic);
     this.#core.failAll(error, topic);
     this.#link.forgetTopic(topic);
@@ -232,7 +235,6 @@ export class Producer {
       this.#lookups.set(name, lookup);
     }
     const resume = (view: TopicView): void => {
-      this.#readClock();
       if (isTopicKnown || !this.#lacksPartition(view, partition)) this.#append(view, ...record);
       else this.#wait(topic, true, ...record);
     };
@@ -262,11 +264,12 @@ export class Producer {
     choosePartition: ChoosePartition | undefined,
     receipt: Receipt,
     codec: BatchCodec | undefined,
+    takenMs: number,
   ): void {
     const key = (input.key as Uint8Array | null) ?? null;
     const partition = wanted ?? this.#partitioner.choose(view, key, choosePartition);
     if (view.isQueue && key !== null && wanted === undefined) receipt.partitionCount = view.partitions.length;
-    this.#core.append(view.name, partition, input, receipt, this.#monotonicMs, codec);
+    this.#core.append(view.name, partition, input, receipt, takenMs, codec);
     this.#loop.schedule();
   }
 
@@ -295,8 +298,7 @@ export class Producer {
   #forgetDeletedTopics(): void {
     const { view } = this.#link;
     this.#viewVersion = view.version;
-    const isDeleted = (topic: string): boolean =>
-      view.topic(topic) === undefined || view.errorOf(topic) === errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
+    const isDeleted = (topic: string): boolean => view.topic(topic) === undefined || view.isMissing(topic);
     for (const topic of this.#core.forgetTopics(isDeleted)) this.#partitioner.forget(topic);
   }
 
@@ -366,7 +368,7 @@ export class Producer {
     const { view } = this.#link;
     const nowMs = this.#link.ports.clock.monotonicMs();
     for (const [topic, lastPartition] of this.#core.activeTopics()) {
-      const isDeleted = view.errorOf(topic) === errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
+      const isDeleted = view.isMissing(topic);
       const count = view.topic(topic)?.partitions.length ?? 0;
       if (!isDeleted && lastPartition < count) {
         this.#missingSince.delete(topic);
@@ -374,7 +376,7 @@ export class Producer {
       }
       const sinceMs = this.#missingSince.get(topic) ?? nowMs;
       this.#missingSince.set(topic, sinceMs);
-      if (nowMs - sinceMs < missingMs) continue;
+      if (nowMs - sinceMs < deletedTopicMs) continue;
       this.#missingSince.delete(topic);
       if (!(await this.#link.isMissing(topic, isDeleted ? 0 : count))) continue;
       const message = isDeleted
@@ -411,9 +413,3 @@ function tooLarge({ topic, partition }: TopicPartition, bytes: number): ClientEr
   const message = `cannot write a record of ${bytes} bytes to ${topic}-${partition}: brokers accept requests of up to 100 MiB`;
   return new ClientError('CLIENT_TOO_LARGE', message);
 }
-
-/**
- * A topic must be missing from all responses for this long before its records fail, because a broker that has just
- * started may not know it yet.
- */
-const missingMs = 10_000;

@@ -18,6 +18,7 @@ import { ClientError, invalid, toClientError } from '../support/errors/client-er
 import { onAbort } from '../support/options/on-abort.ts';
 import { optional } from '../support/options/schemas.ts';
 import type { Inject } from '../support/telemetry/open-telemetry.ts';
+import type { BatchCodec } from './compress.ts';
 import { recordOverheadBytes } from './core/batch.ts';
 import { bufferFull } from './core/producer-core.ts';
 import type { Producer } from './producer.ts';
@@ -28,6 +29,11 @@ import { WaitingRecords } from './waiting-records.ts';
 
 type AnyTopic = string | Topic<AnyCodec, AnyCodec>;
 type AnyRecord = OutgoingRecord<unknown, unknown>;
+
+/** A topic whose records override the client's compression. */
+export interface CompressedTopic extends Topic {
+  readonly batchCodec?: BatchCodec | undefined;
+}
 
 const sendSchema = () => z.object({ signal: optional<AbortSignal>(is.signal) });
 const sendReaders = {
@@ -168,17 +174,18 @@ export class TopicSender {
     if (option !== undefined) deliveryHeaders(record);
     const isRaw = typeof topic === 'string';
     const choosePartition = isRaw ? undefined : topic.choosePartition;
+    const codec = isRaw ? undefined : (topic as CompressedTopic).batchCodec;
     const encoded = isRaw ? (copyRecord(record) as OutgoingRecord) : encodeRecord(topic, record, this.#link);
     const checked = option === undefined ? undefined : this.#producer.delays.check(name, option);
     if (!(encoded instanceof Promise) && checked === undefined && !this.#preparing.has(name)) {
-      this.#producer.add(name, encoded, choosePartition, receipt);
+      this.#producer.add(name, encoded, choosePartition, receipt, undefined, codec);
       return;
     }
     const known = encoded instanceof Promise ? 0 : (encoded.key?.length ?? 0) + (encoded.value?.length ?? 0);
     const ready = Promise.all([encoded instanceof Promise ? encoded : detachRecord(encoded), checked]).then(
       ([result]) =>
         () =>
-          this.#producer.add(name, result, choosePartition, receipt),
+          this.#producer.add(name, result, choosePartition, receipt, undefined, codec),
     );
     this.#preparing.add(name, receipt, known + recordOverheadBytes, ready);
   }

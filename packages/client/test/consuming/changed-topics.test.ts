@@ -130,6 +130,18 @@ it('fails a reader whose topic its own client deletes', async () => {
   await expect.poll(clock.skipping(1000, () => errors)).toMatchObject([{ code: 'CLIENT_TOPIC_MISSING' }]);
 });
 
+it('fails both members of a partition whose topic is deleted, and a new consumer of the cached topic', async () => {
+  const [name, group, clock] = [await real.topic(), unique('g'), createSkippingClock()];
+  const cluster = real.connect({ requestTimeoutMs: 1e9, timeoutMs: Infinity }, { clock });
+  const members = [cluster.run(name, { group }, () => {}), cluster.run(name, { group }, () => {})];
+  await Promise.all(members.map(({ ready }) => ready));
+  await real.connect().admin.deleteTopic(name);
+  const late = cluster.run(name, { group: unique('g') }, () => {});
+  const errors: unknown[] = [];
+  for (const ended of [...members, late.ready]) ended.catch((thrown: unknown) => errors.push(thrown));
+  await expect.poll(clock.skipping(2000, () => errors)).toMatchObject(Array(3).fill({ code: 'CLIENT_TOPIC_MISSING' }));
+});
+
 it.each([
   { broker: 'without topic ids in OffsetCommit', version: 9, seeks: false },
   { broker: 'with them, after a seek', version: 10, seeks: true },

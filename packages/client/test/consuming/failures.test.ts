@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto';
 import { inspect } from 'node:util';
 import { defer } from '@streambus/runtime';
 import { expect, it } from 'vitest';
@@ -80,11 +81,13 @@ it.each(methods)('%s leaves out the value of a dead letter that is too large', a
   const limit = { 'max.message.bytes': 2000 };
   const [name, dead] = [await real.topic(1, limit), await real.topic(1, limit)];
   const cluster = real.connect();
-  await cluster.send(name, { key: 'value', value: 'x'.repeat(1900) });
-  await cluster.send(name, { value: 'small', headers: { large: 'x'.repeat(1900) } });
+  await cluster.send(name, { key: 'value', value: randomBytes(1900) });
+  await cluster.send(name, { value: 'small', headers: { large: randomBytes(1900) } });
+  const compressible = 'x'.repeat(5000);
+  await real.connect({ compression: 'gzip' }).send(name, { value: compressible });
   const group = unique('g');
   start(method, name, { group, deadLetterTopic: dead, onError }, () => Promise.reject(new NonRetryableError('no')));
-  await expect.poll(() => real.values(dead)).toEqual(['null', 'null']);
+  await expect.poll(() => real.values(dead)).toEqual(['null', 'null', compressible]);
   const letters = await collect(cluster.read(dead, { until: 'end' }));
   const described = letters.map((letter) =>
     ['offset', 'omitted', 'delivery.count'].map((field) => letter.header(`__dlq.errors.${field}`)),
@@ -92,8 +95,9 @@ it.each(methods)('%s leaves out the value of a dead letter that is too large', a
   expect(described).toEqual([
     ['0', 'value', '1'],
     ['1', 'key,value,headers', '1'],
+    ['2', undefined, '1'],
   ]);
-  await expect.poll(() => real.committed(group, name)).toEqual({ 0: 2 });
+  await expect.poll(() => real.committed(group, name)).toEqual({ 0: 3 });
 });
 
 it.each(methods)('%s retries a dead letter that fails without calling the handler again', async (method) => {

@@ -1,4 +1,4 @@
-import { apis } from '@streambus/kafka';
+import { apis, errorCodes } from '@streambus/kafka';
 import { defer } from '@streambus/runtime';
 import { createRecordingLogger } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
@@ -144,6 +144,52 @@ it.each(isExternal ? ['run'] : ['run', 'work'])(
     expect(levels()).toEqual(['warn', 'info']);
   },
 );
+
+it.each([
+  ['run', 'offsetCommit'],
+  ['run', 'offsetFetch'],
+  ['runInTransactions', 'txnOffsetCommit'],
+  ['runInTransactions', 'initProducerId'],
+] as const)('%s shows and logs that %s keeps failing, until it works again', async (way, api) => {
+  const [clock, logger, broker] = [createSkippingClock(), createRecordingLogger(), new Interceptor()];
+  const refuse = (key: string, value: unknown) =>
+    key === 'errorCode' ? errorCodes.COORDINATOR_LOAD_IN_PROGRESS : value;
+  const cluster = real.connect({ ...noRequestTimeout, timeoutMs: Infinity }, { clock, logger, dial: broker.dial });
+  const name = await filled(real.connect());
+  broker.on(apis[api], (response) => JSON.parse(JSON.stringify(response, refuse)));
+  const options = { group: unique('g') };
+  const consumer =
+    way === 'run' ? cluster.run(name, options, ignore) : cluster.runInTransactions(unique('t'), name, options, ignore);
+  const problem = { type: 'cluster', error: { kafkaError: 'COORDINATOR_LOAD_IN_PROGRESS' } };
+  await expect.poll(() => consumer.status().problem).toMatchObject(problem);
+  await expect.poll(clock.skipping(3000, () => consumer.status().problem?.durationMs)).toBeGreaterThan(30_000);
+  expect(consumer.status()).toMatchObject({ isHealthy: false, problem });
+  await expect.poll(clock.skipping(1000, () => logger.lines.map(({ level }) => level))).toContain('warn');
+  broker.off(apis[api]);
+  await expect
+    .poll(clock.skipping(500, () => consumer.status()))
+    .toMatchObject({ isHealthy: true, problem: undefined });
+});
+
+it.each([
+  { handlerMs: 2000, type: 'handler', attempts: [1, 2] },
+  { handlerMs: 0, type: 'cluster', attempts: [1, 1] },
+])('takes an expired transaction for a $type problem if its handler took $handlerMs ms', async (expected) => {
+  const clock = createSkippingClock();
+  const expire = (key: string, value: unknown) => (key === 'errorCode' ? errorCodes.INVALID_PRODUCER_EPOCH : value);
+  const broker = new Interceptor().on(apis.txnOffsetCommit, (response) => JSON.parse(JSON.stringify(response, expire)));
+  const cluster = real.connect(noRequestTimeout, { clock, dial: broker.dial });
+  const attempts: number[] = [];
+  const options = { group: unique('g'), timeoutMs: 2000, retryDelayMs: 10, onError: ignore };
+  const consumer = cluster.runInTransactions(unique('t'), await filled(cluster), options, (_, __, { attempt }) => {
+    clock.skip(expected.handlerMs);
+    attempts.push(attempt);
+  });
+  await expect.poll(() => attempts.slice(0, 2)).toEqual(expected.attempts);
+  expect(consumer.status().problem?.type).toBe(expected.type);
+  broker.off(apis.txnOffsetCommit);
+  await expect.poll(() => consumer.status()).toMatchObject({ lag: 0, problem: undefined });
+});
 
 it('gives a partition to a free slot of runBatches while a batch of another one runs', async () => {
   const [name, cluster, finished] = [await real.topic(4), real.connect(), defer<void>()];

@@ -1,4 +1,5 @@
 import { Backoff, type Clock, fallbackTo, type Timer } from '@streambus/runtime';
+import { Outage } from '../../cluster/outage.ts';
 import { retryBounds } from '../../cluster/retry-deadline.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
 import type { GroupContext } from './group-context.ts';
@@ -26,6 +27,7 @@ export class CommitLoop {
   readonly #group: GroupContext;
   readonly #clock: Clock;
   readonly #backoff: Backoff;
+  readonly #outage: Outage;
   #running: Promise<void> | undefined;
   #timer: Timer | undefined;
   #isStopped = false;
@@ -34,6 +36,7 @@ export class CommitLoop {
     this.#group = group;
     this.#clock = group.link.ports.clock;
     this.#backoff = new Backoff(retryBounds, group.link.ports.random);
+    this.#outage = new Outage(group.link.ports, `commit offsets of the group ${group.options.group}`, group.outages);
   }
 
   /** Schedules a commit of newly processed records. */
@@ -45,6 +48,7 @@ export class CommitLoop {
       this.#timer = this.#clock.setTimer(waitMs, () => {
         this.#timer = undefined;
         if (this.#uncommitted().length > 0) this.schedule();
+        else this.#outage.end();
       });
     });
   }
@@ -91,9 +95,11 @@ export class CommitLoop {
       if (missing.length > 0) await this.#handleMissingTopics(missing);
       for (const error of refused.values()) throw error;
       this.#backoff.reset();
+      this.#outage.note(undefined);
       return commitIntervalMs;
     } catch (thrown) {
       if (!(thrown instanceof ClientError)) throw thrown;
+      this.#outage.note(thrown);
       this.#handleError(thrown, membership, identity);
       return this.#backoff.next();
     }

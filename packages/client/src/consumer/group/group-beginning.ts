@@ -18,8 +18,8 @@ const pollIntervalMs = 100;
  * Finds the positions at which members resume or start.
  *
  * A group that starts at the end commits the end offsets of all partitions at once. A partition without a committed
- * offset must then have been added later, and is read from its beginning. Records that arrive while no member runs are
- * not skipped.
+ * offset was then added later, or another client started the group. It is read from its beginning, because its end could
+ * skip records that arrived while no member ran.
  */
 export class GroupBeginning {
   readonly #link: ClusterLink;
@@ -28,6 +28,7 @@ export class GroupBeginning {
   /** The end and the offsets of `from` do not apply to a topic that is recreated later. */
   readonly #topicId: string | undefined;
   #sinceMs: number | undefined;
+  #hasWarned = false;
 
   constructor(link: ClusterLink, topic: string, options: GroupReadOptions) {
     this.#link = link;
@@ -50,6 +51,7 @@ export class GroupBeginning {
     const indexes = all.map(({ index }) => index);
     // Another member may have committed the ends since the first lookup.
     if (committed.size === 0) committed = await this.#fetch(member, indexes);
+    if (isSameTopic && committed.size > 0) this.#warnOfReplay(partitions.filter((each) => !committed.has(each)));
     if (!isSameTopic || committed.size > 0) return begin(() => ({ timestamp: edges.beginning }));
     await this.#commitOrWait(member, partitions.includes(0));
     return undefined;
@@ -71,6 +73,14 @@ export class GroupBeginning {
     if ((await fetchGroupOffsets(this.#link, query, { requireStable: false })).length > 0) return true;
     await this.#commitOrWait(member, false);
     return false;
+  }
+
+  #warnOfReplay(partitions: readonly number[]): void {
+    if (partitions.length === 0 || this.#hasWarned) return;
+    this.#hasWarned = true;
+    const [{ group }, topic] = [this.#options, this.#topic];
+    const message = `from: 'end' does not apply to ${topic}, in which the group ${group} has offsets; partitions without one are read from their beginning: ${partitions.join(', ')}`;
+    this.#link.ports.logger.warn({ group, topic, partitions }, message);
   }
 
   async #commitOrWait(member: MemberIdentity, ownsFirst: boolean): Promise<void> {

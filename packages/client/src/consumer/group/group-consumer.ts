@@ -1,7 +1,7 @@
 import { assert, defer, fallbackTo, type Timer, toError } from '@streambus/runtime';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import { closedError } from '../../cluster/connections.ts';
-import type { ConsumerProblem } from '../../cluster/outage.ts';
+import type { ConsumerProblem, Outage } from '../../cluster/outage.ts';
 import type { Closable } from '../../handlers/consumer-handle.ts';
 import type { GroupMember } from '../../producer/transactions/commit-offsets.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
@@ -43,6 +43,7 @@ export class GroupConsumer implements GroupContext, Subscriber, Closable {
   readonly subscription: Subscription;
   readonly partitions: HeldPartitions;
   readonly limitCodec: LimitCodec;
+  readonly outages: Set<Outage> = new Set();
   /** Called when work in progress may have become obsolete, lost or resumed. It must not start handlers itself. */
   onChange: () => void = () => {};
   /** Called before a seek. It returns true if the worker has taken the seek over. */
@@ -104,7 +105,7 @@ export class GroupConsumer implements GroupContext, Subscriber, Closable {
     const member = SharedMember.add(link, this);
     this.#member = member;
     member.update();
-    if (subscription.hasPatterns) void watchTopics(link, subscription, this.#stop.signal, () => member.update());
+    void watchTopics(this, this.#stop.signal, () => member.update());
   }
 
   /** Resolves when the consumer has joined, and knows where to start in its first partitions. */

@@ -1,6 +1,6 @@
 import { inspect } from 'node:util';
 import { is, isObject, warnOnce } from '@streambus/runtime';
-import type { ConsumerProblem } from '../../cluster/outage.ts';
+import type { ConsumerProblem, Outage } from '../../cluster/outage.ts';
 import type { Consumption, PartitionStatus, SeekTarget } from '../../handlers/consumer-handle.ts';
 import type { Runner } from '../../handlers/runner.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
@@ -14,14 +14,21 @@ import type { NamedSelector, PartitionSelector } from './core/paused-partitions.
 import type { GroupConsumer } from './group-consumer.ts';
 import type { HeldPartition } from './held-partition.ts';
 
+/** The worker of a group consumer. */
+export interface GroupRun {
+  /** Starts the consumer. */
+  run(): Promise<void>;
+  /** Those that the consumer does not know of. */
+  readonly outages?: Iterable<Outage>;
+}
+
 /** A member of a consumer group together with the worker that processes its records, as its handle sees them. */
 export class GroupConsumption implements Consumption {
   readonly runner: Runner;
   readonly #consumer: GroupConsumer;
-  readonly #worker: { run(): Promise<void> };
+  readonly #worker: GroupRun;
 
-  /** @param worker - starts the consumer */
-  constructor(runner: Runner, consumer: GroupConsumer, worker: { run(): Promise<void> }) {
+  constructor(runner: Runner, consumer: GroupConsumer, worker: GroupRun) {
     this.runner = runner;
     consumer.onError = (thrown) => {
       runner.lastError = thrown;
@@ -66,6 +73,7 @@ export class GroupConsumption implements Consumption {
     const problems = [
       groupProblem,
       fetchProblem,
+      ...[...this.#consumer.outages, ...(this.#worker.outages ?? [])].map(({ problem }) => problem),
       ...Array.from(this.#consumer.partitions, (held) => problemOf(held, nowMs)),
     ];
     return { state: state === 'running' && !isIdle ? 'disconnected' : state, partitions, lag, problems };

@@ -1,4 +1,5 @@
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
+import type { Outage } from '../../cluster/outage.ts';
 import type { Subscription } from '../../records/topics/subscription.ts';
 import type { GroupConsumerOptions } from './group-options.ts';
 import type { HeldPartitions } from './held-partitions.ts';
@@ -11,6 +12,8 @@ export interface GroupContext {
   readonly subscription: Subscription;
   readonly partitions: HeldPartitions;
   readonly membership: Membership | undefined;
+  /** Every loop that retries requests has an outage with this set, which the status shows. */
+  readonly outages: Set<Outage>;
   /** Tells the worker that its records may have become obsolete, lost or resumed. */
   notifyChange(): void;
   /** Notes an error after which the consumer continues. */

@@ -1,4 +1,5 @@
-import { backoffMs, delay, fallbackTo } from '@streambus/runtime';
+import { backoffMs, delay, fallbackTo, toError } from '@streambus/runtime';
+import { Outage } from '../../cluster/outage.ts';
 import { retryBounds } from '../../cluster/retry-deadline.ts';
 import { ClientError, isTopicMissing } from '../../support/errors/client-error.ts';
 import type { StartAt } from '../fetch/core/partition-fetch.ts';
@@ -43,18 +44,12 @@ export class PartitionPositions {
   async fixStart(isWanted: (topic: string) => boolean): Promise<void> {
     const { subscription, options } = this.#group;
     if (options.from !== 'end') return;
-    const fix = async (topic: string): Promise<void> => {
-      for (let failures = 1; isWanted(topic); failures++) {
-        const identity = this.#group.membership?.identity;
-        if (identity === undefined) return;
-        try {
-          await this.#firstStart?.ensure(identity);
-          if (await this.#beginningOf(topic).fixStart(identity)) return;
-        } catch (thrown) {
-          if (isWanted(topic)) await this.#backOff(topic, thrown, identity, failures);
-        }
-      }
-    };
+    const fix = (topic: string): Promise<void> =>
+      this.#retry(
+        topic,
+        () => isWanted(topic),
+        (identity) => this.#beginningOf(topic).fixStart(identity),
+      );
     await Promise.all(subscription.names.map(fix));
   }
 
@@ -63,31 +58,45 @@ export class PartitionPositions {
     const wanted = new Map(partitions.map((held) => [held, held.progress]));
     const unlocated = (): HeldPartition[] =>
       partitions.filter((held) => !held.isMoving && held.source === undefined && held.progress === wanted.get(held));
-    for (let failures = 1; ; failures++) {
+    const attempt = async (identity: MemberIdentity): Promise<boolean> => {
       const indexes = unlocated().map(({ partition }) => partition);
-      const identity = this.#group.membership?.identity;
-      if (indexes.length === 0 || identity === undefined) return;
-      try {
-        if (this.#firstStart !== undefined) await this.#firstStart.ensure(identity);
-        const starts = await this.#beginningOf(topic).find(identity, indexes);
-        for (const held of unlocated()) {
-          const start = starts?.get(held.partition);
-          if (start !== undefined) this.#onFound(held, start);
-        }
-      } catch (thrown) {
-        if (unlocated().length === 0) return;
-        await this.#backOff(topic, thrown, identity, failures);
+      const starts = indexes.length === 0 ? undefined : await this.#beginningOf(topic).find(identity, indexes);
+      for (const held of unlocated()) {
+        const start = starts?.get(held.partition);
+        if (start !== undefined) this.#onFound(held, start);
       }
-    }
+      return starts !== undefined;
+    };
+    await this.#retry(topic, () => unlocated().length > 0, attempt);
   }
 
-  /** @throws the error, unless it is transient */
-  async #backOff(topic: string, thrown: unknown, sent: MemberIdentity, failures: number): Promise<void> {
-    const { link, options } = this.#group;
-    if (!this.#isTransient(topic, thrown, sent)) throw thrown;
-    link.forgetCoordinator('group', options.group);
-    if (isTopicMissing(thrown)) await link.refresh().catch(fallbackTo(undefined));
-    await delay(link.ports.clock, backoffMs(failures, retryBounds, link.ports.random));
+  /** Repeats an attempt until it returns true, or is no longer wanted. @throws its error, unless that is transient */
+  async #retry(
+    topic: string,
+    isWanted: () => boolean,
+    attempt: (identity: MemberIdentity) => Promise<boolean>,
+  ): Promise<void> {
+    const { link, options, outages } = this.#group;
+    const outage = new Outage(link.ports, `find the position of the group ${options.group} in ${topic}`, outages);
+    try {
+      for (let failures = 1; isWanted(); failures++) {
+        const identity = this.#group.membership?.identity;
+        if (identity === undefined) return;
+        try {
+          if (this.#firstStart !== undefined) await this.#firstStart.ensure(identity);
+          if (await attempt(identity)) return outage.note(undefined);
+        } catch (thrown) {
+          if (!isWanted()) return;
+          if (!this.#isTransient(topic, thrown, identity)) throw thrown;
+          outage.note(toError(thrown));
+          link.forgetCoordinator('group', options.group);
+          if (isTopicMissing(thrown)) await link.refresh().catch(fallbackTo(undefined));
+          await delay(link.ports.clock, backoffMs(failures, retryBounds, link.ports.random));
+        }
+      }
+    } finally {
+      outage.end();
+    }
   }
 
   #beginningOf(topic: string): GroupBeginning {

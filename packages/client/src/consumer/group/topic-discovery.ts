@@ -1,9 +1,13 @@
 import { apis } from '@streambus/kafka';
-import { delay, fallbackTo, reportIfProgrammingError } from '@streambus/runtime';
+import { delay, fallbackTo, reportIfProgrammingError, toError } from '@streambus/runtime';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
+import { Outage } from '../../cluster/outage.ts';
+import { deletedTopicMs } from '../../cluster/retry-deadline.ts';
 import type { Subscription } from '../../records/topics/subscription.ts';
+import { isTopicMissing } from '../../support/errors/client-error.ts';
+import type { GroupContext } from './group-context.ts';
 
-/** How often patterns are matched against the cluster's topics. */
+/** How often a subscription is compared with the cluster's topics. */
 const discoveryMs = 10_000;
 
 /** Loads the metadata of a subscription's topics. @throws ClientError if a named one does not exist */
@@ -14,23 +18,37 @@ export async function loadTopics(link: ClusterLink, subscription: Subscription):
   if (subscription.hasPatterns) await link.retry('list the topics', () => discover(link, subscription));
 }
 
-/** Keeps the matches of a subscription's patterns up to date, until `signal` is aborted. */
-export async function watchTopics(
-  link: ClusterLink,
-  subscription: Subscription,
-  signal: AbortSignal,
-  onChange: () => void,
-): Promise<void> {
+/** Keeps the matches of patterns up to date, and fails the consumer when a named topic is deleted. */
+export async function watchTopics(group: GroupContext, signal: AbortSignal, onChange: () => void): Promise<void> {
+  const { link, subscription } = group;
+  const outage = new Outage(link.ports, 'look up the subscribed topics', group.outages);
   while (!signal.aborted) {
     try {
       await delay(link.ports.clock, discoveryMs, signal);
-      if ((await discover(link, subscription)) && !signal.aborted) onChange();
+      if (subscription.hasPatterns && (await discover(link, subscription)) && !signal.aborted) onChange();
+      await requireUnreadTopics(group, signal);
+      outage.note(undefined);
     } catch (thrown) {
       if (signal.aborted) return;
       reportIfProgrammingError(thrown);
-      link.ports.logger.debug({ err: thrown }, 'cannot list the topics; retrying');
+      if (isTopicMissing(thrown)) group.fail(thrown);
+      else outage.note(toError(thrown));
     }
   }
+}
+
+/** Fetches reveal a deletion only while the consumer has a partition, and the coordinator may revoke those first. */
+async function requireUnreadTopics(
+  { link, subscription, partitions }: GroupContext,
+  signal: AbortSignal,
+): Promise<void> {
+  const read = new Set(Array.from(partitions, ({ topic }) => topic));
+  const unread = subscription.names.filter((name) => subscription.isRequired(name) && !read.has(name));
+  if (unread.length === 0) return;
+  await link.follow(unread, false);
+  await Promise.all(
+    unread.map((name) => link.topic(name, { newTopicMs: deletedTopicMs, timeoutMs: Infinity, signal })),
+  );
 }
 
 /** @returns whether the matches have changed */

@@ -1,5 +1,6 @@
 import { fallbackTo } from '@streambus/runtime';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
+import { deletedTopicMs } from '../../cluster/retry-deadline.ts';
 import { ClientError, noLeaderError } from '../../support/errors/client-error.ts';
 import { edges } from '../fetch/core/partition-fetch.ts';
 import { findOffsets } from '../fetch/find-positions.ts';
@@ -19,12 +20,6 @@ export function findEnds(
 ): Promise<Map<number, number>> {
   return findPlaces(link, topic, partitions, { timestamp: edges.end, isolationLevel, partialAfterMs });
 }
-
-/**
- * A topic must be missing for this long to count as deleted, because a broker that has just started may not know it
- * yet.
- */
-const deletedMs = 10_000;
 
 export interface PlaceQuery {
   /** Unix time in milliseconds, or one of `edges`. */
@@ -64,9 +59,10 @@ export async function findPlaces(
     if (failure !== undefined) throw failure;
   };
   const onRetry = (): void => void link.refresh().catch(fallbackTo(undefined));
-  const options = { timeoutMs: partialAfterMs, onRetry, newTopicMs: deletedMs };
+  const options = { timeoutMs: partialAfterMs, onRetry, newTopicMs: deletedTopicMs };
   await link.retry(`find offsets of ${topic}`, attempt, options).catch((thrown) => {
     if (partialAfterMs === undefined || places.size === 0) throw thrown;
   });
-  return places;
+  // An attempt that has outlasted the timeout may still add to it.
+  return new Map(places);
 }

@@ -23,7 +23,7 @@ export interface ReceivedRecord<Key = Buffer | null, Value = Buffer | null> {
   readonly headers: ReceivedHeaders;
   /** The first header with this name as a string. */
   header(name: string): string | undefined;
-  /** The raw bytes of the key and the value. */
+  /** The raw bytes of the key and the value. Retries and the dead letter share them, so do not change them. */
   readonly encoded: EncodedParts;
 }
 
@@ -93,9 +93,11 @@ export class DecodedRecord implements ReceivedRecord<unknown, unknown> {
     return { key: this.#key, value: this.#value };
   }
 
-  /** The length of key and value. */
+  /** The length of key, value and headers. */
   get bytes(): number {
-    return (this.#key?.length ?? 0) + (this.#value?.length ?? 0);
+    let bytes = (this.#key?.length ?? 0) + (this.#value?.length ?? 0);
+    for (const { key, value } of this.#headers) bytes += key.length + (value?.length ?? 0);
+    return bytes;
   }
 
   header(name: string): string | undefined {

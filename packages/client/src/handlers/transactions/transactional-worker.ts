@@ -1,15 +1,18 @@
-import { delay, type Timer } from '@streambus/runtime';
+import { delay, type Timer, toError } from '@streambus/runtime';
+import { Outage } from '../../cluster/outage.ts';
 import type { GroupConsumer } from '../../consumer/group/group-consumer.ts';
 import type { GroupWork } from '../../consumer/group/group-work.ts';
 import type { HeldPartition } from '../../consumer/group/held-partition.ts';
 import type { TransactionalRunOptions } from '../../consumer/group/run-options.ts';
 import type { RecordOf } from '../../consumer/read/received-record.ts';
+import { isStale } from '../../producer/transactions/transaction-errors.ts';
 import type { Transaction } from '../../producer/transactions/transactional-producer.ts';
+import { defaultTransactionTimeoutMs } from '../../producer/transactions/transactions.ts';
 import type { AnyCodec } from '../../records/topics/codec.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
 import { RetryAfter } from '../../support/errors/handler-errors.ts';
 import { type Attempt, abandonedError, CurrentAttempt } from '../attempt.ts';
-import { asRawTopic, isTooLarge, omissions, toDeadLetter } from '../dead-letter.ts';
+import { isTooLarge, omissions, toDeadLetter, toTarget } from '../dead-letter.ts';
 import { Retries, retryBackoffMs } from '../retry-policy.ts';
 import type { Runner } from '../runner.ts';
 import { DeferredSeeks, type RecordPlace } from './deferred-seeks.ts';
@@ -28,6 +31,8 @@ export interface TransactionalWorkerDependencies {
   readonly handler: TransactionalHandler;
   /** Keeps the transactional id initialized until the returned function is called. */
   retainId(): () => void;
+  /** The requests of the transactional id that keep failing. */
+  outages(): Iterable<Outage>;
   /** Runs one transaction. */
   transact(work: (transaction: Transaction, inputs: TransactionInputs) => Promise<unknown>): Promise<unknown>;
 }
@@ -57,7 +62,13 @@ export class TransactionalWorker {
   #failedCalls = new Map<unknown, GroupWork>();
   /** The partitions with records that the current transaction has processed. */
   readonly #processed = new Set<HeldPartition>();
-  /** Shrinks when handlers fail. Otherwise, occasional failures would abort almost every transaction. */
+  /** A record of the current transaction whose handler alone has outlasted the transaction timeout. */
+  #overdue: GroupWork | undefined;
+  /** Lasts while transactions abort for a cause other than a record. */
+  readonly #aborts: Outage;
+  /** Those aborts since the last commit. */
+  #failures = 0;
+  /** Shrinks when transactions abort. Otherwise, occasional failures would abort almost every transaction. */
   #maxRecords = maxTransactionRecords;
   /** Set if the current transaction found nothing to do. Resolves when there may be something. */
   #arrival: Promise<void> | undefined;
@@ -67,6 +78,7 @@ export class TransactionalWorker {
     this.#dependencies = dependencies;
     this.#runner = dependencies.runner;
     this.#seeks = new DeferredSeeks(dependencies.runner.link, dependencies.consumer);
+    this.#aborts = new Outage(this.#runner.link.ports, 'commit transactions', dependencies.consumer.outages);
     dependencies.consumer.onChange = () => {
       this.#seeks.update();
       const held = this.#current?.work.held;
@@ -81,6 +93,10 @@ export class TransactionalWorker {
     });
   }
 
+  get outages(): Iterable<Outage> {
+    return this.#dependencies.outages();
+  }
+
   /** Resolves when the consumer takes no more records. @throws ClientError when it cannot continue */
   run(): Promise<void> {
     const release = this.#dependencies.retainId();
@@ -89,19 +105,21 @@ export class TransactionalWorker {
 
   async #run(): Promise<void> {
     const { consumer, transact } = this.#dependencies;
-    const { link, options } = this.#runner;
-    for (let failures = 0; !consumer.isOver; ) {
+    while (!consumer.isOver) {
       this.#processed.clear();
+      this.#overdue = undefined;
       try {
         await transact((transaction, inputs) => this.#fill(transaction, inputs));
         // Waiting inside the transaction would block every other transaction of its id.
         if (this.#arrival !== undefined) {
+          if ([...consumer.partitions].every(hasNothingToRepeat)) this.#aborts.end();
           await this.#arrival;
           continue;
         }
         for (const { held, id } of this.#retried) this.#retries.get(held)?.delete(id);
         this.#seeks.commit();
-        failures = 0;
+        this.#failures = 0;
+        this.#aborts.note(undefined);
         this.#maxRecords = Math.min(this.#maxRecords * 2, maxTransactionRecords);
       } catch (thrown) {
         const failed = this.#failedCalls.get(thrown) ?? this.#current?.work;
@@ -110,15 +128,26 @@ export class TransactionalWorker {
         // The reader does not recover, even from an error that is marked as retriable.
         if (consumer.readFailure !== undefined) throw consumer.readFailure.thrown;
         if (isFatal(thrown, failed !== undefined)) throw thrown;
-        this.#seeks.abort(failed);
-        if (failed !== undefined) {
-          this.#handleFailure(failed, thrown);
-          this.#forgetSkipped();
-        } else if (!consumer.isOver) {
-          this.#runner.report(thrown);
-          await delay(link.ports.clock, retryBackoffMs(options, ++failures), consumer.signal).catch(() => {});
-        }
+        const isExpired = thrown instanceof ClientError && isStale(thrown.cause);
+        await this.#handleAbort(thrown, failed ?? (isExpired ? this.#overdue : undefined));
       }
+    }
+  }
+
+  /** @param failed - the record that has caused the abort */
+  async #handleAbort(thrown: unknown, failed: GroupWork | undefined): Promise<void> {
+    const { consumer } = this.#dependencies;
+    const { link, options } = this.#runner;
+    this.#seeks.abort(failed);
+    this.#maxRecords = Math.ceil(this.#maxRecords / 4);
+    if (failed !== undefined) {
+      this.#aborts.end();
+      this.#handleFailure(failed, thrown);
+      this.#forgetSkipped();
+    } else if (!consumer.isOver) {
+      this.#aborts.note(toError(thrown));
+      this.#runner.report(thrown);
+      await delay(link.ports.clock, retryBackoffMs(options, ++this.#failures), consumer.signal).catch(() => {});
     }
   }
 
@@ -156,7 +185,8 @@ export class TransactionalWorker {
   }
 
   async #handle(work: GroupWork, transaction: Transaction): Promise<void> {
-    const { group, deadLetterTopic } = this.#runner.options;
+    const { link, options } = this.#runner;
+    const { group, deadLetterTopic, timeoutMs = defaultTransactionTimeoutMs } = options;
     const { record, held } = work;
     const retry = this.#retries.get(held)?.get(work.id);
     if (retry !== undefined) this.#retried.push(work);
@@ -171,14 +201,16 @@ export class TransactionalWorker {
     if (retry?.final === undefined) {
       const calls = new Set<unknown>();
       const own = this.#attributeTo(work, transaction, calls);
+      const beganMs = link.ports.clock.monotonicMs();
       await this.#runner.call(record, attempt, () => {
         const result = this.#dependencies.handler(record, own, attempt);
         // The commit waits for a returned `send` anyway. Waiting here would cost a request for each record.
         return calls.has(result) ? undefined : result;
       });
+      if (link.ports.clock.monotonicMs() - beganMs >= timeoutMs) this.#overdue = work;
     } else if (deadLetterTopic !== undefined) {
       const failed = { record, group, attempts: retry.attempt, cause: retry.final.cause };
-      await transaction.send(asRawTopic(deadLetterTopic), toDeadLetter(failed, omissions[retry.omission]));
+      await transaction.send(await toTarget(link, deadLetterTopic), toDeadLetter(failed, omissions[retry.omission]));
     }
     this.#processed.add(held);
     this.#current = undefined;
@@ -206,7 +238,6 @@ export class TransactionalWorker {
   #handleFailure({ held, record, id }: GroupWork, thrown: unknown): void {
     const { link, options } = this.#runner;
     if (held.isAbandoned) return;
-    this.#maxRecords = Math.ceil(this.#maxRecords / 4);
     const retries = this.#retries.get(held) ?? new Map<string, Retry>();
     const { offset, timestamp } = record;
     const retry = retries.get(id) ?? Object.assign(new Retries(), { offset, timestamp, omission: 0 });
@@ -245,6 +276,10 @@ export class TransactionalWorker {
     this.#backoffs.delete(held);
     this.#dependencies.consumer.partitions.throttle(held, false);
   }
+}
+
+function hasNothingToRepeat({ isPaused, nextOffset, endOffset }: HeldPartition): boolean {
+  return isPaused || (nextOffset !== undefined && nextOffset >= endOffset);
 }
 
 function lateCallError(cause: unknown): ClientError {

@@ -126,6 +126,7 @@ export async function commitOffsets(
   };
   await link.retry(what, attempt, {
     signal,
+    outages: coordinator.outages,
     onRetry: ({ kafkaError }) => {
       if (kafkaError === undefined || errorCodes[kafkaError] !== errorCodes.CONCURRENT_TRANSACTIONS)
         link.forgetCoordinator('group', groupId);

@@ -1,5 +1,6 @@
 import { apis, errorCodes } from '@streambus/kafka';
 import type { ClusterLink, Target } from '../../cluster/cluster-link.ts';
+import type { Outage } from '../../cluster/outage.ts';
 import { byTopic } from '../../records/by-topic.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
@@ -21,6 +22,8 @@ export class TransactionCoordinator {
   readonly transactionalId: string;
   readonly #link: ClusterLink;
   readonly timeoutMs: number;
+  /** The requests of this transactional id that keep failing. */
+  readonly outages: Set<Outage> = new Set();
   #isImplicit = false;
 
   constructor(link: ClusterLink, transactionalId: string, timeoutMs: number) {
@@ -112,7 +115,7 @@ export class TransactionCoordinator {
       );
     } catch (thrown) {
       // The refusal of a retry says nothing about the earlier attempt.
-      throw mayBeCommitted && thrown instanceof ClientError
+      throw thrown instanceof ClientError && (mayBeCommitted || (committed && thrown.outcome === 'unknown'))
         ? new UnknownCommitError(thrown, this.transactionalId)
         : thrown;
     }
@@ -123,6 +126,7 @@ export class TransactionCoordinator {
     const explained = (): Promise<T> => attempt(text).catch((thrown) => Promise.reject(this.#explain(thrown)));
     return this.#link.retry(text, explained, {
       signal,
+      outages: this.outages,
       onRetry: ({ kafkaError }) => {
         // CONCURRENT_TRANSACTIONS means that the coordinator is the right one but is still ending the last transaction.
         if (kafkaError !== 'CONCURRENT_TRANSACTIONS') this.#link.forgetCoordinator('transaction', this.transactionalId);

@@ -1,5 +1,6 @@
 import { SerialQueue } from '@streambus/runtime';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
+import type { Outage } from '../../cluster/outage.ts';
 import type { SentRecord } from '../../records/outgoing-record.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
 import type { AnyCodec } from '../../records/topics/codec.ts';
@@ -69,6 +70,7 @@ export class TransactionalProducer {
     this.#coordinator = coordinator;
     const transaction: ProducerTransaction = {
       transactionalId,
+      outages: coordinator.outages,
       get isImplicit() {
         return coordinator.isImplicit;
       },
@@ -76,6 +78,10 @@ export class TransactionalProducer {
     };
     this.#producer = new Producer(link, transaction);
     this.#sender = new TopicSender(link, this.#producer);
+  }
+
+  get outages(): ReadonlySet<Outage> {
+    return this.#coordinator.outages;
   }
 
   /** Overrides the client's compression codec for subsequent records. */

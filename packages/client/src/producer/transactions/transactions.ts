@@ -2,6 +2,7 @@ import { defineOptions, is } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import { closedError } from '../../cluster/connections.ts';
+import type { Outage } from '../../cluster/outage.ts';
 import type { Deadline } from '../../support/closing/deadline.ts';
 import { invalid } from '../../support/errors/client-error.ts';
 import { check, milliseconds, optional } from '../../support/options/schemas.ts';
@@ -20,6 +21,8 @@ const readTransactionOptions = defineOptions<TransactionOptions>(
   () => z.object({ timeoutMs: optional<number>(milliseconds(1)) }),
   invalid,
 );
+
+export const defaultTransactionTimeoutMs = 60_000;
 
 /** Above this limit, the least recently used id is evicted, and is initialized again on its next use. */
 const maxTransactionalIds = 100;
@@ -45,7 +48,7 @@ export class Transactions {
   ): Promise<T> {
     checkTransactionalId(id);
     if (this.#isClosed) throw closedError();
-    const { timeoutMs = 60_000 } = readTransactionOptions(options);
+    const { timeoutMs = defaultTransactionTimeoutMs } = readTransactionOptions(options);
     const producer = this.#producers.get(id) ?? new TransactionalProducer(this.#link, id, timeoutMs);
     // Reinserting keeps the map in least-recently-used order.
     this.#producers.delete(id);
@@ -59,6 +62,10 @@ export class Transactions {
       if (left > 0) this.#running.set(producer, left);
       else this.#running.delete(producer);
     }
+  }
+
+  outagesOf(id: string): Iterable<Outage> {
+    return this.#producers.get(id)?.outages ?? [];
   }
 
   /**

@@ -11,6 +11,8 @@ export class Coordinator implements SimulatedCoordinator {
   readonly apis: readonly Api[];
   readonly group: Group;
   readonly committed: Offsets = new Map();
+  /** Heartbeats still succeed then, so only the commits can reveal it. */
+  refusesCommits = false;
   /** By transactional id. */
   readonly #pending = new Map<string, Offsets>();
 
@@ -42,7 +44,9 @@ export class Coordinator implements SimulatedCoordinator {
   }
 
   #commit({ memberId, generationIdOrMemberEpoch, topics }: CommitRequest, offsets: Offsets): object {
-    const errorCode = this.group.check(memberId, generationIdOrMemberEpoch);
+    const errorCode = this.refusesCommits
+      ? errorCodes.COORDINATOR_LOAD_IN_PROGRESS
+      : this.group.check(memberId, generationIdOrMemberEpoch);
     return {
       topics: topics.map(({ name, topicId, partitions }) => ({
         name,

@@ -19,9 +19,12 @@ const reportedWithinMs: Partial<Record<Fault, number>> = {
   refused: 20_000,
   'cut off': 45_000,
   'frozen brokers': 45_000,
+  'refused commits': 30_000,
 };
 
-const faults = ['cut off', 'refused', 'frozen', 'slow link', 'frozen brokers', 'reconnected', 'restarted'] as const;
+const groupFaults = ['restarted', 'refused commits'] as const;
+const commonFaults = ['cut off', 'refused', 'frozen', 'slow link', 'frozen brokers', 'reconnected'] as const;
+const faults = [...commonFaults, ...groupFaults];
 type Fault = (typeof faults)[number];
 
 interface Member {
@@ -68,7 +71,7 @@ export class ConsumerRun {
     if (this.#hasGroup) this.#start('second');
     await stage.pass(random.below(3 * slowWorkMs));
 
-    const possible = faults.filter((fault) => this.#hasGroup || fault !== 'restarted');
+    const possible = this.#hasGroup ? faults : commonFaults;
     await this.#inject(possible[random.below(possible.length)] as Fault, first);
     stage.note('the fault is over');
     this.#workMs = quickWorkMs;
@@ -118,6 +121,12 @@ export class ConsumerRun {
     if (fault === 'cut off') return stage.cutOff(process);
     if (fault === 'refused') return stage.refuse(process);
     if (fault === 'slow link') return stage.slowDown(process, 1000 + stage.random.below(39_000));
+    if (fault === 'refused commits') {
+      stage.coordinator.refusesCommits = true;
+      return () => {
+        stage.coordinator.refusesCommits = false;
+      };
+    }
     const frozen = fault === 'frozen' ? process : stage.brokerProcess;
     frozen.hold();
     return () => frozen.release();

@@ -299,7 +299,7 @@ export class FetchCore {
 
   #isDeleted({ topic, failures }: PartitionFetch): boolean {
     if (failures < deletedFailures || this.#limits.isRequired?.(topic) === false) return false;
-    return this.#view.errorOf(topic) === errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
+    return this.#view.isMissing(topic);
   }
 
   fail(error: ClientError): void {
