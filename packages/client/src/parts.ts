@@ -8,6 +8,7 @@ export { deleteRecords, findOffsets } from './admin/offsets.ts';
 export { refreshCached } from './admin/refresh-cached.ts';
 export { ClusterLink, type Target } from './cluster/cluster-link.ts';
 export type { PartitionView } from './cluster/cluster-view.ts';
+export { Outage } from './cluster/outage.ts';
 export { nodePorts } from './connection/node-ports.ts';
 export type { ClientPorts, RequestObserver } from './connection/ports.ts';
 export { edges, type FetchedBatch, type PartitionFetch } from './consumer/fetch/core/partition-fetch.ts';

@@ -26,7 +26,7 @@ it.each<[string, Login]>([
   const { clock, cluster } = await startWithSasl(sasl, { timeoutMs: 3000 });
   await expect(clock.until(cluster.send('orders', { value: 'x' }))).rejects.toMatchObject({
     code: 'CLIENT_LOGIN',
-    message: expect.stringContaining(`sasl.${name} or the broker has not responded within 3000 ms`),
+    message: expect.stringContaining(`sasl.${name} or the broker has not responded within 2700 ms`),
   });
 });
 

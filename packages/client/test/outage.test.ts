@@ -1,6 +1,7 @@
 import { apis, errorCodes } from '@streambus/kafka';
 import { expect, it } from 'vitest';
 import { FakeCluster } from './support/fake-cluster.ts';
+import { forever } from './support/real-cluster.ts';
 import { startFake } from './support/start-fake.ts';
 
 it('sends within seconds what has waited for an hour', async () => {
@@ -145,4 +146,19 @@ it('does not report a commit as aborted if the timeout passes while it is in fli
     outcome: 'unknown',
     message: expect.stringContaining('may have been committed'),
   });
+});
+
+it('aborts a transaction whose work outlasts its timeout, and runs the next one of its id', async () => {
+  const { clock, broker, cluster } = await startFake();
+  const ends: boolean[] = [];
+  broker.override(apis.endTxn, ({ committed }) => void ends.push(committed));
+  const stuck = cluster.transaction('shop', (transaction) => transaction.send('orders', { value: 'a' }).then(forever), {
+    timeoutMs: 3000,
+  });
+  const next = cluster.transaction('shop', (transaction) => transaction.send('orders', { value: 'b' }));
+  expect(await clock.until(Promise.allSettled([stuck, next]))).toMatchObject([
+    { reason: { code: 'CLIENT_ABORTED', message: expect.stringContaining('3000 ms (timeoutMs)') } },
+    { status: 'fulfilled' },
+  ]);
+  expect(ends).toEqual([false, true]);
 });

@@ -1,5 +1,6 @@
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { checkTopicName } from '../records/topics/topic.ts';
+import { ClientError } from '../support/errors/client-error.ts';
 import { type ConfigChanges, toEntries } from './configs.ts';
 import { readMetadata } from './operations/metadata.ts';
 import { kafkaErrorOf, throwIfAny } from './operations/results.ts';
@@ -60,8 +61,12 @@ export async function createTopic(
   { partitions, replicas, replicationFactor = replicas, ifNotExists, config = {} }: TopicOptions = {},
 ): Promise<void> {
   const topic = { name: checkTopicName(name), partitions, replicas: replicationFactor, configs: toEntries(config) };
-  await change(link, `create the topic ${name}`, creationAttempt([topic], optionsOf(link))).catch((thrown) => {
-    if (!ifNotExists || kafkaErrorOf(thrown) !== 'TOPIC_ALREADY_EXISTS') throw thrown;
+  await change(link, `create the topic ${name}`, creationAttempt([topic], optionsOf(link))).catch(async (thrown) => {
+    if (ifNotExists && kafkaErrorOf(thrown) === 'TOPIC_ALREADY_EXISTS') return;
+    if (!ifNotExists || !(thrown instanceof ClientError) || thrown.code !== 'CLIENT_DENIED') throw thrown;
+    // A broker checks the Create permission first, which an existing topic does not need.
+    await refreshCached(link, [name]);
+    await link.topic(name, { newTopicMs: 0 }).catch(() => Promise.reject(thrown));
   });
   await refreshCached(link, [name]);
   // The topic was created, so a slow metadata propagation is not an error.

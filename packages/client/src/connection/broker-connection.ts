@@ -274,7 +274,8 @@ export class BrokerConnection {
       address: this.address,
       login: sasl,
       version,
-      timeoutMs: Math.min(timeoutMs, requestTimeoutMs),
+      // Before the call that waits times out, so that its error names this step.
+      timeoutMs: Math.min(Math.ceil(timeoutMs * 0.9), requestTimeoutMs),
       clock: this.#ports.clock,
       random: this.#ports.random,
     });

@@ -80,8 +80,10 @@ export class Runner<Options extends RunnerOptions = RunnerOptions> {
     await this.link.topic(typeof topic === 'string' ? topic : topic.name, options).catch((thrown: unknown) => {
       if (!(thrown instanceof ClientError)) throw thrown;
       // Other failures are not those of this topic, and the source handles them.
-      if (thrown.code === 'CLIENT_TOPIC_MISSING' || thrown.code === 'CLIENT_DENIED')
-        throw new ClientError(thrown.code, `cannot use the deadLetterTopic: ${thrown.message}`, { cause: thrown });
+      if (thrown.code !== 'CLIENT_TOPIC_MISSING' && thrown.code !== 'CLIENT_DENIED') return;
+      const hint =
+        thrown.code === 'CLIENT_DENIED' ? '' : '; create it, or set auto.create.topics.enable on the brokers';
+      throw new ClientError(thrown.code, `cannot use the deadLetterTopic: ${thrown.message}${hint}`, { cause: thrown });
     });
   }
 

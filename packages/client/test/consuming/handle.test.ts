@@ -191,6 +191,60 @@ it.each([
   await expect.poll(() => consumer.status()).toMatchObject({ lag: 0, problem: undefined });
 });
 
+it('dead-letters a record that outlasts its transactions, and ignores the late ends of its handlers', async () => {
+  const [name, results, dead] = [await real.topic(), await real.topic(), await real.topic()];
+  const [clock, released] = [createSkippingClock(), defer<void>()];
+  const cluster = real.connect({ ...noRequestTimeout, timeoutMs: Infinity }, { clock });
+  await cluster.sendAll(name, [{ value: 'slow' }, { value: 'quick' }]);
+  const slow: Attempt[] = [];
+  const options = {
+    group: unique('g'),
+    timeoutMs: 20_000,
+    maxAttempts: 2,
+    retryDelayMs: 1,
+    deadLetterTopic: dead,
+    onError: ignore,
+  };
+  cluster.runInTransactions(unique('t'), name, options, async ({ value }, transaction, attempt) => {
+    await transaction.send(results, { value });
+    if (String(value) === 'quick') return released.resolve();
+    slow.push(attempt);
+    clock.skip(20_000);
+    await released.promise;
+  });
+  await expect.poll(() => real.values(results)).toEqual(['quick']);
+  expect(await real.values(dead)).toEqual(['slow']);
+  expect(slow.map(({ attempt, signal }) => [attempt, signal.aborted])).toEqual([
+    [1, true],
+    [2, true],
+  ]);
+});
+
+it('names a dead letter that cannot be written as the problem', async () => {
+  // A compacted topic refuses records without a key.
+  const [cluster, deadLetterTopic] = [real.connect(), await real.topic(1, { 'cleanup.policy': 'compact' })];
+  const options = { group: unique('g'), maxAttempts: 1, deadLetterTopic, onError: ignore };
+  const consumer = cluster.run(await filled(cluster), options, () => Promise.reject(new Error('503')));
+  await expect.poll(() => consumer.status().problem?.message).toContain('its dead letter cannot be written');
+});
+
+it('warns if its patterns match no topic', async () => {
+  const logger = createRecordingLogger();
+  real.connect({}, { logger }).run(/^no-such-topic$/, { group: unique('g') }, ignore);
+  await expect.poll(() => logger.lines.map(({ message }) => message).join()).toContain('match no topic');
+});
+
+it('needs no Create permission for ifNotExists if the topic exists', async () => {
+  const deny = (key: string, value: unknown) => (key === 'errorCode' ? errorCodes.TOPIC_AUTHORIZATION_FAILED : value);
+  const { dial } = new Interceptor().on(apis.createTopics, (response) => JSON.parse(JSON.stringify(response, deny)));
+  const { admin } = real.connect({}, { dial });
+  await admin.createTopic(await real.topic(), { ifNotExists: true });
+  // The broker refuses so many replicas, so the topic stays missing.
+  await expect(admin.createTopic(unique('t'), { ifNotExists: true, replicationFactor: 99 })).rejects.toMatchObject({
+    code: 'CLIENT_DENIED',
+  });
+});
+
 it('gives a partition to a free slot of runBatches while a batch of another one runs', async () => {
   const [name, cluster, finished] = [await real.topic(4), real.connect(), defer<void>()];
   const seen = new Set<number>();

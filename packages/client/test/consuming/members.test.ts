@@ -89,12 +89,14 @@ it('as the classic leader, notices new partitions of any topic of the group', as
 it('as the classic leader, ignores a missing topic of another member', async () => {
   const [orders, refunds, group] = [await real.topic(), await real.topic(), unique('g')];
   const clock = createSkippingClock();
-  const [leader, other] = [real.connect({}, { clock }), real.connect()];
+  const lagging = new Interceptor();
+  const [leader, other] = [real.connect({}, { clock }), real.connect({}, { dial: lagging.dial })];
   const done = defer<void>();
   const consumer = leader.run(orders, { group, assign }, () => done.resolve());
   await consumer.ready;
-  // The other client still has the topic in its metadata.
   await other.send(refunds, { value: 'refund' });
+  // The other client does not learn of the deletion.
+  lagging.on(apis.metadata, (response) => ({ ...response, topics: [] }));
   await real.connect().admin.deleteTopic(refunds);
   const joined = other.run(refunds, { group, assign }, ignore);
   await expect.poll(clock.skipping(1000, () => joined.status().state)).toBe('running');

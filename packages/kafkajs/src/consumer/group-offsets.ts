@@ -5,7 +5,14 @@ import {
   throwIfAny,
   withRetries,
 } from '@streambus/client/admin';
-import { ClientError, type ClusterLink, isOutdated, partitionName, protocolError } from '@streambus/client/parts';
+import {
+  ClientError,
+  type ClusterLink,
+  isOutdated,
+  Outage,
+  partitionName,
+  protocolError,
+} from '@streambus/client/parts';
 import { errorCodes } from '@streambus/kafka';
 import { convertError } from '../errors/convert-error.ts';
 import type { ConsumerRunConfig } from '../types/consumer.ts';
@@ -37,6 +44,8 @@ export class GroupOffsets {
   readonly #link: ClusterLink;
   readonly #membership: GroupMembership;
   readonly #stopping: AbortSignal;
+  /** Heartbeats that succeed would hide commits that keep failing. */
+  readonly #outage: Outage;
   /** On the monotonic clock; undefined while commits reach the coordinator. */
   #failingSinceMs: number | undefined;
   #committedMs: number;
@@ -44,6 +53,7 @@ export class GroupOffsets {
   constructor(parts: OffsetsDependencies, membership: GroupMembership, stopping: AbortSignal) {
     this.#parts = parts;
     this.#link = parts.link;
+    this.#outage = new Outage(parts.link.ports, 'commit offsets');
     this.#committedMs = parts.link.ports.clock.monotonicMs();
     this.#membership = membership;
     this.#stopping = stopping;
@@ -181,12 +191,15 @@ export class GroupOffsets {
         const result = await attempt(transport);
         this.#failingSinceMs = undefined;
         this.#membership.onContact();
+        this.#outage.note(undefined);
         return result;
       } catch (thrown) {
         const nowMs = ports.clock.monotonicMs();
         const isRetriable = thrown instanceof ClientError && thrown.retriable;
         // A member that has lost its partitions sends no heartbeats while it waits for its last commit.
         if (isRetriable) this.#membership.onContact(thrown);
+        if (isRetriable) this.#outage.note(thrown);
+        else this.#outage.end();
         this.#failingSinceMs = isRetriable ? (this.#failingSinceMs ?? nowMs) : undefined;
         const failingMs = nowMs - (this.#failingSinceMs ?? nowMs);
         const isOver = this.#stopping.aborted && failingMs >= Math.min(stopGraceMs, settings.requestTimeoutMs);

@@ -2,8 +2,10 @@ import type { Timer } from '@streambus/runtime';
 import { type Attempt, abandonedError, CurrentAttempt } from '../../handlers/attempt.ts';
 import type { Runner } from '../../handlers/runner.ts';
 import { Slots } from '../../handlers/slots.ts';
+import { ClientError } from '../../support/errors/client-error.ts';
 import { isCorruption } from '../../support/errors/corrupt-batch.ts';
 import { RetryAfter } from '../../support/errors/handler-errors.ts';
+import { messageOf } from '../../support/options/callbacks.ts';
 import type { DecodedRecord, LimitCodec } from '../read/received-record.ts';
 import type { GroupConsumer } from './group-consumer.ts';
 import type { BatchOptions, RunOptions } from './run-options.ts';
@@ -168,8 +170,13 @@ export abstract class GroupWorker<Options extends RunOptions | BatchOptions> {
   }
 
   async #deadLetter(task: Task, cause: unknown): Promise<void> {
-    if (await this.runner.deadLetter(task.first, task.attempt, cause)) this.#continue(task, true);
-    else this.#postpone(task, task.count(this.runner.options, cause) ?? 0);
+    if (await this.runner.deadLetter(task.first, task.attempt, cause)) return this.#continue(task, true);
+    const { link, options, lastError } = this.runner;
+    const error = new ClientError('CLIENT_ABORTED', `its dead letter cannot be written: ${messageOf(lastError)}`, {
+      cause: lastError,
+    });
+    if (!task.work.isObsolete) task.work.held.noteFailure(task.first.offset, error, link.ports.clock.monotonicMs());
+    this.#postpone(task, task.count(options, cause) ?? 0);
   }
 
   /** @param isProcessed - whether the records of its last attempt are done */

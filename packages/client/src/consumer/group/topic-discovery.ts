@@ -16,6 +16,11 @@ export async function loadTopics(link: ClusterLink, subscription: Subscription):
   if (subscription.names.some((name) => link.view.topic(name))) await link.refresh().catch(fallbackTo(undefined));
   await Promise.all(subscription.names.map((name) => link.topic(name)));
   if (subscription.hasPatterns) await link.retry('list the topics', () => discover(link, subscription));
+  if (subscription.names.length === 0)
+    link.ports.logger.warn(
+      {},
+      'the patterns of a consumer match no topic that this user may describe; waiting for one',
+    );
 }
 
 /** Keeps the matches of patterns up to date, and fails the consumer when a named topic is deleted. */

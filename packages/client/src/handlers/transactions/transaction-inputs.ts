@@ -81,6 +81,7 @@ export class TransactionInputs {
       while (work !== undefined) {
         const decoding = work.record.decode(consumer.limitCodec);
         if (decoding !== undefined) await decoding;
+        if (this.#isSealed) return 0;
         await handle(work);
         const isFull = ++count >= maxRecords || clock.monotonicMs() >= endMs;
         work = isFull ? undefined : await this.#take(consumer, works, () => consumer.isInterrupted);

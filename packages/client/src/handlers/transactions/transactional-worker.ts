@@ -5,7 +5,6 @@ import type { GroupWork } from '../../consumer/group/group-work.ts';
 import type { HeldPartition } from '../../consumer/group/held-partition.ts';
 import type { TransactionalRunOptions } from '../../consumer/group/run-options.ts';
 import type { RecordOf } from '../../consumer/read/received-record.ts';
-import { isStale } from '../../producer/transactions/transaction-errors.ts';
 import type { Transaction } from '../../producer/transactions/transactional-producer.ts';
 import { defaultTransactionTimeoutMs } from '../../producer/transactions/transactions.ts';
 import type { AnyCodec } from '../../records/topics/codec.ts';
@@ -123,19 +122,21 @@ export class TransactionalWorker {
         this.#maxRecords = Math.min(this.#maxRecords * 2, maxTransactionRecords);
       } catch (thrown) {
         const failed = this.#failedCalls.get(thrown) ?? this.#current?.work;
+        // After the transaction's timeout, the handler is still running.
+        if (isAborted(thrown)) this.#current?.attempt.timeOut(thrown);
         this.#current = undefined;
         if (this.#reportAtClose(thrown, failed !== undefined)) return;
         // The reader does not recover, even from an error that is marked as retriable.
         if (consumer.readFailure !== undefined) throw consumer.readFailure.thrown;
         if (isFatal(thrown, failed !== undefined)) throw thrown;
-        const isExpired = thrown instanceof ClientError && isStale(thrown.cause);
-        await this.#handleAbort(thrown, failed ?? (isExpired ? this.#overdue : undefined));
+        await this.#handleAbort(thrown, failed);
       }
     }
   }
 
-  /** @param failed - the record that has caused the abort */
-  async #handleAbort(thrown: unknown, failed: GroupWork | undefined): Promise<void> {
+  /** @param running - the record whose handler has failed or was interrupted */
+  async #handleAbort(thrown: unknown, running: GroupWork | undefined): Promise<void> {
+    const failed = running ?? (isAborted(thrown) ? this.#overdue : undefined);
     const { consumer } = this.#dependencies;
     const { link, options } = this.#runner;
     this.#seeks.abort(failed);
@@ -207,6 +208,8 @@ export class TransactionalWorker {
         // The commit waits for a returned `send` anyway. Waiting here would cost a request for each record.
         return calls.has(result) ? undefined : result;
       });
+      // Its transaction has ended, and the state is that of the next one.
+      if (this.#current?.attempt !== attempt) return;
       if (link.ports.clock.monotonicMs() - beganMs >= timeoutMs) this.#overdue = work;
     } else if (deadLetterTopic !== undefined) {
       const failed = { record, group, attempts: retry.attempt, cause: retry.final.cause };
@@ -276,6 +279,10 @@ export class TransactionalWorker {
     this.#backoffs.delete(held);
     this.#dependencies.consumer.partitions.throttle(held, false);
   }
+}
+
+function isAborted(thrown: unknown): thrown is ClientError {
+  return thrown instanceof ClientError && thrown.code === 'CLIENT_ABORTED';
 }
 
 function hasNothingToRepeat({ isPaused, nextOffset, endOffset }: HeldPartition): boolean {

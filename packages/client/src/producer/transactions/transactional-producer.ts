@@ -1,4 +1,4 @@
-import { SerialQueue } from '@streambus/runtime';
+import { SerialQueue, type Timer } from '@streambus/runtime';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import type { Outage } from '../../cluster/outage.ts';
 import type { SentRecord } from '../../records/outgoing-record.ts';
@@ -8,6 +8,7 @@ import type { raw } from '../../records/topics/codecs.ts';
 import type { RawValue, RecordFor, Topic } from '../../records/topics/topic.ts';
 import { callHandler, isCalledByWork } from '../../support/closing/current-work.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
+import { maxTimerMs } from '../../support/max-timer.ts';
 import { copyFields } from '../../support/options/values.ts';
 import type { BatchCodec } from '../compress.ts';
 import type { ProducerIdentity } from '../core/partition-queue.ts';
@@ -54,6 +55,9 @@ export class TransactionalProducer {
   readonly #coordinator: TransactionCoordinator;
   readonly #producer: Producer;
   readonly #sender: TopicSender;
+  readonly #endsLateWork: boolean;
+  /** Runs from the first call of a transaction, as the coordinator's timeout does, until its work ends. */
+  #expiry: Timer | undefined;
   readonly #turns = new SerialQueue();
   #identity: ProducerIdentity | undefined;
   /** Whether the coordinator must issue a new epoch before the next transaction. */
@@ -64,7 +68,9 @@ export class TransactionalProducer {
   /** Set while the application's work runs. */
   #interrupt: ((reason: ClientError) => void) | undefined;
 
-  constructor(link: ClusterLink, transactionalId: string, timeoutMs: number) {
+  /** @param endsLateWork - whether to stop waiting for work when its transaction times out */
+  constructor(link: ClusterLink, transactionalId: string, timeoutMs: number, endsLateWork = false) {
+    this.#endsLateWork = endsLateWork && timeoutMs <= maxTimerMs;
     this.#link = link;
     const coordinator = new TransactionCoordinator(link, transactionalId, timeoutMs);
     this.#coordinator = coordinator;
@@ -131,7 +137,18 @@ export class TransactionalProducer {
       callHandler(this.#link, () => callHandler(this, work)).then(resolve, reject);
     }).finally(() => {
       this.#interrupt = undefined;
+      this.#expiry?.cancel();
     });
+  }
+
+  #begin(): void {
+    if (!this.#hasBegun && this.#endsLateWork && this.#interrupt !== undefined) {
+      const { transactionalId, timeoutMs } = this.#coordinator;
+      const message = `the transaction of ${transactionalId} was aborted; it may take ${timeoutMs} ms (timeoutMs)`;
+      const expire = (): void => this.#interrupt?.(new ClientError('CLIENT_ABORTED', message, { retriable: true }));
+      this.#expiry = this.#link.ports.clock.setTimer(timeoutMs, expire);
+    }
+    this.#hasBegun = true;
   }
 
   get #current(): ProducerIdentity {
@@ -148,7 +165,7 @@ export class TransactionalProducer {
     /** Tracks calls that the application may not await. A failure of one aborts the transaction. */
     const track = <R>(begin: () => Promise<R>): Promise<R> => {
       if (!isOpen) return Promise.reject(new ClientError('CLIENT_ABORTED', 'the transaction is over'));
-      this.#hasBegun = true;
+      this.#begin();
       const result = begin();
       pending.add(result);
       result.catch((thrown) => {

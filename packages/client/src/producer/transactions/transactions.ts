@@ -10,8 +10,8 @@ import { type Transaction, TransactionalProducer } from './transactional-produce
 
 export interface TransactionOptions {
   /**
-   * The transaction timeout, after which the cluster aborts the transaction, in milliseconds. The first transaction of
-   * an id sets it. Default 60,000.
+   * The transaction timeout, in milliseconds from its first record or offset, after which it is aborted. The first
+   * transaction of an id sets it. Default 60,000.
    */
   readonly timeoutMs?: number | undefined;
 }
@@ -49,7 +49,7 @@ export class Transactions {
     checkTransactionalId(id);
     if (this.#isClosed) throw closedError();
     const { timeoutMs = defaultTransactionTimeoutMs } = readTransactionOptions(options);
-    const producer = this.#producers.get(id) ?? new TransactionalProducer(this.#link, id, timeoutMs);
+    const producer = this.#producers.get(id) ?? new TransactionalProducer(this.#link, id, timeoutMs, true);
     // Reinserting keeps the map in least-recently-used order.
     this.#producers.delete(id);
     this.#producers.set(id, producer);
