@@ -13,6 +13,8 @@ export class Coordinator implements SimulatedCoordinator {
   readonly committed: Offsets = new Map();
   /** Heartbeats still succeed then, so only the commits can reveal it. */
   refusesCommits = false;
+  /** The ids of the clients that have sent a commit meanwhile. */
+  readonly refusedClients: Set<string> = new Set();
   /** By transactional id. */
   readonly #pending = new Map<string, Offsets>();
 
@@ -29,6 +31,8 @@ export class Coordinator implements SimulatedCoordinator {
   }
 
   respond(api: Api, request: unknown, clientId: string): object | Promise<object> {
+    if (this.refusesCommits && (api === apis.offsetCommit || api === apis.txnOffsetCommit))
+      this.refusedClients.add(clientId);
     if (api === apis.offsetFetch) return this.#fetch(request as RequestOf<typeof apis.offsetFetch>);
     if (api === apis.offsetCommit) return this.#commit(request as CommitRequest, this.committed);
     if (this.group.apis.includes(api)) return this.group.respond(api, request, clientId);

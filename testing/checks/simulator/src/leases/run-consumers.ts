@@ -19,7 +19,7 @@ const reportedWithinMs: Partial<Record<Fault, number>> = {
   refused: 20_000,
   'cut off': 45_000,
   'frozen brokers': 45_000,
-  'refused commits': 30_000,
+  'refused commits': 20_000,
 };
 
 const groupFaults = ['restarted', 'refused commits'] as const;
@@ -103,10 +103,13 @@ export class ConsumerRun {
       member.reports.clear();
       const heal = this.#disturb(fault, process);
       const endMs = stage.nowMs + durationMs;
+      // The adapter commits only at the end of a batch.
+      if (fault === 'refused commits')
+        await stage.pass(durationMs, () => stage.coordinator.refusedClients.has('first'));
       const limitMs = reportedWithinMs[fault] ?? Number.POSITIVE_INFINITY;
       // As in kafkajs, a consumer crashes after it has tried to commit and to leave, which takes long on a silent link.
       const due = fault === 'refused' && this.#way.crashes ? ['warning', 'crash'] : ['warning'];
-      if (durationMs > limitMs)
+      if (endMs - stage.nowMs > limitMs)
         await stage.expect('the outage is not reported', limitMs, () =>
           due.every((report) => member.reports.has(report)),
         );
