@@ -58,6 +58,8 @@ export class ClusterLink {
   readonly view: ClusterView = new ClusterView();
   readonly telemetry: Telemetry;
   topicCreator: TopicCreator | undefined;
+  /** Whether `timeoutMs` also ends a running attempt. In kafkajs, only the request timeout does. */
+  endsAttempts = true;
   readonly #closed = new AbortController();
   #bootstrap: readonly SocketAddress[];
   readonly #connections: Connections;
@@ -186,7 +188,8 @@ export class ClusterLink {
     // The deadline is extended if a broker responds to any other request meanwhile.
     const retryMs = (): number => (this.#hasContact ? timeoutMs : firstMs);
     // A shorter internal timeout must not end an attempt, or none would succeed on a slow link.
-    return retryUntilDeadline(what, this.ports, retryMs, Math.max(timeoutMs, overallMs), options, attempt);
+    const limitMs = this.endsAttempts ? Math.max(timeoutMs, overallMs) : Number.POSITIVE_INFINITY;
+    return retryUntilDeadline(what, this.ports, retryMs, limitMs, options, attempt);
   }
 
   /**

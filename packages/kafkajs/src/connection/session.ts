@@ -120,6 +120,7 @@ export class Session {
     const ports = this.#ports(connectionTimeout);
     // Brokers show `streambus-client` the ACLs of the schema registry, whose resource types kafkajs lacks.
     this.#link = new ClusterLink(addresses, { ...settings, softwareName: 'streambus-kafkajs' }, ports);
+    this.#link.endsAttempts = false;
     return this.#link;
   }
 
