@@ -137,8 +137,6 @@ it.each(isExternal ? ['run'] : ['run', 'work'])(
     const levels = () => logger.lines.map(({ level }) => level).filter((level) => level !== 'debug');
     // The warning comes with the next failure, which a skipped clock can outrun.
     await expect.poll(clock.skipping(3000, levels)).toEqual(['warn']);
-    // Only a failed attempt logs, and skipped time can pass without one.
-    await expect.poll(clock.skipping(1000, () => logger.lines.some(({ level }) => level === 'warn'))).toBe(true);
     for (const api of [apis.fetch, apis.shareFetch]) broker.off(api);
     await expect.poll(clock.skipping(3000, () => consumer.status().problem)).toBeUndefined();
     expect(levels()).toEqual(['warn', 'info']);
