@@ -220,7 +220,7 @@ export class ClassicMembership implements Membership {
     this.#host?.onHeartbeat();
   }
 
-  /** A join waits for the slowest member, and blocks its connection. Silence there does not show that it is alive. */
+  /** A join waits for the slowest member, and blocks its connection. Heartbeats renew the lease, and notice outages. */
   async #beatWhileJoining(ended: AbortSignal): Promise<void> {
     while (!ended.aborted) {
       await delay(this.#link.ports.clock, 3 * this.#timing.heartbeatMs, ended).catch(() => {});
@@ -266,7 +266,7 @@ export class ClassicMembership implements Membership {
     const metadata = encodeSubscription({ topics, owned, generation: this.identity.generation, rack });
     const sentAtMs = this.#link.ports.clock.monotonicMs();
     const ended = new AbortController();
-    if (owned.length > 0) void this.#beatWhileJoining(ended.signal);
+    void this.#beatWhileJoining(ended.signal);
     const protocols = Array.from(this.#strategy.assignors.keys(), (name) => ({ name, metadata }));
     const assign: RebalanceInput['assign'] = async (response) => {
       const members = readMembers(response.members);
