@@ -229,7 +229,7 @@ export class ClassicMembership implements Membership {
         reportIfProgrammingError(thrown);
         // The join reports what the coordinator refuses, but it would notice an outage only at its own long timeout.
         if (!ended.aborted && thrown instanceof ClientError && thrown.kafkaError === undefined)
-          this.#owner.onContact(thrown);
+          this.#owner.onContact(thrown, { isJoinPending: true });
       });
     }
   }

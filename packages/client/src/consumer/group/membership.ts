@@ -18,7 +18,7 @@ export interface PartitionOwner {
   /** Called when all partitions may already belong to other members. */
   loseAll(): void;
   /** Called with the error while the coordinator is unreachable or makes the member wait, and without one after that. */
-  onContact(error?: ClientError): void;
+  onContact(error?: ClientError, state?: { readonly isJoinPending: boolean }): void;
 }
 
 /** The identity that a member sends with its commits. */
