@@ -148,13 +148,13 @@ export class GroupMembership implements ClassicHost, PartitionOwner {
   }
 
   /** The client retries forever, while kafkajs crashes after as long as it tries to connect. */
-  onContact(err?: ClientError, { isJoinPending = false } = {}): void {
-    this.#failingSinceMs = err && (this.#failingSinceMs ?? this.#nowMs);
+  onContact(err?: ClientError, state?: { readonly isJoinPending: boolean }): void {
+    // A crash would abandon the join, and add a member that the group waits for until its session expires.
+    if (!state?.isJoinPending) this.#failingSinceMs = err && (this.#failingSinceMs ?? this.#nowMs);
     if (err === undefined || this.#owner.stopping.aborted) return;
     const { ports, settings } = this.#parts.link;
     ports.logger.warn({ err, groupId: this.identity.groupId }, 'A request to the group coordinator has failed');
-    // An abandoned join would add a member that the group waits for until its session expires.
-    if (!isJoinPending && this.#nowMs - (this.#failingSinceMs ?? 0) >= settings.connectTimeoutMs)
+    if (!state?.isJoinPending && this.#nowMs - (this.#failingSinceMs ?? 0) >= settings.connectTimeoutMs)
       this.#owner.fail(exhausted(err, settings.connectTimeoutMs));
   }
 
