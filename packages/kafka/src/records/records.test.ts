@@ -370,5 +370,5 @@ describe('records are checked', () => {
 it('tells header keys of the same length apart, also from their bytes as Latin-1', () => {
   const keys = ['ab', 'ab', 'ac', 'Ã©', 'é', 'Ã©', '', 'ab'];
   const batch = encodeRecordBatch(keys.map((key) => ({ headers: [{ key, value: null }], timestamp: 1 })));
-  expect(decodeRecords(batch).map(({ headers }) => headers[0]?.key)).toEqual(keys);
+  expect(Array.from(decodeRecords(batch), ({ headers }) => headers[0]?.key)).toEqual(keys);
 });
