@@ -76,6 +76,9 @@ const eager: Strategy = {
 /** The interval while a topic is missing, which may be so new that not every broker knows it yet. */
 const missingTopicMs = 5000;
 
+/** The interval of heartbeats during a join if the member has no lease to renew. */
+const outageCheckMs = 9000;
+
 /** Errors which mean that the member has lost its partitions. */
 const lostErrors: ReadonlySet<number> = new Set([errorCodes.UNKNOWN_MEMBER_ID, errorCodes.ILLEGAL_GENERATION]);
 
@@ -221,9 +224,9 @@ export class ClassicMembership implements Membership {
   }
 
   /** A join waits for the slowest member, and blocks its connection. Heartbeats renew the lease, and notice outages. */
-  async #beatWhileJoining(ended: AbortSignal): Promise<void> {
+  async #beatWhileJoining(intervalMs: number, ended: AbortSignal): Promise<void> {
     while (!ended.aborted) {
-      await delay(this.#link.ports.clock, 3 * this.#timing.heartbeatMs, ended).catch(() => {});
+      await delay(this.#link.ports.clock, intervalMs, ended).catch(() => {});
       if (ended.aborted) return;
       await this.#heartbeat('requests').catch((thrown: unknown) => {
         reportIfProgrammingError(thrown);
@@ -266,7 +269,7 @@ export class ClassicMembership implements Membership {
     const metadata = encodeSubscription({ topics, owned, generation: this.identity.generation, rack });
     const sentAtMs = this.#link.ports.clock.monotonicMs();
     const ended = new AbortController();
-    void this.#beatWhileJoining(ended.signal);
+    void this.#beatWhileJoining(owned.length > 0 ? 3 * this.#timing.heartbeatMs : outageCheckMs, ended.signal);
     const protocols = Array.from(this.#strategy.assignors.keys(), (name) => ({ name, metadata }));
     const assign: RebalanceInput['assign'] = async (response) => {
       const members = readMembers(response.members);
