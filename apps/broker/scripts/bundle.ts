@@ -39,6 +39,9 @@ const wireModule = /[\\/]codec[\\/]src[\\/]generated[\\/]/;
 /** The field tables of Kafka's messages, which every start loads too. No stack trace leads there. */
 const apiModule = /[\\/]kafka[\\/]src[\\/]apis[\\/]/;
 
+/** The tables of the broker's settings, which every start loads too. */
+const settingsModule = /[\\/]kernel[\\/]settings[\\/]src[\\/]registry[\\/]/;
+
 /** Libraries that every start loads, each in a chunk of its own. */
 const startLibrary = /[\\/]node_modules[\\/](?:pino|commander)[\\/]/;
 
@@ -165,7 +168,7 @@ function separateZodMini(): Plugin {
 function removeWhitespace({ fileName, code, moduleIds }: OutputChunk): string {
   // Names stay, for stack traces and because the SDK compares those of classes.
   const compact = minifySync(fileName, code, { mangle: false, compress: false }).code;
-  const patterns = [awsModule, wireModule, apiModule, startLibrary, zodMiniModule];
+  const patterns = [awsModule, wireModule, apiModule, settingsModule, startLibrary, zodMiniModule];
   if (moduleIds.some((id) => patterns.some((pattern) => pattern.test(id)))) return compact;
   // Indentation that remains in the compact form is the text of a template literal.
   return compact.includes('\n\t') ? code : code.replaceAll(/^\t+/gm, '');
