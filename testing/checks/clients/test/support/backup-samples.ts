@@ -67,15 +67,20 @@ export async function valuesOf(cluster: Cluster, topic: string): Promise<string[
 /** Checks the contents of `version-7`, which `version-8` has too. */
 export async function expectVersion7({ bootstrap, ports }: StoredBrokers): Promise<void> {
   await using cluster = connect(bootstrap);
-  // Partitions have no leader at first.
-  const { topics, groups } = await vi.waitFor(() => readContents(ports), { timeout: 120_000, interval: 200 });
+  // Partitions have no leader at first, and a group is not listed until it has a coordinator.
+  const readWithGroups = async () => {
+    const { topics, groups } = await readContents(ports);
+    const offsets = { 'notes-0': '300 ()' };
+    expect(groups).toMatchObject({ 'classic-readers': offsets, 'new-readers': offsets });
+    return topics;
+  };
+  const topics = await vi.waitFor(readWithGroups, { timeout: 120_000, interval: 200 });
   expect(topics).toMatchObject({
     bank: { partitions: { length: 4 } },
     last: { configs: { 'cleanup.policy': 'compact' }, partitions: { length: 2 } },
     notes: { partitions: [{ startOffset: 0, endOffset: 500 }] },
     tiered: { partitions: [{ startOffset: 0, endOffset: 4000 }] },
   });
-  expect(groups).toMatchObject({ 'classic-readers': { 'notes-0': '300 ()' }, 'new-readers': { 'notes-0': '300 ()' } });
   expect(await valuesOf(cluster, 'tiered')).toEqual(tiered);
 
   const notes = await recordsOf(cluster, 'notes');
