@@ -26,8 +26,10 @@ export async function registerSchema(program: Program): Promise<boolean> {
   if (response?.id === undefined) return false;
   const { id } = response;
   // Records with the id of a lost schema can be in either cluster.
-  if ([...ledger.schemas.values()].some((other) => other.id === id))
-    throw new Violation(schemasStay, `${subject} gets the id ${id} in cluster ${site.name}, which another schema has`);
+  const other = ledger.usedSchemaIds.get(id);
+  if (other !== undefined)
+    throw new Violation(schemasStay, `${subject} gets the id ${id} in cluster ${site.name}, which ${other} has`);
+  if (site === ledger.home || ledger.of(ledger.home).length > 0) ledger.usedSchemaIds.set(id, subject);
   // A failback may have removed it meanwhile.
   ledger.schemas.set(subject, { id, stored: new Map(site === ledger.home ? [[site, ledger.now]] : []) });
   stage.count('schemas registered');

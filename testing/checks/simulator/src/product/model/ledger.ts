@@ -64,6 +64,8 @@ export class Ledger {
   readonly topics: Topic[] = [];
   /** The id that a registry has confirmed for each subject, and since when each cluster must have it. */
   readonly schemas = new Map<string, { readonly id: number; readonly stored: Map<Site, Moment> }>();
+  /** The ids that records may carry, in any cluster, with their subjects. */
+  readonly usedSchemaIds = new Map<number, string>();
   /** Since when each cluster must have the schedule. */
   readonly scheduled = new Map<Site, Moment>();
   /** The cluster that the applications use. */

@@ -33,6 +33,8 @@ interface RestoredPartition {
   readonly delivered: readonly string[];
 }
 
+const checkedDeliveriesMs = 30_000;
+
 /** Reads a restored cluster, and compares it with what the commands have reported. */
 export async function checkRestored(program: Program, site: Site, claims: RestoreClaims): Promise<void> {
   const { ledger, stage } = program;
@@ -107,7 +109,7 @@ async function read(
   const delayed = whole.visible.flatMap((one) => recordOf(one) ?? []).filter(({ isDelayed }) => isDelayed);
   const wrong = delayed.filter((record) => {
     const copies = whole.visible.filter((one) => recordOf(one) === record);
-    const allowed = mayArriveAgain(copies[0]?.timestampMs ?? 0, claims) ? 2 : 1;
+    const allowed = mayArriveAgain(topic, copies[0]?.timestampMs ?? 0, claims) ? 2 : 1;
     return copies.length > allowed || record.transaction?.state === 'aborted';
   });
   if (wrong.length > 0)
@@ -117,7 +119,10 @@ async function read(
 }
 
 /** Only the queue knows what it has delivered. Where the backup lacks that, a record is repeated rather than dropped. */
-function mayArriveAgain(deliveredMs: number, { missing, completeMs, restoredMs }: RestoreClaims): boolean {
+function mayArriveAgain({ adopted }: Topic, deliveredMs: number, claims: RestoreClaims): boolean {
+  const { missing, completeMs, restoredMs } = claims;
   if (missing.some(({ topic }) => topic === delaysTopicName)) return true;
+  // A restore checks recent deliveries, and a failback has replaced this one with the other cluster's.
+  if (deliveredMs < (adopted?.wallMs ?? 0) && deliveredMs >= completeMs - checkedDeliveriesMs) return true;
   return deliveredMs >= completeMs && deliveredMs <= restoredMs;
 }

@@ -131,6 +131,8 @@ export class MirrorOperator {
     stage.count(isComplete ? 'mirror stops complete' : 'mirror stops incomplete');
     if (isComplete) await this.#requireCopied('mirror stop', [...copies.values()], began, true);
     for (const copy of copies.values()) await adoptCopy(program, copy, report, isComplete ? began : undefined);
+    // Without a copied topic, the target is a new cluster: no record brings an id there.
+    if (ledger.of(this.#target).length === 0) ledger.usedSchemaIds.clear();
     this.#moveHome(isComplete ? began : undefined);
   }
 
