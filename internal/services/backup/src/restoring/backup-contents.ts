@@ -21,6 +21,7 @@ import { describeDeletion } from './deleted-topics.ts';
 import { isoTime, nameMany } from './describe-losses.ts';
 import { findClusterMetadata } from './find-cluster.ts';
 import type { FoundMetadata, MetadataObject } from './find-metadata.ts';
+import { metadataCurrentMs } from './metadata-time.ts';
 
 /** Selects a cluster and a point in time. */
 export interface BackupSelection {
@@ -47,6 +48,8 @@ export interface BackupContents {
   /** When the latest object was saved. */
   readonly savedMs: number;
   readonly metadata: MetadataState;
+  /** It has every change before this wall time, which is at most {@link savedMs}. */
+  readonly metadataMs: number;
   readonly positions: SavedPositions;
   /** By partition. */
   readonly segments: ReadonlyMap<string, readonly StoredSegment[]>;
@@ -106,10 +109,12 @@ export async function readContents(store: ObjectStore, selection: BackupSelectio
     segments.set(partition, own);
     own.push(segment);
   }
+  const savedMs = lastUploadMs(found, newest);
   return {
     clusterId,
-    savedMs: lastUploadMs(found, newest),
+    savedMs,
     metadata,
+    metadataMs: Math.min(savedMs, await metadataCurrentMs(store, found, brokers, recent)),
     positions,
     segments,
     recent,

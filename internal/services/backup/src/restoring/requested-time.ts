@@ -1,9 +1,9 @@
 import type { ObjectStore } from '@streambus/object-store';
-import { isDamage } from '../format/backup-error.ts';
-import { type RecentIndex, readRecentIndex } from '../format/recent-object.ts';
+import type { RecentIndex } from '../format/recent-object.ts';
 import type { BackupContents } from './backup-contents.ts';
 import { describeLaterDeletions } from './deleted-topics.ts';
 import { isoTime } from './describe-losses.ts';
+import { readIntactIndex } from './metadata-time.ts';
 import { type SavedPartition, staleAfterMs } from './saved-partitions.ts';
 
 /** How a state compares with the time that was requested. */
@@ -45,15 +45,12 @@ export async function compareWithRequest(
   return { completeMs, problems: [problem], advice };
 }
 
-/** The first object of each broker after the state. A damaged one proves nothing. */
+/** The first object of each broker after the state. */
 async function readNextIndexes(store: ObjectStore, { later }: BackupContents): Promise<readonly RecentIndex[]> {
   const indexes: RecentIndex[] = [];
   for (const [first] of Map.groupBy(later.recent, ({ key }) => key.split('/').at(-2)).values()) {
-    try {
-      if (first !== undefined && first.sizeBytes > 0) indexes.push(await readRecentIndex(store, first));
-    } catch (thrown) {
-      if (!isDamage(thrown)) throw thrown;
-    }
+    const index = first && (await readIntactIndex(store, first));
+    if (index !== undefined) indexes.push(index);
   }
   return indexes;
 }
@@ -72,10 +69,12 @@ function partitionCurrentUntil({ key, position }: SavedPartition, next: readonly
   return Math.max(position.completeMs, ...times);
 }
 
-/** While brokers complete their passes, the controller uploads changes too; `describeOutdatedMetadata` checks that. */
-function metadataCurrentUntil({ metadata, savedMs }: BackupContents, next: readonly RecentIndex[]): number {
+function metadataCurrentUntil(contents: BackupContents, next: readonly RecentIndex[]): number {
+  const { metadata, metadataMs, savedMs } = contents;
+  // A change that is missing already stays missing.
+  if (metadataMs < savedMs) return metadataMs;
   const times = next.map(({ metadataVersion, savedMs: passMs, idleUntilMs = 0 }) =>
     metadataVersion === metadata.version ? passMs : idleUntilMs,
   );
-  return Math.max(savedMs, ...times);
+  return Math.max(metadataMs, ...times);
 }

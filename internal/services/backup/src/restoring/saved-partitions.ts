@@ -67,7 +67,7 @@ export function staleAfterMs({ brokers }: BackupContents): number {
 /** How current the partitions of a state are. */
 export interface Coverage {
   /**
-   * Every partition has all records that were acknowledged before this wall time; 0 if one was never saved completely.
+   * All records and metadata changes before this wall time are saved; 0 if a partition was never saved completely.
    */
   readonly completeMs: number;
   readonly unsaved: readonly UnsavedPartition[];
@@ -75,7 +75,7 @@ export interface Coverage {
 
 /** Finds the partitions that were never saved completely, or long before the others. */
 export function findUnsaved(contents: BackupContents, partitions: readonly SavedPartition[]): Coverage {
-  const { brokers, positions, savedMs } = contents;
+  const { brokers, metadataMs, positions, savedMs } = contents;
   let newestMs = savedMs;
   // An idle broker without heartbeats saves metadata only, which says nothing about partitions.
   if (brokers.every(({ heartbeatMs }) => heartbeatMs === undefined)) {
@@ -86,7 +86,7 @@ export function findUnsaved(contents: BackupContents, partitions: readonly Saved
     return { topic, partition, completeMs: position?.completeMs ?? 0 };
   });
   return {
-    completeMs: all.reduce((oldest, { completeMs }) => Math.min(oldest, completeMs), savedMs),
+    completeMs: all.reduce((oldest, { completeMs }) => Math.min(oldest, completeMs), metadataMs),
     unsaved: all.filter(({ completeMs }) => completeMs < sinceMs),
   };
 }

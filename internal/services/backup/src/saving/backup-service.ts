@@ -90,8 +90,9 @@ export class BackupService {
   #savedBytes = 0;
   #savedObjects = 0;
   #hasSaved = false;
-  /** The unreplicated partitions in the last object, as JSON. */
-  #unreplicated: string | undefined;
+  /** The metadata version and the unreplicated partitions in the last object, as JSON. An idle pass confirms both. */
+  #reported: string | undefined;
+  #metadataVersion: number | undefined;
 
   constructor(options: BackupServiceOptions, dependencies: BackupServiceDependencies) {
     const { clock } = dependencies;
@@ -292,7 +293,9 @@ export class BackupService {
       if (metadataBytes > 0 && session.metadata.isNameAhead) this.#heartbeat.request();
       for (const stalled of findStalled(this.#partitions.all())) session.state.noteUnreplicated(stalled);
       const { unreplicated } = session.state;
-      if (JSON.stringify(unreplicated) !== this.#unreplicated) this.#heartbeat.request();
+      this.#metadataVersion = leaders.metadataVersion ?? this.#metadataVersion;
+      const reported = JSON.stringify([this.#metadataVersion, unreplicated]);
+      if (reported !== this.#reported) this.#heartbeat.request();
       const heartbeat = {
         everyMs: this.#heartbeat.everyMs,
         isDue: isLast || this.#heartbeat.isDue,
@@ -304,7 +307,7 @@ export class BackupService {
         unreplicated,
         heartbeat,
       });
-      this.#unreplicated = JSON.stringify(unreplicated);
+      this.#reported = reported;
       if (written !== 'nothing') this.#heartbeat.wrote(beganMs, leaders.atMs, written === 'records');
       else if (isComplete && leaders.metadataVersion !== undefined) this.#idleUntilMs = leaders.atMs;
       if (isComplete) this.#completeMs = beganMs;
