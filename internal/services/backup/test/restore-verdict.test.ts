@@ -128,6 +128,24 @@ describe('every partition of the metadata', () => {
     expect((await backup.verify()).problems).toEqual([]);
   });
 
+  it('is complete only for as long as the saved metadata was current', async () => {
+    const backup = new WrittenBackup();
+    await backup.metadata(0, 5);
+    const idle = { 0: {}, 1: {}, 2: {} };
+    await backup.recent(10_000, idle, { metadataVersion: 5 });
+    await backup.recent(40_000, idle, { metadataVersion: 6, idleUntilMs: startMs + 35_000 });
+    await backup.recent(45_000, idle, { metadataVersion: 6, idleUntilMs: startMs + 42_000 });
+    const completeMs = startMs + 35_000;
+    const reports = [
+      await backup.verify(),
+      await backup.restore(),
+      await backup.restore({ untilMs: startMs + 41_000 }),
+    ];
+    expect(reports.map((report) => report.completeMs)).toEqual([completeMs, completeMs, completeMs]);
+    await backup.metadata(44_000, 6);
+    expect((await backup.restore()).completeMs).toBe(startMs + 45_000);
+  });
+
   it('is not all: saved partitions that the metadata lacks are named, unless their topic was deleted', async () => {
     const { backup } = await backupWith(batchesOf('a'));
     await backup.metadata(1000, 6, { topics: [] });
