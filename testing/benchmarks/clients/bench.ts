@@ -1,11 +1,11 @@
 import { basename, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { startApacheKafka } from '@streambus-testing/ecosystem';
 import { makeTemporaryDirectory, startBrokerProcess } from '@streambus-testing/harness';
 import { bulkClients, clientNames, javaScriptClients } from '../src/clients/driven-client.ts';
 import { measureSpeed, type SpeedTask, speedMeasures, type Window } from '../src/clients/speed/measure.ts';
 import { unpackClient } from '../src/clients/speed/unpack.ts';
 import type { Contender } from '../src/cluster/contender.ts';
+import { startKafka } from '../src/cluster/start.ts';
 import { compileWithLibrdkafka } from '../src/compile-librdkafka.ts';
 import { printMachine } from '../src/machine.ts';
 import { readNumber, readNumbers, readParts } from '../src/options.ts';
@@ -59,10 +59,7 @@ if (wanted.includes('streambus')) {
   contenders.push({ name: 'StreamBus', bootstrap: broker.bootstrap, pids: [broker.pid] });
 }
 if (wanted.includes('kafka')) {
-  const javaOptions = ['-Xms1g', '-Xmx1g', '-XX:+UseG1GC', '-XX:MaxGCPauseMillis=20'];
-  const settings = { 'broker.session.timeout.ms': 600_000 };
-  const { bootstrap, pids } = stack.use(await startApacheKafka({ directory, count: 1, javaOptions, settings }));
-  contenders.push({ name: 'Apache Kafka', bootstrap, pids });
+  contenders.push({ ...(await startKafka(stack, { directory, count: 1 })), name: 'Apache Kafka' });
 }
 
 printMachine();

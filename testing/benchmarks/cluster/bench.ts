@@ -2,9 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { createCertificateAuthority } from '@streambus-testing/certificates';
-import { startApacheKafka } from '@streambus-testing/ecosystem';
-import { freePort, makeTemporaryDirectory, startBrokerProcesses } from '@streambus-testing/harness';
+import { freePort, makeTemporaryDirectory } from '@streambus-testing/harness';
 import type { Contender } from '../src/cluster/contender.ts';
 import { createLoad } from '../src/cluster/load.ts';
 import { type ClusterFigures, measureClusters } from '../src/cluster/measure.ts';
@@ -12,6 +10,7 @@ import { flushes, measures, parseShapes, quickPlan, usualPlan } from '../src/clu
 import { printClusterFigures } from '../src/cluster/report.ts';
 import { createSecuredClient } from '../src/cluster/secured-clients.ts';
 import { createSlowDisk } from '../src/cluster/slow-disk.ts';
+import { startKafka, startStreamBus, writeCertificates } from '../src/cluster/start.ts';
 import { compileWithLibrdkafka } from '../src/compile-librdkafka.ts';
 import { printMachine } from '../src/machine.ts';
 import { readNumber, readParts } from '../src/options.ts';
@@ -58,7 +57,7 @@ for (const signal of ['SIGINT', 'SIGTERM'])
 stack.use(program);
 const dataDirectory = await createDataDirectory();
 const contenders = [values.bootstrap === undefined ? await startOurs() : given('given', values.bootstrap, values.pids)];
-if (values.beside === 'kafka') contenders.push(await startKafka());
+if (values.beside === 'kafka') contenders.push(await startKafka(stack, { directory: dataDirectory }));
 else if (values.beside !== undefined) {
   const beside = given('beside', values.beside, values['beside-pids']);
   const { 'beside-clients': bootstrap, 'beside-authority': ca } = values;
@@ -100,57 +99,31 @@ async function createDataDirectory(): Promise<string> {
   return stack.use(await createSlowDisk(directory, readNumber('writes-per-second', writesPerSecond))).path;
 }
 
-async function startKafka(): Promise<Contender> {
-  const cluster = stack.use(
-    await startApacheKafka({
-      directory: dataDirectory,
-      // Kafka's own defaults.
-      javaOptions: ['-Xms1g', '-Xmx1g', '-XX:+UseG1GC', '-XX:MaxGCPauseMillis=20'],
-      // Its brokers are stopped while others are measured.
-      settings: { 'broker.session.timeout.ms': 600_000 },
-    }),
-  );
-  return { name: 'kafka', bootstrap: cluster.bootstrap, pids: cluster.pids };
-}
-
-async function startOurs(): Promise<Contender> {
-  if (values.secured) return startSecured(dataDirectory);
-  const cluster = stack.use(await startBrokerProcesses({ dataDir: dataDirectory, readyTimeoutMs: 300_000 }));
-  return { name: 'streambus', bootstrap: cluster.bootstrap, pids: cluster.ids.map((id) => cluster.of(id).pid) };
+function startOurs(): Promise<Contender> {
+  return values.secured ? startSecured(dataDirectory) : startStreamBus(stack, { dataDir: dataDirectory });
 }
 
 /** Topics are created on a plaintext listener, and the load comes over TLS with a login. */
 async function startSecured(directory: string): Promise<Contender> {
-  const ca = createCertificateAuthority({ name: 'Benchmark' });
-  const { certificate, privateKey } = ca.issue({ names: ['127.0.0.1', 'node-1', 'node-2', 'node-3'] });
-  await writeFile(`${directory}/authority.pem`, ca.certificate);
-  await writeFile(`${directory}/broker.pem`, privateKey + certificate);
+  const { ca, keystore } = await writeCertificates(directory);
   const ports = new Map<number, readonly number[]>();
   for (const id of [1, 2, 3]) ports.set(id, [await freePort(), await freePort()]);
-  const cluster = stack.use(
-    await startBrokerProcesses({
-      dataDir: directory,
-      readyTimeoutMs: 300_000,
-      settings: [
-        `ssl.keystore.location=${directory}/broker.pem`,
-        'super.users=User:ANONYMOUS',
-        'sasl.enabled.mechanisms=PLAIN,SCRAM-SHA-512',
-      ],
-      ownSettings: (id) => {
-        const [plain, secured] = ports.get(id) ?? [];
-        return [`listeners=PLAINTEXT://127.0.0.1:${plain},SASL_SSL://127.0.0.1:${secured}`];
-      },
-    }),
-  );
+  const cluster = await startStreamBus(stack, {
+    dataDir: directory,
+    settings: [
+      `ssl.keystore.location=${keystore}`,
+      'super.users=User:ANONYMOUS',
+      'sasl.enabled.mechanisms=PLAIN,SCRAM-SHA-512',
+    ],
+    ownSettings: (id) => {
+      const [plain, secured] = ports.get(id) ?? [];
+      return [`listeners=PLAINTEXT://127.0.0.1:${plain},SASL_SSL://127.0.0.1:${secured}`];
+    },
+  });
   const addressesOf = (index: number): string =>
     [...ports.values()].map((pair) => `127.0.0.1:${pair[index]}`).join(',');
-  const clients = await createSecuredClient(
-    `127.0.0.1:${ports.get(1)?.[0]}`,
-    addressesOf(1),
-    `${directory}/authority.pem`,
-  );
-  const pids = cluster.ids.map((id) => cluster.of(id).pid);
-  return { name: 'streambus', bootstrap: addressesOf(0), pids, clients };
+  const clients = await createSecuredClient(`127.0.0.1:${ports.get(1)?.[0]}`, addressesOf(1), ca);
+  return { ...cluster, bootstrap: addressesOf(0), clients };
 }
 
 function given(name: string, bootstrap: string, pids = ''): Contender {

@@ -4,12 +4,13 @@
  *   librdkafka-bench produce BOOTSTRAP TOPIC RECORD_BYTES DURATION_MS   as fast as it can, acks=all
  *   librdkafka-bench paced   BOOTSTRAP TOPIC RECORD_BYTES DURATION_MS   RECORDS_PER_SECOND (default 1000), acks=all, idempotent
  *   librdkafka-bench through BOOTSTRAP TOPIC RECORD_BYTES DURATION_MS   the same without linger, read by the same process
+ *   librdkafka-bench sustain BOOTSTRAP TOPIC RECORD_BYTES DURATION_MS   like paced (0 for no limit), but prints a line for each second
  *   librdkafka-bench fill    BOOTSTRAP TOPIC RECORD_BYTES BYTES         so many bytes, in batches of 64 KiB
  *   librdkafka-bench consume BOOTSTRAP TOPIC RECORDS DURATION_MS        from the beginning, until RECORDS were read
  *   librdkafka-bench reread  BOOTSTRAP TOPIC RECORDS DURATION_MS        the same, after an unmeasured pass of at most half that time
  *   librdkafka-bench tail    BOOTSTRAP TOPIC RECORDS DURATION_MS        from the end, until RECORDS were read
  *
- * A number of partitions may follow: records go to each of them in turn, and come from all of them. Default: 1. For `paced` and `through`
+ * A number of partitions may follow: records go to each of them in turn, and come from all of them. Default: 1. For `paced`, `through` and `sustain`
  * the records per second may follow it.
  *
  * CLIENT_PROPERTIES in the environment has further properties of librdkafka, `key=value`, one on each line.
@@ -18,6 +19,7 @@
  * at a time, so that they queue for seconds at a thousand records per second. An idempotent producer has at most five in flight, and larger batches.
  */
 #include <librdkafka/rdkafka.h>
+#include <math.h>
 #include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -90,18 +92,24 @@ static double percentile(const double *sorted, size_t count, double share) {
   return sorted[at < count ? at : count - 1];
 }
 
-/* Gives librdkafka a record; waits while it has no room. */
-static void give(rd_kafka_t *client, const char *topic, int partition, void *value, size_t record_bytes) {
+/* Gives librdkafka a record; waits while it has no room. key: NULL for none. planned_ms: where its latency begins; 0 for when it is accepted. */
+static void give_planned(rd_kafka_t *client, const char *topic, int partition, size_t *key, void *value,
+                         size_t record_bytes, double planned_ms) {
   for (;;) {
-    void *sent = (void *)(size_t)(now_ms() * 1e3);
+    void *sent = (void *)(size_t)((planned_ms > 0 ? planned_ms : now_ms()) * 1e3);
     rd_kafka_resp_err_t error = rd_kafka_producev(client, RD_KAFKA_V_TOPIC(topic), RD_KAFKA_V_PARTITION(partition),
                                                   RD_KAFKA_V_MSGFLAGS(RD_KAFKA_MSG_F_COPY),
+                                                  RD_KAFKA_V_KEY(key, key == NULL ? 0 : sizeof *key),
                                                   RD_KAFKA_V_VALUE(value, record_bytes), RD_KAFKA_V_OPAQUE(sent),
                                                   RD_KAFKA_V_END);
     if (!error) return;
     if (error != RD_KAFKA_RESP_ERR__QUEUE_FULL) die("produce", rd_kafka_err2str(error));
     rd_kafka_poll(client, 5);
   }
+}
+
+static void give(rd_kafka_t *client, const char *topic, int partition, void *value, size_t record_bytes) {
+  give_planned(client, topic, partition, NULL, value, record_bytes, 0);
 }
 
 static void *read_along(void *reader) {
@@ -162,6 +170,65 @@ static int produce(rd_kafka_t *client, const char *topic, size_t record_bytes, d
          percentile(read_samples, read_count, 0.5), percentile(read_samples, read_count, 0.99));
   free(value);
   return failed == 0 ? 0 : 1;
+}
+
+/* The latencies of the records that were planned for one second. Bucket n counts those of up to 1.01^n microseconds. */
+#define BUCKETS 2000
+#define BUCKET_FACTOR 1.01
+static struct second {
+  unsigned records, buckets[BUCKETS];
+  double worst_ms;
+} *seconds;
+static double first_second_ms;
+
+static void on_sustained_delivery(rd_kafka_t *client, const rd_kafka_message_t *message, void *opaque) {
+  (void)client;
+  (void)opaque;
+  if (message->err) die("delivery", rd_kafka_err2str(message->err));
+  if (seconds == NULL) return;
+  double planned_ms = (double)(size_t)message->_private / 1e3, latency_ms = now_ms() - planned_ms;
+  struct second *second = &seconds[(size_t)(fmax(0, planned_ms - first_second_ms) / 1e3)];
+  second->records++;
+  second->buckets[(size_t)fmin(BUCKETS - 1, ceil(log(fmax(1, latency_ms * 1e3)) / log(BUCKET_FACTOR)))]++;
+  second->worst_ms = fmax(second->worst_ms, latency_ms);
+}
+
+/*
+ * A latency begins at the planned time of the send, so a stall counts for every record that it holds up, also outside the client's queue.
+ * Every tenth record has one of 100,000 keys, and goes to TOPIC-compacted.
+ */
+static int sustain(rd_kafka_t *client, const char *topic, size_t record_bytes, double duration_ms) {
+  char compacted[256], *value = calloc(1, record_bytes);
+  size_t second_count = (size_t)ceil(duration_ms / 1e3);
+  struct second *all = calloc(second_count, sizeof *all);
+  if (value == NULL || all == NULL) die("calloc", "no memory");
+  snprintf(compacted, sizeof compacted, "%s-compacted", topic);
+  for (size_t key = 0; key < (size_t)partitions; key++) {
+    give(client, topic, (int)key, value, record_bytes);
+    give_planned(client, compacted, RD_KAFKA_PARTITION_UA, &key, value, record_bytes, 0);
+  }
+  if (rd_kafka_flush(client, 60000)) die("flush", "the first records were not acknowledged");
+  seconds = all;
+  first_second_ms = now_ms();
+  for (size_t count = 0;; count++) {
+    double planned_ms = records_per_second > 0 ? first_second_ms + (double)count * 1e3 / records_per_second : now_ms();
+    if (planned_ms - first_second_ms >= duration_ms - 0.001) break;
+    while (now_ms() < planned_ms) rd_kafka_poll(client, 1);
+    size_t key = (size_t)rand() % 100000;
+    int partition = (int)((count - count / 10) % (size_t)partitions);
+    if (count % 10 == 9) give_planned(client, compacted, RD_KAFKA_PARTITION_UA, &key, value, record_bytes, planned_ms);
+    else give_planned(client, topic, partition, NULL, value, record_bytes, planned_ms);
+    rd_kafka_poll(client, 0);
+  }
+  if (rd_kafka_flush(client, 300000)) die("flush", "the last records were not acknowledged");
+  for (struct second *second = all; second < all + second_count; second++) {
+    int bucket = 0;
+    for (unsigned seen = second->buckets[0]; seen < second->records * 0.99;) seen += second->buckets[++bucket];
+    printf("{\"records\":%u,\"p99Ms\":%.2f,\"worstMs\":%.2f}\n", second->records,
+           fmin(second->worst_ms, pow(BUCKET_FACTOR, bucket) / 1e3), second->worst_ms);
+  }
+  free(value);
+  return 0;
 }
 
 /* Batches are as large for a slow broker as for a fast one, so that what is read from both is the same. */
@@ -261,23 +328,24 @@ int main(int count, char **arguments) {
     rd_kafka_destroy(client);
     return result;
   }
-  int fills = strcmp(mode, "fill") == 0;
+  int fills = strcmp(mode, "fill") == 0, sustains = strcmp(mode, "sustain") == 0;
   int passes = strcmp(mode, "through") == 0, paced = passes || strcmp(mode, "paced") == 0;
   rd_kafka_conf_t *conf = configure(bootstrap);
   set(conf, "acks", "all");
   set(conf, "linger.ms", passes ? "0" : "5");
-  if (paced) set(conf, "enable.idempotence", "true");
+  if (paced || sustains) set(conf, "enable.idempotence", "true");
   set(conf, "queue.buffering.max.messages", fills ? "1000000" : "20000");
   if (fills) {
     set(conf, "linger.ms", "1000");
     set(conf, "batch.size", "65536");
   }
-  rd_kafka_conf_set_dr_msg_cb(conf, on_delivery);
+  rd_kafka_conf_set_dr_msg_cb(conf, sustains ? on_sustained_delivery : on_delivery);
   rd_kafka_t *client = open_client(RD_KAFKA_PRODUCER, conf);
   rd_kafka_t *reader = passes ? open_consumer(bootstrap) : NULL;
   if (reader != NULL) start_at(reader, topic, 0);
-  int result = fills ? fill(client, topic, number, (size_t)duration_ms)
-                     : produce(client, topic, number, duration_ms, paced ? 1000 / records_per_second : 0, reader);
+  int result = fills      ? fill(client, topic, number, (size_t)duration_ms)
+               : sustains ? sustain(client, topic, number, duration_ms)
+                          : produce(client, topic, number, duration_ms, paced ? 1000 / records_per_second : 0, reader);
   rd_kafka_destroy(client);
   if (reader != NULL) rd_kafka_destroy(reader);
   return result;

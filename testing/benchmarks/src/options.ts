@@ -8,6 +8,13 @@ export function readNumber(name: string, given: string | number, least = 1): num
   throw new OptionError(`--${name} has ${JSON.stringify(given)}; allowed: numbers from ${least}`);
 }
 
+/** Reads `--NAME 3` where a fraction is a mistake. */
+export function readInteger(name: string, text: string, min: number, max: number): number {
+  const number = Number(text);
+  if (Number.isInteger(number) && number >= min && number <= max) return number;
+  throw new OptionError(`--${name} has ${JSON.stringify(text)}; allowed: integers from ${min} to ${max}`);
+}
+
 /** Reads `--NAME 1,10,100`. */
 export function readNumbers(name: string, text: string): readonly number[] {
   return text.split(',').map((one) => readNumber(name, one));

@@ -2,10 +2,10 @@ import { writeFile } from 'node:fs/promises';
 import { loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { startApacheKafka } from '@streambus-testing/ecosystem';
-import { makeTemporaryDirectory, startBrokerProcesses } from '@streambus-testing/harness';
+import { makeTemporaryDirectory } from '@streambus-testing/harness';
 import type { Contender } from '../src/cluster/contender.ts';
 import { flushes } from '../src/cluster/plan.ts';
+import { startKafka, startStreamBus } from '../src/cluster/start.ts';
 import { printMachine } from '../src/machine.ts';
 import { readNumber, readNumbers, readParts } from '../src/options.ts';
 import { formatNumber } from '../src/table.ts';
@@ -45,26 +45,13 @@ for (const signal of ['SIGINT', 'SIGTERM'])
   process.once(signal, () => void stack.disposeAsync().finally(() => process.exit(1)));
 const directory = stack.use(await makeTemporaryDirectory()).path;
 const clusters: Readonly<Record<(typeof products)[number], () => Promise<Contender>>> = {
-  async streambus() {
-    const cluster = stack.use(await startBrokerProcesses({ dataDir: directory, readyTimeoutMs: 300_000 }));
-    const pids = cluster.ids.map((id) => cluster.of(id).pid);
-    return { name: 'streambus', bootstrap: cluster.bootstrap, pids };
-  },
+  streambus: () => startStreamBus(stack, { dataDir: directory }),
   async kafka() {
     if (values.beside !== undefined) {
       const pids = values['beside-pids'].split(',').filter(Boolean).map(Number);
       return { name: 'beside', bootstrap: values.beside, pids };
     }
-    const cluster = stack.use(
-      await startApacheKafka({
-        directory,
-        // Kafka's own defaults.
-        javaOptions: ['-Xms1g', '-Xmx1g', '-XX:+UseG1GC', '-XX:MaxGCPauseMillis=20'],
-        // Its brokers are stopped while others are measured.
-        settings: { 'broker.session.timeout.ms': 600_000 },
-      }),
-    );
-    return { name: 'kafka', bootstrap: cluster.bootstrap, pids: cluster.pids };
+    return await startKafka(stack, { directory });
   },
 };
 const load = stack.use(await startLoad(values.client));

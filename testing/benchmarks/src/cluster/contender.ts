@@ -29,10 +29,11 @@ export async function createMeasuredTopic(
   name: string,
   partitions: number,
   flush: Flush,
+  settings: Readonly<Record<string, string | number>> = {},
 ): Promise<void> {
   await using cluster = connect(bootstrap);
   const create = (config: Readonly<Record<string, string | number>>): Promise<void> =>
-    cluster.admin.createTopic(name, { partitions, replicas: 3, config });
+    cluster.admin.createTopic(name, { partitions, replicas: 3, config: { ...config, ...settings } });
   await create({ 'streambus.flush': flush }).catch((thrown) => {
     requireKafka(thrown);
     // Apache Kafka leaves records in the system's memory unless it is told after how many it has to sync.

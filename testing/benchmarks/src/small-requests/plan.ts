@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util';
-import { OptionError, readNumber, readParts } from '../options.ts';
+import { readInteger, readNumber, readParts } from '../options.ts';
 
 const parts = ['single', 'awaited', 'handler'] as const;
 const systems = ['streambus', 'flat', 'kafka', 'nats'] as const;
@@ -68,10 +68,4 @@ export function readPlan(): Plan {
 function readCounts(name: string, text: string): readonly number[] {
   const counts = text.split(',').map((one) => readInteger(name, one, 1, 100_000));
   return [...new Set(counts)].toSorted((a, b) => a - b);
-}
-
-function readInteger(name: string, text: string, min: number, max: number): number {
-  const number = Number(text);
-  if (Number.isInteger(number) && number >= min && number <= max) return number;
-  throw new OptionError(`--${name} has ${JSON.stringify(text)}; allowed: integers from ${min} to ${max}`);
 }

@@ -1,11 +1,12 @@
 import { fileURLToPath } from 'node:url';
 import { connect } from '@streambus/client';
 import { apis } from '@streambus/kafka';
-import { MissingError, startApacheKafka } from '@streambus-testing/ecosystem';
+import { MissingError } from '@streambus-testing/ecosystem';
 import { startBrokerProcess, startLineProcess } from '@streambus-testing/harness';
 import { batchOf, requestFrame } from '../broker/kafka-call.ts';
 import { type ProduceLoadOptions, runProduceLoad } from '../broker/produce-load.ts';
 import { type Contender, whileOthersPause } from '../cluster/contender.ts';
+import { startKafka } from '../cluster/start.ts';
 import type { Plan } from './plan.ts';
 import { printSample, type Sample } from './sample.ts';
 
@@ -76,10 +77,7 @@ async function startServers({ systems }: Plan, directory: string, stack: AsyncDi
   }
   if (!systems.includes('kafka')) return servers;
   try {
-    // These are Kafka's own defaults. The session timeout lets the broker be suspended while others are measured.
-    const javaOptions = ['-Xms1g', '-Xmx1g', '-XX:+UseG1GC', '-XX:MaxGCPauseMillis=20'];
-    const settings = { 'broker.session.timeout.ms': 600_000 };
-    const kafka = stack.use(await startApacheKafka({ directory: directory, count: 1, javaOptions, settings }));
+    const kafka = await startKafka(stack, { directory, count: 1 });
     servers.push({ name: 'kafka', bootstrap: kafka.bootstrap, pids: [kafka.pids[0] ?? Number.NaN] });
   } catch (thrown) {
     if (!(thrown instanceof MissingError)) throw thrown;

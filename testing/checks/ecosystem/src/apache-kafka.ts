@@ -12,8 +12,8 @@ export interface ApacheKafkaOptions {
   readonly count?: number;
   /** Further properties of each broker. */
   readonly settings?: Readonly<Record<string, string | number>>;
-  /** A further listener of a single broker, such as `SASL_SSL://127.0.0.1:9093`. */
-  readonly listener?: string;
+  /** A further listener of a single broker, such as `SASL_SSL://127.0.0.1:9093`, or that of each broker by its id. */
+  readonly listener?: string | ((id: number) => string);
   /** Options of the virtual machine. Default: a small one. */
   readonly javaOptions?: readonly string[];
 }
@@ -31,24 +31,24 @@ const smallMachine = ['-Xmx512m', '-XX:+UseSerialGC'];
 
 /** Starts Apache Kafka from Maven's packages; resolves when all brokers have started. @throws MissingError */
 export async function startApacheKafka(options: ApacheKafkaOptions): Promise<ApacheKafka> {
-  const { directory, count = 3, settings = {}, javaOptions = smallMachine } = options;
+  const { directory, count = 3, settings = {}, listener, javaOptions = smallMachine } = options;
   const classPath = `${await javaLibraries('kafka.xml')}/*`;
   const brokers: { readonly id: number; readonly port: number; readonly controllerPort: number }[] = [];
   for (let id = 1; id <= count; id++) brokers.push({ id, port: await freePort(), controllerPort: await freePort() });
   const voters = brokers.map(({ id, controllerPort }) => `${id}@127.0.0.1:${controllerPort}`).join(',');
   const replicas = Math.min(count, 3);
-  const listeners = options.listener === undefined ? [] : [options.listener];
   await using processes = new AsyncDisposableStack();
   const start = async ({ id, port, controllerPort }: (typeof brokers)[number]): Promise<LineProcess> => {
     const data = `${directory}/kafka-${id}`;
     const file = `${data}.properties`;
+    const listeners = listener === undefined ? [] : [typeof listener === 'string' ? listener : listener(id)];
     const properties = {
       'process.roles': 'broker,controller',
       'node.id': id,
       'controller.quorum.voters': voters,
       'controller.listener.names': 'CONTROLLER',
       listeners: [`PLAINTEXT://127.0.0.1:${port}`, `CONTROLLER://127.0.0.1:${controllerPort}`, ...listeners].join(),
-      'listener.security.protocol.map': 'PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SASL_SSL:SASL_SSL',
+      'listener.security.protocol.map': 'PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SSL:SSL,SASL_SSL:SASL_SSL',
       'log.dirs': data,
       'offsets.topic.replication.factor': replicas,
       'transaction.state.log.replication.factor': replicas,

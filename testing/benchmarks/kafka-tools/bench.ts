@@ -1,0 +1,87 @@
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { parseArgs } from 'node:util';
+import { makeTemporaryDirectory, ownBinary, startBrokerProcess } from '@streambus-testing/harness';
+import { type Contender, whileOthersPause } from '../src/cluster/contender.ts';
+import { startKafka, startStreamBus } from '../src/cluster/start.ts';
+import { type Figures, recordBytes, runTools, titles } from '../src/kafka-tools/tools.ts';
+import { printMachine } from '../src/machine.ts';
+import { OptionError, readInteger, readParts } from '../src/options.ts';
+import { median, medianRatio } from '../src/statistics.ts';
+import { formatNumber, printTable } from '../src/table.ts';
+
+/** Apache Kafka's own performance tools with their defaults, against StreamBus and Apache Kafka with theirs. */
+const { values } = parseArgs({
+  options: {
+    systems: { type: 'string' },
+    checkout: { type: 'string', multiple: true, default: [] },
+    brokers: { type: 'string', default: '1' },
+    partitions: { type: 'string', default: '1,12,100' },
+    rounds: { type: 'string', default: '3' },
+    records: { type: 'string', default: '1000000' },
+  },
+});
+const systems = readParts('systems', values.systems, ['streambus', 'kafka']);
+if (!['1', '3'].includes(values.brokers)) throw new OptionError(`--brokers has "${values.brokers}"; allowed: 1 or 3`);
+const count = Number(values.brokers);
+const partitionCounts = values.partitions.split(',').map((one) => readInteger('partitions', one, 1, 100_000));
+const rounds = readInteger('rounds', values.rounds, 1, 1000);
+const records = readInteger('records', values.records, 1000, 1e9);
+const builds = [
+  ...(systems.includes('streambus') ? [{ name: 'streambus', binary: ownBinary }] : []),
+  ...values.checkout.map((name) => ({ name, binary: findBinary(name) })),
+];
+
+await using stack = new AsyncDisposableStack();
+// Brokers must not outlive an interrupted run.
+for (const signal of ['SIGINT', 'SIGTERM'])
+  process.once(signal, () => void stack.disposeAsync().finally(() => process.exit(1)));
+const directory = stack.use(await makeTemporaryDirectory()).path;
+const contenders: Contender[] = [];
+for (const { name, binary } of builds)
+  contenders.push({ ...(await startBuild(`${directory}/streambus-${contenders.length}`, binary)), name });
+if (systems.includes('kafka')) contenders.push(await startKafka(stack, { directory, count }));
+
+const measure = (contender: Contender, topic: string, partitions: number): Promise<Figures> =>
+  whileOthersPause(contenders, contender, () => runTools(contender, topic, partitions, records));
+const samples: (Figures & { readonly contender: Contender; readonly partitions: number })[] = [];
+printMachine();
+for (const contender of contenders) await measure(contender, 'warm-up', 12);
+for (const partitions of partitionCounts) {
+  for (let round = 1; round <= rounds; round++) {
+    // The order alternates, so that a drift of the machine's speed favors no system.
+    for (const contender of round % 2 === 1 ? contenders : contenders.toReversed()) {
+      const figures = await measure(contender, `tools-${samples.length}`, partitions);
+      samples.push({ ...figures, contender, partitions });
+      const texts = Object.entries(figures).map(([name, figure]) => `${name} ${formatNumber(figure)}`);
+      console.log(`${partitions} partitions, round ${round}, ${contender.name}: ${texts.join(', ')}`);
+    }
+  }
+}
+
+const names = contenders.map(({ name }) => name);
+console.log(`\nMedians of --rounds ${rounds} with --brokers ${count} and --records ${records} of ${recordBytes} B`);
+for (const figure of Object.keys(titles) as (keyof Figures)[]) {
+  const rows = partitionCounts.map((partitions) => {
+    const [first = [], ...others] = contenders.map((contender) =>
+      samples.filter((one) => one.contender === contender && one.partitions === partitions).map((one) => one[figure]),
+    );
+    return [`${partitions}`, median(first), ...others.flatMap((other) => [median(other), medianRatio(first, other)])];
+  });
+  const headings = names.flatMap((name, index) => (index === 0 ? name : [name, `${names[0]} ÷ it`]));
+  printTable(titles[figure], ['partitions', ...headings], rows);
+}
+printMachine();
+
+/** Accepts a built checkout of this repository, or an installed `streambus` package. */
+function findBinary(checkout: string): string {
+  const binary = ['apps/broker', '.'].map((path) => resolve(checkout, path, 'bin/streambus.js')).find(existsSync);
+  if (binary !== undefined) return binary;
+  throw new OptionError(`--checkout has "${checkout}"; allowed: a directory with [apps/broker/]bin/streambus.js`);
+}
+
+async function startBuild(dataDir: string, binary: string): Promise<Omit<Contender, 'name'>> {
+  if (count > 1) return startStreamBus(stack, { dataDir, count, binary });
+  const { bootstrap, pid } = stack.use(await startBrokerProcess({ dataDir, binary }));
+  return { bootstrap, pids: [pid] };
+}

@@ -1,0 +1,35 @@
+import { writeFile } from 'node:fs/promises';
+import { createCertificateAuthority } from '@streambus-testing/certificates';
+import { type ApacheKafkaOptions, startApacheKafka } from '@streambus-testing/ecosystem';
+import { type BrokerProcessesOptions, startBrokerProcesses } from '@streambus-testing/harness';
+import type { Contender } from './contender.ts';
+
+/** Starts a StreamBus cluster that ends with `stack`. */
+export async function startStreamBus(
+  stack: AsyncDisposableStack,
+  options: BrokerProcessesOptions,
+): Promise<Contender & { readonly adminUrls: readonly string[] }> {
+  const cluster = stack.use(await startBrokerProcesses({ readyTimeoutMs: 300_000, ...options }));
+  const brokers = cluster.ids.map((id) => cluster.of(id));
+  const adminUrls = brokers.map(({ adminUrl }) => adminUrl);
+  return { name: 'streambus', bootstrap: cluster.bootstrap, pids: brokers.map(({ pid }) => pid), adminUrls };
+}
+
+/** Starts an Apache Kafka cluster that ends with `stack`. @throws MissingError */
+export async function startKafka(stack: AsyncDisposableStack, options: ApacheKafkaOptions): Promise<Contender> {
+  // These are Kafka's own defaults. The session timeout lets its brokers be suspended while others are measured.
+  const javaOptions = ['-Xms1g', '-Xmx1g', '-XX:+UseG1GC', '-XX:MaxGCPauseMillis=20'];
+  const settings = { 'broker.session.timeout.ms': 600_000, ...options.settings };
+  const { bootstrap, pids } = stack.use(await startApacheKafka({ ...options, javaOptions, settings }));
+  return { name: 'kafka', bootstrap, pids };
+}
+
+/** Writes a CA's certificate, and one key with its certificate for three brokers, as PEM files. Returns their paths. */
+export async function writeCertificates(directory: string): Promise<{ ca: string; keystore: string }> {
+  const ca = createCertificateAuthority({ name: 'Benchmark' });
+  const { certificate, privateKey } = ca.issue({ names: ['127.0.0.1', 'node-1', 'node-2', 'node-3'] });
+  const paths = { ca: `${directory}/ca.pem`, keystore: `${directory}/broker.pem` };
+  await writeFile(paths.ca, ca.certificate);
+  await writeFile(paths.keystore, privateKey + certificate);
+  return paths;
+}

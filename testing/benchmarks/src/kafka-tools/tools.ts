@@ -1,0 +1,69 @@
+import { connect } from '@streambus/client';
+import { javaLibraries } from '@streambus-testing/ecosystem';
+import { runProgram } from '@streambus-testing/harness';
+import { whenInSync } from '../broker/cluster-calls.ts';
+import { cpuTimeMs } from '../broker/process-usage.ts';
+import { type Contender, deleteMeasuredTopic } from '../cluster/contender.ts';
+
+export const recordBytes = 1000;
+const latencyRecords = 3000;
+
+/** What each figure of a round is called in the tables. */
+export const titles = {
+  produced: 'Produce, records/s',
+  produceCpuUs: "Produce, the brokers' CPU time per record in µs",
+  consumed: 'Consume, records/s',
+  consumeCpuUs: "Consume, the brokers' CPU time per record in µs",
+  endToEndMs: 'Mean end-to-end latency in ms',
+} as const;
+
+export type Figures = Readonly<Record<keyof typeof titles, number>>;
+
+/** Runs Kafka's three performance tools on a new topic that has a replica on every broker. @throws MissingError */
+export async function runTools(
+  contender: Contender,
+  topic: string,
+  partitions: number,
+  records: number,
+): Promise<Figures> {
+  const { name, bootstrap, pids } = contender;
+  const classPath = `${await javaLibraries('tools.xml')}/*`;
+  const brokersMs = (): number => pids.reduce((sum, pid) => sum + cpuTimeMs(pid), 0);
+  const run = async (tool: string, options: string, result: RegExp): Promise<[figure: number, cpuUs: number]> => {
+    const parameters = ['--bootstrap-server', bootstrap, '--topic', topic, ...options.split(' ')];
+    const beforeMs = brokersMs();
+    const { code, stdout, stderr } = await runProgram(
+      'java',
+      ['-cp', classPath, `org.apache.kafka.tools.${tool}`, ...parameters],
+      { timeoutMs: 3_600_000 },
+    );
+    const { figure, count = records } = result.exec(stdout.toString())?.groups ?? {};
+    if (code !== 0 || figure === undefined || Number(count) < records)
+      throw new Error(`${tool} against ${name} failed: ${stdout.toString().slice(-500)}${stderr.slice(-500)}`);
+    return [Number(figure), ((brokersMs() - beforeMs) * 1000) / records];
+  };
+
+  await using cluster = connect(bootstrap);
+  await cluster.admin.createTopic(topic, { partitions, replicas: pids.length });
+  await whenInSync(bootstrap.split(',')[0] ?? bootstrap, topic);
+  const [produced, produceCpuUs] = await run(
+    'ProducerPerformance',
+    `--num-records ${records} --record-size ${recordBytes} --throughput -1`,
+    // Only the final line has percentiles.
+    /^(?<count>\d+) records sent, (?<figure>[\d.]+) records\/sec.* 99th/m,
+  );
+  const [consumed, consumeCpuUs] = await run(
+    'ConsumerPerformance',
+    `--num-records ${records} --timeout 60000`,
+    // The fifth column is `data.consumed.in.nMsg`. The last one, `fetch.nMsg.sec`, leaves out joining the group.
+    /^(?:[^,\n]+, ){4}(?<count>\d+), .*, (?<figure>[\d.]+)$/m,
+  );
+  const [endToEndMs] = await run(
+    'EndToEndLatency',
+    `--num-records ${Math.min(records, latencyRecords)} --producer-acks all --record-size ${recordBytes}`,
+    /^Avg latency: (?<figure>[\d.]+)/m,
+  );
+  await deleteMeasuredTopic(contender, topic);
+  await runProgram('sync', []);
+  return { produced, produceCpuUs, consumed, consumeCpuUs, endToEndMs };
+}

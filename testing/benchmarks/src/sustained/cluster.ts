@@ -1,0 +1,76 @@
+import { mkdir, readdir, stat } from 'node:fs/promises';
+import { join } from 'node:path';
+import { freePort, runOrThrow } from '@streambus-testing/harness';
+import type { ClientAccess, Contender } from '../cluster/contender.ts';
+import { startKafka, startStreamBus, writeCertificates } from '../cluster/start.ts';
+
+export const systems = ['streambus', 'kafka'] as const;
+
+export type System = (typeof systems)[number];
+
+/** Three brokers that replicate over TLS. */
+export interface TlsCluster extends Contender {
+  readonly clients: ClientAccess;
+  /** Empty for Apache Kafka. */
+  readonly adminUrls: readonly string[];
+}
+
+/** With the default of five minutes, the disk would be full before the first check. */
+const retentionCheckMs = 10_000;
+
+/** Starts a cluster that ends with `stack`. StreamBus backs up to `directory`/backup; Apache Kafka has no backup. */
+export async function startTlsCluster(
+  system: System,
+  directory: string,
+  stack: AsyncDisposableStack,
+): Promise<TlsCluster> {
+  const { ca, keystore } = await writeCertificates(directory);
+  await mkdir(`${directory}/backup`);
+  const addresses = [await freePort(), await freePort(), await freePort()].map((port) => `127.0.0.1:${port}`);
+  const listener = (id: number): string => `SSL://${addresses[id - 1]}`;
+  const clients = { bootstrap: addresses.join(), properties: `security.protocol=ssl\nssl.ca.location=${ca}` };
+  const common = {
+    'ssl.keystore.type': 'PEM',
+    'ssl.keystore.location': keystore,
+    'ssl.truststore.type': 'PEM',
+    'ssl.truststore.location': ca,
+    'log.retention.check.interval.ms': retentionCheckMs,
+  };
+  if (system === 'kafka') {
+    const settings = { ...common, 'inter.broker.listener.name': 'SSL' };
+    return { ...(await startKafka(stack, { directory, listener, settings })), clients, adminUrls: [] };
+  }
+  const settings = { ...common, 'peer.tls': 'required', 'backup.location': `file:${directory}/backup` };
+  const cluster = await startStreamBus(stack, {
+    dataDir: directory,
+    settings: Object.entries(settings).map(([name, value]) => `${name}=${value}`),
+    ownSettings: (id, port) => [`listeners=PLAINTEXT://127.0.0.1:${port},${listener(id)}`],
+  });
+  return { ...cluster, clients };
+}
+
+/** Reads a metric without labels from every broker. NaN for Apache Kafka. */
+export async function readMetric({ adminUrls }: TlsCluster, name: string): Promise<number[]> {
+  if (adminUrls.length === 0) return [Number.NaN];
+  const pages = await Promise.all(adminUrls.map(async (url) => (await fetch(`${url}/metrics`)).text()));
+  return pages.map((page) => Number(new RegExp(`^${name} (\\S+)$`, 'm').exec(page)?.[1]));
+}
+
+const keptObjectMs = 20_000;
+/** An object ends with its index. */
+const keptTailBytes = 64 * 1024;
+
+/**
+ * A backup keeps every record twice for at least an hour, which is more than a small disk holds. This frees the disk
+ * blocks of the records in older objects. Their names, sizes and indexes stay, so the brokers notice nothing.
+ */
+export async function freeBackupBlocks(directory: string): Promise<void> {
+  const backup = `${directory}/backup`;
+  for (const name of await readdir(backup, { recursive: true })) {
+    const path = join(backup, name);
+    // An unfinished upload can be renamed meanwhile.
+    const file = await stat(path).catch(() => undefined);
+    if (!file?.isFile() || file.blocks * 512 < 2 * keptTailBytes || Date.now() - file.mtimeMs < keptObjectMs) continue;
+    await runOrThrow('fallocate', '--punch-hole', '--length', `${file.size - keptTailBytes}`, path);
+  }
+}
