@@ -5,7 +5,8 @@ import { expect, it } from 'vitest';
 const read = (path: string): string => readFileSync(join(import.meta.dirname, '../../../..', path), 'utf8');
 const prose = (path: string): string => read(path).replace(/\s+/g, ' ');
 
-const tables = (read('testing/benchmarks/README.md').match(/(^\|.*\n)+/gm) ?? []).map((table) =>
+const pages = ['docs/reference/benchmarks.md', 'docs/internals/performance.md'].map(read).join('\n');
+const tables = (pages.match(/(^\|.*\n)+/gm) ?? []).map((table) =>
   table
     .trim()
     .split('\n')
