@@ -17,6 +17,7 @@ struct place {
   const char *topic;
   int32_t partition;
   int64_t next;
+  int is_owned;
 };
 
 static struct place places[MAX_PLACES];
@@ -26,6 +27,7 @@ static const char *group;
 static int is_newer;
 static volatile sig_atomic_t is_ending;
 static int is_committing;
+static int is_closing;
 
 static void end(int signal) {
   (void)signal;
@@ -99,22 +101,44 @@ static struct place *find_place(const char *topic, int32_t partition) {
 }
 
 static void note(const char *event, const rd_kafka_topic_partition_list_t *assigned) {
+  if (is_closing || assigned->cnt == 0) return;
   printf("%s %lld %s %s ", event, now_ns(), name, group);
   for (int i = 0; i < assigned->cnt; i++) {
-    find_place(assigned->elems[i].topic, assigned->elems[i].partition)->next = -1;
+    struct place *place = find_place(assigned->elems[i].topic, assigned->elems[i].partition);
+    place->next = -1;
+    place->is_owned = strcmp(event, "assigned") == 0;
     printf("%s%s/%d", i == 0 ? "" : ",", assigned->elems[i].topic, assigned->elems[i].partition);
   }
   printf("\n");
 }
 
-/* The newer protocol moves single partitions. What a member has lost may belong to another one already. */
+/* What a member has lost may belong to another one already. */
+static void note_end(rd_kafka_t *client, const rd_kafka_topic_partition_list_t *partitions) {
+  note(rd_kafka_assignment_lost(client) ? "lost" : "revoked", partitions);
+}
+
+/*
+ * A member owns nothing from the moment that it closes. The callbacks of a closing librdkafka do not tell: it may leave
+ * the group before the one that revokes, and may call the one that assigns for partitions that it ignores and never revokes.
+ */
+static void begin_closing(rd_kafka_t *client) {
+  rd_kafka_topic_partition_list_t *owned = rd_kafka_topic_partition_list_new(place_count);
+  for (int i = 0; i < place_count; i++) {
+    if (places[i].is_owned) rd_kafka_topic_partition_list_add(owned, places[i].topic, places[i].partition);
+  }
+  if (is_newer) note_end(client, owned);
+  rd_kafka_topic_partition_list_destroy(owned);
+  is_closing = 1;
+}
+
+/* The newer protocol moves single partitions. */
 static void on_incremental(rd_kafka_t *client, int is_assigned, rd_kafka_topic_partition_list_t *partitions) {
   if (is_assigned) {
-    if (partitions->cnt > 0) note("assigned", partitions);
+    note("assigned", partitions);
     rd_kafka_error_destroy(rd_kafka_incremental_assign(client, partitions));
     return;
   }
-  if (partitions->cnt > 0) note(rd_kafka_assignment_lost(client) ? "lost" : "revoked", partitions);
+  note_end(client, partitions);
   rd_kafka_error_destroy(rd_kafka_incremental_unassign(client, partitions));
 }
 
@@ -132,7 +156,7 @@ static void on_rebalance(rd_kafka_t *client, rd_kafka_resp_err_t error, rd_kafka
     return;
   }
   /* Before it asks where the group has committed. */
-  if (partitions->cnt > 0) note("assigned", partitions);
+  note("assigned", partitions);
   rd_kafka_assign(client, partitions);
 }
 
@@ -203,7 +227,7 @@ static void consume(const char *bootstrap, int is_alone, double life_ms) {
   rd_kafka_conf_set_error_cb(conf, on_error);
   rd_kafka_t *client = create(RD_KAFKA_CONSUMER, conf, bootstrap);
   rd_kafka_poll_set_consumer(client);
-  is_committing = 0;
+  is_committing = is_closing = 0;
   join(client, is_alone);
   double until = now_ms() + life_ms, commit_at = 0;
   while (!is_ending && now_ms() < until) {
@@ -216,6 +240,7 @@ static void consume(const char *bootstrap, int is_alone, double life_ms) {
     commit(client);
     commit_at = now_ms() + 200;
   }
+  begin_closing(client);
   rd_kafka_consumer_close(client);
   rd_kafka_destroy(client);
   fflush(stdout);
