@@ -2,8 +2,27 @@ import { isPlainObject, mapValues } from '../base/json.ts';
 import { SchemaError } from '../base/schema-error.ts';
 import { createEncoder } from './encode.ts';
 import { logicalTypeOf } from './logical-types.ts';
-import { type AvroType, type FixedType, type PrimitiveType, typeName, type UnionType } from './model.ts';
+import {
+  type AvroType,
+  type FixedType,
+  type PrimitiveType,
+  type RecordType,
+  typeName,
+  type UnionType,
+} from './model.ts';
 import { ChosenBranch, indexOfName, isTagged } from './unions.ts';
+
+const fieldTypesOf = perType(({ fields }: RecordType) => new Map(fields.map(({ name, type }) => [name, type])));
+const encoderOf = perType(createEncoder);
+const namingOf = perType((union: UnionType) => ({ names: union.branches.map(typeName), tagged: isTagged(union) }));
+
+function perType<Type extends AvroType, Result>(create: (type: Type) => Result): (type: Type) => Result {
+  const known = new WeakMap<Type, Result>();
+  return (type) => {
+    if (!known.has(type)) known.set(type, create(type));
+    return known.get(type) as Result;
+  };
+}
 
 /**
  * Converts the parts of a value that are in Avro's JSON encoding: unions that name their type, and bytes as a string of
@@ -19,7 +38,7 @@ export function fromStandardJson(type: AvroType, value: unknown): unknown {
       return isPlainObject(value) ? mapValues(value, (item) => fromStandardJson(type.values, item)) : value;
     case 'record': {
       if (!isPlainObject(value)) return value;
-      const types = new Map(type.fields.map((field) => [field.name, field.type]));
+      const types = fieldTypesOf(type);
       return mapValues(value, (item, name) =>
         types.has(name) ? fromStandardJson(types.get(name) as AvroType, item) : item,
       );
@@ -40,21 +59,22 @@ function isByteString(type: PrimitiveType | FixedType, value: unknown): value is
 
 function fromUnion(union: UnionType, value: unknown): unknown {
   const { branches } = union;
+  const { names, tagged } = namingOf(union);
   const kinds = Array.isArray(value) ? ['array'] : ['record', 'map'];
-  const unnamed = isTagged(union) ? undefined : branches.find(({ kind }) => kinds.includes(kind));
+  const unnamed = tagged ? undefined : branches.find(({ kind }) => kinds.includes(kind));
   const [only, other] = isPlainObject(value) ? Object.entries(value) : [];
-  const index = only === undefined || other !== undefined ? -1 : indexOfName(branches.map(typeName), only[0]);
+  const index = only === undefined || other !== undefined ? -1 : indexOfName(names, only[0]);
   // An object with one key may also be the union's record or map itself.
   if (only === undefined || index < 0 || (unnamed !== undefined && isValueOf(unnamed, only[0], value)))
     return unnamed === undefined ? value : fromStandardJson(unnamed, value);
   const converted = fromStandardJson(branches[index] as AvroType, only[1]);
-  return isTagged(union) ? mapValues(value as object, () => converted) : new ChosenBranch(index, converted);
+  return tagged ? mapValues(value as object, () => converted) : new ChosenBranch(index, converted);
 }
 
 function isValueOf(type: AvroType, key: string, value: unknown): boolean {
-  if (type.kind === 'record' && !type.fields.some(({ name }) => name === key)) return false;
+  if (type.kind === 'record' && !fieldTypesOf(type).has(key)) return false;
   try {
-    createEncoder(type)(value);
+    encoderOf(type)(value);
     return true;
   } catch (error) {
     if (error instanceof SchemaError) return false;

@@ -6,19 +6,14 @@ import type { JsonNode } from './model.ts';
 import { OptionIndex } from './option-index.ts';
 import { type Outline, outlinesOf, outlinesOfAll } from './outlines.ts';
 
-interface AddedOptions {
-  readonly added: ReadonlySet<JsonNode>;
-  readonly addedList: readonly JsonNode[];
-}
-
 /** Compares the `anyOf` and `oneOf` of a reader with a writer. */
 export class ChoiceComparison {
   readonly #comparison: Comparison;
-  readonly #indexes = new Map<readonly JsonNode[], OptionIndex>();
+  readonly #indexes = new Map<Iterable<JsonNode>, OptionIndex>();
   /** The last match in each array of options. New versions usually keep the order, so the next search starts there. */
   readonly #lastMatches = new Map<readonly JsonNode[], JsonNode>();
   /** The options of each `oneOf` that the writer does not have, by the writer's outermost `oneOf`. */
-  readonly #addedOptions = new Map<readonly JsonNode[], Map<JsonNode['oneOf'], AddedOptions>>();
+  readonly #addedOptions = new Map<readonly JsonNode[], Map<JsonNode['oneOf'], ReadonlySet<JsonNode>>>();
 
   constructor(comparison: Comparison) {
     this.#comparison = comparison;
@@ -65,12 +60,12 @@ export class ChoiceComparison {
   #overlaps(matched: JsonNode, { options }: Choice, writer: Conjunction, path: string, depth: number): boolean {
     const comparison = this.#comparison;
     const start = comparison.problems.length;
-    const { added, addedList } = this.#addedOptionsOf(options, writer);
+    const added = this.#addedOptionsOf(options, writer);
     // If the match is a new option, the values may also match the old option that they were written with.
-    const candidates = added.has(matched) ? options : addedList;
+    const candidates = added.has(matched) ? options : added;
     if (comparison.isStrict) {
       const mayMatch = (option: JsonNode): boolean => option !== matched && !areDisjoint(writer, conjunctionOf(option));
-      if (!candidates.some(mayMatch)) return false;
+      if (![...candidates].some(mayMatch)) return false;
       const { reader, writer: other } = comparison.roles;
       comparison.report(
         'oneOf',
@@ -91,10 +86,10 @@ export class ChoiceComparison {
   }
 
   /** The second copy of an option counts as added. */
-  #addedOptionsOf(options: readonly JsonNode[], writer: Conjunction): AddedOptions {
+  #addedOptionsOf(options: readonly JsonNode[], writer: Conjunction): ReadonlySet<JsonNode> {
     // Through references, one `oneOf` of the reader can replace different schemas of the writer.
     const written = writer.bases.find(({ oneOf }) => oneOf !== undefined)?.oneOf;
-    const byWriter = this.#addedOptions.get(options) ?? new Map<JsonNode['oneOf'], AddedOptions>();
+    const byWriter = this.#addedOptions.get(options) ?? new Map<JsonNode['oneOf'], ReadonlySet<JsonNode>>();
     const known = byWriter.get(written);
     if (known !== undefined) return known;
     const old = writer.bases.flatMap(({ oneOf = [] }) => oneOf);
@@ -106,9 +101,8 @@ export class ChoiceComparison {
       if (match === undefined) added.add(option);
       else matched.add(match);
     }
-    const result = { added, addedList: [...added] };
-    this.#addedOptions.set(options, byWriter.set(written, result));
-    return result;
+    this.#addedOptions.set(options, byWriter.set(written, added));
+    return added;
   }
 
   /** Whether a single option accepts all values of a conjunction. */
@@ -132,8 +126,8 @@ export class ChoiceComparison {
     return false;
   }
 
-  #related(options: readonly JsonNode[], outlines: readonly Outline[]): readonly JsonNode[] {
-    const index = this.#indexes.get(options) ?? new OptionIndex(options, (steps) => this.#comparison.spend(steps));
+  #related(options: Iterable<JsonNode>, outlines: readonly Outline[]): readonly JsonNode[] {
+    const index = this.#indexes.get(options) ?? new OptionIndex([...options], (steps) => this.#comparison.spend(steps));
     this.#indexes.set(options, index);
     return index.relatedTo(outlines);
   }

@@ -53,7 +53,10 @@ function outlineOf(schemas: readonly JsonNode[]): Outline {
   return { tags, required, allowed: closed && (closed.properties ?? new Map()) };
 }
 
-/** Whether the outlines show that neither of two schemas allows all the objects of the other. */
+/**
+ * Whether the outlines show that neither of two schemas allows all the objects of the other. They may still share some,
+ * such as those without an optional tag; `areDisjoint` proves that they do not.
+ */
 export function areUnrelated(some: readonly Outline[], others: readonly Outline[]): boolean {
   const pairs = some.length * others.length;
   return pairs > 0 && some.every((one) => others.every((other) => excludes(one, other) || excludes(other, one)));
