@@ -1,4 +1,5 @@
 import { execFile, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -316,6 +317,18 @@ describe('consume ends', () => {
       test.broker.bootstrap,
     ]);
     expect([stdout, stderr]).toEqual(['one\n', '']);
+  });
+
+  it('on SIGTERM while its reader does not read', async () => {
+    await send('unread', `${'x'.repeat(900_000)}\n`);
+    await using cli = startCli(['consume', 'unread', '--from-beginning', '--bootstrap', test.broker.bootstrap]);
+    const exit = once(cli.process, 'exit');
+    cli.process.stdout.once('data', () => {
+      cli.process.stdout.pause();
+      cli.process.kill('SIGTERM');
+    });
+    expect(await exit).toEqual([0, null]);
+    expect((await cli.ended).stdout.length).toBeLessThan(900_000);
   });
 
   it.skipIf(!existsSync('/dev/full'))(

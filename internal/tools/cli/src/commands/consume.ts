@@ -355,6 +355,7 @@ function createRecordOutput(
 /** Resolves with the error of a write, if there is one. Rejects on a signal, because the reader may not read. */
 function written(stdout: Writable, bytes: Buffer, stop: AbortSignal): Promise<Error | null | undefined> {
   return new Promise((resolve, reject) => {
+    stop.throwIfAborted();
     const giveUp = (): void => reject(toError(stop.reason));
     stop.addEventListener('abort', giveUp, { once: true });
     stdout.write(bytes, (error) => {

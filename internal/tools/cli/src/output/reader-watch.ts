@@ -11,7 +11,11 @@ import { isWindows } from '@streambus/runtime';
  */
 export function watchReader(pid: number, onGone: () => void): () => void {
   if (isWindows) return () => {};
-  const tail = spawn('tail', ['-f', `--pid=${pid}`, '/dev/null'], { stdio: ['ignore', 1, 'ignore'] });
+  // Node makes a child's descriptors 0 to 2 blocking. That would also hold for our stdout, and a full pipe would
+  // then block the event loop and the handlers of signals.
+  const tail = spawn('sh', ['-c', `exec tail -f --pid=${pid} /dev/null >&3`], {
+    stdio: ['ignore', 'ignore', 'ignore', 1],
+  });
   tail.once('error', () => {});
   tail.once('exit', (_code, signal) => {
     if (signal === 'SIGPIPE') onGone();
