@@ -242,7 +242,11 @@ it('names what is wrong', async () => {
       'the group has no committed offset in orders-1, so --by has no starting point',
     ],
     ['reset billing orders-7 --to-end', 1, 'there is no partition orders-7; orders has 0 to 1'],
-    [`reset billing --from-file ${file}`, 2, `the file ${file} has "orders,x,1" in line 2; allowed: `],
+    [
+      `reset billing --from-file ${file}`,
+      2,
+      `the file ${file} has "orders,x,1" in line 2, which has "x" instead of the partition; allowed: `,
+    ],
   ];
   for (const [args, code, text] of cases) {
     const ended = await groups(...args.split(' '));

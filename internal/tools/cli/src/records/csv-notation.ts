@@ -120,6 +120,18 @@ export function createCsvReader(options: CsvOptions = {}): CsvReader {
   };
 }
 
+/**
+ * Splits a line of a file without a header at the first of comma, semicolon, tab and bar that it has. Empty cells at
+ * its end are left out.
+ *
+ * @throws Error whose message the caller appends to the name of the line
+ */
+export function splitLine(text: string): readonly string[] {
+  const cells = splitRow(text, separatorsIn(text)[0], true);
+  if (cells === undefined) throw new Error('ends within quotes');
+  return cells.slice(0, cells.findLastIndex(isFilled) + 1).map((cell) => cell ?? '');
+}
+
 const isFilled = (cell: Cell): boolean => cell !== null && cell !== '';
 
 function decode(line: Buffer): string {

@@ -1,7 +1,8 @@
 import { type OffsetTarget, partitionName, type TopicPartition } from '@streambus/client/admin';
-import { isJsonObject } from '@streambus/runtime';
+import { isJsonObject, rethrowProgrammingError, toError } from '@streambus/runtime';
 import { InvalidArgumentError } from 'commander';
 import { CliError } from '../../base/errors.ts';
+import { splitLine } from '../../records/csv-notation.ts';
 import { readDuration } from '../start-position.ts';
 
 /** Reads `--by`: records such as `-100`, or a duration such as `-2h`. */
@@ -62,18 +63,30 @@ function fromJson(text: string, group: string, refuse: Refuse): readonly ListedO
 
 /** Exports of several groups begin each line with the group. */
 function fromLines(text: string, group: string, refuse: Refuse): readonly ListedOffset[] {
-  const lines = text.split(/\r?\n/).map((line, index) => ({ line: line.trim(), number: index + 1 }));
-  return lines.flatMap(({ line, number }) => {
-    if (line === '') return [];
-    const fields = line.split(',').map((field) => field.trim().replace(/^"(.*)"$/, '$1'));
-    const [offset, partition] = [fields.pop() ?? '', fields.pop() ?? ''].map((field) =>
-      /^\d+$/.test(field) ? Number(field) : undefined,
-    );
-    const topic = fields.pop();
-    if (!isCount(offset) || !isCount(partition) || !topic)
-      throw refuse(`has ${JSON.stringify(line)} in line ${number}`);
-    return fields.length > 0 && fields.join(',') !== group ? [] : { topic, partition, offset };
+  return text.split(/\r*\n|\r/).flatMap((line, index) => {
+    try {
+      return fromCells(splitLine(line.trim()), group);
+    } catch (thrown) {
+      rethrowProgrammingError(thrown);
+      throw refuse(`has ${JSON.stringify(line.trim())} in line ${index + 1}, which ${toError(thrown).message}`);
+    }
   });
+}
+
+function fromCells(cells: readonly string[], group: string): readonly ListedOffset[] {
+  if (cells.length === 0) return [];
+  const [topic, partition = '', offset = ''] = cells.slice(-3);
+  if (cells.length < 3 || !topic) throw new Error('lacks the topic, the partition or the offset');
+  const listed = { topic, partition: readCount(partition, 'partition'), offset: readCount(offset, 'offset') };
+  return cells.length > 3 && cells.slice(0, -3).join(',') !== group ? [] : [listed];
+}
+
+/** Spreadsheets round a number that they write with an exponent, so it counts only if it has all of its digits. */
+function readCount(cell: string, name: string): number {
+  const [, fraction = '', exponent] = /^\d(?:\.(\d+))?E\+?(\d+)$/i.exec(cell) ?? [];
+  if (Number(exponent) > fraction.length) throw new Error(`has the ${name} ${cell}, whose last digits are missing`);
+  if ((/^\d+$/.test(cell) || Number(exponent) === fraction.length) && isCount(Number(cell))) return Number(cell);
+  throw new Error(`has ${JSON.stringify(cell)} instead of the ${name}`);
 }
 
 function isCount(value: unknown): value is number {
