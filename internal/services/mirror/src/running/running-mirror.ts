@@ -185,6 +185,8 @@ export class RunningMirror {
     // A partition that was added after the return began has no such epoch, and nothing to remove.
     const uncleanEpoch = partitions[index]?.uncleanEpoch ?? -1;
     if (partition === undefined || partition.leaderEpoch < uncleanEpoch) return false;
+    // A log that has failed still leads, but was not truncated.
+    if (partition.failure !== undefined) return false;
     // A follower's end offset is known once its log agrees with this leader's.
     return partition.followers.every(({ brokerId, endOffset }) => endOffset >= 0 || !partition.isInSync(brokerId));
   }

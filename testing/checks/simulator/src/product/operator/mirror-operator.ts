@@ -115,17 +115,18 @@ export class MirrorOperator {
     };
     let isComplete = false;
     let report = '';
+    // A stop can go on after its command has failed.
+    const stopWatching = this.#target.onMetadata(look);
     for (let isForced = chance(random, 30); look(); isForced = true) {
-      const watch = this.#target.onMetadata(look);
       const { exitCode, stdout, stderr } = await streambus(
         program,
         this.#line('stop', isForced ? '--accept-loss' : ''),
       );
-      watch();
       isComplete = (exitCode === 0 && !isForced) || stdout.includes('all records were copied');
       report += stdout + stderr;
       if (exitCode !== 0) await program.sleep(1000);
     }
+    stopWatching();
     leave();
     this.state = 'stopped';
     stage.count(isComplete ? 'mirror stops complete' : 'mirror stops incomplete');
