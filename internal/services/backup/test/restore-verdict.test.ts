@@ -113,6 +113,18 @@ describe('every partition of the metadata', () => {
     expect((await backup.restore()).logs.map(({ endOffset }) => endOffset)).toEqual([500, 0, 0]);
   });
 
+  it('lacks records that a later leader has discarded, also if all of its own have expired', async () => {
+    const backup = new WrittenBackup();
+    await backup.metadata(0, 5);
+    await backup.segment(0, batchesOf('ab', 'c', 'de'));
+    const expired = { epoch: 1, startOffset: 3, endOffset: 3, segmentsEndOffset: 3 };
+    // This leader has not reached the end of its log yet, which may have the records.
+    await backup.recent(minute, { 0: { ...expired, completeMs: startMs }, 1: {}, 2: {} });
+    expect((await backup.restore()).logs[0]?.endOffset).toBe(5);
+    await backup.recent(2 * minute, { 0: expired, 1: {}, 2: {} });
+    expect((await backup.restore()).logs[0]?.endOffset).toBe(3);
+  });
+
   it('is not enough: metadata changes that the controller has failed to upload are reported', async () => {
     const backup = new WrittenBackup();
     await backup.metadata(0, 5);

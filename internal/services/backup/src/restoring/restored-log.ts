@@ -77,10 +77,14 @@ export class RestoredLog {
   #queuedBytes = 0;
   /** The leader epoch in which the latest records were saved. */
   #epoch = -1;
+  /** Higher if the rest of an earlier leader's segment follows the records of a later one. */
+  #highestEpoch = -1;
   /** The last segment that was appended. Recent records of its epoch or an earlier one never replace it. */
   #segment = { epoch: -1, toOffset: 0 };
   /** The lowest end offset among the noted positions of each leader epoch. */
   readonly #firstPositions = new Map<number, number>();
+  /** The first end offset at which the leader of each epoch had saved its whole log. */
+  readonly #logEnds = new Map<number, number>();
   /** The highest leader epoch of all batches; -1 without one. */
   lastBatchEpoch = -1;
   /** The highest producer id that a broker may have allocated; -1 without one. */
@@ -133,6 +137,8 @@ export class RestoredLog {
   /** Notes a position that a leader had in the pass that began at `passMs`. Call this in the order of time. */
   notePosition({ epoch, endOffset, completeMs }: SavedPosition, passMs: number): void {
     if (completeMs >= passMs) this.caughtUpOffset = endOffset;
+    // A position that another leader has completed has the time of another pass.
+    if (completeMs === passMs && !this.#logEnds.has(epoch)) this.#logEnds.set(epoch, endOffset);
     this.#firstPositions.set(epoch, Math.min(endOffset, this.#firstPositions.get(epoch) ?? endOffset));
   }
 
@@ -219,9 +225,10 @@ export class RestoredLog {
   async finish(): Promise<readonly (readonly [from: number, to: number])[]> {
     await this.skipGaps(Number.POSITIVE_INFINITY);
     const { startOffset, position } = this.#options;
-    if (position?.lastEpoch === emptiedEpoch && this.#epoch < position.epoch) {
-      await this.#truncate(Math.max(position.endOffset, startOffset));
-    }
+    if (position?.lastEpoch === emptiedEpoch) this.#logEnds.set(position.epoch, position.endOffset);
+    // A later leader has discarded what lies beyond its log, also if retention has left none of its own records.
+    for (const [epoch, endOffset] of this.#logEnds)
+      if (epoch > this.#highestEpoch) await this.#truncate(Math.max(endOffset, startOffset));
     if (this.#log !== undefined && startOffset > this.#log.startOffset) {
       await this.#log.truncatePrefix(Math.min(startOffset, this.#log.endOffset));
     }
@@ -287,6 +294,7 @@ export class RestoredLog {
     // Compaction leaves offsets without records.
     if (toOffset > this.endOffset) await this.#fill(toOffset, epoch);
     this.#epoch = epoch;
+    this.#highestEpoch = Math.max(this.#highestEpoch, epoch);
     if (isSegment) this.#segment = { epoch, toOffset };
     await this.#log?.whenWritten(this.endOffset);
   }
