@@ -33,6 +33,8 @@ describe.skipIf(!hasSeaweedFs())('an operator who follows the manual (needs weed
   const standbyGuide = new Page('guides/set-up-a-standby.md');
   const failover = new Page('guides/fail-over.md');
   const failback = new Page('guides/fail-back.md');
+  // backup-manual.long.test.ts runs the drill at the end of this page.
+  const restore = new Page('guides/restore.md');
   const resources = new AsyncDisposableStack();
   let directory: string;
   let store: S3Server;
@@ -151,26 +153,36 @@ describe.skipIf(!hasSeaweedFs())('an operator who follows the manual (needs weed
     await expectEachRunOnce(target);
   });
 
+  it('restores a topic into the running cluster, and verifies the backup', async () => {
+    terminal.names = { 's3://backups/main': `'${primary.backupLocation}'`, '127.0.0.1:9092': primary.address(1) };
+    terminal.sites = { 'admin.properties': primary };
+    const until = await untilSaved(primary);
+    await terminal.run(restore.block('running cluster'), { '2h': until });
+    const valuesOf = async (topic: string): Promise<readonly string[]> => {
+      const records = await Array.fromAsync(primary.client.read(topic, { until: 'end' }));
+      return records.map(({ partition, key, value }) => `${partition} ${key} ${value}`).sort();
+    };
+    const values = await valuesOf('orders');
+    expect(values).toContainEqual(expect.stringMatching(/ paid5$/));
+    expect(await valuesOf('orders-restored')).toEqual(values);
+    terminal.sites = {};
+    expect(await terminal.run(restore.block('Verify'))).toContain('complete until');
+    const names = { '2026-03-31T08:00Z': until, '/var/lib/streambus': join(directory, 'earlier') };
+    expect(await terminal.run(restore.block('Point-in-time'), names)).toContain('complete until');
+  });
+
   it('restores the cluster from its backup after the loss of all disks', async () => {
-    const guide = new Page('guides/restore.md');
     const saved = await read(primary, restored);
-    const readMs = Date.now();
-    const completeMs = async (): Promise<number> =>
-      Date.parse(/complete until (\S+)/.exec(await primary.run('backup status'))?.[1] ?? '');
-    await expect.poll(completeMs, { ...waiting, timeout: 180_000 }).toBeGreaterThan(readMs);
+    await untilSaved(primary);
     await primary.kill();
     primary.emptyDisks();
-    terminal.names = {
-      's3://backups/main': `'${primary.backupLocation}'`,
-      '/var/lib/streambus': primary.dataDirectory(1),
-    };
-    terminal.sites = {};
-    expect(await terminal.run(guide.block('production cluster'))).toContain('complete until');
+    const names = { '/var/lib/streambus': primary.dataDirectory(1) };
+    expect(await terminal.run(restore.block('production cluster'), names)).toContain('complete until');
     await primary.start([1]);
     for (const id of [2, 3]) primary.configure(id, { peers: undefined, join: primary.address(1, 9093) });
     await primary.start([2, 3]);
     terminal.sites = { 'admin.properties': primary };
-    await terminal.run(guide.block('production cluster', 1));
+    await terminal.run(restore.block('production cluster', 1));
     await expectState(primary, saved);
   });
 });
@@ -192,6 +204,15 @@ async function expectState(site: Site, expected: State, output = ''): Promise<vo
       Object.fromEntries(Object.entries((await kinds[kind]?.read(site)) ?? {}).filter(isCompared));
     await expect.poll(found, { ...waiting, message: `${kind} of ${site.name}` }).toEqual(items);
   }
+}
+
+/** Waits until the backup has everything that the cluster has now. @returns a time for `--until` */
+async function untilSaved(site: Site): Promise<string> {
+  const nowMs = Date.now();
+  const completeMs = async (): Promise<number> =>
+    Date.parse(/complete until (\S+)/.exec(await site.run('backup status'))?.[1] ?? '');
+  await expect.poll(completeMs, { ...waiting, timeout: 180_000 }).toBeGreaterThan(nowMs);
+  return new Date().toISOString();
 }
 
 /** The topics that a failback cannot truncate. */
