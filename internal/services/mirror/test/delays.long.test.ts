@@ -4,6 +4,7 @@ import { decodeRecords } from '@streambus/kafka';
 import { connectClient } from '@streambus-testing/broker';
 import { startBroker } from 'streambus';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { Comparison } from '../src/requests/comparison.ts';
 import { ClusterWork } from '../src/running/cluster-work.ts';
 import { endOffsetOf, mirrorCalls } from './mirror-calls.ts';
 
@@ -31,8 +32,8 @@ async function start() {
     bootstrap: broker.bootstrap,
     mirror: mirrorCalls(client, 'spare'),
     waiting: async () => (await pending()).map(({ batch }) => text([...decodeRecords(batch)][0]?.value)),
-    async schedule(action: 'replace' | 'delete'): Promise<void> {
-      const schedule = { action: scheduleActions.indexOf(action), name: 'tick', topic, cron: '@every 200ms' };
+    async schedule(action: 'replace' | 'delete', cron = '@every 200ms'): Promise<void> {
+      const schedule = { action: scheduleActions.indexOf(action), name: 'tick', topic, cron };
       await expect.poll(() => client.call(manageSchedules, 0, schedule)).toMatchObject({ errorCode: 0 });
     },
     async read() {
@@ -96,6 +97,22 @@ it('continues delayed records and schedules exactly once after a failover', asyn
   await second.cluster.send(topic, { value: 'duplicate', deduplicate: 'far' });
   expect((await second.waiting()).filter(Boolean)).toEqual(['far', 'late']);
   expect((await second.read()).values).toEqual(['soon']);
+});
+
+it('stops without a loss although a schedule runs in the source while the copy is halted', async () => {
+  const [first, second] = await startBoth();
+  await first.schedule('replace', '@every 4s');
+  await second.mirror.succeed('create', { 'bootstrap.servers': first.bootstrap, 'copy.all': 'true' });
+  const { final } = Comparison.prototype;
+  let runs: readonly number[] = [];
+  using _ = vi.spyOn(Comparison.prototype, 'final').mockImplementation(async function (this: Comparison, drained) {
+    if (drained !== undefined && runs.length === 0) runs = await laterRuns(first);
+    return final.call(this, drained);
+  });
+  expect(await second.mirror.stop()).toMatchObject({ isStopped: true, missing: [] });
+  const copied = await laterRuns(second);
+  expect(copied.slice(0, runs.length)).toEqual(runs);
+  expect(gapsOf(copied)).toEqual(new Set([4000]));
 });
 
 it.each([

@@ -39,6 +39,8 @@ const catchUpTimeoutMs = 10_000;
 const stallTimeoutMs = 3000;
 const minAttempts = 3;
 const backoffMs = 100;
+/** How often a stop halts the copy if the source's schedules keep running at that moment. */
+const maxHalts = 5;
 /** A failover must not wait for a source that hangs. A healthy one behind a slow link needs several seconds. */
 const failoverStepTimeoutMs = 20_000;
 
@@ -63,7 +65,8 @@ type Partitions = ReadonlyMap<string, ReportedPartition>;
  *
  * 1. Waits until nothing is missing. The mirror keeps running.
  * 2. Marks the topics, so that no new leader continues the copy, and lets their leaders halt it.
- * 3. Compares again. Unless the loss is accepted, anything missing undoes step 2.
+ * 3. Compares again. Unless the loss is accepted, anything missing undoes step 2. If the source has sent it from its
+ *    schedules or delayed records, which keep running when its applications are stopped, step 1 follows again.
  * 4. Stores where the copied records end. From here on there is no way back.
  * 5. The leaders end their partitions, and the marks are removed. Topics with a partition that has no leader stay as
  *    they are.
@@ -72,6 +75,7 @@ export async function stopTopics(
   dependencies: Dependencies,
   mirror: MirrorDefinition,
   { topics: patterns, acceptLoss }: StopOptions,
+  haltsLeft: number = maxHalts,
 ): Promise<StopResult> {
   const { store, topicsOf, logger } = dependencies;
   const { name } = mirror;
@@ -100,7 +104,11 @@ export async function stopTopics(
   const after = await comparison.final({ problem: before.problem, partitions: [...drained.values()] });
   const completeUntilMs = unfinished.length > 0 ? -1 : after.completeUntilMs;
   const verdict = { ...after, completeUntilMs, missing: [...after.missing, ...unfinished] };
-  if (verdict.missing.length > 0 && !acceptLoss) return refuse(verdict, false);
+  if (verdict.missing.length > 0 && !acceptLoss) {
+    const refused = await refuse(verdict, false);
+    if (haltsLeft === 1 || !mayBeDeliveries(verdict.missing)) return refused;
+    return await stopTopics(dependencies, mirror, { topics: patterns, acceptLoss }, haltsLeft - 1);
+  }
 
   const advice = isWhole
     ? [...(await comparison.leftOut()), ...(await comparison.surplus())]
@@ -121,6 +129,12 @@ export async function stopTopics(
 }
 
 const isResumable = ({ configs }: Topic): boolean => phaseOf(configs) === 'halted';
+
+/** Whether only topics are behind whose schedules or delayed records have changed too. */
+function mayBeDeliveries(missing: readonly Difference[]): boolean {
+  const delivering = new Set(missing.filter(({ kind }) => kind === 'delayed').map(({ topic }) => topic));
+  return missing.every(({ topic, isTemporary }) => isTemporary && delivering.has(topic));
+}
 
 /** Undoes an interrupted stop of the topics that have to be compared again, which only a running copy does. */
 async function resumeUncompared(dependencies: Dependencies, mirror: string, halted: readonly Topic[]): Promise<void> {

@@ -16,7 +16,7 @@ export interface KindAccess {
   read(site: Site): Promise<Items>;
 }
 
-/** The interval of the schedule `tick`. A run during `mirror stop` makes the operator repeat it. */
+/** The interval of the schedule `tick`. It keeps running during `mirror stop`. */
 export const tickMs = 10_000;
 
 const dayMs = 86_400_000;
