@@ -253,24 +253,35 @@ it('gives a mirrored share group its start offset, even if the source reports no
   expect(await progressOf('chores', second)).toMatchObject({ startOffset: 0 });
 });
 
-it('assigns no schema id again after a failover that has lost schemas', async () => {
-  const register = async ({ broker }: typeof first, type: string): Promise<number> => {
-    const response = await fetch(`${broker.registryUrl}/subjects/${type}/versions`, {
+it('assigns no schema id again after a failover that has lost schemas, and names them in any failback', async () => {
+  // The diverged registries would be part of the failbacks of later tests.
+  await using source = await startBroker({ config });
+  await using target = await startBroker({ config });
+  await using there = await connectClient(source.bootstrap);
+  await using here = await connectClient(target.bootstrap);
+  const register = async ({ registryUrl }: typeof source, type: string): Promise<number> => {
+    const response = await fetch(`${registryUrl}/subjects/${type}/versions`, {
       method: 'POST',
       headers: { 'content-type': 'application/json' },
       body: JSON.stringify({ schema: JSON.stringify(type) }),
     });
     return ((await response.json()) as { id: number }).id;
   };
-  const copiedId = await register(first, 'int');
-  const mirror = mirrorCalls(second.client, 'schemas');
-  await mirror.create(first.broker.bootstrap, '_schemas');
+  const copiedId = await register(source, 'int');
+  await createTopic(there, 'typed');
+  const mirror = mirrorCalls(here, 'schemas');
+  await mirror.create(source.bootstrap, 'typed,_schemas');
   await mirror.whenMissing();
   await mirror.succeed('pause');
-  expect(await register(first, 'long')).toBe(copiedId + 1);
+  expect(await register(source, 'long')).toBe(copiedId + 1);
   expect(await mirror.stop({ acceptLoss: true })).toMatchObject({ isStopped: true });
-  expect(await register(second, 'int')).toBe(copiedId);
-  expect(await register(second, 'string')).toBeGreaterThan(copiedId + 10_000);
+  expect(await register(target, 'int')).toBe(copiedId);
+  expect(await register(target, 'string')).toBeGreaterThan(copiedId + 10_000);
+
+  const back = mirrorCalls(there, 'back');
+  const settings = { 'bootstrap.servers': target.bootstrap, topics: 'typed', truncate: 'true' };
+  expect((await back.call('create', settings)).errorMessage).toContain('never copied: _schemas-0');
+  await back.succeed('create', { ...settings, 'copy.schemas': 'false' });
 });
 
 it('fails back a compacted topic that has only got the marker of a transaction without records', async () => {
