@@ -39,8 +39,9 @@ describe.skipIf(!hasSeaweedFs())('SeaweedFS as ObjectStore (needs weed on the PA
 
   afterAll(() => server?.[Symbol.asyncDispose]());
 
-  // SeaweedFS stores a backslash as a slash, so the next test replaces the case with all characters.
-  const cases = objectStoreCompliance.filter(({ name }) => !name.startsWith('keys: may have any character'));
+  // Unlike S3, SeaweedFS treats keys as paths of files. The next two tests replace the cases that this concerns.
+  const differing = /^keys: (may have any character|may have long names|a prefix is not|an object and one below)/;
+  const cases = objectStoreCompliance.filter(({ name }) => !differing.test(name));
   it.each(cases)('$name', ({ run }) => run({ store: open() }));
 
   it('keeps keys with special characters other than the backslash', async () => {
@@ -48,6 +49,15 @@ describe.skipIf(!hasSeaweedFs())('SeaweedFS as ObjectStore (needs weed on the PA
     const written = ['%2F', 'a b+c', 'colon:*|', 'plus+&=?#', 'quote\'"<>&amp;', '~', 'Ünïcödé/✓'];
     for (const key of written) await store.put(key, bytes);
     expect((await store.list().next()).value?.objects.map(({ key }) => key)).toEqual(written);
+  });
+
+  it('refuses a name above 255 bytes, and a new object at the prefix of another', async () => {
+    const store = open();
+    const key = `a/${'b'.repeat(255)}`;
+    await store.put(key, bytes);
+    await expect(store.put(`${key}b`, bytes)).rejects.toThrow('KeyTooLongError');
+    await expect(store.put('a', bytes, { ifAbsent: true })).rejects.toMatchObject({ code: 'STORE_CONDITION_FAILED' });
+    expect((await store.list().next()).value?.objects).toEqual([{ key, sizeBytes: bytes.length }]);
   });
 
   it('tells a wrong key and a missing bucket from a missing object', async () => {

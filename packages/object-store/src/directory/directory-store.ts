@@ -11,7 +11,6 @@ import {
   parentDirectory,
   readWholeFile,
 } from '@streambus/runtime';
-import { isKey } from '../store/check-key.ts';
 import { checkedStore } from '../store/checked-store.ts';
 import { invalidArgument, ObjectStoreError, type ObjectStoreErrorCode } from '../store/errors.ts';
 import { hashInTurns } from '../store/hash.ts';
@@ -154,9 +153,7 @@ class DirectoryStore implements ObjectStore {
     const found: string[] = [];
     await this.#try('list', prefix, async () => {
       await this.#requireDirectory();
-      const start = prefix.slice(0, prefix.lastIndexOf('/') + 1);
-      // A prefix such as `../` matches no key, and must not lead out of the directory.
-      if (start === '' || isKey(start.slice(0, -1))) await this.#collect(start, options, found);
+      await this.#collect(prefix.slice(0, prefix.lastIndexOf('/') + 1), options, found);
     });
     const unsized = found.map((key) => ({ key, sizeBytes: 0 }));
     // Each size costs a call to the disk, and many callers read only the first page.

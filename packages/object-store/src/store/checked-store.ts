@@ -1,6 +1,6 @@
 import { defineOptions, is, type OptionsReader, type Rule, requireBytes, showValue } from '@streambus/runtime';
 import * as z from 'zod/mini';
-import { checkKey } from './check-key.ts';
+import { checkKey, isKey } from './check-key.ts';
 import { invalidArgument } from './errors.ts';
 import {
   type ByteRange,
@@ -57,7 +57,11 @@ export function checkedStore(store: ObjectStore): ObjectStore {
       return store.put(key, body, condition);
     },
     async *list(options) {
-      yield* store.list(readListOptions(options));
+      const checked = readListOptions(options);
+      const end = checked.prefix.lastIndexOf('/');
+      // A prefix such as `../` matches no key. A store that resolves it like a path would list other objects.
+      if (end >= 0 && !isKey(checked.prefix.slice(0, end))) yield { objects: [], folders: [] };
+      else yield* store.list(checked);
     },
     async remove(keys) {
       check('keys', keys, is.array);
