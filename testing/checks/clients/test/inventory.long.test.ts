@@ -156,24 +156,26 @@ describe.skipIf(!hasSeaweedFs())('an operator who follows the manual (needs weed
   it('restores a topic into the running cluster, and verifies the backup', async () => {
     terminal.names = { 's3://backups/main': `'${primary.backupLocation}'`, '127.0.0.1:9092': primary.address(1) };
     terminal.sites = { 'admin.properties': primary };
-    const until = await untilSaved(primary);
+    // The guide's times are in the past of all uploads, and an idle broker uploads only once a minute.
+    const until = await untilComplete(() => terminal.run(restore.block('Verify')));
     await terminal.run(restore.block('running cluster'), { '2h': until });
     const valuesOf = async (topic: string): Promise<readonly string[]> => {
-      const records = await Array.fromAsync(primary.client.read(topic, { until: 'end' }));
-      return records.map(({ partition, key, value }) => `${partition} ${key} ${value}`).sort();
+      const found: string[] = [];
+      for await (const { partition, key, value } of primary.client.read(topic, { until: 'end' }))
+        found.push(`${partition} ${key} ${value}`);
+      return found.sort();
     };
     const values = await valuesOf('orders');
-    expect(values).toContainEqual(expect.stringMatching(/ paid5$/));
+    expect(values).toContainEqual(expect.stringMatching(/ paid1$/));
     expect(await valuesOf('orders-restored')).toEqual(values);
     terminal.sites = {};
-    expect(await terminal.run(restore.block('Verify'))).toContain('complete until');
     const names = { '2026-03-31T08:00Z': until, '/var/lib/streambus': join(directory, 'earlier') };
     expect(await terminal.run(restore.block('Point-in-time'), names)).toContain('complete until');
   });
 
   it('restores the cluster from its backup after the loss of all disks', async () => {
     const saved = await read(primary, restored);
-    await untilSaved(primary);
+    await untilComplete(() => primary.run('backup status'));
     await primary.kill();
     primary.emptyDisks();
     const names = { '/var/lib/streambus': primary.dataDirectory(1) };
@@ -206,13 +208,16 @@ async function expectState(site: Site, expected: State, output = ''): Promise<vo
   }
 }
 
-/** Waits until the backup has everything that the cluster has now. @returns a time for `--until` */
-async function untilSaved(site: Site): Promise<string> {
+/** Repeats a command until it reports that the backup has everything from before this call. @returns that time */
+async function untilComplete(command: () => Promise<string>): Promise<string> {
   const nowMs = Date.now();
-  const completeMs = async (): Promise<number> =>
-    Date.parse(/complete until (\S+)/.exec(await site.run('backup status'))?.[1] ?? '');
-  await expect.poll(completeMs, { ...waiting, timeout: 180_000 }).toBeGreaterThan(nowMs);
-  return new Date().toISOString();
+  let completeMs = 0;
+  const readTime = async (): Promise<number> => {
+    completeMs = Date.parse(/complete until (\S+Z)/.exec(await command())?.[1] ?? '');
+    return completeMs;
+  };
+  await expect.poll(readTime, { timeout: 180_000, interval: 5000 }).toBeGreaterThan(nowMs);
+  return new Date(completeMs).toISOString();
 }
 
 /** The topics that a failback cannot truncate. */
