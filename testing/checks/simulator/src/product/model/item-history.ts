@@ -63,15 +63,17 @@ export class ItemHistory {
   /**
    * Checks that each item of a copy is as in the last state that is due, or as in a later one.
    *
-   * @param own - what the copy had before a failback, and may keep if this cluster lacks it
+   * @param own - for the target of a mirror: what it had before a failback, and may keep if this cluster lacks it
    */
-  check(claim: string, copy: Copy, isDue: (confirmed: Moment) => boolean, own: Items = new Map()): void {
+  check(claim: string, copy: Copy, isDue: (confirmed: Moment) => boolean, own?: Items): void {
     const due = this.#states.findLastIndex(({ confirmed }) => confirmed !== undefined && isDue(confirmed));
     const allowed = this.#states.slice(Math.max(0, due)).map(({ items }) => items);
     const found = itemsOf(copy);
     for (const name of new Set([found, ...allowed].flatMap((items) => [...items.keys()]))) {
       const values = new Set(allowed.map((items) => items.get(name)));
-      if (values.has(found.get(name)) || (values.has(undefined) && own.has(name))) continue;
+      // Clients of a target can add items, as a worker does with the settings of its group.
+      const isOwn = own !== undefined && (own.has(name) || !this.#states.some(({ items }) => items.has(name)));
+      if (values.has(found.get(name)) || (values.has(undefined) && isOwn)) continue;
       const expected = Array.from(values, String).join(' or ');
       throw new Violation(
         copiesComplete,
