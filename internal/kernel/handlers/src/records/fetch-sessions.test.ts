@@ -1,7 +1,7 @@
 import type { FetchRequest } from '@streambus/kafka';
 import { createManualClock, createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
-import { type FetchPlan, type FetchSessionLimits, FetchSessions } from './fetch-sessions.ts';
+import { type FetchPlan, type FetchSessionLimits, FetchSessions, fixedSessionLimits } from './fetch-sessions.ts';
 
 const asked = { currentLeaderEpoch: -1, lastFetchedEpoch: -1, logStartOffset: -1, partitionMaxBytes: 1 };
 
@@ -16,7 +16,7 @@ function request(sessionId: number, sessionEpoch: number, partitions: readonly n
   } as unknown as FetchRequest;
 }
 
-function sessionsWith(limits?: FetchSessionLimits, seed = 1) {
+function sessionsWith(limits: FetchSessionLimits = { ...fixedSessionLimits, maxPartitions: 1000 }, seed = 1) {
   const clock = createManualClock();
   const sessions = new FetchSessions(clock, createSeededRandom(seed), limits);
   const plan = (...parameters: Parameters<typeof request>): FetchPlan => {

@@ -55,11 +55,8 @@ export interface FetchSessionLimits {
   readonly minEvictionMs: number;
 }
 
-export const defaultSessionLimits: FetchSessionLimits = {
-  maxSessions: 1000,
-  maxPartitions: 500_000,
-  minEvictionMs: 120_000,
-};
+/** The limits that do not depend on the broker's memory. */
+export const fixedSessionLimits = { maxSessions: 1000, minEvictionMs: 120_000 } as const;
 /** Clients that vanish do not end their sessions. One that returns after this time may have to start a new session. */
 const abandonedAfterMs = 600_000;
 const sweepEveryMs = 60_000;
@@ -79,7 +76,7 @@ export class FetchSessions {
   #partitionCount = 0;
   #nextSweepMs = 0;
 
-  constructor(clock: Clock, random: Random, limits: FetchSessionLimits = defaultSessionLimits) {
+  constructor(clock: Clock, random: Random, limits: FetchSessionLimits) {
     this.#clock = clock;
     this.#random = random;
     this.#limits = limits;

@@ -26,10 +26,10 @@ import { LeaderHints } from '../responses/leader-hints.ts';
 import { noTopicId } from '../responses/topic-id.ts';
 import type { BrokerServices } from '../services/services.ts';
 import {
-  defaultSessionLimits,
   type FetchedPartition,
   type FetchPlan,
   FetchSessions,
+  fixedSessionLimits,
   type PartitionRequest,
 } from './fetch-sessions.ts';
 import { readableEnd, type Watched, waitForRecords } from './fetch-wait.ts';
@@ -86,7 +86,7 @@ interface Pass {
  */
 export function fetchHandler(services: Services): Handler<typeof apis.fetch> {
   const sessions = new FetchSessions(services.clock, services.random, {
-    ...defaultSessionLimits,
+    ...fixedSessionLimits,
     maxPartitions: memoryBudgetsOf(services.config).fetchSessionPartitions,
   });
   return {

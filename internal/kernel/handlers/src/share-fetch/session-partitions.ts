@@ -1,4 +1,5 @@
 import type { ShareFetchRequest } from '@streambus/kafka';
+import { memoryBudgetsOf } from '@streambus/settings';
 import type { ShareServices } from './share-services.ts';
 import { partitionKey, type SessionPartition, type ShareSession } from './share-sessions.ts';
 
@@ -7,8 +8,6 @@ import { partitionKey, type SessionPartition, type ShareSession } from './share-
  * partition only once.
  */
 const maxUnknownPartitions = 1000;
-/** The limit for all sessions of a broker, as for fetch sessions. */
-const maxTotalPartitions = 500_000;
 /** This many claimed offsets take the memory of one partition. */
 const offsetsPerPartition = 25;
 
@@ -32,7 +31,8 @@ export function updatePartitions(services: ShareServices, session: ShareSession,
   const addsUnknown = unknown.some((partition) => !partitions.has(partitionKey(partition)));
   if (addsUnknown && unknown.length > maxUnknownPartitions) return false;
   const weight = kept.reduce((sum, { claimed }) => sum + 1 + (claimed?.length ?? 0) / offsetsPerPartition, 0);
-  if (weight > session.weight && services.sessions.weight - session.weight + weight > maxTotalPartitions) return false;
+  const total = services.sessions.weight - session.weight + weight;
+  if (weight > session.weight && total > memoryBudgetsOf(services.config).fetchSessionPartitions) return false;
 
   session.weight = weight;
   for (const key of partitions.keys()) if (!next.has(key)) partitions.delete(key);

@@ -40,7 +40,7 @@ export interface MemoryBudgets {
   readonly transactionalIdBytes: number;
   /** The array elements of one request. */
   readonly requestElements: number;
-  /** The partitions of all fetch sessions. */
+  /** The partitions of all fetch sessions, and likewise of all share sessions. */
   readonly fetchSessionPartitions: number;
 }
 
