@@ -80,13 +80,28 @@ export class QueueService {
     const queue = this.#queueOf(partition);
     if (queue === undefined)
       return { kind: 'refused', code: 'NOT_LEADER_OR_FOLLOWER', message: 'the leader has changed' };
-    const section = await this.#processor.decompress(batch.bytes);
-    const checked = await checkJobs(section, queue.settings, maxJobBytesOf(partition), this.#context.clock);
-    if (checked.kind === 'refused') return checked;
+    // Loading may decompress large batches, which would wait for this one.
     const loaded = queue.loaded ?? (await this.#within(maxWaitMs, queue, queue.loading));
     if (typeof loaded === 'string')
       return { kind: 'refused', code: 'NOT_ENOUGH_REPLICAS', message: `the queue ${partition.topic} is being loaded` };
-    const { log } = loaded;
+    const released = defer<void>();
+    try {
+      const section = await this.#processor.decompress(batch.bytes, released.promise);
+      return await this.#admitJobs(partition, queue, loaded, batch, section);
+    } finally {
+      released.resolve();
+    }
+  }
+
+  async #admitJobs(
+    partition: Partition,
+    queue: Queue,
+    { log }: NonNullable<Queue['loaded']>,
+    batch: CheckedBatch,
+    section: Uint8Array,
+  ): Promise<RefusedBatch | Replacement> {
+    const checked = await checkJobs(section, queue.settings, maxJobBytesOf(partition), this.#context.clock);
+    if (checked.kind === 'refused') return checked;
     const { table } = log.state;
     const { hasIds } = checked;
     const { maxJobs, maxBytes } = queue.settings;

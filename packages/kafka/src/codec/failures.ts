@@ -14,12 +14,12 @@ export function malformed(what: string, value: number, allowed: string): never {
   throw new KafkaError('KAFKA_MALFORMED', `${what} is ${value}; ${allowed}`);
 }
 
-/** Throws because the message has too many list elements. */
 /** A string of more than 255 bytes counts as one array element for each 128 bytes, because it is copied to the heap. */
 export function elementsOfString(bytes: number): number {
   return bytes > 255 ? bytes >> 7 : 0;
 }
 
+/** Throws because the message has too many array elements. */
 export function tooManyElements(what: string, maxElements: number): never {
   throw new KafkaError(
     'KAFKA_TOO_MANY_ELEMENTS',

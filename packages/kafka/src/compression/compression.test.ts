@@ -1,4 +1,4 @@
-import { zstdCompressSync } from 'node:zlib';
+import { gzipSync, zstdCompressSync } from 'node:zlib';
 import fc from 'fast-check';
 import { compressSync } from 'snappy';
 import { describe, expect, it } from 'vitest';
@@ -64,6 +64,20 @@ describe('compression', () => {
     const text = Buffer.from('streamed '.repeat(1000));
     const streamed = zstdCompressSync(text, { params: { 200: 0 } });
     expect(Buffer.from(codec.decompress(streamed, text.length)).equals(text)).toBe(true);
+  });
+
+  it.each([
+    ['zstd', (bytes: Buffer) => zstdCompressSync(bytes, { params: { 200: 0 } })],
+    ['gzip', (bytes: Buffer) => Buffer.concat([gzipSync(bytes.subarray(9999)), gzipSync(bytes.subarray(0, 9999))])],
+  ] as const)('%s writes a large result of unknown size into one buffer, within the limit', async (type, compress) => {
+    const codec = await compression.load(type);
+    const text = Buffer.alloc(17_000_000, 'x');
+    const compressed = compress(text);
+    const result = codec.decompress(compressed, 20_000_000);
+    expect(text.equals(result)).toBe(true);
+    // A result that was assembled from pieces has a buffer of its exact size.
+    expect(result.buffer.byteLength).toBeGreaterThan(text.length);
+    expect(codeOf(() => codec.decompress(compressed, text.length - 1))).toBe('KAFKA_BATCH_TOO_LARGE');
   });
 
   it('lz4 is the frame format with independent blocks, and its size is known without decompressing', async () => {

@@ -1,10 +1,9 @@
-import { toError } from '@streambus/runtime';
 import { Buffer } from '../bytes/buffer.ts';
 import { KafkaError } from '../errors/kafka-error.ts';
 import type { CompressionType } from './compression-type.ts';
 import { assertFits } from './limits.ts';
 import { lz4DecompressedBytes } from './lz4-size.ts';
-import { gzipChunkBytes, zstdChunkBytes } from './size-hints.ts';
+import { decompressWithHint, gzipChunkBytes, isOutputTooLarge, zstdChunkBytes } from './size-hints.ts';
 import { type SnappyBlocks, snappyCompress, snappyDecompress } from './snappy-framing.ts';
 
 /** Compresses and decompresses the records of a batch. */
@@ -87,7 +86,7 @@ async function loadGzip(): Promise<CompressionCodec> {
   return guarded(
     'gzip',
     (bytes, level = constants.Z_DEFAULT_COMPRESSION) => gzipSync(bytes, { level }),
-    (bytes, maxBytes) => gunzipSync(bytes, { maxOutputLength: maxBytes, chunkSize: gzipChunkBytes(bytes, maxBytes) }),
+    (bytes, maxBytes) => decompressWithHint(gunzipSync, bytes, gzipChunkBytes(bytes, maxBytes), maxBytes),
   );
 }
 
@@ -104,8 +103,7 @@ async function loadZstd(): Promise<CompressionCodec> {
         // Without the size, a high level allocates memory for the largest window.
         pledgedSrcSize: bytes.length,
       }),
-    (bytes, maxBytes) =>
-      zstdDecompressSync(bytes, { maxOutputLength: maxBytes, chunkSize: zstdChunkBytes(bytes, maxBytes) }),
+    (bytes, maxBytes) => decompressWithHint(zstdDecompressSync, bytes, zstdChunkBytes(bytes, maxBytes), maxBytes),
   );
 }
 
@@ -173,9 +171,7 @@ function guard(type: CompressionType, verb: string, bytes: Uint8Array, run: () =
     return run();
   } catch (cause) {
     if (cause instanceof KafkaError) throw cause;
-    // Node's error if the output exceeds `maxOutputLength`.
-    const error = toError(cause);
-    const tooLarge = 'code' in error && error.code === 'ERR_BUFFER_TOO_LARGE';
+    const tooLarge = isOutputTooLarge(cause);
     const message = `${bytes.length} bytes cannot be ${verb}ed as ${type}${tooLarge ? ' within the limit' : ''}`;
     throw new KafkaError(tooLarge ? 'KAFKA_BATCH_TOO_LARGE' : 'KAFKA_COMPRESSION_FAILED', message, cause);
   }

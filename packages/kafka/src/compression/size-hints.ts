@@ -10,6 +10,37 @@ const unknownChunkBytes = 16 * 1024;
 /** The smallest chunk size that `node:zlib` accepts. */
 const minChunkBytes = 64;
 
+/** A result that is assembled from pieces takes twice its size, and the allocator keeps the memory of small pieces. */
+const maxAssembledBytes = 16 * 1024 * 1024;
+
+/** The buffer for a larger result of unknown size. Only the pages that are written take memory. */
+const largeChunkBytes = 128 * 1024 * 1024;
+
+/**
+ * Calls a function of `node:zlib`, and calls it again with one large buffer if the result far exceeds the hint.
+ *
+ * @param chunkSize - the hint
+ */
+export function decompressWithHint(
+  run: (bytes: Uint8Array, options: { maxOutputLength: number; chunkSize: number }) => Uint8Array,
+  bytes: Uint8Array,
+  chunkSize: number,
+  maxBytes: number,
+): Uint8Array {
+  const maxOutputLength = Math.min(maxBytes, Math.max(chunkSize, maxAssembledBytes));
+  try {
+    return run(bytes, { maxOutputLength, chunkSize });
+  } catch (thrown) {
+    if (maxOutputLength === maxBytes || !isOutputTooLarge(thrown)) throw thrown;
+    return run(bytes, { maxOutputLength: maxBytes, chunkSize: chunkFor(largeChunkBytes, maxBytes) });
+  }
+}
+
+/** Whether this is Node's error for a result above `maxOutputLength`. */
+export function isOutputTooLarge(thrown: unknown): boolean {
+  return (thrown as NodeJS.ErrnoException | undefined)?.code === 'ERR_BUFFER_TOO_LARGE';
+}
+
 /**
  * The size of the output buffer for decompression, so that the result is not assembled from many small pieces. The
  * size in the compressed bytes may be wrong; then there are several pieces, or the buffer is too large, by at most

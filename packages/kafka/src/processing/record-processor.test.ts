@@ -1,3 +1,4 @@
+import { defer } from '@streambus/runtime';
 import { nodeClock } from '@streambus/runtime/node';
 import fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
@@ -103,6 +104,20 @@ describe('threads', () => {
     ]);
     expect(ended.slice(0, 5)).toContain('small');
     expect(ended.at(-1)).toBe('large');
+  });
+
+  it('open no large batch while the last one is in use, but compress for its user', async () => {
+    const large = encodeRecordBatch([{ value: new Uint8Array(17_000_000) }], { codec: await compression.load('zstd') });
+    const released = defer<void>();
+    const section = await threaded.decompress(large, released.promise);
+    const ended: string[] = [];
+    const next = Promise.resolve(threaded.inspect(large)).then(() => ended.push('next'));
+    // Large tasks run in order, so the next batch would end before the second of these.
+    for (let round = 0; round < 2; round++) await threaded.compress('zstd', section);
+    ended.push('released');
+    released.resolve();
+    await next;
+    expect(ended).toEqual(['released', 'next']);
   });
 
   it('refuse what grows beyond the bound', async () => {

@@ -46,8 +46,13 @@ export interface RecordProcessor extends Compression {
     batch: Uint8Array,
     search: TimestampSearch,
   ): TimestampedOffset | undefined | Promise<TimestampedOffset | undefined>;
-  /** Returns the decompressed records of a batch as bytes: {@link recordSection}. */
-  decompress(batch: Uint8Array): Uint8Array | Promise<Uint8Array>;
+  /**
+   * Returns the decompressed records of a batch as bytes: {@link recordSection}.
+   *
+   * @param released - must resolve when the caller is done with them. If they are large, other large batches wait until
+   * then, so the caller must not wait for one meanwhile. It may call {@link compress}.
+   */
+  decompress(batch: Uint8Array, released?: Promise<void>): Uint8Array | Promise<Uint8Array>;
   /** Compresses records for a batch. */
   compress(type: CompressionType, records: Uint8Array): Uint8Array | Promise<Uint8Array>;
   /**
@@ -171,8 +176,8 @@ class Processor implements RecordProcessor {
     return this.#run<'find'>({ kind: 'find', bytes: batch, search });
   }
 
-  decompress(batch: Uint8Array): Uint8Array | Promise<Uint8Array> {
-    return this.#run<'decompress'>({ kind: 'decompress', bytes: batch });
+  decompress(batch: Uint8Array, released?: Promise<void>): Uint8Array | Promise<Uint8Array> {
+    return this.#start({ kind: 'decompress', bytes: batch }, released) as Uint8Array | Promise<Uint8Array>;
   }
 
   compress(type: CompressionType, records: Uint8Array): Uint8Array | Promise<Uint8Array> {
@@ -199,27 +204,27 @@ class Processor implements RecordProcessor {
     return this.#start(task) as TaskResults[Kind] | Promise<TaskResults[Kind]>;
   }
 
-  #start(task: Task): TaskResults[Task['kind']] | Promise<TaskResults[Task['kind']]> {
+  #start(task: Task, released?: Promise<void>): TaskResults[Task['kind']] | Promise<TaskResults[Task['kind']]> {
     const { length } = task.bytes;
     const threads = this.#threads?.failure === undefined ? this.#threads : undefined;
     const { maxBytes, maxUnpacked } = quickLimits(task);
-    if (threads !== undefined && length > maxBytes) return this.#runIn(threads, task);
+    if (threads !== undefined && length > maxBytes) return this.#runIn(threads, task, released);
     const codecs = compressionOf(task) === 'none' && task.kind !== 'recompress' ? plain : loadedCodecs(task, this);
-    if (codecs === undefined) return loadCodecs(task, this).then(() => this.#start(task));
+    if (codecs === undefined) return loadCodecs(task, this).then(() => this.#start(task, released));
     if (threads === undefined || codecs === plain) return perform(task, codecs, maxUnpackedBytes(length));
     try {
       return perform(task, codecs, maxUnpacked);
     } catch (thrown) {
       const isTooLarge = thrown instanceof KafkaError && thrown.code === 'KAFKA_BATCH_TOO_LARGE';
       if (!isTooLarge) throw thrown;
-      return this.#runIn(threads, task);
+      return this.#runIn(threads, task, released);
     }
   }
 
-  async #runIn(threads: RecordThreads, task: Task): Promise<TaskResults[Task['kind']]> {
+  async #runIn(threads: RecordThreads, task: Task, released?: Promise<void>): Promise<TaskResults[Task['kind']]> {
     const maxBytes = maxUnpackedBytes(task.bytes.length);
     try {
-      return await threads.run(task, maxBytes);
+      return await threads.run(task, maxBytes, released);
     } catch (thrown) {
       const { failure } = threads;
       if (failure === undefined) throw thrown;

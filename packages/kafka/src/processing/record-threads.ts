@@ -33,6 +33,8 @@ interface Job {
    * wait behind them.
    */
   isLarge: boolean;
+  /** Resolves when the caller no longer uses the result. */
+  readonly released: Promise<void> | undefined;
 }
 
 interface Thread {
@@ -48,7 +50,8 @@ interface Thread {
  * Worker threads for records. Each one is started when it is first needed, and all end with the process.
  *
  * Every task first runs with a low memory limit. A task that needs more waits until no other large task is running,
- * while small ones pass it on the other threads.
+ * while small ones pass it on the other threads. It also waits while the records of the last one are in use, so that
+ * they can be collected first.
  */
 export class RecordThreads {
   readonly #options: RecordThreadsOptions;
@@ -57,6 +60,7 @@ export class RecordThreads {
   readonly #small: Job[] = [];
   readonly #large: Job[] = [];
   #queuedBytes = 0;
+  #isLargeResultUsed = false;
   #lastId = 0;
   #failure: Error | undefined;
 
@@ -71,7 +75,7 @@ export class RecordThreads {
   }
 
   /** @throws KafkaError; or the reason why no thread can be started, see {@link failure} */
-  run(task: Task, maxBytes: number): Promise<TaskResults[Task['kind']]> {
+  run(task: Task, maxBytes: number, released?: Promise<void>): Promise<TaskResults[Task['kind']]> {
     const { maxQueuedBytes } = this.#options;
     const { length } = task.bytes;
     if (this.#queuedBytes > 0 && this.#queuedBytes + length > maxQueuedBytes) {
@@ -81,7 +85,7 @@ export class RecordThreads {
     this.#queuedBytes += length;
     const isCompressed = task.kind === 'compress' || task.kind === 'recompress';
     const isLarge = isCompressed && length > smallTaskBytes;
-    const job: Job = { task, maxBytes, done: defer(), isLarge };
+    const job: Job = { task, maxBytes, done: defer(), isLarge, released };
     (isLarge ? this.#large : this.#small).push(job);
     this.#dispatch();
     return job.done.promise;
@@ -94,11 +98,12 @@ export class RecordThreads {
 
   #dispatch(): void {
     const isBusy = this.#threads.some((thread) => hasLarge(thread));
-    const [large] = this.#large;
+    // The user of a result may be waiting to compress a part of it.
+    const large = this.#large.find(({ task }) => !this.#isLargeResultUsed || task.kind === 'compress');
     if (large !== undefined && !isBusy) {
       const thread = this.#pick();
       if (thread !== undefined) {
-        this.#large.shift();
+        this.#large.splice(this.#large.indexOf(large), 1);
         this.#hand(thread, large);
       }
     }
@@ -176,7 +181,16 @@ export class RecordThreads {
       this.#queuedBytes -= job.task.bytes.length;
       if (error === undefined) job.done.resolve(result);
       else job.done.reject(new KafkaError(error.code, error.message));
+      if (job.isLarge && job.task.kind === 'decompress') void this.#waitForRelease(job.released);
     }
+    this.#dispatch();
+  }
+
+  async #waitForRelease(released: Promise<void> | undefined): Promise<void> {
+    this.#isLargeResultUsed = true;
+    await released;
+    await nextTurn(this.#clock);
+    this.#isLargeResultUsed = false;
     this.#dispatch();
   }
 

@@ -26,17 +26,20 @@ const compression = createCompression();
 
 parentPort?.on('message', async ({ id, task, maxBytes }: TaskRequest) => {
   let respond: () => void;
+  let leavesMuchGarbage = maxBytes >= collectFromBytes;
   try {
     const result = await performLoaded(task, compression, maxBytes);
     respond = () => reply(id, result);
   } catch (thrown) {
     // Any other error ends the thread, and its owner is notified that way.
     if (!(thrown instanceof KafkaError)) throw thrown;
+    // The attempt has filled its limit, and one request can have hundreds of such batches.
+    leavesMuchGarbage ||= thrown.code === 'KAFKA_BATCH_TOO_LARGE';
     const error = { code: thrown.code, message: thrown.message };
     respond = () => parentPort?.postMessage({ id, error } satisfies TaskReply);
   }
   // The next large task is sent after this reply, so memory is freed first.
-  if (maxBytes >= collectFromBytes) await collect();
+  if (leavesMuchGarbage) await collect();
   respond();
 });
 

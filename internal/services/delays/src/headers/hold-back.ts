@@ -7,7 +7,7 @@ import {
 } from '@streambus/kafka';
 import { delayHeaderPrefix } from '@streambus/kafka/broker';
 import type { AppendOptions, CheckedBatch, RecordError } from '@streambus/replication';
-import { assert, isUint8Array } from '@streambus/runtime';
+import { assert, defer, isUint8Array } from '@streambus/runtime';
 import { encodeHeldBack, encodePlaceholder, type HeldBackRecords } from '../records/held-back.ts';
 import { type DelayRules, findDelayed } from './find-delayed.ts';
 
@@ -47,8 +47,21 @@ export interface HoldBackOptions extends Omit<DelayRules, 'maxProblems'> {
  * @throws KafkaError if the records cannot be read
  */
 export async function holdBack(batch: CheckedBatch, options: HoldBackOptions): Promise<HeldBack | undefined> {
+  const released = defer<void>();
+  try {
+    const section = await options.processor.decompress(batch.bytes, released.promise);
+    return await holdBackRecords(batch, section, options);
+  } finally {
+    released.resolve();
+  }
+}
+
+async function holdBackRecords(
+  batch: CheckedBatch,
+  section: Uint8Array,
+  options: HoldBackOptions,
+): Promise<HeldBack | undefined> {
   const { processor, clock, topicId } = options;
-  const section = await processor.decompress(batch.bytes);
   if (Buffer.from(section.buffer, section.byteOffset, section.length).indexOf(prefix) < 0) return undefined;
   const nowMs = clock.wallTimeMs();
   // One byte for each record, because a batch can have millions.
