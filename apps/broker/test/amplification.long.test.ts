@@ -1,3 +1,4 @@
+import { constants, zstdCompressSync } from 'node:zlib';
 import {
   apis,
   createCompression,
@@ -112,7 +113,11 @@ describe.skipIf(process.platform !== 'linux')('a broker with 1 GiB (needs /proc)
   it('takes highly compressed batches from several clients and nine costly schemas at once', async () => {
     const codec = await createCompression().load('zstd');
     const late = { headers: [{ key: jobHeaders.delayMs, value: 'soon' }] };
+    // A streaming compressor does not declare the size.
+    const params = { [constants.ZSTD_c_contentSizeFlag]: 0 };
+    const streaming = { ...codec, compress: (bytes: Uint8Array) => zstdCompressSync(bytes, { params }) };
     const batches = [
+      encodeRecordBatch(Array(120).fill({ value: new Uint8Array(mebibyte) }), { codec: streaming }),
       encodeRecordBatch(Array(120).fill({ value: new Uint8Array(mebibyte) }), { codec }),
       encodeRecordBatch([{ value: new Uint8Array(129 * mebibyte) }], { codec }),
       encodeRecordBatch(Array(300_000).fill(late), { codec }),

@@ -42,8 +42,8 @@ interface Plan {
   readonly version: number;
   readonly target: Target;
   readonly content: Content;
-  /** The field that is filled. */
-  readonly field: Field | undefined;
+  /** The names that lead from here to the filled field. Definitions share their fields, so only a path identifies one. */
+  readonly path: readonly string[] | undefined;
   readonly groupId: string;
 }
 
@@ -84,17 +84,17 @@ const usefulValues: Readonly<Record<string, unknown>> = {
 export function costlyRequests(api: Api, target: Target): CostlyRequest[] {
   const version = versionsOf(api).maxServedVersion;
   const groupId = `${heavy}${/^(Consumer|Share)|Share(?=Group)/.exec(api.name)?.[0] ?? ''}`;
-  const request = (path: string, field: Field | undefined, content: Content): CostlyRequest => ({
-    what: `${api.name} ${path} (${content})`,
+  const request = (path: string | undefined, content: Content): CostlyRequest => ({
+    what: `${api.name} ${path ?? 'itself'} (${content})`,
     frame() {
-      const body = struct(api.request, { version, target, content, field, groupId }, undefined);
+      const body = struct(api.request, { version, target, content, path: path?.split('.'), groupId }, undefined);
       return encodeRequest(api, version, { correlationId: 1, clientId: 'amplification' }, body as never);
     },
   });
   const filled = [...fieldsBelow(api.request, version)].flatMap(([path, field]) =>
-    contentsOf(field, version).map((content) => request(path, field, content)),
+    contentsOf(field, version).map((content) => request(path, content)),
   );
-  return [...filled, request('itself', undefined, 'repeated'), request('itself', undefined, 'long names')];
+  return [...filled, request(undefined, 'repeated'), request(undefined, 'long names')];
 }
 
 function contentsOf(field: Field, version: number): Content[] {
@@ -122,10 +122,6 @@ function innerFields(field: Field): Fields {
   return field.type === 'array' && typeof field.items === 'object' ? field.items : {};
 }
 
-function contains(outer: Field, field: Field | undefined): boolean {
-  return Object.values(innerFields(outer)).some((inner) => inner === field || contains(inner, field));
-}
-
 function* fieldsBelow(fields: Fields, version: number, prefix = ''): Generator<[string, Field]> {
   for (const [name, field] of present(fields, version)) {
     yield [prefix + name, field];
@@ -136,14 +132,15 @@ function* fieldsBelow(fields: Fields, version: number, prefix = ''): Generator<[
 /** @param index - of the element of the filled array; undefined outside of it */
 function struct(fields: Fields, plan: Plan, index: number | undefined): object {
   let isNamed = false;
-  const inside: Plan = { ...plan, content: 'distinct' };
+  const beside: Plan = { ...plan, content: index === undefined ? plan.content : 'distinct', path: undefined };
   const values = present(fields, plan.version).map(([name, field], position) => {
     // The first field and the first string identify an element.
     const identifies = position === 0 || (field.type === 'string' && !isNamed);
     isNamed ||= field.type === 'string';
-    if (field.type === 'array') return [name, array(name, field, index === undefined ? plan : inside)];
-    if (field.type === 'struct') return [name, struct(field.fields, index === undefined ? plan : inside, undefined)];
-    if (field === plan.field) return [name, new Uint8Array(plan.target.maxRequestBytes - 4096)];
+    const inner = name === plan.path?.[0] ? { ...plan, path: plan.path.slice(1) } : beside;
+    if (field.type === 'array') return [name, array(name, field, inner)];
+    if (field.type === 'struct') return [name, struct(field.fields, inner, undefined)];
+    if (inner.path?.length === 0) return [name, new Uint8Array(plan.target.maxRequestBytes - 4096)];
     return [name, primitive(name, field.type, plan, index === undefined || identifies ? index : 0)];
   });
   return Object.fromEntries(values);
@@ -153,7 +150,7 @@ function array(name: string, field: Field & { type: 'array' }, plan: Plan): unkn
   const { items } = field;
   const item = (index?: number) =>
     typeof items === 'string' ? primitive(name, items, plan, index) : struct(items, plan, index);
-  if (field === plan.field) {
+  if (plan.path?.length === 0) {
     const inner = [...fieldsBelow(innerFields(field), plan.version)].map(([, { type }]) => type);
     const count = (type: string): number => inner.filter((each) => each === type).length;
     const long = plan.content === 'long items' ? elementsOfLongName * Math.max(1, count('string')) : 0;
@@ -161,7 +158,7 @@ function array(name: string, field: Field & { type: 'array' }, plan: Plan): unkn
     if (plan.content === 'repeated') return Array(length).fill(item(0));
     return Array.from({ length }, (_, index) => item(index + 1));
   }
-  const leadsThere = contains(field, plan.field);
+  const leadsThere = plan.path !== undefined;
   if (!leadsThere && /^(acknowledgementBatches|forgottenTopicsData|heldOffsets|assignments)$/.test(name)) return [];
   // Null asks for everything.
   return field.nullable !== undefined && !leadsThere ? null : [item()];

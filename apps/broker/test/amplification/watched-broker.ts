@@ -31,6 +31,8 @@ export async function startWatchedBroker(): Promise<WatchedBroker> {
     'kafka.listen': '127.0.0.1:0',
     'admin.listen': '127.0.0.1:0',
     'memory.max.bytes': memoryBytes,
+    // On a busy machine the first client is idle for longer than the default.
+    'connections.max.idle.ms': 86_400_000,
     'admin.login': 'none',
     'group.initial.rebalance.delay.ms': 0,
     'authorizer.class.name': 'StandardAuthorizer',
@@ -43,9 +45,10 @@ export async function startWatchedBroker(): Promise<WatchedBroker> {
   const { pid } = cli.process;
   const [client, second] = [await connectClient(bootstrap), await connectClient(bootstrap)];
   const peakBytes = { broker: 0, children: 0, total: 0 };
+  const commandLine = read(`${pid}/cmdline`);
   const sampler = setInterval(() => {
     const children = read(`${pid}/task/${pid}/children`).split(' ').filter(Boolean);
-    const sum = children.reduce((bytes, child) => bytes + statusBytes(child, 'VmRSS'), 0);
+    const sum = children.reduce((bytes, child) => bytes + unsharedBytes(child, commandLine), 0);
     peakBytes.children = Math.max(peakBytes.children, sum);
     peakBytes.total = Math.max(peakBytes.total, sum + statusBytes(pid, 'VmRSS'));
     peakBytes.broker = Math.max(peakBytes.broker, statusBytes(pid, 'VmHWM'));
@@ -94,6 +97,14 @@ function read(path: string): string {
 
 function statusBytes(pid: number | string | undefined, name: string): number {
   return 1024 * Number(new RegExp(`^${name}:\\s+(\\d+)`, 'm').exec(read(`${pid}/status`))?.[1] ?? 0);
+}
+
+/**
+ * What a child adds to the memory of a container. Its file pages are those of Node, which count with the broker, and
+ * between fork and exec all of its pages are the broker's.
+ */
+function unsharedBytes(child: string, parentCommandLine: string): number {
+  return read(`${child}/cmdline`) === parentCommandLine ? 0 : statusBytes(child, 'RssAnon');
 }
 
 function exchange(bootstrap: string, frame: readonly Uint8Array[]): Promise<number | undefined> {
