@@ -304,6 +304,16 @@ describe('consume begins', () => {
   });
 });
 
+it('a command prints more than a pipe holds, also to a reader that is slow', async () => {
+  await run(['topics', 'create', 'wide', '--partitions', '1000']);
+  // The shell reads a byte at a time.
+  const pipeline = '"$0" "$1" topics describe wide --json --bootstrap "$2" | while IFS= read -r l; do echo "$l"; done';
+  const args = ['-c', pipeline, process.execPath, binary, test.broker.bootstrap];
+  const { stdout } = await promisify(execFile)('sh', args);
+  expect(() => JSON.parse(stdout)).not.toThrow();
+  expect(stdout.length).toBeGreaterThan(65_536);
+});
+
 describe('consume ends', () => {
   // Without GNU tail it ends with the next record.
   it.skipIf(!hasGnuTail())('when its reader has gone, though no record comes any more (needs GNU tail)', async () => {

@@ -70,12 +70,22 @@ process.stderr.on('error', () => {});
 /** Runs this process. @param run - resolves with the exit code */
 export function runProcess(run: () => Promise<number>): void {
   tuneGarbageCollection();
-  void run().then((code) => {
+  void run().then(async (code) => {
+    await whenOutputIsRead();
     // The failure of the last write is reported in the next turn.
     nodeClock.nextTurn(() => {
       if (code !== exitCodes.done || outputError === undefined) process.exit(code);
       process.stderr.write(`streambus: cannot write to stdout: ${outputError.message}\n`);
       process.exit(exitCodes.failed);
     });
+  });
+}
+
+/** An exit discards what does not fit into the pipe at stdout. A signal ends the wait. */
+function whenOutputIsRead(): Promise<unknown> | undefined {
+  if (process.stdout.writableLength === 0 || stop?.signal.aborted === true) return undefined;
+  return new Promise((resolve) => {
+    stop?.signal.addEventListener('abort', resolve);
+    process.stdout.write('', resolve);
   });
 }
