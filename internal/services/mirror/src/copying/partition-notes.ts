@@ -88,7 +88,7 @@ export class PartitionNotes {
 
   /** Whether a leader has found that the source partition lost copied records. It may not show that again later. */
   get isDiverged(): boolean {
-    return notesOf(this.#configs, 'diverged').some(({ partition }) => partition === this.#partition.partition);
+    return notesOf(this.#configs, 'diverged', this.#partition.partition).length > 0;
   }
 
   /** Sets {@link isDiverged}. @throws MetadataError */
@@ -117,7 +117,7 @@ export class PartitionNotes {
   }
 
   #own(kind: RangeKind): readonly Note<RangeKind>[] {
-    return notesOf(this.#configs, kind).filter(({ partition }) => partition === this.#partition.partition);
+    return notesOf(this.#configs, kind, this.#partition.partition);
   }
 
   get #configs(): ConfigValues {

@@ -152,9 +152,28 @@ function decodeNote(member: string): Note | undefined {
   return { kind, partition: Number(first), fromOffset: Number(second), toOffset: Number(third) };
 }
 
-export function notesOf<Kind extends keyof NoteFields>(configs: ConfigValues, kind: Kind): readonly Note<Kind>[] {
-  const notes = configs.get(topicMarks.gaps)?.split(',').map(decodeNote) ?? [];
-  return notes.filter((note) => note?.kind === kind) as unknown as Note<Kind>[];
+/** By kind, and by kind and partition. Each partition of a topic reads its notes for each response. */
+const decodedNotes = new WeakMap<ConfigValues, ReadonlyMap<string, readonly Note[]>>();
+
+function indexNotes(configs: ConfigValues): ReadonlyMap<string, readonly Note[]> {
+  const members = configs.get(topicMarks.gaps)?.split(',') ?? [];
+  const notes = members.flatMap((member) => decodeNote(member) ?? []);
+  const ofPartitions = notes.filter((note) => 'partition' in note);
+  return new Map<string, readonly Note[]>([
+    ...Map.groupBy(notes, ({ kind }) => kind),
+    ...Map.groupBy(ofPartitions, ({ kind, partition }) => `${kind}:${partition}`),
+  ]);
+}
+
+/** @param partition - default: all */
+export function notesOf<Kind extends keyof NoteFields>(
+  configs: ConfigValues,
+  kind: Kind,
+  partition?: number,
+): readonly Note<Kind>[] {
+  const notes = decodedNotes.get(configs) ?? indexNotes(configs);
+  decodedNotes.set(configs, notes);
+  return (notes.get(partition === undefined ? kind : `${kind}:${partition}`) ?? []) as unknown as Note<Kind>[];
 }
 
 export function noteChanges(removed: readonly Note[], added: readonly Note[]): readonly ConfigChange[] {
