@@ -1,6 +1,7 @@
 import type { ConfigValue } from '@streambus/client';
 import { ClientError, createTopics, valueAt, withRetries } from '@streambus/client/admin';
 import type { ClusterLink } from '@streambus/client/tools';
+import { schemasTopicName } from '@streambus/kafka';
 import type { ClusterAccess } from './cluster-access.ts';
 
 type Settings = Readonly<Record<string, string>>;
@@ -92,7 +93,9 @@ export async function planTopic(
     notes.push(`${name} inherits ${key}=${now} from the target cluster; ${topic} had ${before}`);
   }
   if (saved.get('mirror.name')?.isSet) notes.push(`${name} is an ordinary topic; ${topic} was written by a mirror`);
-  const overrides = Object.entries({ ...permissive, ...local.overrides }).filter(
+  // Brokers refuse any other policy for the topic of their registry.
+  const required = name === schemasTopicName && { 'cleanup.policy': 'compact' };
+  const overrides = Object.entries({ ...permissive, ...required, ...local.overrides }).filter(
     ([key]) => effective.size === 0 || effective.has(key),
   );
   const changed = [...overrides.map(([key]) => key), ...deferred.filter((key) => key in settings)];
