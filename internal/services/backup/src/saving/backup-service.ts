@@ -282,6 +282,8 @@ export class BackupService {
     this.#isFlushing = false;
     try {
       const session = await this.#sessions.open(isLast);
+      // Changes of the metadata during its upload wait for the next pass.
+      const savedUntilMs = clock.monotonicMs();
       const metadataBytes = isController() ? await session.metadata.save(metadata()) : 0;
       if (metadataBytes > 0) this.#onSaved(metadataBytes);
       const beganMs = clock.monotonicMs();
@@ -310,7 +312,7 @@ export class BackupService {
       this.#reported = reported;
       if (written !== 'nothing') this.#heartbeat.wrote(beganMs, leaders.atMs, written === 'records');
       else if (isComplete && leaders.metadataVersion !== undefined) this.#idleUntilMs = leaders.atMs;
-      if (isComplete) this.#completeMs = beganMs;
+      if (isComplete) this.#completeMs = savedUntilMs;
       // An idle broker must notice that its share is gone, too.
       if (this.#savedObjects === objectsBefore) await this.#sessions.requireLocation(session);
       if (led.length < all.length) this.#sessions.requireOwnHistory(all.filter(leaders.isLeader), session);
