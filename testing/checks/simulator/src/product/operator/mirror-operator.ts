@@ -80,8 +80,9 @@ export class MirrorOperator {
     // Deletions are not copied, so in a failback the source can have records that the target has deleted.
     // The target can also have offsets of a group that were never copied, or have expired in the source.
     const isNamed = /may have missed tombstones|and has none in the source cluster/.test(stdout);
-    if (isNamed || (this.isReversed && stdout.includes('were deleted here')))
-      return (await this.#findUncopied(this.#copies(), began, false)) === undefined;
+    // If the first mirror ended before it had copied them, the target keeps its schedules and delayed records.
+    const keepsOwn = this.isReversed && /were deleted here|delayed records of its own here/.test(stdout);
+    if (isNamed || keepsOwn) return (await this.#findUncopied(this.#copies(), began, false)) === undefined;
     if (!/before they were copied|were deleted here/.test(stdout)) return false;
     // Records that were deleted in time stay missing for good, also if only the copy has applied a short retention.
     // The copy is finished when it has all others.
