@@ -1,4 +1,5 @@
 import { batchBaseOffset, nextBatch } from '@streambus/kafka';
+import { applyCommand } from '@streambus/metadata';
 import { ObjectStoreError } from '@streambus/object-store';
 import { delay } from '@streambus/runtime';
 import { describe, expect, it } from 'vitest';
@@ -104,6 +105,24 @@ it('records that an earlier leader has left do not count as younger than the las
   expect(service.status.lagMs).toBe(60_000);
   await advance();
   expect(service.status).toMatchObject({ lagMs: 0, failure: undefined });
+  await stop();
+});
+
+it('a change of the metadata during its upload counts as lag from then on', async () => {
+  const world = new World();
+  let changedMs: number | undefined;
+  const { service, advance, stop } = startBackup(world, {
+    isController: true,
+    async before(request, key) {
+      if (request !== 'put' || !key.includes('/metadata/') || changedMs !== undefined) return;
+      changedMs = world.clock.monotonicMs();
+      const changes = [{ operation: 'set', key: 'retention.ms', value: '1000' }] as const;
+      world.metadata = applyCommand(world.metadata, { kind: 'configureTopic', name: 't', changes }).state;
+      await delay(world.clock, 5000);
+    },
+  });
+  await advance(8000);
+  expect(service.status.lagMs).toBe(world.clock.monotonicMs() - (changedMs ?? Number.NaN));
   await stop();
 });
 
