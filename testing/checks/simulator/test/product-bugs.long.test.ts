@@ -12,11 +12,11 @@ vi.setConfig({ testTimeout: 900_000 });
 const knownSeeds: Readonly<Record<string, number>> = {
   'empty-listing-expires': 320,
   'empty-abort-hides': 34,
-  'stop-at-stable-offset': 110,
+  'stop-at-stable-offset': 25,
   'cleaning-by-old-metadata': 10_346,
   'marker-repeated': 489,
   'journal-trusts-values': 34,
-  'stop-aborts-committed': 81,
+  'stop-aborts-committed': 209,
   'failover-reuses-schema-ids': 2466,
   'new-disk-restarts-at-zero': 2246,
   'deleted-tail-unsaved': 57,
