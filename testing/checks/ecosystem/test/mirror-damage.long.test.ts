@@ -58,9 +58,10 @@ it('a damaged batch of Apache Kafka stops one partition of a mirror, which is na
   await streambusOutput(target.bootstrap, 'mirror', 'create', 'old', '--from', kafka.bootstrap, '--topics', '*');
   const problems = async (): Promise<string[]> =>
     (await streambusOutput(target.bootstrap, 'mirror', 'status')).match(/^ {2}- orders-\d.*$/gm) ?? [];
-  const expected = damages.map(({ says }, index) =>
+  const expected = damages.flatMap(({ says }, index) => [
     expect.stringMatching(new RegExp(`^  - orders-${codecs.length + index}: .*${says.source}`)),
-  );
+    `  - orders-${codecs.length + index}: offsets 1 to 2 are not copied`,
+  ]);
   await expect.poll(problems, waitOptions).toEqual(expected);
   await target.of(1).kill();
   await expect.poll(problems, waitOptions).toEqual(expected);

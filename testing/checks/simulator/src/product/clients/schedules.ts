@@ -28,7 +28,9 @@ export async function auditRuns(program: Program): Promise<void> {
     if (repeated.length > 0)
       throw new Violation('Each Run Is Sent Once', `${reading?.label} has the runs of ${repeated} twice`);
     // After an accepted loss, the cluster need not have the schedule.
-    const isExcused = !ledger.scheduled.has(site) && stage.wallMs > sinceMs + 3000;
+    // After a clock was ahead, the schedule continues from the time that it showed.
+    const mayBeSilent = !ledger.scheduled.has(site) || stage.latestWallMs > stage.wallMs + 3000;
+    const isExcused = mayBeSilent && stage.wallMs > sinceMs + 3000;
     if (isExcused || times.some((time) => time > sinceMs)) return stage.count('runs of schedules', times.length);
     program.note(`the schedule in cluster ${site.name} has sent no run since ${sinceMs}`);
   }

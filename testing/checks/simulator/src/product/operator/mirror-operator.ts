@@ -74,6 +74,8 @@ export class MirrorOperator {
     if (exitCode === 0) await this.#requireCopied('mirror status', this.#copies(), began, false);
     if (exitCode === 0) return true;
     if (this.isReversed) await deleteOwnItems(this.#program, this.#target, stdout);
+    // The failback itself may have appended the markers of transactions.
+    await this.#deleteAsAdvised(stdout.match(/^.*cannot be truncated.*$/gm)?.join('\n') ?? '');
     // Until its truncation, a topic that fails back still has its own records.
     if (stdout.includes(' returning ')) return false;
     // After a clock jump, compaction can remove tombstones at once.
