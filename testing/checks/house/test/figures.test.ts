@@ -33,7 +33,11 @@ function cell(column: string, row: RegExp): string {
 /** The lowest and the highest ratio in the main comparison with Apache Kafka. */
 function range(column: string, row: RegExp): string {
   const comparison = tables.filter(([header]) => header?.includes('tailing consumer') && header.includes('memory'));
-  const sorted = cells(column, row, comparison).sort((a, b) => Number(a) - Number(b));
+  return span(cells(column, row, comparison));
+}
+
+function span(figures: readonly string[]): string {
+  const sorted = figures.toSorted((a, b) => Number(a) - Number(b));
   return `${sorted[0]} to ${sorted.at(-1)}`;
 }
 
@@ -47,6 +51,7 @@ const statements = {
   'README.md': () => [
     `synced to disk by three brokers | ${range('ratio', /^disk, \d+ KiB/)} times`,
     `acknowledged from memory | ${range('ratio', /^memory, \d+ KiB/)} times`,
+    `all with defaults | ${span(cells('produce', /^\d+ \| [\d,]+ and /))} times`,
     `old records read per second | ${range('from the beginning', anyLoad)} times`,
     `memory under that load | ${range('memory', anyLoad)} times`,
     `ten producers | ${cell('commits/s, StreamBus and Kafka', /^disk \| 10 /).replace('and', 'against')} |`,
