@@ -1,4 +1,5 @@
 import { isUint8Array } from '@streambus/runtime';
+import { readInt16, readInt32, readInt64 } from '../bytes/integers.ts';
 import { defaultOf, fixedBytes, isInline, minimumItemBytes, taggedFields } from '../schema/field.ts';
 import type { ArrayField, Field, Fields, PrimitiveType } from '../schema/schema.ts';
 import { inVersions } from '../schema/version-range.ts';
@@ -17,7 +18,8 @@ export type Decode = (bytes: Buffer, at: number, maxElements: number, exact: boo
 /** Decodes in steps. The caller decides when to continue after each one. */
 export type DecodeInSteps = (...parameters: Parameters<Decode>) => Generator<void, Record<string, unknown>>;
 
-const helpers = { ...failures, cursor, readText, readUvarint, readUuid };
+// Integers are read from the bytes, because a DataView costs more than decoding a small message.
+const helpers = { ...failures, cursor, readInt16, readInt32, readInt64, readText, readUvarint, readUuid };
 
 /**
  * Generates the decoder of a message version: one bounds check per group of fixed-size fields, and every length and
@@ -34,7 +36,6 @@ export function compileDecodeInSteps(what: string, fields: Fields, version: numb
 
 function build<Built>(what: string, decoder: DecoderSource, fields: Fields): Built {
   const { source, inSteps } = decoder;
-  source.line('const view = new DataView(b.buffer, b.byteOffset, b.length);');
   source.line('let end = b.length, left = maxElements, n = 0, step = 0;');
   const value = decoder.struct(fields);
   source.line(`if (exact && p !== end) trailingBytes(${quoted(what)}, end - p);`);
@@ -172,7 +173,7 @@ class DecoderSource {
     } else {
       const bytes = type === 'string' ? 2 : 4;
       this.#need(name, `${bytes}`);
-      this.#source.line(`n = view.getInt${bytes * 8}(p); p += ${bytes};`);
+      this.#source.line(`n = readInt${bytes * 8}(b, p); p += ${bytes};`);
     }
     const least = nullable ? -1 : 0;
     this.#source.line(
@@ -236,13 +237,13 @@ function fixedExpression(type: PrimitiveType, place: string): string {
     case 'uuid':
       return `readUuid(b, ${place})`;
     case 'uint16':
-      return `view.getUint16(${place})`;
+      return `readInt16(b, ${place}) & 0xffff`;
     case 'float64':
-      return `view.getFloat64(${place})`;
-    case 'int64':
-      return `view.getInt32(${place}) * 4294967296 + view.getUint32(${place} + 4)`;
+      return `new DataView(b.buffer, b.byteOffset).getFloat64(${place})`;
+    case 'int8':
+      return `(b[${place}] << 24) >> 24`;
     default:
-      return `view.getInt${fixedBytes[type] * 8}(${place})`;
+      return `readInt${fixedBytes[type] * 8}(b, ${place})`;
   }
 }
 

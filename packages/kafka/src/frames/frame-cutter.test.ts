@@ -64,6 +64,18 @@ describe('frame cutter', () => {
     expect(content.equals(frames[0] ?? new Uint8Array())).toBe(true);
   });
 
+  it.each([100, 5000])('copies frames of %i bytes, so that they outlive their chunk', (length) => {
+    const contents = [1, 2, 3].map((byte) => new Uint8Array(length).fill(byte));
+    const cutter = createFrameCutter({ copies: true });
+    const bytes = framed(...contents);
+    const frames = [bytes.subarray(0, -10), bytes.subarray(-10)].flatMap((chunk) => {
+      const cut = cutter.push(chunk);
+      chunk.fill(0);
+      return cut;
+    });
+    expect(frames).toEqual(contents);
+  });
+
   it('takes the rest of a frame from its place, without a copy', () => {
     const content = Uint8Array.from({ length: 200_000 }, (_, index) => index & 255);
     for (const firstPieceBytes of [4096, content.length]) {

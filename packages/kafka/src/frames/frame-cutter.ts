@@ -1,4 +1,4 @@
-import { is, returnMemory, takeMemory } from '@streambus/runtime';
+import { copyMemory, is, returnMemory, takeMemory } from '@streambus/runtime';
 import { Buffer } from '../bytes/buffer.ts';
 import { checkOptions, checkValue } from '../codec/failures.ts';
 import { KafkaError } from '../errors/kafka-error.ts';
@@ -27,7 +27,7 @@ export interface FrameCutter {
    * Adds bytes and returns the frames that they complete, without their lengths.
    *
    * A frame that lies within `chunk` is a view of it, unless {@link FrameCutterOptions.copies} is set; any other is a
-   * buffer of its exact size.
+   * copy. Small frames may share a buffer of at most 4 KiB.
    *
    * @throws KafkaError `KAFKA_FRAME_TOO_LARGE` or, for a negative length, `KAFKA_MALFORMED`. All later calls throw
    * the same error, because the start of the next frame is unknown
@@ -49,6 +49,9 @@ const defaultFirstPieceBytes = 4096;
  * reserve memory without sending data.
  */
 const growthFactor = 4;
+
+/** The frames of a chunk up to this size share one copy, because an allocation costs more than decoding a frame. */
+const sharedCopyBytes = 4096;
 
 const defaultMaxFrameBytes = 100 * 1024 * 1024;
 
@@ -95,8 +98,14 @@ class Cutter implements FrameCutter {
     if (this.#failure !== undefined) throw this.#failure;
     const frames: Uint8Array[] = [];
     let at = 0;
-    while (at < chunk.length) {
-      at = this.#partial === undefined ? this.#begin(chunk, at, frames) : this.#fill(this.#partial, chunk, at, frames);
+    const isShared = this.#copies && this.#partial === undefined && chunk.length <= sharedCopyBytes;
+    const bytes = isShared ? copyMemory(chunk) : chunk;
+    while (at < bytes.length) {
+      const partial = this.#partial;
+      at =
+        partial === undefined
+          ? this.#begin(bytes, at, frames, this.#copies && !isShared)
+          : this.#fill(partial, bytes, at, frames);
     }
     return frames;
   }
@@ -109,7 +118,7 @@ class Cutter implements FrameCutter {
   }
 
   /** Reads a length, and the frame if it is complete. */
-  #begin(chunk: Uint8Array, at: number, frames: Uint8Array[]): number {
+  #begin(chunk: Uint8Array, at: number, frames: Uint8Array[], copies: boolean): number {
     let start = at;
     for (; this.#prefixBytes < 4; this.#prefixBytes++) {
       if (start === chunk.length) return start;
@@ -120,7 +129,7 @@ class Cutter implements FrameCutter {
     this.#checkLength(length);
     if (length <= chunk.length - start) {
       const frame = chunk.subarray(start, start + length);
-      frames.push(this.#copies ? copied(frame) : frame);
+      frames.push(copies ? copied(frame) : frame);
       return start + length;
     }
     const pieceBytes = Math.max(this.#firstPieceBytes, (chunk.length - start) * growthFactor);

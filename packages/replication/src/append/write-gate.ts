@@ -33,6 +33,8 @@ export type GateState =
   | { readonly kind: 'failed'; readonly error: Error }
   | { readonly kind: 'closed' };
 
+const open: GateState = { kind: 'open' };
+
 /** The message for the operator about each rejection, with the remedy. */
 const rejectionMessages: Readonly<Partial<Record<LogErrorCode, string>>> = {
   LOG_FULL: 'the disk is full: records are rejected until there is room',
@@ -46,7 +48,7 @@ const otherRejection = 'writes are rejected and nothing of them is stored';
  */
 export class WriteGate {
   readonly #parts: WriteGateDependencies;
-  #state: GateState = { kind: 'open' };
+  #state = open;
   #rebuild: Promise<void> | undefined;
   #rejection: WriteRejection | undefined;
 
@@ -148,7 +150,7 @@ export class WriteGate {
     try {
       await change();
       await partitionState.restore();
-      if (this.#state.kind === 'rebuilding') this.#state = { kind: 'open' };
+      if (this.#state.kind === 'rebuilding') this.#state = open;
     } catch (thrown) {
       const error = partitionErrorOf(name, thrown);
       if (this.#state.kind === 'rebuilding') this.#state = { kind: 'failed', error };

@@ -14,6 +14,7 @@ interface Waiter {
   /** On the monotonic clock. */
   readonly deadlineMs: number;
   readonly listener: AcknowledgementListener;
+  next: Waiter | undefined;
 }
 
 /**
@@ -23,8 +24,9 @@ interface Waiter {
 export class Acknowledgements {
   readonly #clock: Clock;
   readonly #timedOut: (endOffset: number) => Error;
-  /** Sorted by offset, then by age. */
-  #waiters: Waiter[] = [];
+  /** A linked list, sorted by offset, then by age. An array would be allocated again each time that it ran empty. */
+  #first: Waiter | undefined;
+  #last: Waiter | undefined;
   #timer: Timer | undefined;
   #timerDueMs = Number.POSITIVE_INFINITY;
 
@@ -35,41 +37,33 @@ export class Acknowledgements {
   }
 
   get count(): number {
-    return this.#waiters.length;
+    return this.#waiters().length;
   }
 
   /** @param timeoutMs - Infinity for none */
   wait(endOffset: number, timeoutMs: number, listener: AcknowledgementListener): void {
     const deadlineMs = timeoutMs === Number.POSITIVE_INFINITY ? timeoutMs : this.#clock.monotonicMs() + timeoutMs;
-    let index = this.#waiters.length;
-    while (index > 0 && (this.#waiters[index - 1]?.endOffset ?? 0) > endOffset) index--;
-    const waiter = { endOffset, deadlineMs, listener };
-    if (index === this.#waiters.length) this.#waiters.push(waiter);
-    else this.#waiters.splice(index, 0, waiter);
-    this.#arm(deadlineMs);
+    this.#insert({ endOffset, deadlineMs, listener, next: undefined });
+    if (deadlineMs < Number.POSITIVE_INFINITY) this.#arm(deadlineMs);
   }
 
   /** The high watermark has risen. */
   resolveUpTo(highWatermark: number): void {
-    const waiters = this.#waiters;
-    let reached = 0;
-    for (const { endOffset, listener } of waiters) {
-      if (endOffset > highWatermark) break;
-      listener.resolve();
-      reached++;
+    for (let waiter = this.#first; waiter !== undefined; waiter = this.#first) {
+      if (waiter.endOffset > highWatermark) return;
+      this.#first = waiter.next;
+      // A waiter that has reached the old generation would keep all later ones from being collected.
+      waiter.next = undefined;
+      waiter.listener.resolve();
     }
-    if (reached === 0) return;
-    if (reached === 1) waiters.shift();
-    else waiters.splice(0, reached);
-    if (waiters.length === 0) this.#disarm();
+    this.#last = undefined;
+    this.#disarm();
   }
 
   /** Records above an offset were lost. */
   rejectAbove(offset: number, error: Error): void {
-    const first = this.#waiters.findIndex(({ endOffset }) => endOffset > offset);
-    if (first < 0) return;
-    for (const { listener } of this.#waiters.splice(first)) listener.reject(error);
-    if (this.#waiters.length === 0) this.#disarm();
+    for (const { listener } of this.#remove(({ endOffset }) => endOffset > offset)) listener.reject(error);
+    if (this.#first === undefined) this.#disarm();
   }
 
   /**
@@ -77,7 +71,33 @@ export class Acknowledgements {
    * creating an error is expensive
    */
   rejectAll(problem: () => Error): void {
-    if (this.#waiters.length > 0) this.rejectAbove(-1, problem());
+    if (this.#first !== undefined) this.rejectAbove(-1, problem());
+  }
+
+  #insert(waiter: Waiter): void {
+    let before = this.#last;
+    if (before !== undefined && before.endOffset > waiter.endOffset) {
+      before = undefined;
+      for (let at = this.#first; at !== undefined && at.endOffset <= waiter.endOffset; at = at.next) before = at;
+    }
+    waiter.next = before === undefined ? this.#first : before.next;
+    if (before === undefined) this.#first = waiter;
+    else before.next = waiter;
+    if (waiter.next === undefined) this.#last = waiter;
+  }
+
+  #remove(isOver: (waiter: Waiter) => boolean): Waiter[] {
+    const waiters = this.#waiters();
+    this.#first = undefined;
+    this.#last = undefined;
+    for (const waiter of waiters) if (!isOver(waiter)) this.#insert(waiter);
+    return waiters.filter(isOver);
+  }
+
+  #waiters(): Waiter[] {
+    const waiters: Waiter[] = [];
+    for (let waiter = this.#first; waiter !== undefined; waiter = waiter.next) waiters.push(waiter);
+    return waiters;
   }
 
   #arm(deadlineMs: number): void {
@@ -88,7 +108,8 @@ export class Acknowledgements {
   }
 
   #disarm(): void {
-    this.#timer?.cancel();
+    if (this.#timer === undefined) return;
+    this.#timer.cancel();
     this.#timer = undefined;
     this.#timerDueMs = Number.POSITIVE_INFINITY;
   }
@@ -96,11 +117,10 @@ export class Acknowledgements {
   #expire(): void {
     this.#disarm();
     const nowMs = this.#clock.monotonicMs();
-    const expired = this.#waiters.filter(({ deadlineMs }) => deadlineMs <= nowMs);
-    this.#waiters = this.#waiters.filter(({ deadlineMs }) => deadlineMs > nowMs);
+    const expired = this.#remove(({ deadlineMs }) => deadlineMs <= nowMs);
     for (const { endOffset, listener } of expired) listener.reject(this.#timedOut(endOffset));
     let nextMs = Number.POSITIVE_INFINITY;
-    for (const { deadlineMs } of this.#waiters) nextMs = Math.min(nextMs, deadlineMs);
+    for (const { deadlineMs } of this.#waiters()) nextMs = Math.min(nextMs, deadlineMs);
     if (nextMs < Number.POSITIVE_INFINITY) this.#arm(nextMs);
   }
 }

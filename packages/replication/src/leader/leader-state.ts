@@ -60,9 +60,11 @@ const tooFewInSync: LeaderEffect = { kind: 'reportTooFewInSync' };
  * 4. There is at most one running proposal.
  */
 export class LeaderState {
+  readonly leaderEpoch: number;
   readonly #seed: LeaderStateSeed;
   readonly #isr: IsrState;
-  readonly #followers = new Map<number, FollowerProgress>();
+  /** In the order of the replicas. */
+  #followers: FollowerProgress[] = [];
   #highWatermark: number;
   /** All records below this offset are as durable here as the sync policy requires. */
   #safeEndOffset = -1;
@@ -73,15 +75,12 @@ export class LeaderState {
   #awaitedInEpoch = -1;
 
   constructor(seed: LeaderStateSeed) {
+    this.leaderEpoch = seed.registration.leaderEpoch;
     this.#seed = seed;
     this.#isr = new IsrState(seed.registration);
     this.#highWatermark = seed.highWatermark;
     this.#readableEndOffset = seed.epochStartOffset;
     this.#followReplicas();
-  }
-
-  get leaderEpoch(): number {
-    return this.registration.leaderEpoch;
   }
 
   get registration(): PartitionRegistration {
@@ -112,11 +111,11 @@ export class LeaderState {
 
   /** The followers in the order of the replicas. */
   *followers(): Generator<FollowerProgress> {
-    yield* this.#followers.values();
+    yield* this.#followers;
   }
 
   isReplica(brokerId: number): boolean {
-    return this.#followers.has(brokerId);
+    return this.#indexOf(brokerId) >= 0;
   }
 
   /** Applies the registration from the metadata. An outdated one is ignored. */
@@ -128,11 +127,11 @@ export class LeaderState {
     const { registration: before, pending } = this.#isr;
     if (!this.#isr.update(registration)) return none;
     const forgotten: number[] = [];
-    for (const { brokerId, endOffset, lastCaughtUpMs } of this.#followers.values()) {
+    for (const [index, { brokerId, endOffset, lastCaughtUpMs }] of this.#followers.entries()) {
       if (hasLost(brokerId, before, registration)) {
-        this.#followers.set(brokerId, unseenFollower(brokerId, Number.NEGATIVE_INFINITY));
+        this.#followers[index] = unseenFollower(brokerId, Number.NEGATIVE_INFINITY);
       } else if (isRemoved(brokerId, before, registration, pending)) {
-        this.#followers.set(brokerId, unseenFollower(brokerId, lastCaughtUpMs));
+        this.#followers[index] = unseenFollower(brokerId, lastCaughtUpMs);
       } else {
         continue;
       }
@@ -159,10 +158,11 @@ export class LeaderState {
    */
   fetched(position: FollowerPosition, nowMs: number): readonly LeaderEffect[] {
     const { brokerId, brokerEpoch } = position;
-    const before = this.#followers.get(brokerId);
+    const index = this.#indexOf(brokerId);
+    const before = this.#followers[index];
     const registeredEpoch = this.#seed.brokers.find(brokerId)?.brokerEpoch ?? -1;
     if (before === undefined || brokerEpoch < Math.max(before.brokerEpoch, registeredEpoch)) return none;
-    this.#followers.set(brokerId, afterFetch(before, position, this.#readableEndOffset, nowMs));
+    this.#followers[index] = afterFetch(before, position, this.#readableEndOffset, nowMs);
     return joined(this.#raise(), this.#maybeExpand(nowMs));
   }
 
@@ -194,17 +194,22 @@ export class LeaderState {
    * ISR for that.
    */
   #noteCaughtUp(nowMs: number): void {
-    for (const progress of this.#followers.values()) {
-      if (progress.endOffset < this.#readableEndOffset) continue;
-      this.#followers.set(progress.brokerId, { ...progress, lastCaughtUpMs: nowMs });
+    for (let index = 0; index < this.#followers.length; index++) {
+      const progress = this.#followers[index] as FollowerProgress;
+      if (progress.endOffset >= this.#readableEndOffset)
+        this.#followers[index] = { ...progress, lastCaughtUpMs: nowMs };
     }
+  }
+
+  #indexOf(brokerId: number): number {
+    return this.#followers.findIndex((progress) => progress.brokerId === brokerId);
   }
 
   #raise(): readonly LeaderEffect[] {
     if (!this.#isr.isEnough) return none;
     let inSync = this.#safeEndOffset;
     let eligible = Number.POSITIVE_INFINITY;
-    for (const { brokerId, endOffset } of this.#followers.values()) {
+    for (const { brokerId, endOffset } of this.#followers) {
       if (this.#isr.mayContain(brokerId)) inSync = Math.min(inSync, endOffset);
       else if (this.#isr.isEligible(brokerId)) eligible = Math.min(eligible, endOffset);
     }
@@ -219,7 +224,7 @@ export class LeaderState {
     const { partitionEpoch } = this.registration;
     if (this.#awaitedInEpoch === partitionEpoch) return none;
     this.#awaitedInEpoch = partitionEpoch;
-    const behind = [...this.#followers.values()].filter(
+    const behind = this.#followers.filter(
       (progress) => progress.endOffset < endOffset && !this.#isr.mayContain(progress.brokerId),
     );
     const brokerIds = behind.map(({ brokerId }) => brokerId).filter((brokerId) => this.#isr.isEligible(brokerId));
@@ -233,7 +238,7 @@ export class LeaderState {
 
   #maybeExpand(nowMs: number): readonly LeaderEffect[] {
     if (this.#areAllInSync || !this.#mayPropose(nowMs)) return none;
-    const entering = [...this.#followers.values()].filter((progress) => this.#mayEnter(progress, nowMs));
+    const entering = this.#followers.filter((progress) => this.#mayEnter(progress, nowMs));
     if (entering.length === 0) return none;
     const ids = entering.map(({ brokerId }) => brokerId);
     return this.#propose((brokerId) => this.#isr.committed.includes(brokerId) || ids.includes(brokerId), ids, []);
@@ -257,7 +262,7 @@ export class LeaderState {
   #maybeShrink(nowMs: number): readonly LeaderEffect[] {
     if (!this.#mayPropose(nowMs)) return none;
     const leaving = this.#isr.committed.filter((brokerId) => {
-      const progress = this.#followers.get(brokerId);
+      const progress = this.#followers[this.#indexOf(brokerId)];
       return progress !== undefined && !keepsUp(progress, this.#readableEndOffset, nowMs, this.#seed.lagTimeMaxMs);
     });
     if (leaving.length === 0) return none;
@@ -292,14 +297,12 @@ export class LeaderState {
 
   /** Keeps the progress of followers that are still replicas. */
   #followReplicas(): void {
-    const known = new Map(this.#followers);
-    this.#followers.clear();
-    for (const brokerId of this.registration.replicas) {
-      if (brokerId === this.#seed.brokerId) continue;
+    const others = this.registration.replicas.filter((brokerId) => brokerId !== this.#seed.brokerId);
+    this.#followers = others.map((brokerId) => {
       // Members of the ISR get the full lag time to fetch for the first time. The others were never caught up.
       const caughtUpMs = this.#isr.committed.includes(brokerId) ? this.#seed.nowMs : Number.NEGATIVE_INFINITY;
-      this.#followers.set(brokerId, known.get(brokerId) ?? unseenFollower(brokerId, caughtUpMs));
-    }
+      return this.#followers[this.#indexOf(brokerId)] ?? unseenFollower(brokerId, caughtUpMs);
+    });
   }
 
   get #name(): string {

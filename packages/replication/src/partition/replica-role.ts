@@ -71,6 +71,7 @@ const noRole: Role = { kind: 'none' };
 /** Drives {@link LeaderState} or {@link FollowerLog}, depending on the role, and holds the high watermark. */
 export class ReplicaRoleDriver {
   readonly #parts: ReplicaRoleDependencies;
+  readonly #log: Log;
   readonly #follower: FollowerLog;
   readonly #acknowledgements: Acknowledgements;
   #role: Role = noRole;
@@ -88,6 +89,7 @@ export class ReplicaRoleDriver {
   constructor(parts: ReplicaRoleDependencies) {
     this.#parts = parts;
     const { log, partitionState, name, clock } = parts;
+    this.#log = log;
     this.#acknowledgements = new Acknowledgements(clock, (endOffset) =>
       unacknowledged('PARTITION_TIMED_OUT', `${name} up to offset ${endOffset} is not yet on every in-sync replica`),
     );
@@ -208,10 +210,11 @@ export class ReplicaRoleDriver {
   advanced(): void {
     const readableEndOffset = this.#log.replicableEndOffset;
     const isMore = readableEndOffset > this.#readableEndOffset;
-    if (isMore && this.#readableEndOffset <= this.#highWatermark) this.#highWatermarkSinceMs = this.#nowMs;
+    const nowMs = this.#nowMs;
+    if (isMore && this.#readableEndOffset <= this.#highWatermark) this.#highWatermarkSinceMs = nowMs;
     this.#readableEndOffset = readableEndOffset;
     const role = this.#role;
-    if (role.kind === 'leader') this.#apply(role.state.advanced(this.#safeEndOffset, readableEndOffset, this.#nowMs));
+    if (role.kind === 'leader') this.#apply(role.state.advanced(this.#safeEndOffset, readableEndOffset, nowMs));
     else if (role.kind === 'follower') this.#raise(Math.min(role.leaderHighWatermark, this.#safeEndOffset));
     if (isMore) this.#parts.events.onLogEnd();
   }
@@ -435,10 +438,6 @@ export class ReplicaRoleDriver {
       now.fetchOffset === fetch.fetchOffset &&
       now.lastFetchedEpoch === fetch.lastFetchedEpoch
     );
-  }
-
-  get #log(): Log {
-    return this.#parts.log;
   }
 
   get #safeEndOffset(): number {

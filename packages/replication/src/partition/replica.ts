@@ -166,7 +166,7 @@ export class Replica implements Partition {
   }
 
   get earliestOffset(): number {
-    return this.#remote.startOffset;
+    return this.#settings.local === undefined ? this.#log.startOffset : this.#remote.startOffset;
   }
 
   get remoteEndOffset(): number | undefined {

@@ -15,6 +15,8 @@ export interface EpochStart {
  */
 export class LeaderEpochs {
   #starts: EpochStart[] = [];
+  /** The last of the starts, which nearly every lookup wants. */
+  #last: EpochStart | undefined;
 
   constructor(starts: readonly EpochStart[] = []) {
     for (const start of starts) this.assign(start.epoch, start.startOffset);
@@ -27,7 +29,7 @@ export class LeaderEpochs {
 
   /** The latest epoch with records, -1 without records. */
   get latest(): number {
-    return this.#starts.at(-1)?.epoch ?? -1;
+    return this.#last?.epoch ?? -1;
   }
 
   /**
@@ -36,11 +38,11 @@ export class LeaderEpochs {
    * @returns whether anything changed
    */
   assign(epoch: number, startOffset: number): boolean {
-    const last = this.#starts.at(-1);
+    const last = this.#last;
     if (last !== undefined && last.epoch === epoch) return false;
     assert(last === undefined || epoch > last.epoch, () => `leader epoch ${epoch} comes after ${last?.epoch}`);
     const kept = this.#starts.filter((start) => start.startOffset < startOffset);
-    this.#starts = [...kept, { epoch, startOffset }];
+    this.#set([...kept, { epoch, startOffset }]);
     return true;
   }
 
@@ -70,14 +72,14 @@ export class LeaderEpochs {
 
   /** The leader epoch of the record at `offset`, with its start offset. */
   startBefore(offset: number): EpochStart | undefined {
-    // Called for every batch that is read.
+    if (this.#last === undefined || this.#last.startOffset <= offset) return this.#last;
     return this.#starts[lowerBound(this.#starts, ({ startOffset }) => startOffset <= offset) - 1];
   }
 
   /** Removes the epochs of records at and after `offset`. @returns whether anything changed */
   truncateSuffix(offset: number): boolean {
     const before = this.#starts.length;
-    this.#starts = this.#starts.filter((start) => start.startOffset < offset);
+    this.#set(this.#starts.filter((start) => start.startOffset < offset));
     return this.#starts.length !== before;
   }
 
@@ -90,7 +92,12 @@ export class LeaderEpochs {
     if (covering === -1) return false;
     const first = this.#starts[covering];
     if (first === undefined || (covering === 0 && first.startOffset === offset)) return false;
-    this.#starts = [{ epoch: first.epoch, startOffset: offset }, ...this.#starts.slice(covering + 1)];
+    this.#set([{ epoch: first.epoch, startOffset: offset }, ...this.#starts.slice(covering + 1)]);
     return true;
+  }
+
+  #set(starts: EpochStart[]): void {
+    this.#starts = starts;
+    this.#last = starts.at(-1);
   }
 }

@@ -132,6 +132,21 @@ describe('high watermarks', () => {
     expect(await found(disk)).toEqual([123, 0, undefined]);
   });
 
+  it('rise from a lowered value, and not after their replica was removed', async () => {
+    const disk = createMemoryDisk({ directories: ['/data'] });
+    const marks = await open(disk);
+    const [lowered, removed] = [marks.of(topicId, 0), marks.of(topicId, 1)];
+    for (const memory of [lowered, removed]) {
+      await memory.begin();
+      memory.raise(9);
+    }
+    await lowered.lower(4);
+    await marks.forget((_topicId, partition) => partition === 1);
+    for (const memory of [lowered, removed]) memory.raise(6);
+    await marks.close();
+    expect(await found(disk)).toEqual([6, undefined, undefined]);
+  });
+
   it('survive a power failure after a second', async () => {
     const disk = createMemoryDisk({ directories: ['/data'] });
     const marks = await open(disk);

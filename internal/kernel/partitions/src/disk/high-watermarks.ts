@@ -1,4 +1,4 @@
-import type { EpochStart, RememberedEpoch, ReplicaMemory } from '@streambus/replication';
+import type { EpochStart, ReplicaMemory } from '@streambus/replication';
 import {
   type Clock,
   createTurns,
@@ -33,9 +33,12 @@ export interface KnownReplica {
 }
 
 interface Entry {
+  readonly key: string;
   highWatermark: number;
   /** Leader epoch of the last record below the high watermark, if it is known. */
-  epoch?: RememberedEpoch | undefined;
+  epoch: EpochStart | undefined;
+  /** `risen`: it waits to be saved. `replaced`: the replica has another entry now, or none. */
+  state: 'saved' | 'risen' | 'replaced';
 }
 
 interface Pending {
@@ -79,7 +82,8 @@ export class HighWatermarks {
   readonly #file: string;
   readonly #dependencies: HighWatermarksDependencies;
   readonly #entries = new Map<string, Entry>();
-  readonly #risen = new Set<string>();
+  /** Oldest first. */
+  readonly #risen: Entry[] = [];
   #pending: Pending[] = [];
   #writing: Promise<void> | undefined;
   #handle: DiskFile | undefined;
@@ -117,22 +121,28 @@ export class HighWatermarks {
   of(topicId: string, partition: number): ReplicaMemory {
     const key = partitionKey(topicId, partition);
     const entries = this.#entries;
+    // Kept, because the high watermark rises with every batch.
+    let entry: Entry | undefined;
     return {
       get highWatermark() {
         return entries.get(key)?.highWatermark;
       },
       get epoch() {
-        return entries.get(key)?.epoch;
+        const found = entries.get(key);
+        return found?.epoch && { ...found.epoch, endOffset: found.highWatermark };
       },
-      begin: () => this.#set(key, { highWatermark: 0 }),
-      raise: (highWatermark, epoch) => this.#raise(key, highWatermark, epoch),
-      lower: (endOffset) => this.#set(key, endOffset === 0 ? undefined : { highWatermark: endOffset }),
+      begin: () => this.#set(key, 0),
+      raise: (highWatermark, epoch) => {
+        if (entry === undefined || entry.state === 'replaced') entry = entries.get(key);
+        if (entry !== undefined) this.#raise(entry, highWatermark, epoch);
+      },
+      lower: (endOffset) => this.#set(key, endOffset === 0 ? undefined : endOffset),
     };
   }
 
   /** Removes replicas of deleted topics. */
   retain(isKnown: (topicId: string) => boolean): void {
-    for (const key of this.#entries.keys()) if (!isKnown(key.slice(0, key.indexOf('/')))) this.#entries.delete(key);
+    for (const key of this.#entries.keys()) if (!isKnown(key.slice(0, key.indexOf('/')))) this.#replace(key, undefined);
   }
 
   /**
@@ -160,7 +170,7 @@ export class HighWatermarks {
     this.#isClosed = true;
     this.#timer?.cancel();
     this.#syncTimer?.cancel();
-    this.#saveRisen(this.#risen.size);
+    this.#saveRisen(this.#risen.length);
     while (this.#writing !== undefined) await this.#writing;
     await this.#handle?.close();
     this.#handle = undefined;
@@ -168,7 +178,7 @@ export class HighWatermarks {
 
   #replaceWith(known: Iterable<KnownReplica>): Promise<void> {
     for (const { topicId, partition, highWatermark } of known)
-      this.#entries.set(partitionKey(topicId, partition), { highWatermark });
+      this.#replace(partitionKey(topicId, partition), highWatermark);
     return this.#rewrite();
   }
 
@@ -181,8 +191,7 @@ export class HighWatermarks {
       const [, key, value] = /^([0-9a-f-]{36}\/\d+) (\d+|-|epoch \d+ \d+)$/.exec(line) ?? [];
       if (key === undefined || value === undefined) continue;
       if (value.startsWith('epoch')) this.#readEpoch(key, value);
-      else if (value === '-') this.#entries.delete(key);
-      else this.#entries.set(key, { highWatermark: Number(value) });
+      else this.#replace(key, value === '-' ? undefined : Number(value));
     }
     await this.#syncInherited();
   }
@@ -206,17 +215,25 @@ export class HighWatermarks {
     const entry = this.#entries.get(key);
     const [epoch, startOffset] = value.split(' ').slice(1).map(Number);
     if (entry === undefined || epoch === undefined || startOffset === undefined) return;
-    entry.epoch = { epoch, startOffset, endOffset: entry.highWatermark };
+    entry.epoch = { epoch, startOffset };
   }
 
-  #raise(key: string, highWatermark: number, epoch: EpochStart | undefined): void {
-    const entry = this.#entries.get(key);
-    if (entry === undefined || entry.highWatermark > highWatermark) return;
+  #replace(key: string, highWatermark: number | undefined): void {
+    const old = this.#entries.get(key);
+    if (old !== undefined) old.state = 'replaced';
+    if (highWatermark === undefined) this.#entries.delete(key);
+    else this.#entries.set(key, { key, highWatermark, epoch: undefined, state: 'saved' });
+  }
+
+  #raise(entry: Entry, highWatermark: number, epoch: EpochStart | undefined): void {
+    if (entry.highWatermark > highWatermark) return;
     // Files of older versions have no epochs.
     if (entry.highWatermark === highWatermark && (entry.epoch !== undefined || epoch === undefined)) return;
     entry.highWatermark = highWatermark;
-    entry.epoch = epoch && { epoch: epoch.epoch, startOffset: epoch.startOffset, endOffset: highWatermark };
-    this.#risen.add(key);
+    entry.epoch = epoch;
+    if (entry.state === 'risen') return;
+    entry.state = 'risen';
+    this.#risen.push(entry);
     if (this.#timer === undefined && !this.#isClosed) this.#saveLater();
   }
 
@@ -224,15 +241,13 @@ export class HighWatermarks {
     this.#timer = this.#dependencies.clock.setTimer(saveEveryMs, () => {
       this.#timer = undefined;
       this.#saveRisen(savedAtOnce);
-      if (this.#risen.size > 0) this.#saveLater();
+      if (this.#risen.length > 0) this.#saveLater();
     });
   }
 
-  /** @param entry - undefined for a replica whose last records are about to be deleted */
-  #set(key: string, entry: Entry | undefined): Promise<void> {
-    if (entry === undefined) this.#entries.delete(key);
-    else this.#entries.set(key, entry);
-    this.#risen.delete(key);
+  /** @param highWatermark - undefined for a replica whose last records are about to be deleted */
+  #set(key: string, highWatermark: number | undefined): Promise<void> {
+    this.#replace(key, highWatermark);
     const written = defer<void>();
     this.#pending.push({ text: this.#lineOf(key), written });
     this.#start();
@@ -241,14 +256,10 @@ export class HighWatermarks {
 
   /** Saves the high watermarks that have waited longest. */
   #saveRisen(count: number): void {
-    const keys: string[] = [];
-    for (const key of this.#risen) {
-      if (keys.length === count) break;
-      keys.push(key);
-      this.#risen.delete(key);
-    }
-    if (keys.length === 0) return;
-    this.#pending.push({ text: keys.map((key) => this.#lineOf(key)).join(''), written: undefined });
+    const risen = this.#risen.splice(0, count).filter(({ state }) => state === 'risen');
+    if (risen.length === 0) return;
+    for (const entry of risen) entry.state = 'saved';
+    this.#pending.push({ text: risen.map(linesOf).join(''), written: undefined });
     this.#start();
     if (!this.#isClosed) this.#syncTimer ??= this.#dependencies.clock.setTimer(syncEveryMs, () => this.#sync());
   }
@@ -263,9 +274,8 @@ export class HighWatermarks {
   }
 
   #lineOf(key: string): string {
-    const { highWatermark, epoch } = this.#entries.get(key) ?? {};
-    const line = `${key} ${highWatermark ?? '-'}\n`;
-    return epoch === undefined ? line : `${line}${key} epoch ${epoch.epoch} ${epoch.startOffset}\n`;
+    const entry = this.#entries.get(key);
+    return entry === undefined ? `${key} -\n` : linesOf(entry);
   }
 
   #start(): void {
@@ -327,6 +337,11 @@ export class HighWatermarks {
     await replaceFile(this.#dependencies.disk, this.#file, bytes);
     this.#sizeBytes = bytes.length;
   }
+}
+
+function linesOf({ key, highWatermark, epoch }: Entry): string {
+  const line = `${key} ${highWatermark}\n`;
+  return epoch === undefined ? line : `${line}${key} epoch ${epoch.epoch} ${epoch.startOffset}\n`;
 }
 
 /** @returns undefined if the file is missing or has another format */
