@@ -96,7 +96,7 @@ export class QueueService {
   async #admitJobs(
     partition: Partition,
     queue: Queue,
-    { log }: NonNullable<Queue['loaded']>,
+    { log, dispatcher }: NonNullable<Queue['loaded']>,
     batch: CheckedBatch,
     section: Uint8Array,
   ): Promise<RefusedBatch | Replacement> {
@@ -122,7 +122,9 @@ export class QueueService {
       kind: 'replaced',
       batch,
       around: {},
-      onAppended() {},
+      onAppended() {
+        if (dispatcher.hasWaitingFetch) log.applyAhead(batch.bytes);
+      },
       async beforeAcknowledge(endOffset) {
         await log.whenApplied(endOffset);
         if (hasIds) await log.recallDuplicates(endOffset);

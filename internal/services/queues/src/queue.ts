@@ -96,7 +96,8 @@ export class Queue {
   tick(): void {
     const { loaded } = this;
     if (loaded === undefined) return;
-    if (this.partition.highWatermark < loaded.log.state.appliedOffset) this.end();
+    // A mirror may have truncated the log.
+    if (this.#settings.isMirrored && this.partition.highWatermark < loaded.log.state.appliedOffset) this.end();
     loaded.dispatcher.refresh();
     loaded.cache.tick();
     if (this.#isTidying || this.#settings.isMirrored || this.isOver) return;
@@ -160,7 +161,10 @@ export class Queue {
       },
       onReadError: (thrown) => this.errorOf(thrown),
     });
-    log.listener = { onJobs: (batch, section) => cache.offer(batch, section), onApplied: () => dispatcher.refresh() };
+    log.listener = {
+      onJobs: (batch, section) => cache.offer(batch, section, dispatcher.hasWaitingFetch),
+      onApplied: () => dispatcher.refresh(),
+    };
     dispatcher.refresh();
     this.#loaded = {
       log,

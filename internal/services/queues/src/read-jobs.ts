@@ -21,10 +21,12 @@ export interface ReadJob {
 
 /** Reads the first of some ascending rows, up to a limit on bytes. @throws PartitionError, KafkaError */
 export async function readJobs(
-  { state: { table }, reader }: QueueLog,
+  log: QueueLog,
   rows: readonly number[],
   maxBytes: number = maxReadBytes,
 ): Promise<ReadJob[]> {
+  const { reader } = log;
+  const { table } = log.state;
   // The table can change during a read.
   const wanted = rows.map((row) => ({
     offset: table.offsetOf(row),
@@ -43,6 +45,8 @@ export async function readJobs(
   let failures: JobBatch | undefined;
   let bytes = 0;
   for (const [batchOffset, some] of Map.groupBy(wanted, (job) => job.batchOffset)) {
+    // A new job may not be committed yet.
+    await log.whenApplied(batchOffset + 1);
     const batch = await reader.loadOne(batchOffset);
     const records = batch.records(some.map(({ offset }) => offset));
     for (const [index, { offset, failureOffset, facts }] of some.entries()) {

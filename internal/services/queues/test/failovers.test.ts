@@ -36,7 +36,8 @@ class Clients {
     const { random, request, lose } = this.#world;
     const steps = [
       ...[1, 2, 3].flatMap(() => [() => this.#add(), () => this.#acknowledge(), () => this.#acknowledge()]),
-      ...[1, 2].map(() => () => this.fetch()),
+      () => this.fetch(),
+      () => this.#world.waitForJobs(20).then(() => this.fetch()),
       () => this.#cancel(),
       () => request('retry', { id: this.#anyId() }),
       () => lose('worker', 'left'),

@@ -190,6 +190,7 @@ export async function createWorld(
       const guard = options.isTransactional ? partition.verifyTransaction(options.producerId ?? -1, 0) : undefined;
       const result = partition.append(admitted.batch, { acks: 'all', ...(guard && { guard }) });
       if (result.kind === 'refused') throw new Error(result.message);
+      if (result.kind === 'appended') admitted.onAppended(result.firstOffset);
       await partition.whenAcknowledged(result.endOffset);
       await admitted.beforeAcknowledge(result.endOffset);
       const duplicates = admitted.duplicatesAt?.(result.firstOffset) ?? [];
@@ -228,6 +229,17 @@ export async function createWorld(
             },
           } satisfies HeldJob;
         });
+    },
+    /** Waits as a fetch does that has found no job. */
+    async waitForJobs(timeoutMs: number): Promise<void> {
+      const found = await share();
+      const { promise, resolve } = Promise.withResolvers<void>();
+      const waiting = { wake: resolve };
+      const timer = clock.setTimer(timeoutMs, resolve);
+      found.wait(waiting);
+      await promise;
+      timer.cancel();
+      found.stopWaiting(waiting);
     },
     async lose(memberId: string, cause: 'left' | 'crashed'): Promise<void> {
       const found = await share();

@@ -76,6 +76,10 @@ export class Dispatcher implements SharedPartition {
     return this.#dependencies.settings().rateLimit.max > 0;
   }
 
+  get hasWaitingFetch(): boolean {
+    return this.#waiting.size > 0;
+  }
+
   holderOf(offset: number): Holder | undefined {
     return this.#leases.holderOf(offset);
   }

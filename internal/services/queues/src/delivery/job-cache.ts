@@ -67,6 +67,7 @@ export class JobCache {
     const loaded: (readonly [number, CachedBatch])[] = [];
     let keptBytes = 0;
     let readBytes = 0;
+    await this.#log.whenApplied(Math.max(-1, ...missing) + 1);
     await this.#log.reader.visit([...missing], (batch, section) => {
       const jobs = this.#select(batch, section, (row) => next.has(row) || this.#isUpTo(row, last));
       if (jobs !== undefined) loaded.push([batchBaseOffset(batch), jobs]);
@@ -94,9 +95,9 @@ export class JobCache {
     return batches;
   }
 
-  /** Offers a batch that has just been applied, which saves a read. */
-  offer(batch: Uint8Array, section: Uint8Array): void {
-    if (this.#isIdle || this.#table.waiting.size > maxBacklogToCache) return;
+  /** Offers a batch that has just been applied, which saves a read. @param isAwaited - a worker waits for jobs */
+  offer(batch: Uint8Array, section: Uint8Array, isAwaited: boolean): void {
+    if ((this.#isIdle && !isAwaited) || this.#table.waiting.size > maxBacklogToCache) return;
     const jobs = this.#select(batch, section, () => true);
     if (jobs !== undefined) this.#add(batchBaseOffset(batch), jobs);
   }

@@ -1,4 +1,4 @@
-import { batchIsControl, type RecordProcessor } from '@streambus/kafka';
+import { batchBaseOffset, batchIsControl, batchLastOffset, type RecordProcessor } from '@streambus/kafka';
 import { type Partition, PartitionError } from '@streambus/replication';
 import {
   type Clock,
@@ -19,6 +19,8 @@ const retryMs = 100;
 /** The approximate limit for the changes in one batch. */
 const maxChangeBytes = 512 * 1024;
 const changeBytes = 32;
+/** A batch that is applied before it is committed has to be copied. */
+const maxAheadBytes = 64 * 1024;
 
 export interface QueueLogDependencies {
   readonly partition: Partition;
@@ -50,7 +52,7 @@ interface Write {
 
 /**
  * Applies the committed log of a partition to its {@link QueueState}, and writes changes to it. A change takes effect
- * only when it is read back, so every leader derives the same state.
+ * only when it is read back, so every leader derives the same state. Only new jobs may be applied before their commit.
  */
 export class QueueLog {
   readonly state: QueueState;
@@ -100,14 +102,27 @@ export class QueueLog {
     return signal.aborted || partition.leaderEpoch !== this.#leaderEpoch;
   }
 
-  /** Resolves when the state reflects the log below an offset. @throws PartitionError */
+  /** Resolves when the log below an offset is committed, and the state reflects it. @throws PartitionError */
   whenApplied(offset: number): Promise<void> {
     if (this.isOver) return Promise.reject(notLeader(this.#dependencies.partition));
-    if (this.state.appliedOffset >= offset && !this.#isTrimmed) return Promise.resolve();
+    if (this.#settledOffset >= offset && !this.#isTrimmed) return Promise.resolve();
     const applied = defer<void>();
     this.#waiters.push({ offset, applied });
     this.#follow();
     return applied.promise;
+  }
+
+  /**
+   * Applies a producer's batch that has just been appended, if all before it are applied. Its jobs can then be leased in
+   * the same write. A lease follows its job in the log, so it is never committed without it.
+   */
+  applyAhead(batch: Uint8Array): void {
+    const { partition, onFailure } = this.#dependencies;
+    const isNext = !this.#isApplying && batchBaseOffset(batch) === this.state.appliedOffset;
+    if (!isNext || batch.length > maxAheadBytes || partition.rejection !== undefined) return;
+    // If the disk refuses the batch, other records take its offsets, so the log has to be replayed.
+    partition.whenStored(batchLastOffset(batch) + 1).catch(onFailure);
+    this.#follow(Buffer.from(batch));
   }
 
   /**
@@ -167,7 +182,11 @@ export class QueueLog {
     this.#writes.push(write);
     if (!this.#isWriterRunning) {
       this.#isWriterRunning = true;
-      this.#dependencies.clock.nextTurn(() => void this.#writeAll().catch(this.#dependencies.onFailure));
+      const { clock, onFailure } = this.#dependencies;
+      const start = (): void => void this.#writeAll().catch(onFailure);
+      // In the next turn, a lease would miss the write of the job that was applied ahead.
+      if (this.#settledOffset < this.state.appliedOffset) void Promise.resolve().then(start);
+      else clock.nextTurn(start);
     }
     return write;
   }
@@ -196,23 +215,29 @@ export class QueueLog {
     }
   }
 
+  /** The log below this offset is committed and applied. */
+  get #settledOffset(): number {
+    return Math.min(this.state.appliedOffset, this.#dependencies.partition.highWatermark);
+  }
+
   get #isTrimmed(): boolean {
     return this.#dependencies.partition.earliestOffset > this.state.floorOffset;
   }
 
-  #follow(): void {
+  #follow(ahead?: Uint8Array): void {
     if (this.#isApplying) return;
     this.#isApplying = true;
     // The partition may be in the middle of a change when it calls its listeners.
     Promise.resolve()
-      .then(() => this.#applyCommitted())
+      .then(() => this.#applyAll(ahead))
       .catch(this.#dependencies.onFailure);
   }
 
-  async #applyCommitted(): Promise<void> {
+  async #applyAll(ahead: Uint8Array | undefined): Promise<void> {
     const { partition, clock, logger } = this.#dependencies;
     const turns = createTurns(clock, undefined, 2);
-    for (;;) {
+    if (ahead !== undefined) await this.#apply([ahead], turns);
+    do {
       if (this.isOver) throw notLeader(partition);
       if (this.#isTrimmed) {
         const jobs = await this.#run(this.state.trimBefore(partition.earliestOffset), turns);
@@ -222,14 +247,18 @@ export class QueueLog {
             'unfinished jobs were deleted from a queue',
           );
       } else if (this.state.appliedOffset < partition.highWatermark) await this.#applyNext(turns);
-      else break;
       this.#notify();
-    }
+    } while (this.isOver || this.#isTrimmed || this.state.appliedOffset < partition.highWatermark);
     this.#isApplying = false;
   }
 
   async #applyNext(turns: Turns): Promise<void> {
     const { batches, release } = await this.reader.read(this.state.appliedOffset);
+    await this.#apply(batches, turns);
+    release();
+  }
+
+  async #apply(batches: readonly Uint8Array[], turns: Turns): Promise<void> {
     for (const batch of batches) {
       const reading = this.reader.sectionOf(batch);
       const section = reading instanceof Promise ? await reading : reading;
@@ -241,7 +270,6 @@ export class QueueLog {
       this.#notify();
       await turns.next();
     }
-    release();
   }
 
   async #run<Result>(steps: Generator<void, Result>, turns: Turns): Promise<Result> {
@@ -254,9 +282,9 @@ export class QueueLog {
 
   #notify(): void {
     if (this.isOver) return;
-    const { appliedOffset } = this.state;
-    for (const { offset, applied } of this.#waiters) if (offset <= appliedOffset) applied.resolve();
-    this.#waiters = this.#waiters.filter(({ offset }) => offset > appliedOffset);
+    const settledOffset = this.#settledOffset;
+    for (const { offset, applied } of this.#waiters) if (offset <= settledOffset) applied.resolve();
+    this.#waiters = this.#waiters.filter(({ offset }) => offset > settledOffset);
     this.listener?.onApplied();
   }
 }
