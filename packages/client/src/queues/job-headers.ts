@@ -72,7 +72,7 @@ export function scheduleOf(job: WithHeaders, queue: string): string | undefined 
 /** Of a repeated header, the broker uses the last. */
 export function lastHeader({ headers }: WithHeaders, name: string): string | undefined {
   const value = headers.findLast(({ key }) => key === name)?.value;
-  return value ? Buffer.from(value.buffer, value.byteOffset, value.byteLength).toString() : undefined;
+  return value ? (Buffer.isBuffer(value) ? value : Buffer.from(value)).toString() : undefined;
 }
 
 /** Any producer can add a job, so a header that is not a number is ignored. */

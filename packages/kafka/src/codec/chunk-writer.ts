@@ -206,17 +206,19 @@ export function writeCompactString(bytes: Buffer, at: number, value: string, wha
   return at + needed + length;
 }
 
-function writeText(bytes: Buffer, at: number, value: string, what: string): number {
-  const chars = value.length;
-  let index = 0;
-  if (chars <= shortStringChars) {
-    for (; index < chars; index++) {
-      const code = value.charCodeAt(index);
-      if (code > 127) break;
-      bytes[at + index] = code;
-    }
-    if (index === chars) return chars;
+/** Writes a string that is short and ASCII. @returns false for any other, of which it may have written the beginning */
+export function writeShortAscii(bytes: Uint8Array, at: number, value: string): boolean {
+  if (value.length > shortStringChars) return false;
+  for (let index = 0; index < value.length; index++) {
+    const code = value.charCodeAt(index);
+    if (code > 127) return false;
+    bytes[at + index] = code;
   }
+  return true;
+}
+
+function writeText(bytes: Buffer, at: number, value: string, what: string): number {
+  if (writeShortAscii(bytes, at, value)) return value.length;
   const length = bytes.write(value, at, 'utf8');
   if (length > maxStringBytes) invalidValue(`${what} length`, length, `at most ${maxStringBytes} bytes`);
   return length;

@@ -1,3 +1,5 @@
+import { asBuffer } from '../bytes/buffer.ts';
+import { readText } from '../codec/fast-read.ts';
 import { delayHeaderPrefix } from '../records/record-cursor.ts';
 import type { RecordHeader } from '../records/records.ts';
 import { jobHeaders } from './jobs.ts';
@@ -11,8 +13,7 @@ export function readNumberHeader(
   { key, value }: RecordHeader,
   what = 'a decimal number of milliseconds',
 ): { readonly number: number } | { readonly problem: string } {
-  const bytes = value && Buffer.from(value.buffer, value.byteOffset, Math.min(value.length, maxShownLength + 1));
-  const text = bytes?.toString().trim() ?? '';
+  const text = value === null ? '' : readText(asBuffer(value), 0, Math.min(value.length, maxShownLength + 1)).trim();
   return decimal.test(text)
     ? { number: Number(text) }
     : { problem: `header ${key} is ${shown(text)}; it must be ${what}` };

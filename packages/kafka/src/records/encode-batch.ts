@@ -2,6 +2,7 @@ import { is, type Rule } from '@streambus/runtime';
 import { Buffer } from '../bytes/buffer.ts';
 import { writeInt16, writeInt32, writeInt64 } from '../bytes/integers.ts';
 import { varintBytes, varlongBytes, writeVarint, writeVarlong } from '../bytes/varints.ts';
+import { writeShortAscii } from '../codec/chunk-writer.ts';
 import { checkOptions, checkValue, invalidValue } from '../codec/failures.ts';
 import type { CompressionCodec } from '../compression/compression.ts';
 import { type CompressionType, compressionTypes } from '../compression/compression-type.ts';
@@ -203,7 +204,7 @@ function writeSized(bytes: Buffer, start: number, content: Content): number {
   }
   if (typeof content === 'string') {
     const at = writeVarint(bytes, start, Buffer.byteLength(content));
-    return at + bytes.write(content, at, 'utf8');
+    return at + (writeShortAscii(bytes, at, content) ? content.length : bytes.write(content, at, 'utf8'));
   }
   const at = writeVarint(bytes, start, content.length);
   bytes.set(content, at);

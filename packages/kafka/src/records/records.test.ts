@@ -90,6 +90,12 @@ describe('record batches', () => {
     fc.assert(property, { numRuns: 60 });
   });
 
+  it('keep header keys apart that resemble those of the previous record', () => {
+    const keys = ['trace', 'trace', 'trade', 'Trade', 'trad', 'Ã©', 'é', '', 'é', 'k'.repeat(65), 'k'.repeat(64)];
+    const inputs = keys.map((key) => ({ headers: Array.from({ length: 10 }, () => ({ key, value: key })) }));
+    expect(Array.from(decodeRecords(encodeRecordBatch(inputs)), plain)).toEqual(expected(inputs, 0));
+  });
+
   it('say in their headers what they were given', () => {
     const batch = encodeRecordBatch(
       [

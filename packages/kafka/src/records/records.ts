@@ -1,4 +1,5 @@
 import { asBuffer } from '../bytes/buffer.ts';
+import { isSameText } from '../codec/fast-read.ts';
 import type { CompressionCodec } from '../compression/compression.ts';
 import { KafkaError } from '../errors/kafka-error.ts';
 import {
@@ -139,16 +140,25 @@ export function headersOf(section: Uint8Array, cursor: RecordCursor): RecordHead
   const bytes = asBuffer(section);
   const headers: RecordHeader[] = [];
   let at = cursor.headersStart;
-  for (let left = cursor.headerCount; left > 0; left--) {
+  for (let index = 0; index < cursor.headerCount; index++) {
     const [keyBytes, keyStart] = checkedVarint(bytes, at);
     const [valueBytes, valueStart] = checkedVarint(bytes, keyStart + keyBytes);
-    headers.push({
-      key: bytes.toString('utf8', keyStart, keyStart + keyBytes),
-      value: slice(bytes, valueStart, valueBytes),
-    });
+    headers.push({ key: readKey(bytes, keyStart, keyBytes, index), value: slice(bytes, valueStart, valueBytes) });
     at = valueStart + Math.max(valueBytes, 0);
   }
   return headers;
+}
+
+/** Consecutive records mostly have the same header keys. These are the last ones, by position. */
+const lastKeys: string[] = new Array(8).fill('');
+const maxKeptKeyBytes = 64;
+
+function readKey(bytes: Buffer, start: number, length: number, index: number): string {
+  const last = lastKeys[index];
+  if (last !== undefined && isSameText(last, bytes, start, length)) return last;
+  const key = bytes.toString('utf8', start, start + length);
+  if (last !== undefined && length <= maxKeptKeyBytes) lastKeys[index] = key;
+  return key;
 }
 
 /** Reads a zigzag varint that was checked before. @returns the value and the position after it */
