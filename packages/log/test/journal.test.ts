@@ -1,5 +1,5 @@
 import { checksummedFrames, createLogResources, type Log, openJournal, openLog } from '@streambus/log';
-import { delay, readWholeFile } from '@streambus/runtime';
+import { readWholeFile } from '@streambus/runtime';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import { encodeJournalGroup, journalBlockBytes, journalGroupsIn } from '../src/journal/journal-format.ts';
@@ -66,6 +66,19 @@ it('uses its files again once the logs have synced their segments, and stays wit
   bench.disk.crash('unsynced');
   await bench.start();
   for (const name of ['a', 'b']) expect(await bench.offsets(await bench.open(name))).toHaveLength(100);
+});
+
+it('a busy log syncs its segment after every megabyte, long before the journal is full', async () => {
+  const bench = new Bench(100_000);
+  bench.fileBytes = 32 * 2 ** 20;
+  const log = await (await bench.start()).open('a');
+  await bench.append(log);
+  bench.operations.length = 0;
+  for (let round = 0; round < 50; round++) await bench.append(log, 1, 2 ** 16);
+  const syncs = bench.operations.filter(({ kind, path }) => kind === 'sync' && path.endsWith('.log'));
+  expect([bench.syncsOf(journalDirectory), syncs.length]).toEqual([50, 3]);
+  bench.disk.crash('unsynced');
+  expect(await bench.offsets(await (await bench.start()).open('a'))).toHaveLength(51);
 });
 
 it('a slow disk delays no acknowledgement for the sync of old entries: logs sync their own files meanwhile', async () => {
@@ -333,28 +346,4 @@ it('writes the bytes that are written down', async () => {
   const bytes = await readWholeFile(bench.disk, `${journalDirectory}/${name}`);
   const group = Buffer.from(bytes.subarray(journalBlockBytes, journalBlockBytes + 0x77));
   expect([name, group.toString('hex')]).toEqual(['83cb1ea0a65a85bb.0', golden.replace(/\s/g, '')]);
-});
-
-it.each([
-  { syncMs: 1, ownSyncs: 10 },
-  { syncMs: 50, ownSyncs: 0 },
-])('takes larger frames while the syncs of many logs wait: $syncMs ms for each', async ({ syncMs, ownSyncs }) => {
-  const bench = await new Bench().start();
-  const names = Array.from({ length: 10 }, (_, index) => `log-${index}`);
-  const logs = await Promise.all(names.map((name) => bench.open(name)));
-  const appendToAll = async (): Promise<number> => {
-    bench.operations.length = 0;
-    await bench.clock.until(Promise.all(logs.map((log) => log.whenDurable(appendFrames(log, 1, 2000)))));
-    return bench.syncsOf('/data/logs');
-  };
-  await appendToAll();
-  bench.onOperation = ({ kind }) => (kind === 'sync' ? delay(bench.clock, syncMs) : undefined);
-  expect(await appendToAll()).toBe(10);
-  expect(await appendToAll()).toBe(ownSyncs);
-  bench.onOperation = () => {};
-  await bench.clock.advance(31_000);
-  expect(await appendToAll()).toBeGreaterThanOrEqual(10);
-  bench.disk.crash('unsynced');
-  await bench.start();
-  for (const name of names) expect(await bench.offsets(await bench.open(name))).toEqual([0, 1, 2, 3]);
 });

@@ -44,6 +44,17 @@ describe('rewriting segments', () => {
     await clock.until(log.close());
   });
 
+  it('syncs after each megabyte, and ends if that fails', async () => {
+    const { log, clock, disk } = await tenFrames();
+    const rewrite = await clock.until(log.rewrite({ fromOffset: 0, endOffset: 8 }));
+    const write = (offset) => clock.until(rewrite.write([bytesOf(frame(offset, 600_000).chunks)]));
+    disk.failNext({ operation: 'sync', code: 'DISK_IO', pathIncludes: '0.1.log' });
+    await write(0);
+    await expect(write(1)).rejects.toMatchObject({ code: 'LOG_DISK' });
+    expect(await segmentNames(disk)).toEqual(['0.log', '4.log', '8.log']);
+    await clock.until(log.close());
+  });
+
   it('is there after a restart, also where everything is read', async () => {
     const { log, clock, open, disk } = await tenFrames();
     await clock.until(shorten(log, 0, 4));

@@ -4,6 +4,9 @@ import type { LogContext } from '../context/log-context.ts';
 import type { Segment } from '../segment/segment.ts';
 import type { LogState } from '../state/log-state.ts';
 
+/** Syncs that no client waits for are made in steps of this size. A large one would delay those of clients. */
+export const backgroundSyncBytes: number = 1024 * 1024;
+
 export interface LogSyncerEvents {
   /** `durableEndOffset` has increased. */
   onDurable(): void;
@@ -79,9 +82,12 @@ export class LogSyncer {
   /** Schedules a sync as the sync policy requires, without waiting for it. */
   schedule(): void {
     const { sync } = this.#context.settings;
+    const unsyncedBytes = this.#state.writtenBytes - this.#state.durableBytes;
+    if (sync.kind === 'acked' && unsyncedBytes >= backgroundSyncBytes && this.#running === undefined)
+      this.syncInBackground();
     if (sync.kind !== 'interval') return;
     const { intervalBytes = Number.POSITIVE_INFINITY } = sync;
-    if (this.#state.writtenBytes - this.#state.durableBytes >= intervalBytes) this.syncInBackground();
+    if (unsyncedBytes >= intervalBytes) this.syncInBackground();
     else this.#timer ??= this.#context.clock.setTimer(sync.intervalMs, () => this.syncInBackground());
   }
 

@@ -234,18 +234,15 @@ export class LogWriter {
   }
 
   async #writeAlone(write: BatchWrite): Promise<void> {
-    const { journal } = this.#context.resources;
     const { file, chunks, position } = write.withUnwritten();
-    const isDurable = write.lease.mode === 'durable';
     try {
       // A write may block the event loop on a hung disk only if the sync policy acknowledges before the sync.
-      const writing = file.write(chunks, position, !write.isSyncedByWrite);
-      await (journal !== undefined && isDurable ? journal.observe(writing) : writing);
+      await file.write(chunks, position, !write.isSyncedByWrite);
     } catch (thrown) {
       return this.#failWrite(write, toError(thrown));
     }
     write.segment.unwritten?.markWritten(write.position);
-    this.#endWrite(write, isDurable);
+    this.#endWrite(write, write.lease.mode === 'durable');
   }
 
   async #failWrite(write: BatchWrite, cause: Error): Promise<void> {

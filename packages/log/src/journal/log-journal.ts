@@ -19,13 +19,6 @@ import { JournalSpace } from './journal-space.ts';
 import type { JournaledLog, JournaledWrite, JournalMark, KeptEntries } from './journaled-log.ts';
 import { SegmentWrites } from './segment-writes.ts';
 
-/** With fewer concurrent syncs, one combined sync would gain little. */
-const minSyncs = 8;
-/** A disk that keeps up completes a sync faster than this. */
-const slowMs = 20;
-/** After this time logs sync their own segments again, which tests whether the disk is still slow. */
-const rememberedMs = 30_000;
-
 export interface LogJournalOptions {
   /** The directory of the journal's files. */
   readonly directory: string;
@@ -33,7 +26,7 @@ export interface LogJournalOptions {
   readonly root: string;
   /** Maximum size of each of the two files. */
   readonly fileBytes: number;
-  /** Larger writes bypass the journal, unless the disk is so slow that syncs queue up. */
+  /** Larger writes bypass the journal. */
   readonly maxWriteBytes: number;
   /** See `JournalOptions.segmentWriteDelayMs`. */
   readonly segmentWriteDelayMs: number;
@@ -53,9 +46,6 @@ export interface LogJournalDependencies {
 const maxGroupBytes = 1024 * 1024;
 const minGroupsPerFile = 4;
 const smallGroupBytes = 16 * 1024;
-
-/** `maxWriteBytes` is multiplied by this while syncs queue up, because a sync then costs more than a double write. */
-const crowdedFactor = 32;
 
 /** Preallocates the file when it grows. Overwriting these zeros later takes half as long as extending the file. */
 const zeros = new Uint8Array(256 * 1024);
@@ -93,7 +83,6 @@ export class LogJournal implements Journal {
   readonly #dependencies: LogJournalDependencies;
   readonly #space: JournalSpace<JournaledLog>;
   readonly #maxGroupBytes: number;
-  readonly #ownSyncs = new SyncQueue();
   readonly #encoder = new TextEncoder();
   /** The logs with entries that recovery may replay, even released ones, and their last group, by directory. */
   readonly #logs = new Map<string, { readonly log: JournaledLog; sequence: number }>();
@@ -151,21 +140,10 @@ export class LogJournal implements Journal {
 
   /** Whether the journal is likely to accept a write of this size. */
   accepts(sizeBytes: number, nowMs: number = this.#dependencies.clock.monotonicMs()): boolean {
-    const maxBytes = this.#options.maxWriteBytes * (this.#ownSyncs.isLong(nowMs) ? crowdedFactor : 1);
+    const maxBytes = Math.min(this.#options.maxWriteBytes, this.#maxGroupBytes);
     if (!this.#isStarted || sizeBytes > maxBytes || !this.#space.hasCapacity(journalGroupBytes(sizeBytes)))
       return false;
     return this.#pausedUntilMs < nowMs;
-  }
-
-  /** Awaits a log's synchronous write to its own segment, and uses its duration to detect that syncs queue up. */
-  async observe(writing: Promise<void>): Promise<void> {
-    const { clock } = this.#dependencies;
-    const leave = this.#ownSyncs.enter(clock.monotonicMs());
-    try {
-      await writing;
-    } finally {
-      leave(clock.monotonicMs());
-    }
   }
 
   /** Returns a mark that covers the entries of all writes that have ended; undefined before the first entry. */
@@ -382,25 +360,6 @@ export class LogJournal implements Journal {
       }
     };
     await Promise.all(Array.from({ length: maxConcurrentSyncs }, work));
-  }
-}
-
-/** Detects that the syncs of individual logs queue up, as they do on a disk with low IOPS. */
-class SyncQueue {
-  #running = 0;
-  #longUntilMs = Number.NEGATIVE_INFINITY;
-
-  isLong(nowMs: number): boolean {
-    return nowMs < this.#longUntilMs;
-  }
-
-  /** Records the start of a sync. @returns a function to call with its end time */
-  enter(nowMs: number): (endMs: number) => void {
-    const isCrowded = ++this.#running >= minSyncs;
-    return (endMs) => {
-      this.#running--;
-      if (isCrowded && endMs - nowMs >= slowMs) this.#longUntilMs = endMs + rememberedMs;
-    };
   }
 }
 

@@ -37,8 +37,7 @@ export interface JournalOptions {
   readonly fileBytes?: number;
   /**
    * The largest write that goes through the journal. Larger ones are synced in their own log, because writing them
-   * twice costs more than a sync. The limit is 32 times as high while the logs' syncs wait for each other. Default
-   * 8 KiB.
+   * twice costs more than a sync. Default 96 KiB. At most a quarter of `fileBytes` and 1 MiB are used.
    */
   readonly maxWriteBytes?: number;
   /**
@@ -95,7 +94,7 @@ const readOptions: OptionsReader<
       folder: optionalPath(),
       root: path(),
       fileBytes: z._default(z.custom<number>(...is.integer(64 * kibibyte, 2 ** 31 - 1)), 32 * 1024 * kibibyte),
-      maxWriteBytes: z._default(z.custom<number>(...is.number()), 8 * kibibyte),
+      maxWriteBytes: z._default(z.custom<number>(...is.number()), 96 * kibibyte),
       segmentWriteDelayMs: z._default(z.custom<number>(...is.integer(0)), 0),
       strict: z._default(z.boolean(), true),
       lock: z._default(z.boolean(), true),

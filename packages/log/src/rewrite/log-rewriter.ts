@@ -9,7 +9,7 @@ import {
   type SerialQueue,
   toError,
 } from '@streambus/runtime';
-import type { LogSyncer } from '../append/log-syncer.ts';
+import { backgroundSyncBytes, type LogSyncer } from '../append/log-syncer.ts';
 import { LogError, toLogError } from '../context/errors.ts';
 import { continues, type LogContext } from '../context/log-context.ts';
 import { maxSegmentBytes } from '../context/log-options.ts';
@@ -195,6 +195,7 @@ class SegmentRewrite implements LogRewrite {
   readonly #context: LogContext;
   readonly #parts: SegmentRewriteDependencies;
   readonly #header = createFrameHeader();
+  #syncedBytes = 0;
   /** Set by the first `commit` or `abort`. Afterwards the file may belong to the log or to another rewrite. */
   #ended: Promise<unknown> | undefined;
 
@@ -219,6 +220,10 @@ class SegmentRewrite implements LogRewrite {
     for (const frame of frames) this.#note(segment, frame);
     try {
       await file.write(joinAdjacent(frames), position);
+      if (segment.sizeBytes - this.#syncedBytes >= backgroundSyncBytes) {
+        this.#syncedBytes = segment.sizeBytes;
+        await file.sync();
+      }
     } catch (thrown) {
       // A commit would replace the segments with a file that lacks these frames.
       await this.abort();
