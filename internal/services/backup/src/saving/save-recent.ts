@@ -1,5 +1,5 @@
 import type { ObjectStore } from '@streambus/object-store';
-import type { Clock } from '@streambus/runtime';
+import { type Clock, returnMemory } from '@streambus/runtime';
 import { recentKey } from '../format/keys.ts';
 import { segmentBytes } from '../format/needed-segments.ts';
 import type { SavedPosition } from '../format/positions.ts';
@@ -174,6 +174,7 @@ async function saveObject(
     records,
     clock,
   );
+  for (const { chunks } of records) returnMemory(chunks);
   await rateLimiter.take(object.length, signal);
   const objectKey = recentKey(clusterId, brokerId, timeMs);
   await store.put(objectKey, object, { ifAbsent: true });

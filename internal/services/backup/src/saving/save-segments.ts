@@ -8,7 +8,7 @@ import { describeEnd } from './epoch-mark.ts';
 import { bytesFrom, droppableOffset, type LedPartition, type SavedLog, type SeenOffsets } from './led-partition.ts';
 import type { RateLimiter } from './rate-limiter.ts';
 import { keyOf, type SavedState, type SavedStateOptions } from './saved-state.ts';
-import { type ReadSegment, type ReadSegmentOptions, readSegment } from './segment-reader.ts';
+import { type ReadSegment, type ReadSegmentOptions, readSegment, releaseSegment } from './segment-reader.ts';
 
 /** Other partitions get a segment after this time, so that their recent objects can be removed. */
 const segmentAgeMs = 24 * 3_600_000;
@@ -153,4 +153,5 @@ async function putSegment(
   await rateLimiter.take(bytes.length, signal);
   await store.put(segmentKey(options.clusterId, name), bytes, { ifAbsent: true });
   onSaved(bytes.length);
+  releaseSegment(bytes);
 }

@@ -1,10 +1,15 @@
 import { batchBaseOffset, encodeEmptyBatch } from '@streambus/kafka';
+import { returnMemory } from '@streambus/runtime';
 import { segmentBytes } from '../format/needed-segments.ts';
 import { countRecords, mayBeCompacted } from './compacted-logs.ts';
 import { bytesFrom, type SavedLog } from './led-partition.ts';
 
 const readBytes = 2 * 1024 * 1024;
 const maxOffsetSpan = 2 ** 31 - 1;
+const fullBytes = segmentBytes + readBytes;
+
+/** The buffer of the last full segment. Each new one would cause a full garbage collection, which stalls clients. */
+let spare: WeakRef<ArrayBufferLike> | undefined;
 
 export interface ReadSegmentOptions {
   readonly signal: AbortSignal;
@@ -34,7 +39,7 @@ export async function readSegment(
 ): Promise<ReadSegment> {
   // Most segments are small: they have one day's records, or the few records that are about to leave the disks.
   const expectedBytes = Math.ceil(bytesFrom(fromOffset, log));
-  let bytes = new Uint8Array(expectedBytes > readBytes ? segmentBytes + readBytes : expectedBytes);
+  let bytes = expectedBytes > readBytes ? takeFullBuffer() : new Uint8Array(expectedBytes);
   let [length, offset, successorsEndOffset] = [0, fromOffset, 0];
   while (offset < Math.max(untilOffset, successorsEndOffset) && length < segmentBytes) {
     signal.throwIfAborted();
@@ -59,6 +64,7 @@ export async function readSegment(
       bytes.set(chunk, length);
       length += chunk.length;
     }
+    returnMemory(read.chunks);
     // `compactedOffset` is no bound for the successors: it omits a running compaction, and those of other replicas.
     const added = bytes.subarray(length - sizeBytes, length);
     if (mayBeCompacted(log) && countRecords([added]) < nextOffset - Math.min(offset, firstOffset))
@@ -67,6 +73,17 @@ export async function readSegment(
   }
   const needsLaterRecords = offset < successorsEndOffset;
   return { bytes: bytes.subarray(0, length), fromOffset, toOffset: offset, needsLaterRecords };
+}
+
+/** Lets a later segment overwrite the bytes of this one. */
+export function releaseSegment({ buffer }: Uint8Array): void {
+  if (buffer.byteLength === fullBytes) spare = new WeakRef(buffer);
+}
+
+function takeFullBuffer(): Uint8Array {
+  const buffer = spare?.deref() ?? new ArrayBuffer(fullBytes);
+  spare = undefined;
+  return new Uint8Array(buffer);
 }
 
 function* emptyBatches(log: SavedLog, fromOffset: number, toOffset: number): Generator<Uint8Array> {
