@@ -10,7 +10,7 @@ import { flushes, measures, parseShapes, quickPlan, usualPlan } from '../src/clu
 import { printClusterFigures } from '../src/cluster/report.ts';
 import { createSecuredClient } from '../src/cluster/secured-clients.ts';
 import { createSlowDisk } from '../src/cluster/slow-disk.ts';
-import { startKafka, startStreamBus, writeCertificates } from '../src/cluster/start.ts';
+import { findBinary, startKafka, startStreamBus, writeCertificates } from '../src/cluster/start.ts';
 import { compileWithLibrdkafka } from '../src/compile-librdkafka.ts';
 import { printMachine } from '../src/machine.ts';
 import { readNumber, readParts } from '../src/options.ts';
@@ -25,6 +25,7 @@ const { values } = parseArgs({
     bootstrap: { type: 'string' },
     pids: { type: 'string' },
     beside: { type: 'string' },
+    checkout: { type: 'string' },
     'beside-pids': { type: 'string' },
     secured: { type: 'boolean', default: false },
     'beside-clients': { type: 'string' },
@@ -58,7 +59,10 @@ stack.use(program);
 const dataDirectory = await createDataDirectory();
 const contenders = [values.bootstrap === undefined ? await startOurs() : given('given', values.bootstrap, values.pids)];
 if (values.beside === 'kafka') contenders.push(await startKafka(stack, { directory: dataDirectory }));
-else if (values.beside !== undefined) {
+else if (values.checkout !== undefined) {
+  const options = { dataDir: `${dataDirectory}/checkout`, binary: findBinary(values.checkout) };
+  contenders.push({ ...(await startStreamBus(stack, options)), name: 'checkout' });
+} else if (values.beside !== undefined) {
   const beside = given('beside', values.beside, values['beside-pids']);
   const { 'beside-clients': bootstrap, 'beside-authority': ca } = values;
   const isSecured = bootstrap !== undefined && ca !== undefined;

@@ -1,9 +1,7 @@
-import { existsSync } from 'node:fs';
-import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { makeTemporaryDirectory, ownBinary, startBrokerProcess } from '@streambus-testing/harness';
 import { type Contender, whileOthersPause } from '../src/cluster/contender.ts';
-import { startKafka, startStreamBus } from '../src/cluster/start.ts';
+import { findBinary, startKafka, startStreamBus } from '../src/cluster/start.ts';
 import { type Figures, recordBytes, runTools, titles } from '../src/kafka-tools/tools.ts';
 import { printMachine } from '../src/machine.ts';
 import { OptionError, readInteger, readParts } from '../src/options.ts';
@@ -72,13 +70,6 @@ for (const figure of Object.keys(titles) as (keyof Figures)[]) {
   printTable(titles[figure], ['partitions', ...headings], rows);
 }
 printMachine();
-
-/** Accepts a built checkout of this repository, or an installed `streambus` package. */
-function findBinary(checkout: string): string {
-  const binary = ['apps/broker', '.'].map((path) => resolve(checkout, path, 'bin/streambus.js')).find(existsSync);
-  if (binary !== undefined) return binary;
-  throw new OptionError(`--checkout has "${checkout}"; allowed: a directory with [apps/broker/]bin/streambus.js`);
-}
 
 async function startBuild(dataDir: string, binary: string): Promise<Omit<Contender, 'name'>> {
   if (count > 1) return startStreamBus(stack, { dataDir, count, binary });

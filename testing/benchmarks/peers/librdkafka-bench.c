@@ -333,7 +333,9 @@ int main(int count, char **arguments) {
   rd_kafka_conf_t *conf = configure(bootstrap);
   set(conf, "acks", "all");
   set(conf, "linger.ms", passes ? "0" : "5");
-  if (paced || sustains) set(conf, "enable.idempotence", "true");
+  if (paced) set(conf, "enable.idempotence", "true");
+  /* An idempotent producer spins while it waits for responses, which would take a core from the brokers. */
+  if (sustains) set(conf, "max.in.flight", "5");
   set(conf, "queue.buffering.max.messages", fills ? "1000000" : "20000");
   if (fills) {
     set(conf, "linger.ms", "1000");

@@ -1,7 +1,10 @@
+import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
+import { resolve } from 'node:path';
 import { createCertificateAuthority } from '@streambus-testing/certificates';
 import { type ApacheKafkaOptions, startApacheKafka } from '@streambus-testing/ecosystem';
 import { type BrokerProcessesOptions, startBrokerProcesses } from '@streambus-testing/harness';
+import { OptionError } from '../options.ts';
 import type { Contender } from './contender.ts';
 
 /** Starts a StreamBus cluster that ends with `stack`. */
@@ -13,6 +16,13 @@ export async function startStreamBus(
   const brokers = cluster.ids.map((id) => cluster.of(id));
   const adminUrls = brokers.map(({ adminUrl }) => adminUrl);
   return { name: 'streambus', bootstrap: cluster.bootstrap, pids: brokers.map(({ pid }) => pid), adminUrls };
+}
+
+/** Accepts a built checkout of this repository, or an installed `streambus` package. */
+export function findBinary(checkout: string): string {
+  const binary = ['apps/broker', '.'].map((path) => resolve(checkout, path, 'bin/streambus.js')).find(existsSync);
+  if (binary !== undefined) return binary;
+  throw new OptionError(`--checkout has "${checkout}"; allowed: a directory with [apps/broker/]bin/streambus.js`);
 }
 
 /** Starts an Apache Kafka cluster that ends with `stack`. @throws MissingError */

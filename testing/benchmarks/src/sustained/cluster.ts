@@ -1,4 +1,4 @@
-import { mkdir, readdir, stat } from 'node:fs/promises';
+import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { freePort, runOrThrow } from '@streambus-testing/harness';
 import type { ClientAccess, Contender } from '../cluster/contender.ts';
@@ -18,14 +18,13 @@ export interface TlsCluster extends Contender {
 /** With the default of five minutes, the disk would be full before the first check. */
 const retentionCheckMs = 10_000;
 
-/** Starts a cluster that ends with `stack`. StreamBus backs up to `directory`/backup; Apache Kafka has no backup. */
+/** Starts a cluster that ends with `stack`. StreamBus backs up to `backup`; Apache Kafka has no backup. */
 export async function startTlsCluster(
   system: System,
-  directory: string,
+  { directory, backup }: { readonly directory: string; readonly backup: string },
   stack: AsyncDisposableStack,
 ): Promise<TlsCluster> {
   const { ca, keystore } = await writeCertificates(directory);
-  await mkdir(`${directory}/backup`);
   const addresses = [await freePort(), await freePort(), await freePort()].map((port) => `127.0.0.1:${port}`);
   const listener = (id: number): string => `SSL://${addresses[id - 1]}`;
   const clients = { bootstrap: addresses.join(), properties: `security.protocol=ssl\nssl.ca.location=${ca}` };
@@ -40,7 +39,7 @@ export async function startTlsCluster(
     const settings = { ...common, 'inter.broker.listener.name': 'SSL' };
     return { ...(await startKafka(stack, { directory, listener, settings })), clients, adminUrls: [] };
   }
-  const settings = { ...common, 'peer.tls': 'required', 'backup.location': `file:${directory}/backup` };
+  const settings = { ...common, 'peer.tls': 'required', 'backup.location': `file:${backup}` };
   const cluster = await startStreamBus(stack, {
     dataDir: directory,
     settings: Object.entries(settings).map(([name, value]) => `${name}=${value}`),
@@ -61,11 +60,10 @@ const keptObjectMs = 20_000;
 const keptTailBytes = 64 * 1024;
 
 /**
- * A backup keeps every record twice for at least an hour, which is more than a small disk holds. This frees the disk
+ * A backup keeps every record twice for at least an hour, which is more than the memory holds. This frees the
  * blocks of the records in older objects. Their names, sizes and indexes stay, so the brokers notice nothing.
  */
-export async function freeBackupBlocks(directory: string): Promise<void> {
-  const backup = `${directory}/backup`;
+export async function freeBackupBlocks(backup: string): Promise<void> {
   for (const name of await readdir(backup, { recursive: true })) {
     const path = join(backup, name);
     // An unfinished upload can be renamed meanwhile.

@@ -1,4 +1,4 @@
-import { statfs } from 'node:fs/promises';
+import { mkdtemp, rm, statfs } from 'node:fs/promises';
 import { setTimeout } from 'node:timers/promises';
 import { makeTemporaryDirectory, runProgram, startLineProcess } from '@streambus-testing/harness';
 import { createMeasuredTopic } from '../cluster/contender.ts';
@@ -47,7 +47,9 @@ export async function measure(plan: Plan, program: string, owner: AsyncDisposabl
   await runProgram('sync', []);
   await using stack = owner.use(new AsyncDisposableStack());
   const directory = stack.use(await makeTemporaryDirectory()).path;
-  const cluster = await startTlsCluster(plan.system, directory, stack);
+  // Like a bucket, it does not share the brokers' disk.
+  const backup = stack.adopt(await mkdtemp('/dev/shm/streambus-backup-'), (path) => rm(path, { recursive: true }));
+  const cluster = await startTlsCluster(plan.system, { directory, backup }, stack);
   const retention = { 'segment.bytes': 64 * mebibyte, 'retention.bytes': 128 * mebibyte };
   await createMeasuredTopic(cluster, topic, partitions, plan.flush, retention);
   const compaction = { 'segment.bytes': 16 * mebibyte, 'cleanup.policy': 'compact' };
@@ -85,7 +87,7 @@ export async function measure(plan: Plan, program: string, owner: AsyncDisposabl
       peakDiskBytes = Math.max(peakDiskBytes, Number.parseInt(stdout.toString(), 10) * 1024);
       const { bavail, bsize } = await statfs(directory);
       if (bavail * bsize < minFreeBytes) throw new Error(`less than ${minFreeBytes / 1e9} GB are free in ${directory}`);
-      await freeBackupBlocks(directory);
+      await freeBackupBlocks(backup);
       backupLagSeconds = Math.max(backupLagSeconds, ...(await readMetric(cluster, 'streambus_backup_lag_seconds')));
     }
   };
