@@ -2,7 +2,13 @@ import { Duplex } from 'node:stream';
 import type { CliContext } from '@streambus/cli';
 import { exitCodes, watchReader } from '@streambus/cli';
 import { onProgrammingError, programmingErrorMessage, reportIfProgrammingError, toError } from '@streambus/runtime';
-import { createNodeDisk, nodeClock, receiveSignals, tuneGarbageCollection } from '@streambus/runtime/node';
+import {
+  createNodeDisk,
+  nodeClock,
+  optimizeEarly,
+  receiveSignals,
+  tuneGarbageCollection,
+} from '@streambus/runtime/node';
 import { version } from '../broker/version.ts';
 import { saveCompiledCode } from '../loading/load-bundle.ts';
 
@@ -40,6 +46,7 @@ export const processContext: CliContext = {
     process.getBuiltinModule('node:module').flushCompileCache?.();
     saveCompiledCode();
   },
+  optimizeEarly,
 };
 
 let stop: AbortController | undefined;

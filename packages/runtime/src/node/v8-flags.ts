@@ -1,11 +1,17 @@
 /** A flag of V8 that StreamBus changes while it runs, with V8's default. */
-const defaults = { 'heap-growing-percent': 0, 'semi-space-growth-factor': 2 } as const;
+const defaults = {
+  'heap-growing-percent': 0,
+  'semi-space-growth-factor': 2,
+  'invocation-count-for-maglev': 400,
+  'invocation-count-for-turbofan': 3000,
+  'minimum-invocations-after-ic-update': 500,
+} as const;
 
 type ChangedFlag = keyof typeof defaults;
 
 const current = new Map<ChangedFlag, number>();
 
-/** Sets a flag that V8 reads again at each garbage collection. */
+/** Sets a flag that V8 reads again while it runs. */
 export function setV8Flag(flag: ChangedFlag, value: number): void {
   current.set(flag, value);
   apply(flag, value);

@@ -62,6 +62,7 @@ export function startCommand(args: readonly string[], options: CommandOptions = 
     onUncaught: () => {},
     onExit: () => {},
     saveCompiledCode: () => {},
+    optimizeEarly: () => {},
   };
   const ended = runProgram(args, context, brokerCommands).then(async (code) => {
     await Promise.all([stdout, stderr].map(({ stream }) => new Promise<void>((resolve) => stream.end(resolve))));

@@ -32,4 +32,6 @@ export interface CliContext {
   onExit(callback: () => void): void;
   /** Writes the compile cache, so that the next start is fast even if this process is killed. */
   saveCompiledCode(): void;
+  /** Tunes the compilers for a process that serves requests from now on. */
+  optimizeEarly(): void;
 }

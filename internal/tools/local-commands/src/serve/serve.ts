@@ -51,6 +51,7 @@ export async function serve(config: BrokerConfig, context: LocalContext, message
     if (messages !== undefined && isWatched) context.stdout.write(messages.nextSteps(broker.bootstrap, consoleUrl));
     await output.open();
     context.saveCompiledCode();
+    context.optimizeEarly();
     await runUntilStopped(broker, stop, config, context, log);
     if (messages !== undefined && isWatched) context.stdout.write(messages.stopped);
   } finally {

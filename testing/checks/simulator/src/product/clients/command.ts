@@ -42,6 +42,7 @@ export async function streambus(
     onUncaught: () => {},
     onExit: () => {},
     saveCompiledCode: () => {},
+    optimizeEarly: () => {},
   };
   const before = program.doing?.slice(0, 1000);
   program.note(`streambus ${line}`);
