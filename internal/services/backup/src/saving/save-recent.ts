@@ -174,7 +174,7 @@ async function saveObject(
     records,
     clock,
   );
-  for (const { chunks } of records) returnMemory(chunks);
+  returnMemory(records.flatMap(({ chunks }) => chunks));
   await rateLimiter.take(object.length, signal);
   const objectKey = recentKey(clusterId, brokerId, timeMs);
   await store.put(objectKey, object, { ifAbsent: true });

@@ -24,8 +24,8 @@ export const brokerBugs = {
     // A restarted replica rejoins the ISR at once, so a new leader delays that. This change alone loses nothing.
     {
       file: 'packages/replication/src/leader/leader-state.ts',
-      right: 'const entering = [...this.#followers.values()]',
-      wrong: 'if (nowMs < this.#seed.nowMs + 10_000) return none;\nconst entering = [...this.#followers.values()]',
+      right: 'const entering = this.#followers.filter((progress)',
+      wrong: 'if (nowMs < this.#seed.nowMs + 10_000) return none;\nconst entering = this.#followers.filter((progress)',
     },
   ],
   'forget-aborted': [
