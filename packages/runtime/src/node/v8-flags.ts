@@ -1,11 +1,5 @@
 /** A flag of V8 that StreamBus changes while it runs, with V8's default. */
-const defaults = {
-  'heap-growing-percent': 0,
-  'semi-space-growth-factor': 2,
-  'invocation-count-for-maglev': 400,
-  'invocation-count-for-turbofan': 3000,
-  'minimum-invocations-after-ic-update': 500,
-} as const;
+const defaults = { 'heap-growing-percent': 0, 'semi-space-growth-factor': 2, 'invocation-count-for-turbofan': 3000 };
 
 type ChangedFlag = keyof typeof defaults;
 
@@ -15,6 +9,20 @@ const current = new Map<ChangedFlag, number>();
 export function setV8Flag(flag: ChangedFlag, value: number): void {
   current.set(flag, value);
   apply(flag, value);
+}
+
+/**
+ * Call it before the first change of a flag whose default differs between versions of V8. V8 does not report the value,
+ * but its version tag includes a hash of all flags.
+ */
+export function findV8Default(flag: ChangedFlag, candidates: readonly number[]): void {
+  const { cachedDataVersionTag } = process.getBuiltinModule('node:v8');
+  const tag = cachedDataVersionTag();
+  const isDefault = (value: number): boolean => {
+    apply(flag, value);
+    return cachedDataVersionTag() === tag;
+  };
+  if (!current.has(flag)) defaults[flag] = candidates.find(isDefault) ?? defaults[flag];
 }
 
 /**
