@@ -213,6 +213,24 @@ it('uses everything of a damaged journal but the damaged part', async () => {
   await bench.start();
   expect(await bench.offsets(await bench.open('one'))).toEqual([]);
   expect(await bench.offsets(await bench.open('other'))).toEqual([0, 1, 2, 3]);
+  expect(bench.recovery).toMatchObject({ isDamaged: true });
+  expect(bench.logger.lines.filter(({ level }) => level === 'error')).toHaveLength(1);
+  expect(await bench.journalFiles()).toEqual([`${file}.kept`]);
+});
+
+it.each([
+  { torn: 'the last group', appends: 5, file: 0, block: 5 },
+  { torn: 'the first group of a reused file', appends: 31, file: 0, block: 0 },
+])('does not report a torn write of $torn as damage', async ({ appends, file, block }) => {
+  const bench = await new Bench().start();
+  const log = await bench.open('one');
+  for (let count = 0; count < appends; count++) await bench.append(log);
+  bench.disk.crash('unsynced');
+  const name = (await bench.journalFiles()).toSorted()[file];
+  await flipBit(bench.disk, `${journalDirectory}/${name}`, block * journalBlockBytes + 40);
+  await bench.start();
+  expect(bench.recovery).toMatchObject({ isDamaged: false });
+  expect(await bench.journalFiles()).toEqual([]);
 });
 
 it('a start loses nothing to a single I/O error while it writes the journal back', async () => {

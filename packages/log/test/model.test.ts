@@ -133,7 +133,8 @@ class Run {
       maxWriteBytes: 400,
       segmentWriteDelayMs: 1,
     };
-    const { journal } = await clock.until(openJournal(options, { disk, clock, random: this.random.fork() }));
+    const { journal, recovery } = await clock.until(openJournal(options, { disk, clock, random: this.random.fork() }));
+    expect(recovery?.isDamaged, 'a crash is not damage').not.toBe(true);
     journal.start();
     await expect(openJournal(options, { disk, clock })).rejects.toMatchObject({ code: 'LOG_LOCKED' });
     return journal;

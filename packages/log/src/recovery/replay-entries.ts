@@ -20,18 +20,18 @@ export interface RestoredLog {
   readonly unfound: readonly FoundEntry[];
 }
 
-/** @param suffix - follows each name on disk */
+/** `suffix` follows each name on disk. For `onDamage`, see {@link neededGroups}. */
 export async function readEntries(
   disk: Disk,
   directory: string,
   names: readonly string[],
-  suffix = '',
+  { suffix = '', onDamage }: { readonly suffix?: string; readonly onDamage?: () => void } = {},
 ): Promise<FoundEntry[]> {
   const journals: FoundEntry[][] = [];
   for (const [id, ofJournal] of Map.groupBy(names, (name) => parseJournalFileName(name)?.id)) {
     if (id === undefined) continue;
     const files = await Promise.all(ofJournal.map((name) => readWholeFile(disk, `${directory}/${name}${suffix}`)));
-    const groups = neededGroups(id, files);
+    const groups = neededGroups(id, files, onDamage);
     journals.push(groups.flatMap(({ sequence, entries }) => entries.map((entry) => ({ ...entry, id, sequence }))));
   }
   return journals.flat();

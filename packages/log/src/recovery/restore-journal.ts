@@ -20,6 +20,8 @@ export interface JournalRecovery {
   readonly bytes: number;
   /** Logs whose files could not be written. They may lack their latest frames. */
   readonly failedLogs: number;
+  /** Whether a part of the journal was damaged. Any log may then lack its latest frames, and the files are kept. */
+  readonly isDamaged: boolean;
 }
 
 /** Logs whose segments are written and synced at the same time. */
@@ -49,7 +51,12 @@ export async function restoreJournal(
   }
   await missing.load();
   const names = await listFiles(disk, directory);
-  const entries = await readEntries(disk, directory, names);
+  let isDamaged = false;
+  const onDamage = (): void => {
+    isDamaged = true;
+    logger.error({ folder: directory }, 'a part of the journal is damaged: logs may lack their latest records');
+  };
+  const entries = await readEntries(disk, directory, names, { onDamage });
   const failed: string[] = [];
   const incomplete = new Map<string, readonly FoundEntry[]>();
   const restored = await mapLimited(clock, [...byLog(entries)], maxConcurrentLogs, async ([name, ofLog]) => {
@@ -84,9 +91,10 @@ export async function restoreJournal(
     throw new LogError('LOG_DISK', message);
   }
   if (failedLogs > 0) await keepJournal(disk, directory, names);
-  else if (!(await missing.keep(incomplete, names))) await removeJournalFiles(disk, directory);
+  else if (!(await missing.keep(incomplete, names)))
+    await (isDamaged ? keepJournal(disk, directory, names) : removeJournalFiles(disk, directory));
   const written = restored.filter((bytes) => bytes > 0);
-  return { logs: written.length, bytes: written.reduce((total, bytes) => total + bytes, 0), failedLogs };
+  return { logs: written.length, bytes: written.reduce((total, bytes) => total + bytes, 0), failedLogs, isDamaged };
 }
 
 /**

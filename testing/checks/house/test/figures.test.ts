@@ -52,7 +52,7 @@ const statements = {
     `synced to disk by three brokers | ${range('ratio', /^disk, \d+ KiB/)} times`,
     `acknowledged from memory | ${range('ratio', /^memory, \d+ KiB/)} times`,
     `all with defaults | ${span(cells('produce', /^\d+ \| [\d,]+ and /))} times`,
-    `old records read per second | ${range('from the beginning', anyLoad)} times`,
+    `from the page cache | ${range('from the beginning', anyLoad)} times`,
     `memory under that load | ${range('memory', anyLoad)} times`,
     `ten producers | ${cell('commits/s, StreamBus and Kafka', /^disk \| 10 /).replace('and', 'against')} |`,
     `in one short run | ${cell('plain, jobs/s', ours)} against ${cell('plain, jobs/s', bullmq)} |`,
