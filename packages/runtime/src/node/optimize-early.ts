@@ -11,5 +11,5 @@ const maxDefault = 50_000;
 export function optimizeEarly(): void {
   const candidates = Array.from({ length: maxDefault / 1000 }, (_, index) => 1000 * (index + 1));
   findV8Default('invocation-count-for-turbofan', candidates);
-  setV8Flag('invocation-count-for-turbofan', 100);
+  setV8Flag('invocation-count-for-turbofan', 300);
 }
