@@ -55,7 +55,7 @@ const statements = {
     `from the page cache | ${range('from the beginning', anyLoad)} times`,
     `memory under that load | ${range('memory', anyLoad)} times`,
     `ten producers | ${cell('commits/s, StreamBus and Kafka', /^disk \| 10 /).replace('and', 'against')} |`,
-    `in one short run | ${cell('plain, jobs/s', ours)} against ${cell('plain, jobs/s', bullmq)} |`,
+    `jobs per second on one broker | ${cell('plain, jobs/s', ours)} against ${cell('plain, jobs/s', bullmq)} |`,
     `in the same run | ${p99(ours)} against ${p99(bullmq)} |`,
     `idle broker | ${idleMemory('broker')} against ${idleMemory('Node alone')} |`,
   ],
