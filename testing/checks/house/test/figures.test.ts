@@ -43,7 +43,7 @@ function span(figures: readonly string[]): string {
 
 const anyLoad = /^(disk|memory), /;
 const [ours, bullmq] = [/^StreamBus \|/, /^BullMQ, `always`/];
-const p99 = (row: RegExp): string | undefined => cell('latency, p50 and p99', row).split(' and ')[1];
+const p50 = (row: RegExp): string => `${cell('latency, p50 and p99', row).split(' and ')[0]} ms`;
 const idleMemory = (column: string): string => cell(column, /^resident memory/);
 
 /** What each page says about the benchmarks, derived from their tables. */
@@ -56,7 +56,7 @@ const statements = {
     `memory under that load | ${range('memory', anyLoad)} times`,
     `ten producers | ${cell('commits/s, StreamBus and Kafka', /^disk \| 10 /).replace('and', 'against')} |`,
     `jobs per second on one broker | ${cell('plain, jobs/s', ours)} against ${cell('plain, jobs/s', bullmq)} |`,
-    `in the same run | ${p99(ours)} against ${p99(bullmq)} |`,
+    `in the same run | ${p50(ours)} against ${p50(bullmq)} |`,
     `idle broker | ${idleMemory('broker')} against ${idleMemory('Node alone')} |`,
   ],
   'packages/transport/README.md': () =>
