@@ -47,7 +47,8 @@ describe('rewriting segments', () => {
   it('syncs after each megabyte, and ends if that fails', async () => {
     const { log, clock, disk } = await tenFrames();
     const rewrite = await clock.until(log.rewrite({ fromOffset: 0, endOffset: 8 }));
-    const write = (offset) => clock.until(rewrite.write([bytesOf(frame(offset, 600_000).chunks)]));
+    if (rewrite === undefined) throw new Error('no such segments');
+    const write = (offset: number) => clock.until(rewrite.write([bytesOf(frame(offset, 600_000).chunks)]));
     disk.failNext({ operation: 'sync', code: 'DISK_IO', pathIncludes: '0.1.log' });
     await write(0);
     await expect(write(1)).rejects.toMatchObject({ code: 'LOG_DISK' });

@@ -1,9 +1,11 @@
 import { encodeEmptyBatch } from '@streambus/kafka';
 import { expect, it } from 'vitest';
 import { segmentBytes } from '../format/needed-segments.ts';
+import type { SavedLog } from './led-partition.ts';
 import { readSegment, releaseSegment } from './segment-reader.ts';
 
-const batchAt = (offset) => encodeEmptyBatch({ firstOffset: offset, lastOffset: offset, partitionLeaderEpoch: 0 });
+const batchAt = (offset: number) =>
+  encodeEmptyBatch({ firstOffset: offset, lastOffset: offset, partitionLeaderEpoch: 0 });
 
 /** Its size makes every segment seem full. */
 const log = {
@@ -12,12 +14,12 @@ const log = {
   sizeBytes: 10 * segmentBytes,
   compactedOffset: 0,
   settings: { compacted: false },
-  read: ({ fromOffset }) => ({ chunks: [batchAt(fromOffset)], nextOffset: fromOffset + 1 }),
-};
+  read: ({ fromOffset }: { fromOffset: number }) => ({ chunks: [batchAt(fromOffset)], nextOffset: fromOffset + 1 }),
+} as unknown as SavedLog;
 
 it('a segment reuses the memory of a released one, and never that of one in use', async () => {
   const options = { signal: new AbortController().signal, coversGaps: false };
-  const read = async (offset) => (await readSegment(log, offset, offset + 1, options)).bytes;
+  const read = async (offset: number) => (await readSegment(log, offset, offset + 1, options)).bytes;
   const [first, second] = [await read(0), await read(1)];
   releaseSegment(first);
   const [third, fourth] = [await read(2), await read(3)];
