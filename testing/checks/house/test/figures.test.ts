@@ -77,12 +77,8 @@ const statements = {
     const replicas = 3;
     return [
       `| ${cell('200,000', /^memory for each, KB/)} KB of memory each on every broker`,
-      `a start after SIGKILL takes ${cell('ten times', /^10,000 groups/)} s`,
       `A megabyte takes ${(micros.reduce((sum, part) => sum + part) / replicas).toFixed(1)} ms`,
       `in memory: ${cell('100,000', /^memory, MiB/)} MiB for 100,000 partitions`,
-      `reads their metadata in ${cell('1,000,000', /^a starting broker/)}`,
-      `have new leaders after ${cell('1,000,000', /^a broker fails/)}`,
-      `all other ISRs takes ${cell('1,000,000', /^it is removed/)}`,
     ];
   },
 };

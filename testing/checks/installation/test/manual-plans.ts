@@ -246,10 +246,7 @@ export const plans: Readonly<Record<string, PagePlan>> = {
     setUp: `broker; ${schemaInGit('order.avsc')}`,
     steps: { '--decode': { until: 'tea' } },
   },
-  'docs/guides/security.md': {
-    setUp: '',
-    steps: { 'broker-1.example --broker': { before: 'stop; rm -r streambus-certs streambus-data' } },
-  },
+  'docs/guides/security.md': { setUp: '' },
   'docs/guides/testing-applications.md': {
     setUp: '',
     steps: {
