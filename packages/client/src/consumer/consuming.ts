@@ -131,6 +131,7 @@ export interface Consuming {
    * StreamBus takes such a record back after its delay or at `close`, and repeats the delivery. It also redelivers a
    * record whose last handler is interrupted by the deadline of `close` or by a lost lock. Apache Kafka differs:
    *
+   * - A worker reads only the partitions that are assigned to it, and when paused still runs what it has fetched.
    * - A record that waits for either reason occupies a handler, and counts as failed at `close`.
    * - An interrupted last delivery counts as failed. After a failover, its record can be both a dead letter and
    *   redelivered.

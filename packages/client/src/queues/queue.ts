@@ -16,6 +16,7 @@ export interface BackoffOptions {
 /**
  * How often and when a job whose handler failed runs again. Each option comes from the first of these that sets it:
  * `add`, the queue object that added the job, the queue object of the worker. `backoff` counts as one value.
+ * Jobs of schedules use only the worker's.
  */
 export interface JobRetryOptions {
   /** The maximum number of attempts, the first one included: 1 to 32,767. Default 5. */
@@ -204,9 +205,10 @@ export interface QueueStatus {
 /**
  * A job queue. It is created at the first call.
  *
- * Every method rejects with a `ClientError`: `CLIENT_INVALID` for a bad argument, `CLIENT_UNSUPPORTED` if the cluster has
- * no queues. If the response to a change of one job is lost and the job has then left its state, the error has the
- * `outcome` `unknown`. After a lost response, `clear` and `retryFailed` finish their work but can return too low a count.
+ * Every method rejects with a `ClientError`: `CLIENT_INVALID` for a bad argument or if an ordinary topic has the name,
+ * `CLIENT_UNSUPPORTED` if the cluster is Apache Kafka or below metadata level 14. If the response to a change of one job
+ * is lost and the job has then left its state, the error has the `outcome` `unknown`. After a lost response, `clear` and
+ * `retryFailed` finish their work but can return too low a count.
  *
  * The calls of one client for the same id or schedule take effect in their order, even if they are not awaited.
  */
@@ -216,10 +218,14 @@ export interface Queue<Input = unknown, Output = Input> extends JobRetryOptions 
   /**
    * Adds a job, and resolves when it is on the disks of the cluster. Concurrent calls share requests.
    *
-   * @throws ClientError `CLIENT_SCHEMA`, `CLIENT_TOO_LARGE`; `CLIENT_REFUSED` if the queue is full
+   * @throws ClientError `CLIENT_SCHEMA` if the data does not fit the schema or is not JSON; `CLIENT_TOO_LARGE` above
+   * `max.message.bytes`; `CLIENT_REFUSED` if the queue is full or the delay too long
    */
   add(data: Input, options?: AddOptions): Promise<AddedJob>;
-  /** Removes a waiting or delayed job, and frees its id. `active`: a worker has it, or may still have it. */
+  /**
+   * Removes a waiting or delayed job, and frees its id. `active`: a worker has it, or may still have it; a replacement
+   * that waits for that job is removed.
+   */
   cancel(id: string): Promise<'cancelled' | 'active' | 'not-found'>;
   /** Makes a delayed job due now. */
   promote(id: string): Promise<'promoted' | 'not-found'>;
@@ -261,6 +267,9 @@ export interface Queue<Input = unknown, Output = Input> extends JobRetryOptions 
   /** Gives no worker further jobs until {@link resume}. Jobs can still be added. */
   pause(): Promise<void>;
   resume(): Promise<void>;
-  /** Sets the rate limit; `null` removes it. Each partition gets an even share, so `max` must be at least their number. */
+  /**
+   * Sets the rate limit; `null` removes it. Each partition gets an even share, so `max` must be at least their number.
+   * If the topic setting `streambus.queue.rate.max` is lower than that, the partitions take turns.
+   */
   setRateLimit(limit: RateLimit | null): Promise<void>;
 }

@@ -4,6 +4,8 @@ import type { RunOptions } from '../group/run-options.ts';
 /**
  * Options of `work`. Each attempt is a delivery, and the group archives a record after `share.delivery.count.limit`
  * deliveries (5 by default). The last of them is therefore the last attempt, even if `maxAttempts` is higher.
+ *
+ * StreamBus stores backoffs, so they survive the worker and, from metadata level 14, a failover.
  */
 export interface WorkOptions extends HandlerOptions, Pick<RunOptions, 'onError' | 'signal' | 'checkCrcs'> {
   /** The share group. Each record is given to one of its workers. */
@@ -11,7 +13,8 @@ export interface WorkOptions extends HandlerOptions, Pick<RunOptions, 'onError' 
   /**
    * Where a new group begins. `beginning` sets the group's `share.auto.offset.reset`, which needs the AlterConfigs
    * permission on the group; `end` changes it only from `earliest`.
-   * Default: `beginning`, unless the group has the setting.
+   * Default: `beginning`, unless the group has the setting. Partitions that are added later, and a topic that is
+   * created again, are read from their first record.
    *
    * With `end`, the start is fixed when `ready` resolves. Apache Kafka fixes it only once the worker has a free handler
    * and is not paused. With the group setting `by_duration:…`, StreamBus starts a partition without a recent record at
@@ -40,6 +43,8 @@ export interface WorkOptions extends HandlerOptions, Pick<RunOptions, 'onError' 
    * Fetches records before a handler is free, which is much faster for quick handlers. Default: only from StreamBus,
    * which takes unused records back without counting their delivery. With `true` on Apache Kafka, each prefetched record
    * loses one of its deliveries when the worker stops.
+   *
+   * The worker buffers the records of its next 100 ms. It hands them back after 300 ms, or when it is paused or closed.
    */
   readonly prefetch?: boolean | undefined;
 }

@@ -78,7 +78,10 @@ export interface ConnectOptions {
    * latter doubles up to `requestTimeoutMs`. Default 5000.
    */
   readonly connectTimeoutMs?: number | undefined;
-  /** The timeout of a single request, in milliseconds, after which another connection is tried. Default 30,000. */
+  /**
+   * The timeout of a single request, in milliseconds, after which another connection is tried. For a fetch, it restarts
+   * whenever a part of the response arrives. Default 30,000.
+   */
   readonly requestTimeoutMs?: number | undefined;
   /**
    * The idle time after which TCP keepalive probes begin, in milliseconds, so that load balancers keep the connection;
