@@ -569,7 +569,7 @@ export const topicSettings = [
     defaultValue: '10000000',
     minimum: '1',
     documentation:
-      'The number of unfinished and failed jobs in one partition of a queue at which new jobs are rejected. Each takes about 100 bytes of memory on the leader.',
+      'The number of unfinished and failed jobs in one partition of a queue at which new jobs are rejected. Each takes about 75 bytes of memory on the leader, plus its id.',
     synonyms: [],
     isHidden: true,
   },

@@ -131,7 +131,7 @@ export const storageSettings = {
     none: { word: 'none', meaning: 'no backup' },
     default: 'none',
     documentation:
-      'The location of the continuous backup: s3://BUCKET/PREFIX or file:/DIRECTORY, the same for all brokers. See [Backup](../guides/backup.md).',
+      'The location of the continuous backup: s3://BUCKET/PREFIX or file:/DIRECTORY, the same for all brokers.',
   },
   'backup.max.delay.ms': {
     section: 'Backup',

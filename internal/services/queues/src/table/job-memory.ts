@@ -2,7 +2,7 @@ import type { JobTable } from './job-table.ts';
 
 /** A job's entries in a heap and in the index of ids. */
 const entryBytes = 16;
-/** What a new job is expected to take, without and with the longest id. */
+/** Bytes reserved for a new job, without and with the longest id. Once measured, it takes about 75, plus its id. */
 const newJobBytes = { plain: 80, withId: 80 + 255 } as const;
 
 /**

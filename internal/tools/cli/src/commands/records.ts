@@ -27,9 +27,10 @@ Examples:
   streambus records delete orders --all --dry-run      show it only`;
 
 const deletionHelp = `
-Deleted records cannot be restored. The command shows which ones it will delete,
-and which groups have not read them, and asks before it deletes them. The topic,
-its settings, its later records and its pending delayed records stay.
+The command shows which records it will delete, and which groups have not read
+them, and asks before it deletes them. The topic, its settings, its later
+records and its pending delayed records stay. Deleted records can be restored
+only from a backup, with "streambus restore --until".
 ${examples}`;
 
 interface DeleteOptions extends ResultOptions, ConnectionOptions {
