@@ -18,7 +18,16 @@ import { configTypeCode } from './config-codes.ts';
 /** The services that read and change settings of any resource. */
 export type ConfigServices = Pick<
   BrokerServices,
-  'authorizer' | 'config' | 'clock' | 'logger' | 'logLevels' | 'store' | 'topicConfigs' | 'brokerConfigs' | 'partitions'
+  | 'authorizer'
+  | 'config'
+  | 'clock'
+  | 'logger'
+  | 'logLevels'
+  | 'store'
+  | 'topicConfigs'
+  | 'brokerConfigs'
+  | 'partitions'
+  | 'replicaPositions'
 >;
 
 /** A resource with settings, such as a topic or a broker. */

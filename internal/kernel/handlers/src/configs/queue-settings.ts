@@ -8,21 +8,23 @@ import {
   type MetadataStore,
   metadataLevel,
   queuesFromLevel,
+  type Topic,
 } from '@streambus/metadata';
 import { invalidConfig } from './config-resource.ts';
 
-/** Validates a change of a topic's settings: {@link requireQueueSettings}. */
+/** Validates a change of a topic's settings: {@link requireQueueSettings}. @returns the topic, if it becomes a queue */
 export async function requireQueueChange(
   store: Pick<MetadataStore, 'read'>,
   command: CommandOf<'configureTopic'>,
-): Promise<void> {
+): Promise<Topic | undefined> {
   // This broker may not know yet that the topic is a queue.
   const mayEndQueue = command.replace === true || command.changes.some(({ key }) => key === queueSettings.enable);
   const state = await store.read({ barrier: mayEndQueue });
-  const before = state.topics.get(command.name)?.configs;
-  if (before === undefined) return;
+  const topic = state.topics.get(command.name);
+  if (topic === undefined) return undefined;
+  const before = topic.configs;
   const after = applyCommand(state, command).state.topics.get(command.name)?.configs;
-  if (after === undefined) return;
+  if (after === undefined) return undefined;
   // An ordinary share group would run finished and delayed jobs, and retention would remove unfinished ones.
   if (isQueue(before) && !isQueue(after))
     throw invalidConfig(
@@ -30,6 +32,7 @@ export async function requireQueueChange(
     );
   if (!isQueue(before)) requireQueueName(command.name, after);
   requireQueueSettings(state, after);
+  return isQueue(after) && !isQueue(before) ? topic : undefined;
 }
 
 /** Validates the name of a topic that becomes a job queue, or is created as one. @throws MetadataError `INVALID_CONFIG` */

@@ -73,7 +73,8 @@ export const alterTopicConfigs: AlterResource = async (services, { resourceName:
   const refusal = refusedSettings(services.store.state, command);
   if (refusal !== undefined) throw new MetadataError(refusal.code, refusal.message);
   requireRemoteChange(services, command);
-  await requireQueueChange(services.store, command);
+  const converted = await requireQueueChange(services.store, command);
+  if (converted !== undefined) await (await import('./queue-conversion.ts')).requireFewRecords(services, converted);
   await submitChange(services, command, validateOnly);
   if (validateOnly) return;
   const set = changes.changes.flatMap((change) =>
