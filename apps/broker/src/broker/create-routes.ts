@@ -44,7 +44,7 @@ export function createRoutes(kernel: Kernel, quorum: Quorum, host: ServiceHost):
       ...transactionPeerHandlers(kernel),
       shareStatePeerHandler(kernel) as PeerHandler,
       kernel.groupHandover.peerHandler as PeerHandler,
-      produceForBroker(kernel) as unknown as PeerHandler,
+      produceForBroker({ ...kernel, hooks: host.hooks }) as unknown as PeerHandler,
       ...host.peerHandlers,
     ],
   };

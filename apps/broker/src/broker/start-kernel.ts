@@ -104,6 +104,7 @@ export async function startKernel(
     peers,
     replicaPositions: createReplicaPositions({ nodeId: config.nodeId, store, partitions, peers, clock }),
     meters: metrics.topics,
+    quotas: foundation.quotas,
     telemetry: new ClientTelemetry({ clock, logger: loggers.requests, compression, subscriptions }),
     stopping: foundation.stopping,
     dataDir: {

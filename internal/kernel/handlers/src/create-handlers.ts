@@ -34,7 +34,7 @@ import { fetchHandler } from './records/fetch.ts';
 import { listOffsetsHandler } from './records/list-offsets.ts';
 import { offsetForLeaderEpochHandler } from './records/offset-for-leader-epoch.ts';
 import { produceHandler } from './records/produce.ts';
-import type { ProduceHooks } from './records/produce-hooks.ts';
+import type { BrokerAppendHooks, ProduceHooks } from './records/produce-hooks.ts';
 import { describeProducersHandler } from './records/producers.ts';
 import { withNodeZero } from './responses/node-ids.ts';
 import { withoutRepeatedNames } from './responses/repeated-names.ts';
@@ -71,7 +71,7 @@ export function createControllerHandlers(
 
 /** Hooks that services add to the handling of clients' requests. */
 export interface HandlerExtensions {
-  readonly hooks: ProduceHooks;
+  readonly hooks: ProduceHooks & BrokerAppendHooks;
   readonly shareHooks: ShareHooks;
   readonly prepareDeletion: PrepareDeletion;
   /** @param authorizer - records denials for the audit log */

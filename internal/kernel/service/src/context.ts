@@ -7,11 +7,12 @@ import {
   whileMetadataLeader,
 } from '@streambus/cluster';
 import { createCoordinatorTopic, type LoadedCoordinator } from '@streambus/coordination';
-import { appendBatch, type BrokerServices } from '@streambus/handlers';
+import { appendBatch, type BrokerAppendHooks, type BrokerServices } from '@streambus/handlers';
 import type { Api, Compression, ErrorName, RequestOf, ResponseInputOf } from '@streambus/kafka';
 import type { Topic } from '@streambus/metadata';
 import type { Partition, RefusedBatch } from '@streambus/replication';
 import type { Closers, Disk, Logger } from '@streambus/runtime';
+import type { ClientQuotas } from '@streambus/security';
 import type { RequestContext } from '@streambus/server';
 import { type BrokerLoggers, type MemoryBudgets, memoryBudgetsOf } from '@streambus/settings';
 import type { TopicState } from './topic-state.ts';
@@ -42,6 +43,7 @@ type SharedDependencies = Pick<
   | 'transactionsTopic'
 > & {
   readonly compression: Compression;
+  readonly quotas: Pick<ClientQuotas, 'ofClient'>;
   /** The version of StreamBus. */
   readonly version: string;
   /** The disk for files that settings refer to. */
@@ -63,7 +65,7 @@ export interface ControllerApi<A extends Api> {
 }
 
 /** Lets a service reach the hooks of all others, which it cannot import. */
-export interface OtherServices {
+export interface OtherServices extends BrokerAppendHooks {
   /** Runs the other services' checks on a batch, as Produce does. `append` runs none. */
   checkBatch(topic: string, batch: Uint8Array): Promise<RefusedBatch | undefined>;
   /** Call it before truncating a read-only partition, until it returns true. */
@@ -131,6 +133,6 @@ export function createContext(
       return lookup.kind === 'leading' ? lookup.partition : undefined;
     },
     append: ({ name, topicId }, partition, batch, signal) =>
-      appendBatch(shared, name, partition, batch, signal, topicId),
+      appendBatch({ ...shared, hooks: own }, name, partition, batch, signal, topicId),
   };
 }

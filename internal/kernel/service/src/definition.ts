@@ -1,6 +1,6 @@
 import type { PeerHandler } from '@streambus/broker-api';
 import type { ApiPermissions, AuditedApi, FoundPartition, Replacement } from '@streambus/handlers';
-import type { Api, RequestOf, ResponseInputOf } from '@streambus/kafka';
+import type { Api, ErrorName, RequestOf, ResponseInputOf } from '@streambus/kafka';
 import type { ConfigValues, MetadataDelta, MetadataState, Topic } from '@streambus/metadata';
 import type { CheckedBatch, Partition, RefusedBatch } from '@streambus/replication';
 import type { MetricFamily } from '@streambus/runtime';
@@ -118,6 +118,8 @@ export interface ProduceHook<Service> {
     partition: Partition,
     batch: CheckedBatch,
   ): Promise<RefusedBatch | Replacement | undefined>;
+  /** The only hook for a batch that a broker writes. Its records are acknowledged, so the sender retries any error. */
+  admitFromBroker?(service: Service, partition: Partition, batch: CheckedBatch): Promise<ErrorName | undefined>;
 }
 
 /** Delivers a topic's records to a share group, in place of the kernel. The group's first request starts the service. */

@@ -1,12 +1,13 @@
-import type { ProduceHooks } from '@streambus/handlers';
+import type { BrokerAppendHooks, ProduceHooks } from '@streambus/handlers';
+import type { ErrorName } from '@streambus/kafka';
 import type { ConfigValues } from '@streambus/metadata';
 import type { CheckedBatch, Partition, RefusedBatch } from '@streambus/replication';
-import { reportIfProgrammingError, toError } from '@streambus/runtime';
+import { fallbackTo, reportIfProgrammingError, toError } from '@streambus/runtime';
 import type { ServiceKernel } from './context.ts';
 import type { HostedService } from './hosted-service.ts';
 
 /** Combines the produce hooks of all services. */
-export class ServiceProduceHooks implements ProduceHooks {
+export class ServiceProduceHooks implements ProduceHooks, BrokerAppendHooks {
   readonly #services: readonly HostedService[];
   readonly #kernel: Pick<ServiceKernel, 'config' | 'store'>;
 
@@ -47,6 +48,13 @@ export class ServiceProduceHooks implements ProduceHooks {
       if (refusal !== undefined) return refusal;
     }
     return undefined;
+  }
+
+  async admitFromBroker(partition: Partition, batch: CheckedBatch): Promise<ErrorName | undefined> {
+    const service = this.#servicesOf(partition.topic).find(({ definition }) => definition.produce?.admitFromBroker);
+    if (service === undefined) return undefined;
+    const running = await service.load().catch(fallbackTo(undefined));
+    return running ? service.definition.produce?.admitFromBroker?.(running, partition, batch) : 'KAFKA_STORAGE_ERROR';
   }
 
   #servicesOf(topic: string): readonly HostedService[] {

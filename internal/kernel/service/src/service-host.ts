@@ -37,6 +37,7 @@ export class ServiceHost implements HandlerExtensions {
     this.#store = kernel.store;
     const others: OtherServices = {
       checkBatch: (topic, batch) => this.hooks.check(topic, batch),
+      admitFromBroker: (partition, batch) => this.hooks.admitFromBroker(partition, batch),
       topicStates: () =>
         Promise.all(
           this.#services.flatMap((each) => {

@@ -35,7 +35,7 @@ import { mayHaveDelayed } from './headers/is-delaying.ts';
 import { CopyRequests } from './mirroring/copy-requests.ts';
 import { mirroredDelays } from './mirroring/mirrored-delays.ts';
 import type { Collected, CollectedRecords } from './queue/delay-queue.ts';
-import { DelayQueues, queueOf } from './queue/delay-queues.ts';
+import { DelayQueues, type DelayQueuesDependencies, queueOf } from './queue/delay-queues.ts';
 import type { OutboxDependencies } from './queue/outbox.ts';
 import { keyOfPartition, type TargetPartition } from './records/stored-records.ts';
 import { ScheduleRequests } from './schedule-requests.ts';
@@ -54,7 +54,13 @@ const lookupRetry = { minMs: 20, maxMs: 1000 };
 
 const request = { api: collectDelays, version: 0 };
 
-export interface DelaysDependencies extends Pick<OutboxDependencies, 'allocateProducerId'> {
+const tooManyIds: HeldBack = {
+  kind: 'refused',
+  code: 'POLICY_VIOLATION',
+  message: 'deduplication ids have filled their part of memory.max.bytes; wait until some expire, and use shorter windows',
+};
+
+export interface DelaysDependencies extends Pick<DelayQueuesDependencies, 'allocateProducerId' | 'budgets' | 'chargeQuota'> {
   readonly nodeId: number;
   readonly store: Pick<MetadataStore, 'read' | 'state' | 'subscribe'>;
   readonly peers: Pick<PeerRpc, 'call'>;
@@ -163,15 +169,18 @@ export class DelayService {
     if (held?.kind !== 'held' || topic === undefined) return held;
     if (metadataLevel(store.state) < delaysFromLevel)
       return unavailable('delayed records need brokers of this version; the cluster is being upgraded');
-    const collector = this.#collectorOf({ topicId: topic.topicId, partition: partition.partition }, partition);
-    return (await isReadySoon(collector, clock))
-      ? held
-      : unavailable(`${delaysTopicName} accepts no records at present`);
+    const source = { topicId, partition: partition.partition };
+    const collector = this.#collectorOf(source, partition);
+    if (!(await isReadySoon(collector, clock))) return unavailable(`${delaysTopicName} accepts no records at present`);
+    if (held.idCount === 0) return held;
+    // The queue has to take whatever is appended, so this is the last chance to refuse.
+    const { error } = await this.#query(source, held.idCount + collector.uncollectedIds);
+    return error === 'POLICY_VIOLATION' && !partition.isRepeated(batch) ? tooManyIds : held;
   }
 
   /** A batch from {@link holdBack} was appended. */
-  appended(partition: Partition, { around }: HeldBatches, firstOffset: number): void {
-    this.#find(partition)?.expect(around.before === undefined ? firstOffset : firstOffset - 1);
+  appended(partition: Partition, { around, idCount }: HeldBatches, firstOffset: number): void {
+    this.#find(partition)?.expect(around.before === undefined ? firstOffset : firstOffset - 1, idCount);
   }
 
   /**
@@ -333,9 +342,14 @@ export class DelayService {
     const { signal } = this.#stopping;
     const topicId = topics.get(name)?.topicId;
     if (topicId === undefined || signal.aborted || !topics.has(delaysTopicName)) return undefined;
-    const query = { topicId, partition, leaderEpoch: -1, from: undefined, to: { offset: 0, count: 0 }, records: [] };
-    const { error, position } = await this.#forward(query, signal);
+    const { error, position } = await this.#query({ topicId, partition }, 0);
     return error === 'NONE' ? position !== undefined : undefined;
+  }
+
+  /** Asks the queue of a partition for its position, or for room for deduplication ids. */
+  #query(source: TargetPartition, idCount: number): Promise<Collected> {
+    const query = { ...source, leaderEpoch: -1, from: undefined, to: { offset: 0, count: idCount }, records: [] };
+    return this.#forward(query, this.#stopping.signal);
   }
 
   async #startCollector(name: string, index: number): Promise<void> {

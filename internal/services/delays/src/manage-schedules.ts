@@ -8,6 +8,7 @@ import {
   type RequestOf,
   type ResponseInputOf,
 } from '@streambus/kafka';
+import { isQueue } from '@streambus/metadata';
 import { type ApiCall, defineApi, type ServiceApi, type ServiceContext } from '@streambus/service';
 import type { DelayService } from './delay-service.ts';
 
@@ -50,6 +51,9 @@ async function execute(request: Request, { allows, client, context, load }: ApiC
     return allows('describe', 'topic', request.topic) ? send(action) : refused('TOPIC_AUTHORIZATION_FAILED', null);
   if (action === 'create' || action === 'replace') {
     if (!mayWrite(request.topic)) return refused('TOPIC_AUTHORIZATION_FAILED', null);
+    const [, prefix = ''] = /^([^/]+)\//.exec(request.name) ?? [];
+    if (isQueue(context.store.state.topics.get(prefix)?.configs ?? new Map()) && !mayWrite(prefix))
+      return refused('TOPIC_AUTHORIZATION_FAILED', `a name that begins with ${prefix}/ needs Write on that queue`);
     const refusal = await checkScheduledRecord(context, request);
     if (refusal !== undefined) return refused(refusal.error, refusal.message);
     if (action === 'create') return send(action);

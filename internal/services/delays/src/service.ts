@@ -111,6 +111,12 @@ export const delays: ServiceDefinition<DelayService> = {
     }),
     declareMetric({
       type: 'gauge',
+      name: 'streambus_deduplication_ids',
+      help: 'Deduplication ids on this broker, limited by memory.max.bytes.',
+      source: () => service?.queues.idCount ?? 0,
+    }),
+    declareMetric({
+      type: 'gauge',
       name: 'streambus_schedules_denied',
       help: 'Schedules on this broker that are paused because their owner had no Write permission.',
       source: () => service?.queues.deniedSchedules ?? 0,

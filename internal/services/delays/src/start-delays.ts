@@ -5,13 +5,17 @@ import { DelayService } from './delay-service.ts';
 
 /** Starts the service. The queues that this broker leads are loaded in the background. */
 export function startDelays(context: ServiceContext): DelayService {
-  const { authorizer, partitions, producerIds, topics } = context;
+  const { authorizer, clock, partitions, producerIds, quotas, topics } = context;
   const service = new DelayService({
     ...context,
     allocateProducerId: () => producerIds.allocate(),
     mayWrite(text, topic) {
       const client = parseClient(text);
       return client !== undefined && authorizer.allows(client, 'write', 'topic', topic);
+    },
+    chargeQuota(text, bytes) {
+      const user = parseClient(text)?.principal.name;
+      return user === undefined ? 0 : (quotas.ofClient(user, '')?.produce(bytes, clock.monotonicMs()) ?? 0);
     },
     settled: (topic) => partitions.settled(topic),
     createTopic: (name) => topics.createOnFirstUse(name),

@@ -1,3 +1,4 @@
+import { encodeRecordBatch } from '@streambus/kafka';
 import { expect, it } from 'vitest';
 import { batchOf, createWorld } from './world.ts';
 
@@ -45,3 +46,41 @@ it.each(seeds)(
     await clock.until(world.close());
   },
 );
+
+it.each([1, 2] as const)('refuses ids beyond the budget of broker %i until others expire', async (holder) => {
+  const world = await createWorld(1, holder, { deduplicationIds: 2 });
+  const { clock } = world;
+  await clock.advance(100);
+  const send = (value: string, sequence: number, hasId = true): Promise<boolean> => {
+    const id = { 'streambus.deduplicate': value, 'streambus.deduplicate-ms': String(minuteMs) };
+    const headers = hasId ? id : { 'streambus.delay-ms': '1000' };
+    return clock.until(world.produce(batchOf([{ value, headers }], clock.wallTimeMs(), sequence)));
+  };
+  await send('a', 0);
+  await send('b', 1);
+  await expect(send('c', 2)).rejects.toThrow('deduplication ids have filled their part of memory.max.bytes');
+  expect(await send('b', 1), 'a repeated batch').toBe(true);
+  await send('without id', 2, false);
+  await clock.advance(2 * minuteMs);
+  await send('c', 3);
+  await clock.advance(1000);
+  expect((await clock.until(world.read())).map(({ value }) => value)).toEqual(['a', 'b', 'without id', 'c']);
+  await clock.until(world.close());
+});
+
+it('counts the ids of an open transaction against the budget', async () => {
+  const world = await createWorld(1, 1, { deduplicationIds: 2 });
+  const { clock, jobs } = world;
+  await clock.advance(100);
+  const send = (baseSequence: number): Promise<boolean> => {
+    const headers = [{ key: 'streambus.deduplicate', value: String(baseSequence) }];
+    const producer = { producerId: 7, producerEpoch: 0, baseSequence, isTransactional: true };
+    const batch = encodeRecordBatch([{ value: 'a', headers }], { timestamp: clock.wallTimeMs(), ...producer });
+    const guard = jobs.verifyTransaction(7, 0);
+    return clock.until(world.produce(batch, guard && { guard }));
+  };
+  await send(0);
+  await send(1);
+  await expect(send(2)).rejects.toThrow('deduplication ids have filled');
+  await clock.until(world.close());
+});

@@ -110,6 +110,36 @@ describe('a schedule', () => {
     await clock.until(world.close());
   });
 
+  it('stores no further runs while its queue is full, and sends each of them later', async () => {
+    const world = await createWorld(1);
+    const { clock, limits } = world;
+    await clock.advance(100);
+    await ask(world, 'create', { cron: '* * * * *' });
+    limits.isFull = true;
+    await clock.advance(5 * minuteMs);
+    const stored = world.queue.logEndOffset;
+    await clock.advance(5 * minuteMs);
+    expect(world.queue.logEndOffset).toBe(stored);
+    expect(world.delays.queues.catchUp(clock.wallTimeMs())).toBe(true);
+    limits.isFull = false;
+    await clock.advance(5000);
+    const times = await timesOf(world);
+    expect(times).toEqual(Array.from({ length: 10 }, (_, index) => (times[0] ?? 0) + index * minuteMs));
+    await clock.until(world.close());
+  });
+
+  it('waits for the produce quota of its owner', async () => {
+    const world = await createWorld(1);
+    await world.clock.advance(100);
+    world.limits.throttleMsPerByte = 1000;
+    await ask(world, 'create', { cron: '* * * * *', value: new Uint8Array(1000), sendsMissed: false }, 'alice');
+    await world.clock.advance(10 * minuteMs);
+    expect(await timesOf(world)).toHaveLength(1);
+    await world.clock.advance(10 * minuteMs);
+    expect((await timesOf(world)).length).toBeGreaterThan(1);
+    await world.clock.until(world.close());
+  });
+
   it('is stored together with others that have the same time', async () => {
     const world = await createWorld(1);
     const { clock, queue } = world;

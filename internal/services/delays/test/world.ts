@@ -65,7 +65,7 @@ export interface ReadRecord {
  *
  * @param holder - the broker that keeps the delayed records. Default: the one that leads the partition
  */
-export async function createWorld(seed: number, holder: 1 | 2 = 1, { hasSetting = true } = {}) {
+export async function createWorld(seed: number, holder: 1 | 2 = 1, { hasSetting = true, deduplicationIds = 1e6 } = {}) {
   const random: Random = createSeededRandom(seed);
   const clock = createManualClock();
   const disk = createMemoryDisk({ directories: ['/data'] });
@@ -98,6 +98,8 @@ export async function createWorld(seed: number, holder: 1 | 2 = 1, { hasSetting 
   const peerView = { leader: holder as number };
   /** Clients without the Write permission. */
   const denied = new Set<string>();
+  /** Whether the topic is a full queue, and the throttle time that a client gets for each byte. */
+  const limits = { isFull: false, throttleMsPerByte: 0 };
   /** Brings lagging metadata up to date. */
   let catchUp = (): void => {};
   const read = async () => {
@@ -127,11 +129,14 @@ export async function createWorld(seed: number, holder: 1 | 2 = 1, { hasSetting 
       peers: { call },
       leading: (name) => (name === 'jobs' ? jobs : queue),
       mayWrite: (client) => !denied.has(client),
+      budgets: { deduplicationIds },
+      chargeQuota: (_client, bytes) => bytes * limits.throttleMsPerByte,
       settled: async () => {},
       createTopic: async () => {},
       allocateProducerId: async () => producerId++,
       async append(_topic, _partition, batch) {
         if (fails()) return 'NETWORK_EXCEPTION';
+        if (limits.isFull) return 'POLICY_VIOLATION';
         const result = jobs.append(await jobs.inspect(new Uint8Array(batch)), { acks: 'all' });
         if (result.kind === 'refused') return result.code;
         await jobs.whenAcknowledged(result.endOffset);
@@ -149,6 +154,7 @@ export async function createWorld(seed: number, holder: 1 | 2 = 1, { hasSetting 
     faults,
     peerView,
     denied,
+    limits,
     logger,
     jobs,
     queue,

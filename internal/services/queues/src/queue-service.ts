@@ -104,8 +104,7 @@ export class QueueService {
     if (checked.kind === 'refused') return checked;
     const { table } = log.state;
     const { hasIds } = checked;
-    const { maxJobs, maxBytes } = queue.settings;
-    const limits = { maxJobs, maxBytes, brokerRoom: this.#memory.room(hasIds), brokerBytes: this.#memory.maxBytes };
+    const limits = this.#limitsOf(queue, hasIds);
     const jobs = hasCapacity(table, batch.recordCount, section.length, limits)
       ? batch.recordCount
       : await checkCapacity(partition.topic, section, table, limits, this.#context.clock);
@@ -132,6 +131,22 @@ export class QueueService {
       },
       ...(hasIds && { duplicatesAt }),
     };
+  }
+
+  /** Refuses a broker's batch while the queue is full. Room for one job suffices, or a large batch might never fit. */
+  async admitFromBroker(partition: Partition, batch: CheckedBatch): Promise<ErrorName | undefined> {
+    const queue = this.#queueOf(partition);
+    if (queue === undefined) return 'NOT_LEADER_OR_FOLLOWER';
+    const loaded = queue.loaded ?? (await this.#within(maxWaitMs, queue, queue.loading));
+    if (typeof loaded === 'string') return loaded;
+    if (partition.isRepeated(batch)) return undefined;
+    const limits = this.#limitsOf(queue, false);
+    if (!hasCapacity(loaded.log.state.table, 1, 1, limits)) return 'POLICY_VIOLATION';
+    return this.#memory.admit(Math.min(batch.recordCount, limits.brokerRoom), false) ? undefined : tooFast.code;
+  }
+
+  #limitsOf({ settings: { maxJobs, maxBytes } }: Queue, hasIds: boolean): Parameters<typeof hasCapacity>[3] {
+    return { maxJobs, maxBytes, brokerRoom: this.#memory.room(hasIds), brokerBytes: this.#memory.maxBytes };
   }
 
   /** The jobs of a partition, for the members of its share group. */

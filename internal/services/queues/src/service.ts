@@ -23,7 +23,11 @@ export const queues: ServiceDefinition<QueueService> = {
   },
   start: async (context) => (await loadQueueService())(context),
   apis: [manageQueueApi],
-  produce: { appliesTo: isQueue, replace: (service, partition, batch) => service.admit(partition, batch) },
+  produce: {
+    appliesTo: isQueue,
+    replace: (service, partition, batch) => service.admit(partition, batch),
+    admitFromBroker: (service, partition, batch) => service.admitFromBroker(partition, batch),
+  },
   share: {
     appliesTo: (groupId, { name, configs }) => groupId === name && isQueue(configs),
     open: (service, partition) => service.share(partition),

@@ -309,6 +309,19 @@ it('accepts duplicates, replacements and repeated batches while it is full', asy
   expect(await valuesFetched(world)).toEqual(['b', 'new']);
 });
 
+it.each([
+  ['the queue', { 'streambus.queue.max.jobs': '1' }, {}],
+  ['the budget of the broker', {}, { jobBytes: 1000 }],
+])('takes the batch of a broker, whatever its size, until %s is full', async (_title, configs, options) => {
+  await using world = await createWorld(1, configs, options);
+  const { clock } = world;
+  const jobs = [{ value: 'a' }, { value: 'b' }];
+  expect(await clock.until(world.admitFromBroker(jobs))).toBeUndefined();
+  await clock.until(world.add([{ value: 'c' }]));
+  await clock.advance(3000);
+  expect(await clock.until(world.admitFromBroker(jobs))).toBe('POLICY_VIOLATION');
+});
+
 describe('a job that is huge without compression', () => {
   const value = 'x'.repeat(16 * 1024 * 1024);
 

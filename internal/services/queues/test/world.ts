@@ -196,6 +196,11 @@ export async function createWorld(
       const duplicates = admitted.duplicatesAt?.(result.firstOffset) ?? [];
       return jobs.map((_, index) => !duplicates.includes(index));
     },
+    /** The error for a batch of a schedule or of dead letters. */
+    async admitFromBroker(jobs: readonly NewJob[]): Promise<string | undefined> {
+      const batch = await partition.inspect(encodeRecordBatch(jobs.map(toRecord)));
+      return batch.kind === 'refused' ? batch.code : service.admitFromBroker(partition, batch);
+    },
     /** Acquires jobs as the handler of ShareFetch does, by default for a worker of our client. */
     async fetch(memberId: string, maxRecords: number, changes: Partial<AcquireLimits> = {}): Promise<HeldJob[]> {
       const found = await share();

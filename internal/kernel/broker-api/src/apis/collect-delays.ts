@@ -17,7 +17,8 @@ export const collectDelays = {
     fromCount: { type: 'int32', versions: '0+' },
     /**
      * The position after these records: it covers everything below the offset, plus a number of the records that the
-     * batch at the offset holds back.
+     * batch at the offset holds back. With a `fromOffset` of -1, a positive count asks for room for that many
+     * deduplication ids. The response is POLICY_VIOLATION if there is none; brokers of 0.1.0 ignore the count.
      */
     toOffset: { type: 'int64', versions: '0+' },
     toCount: { type: 'int32', versions: '0+' },

@@ -1,3 +1,4 @@
+import type { ErrorName } from '@streambus/kafka';
 import type { ConfigValues } from '@streambus/metadata';
 import type { AppendOptions, CheckedBatch, Partition, RefusedBatch } from '@streambus/replication';
 
@@ -18,6 +19,12 @@ export interface Replacement {
   beforeAcknowledge(endOffset: number): Promise<number | undefined>;
   /** The indexes of the records that were dropped as duplicates. Called after {@link beforeAcknowledge}. */
   duplicatesAt?(firstOffset: number): readonly number[];
+}
+
+/** Lets services hold back the batches that brokers write: delayed records, runs of schedules and dead letters. */
+export interface BrokerAppendHooks {
+  /** @returns an error after which the sender tries again, or undefined to append the batch */
+  admitFromBroker(partition: Partition, batch: CheckedBatch): Promise<ErrorName | undefined>;
 }
 
 /** Lets services refuse or replace the batches of producers. */

@@ -1,5 +1,6 @@
 import { PacedCalls } from '@streambus/runtime';
 import type { Handler } from '@streambus/server';
+import type { BrokerAppendHooks } from '../records/produce-hooks.ts';
 import type { BrokerServices } from '../services/services.ts';
 import { DeadLetters } from './dead-letters/dead-letters.ts';
 import { shareAcknowledgeHandler } from './share-acknowledge.ts';
@@ -14,7 +15,7 @@ const continuedPerTurn = 32;
 
 /** The handlers with which members of share groups receive records. */
 export function shareFetchHandlers(
-  services: BrokerServices & { readonly shareHooks?: ShareHooks },
+  services: BrokerServices & { readonly hooks: BrokerAppendHooks; readonly shareHooks?: ShareHooks },
 ): readonly Handler[] {
   const sessions = new ShareSessions(
     () => services.config.groupShareMaxShareSessions,

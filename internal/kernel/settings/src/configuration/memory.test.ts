@@ -29,6 +29,7 @@ it('follows the machine, and shows the values as defaults', () => {
     schemaBytes: 64 * mebibyte,
     groupBytes: 64 * mebibyte,
     transactionalIdBytes: 32 * mebibyte,
+    deduplicationIds: 262_144,
     requestElements: 131_072,
     fetchSessionPartitions: 65_536,
   });

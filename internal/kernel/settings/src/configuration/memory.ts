@@ -18,7 +18,10 @@ export const memoryShares: Readonly<Record<BudgetKey | 'jobs' | 'schemaProcesses
 };
 
 /** The most that the state which clients create may take. It is part of that rest. */
-const stateShares = { schemas: 1 / 16, groups: 1 / 16, transactionalIds: 1 / 32 } as const;
+const stateShares = { schemas: 1 / 16, groups: 1 / 16, transactionalIds: 1 / 32, deduplication: 1 / 16 } as const;
+
+/** A deduplication id of a usual length, with its entry in a map. */
+const bytesPerDeduplicationId = 256;
 
 /** An array element of a request and its part of the response take up to 1 KiB, and may fill an eighth of the memory. */
 const bytesPerElement = 8192;
@@ -38,6 +41,8 @@ export interface MemoryBudgets {
   readonly groupBytes: number;
   /** The transactional ids that the broker coordinates. */
   readonly transactionalIdBytes: number;
+  /** The number of deduplication ids that the broker keeps. */
+  readonly deduplicationIds: number;
   /** The array elements of one request. */
   readonly requestElements: number;
   /** The partitions of all fetch sessions, and likewise of all share sessions. */
@@ -55,6 +60,7 @@ export function memoryBudgetsOf({
     schemaBytes: partOf(stateShares.schemas),
     groupBytes: partOf(stateShares.groups),
     transactionalIdBytes: partOf(stateShares.transactionalIds),
+    deduplicationIds: partOf(stateShares.deduplication / bytesPerDeduplicationId),
     requestElements: Math.min(500_000, Math.floor(memoryMaxBytes / bytesPerElement)),
     fetchSessionPartitions: Math.min(500_000, Math.floor(memoryMaxBytes / bytesPerSessionPartition)),
   };

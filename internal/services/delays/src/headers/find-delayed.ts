@@ -55,7 +55,7 @@ export async function findDelayed(
   section: Uint8Array,
   receivedMs: number,
   rules: DelayRules,
-  onDelayed: (index: number, dueMs: number) => void,
+  onDelayed: (index: number, dueMs: number, hasId: boolean) => void,
 ): Promise<readonly DelayProblem[]> {
   const recordErrors: DelayProblem[] = [];
   const turns = createTurns(rules.clock, maxTurnMs, recordsPerClockRead);
@@ -64,7 +64,7 @@ export async function findDelayed(
     if (turns.isOver()) await turns.next();
     const found = cursor.headerCount === 0 ? undefined : dueTimeIn(section, cursor, receivedMs, rules);
     if (found === undefined) continue;
-    if ('dueMs' in found) onDelayed(index, found.dueMs);
+    if ('dueMs' in found) onDelayed(index, found.dueMs, found.hasId);
     else recordErrors.push({ index, message: found.problem, isTooLarge: found.isTooLarge === true });
   }
   return recordErrors;
@@ -75,7 +75,10 @@ function dueTimeIn(
   cursor: RecordCursor,
   receivedMs: number,
   { maxDelayMs, partitionCount, maxRecordBytes, onMistake }: DelayRules,
-): { readonly dueMs: number } | { readonly problem: string; readonly isTooLarge?: true } | undefined {
+):
+  | { readonly dueMs: number; readonly hasId: boolean }
+  | { readonly problem: string; readonly isTooLarge?: true }
+  | undefined {
   const headers = headersOf(section, cursor);
   const mistake = onMistake && findDelayMistake(headers, deliveryHeaders);
   if (mistake !== undefined) onMistake?.(mistake);
@@ -92,5 +95,5 @@ function dueTimeIn(
     const problem = `a delayed record has ${bytes} bytes without compression; ${limit} allows ${maxRecordBytes}`;
     return { problem, isTooLarge: true };
   }
-  return { dueMs: Math.max(due.dueMs, receivedMs) };
+  return { dueMs: Math.max(due.dueMs, receivedMs), hasId: same !== undefined };
 }

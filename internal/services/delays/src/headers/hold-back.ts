@@ -18,6 +18,8 @@ export interface HeldBatches {
   readonly batch: CheckedBatch;
   /** Batches that must be in the log directly before and after it. */
   readonly around: Pick<AppendOptions, 'before' | 'after'>;
+  /** The number of records with a deduplication id. */
+  readonly idCount: number;
 }
 
 /** A batch with records that are due later, or have an invalid time. */
@@ -25,7 +27,7 @@ export type HeldBack =
   | HeldBatches
   | {
       readonly kind: 'refused';
-      readonly code: 'INVALID_RECORD' | 'MESSAGE_TOO_LARGE' | 'NOT_ENOUGH_REPLICAS';
+      readonly code: 'INVALID_RECORD' | 'MESSAGE_TOO_LARGE' | 'NOT_ENOUGH_REPLICAS' | 'POLICY_VIOLATION';
       readonly message: string;
       readonly recordErrors?: readonly RecordError[];
     };
@@ -67,10 +69,12 @@ async function holdBackRecords(
   // One byte for each record, because a batch can have millions.
   const isDelayed = new Uint8Array(batch.recordCount);
   let othersCount = batch.recordCount;
+  let idCount = 0;
   const rules = { ...options, maxProblems: maxRejectedRecords };
-  const recordErrors = await findDelayed(section, nowMs, rules, (index) => {
+  const recordErrors = await findDelayed(section, nowMs, rules, (index, _dueMs, hasId) => {
     isDelayed[index] = 1;
     othersCount--;
+    if (hasId) idCount++;
   });
   const [first] = recordErrors;
   if (first !== undefined) {
@@ -79,9 +83,9 @@ async function holdBackRecords(
   }
   if (othersCount === batch.recordCount) return undefined;
   const content = { topicId, othersCount, receivedMs: nowMs, batch: batch.bytes };
-  if (othersCount > 0) return separate(batch, section, isDelayed, content, processor);
+  if (othersCount > 0) return { ...(await separate(batch, section, isDelayed, content, processor)), idCount };
   const bytes = encodeHeldBack(content, { count: batch.recordCount, producer: batch });
-  return { kind: 'held', batch: { ...batch, bytes, maxTimestampMs: nowMs }, around: {} };
+  return { kind: 'held', batch: { ...batch, bytes, maxTimestampMs: nowMs }, around: {}, idCount };
 }
 
 /** Divides a batch into the records that are due later and the others. */
@@ -91,7 +95,7 @@ async function separate(
   isDelayed: Uint8Array,
   content: HeldBackRecords,
   processor: RecordProcessor,
-): Promise<HeldBack> {
+): Promise<Omit<HeldBatches, 'idCount'>> {
   const steps = retainRecordsInSteps(batch.bytes, section, ({ offsetDelta }) => isDelayed[offsetDelta] !== 1);
   let step = steps.next();
   while (step.done !== true) step = steps.next();

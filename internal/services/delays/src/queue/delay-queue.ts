@@ -28,6 +28,7 @@ const takeEveryMs = 100;
 /** Timers are capped, because Node.js limits their duration and so that a clock change is noticed. */
 const maxTimerMs = 60_000;
 const retryMs = 500;
+const sweepEveryMs = 10 * 60 * 1000;
 
 /** Records of a partition that are being forwarded to the queue. */
 export interface CollectedRecords extends TargetPartition {
@@ -35,6 +36,7 @@ export interface CollectedRecords extends TargetPartition {
   readonly leaderEpoch: number;
   /** The position that the sender knows; undefined to query it. */
   readonly from: Omit<SourcePosition, 'leaderEpoch'> | undefined;
+  /** In a query, its `count` is the number of deduplication ids for which the sender needs room. */
   readonly to: Omit<SourcePosition, 'leaderEpoch'>;
   readonly records: readonly WaitingRecord[];
 }
@@ -49,7 +51,7 @@ export interface Collected {
 
 export interface DelayQueueDependencies
   extends Omit<OutboxDependencies, 'log' | 'signal' | 'isHeld'>,
-    Pick<SchedulesDependencies, 'mayWrite'> {
+    Pick<SchedulesDependencies, 'mayWrite' | 'chargeQuota'> {
   readonly log: QueueLog;
   readonly clock: Clock;
   readonly logger: Logger;
@@ -81,6 +83,7 @@ export class DelayQueue {
   readonly #manual = new SerialQueue();
   /** Searches for records of topics that were deleted. */
   readonly #searches = new SerialQueue();
+  readonly #sweeps = new SerialQueue();
   /** The offsets of records that were delivered or deleted manually before they were due. */
   readonly #takenOut = new Set<number>();
   #advancing: Promise<void> | undefined;
@@ -101,6 +104,7 @@ export class DelayQueue {
       ...dependencies,
       signal,
       isHeld: (topicId) => this.isHeld(topicId),
+      backedUpTopics: () => this.#topicsOf(({ isBackedUp }) => isBackedUp),
       append: (records) => dependencies.log.append(records),
       onWaiting: (record) => {
         this.#waiting.add(record);
@@ -112,6 +116,10 @@ export class DelayQueue {
   /** Number of records that wait. */
   get size(): number {
     return this.#waiting.size;
+  }
+
+  get idCount(): number {
+    return this.#seen.size;
   }
 
   get log(): QueueLog {
@@ -332,8 +340,13 @@ export class DelayQueue {
     this.#takenAtMs = Number.NEGATIVE_INFINITY;
     this.#timerAtMs = Number.POSITIVE_INFINITY;
     this.#schedule();
-    const isTaken = this.schedules.catchUp(timeMs) && !this.#taking && !this.#waiting.mayHaveDue(timeMs);
-    return isTaken && [...this.#outboxes.values()].every(({ isIdle }) => isIdle);
+    const fullTopics = this.#topicsOf(({ isFull }) => isFull);
+    const isTaken = this.schedules.catchUp(timeMs, fullTopics) && !this.#taking && !this.#waiting.mayHaveDue(timeMs);
+    return isTaken && [...this.#outboxes.values()].every(({ isIdle, isFull }) => isIdle || isFull);
+  }
+
+  #topicsOf(isWanted: (outbox: Outbox) => boolean): ReadonlySet<string> {
+    return new Set([...this.#outboxes.values()].filter(isWanted).map(({ target }) => target.topicId));
   }
 
   /** Stops the queue. Resolves when no write is in progress. */
@@ -416,7 +429,7 @@ export class DelayQueue {
     }
     this.#taking = false;
     this.#schedule();
-    await this.#sweep();
+    await this.sweep(sweepEveryMs);
   }
 
   /** Selects records to prefetch with the due ones, because each read returns a batch with hundreds of records. */
@@ -428,10 +441,14 @@ export class DelayQueue {
     return next;
   }
 
-  /** Removes expired deduplication ids. */
-  async #sweep(): Promise<void> {
+  /** Removes expired deduplication ids, at most once in an interval. */
+  sweep(intervalMs: number): Promise<void> {
+    return this.#sweeps.runShared(() => this.#sweep(intervalMs));
+  }
+
+  async #sweep(intervalMs: number): Promise<void> {
     const { log, logger } = this.#dependencies;
-    if (!this.#seen.mustSweep || this.#ending.signal.aborted) return;
+    if (!this.#seen.mustSweep(intervalMs) || this.#ending.signal.aborted) return;
     try {
       await this.#seen.sweep((tombstones) => log.append(tombstones));
     } catch (thrown) {

@@ -7,8 +7,11 @@ import { type Collected, type CollectedRecords, DelayQueue, type DelayQueueDepen
 import { QueueLog } from './queue-log.ts';
 
 const retryWait = { minMs: 50, maxMs: 5000 };
+/** The interval between sweeps for expired ids while their budget is used up. */
+const urgentSweepMs = 10_000;
 
 export interface DelayQueuesDependencies extends Omit<DelayQueueDependencies, 'log'> {
+  readonly budgets: { readonly deduplicationIds: number };
   /** Returns a partition of the internal topic if this broker leads it. */
   leading(partition: number): Partition | undefined;
 }
@@ -43,6 +46,11 @@ export class DelayQueues {
     let waiting = 0;
     for (const { queue } of this.#led.values()) waiting += queue?.size ?? 0;
     return waiting;
+  }
+
+  /** Number of deduplication ids in the queues of this broker. */
+  get idCount(): number {
+    return [...this.#led.values()].reduce((sum, { queue }) => sum + (queue?.idCount ?? 0), 0);
   }
 
   /** Number of schedules that are paused because their owner had no Write permission. */
@@ -110,9 +118,16 @@ export class DelayQueues {
     const refused = (error: ErrorName): Collected => ({ error, position: undefined });
     const led = this.#led.get(partition);
     if (led === undefined) return refused('NOT_COORDINATOR');
-    return led.queue !== undefined && led.isLoaded
-      ? led.queue.collect(collected)
-      : refused('COORDINATOR_LOAD_IN_PROGRESS');
+    if (led.queue === undefined || !led.isLoaded) return refused('COORDINATOR_LOAD_IN_PROGRESS');
+    if (collected.from !== undefined || collected.to.count === 0) return led.queue.collect(collected);
+    return { error: (await this.#hasRoomForIds(collected.to.count)) ? 'NONE' : 'POLICY_VIOLATION', position: undefined };
+  }
+
+  async #hasRoomForIds(count: number): Promise<boolean> {
+    const hasRoom = (): boolean => this.idCount + count <= this.#dependencies.budgets.deduplicationIds;
+    if (hasRoom()) return true;
+    await Promise.all(Array.from(this.#led.keys(), (partition) => this.queueIn(partition)?.sweep(urgentSweepMs)));
+    return hasRoom();
   }
 
   /** Returns the schedules in a partition, if this broker leads it and has loaded it. */

@@ -24,6 +24,9 @@ import { type QueueLog, RefusedAppend } from './queue-log.ts';
 const maxRecords = 1000;
 const maxBytes = 512 * 1024;
 
+/** Schedules wait while more records than this are due and not delivered. */
+const maxBacklog = 10 * maxRecords;
+
 const retryWait = { minMs: 20, maxMs: 1000 };
 
 /** The retry delay for a record that its partition refuses. */
@@ -85,6 +88,7 @@ export class Outbox {
   #producerId = -1;
   #nextSequence = 0;
   #batchRecords = maxRecords;
+  #isFull = false;
   #running: Promise<void> | undefined;
   /** The records that are to be delivered early and are in no stored delivery yet, by offset. */
   readonly #early = new Map<number, Deferred<void>>();
@@ -131,6 +135,16 @@ export class Outbox {
 
   get isIdle(): boolean {
     return this.#running === undefined;
+  }
+
+  /** Whether the partition is a job queue that had no room at the last attempt. */
+  get isFull(): boolean {
+    return this.#isFull && this.#stored !== undefined;
+  }
+
+  /** Whether further records would only add to a backlog. */
+  get isBackedUp(): boolean {
+    return this.isFull || this.#offsets.length - this.#next > maxBacklog;
   }
 
   /** Resolves when nothing is being delivered. */
@@ -234,6 +248,7 @@ export class Outbox {
       // The batch is copied, because the leader writes offsets into its bytes.
       const error = await deliver(this.target, new Uint8Array(batch), signal);
       signal.throwIfAborted();
+      this.#isFull = error === 'POLICY_VIOLATION';
       if (error === 'NONE' || error === 'UNKNOWN_TOPIC_ID') {
         if (error === 'NONE') onDelivered(records.length);
         this.#batchRecords = Math.min(maxRecords, this.#batchRecords * 2);

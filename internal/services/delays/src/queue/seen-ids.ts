@@ -10,8 +10,6 @@ import {
   type WaitingRecord,
 } from '../records/stored-records.ts';
 
-/** The interval between sweeps for expired ids. */
-const sweepEveryMs = 10 * 60 * 1000;
 /** The maximum number of tombstones per append. */
 const maxTombstones = 1000;
 
@@ -37,7 +35,7 @@ interface Source extends TargetPartition {
 export class SeenIds {
   readonly #clock: Clock;
   readonly #sources = new Map<string, Source>();
-  #sweepAtMs = 0;
+  #sweptAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(clock: Clock) {
     this.#clock = clock;
@@ -45,6 +43,12 @@ export class SeenIds {
 
   get sources(): Iterable<TargetPartition> {
     return this.#sources.values();
+  }
+
+  get size(): number {
+    let size = 0;
+    for (const { ids } of this.#sources.values()) size += ids.size;
+    return size;
   }
 
   /** Loads an id from the log. */
@@ -114,12 +118,13 @@ export class SeenIds {
     isGone: (source: TargetPartition, offset: number) => boolean = () => false,
   ): Promise<void> {
     const nowMs = this.#clock.wallTimeMs();
-    this.#sweepAtMs = nowMs + sweepEveryMs;
+    this.#sweptAtMs = nowMs;
     const turns = createTurns(this.#clock);
     for (const [key, { ids, ...source }] of this.#sources) {
       let over: SeenId[] = [];
       const forget = async (): Promise<void> => {
-        const forgotten = over;
+        // An id may have been taken again since it was found.
+        const forgotten = over.filter((seen) => ids.get(seen.id) === seen);
         over = [];
         // Removed from memory first, so that an id that returns meanwhile is stored after its tombstone.
         for (const { id } of forgotten) ids.delete(id);
@@ -136,8 +141,8 @@ export class SeenIds {
   }
 
   /** Whether {@link sweep} has something to do. */
-  get mustSweep(): boolean {
-    return this.#sources.size > 0 && this.#clock.wallTimeMs() >= this.#sweepAtMs;
+  mustSweep(intervalMs: number): boolean {
+    return this.#sources.size > 0 && this.#clock.wallTimeMs() >= this.#sweptAtMs + intervalMs;
   }
 
   #of({ topicId, partition }: TargetPartition): Source {

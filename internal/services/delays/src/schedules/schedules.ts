@@ -65,11 +65,17 @@ export interface SchedulesDependencies {
   mayWrite(client: string, topicId: string): Promise<boolean>;
   /** Whether the schedules of a topic send nothing, because a mirror copies it. */
   isHeld(topicId: string): boolean;
+  /** The ids of the topics that have not taken earlier records. Their schedules wait, as during an outage. */
+  backedUpTopics(): ReadonlySet<string>;
+  /** Counts bytes against a client's produce quota. @returns its throttle time in milliseconds */
+  chargeQuota(client: string, bytes: number): number;
 }
 
 interface Running {
   readonly schedule: StoredSchedule;
   readonly times: CronTimes;
+  /** When the owner's quota allows the next run. */
+  throttledUntilMs: number;
 }
 
 /** The records of a schedule for the runs that are due. */
@@ -110,9 +116,15 @@ export class Schedules {
     return Array.from(this.#running, ([name, { schedule }]) => ({ name, schedule }));
   }
 
-  /** Sets the timer again after the time was advanced. @returns whether all runs up to `timeMs` are stored */
-  catchUp(timeMs: number): boolean {
-    this.#isCatchingUp = this.list().some(({ schedule }) => this.#isActive(schedule) && schedule.nextMs <= timeMs);
+  /**
+   * Sets the timer again after the time was advanced.
+   *
+   * @returns whether all runs up to `timeMs` are stored, except those of `fullTopics`
+   */
+  catchUp(timeMs: number, fullTopics: ReadonlySet<string>): boolean {
+    this.#isCatchingUp = this.list().some(
+      ({ schedule }) => this.#isActive(schedule) && schedule.nextMs <= timeMs && !fullTopics.has(schedule.topicId),
+    );
     this.#arm();
     return !this.#isCatchingUp;
   }
@@ -234,19 +246,26 @@ export class Schedules {
     const present = this.#running.get(name);
     const isSame = present?.schedule.cron === schedule.cron && present.schedule.timeZone === schedule.timeZone;
     const times = isSame ? present.times : parseCron(schedule.cron, schedule.timeZone);
-    this.#running.set(name, { schedule, times });
+    this.#running.set(name, { schedule, times, throttledUntilMs: present?.throttledUntilMs ?? 0 });
   }
 
   #isActive({ isPaused, topicId }: StoredSchedule): boolean {
     return !isPaused && !this.#dependencies.isHeld(topicId);
   }
 
+  /** When a schedule may send next, or has to be checked again. */
+  #readyAtMs({ schedule, throttledUntilMs }: Running, backedUp: ReadonlySet<string>): number {
+    if (!this.#isActive(schedule)) return Number.POSITIVE_INFINITY;
+    const retryAtMs = backedUp.has(schedule.topicId) ? this.#dependencies.clock.wallTimeMs() + retryMs : 0;
+    return Math.max(schedule.nextMs, throttledUntilMs, retryAtMs);
+  }
+
   #arm(): void {
-    const { clock, signal } = this.#dependencies;
+    const { clock, signal, backedUpTopics } = this.#dependencies;
     this.#timer?.cancel();
     let nextMs = Number.POSITIVE_INFINITY;
-    for (const { schedule } of this.#running.values())
-      if (this.#isActive(schedule)) nextMs = Math.min(nextMs, schedule.nextMs);
+    const backedUp = backedUpTopics();
+    for (const running of this.#running.values()) nextMs = Math.min(nextMs, this.#readyAtMs(running, backedUp));
     if (nextMs === Number.POSITIVE_INFINITY || signal.aborted) return;
     const waitMs = Math.min(Math.max(0, nextMs - clock.wallTimeMs()), maxTimerMs);
     this.#timer = clock.setTimer(waitMs, () => void this.#changes.run(() => this.#sendDue()));
@@ -254,17 +273,21 @@ export class Schedules {
 
   /** Sends the records of all due schedules together, because many share a time such as midnight. */
   async #sendDue(): Promise<void> {
-    const { clock, logger, signal } = this.#dependencies;
+    const { clock, logger, signal, backedUpTopics, chargeQuota } = this.#dependencies;
+    const backedUp = backedUpTopics();
     const turns = createTurns(clock, undefined, 1);
     try {
       let firings: Firing[] = [];
       let bytes = 0;
       for (const [name, running] of [...this.#running]) {
-        const { nextMs, batch } = running.schedule;
-        if (!this.#isActive(running.schedule) || nextMs > clock.wallTimeMs()) continue;
+        if (this.#readyAtMs(running, backedUp) > clock.wallTimeMs()) continue;
+        const { batch, owner } = running.schedule;
         const found = await this.#fireTimes(name, running);
         firings.push(...found);
-        bytes += batch.length * (1 + (found[0]?.due.length ?? 0));
+        const sentBytes = batch.length * (found[0]?.due.length ?? 0);
+        const throttleMs = chargeQuota(owner, sentBytes);
+        if (throttleMs > 0) running.throttledUntilMs = Math.ceil(clock.wallTimeMs() + throttleMs);
+        bytes += batch.length + sentBytes;
         if (bytes >= maxBytesAtOnce) {
           await this.#store(firings);
           firings = [];

@@ -50,8 +50,10 @@ export class Collector {
   readonly #dependencies: CollectorDependencies;
   readonly #ending = new AbortController();
   readonly #stopWatching: () => void;
-  /** The offsets of batches that hold records back, ascending. A full disk may have dropped some of these batches. */
-  readonly #expected: number[] = [];
+  /** The batches that hold records back, in offset order. A full disk may have dropped some of them. */
+  readonly #expected: { readonly offset: number; readonly idsBefore: number }[] = [];
+  /** The number of deduplication ids in all batches that were ever expected. */
+  #idCount = 0;
   readonly #waiting = new Set<{ readonly endOffset: number; resolve(): void }>();
   /** For a batch of one duplicate, the offset of the first record with the same id. */
   readonly #firstOffsets = new Map<number, number>();
@@ -90,7 +92,12 @@ export class Collector {
   /** The first offset that may have delayed records which the queue lacks; infinite if there is none. */
   get neededOffset(): number {
     if (!this.#isReady || this.#readTo < this.#searchedTo) return this.#readTo;
-    return this.#expected.find((offset) => offset >= this.#readTo) ?? Number.POSITIVE_INFINITY;
+    return this.#expected.find(({ offset }) => offset >= this.#readTo)?.offset ?? Number.POSITIVE_INFINITY;
+  }
+
+  /** The number of deduplication ids that the queue has yet to get, such as those of an open transaction. */
+  get uncollectedIds(): number {
+    return this.#idCount - (this.#expected[0]?.idsBefore ?? this.#idCount);
   }
 
   /** Requeues the records that were delivered at or after `fromOffset`. The whole log must be replicated. */
@@ -123,10 +130,11 @@ export class Collector {
   }
 
   /** A batch that holds records back was appended. */
-  expect(offset: number): void {
+  expect(offset: number, idCount: number): void {
     // Offsets are used again after the disk has rejected a write, in the same leader epoch.
-    while ((this.#expected.at(-1) ?? -1) >= offset) this.#expected.pop();
-    this.#expected.push(offset);
+    while ((this.#expected.at(-1)?.offset ?? -1) >= offset) this.#expected.pop();
+    this.#expected.push({ offset, idsBefore: this.#idCount });
+    this.#idCount += idCount;
     this.#wake();
   }
 
@@ -224,8 +232,8 @@ export class Collector {
     const { partition } = this.#dependencies;
     if (this.isOver) return false;
     this.#skipDeleted();
-    while ((this.#expected[0] ?? Number.POSITIVE_INFINITY) < this.#readTo) this.#expected.shift();
-    const from = this.#readTo < this.#searchedTo ? this.#readTo : this.#expected[0];
+    while ((this.#expected[0]?.offset ?? Number.POSITIVE_INFINITY) < this.#readTo) this.#expected.shift();
+    const from = this.#readTo < this.#searchedTo ? this.#readTo : this.#expected[0]?.offset;
     if (from === undefined || from >= partition.logEndOffset) {
       const offset = partition.lastStableOffset;
       this.#readTo = Math.max(this.#readTo, offset);
@@ -251,7 +259,7 @@ export class Collector {
     const { partition, logger } = this.#dependencies;
     const { logStartOffset } = partition;
     if (logStartOffset <= this.#readTo) return;
-    const batches = this.#expected.filter((offset) => offset >= this.#readTo && offset < logStartOffset).length;
+    const batches = this.#expected.filter(({ offset }) => offset >= this.#readTo && offset < logStartOffset).length;
     if (batches > 0)
       logger.error(
         { ...this.#source, batches, logStartOffset },

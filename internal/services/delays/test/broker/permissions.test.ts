@@ -46,6 +46,19 @@ describe('delayed records, schedules and dead letters on a broker where resource
     expect(await ask('preview', 'secret')).toMatchObject({ errorCode: errorCodes.TOPIC_AUTHORIZATION_FAILED });
   });
 
+  it('gives a schedule the prefix of a queue only with Write on that queue', async () => {
+    await createTopic(test.client, 'wages', 1, { 'streambus.queue.enable': 'true' });
+    await addAcl(topicType, 'wages', permissions.allow, operations.read);
+    await createSchedule('own');
+    const errorOf = async (action: ScheduleAction, name: string): Promise<number> => {
+      const request = { action: scheduleActions.indexOf(action), name, topic: 'own', cron: '@yearly' };
+      return (await test.client.call(manageSchedules, 0, { ...request, key: null, value: null })).errorCode;
+    };
+    for (const action of ['create', 'replace'] as const)
+      expect(await errorOf(action, 'wages/nightly')).toBe(errorCodes.TOPIC_AUTHORIZATION_FAILED);
+    await expect.poll(() => errorOf('replace', 'team/nightly')).toBe(0);
+  });
+
   it('lets a group name a dead-letter queue only with Write on it', async () => {
     await addAcl(topicType, 'dlq.payroll', permissions.allow, operations.read);
     const nameQueue = async (value: string): Promise<number | undefined> => {

@@ -6,8 +6,9 @@ import { nodeClock } from '@streambus/runtime/node';
 import { createMemoryDisk } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import { testSettings } from '../../../test/settings.ts';
-import type { BrokerServices } from '../../services/services.ts';
 import { appendBatch, produceForBroker } from './append-batch.ts';
+
+type Services = Parameters<typeof appendBatch>[0];
 
 const topic = 'dlq.jobs';
 const signal = new AbortController().signal;
@@ -26,9 +27,11 @@ it('writes to a dead-letter queue that another broker leads, and learns of its r
   );
   partition.becomeLeader(soleReplica(2, 0));
   const state = { topics: new Map([[topic, { partitions: [{ leader: 2 }] }]]) };
-  const leader = { store: { state }, partitions: { lookup: () => ({ kind: 'leading', partition }) } };
+  let refusal: string | undefined;
+  const hooks = { admitFromBroker: async () => refusal };
+  const leader = { hooks, store: { state }, partitions: { lookup: () => ({ kind: 'leading', partition }) } };
   const served = dispatchToPeerHandlers([
-    produceForBroker(leader as unknown as BrokerServices) as unknown as PeerHandler,
+    produceForBroker(leader as unknown as Services) as unknown as PeerHandler,
   ]);
   const sender = {
     store: { state },
@@ -39,10 +42,12 @@ it('writes to a dead-letter queue that another broker leads, and learns of its r
         return Buffer.concat(await served(1, Buffer.concat(chunks), signal));
       },
     },
-  } as unknown as BrokerServices;
+  } as unknown as Services;
   const batchOf = (value: string) => encodeRecordBatch([{ value }], { timestamp: nodeClock.wallTimeMs() });
   expect(await appendBatch(sender, topic, 0, batchOf('lost'), signal)).toBe('NONE');
   expect(await appendBatch(sender, topic, 0, batchOf('x'.repeat(2000)), signal)).toBe('MESSAGE_TOO_LARGE');
+  refusal = 'POLICY_VIOLATION';
+  expect(await appendBatch(sender, topic, 0, batchOf('no room'), signal)).toBe('POLICY_VIOLATION');
   const { chunks } = await partition.read({ fromOffset: 0, maxBytes: 1000, minOneBatch: true });
   const values = chunks.flatMap((chunk) =>
     [...decodeRecords(chunk)].map(({ value }) => String(value && Buffer.from(value))),

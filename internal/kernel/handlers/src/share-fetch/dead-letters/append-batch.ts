@@ -3,6 +3,7 @@ import { apis, type ErrorName, errorCode, errorName, zeroUuid } from '@streambus
 import { lookupError, partitionErrorName } from '@streambus/partitions';
 import { PartitionError } from '@streambus/replication';
 import { rethrowProgrammingError } from '@streambus/runtime';
+import type { BrokerAppendHooks } from '../../records/produce-hooks.ts';
 import type { BrokerServices } from '../../services/services.ts';
 
 const produce = { api: apis.produce, version: 9 };
@@ -12,7 +13,7 @@ const produceById = { api: apis.produce, version: 13 };
 /** How long the in-sync replicas may take. */
 const timeoutMs = 5000;
 
-type Services = Pick<BrokerServices, 'partitions' | 'store'>;
+type Services = Pick<BrokerServices, 'partitions' | 'store'> & { readonly hooks: BrokerAppendHooks };
 
 /**
  * Appends a batch to a partition that this broker or another one leads. Resolves with `NONE` when all in-sync replicas
@@ -55,6 +56,9 @@ async function appendHere(services: Services, topic: string, index: number, batc
   if (lookup.kind !== 'leading') return lookupError(services, lookup, topic, index);
   try {
     const inspected = await lookup.partition.inspect(batch, { anyTimestamp: true });
+    if (inspected.kind === 'refused') return inspected.code;
+    const refusal = await services.hooks.admitFromBroker(lookup.partition, inspected);
+    if (refusal !== undefined) return refusal;
     const result = lookup.partition.append(inspected, { acks: 'all' });
     if (result.kind === 'refused') return result.code;
     await lookup.partition.whenAcknowledged(result.endOffset, { timeoutMs });

@@ -1,6 +1,7 @@
 import { defaultPlacement } from '@streambus/coordination';
 import { type ErrorName, encodeRecordBatch } from '@streambus/kafka';
 import { fallbackTo } from '@streambus/runtime';
+import type { BrokerAppendHooks } from '../../records/produce-hooks.ts';
 import type { BrokerServices } from '../../services/services.ts';
 import { appendBatch } from './append-batch.ts';
 import { type DeadLetter, type DeadLetterSource, deadLetterRecord } from './dead-letter-record.ts';
@@ -14,7 +15,7 @@ const cleanupKey = 'cleanup.policy';
 export type DeadLetterQueuesServices = Pick<
   BrokerServices,
   'clock' | 'config' | 'partitions' | 'peers' | 'store' | 'topicConfigs' | 'topics'
->;
+> & { readonly hooks: BrokerAppendHooks };
 
 /** One attempt to write to a queue. */
 export interface DeadLetterAttempt {

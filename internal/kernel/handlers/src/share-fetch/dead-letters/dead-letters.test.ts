@@ -10,7 +10,6 @@ import {
 } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import { testSettings } from '../../../test/settings.ts';
-import type { BrokerServices } from '../../services/services.ts';
 import { DeadLetters } from './dead-letters.ts';
 
 const queue = 'dlq.jobs';
@@ -97,6 +96,7 @@ class Fixture {
       clock,
       logger,
       random: createSeededRandom(1),
+      hooks: { admitFromBroker: async () => undefined },
       store: { state: { topics } },
       config: { errorsDeadletterqueueTopicNamePrefix: 'dlq.', errorsDeadletterqueueAutoCreateTopicsEnable: false },
       groupSettings: () => ({ ...defaultGroupSettings, share }),
@@ -105,7 +105,7 @@ class Fixture {
         effective: (_state: unknown, _own: unknown, names: readonly string[]) =>
           names.map((name) => ({ name, value: configs[name] })),
       },
-    } as unknown as BrokerServices;
+    } as unknown as ConstructorParameters<typeof DeadLetters>[0];
   }
 }
 
