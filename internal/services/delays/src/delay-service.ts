@@ -57,10 +57,12 @@ const request = { api: collectDelays, version: 0 };
 const tooManyIds: HeldBack = {
   kind: 'refused',
   code: 'POLICY_VIOLATION',
-  message: 'deduplication ids have filled their part of memory.max.bytes; wait until some expire, and use shorter windows',
+  message:
+    'deduplication ids have filled their part of memory.max.bytes; wait until some expire, and use shorter windows',
 };
 
-export interface DelaysDependencies extends Pick<DelayQueuesDependencies, 'allocateProducerId' | 'budgets' | 'chargeQuota'> {
+export interface DelaysDependencies
+  extends Pick<DelayQueuesDependencies, 'allocateProducerId' | 'budgets' | 'chargeQuota'> {
   readonly nodeId: number;
   readonly store: Pick<MetadataStore, 'read' | 'state' | 'subscribe'>;
   readonly peers: Pick<PeerRpc, 'call'>;

@@ -51,9 +51,9 @@ async function execute(request: Request, { allows, client, context, load }: ApiC
     return allows('describe', 'topic', request.topic) ? send(action) : refused('TOPIC_AUTHORIZATION_FAILED', null);
   if (action === 'create' || action === 'replace') {
     if (!mayWrite(request.topic)) return refused('TOPIC_AUTHORIZATION_FAILED', null);
-    const [, prefix = ''] = /^([^/]+)\//.exec(request.name) ?? [];
-    if (isQueue(context.store.state.topics.get(prefix)?.configs ?? new Map()) && !mayWrite(prefix))
-      return refused('TOPIC_AUTHORIZATION_FAILED', `a name that begins with ${prefix}/ needs Write on that queue`);
+    const queue = queueInName(context, request.name);
+    if (queue !== undefined && !mayWrite(queue))
+      return refused('TOPIC_AUTHORIZATION_FAILED', `a name that begins with ${queue}/ needs Write on that queue`);
     const refusal = await checkScheduledRecord(context, request);
     if (refusal !== undefined) return refused(refusal.error, refusal.message);
     if (action === 'create') return send(action);
@@ -72,6 +72,12 @@ async function execute(request: Request, { allows, client, context, load }: ApiC
   const [other] = (await send('list')).schedules;
   if (other === undefined) return created;
   return mayWrite(other.topic) ? send('replace') : refused('TOPIC_AUTHORIZATION_FAILED', null);
+}
+
+/** The schedules of a queue are named `QUEUE/NAME`. */
+function queueInName({ store }: ServiceContext, name: string): string | undefined {
+  const topic = store.state.topics.get(/^([^/]+)\//.exec(name)?.[1] ?? '');
+  return topic !== undefined && isQueue(topic.configs) ? topic.name : undefined;
 }
 
 function refused(error: Parameters<typeof errorCode>[0], errorMessage: string | null) {

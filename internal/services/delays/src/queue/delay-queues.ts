@@ -120,7 +120,10 @@ export class DelayQueues {
     if (led === undefined) return refused('NOT_COORDINATOR');
     if (led.queue === undefined || !led.isLoaded) return refused('COORDINATOR_LOAD_IN_PROGRESS');
     if (collected.from !== undefined || collected.to.count === 0) return led.queue.collect(collected);
-    return { error: (await this.#hasRoomForIds(collected.to.count)) ? 'NONE' : 'POLICY_VIOLATION', position: undefined };
+    return {
+      error: (await this.#hasRoomForIds(collected.to.count)) ? 'NONE' : 'POLICY_VIOLATION',
+      position: undefined,
+    };
   }
 
   async #hasRoomForIds(count: number): Promise<boolean> {

@@ -30,9 +30,7 @@ it('writes to a dead-letter queue that another broker leads, and learns of its r
   let refusal: string | undefined;
   const hooks = { admitFromBroker: async () => refusal };
   const leader = { hooks, store: { state }, partitions: { lookup: () => ({ kind: 'leading', partition }) } };
-  const served = dispatchToPeerHandlers([
-    produceForBroker(leader as unknown as Services) as unknown as PeerHandler,
-  ]);
+  const served = dispatchToPeerHandlers([produceForBroker(leader as unknown as Services) as unknown as PeerHandler]);
   const sender = {
     store: { state },
     partitions: { lookup: () => ({ kind: 'absent' }) },
