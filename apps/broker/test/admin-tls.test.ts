@@ -86,6 +86,14 @@ describe('an admin listener with TLS', () => {
     expect(stderr).not.toContain('wrong"');
   });
 
+  it('keeps TLS and authentication with broker.machine, which only places replicas', async () => {
+    using directory = makeDirectory();
+    const { cli, port } = await start(directory.path, '--kafka-listen', '127.0.0.1:0', '--broker-machine', '1');
+    await using _ = cli;
+    await expectLoginRequired((path, auth) => get(directory.path, port, path, auth));
+    expect((await get(directory.path, port, '/login', `root:${password}`)).status).toBe(404);
+  });
+
   it('of a machine with several processes lets one of them check the credentials, while they connect to each other with the certificate of the first', async () => {
     using directory = makeDirectory();
     const { cli, port } = await start(

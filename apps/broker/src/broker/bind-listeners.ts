@@ -41,13 +41,13 @@ export interface Listeners {
 
 /** Binds the ports for clients and operators. This comes first, so that a start with a port in use changes no file. */
 export async function bindListeners(foundation: Foundation): Promise<Listeners> {
-  const { config, ports, metrics, server, peers, closers } = foundation;
+  const { config, ports, metrics, server, peers, closers, stopping } = foundation;
   let backend: Backend | undefined;
   const delegationTokens = await openDelegationTokens(config, ports.files);
   // Clients get half of the shutdown timeout, so that they are disconnected before it expires.
   closers.add(() => server.close(config.shutdownTimeoutMs / 2));
   const state = () => attached(backend).kernel.store.state;
-  const login = createSaslService(config, { ...ports, state, delegationTokens });
+  const login = createSaslService(config, { ...ports, state, delegationTokens, stopping });
   const serveHttp = (client: HttpClient, isEncrypted: boolean): (() => void) =>
     serveRegistry(attached(backend).registry, client, isEncrypted);
   const clients = await bindClientListeners(
@@ -96,7 +96,7 @@ async function bindAdmin(
   listen: SocketAddress,
   dependencies: AdminDependencies,
 ): Promise<AdminServer> {
-  const { config, ports, metrics, waitStatus, stopping, closers } = foundation;
+  const { config, ports, metrics, waitStatus, stopping, closers, isSupervised } = foundation;
   const { clock, logger, network } = ports;
   const { login, calls, backend } = dependencies;
   const authentication = { login, authorizer: () => backend()?.kernel.authorizer, clock, logger };
@@ -105,6 +105,7 @@ async function bindAdmin(
     openConsole({
       ...ports,
       config,
+      isSupervised,
       calls,
       checkLogin,
       files: createNodeDisk(),
@@ -153,10 +154,10 @@ async function bindAdmin(
 }
 
 async function secureAdmin(
-  { config, ports, metrics, closers }: Foundation,
+  { config, ports, metrics, closers, isSupervised }: Foundation,
   check: AdminServerDependencies['checkLogin'],
 ): Promise<Partial<AdminServerDependencies>> {
-  if (config.brokerMachine !== undefined) return { authenticateForMachine: check };
+  if (isSupervised) return { authenticateForMachine: check };
   return {
     ...(config.adminTls && { secure: await openAdminTls(config, { ...ports, meters: metrics.certificates }, closers) }),
     ...(adminLoginOf(config) === 'all' && { checkLogin: check }),

@@ -3,6 +3,7 @@ import {
   type BrokerConfig,
   type BrokerPorts,
   formatSocketAddress,
+  type RunBrokerOptions,
   type RunningBroker,
   registryUrlOf,
 } from '@streambus/settings';
@@ -23,9 +24,15 @@ export class Broker implements RunningBroker {
   #started: Listeners | undefined;
   #closed: Promise<void> | undefined;
 
-  constructor(config: BrokerConfig, ports: BrokerPorts, observer: BrokerObserver = {}, keepsAllRecords = false) {
+  constructor(
+    config: BrokerConfig,
+    ports: BrokerPorts,
+    observer: BrokerObserver = {},
+    { keepsAllRecords = false, isSupervised = false }: Pick<RunBrokerOptions, 'isSupervised' | 'keepsAllRecords'> = {},
+  ) {
     const onFatal = (error: Error): void => this.#fail(error);
-    this.#foundation = createFoundation(config, ports, { stopping: this.#stopping.signal, onFatal, keepsAllRecords });
+    const stopping = this.#stopping.signal;
+    this.#foundation = createFoundation(config, ports, { stopping, onFatal, keepsAllRecords, isSupervised });
     this.#observer = observer;
   }
 

@@ -39,12 +39,13 @@ export interface Foundation {
   readonly onFatal: (error: Error) => void;
   /** See `RunBrokerOptions`. */
   readonly keepsAllRecords: boolean;
+  readonly isSupervised: boolean;
 }
 
 export function createFoundation(
   config: BrokerConfig,
   ports: BrokerPorts,
-  { stopping, onFatal, keepsAllRecords }: Pick<Foundation, 'keepsAllRecords' | 'onFatal' | 'stopping'>,
+  given: Pick<Foundation, 'isSupervised' | 'keepsAllRecords' | 'onFatal' | 'stopping'>,
 ): Foundation {
   const { clock, network } = ports;
   const closers = new Closers();
@@ -73,7 +74,7 @@ export function createFoundation(
       maxInflightBytes: config.memoryMaxInflightBytes,
       maxBufferedBytes: config.memoryMaxBufferedBytes,
     },
-    { network, clock, logger: loggers.connections, metrics: metrics.server, quotas, onFatal },
+    { network, clock, logger: loggers.connections, metrics: metrics.server, quotas, onFatal: given.onFatal },
   );
   return {
     config,
@@ -87,8 +88,6 @@ export function createFoundation(
     peers: new PeerRpc(loggers.raft),
     waitStatus: new WaitStatus(clock, loggers.root),
     closers,
-    stopping,
-    onFatal,
-    keepsAllRecords,
+    ...given,
   };
 }

@@ -29,7 +29,7 @@ export async function runBroker(config: BrokerConfig, dependencies: BrokerDepend
   const files = dependencies.disk ?? createNodeDisk();
   const disk = config.storage === 'memory' ? await memoryDisk() : (dependencies.disk ?? createNodeDisk());
   recordProcessor ??= createThreadedRecordProcessor({ clock: nodeClock, logger });
-  const { logLevels, observer, keepsAllRecords } = dependencies;
+  const { logLevels, observer } = dependencies;
   const ports = {
     logger,
     clock,
@@ -40,12 +40,7 @@ export async function runBroker(config: BrokerConfig, dependencies: BrokerDepend
     compression: recordProcessor,
     createTlsServer: createNodeTlsServer,
   };
-  const broker = new Broker(
-    config,
-    logLevels === undefined ? ports : { ...ports, logLevels },
-    observer,
-    keepsAllRecords,
-  );
+  const broker = new Broker(config, logLevels === undefined ? ports : { ...ports, logLevels }, observer, dependencies);
   try {
     await (dependencies.signal === undefined ? broker.start() : startUnless(dependencies.signal, broker, clock));
     return broker;

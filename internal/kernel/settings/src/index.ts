@@ -13,7 +13,7 @@ export { adminLoginOf } from './configuration/admin-login.ts';
 export { hasAuthorizer, superUsersOf } from './configuration/authorizer.ts';
 export { ConfigError, type ConfigErrorCode, type ConfigProblem, configErrorCodes } from './configuration/errors.ts';
 export { tlsOfAdmin, tlsWithPeers } from './configuration/inner-tls.ts';
-export { assignmentsLayer, environmentLayer } from './configuration/layers.ts';
+export { assignmentsLayer, environmentLayer, supervisedVariable } from './configuration/layers.ts';
 export { type ClientListener, clientListenersOf, peerAdvertiseOf, peerListenOf } from './configuration/listeners.ts';
 export { type MemoryBudgets, memoryBudgetsOf } from './configuration/memory.ts';
 export { developerCommandPreset, developerPreset, type Preset } from './configuration/presets.ts';

@@ -2,8 +2,10 @@ import { fileURLToPath } from 'node:url';
 import {
   type Clock,
   type Disk,
+  delay,
   inputError,
   isError,
+  type Logger,
   readWholeFile,
   reportIfProgrammingError,
   toError,
@@ -23,6 +25,9 @@ export interface KeySetOptions {
 export interface KeySetDependencies {
   readonly clock: Clock;
   readonly files: Disk;
+  readonly logger: Logger;
+  /** Ends the refreshes. */
+  readonly stopping: AbortSignal;
   /** `createLocalJWKSet` of jose. */
   readonly parse: (keys: JSONWebKeySet) => Keys;
 }
@@ -35,19 +40,23 @@ const minIntervalWithoutKeysMs = 1_000;
 
 const timeoutMs = 10_000;
 
+/** The longest delay of a refresh after a failure. */
+const retryMs = 60_000;
+
 /** The public keys of the identity provider (RFC 7517), from a file or URL. */
 export class KeySet {
   readonly #options: KeySetOptions;
   readonly #dependencies: KeySetDependencies;
   #keys: Keys | undefined;
-  #readMs = Number.NEGATIVE_INFINITY;
   #triedMs = Number.NEGATIVE_INFINITY;
   #reading: Promise<void> | undefined;
-  #problem = '';
+  /** Why the last attempt failed. */
+  #problem: string | undefined;
 
   constructor(options: KeySetOptions, dependencies: KeySetDependencies) {
     this.#options = options;
     this.#dependencies = dependencies;
+    this.#refreshUntilStopped().catch(reportIfProgrammingError);
   }
 
   /**
@@ -56,10 +65,7 @@ export class KeySet {
    * @throws Error of jose without such a key; Error if the keys cannot be read
    */
   async find(header: JWSHeaderParameters, token: FlattenedJWSInput): Promise<Awaited<ReturnType<Keys>>> {
-    const nowMs = this.#dependencies.clock.monotonicMs();
     if (this.#keys === undefined) await this.#read();
-    // Authentication does not wait for the refresh while the old keys still work.
-    else if (nowMs - this.#readMs >= this.#options.refreshMs) void this.#read();
     try {
       return await this.#use(header, token);
     } catch (thrown) {
@@ -73,6 +79,16 @@ export class KeySet {
   #use(header: JWSHeaderParameters, token: FlattenedJWSInput): ReturnType<Keys> {
     if (this.#keys === undefined) throw new Error(`cannot read the keys in ${this.#options.url}: ${this.#problem}`);
     return this.#keys(header, token).catch(rethrowAsInputError);
+  }
+
+  /** Runs on a timer, so that a withdrawn key is dropped even if no client authenticates. */
+  async #refreshUntilStopped(): Promise<never> {
+    const { clock, stopping } = this.#dependencies;
+    const { refreshMs } = this.#options;
+    for (;;) {
+      await this.#read();
+      await delay(clock, this.#problem === undefined ? refreshMs : Math.min(refreshMs, retryMs), stopping);
+    }
   }
 
   /** Keeps the earlier keys if it fails, or if the last attempt was a moment ago. */
@@ -90,14 +106,15 @@ export class KeySet {
 
   async #load(): Promise<void> {
     const { url } = this.#options;
-    const { clock, parse } = this.#dependencies;
+    const { logger, parse } = this.#dependencies;
     try {
       const text = url.startsWith('file:') ? await this.#readFile(new URL(url)) : await this.#download(url);
       this.#keys = parse(JSON.parse(text));
-      this.#readMs = clock.monotonicMs();
+      this.#problem = undefined;
     } catch (thrown) {
       reportIfProgrammingError(thrown);
       this.#problem = toError(thrown).message;
+      logger.warn({ reason: this.#problem }, 'cannot read the OAuth signing keys');
     }
   }
 

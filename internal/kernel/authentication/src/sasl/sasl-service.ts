@@ -1,6 +1,6 @@
 import type { DelegationTokens } from '@streambus/handlers';
 import type { MetadataState } from '@streambus/metadata';
-import type { Clock, Disk, Random } from '@streambus/runtime';
+import type { Clock, Disk, Logger, Random } from '@streambus/runtime';
 import {
   createOAuthBearerExchange,
   createPlainExchange,
@@ -23,6 +23,8 @@ export interface SaslServiceDependencies {
   readonly delegationTokens: DelegationTokens | undefined;
   readonly clock: Clock;
   readonly random: Random;
+  readonly logger: Logger;
+  readonly stopping: AbortSignal;
   readonly disk: Disk;
   /** The disk with the identity provider's keys, if they are in a file. Default: {@link disk}. */
   readonly files?: Disk;
@@ -35,14 +37,14 @@ export function createSaslService(
     'saslEnabledMechanisms' | 'connectionFailedAuthenticationDelayMs' | 'connectionsMaxReauthMs'
   > &
     TokenConfig,
-  { state, delegationTokens, clock, random, disk, files = disk }: SaslServiceDependencies,
+  { state, delegationTokens, clock, random, logger, stopping, disk, files = disk }: SaslServiceDependencies,
 ): LoginService {
   const users = new StoredUsers(() => state().scramCredentials, { clock, random });
   const tokenUsers = new TokenUsers(delegationTokens, state, { clock, random });
   let loading: Promise<TokenCheck> | undefined;
   const loadTokenCheck = async (): Promise<TokenCheck> => {
     const { createTokenCheck } = await import('./token-validator.ts');
-    return createTokenCheck(config, { clock, files });
+    return createTokenCheck(config, { clock, files, logger, stopping });
   };
   const checkToken: TokenCheck = async (token) => {
     loading ??= loadTokenCheck();

@@ -4,8 +4,10 @@ import type { AddressInfo } from 'node:net';
 import {
   createManualClock,
   createMemoryDisk,
+  createRecordingLogger,
   expectProgrammingErrors,
   type ManualClock,
+  type RecordingLogger,
 } from '@streambus/runtime/testing';
 import type { CheckedToken } from '@streambus/security';
 import { exportJWK, generateKeyPair, SignJWT } from 'jose';
@@ -57,8 +59,12 @@ async function startProvider(): Promise<Provider> {
 let clock: ManualClock;
 let provider: Provider;
 let signer: Signer;
+let logger: RecordingLogger;
+let stopping: AbortController;
 beforeEach(async () => {
   clock = createManualClock();
+  logger = createRecordingLogger();
+  stopping = new AbortController();
   provider = await startProvider();
   signer = await createSigner('first');
   provider.keys = [signer.publicKey];
@@ -85,7 +91,7 @@ function start(config: Partial<TokenConfig> = {}, files = createMemoryDisk()) {
       saslOauthbearerSubClaimName: 'sub',
       ...config,
     },
-    { clock, files },
+    { clock, files, logger, stopping: stopping.signal },
   );
   return async (token: string): Promise<string> => {
     const result = await check(token);
@@ -165,6 +171,22 @@ describe('the keys', () => {
     expect(await check(await next.sign(claims()))).toBe('alice');
     for (let attempt = 0; attempt < 3; attempt++) await check(await signer.sign(claims()));
     expect(provider.requests).toBe(2);
+  });
+
+  it('are refreshed without an authentication, again after a failure, and no longer after a stop', async () => {
+    const check = start();
+    expect(await check(await signer.sign(claims()))).toBe('alice');
+    provider.status = 503;
+    await clock.advance(3_600_000);
+    await expect.poll(() => logger.lines).toMatchObject([{ level: 'warn', fields: { reason: 'the response is 503' } }]);
+    provider.status = 200;
+    provider.keys = [];
+    await clock.advance(60_000);
+    await expect.poll(() => provider.requests).toBe(3);
+    const token = await signer.sign(claims());
+    await expect.poll(() => check(token)).toMatch(/no applicable key/);
+    stopping.abort();
+    expect(clock.pendingTimers).toBe(0);
   });
 
   it('stay in use while the provider fails, and are missed where there are none', async () => {

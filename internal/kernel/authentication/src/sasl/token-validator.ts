@@ -1,7 +1,7 @@
-import { type Clock, type Disk, reportIfProgrammingError, toError } from '@streambus/runtime';
+import { reportIfProgrammingError, toError } from '@streambus/runtime';
 import type { TokenCheck } from '@streambus/security';
 import type { BrokerConfig } from '@streambus/settings';
-import { KeySet, rethrowAsInputError } from './jwks.ts';
+import { KeySet, type KeySetDependencies, rethrowAsInputError } from './jwks.ts';
 
 export type TokenConfig = Pick<
   BrokerConfig,
@@ -32,10 +32,7 @@ const algorithms = [
 ];
 
 /** Creates the check of JSON Web Tokens (RFC 7519). The library for it is loaded with the first token. */
-export function createTokenCheck(
-  config: TokenConfig,
-  dependencies: { readonly clock: Clock; readonly files: Disk },
-): TokenCheck {
+export function createTokenCheck(config: TokenConfig, dependencies: Omit<KeySetDependencies, 'parse'>): TokenCheck {
   let loading: Promise<{ readonly jose: typeof import('jose'); readonly keys: KeySet }> | undefined;
   const load = async () => {
     const jose = await import('jose');

@@ -33,6 +33,8 @@ export interface RunBrokerOptions {
   readonly disk?: Disk;
   /** Runs neither retention nor compaction, whatever the settings: for the temporary broker of a restore. Default false. */
   readonly keepsAllRecords?: boolean;
+  /** The admin listener is on loopback behind a supervisor, which handles TLS and authentication. Default false. */
+  readonly isSupervised?: boolean;
   /** Aborts a start, such as one that waits for other brokers. */
   readonly signal?: AbortSignal;
 }

@@ -6,6 +6,9 @@ import type { ConfigLayer } from './resolve.ts';
 
 const prefix = 'STREAMBUS_';
 
+/** Set by the supervisor of `processes=N` for its children. No setting says this, because it relaxes the admin listener. */
+export const supervisedVariable = 'STREAMBUS_SUPERVISED';
+
 /** Variables of the command line that are not settings. */
 const otherVariables: readonly string[] = [
   'STREAMBUS_CONFIG',
@@ -15,6 +18,7 @@ const otherVariables: readonly string[] = [
   'STREAMBUS_PASSWORD_FILE',
   'STREAMBUS_TLS_CA',
   'STREAMBUS_COMMAND_CONFIG',
+  supervisedVariable,
 ];
 
 /**

@@ -24,7 +24,7 @@ export const loginSettings = {
     max: 9_007_199_254_740_991,
     unit: 'ms',
     default: '3600000',
-    documentation: 'How long the keys are cached. A token with an unknown key makes the broker reload them early.',
+    documentation: 'How often the keys are reloaded. A token with an unknown key makes the broker reload them early.',
   },
   'sasl.oauthbearer.expected.issuer': {
     section: 'Security',

@@ -26,6 +26,8 @@ import { readForwarded } from './forwarded.ts';
 
 export interface OpenConsoleDependencies {
   readonly config: BrokerConfig;
+  /** Whether requests come from the machine's supervisor, whose header is trusted. */
+  readonly isSupervised: boolean;
   readonly calls: ClusterCalls;
   /** Undefined: the broker has no schema registry. */
   readonly connectRegistry: ConnectRegistry | undefined;
@@ -54,10 +56,11 @@ export async function openConsole(dependencies: OpenConsoleDependencies): Promis
   const { createConsole } = await import('../console.ts');
   const { config, calls, checkLogin } = dependencies;
   const login = adminLoginOf(config);
+  const forwarded = dependencies.isSupervised ? readForwarded : () => undefined;
   return createConsole({
     ...dependencies,
     connect: calls.connect,
-    describeListeners: describeClientListeners(config, calls.advertised),
+    describeListeners: describeClientListeners(config, calls.advertised, forwarded),
     access: {
       checkLogin,
       versionOf: ({ name }) => dependencies.credentialsOf(name),
@@ -65,7 +68,7 @@ export async function openConsole(dependencies: OpenConsoleDependencies): Promis
       login: login === 'remote' || login === 'none' ? login : 'required',
       checksPermissions: hasAuthorizer(config),
       isSecure: config.adminTls,
-      forwarded: config.brokerMachine === undefined ? () => undefined : readForwarded,
+      forwarded,
     },
     readPageFile: (name) => readFileIfPresent(dependencies.files, `${dependencies.pageDirectory}${name}`),
   });
@@ -76,9 +79,13 @@ export async function openConsole(dependencies: OpenConsoleDependencies): Promis
  *
  * @param first - the bound address of the first listener, whose port the system may have chosen
  */
-function describeClientListeners(config: BrokerConfig, first: SocketAddress): DescribeListeners {
+function describeClientListeners(
+  config: BrokerConfig,
+  first: SocketAddress,
+  forwarded: typeof readForwarded,
+): DescribeListeners {
   return (requestHost, header) => {
-    const shared = config.brokerMachine === undefined ? undefined : readForwarded(header)?.listeners;
+    const shared = forwarded(header)?.listeners;
     return clientListenersOf(config).map((listener, index) => {
       const { name, protocol, listen, advertise } = listener;
       const { host, port } = shared?.[name] ?? (index === 0 ? first : (advertise ?? listen));

@@ -1,5 +1,5 @@
 import type { CliContext } from '@streambus/cli';
-import type { BrokerConfig, RunBrokerOptions, RunningBroker } from '@streambus/settings';
+import { type BrokerConfig, type RunBrokerOptions, type RunningBroker, supervisedVariable } from '@streambus/settings';
 
 /** The ways to start a broker, which the composition root provides. */
 export interface BrokerLauncher {
@@ -11,3 +11,8 @@ export interface BrokerLauncher {
 
 /** The context of a command that starts brokers. */
 export interface LocalContext extends CliContext, BrokerLauncher {}
+
+/** Whether this is one of the processes of `processes=N`. */
+export function isSupervised({ environment }: CliContext): boolean {
+  return environment[supervisedVariable] === 'true';
+}

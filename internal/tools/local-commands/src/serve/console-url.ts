@@ -6,11 +6,10 @@ const loopback: Readonly<Record<string, string>> = { '0.0.0.0': '127.0.0.1', '::
 
 /** The console's URL for a browser on this machine; undefined if the broker has no console. */
 export function consoleUrlOf(
-  { adminConsole, adminTls, brokerMachine }: BrokerConfig,
+  { adminConsole, adminTls }: BrokerConfig,
   admin: SocketAddress | undefined,
 ): string | undefined {
-  // With several processes on a machine, each one's admin listener only serves the shared listener.
-  if (admin === undefined || !adminConsole || brokerMachine !== undefined) return undefined;
+  if (admin === undefined || !adminConsole) return undefined;
   const host = loopback[admin.host] ?? admin.host;
   return `${adminTls ? 'https' : 'http'}://${formatSocketAddress({ ...admin, host })}/`;
 }

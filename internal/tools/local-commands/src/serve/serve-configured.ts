@@ -2,7 +2,7 @@ import { CliError } from '@streambus/cli';
 import { type Disk, fallbackTo } from '@streambus/runtime';
 import type { BrokerConfig } from '@streambus/settings';
 import { processDirectory } from '@streambus/supervisor';
-import type { LocalContext } from '../base/context.ts';
+import { isSupervised, type LocalContext } from '../base/context.ts';
 import type { DevMessages } from './dev-messages.ts';
 import { serve } from './serve.ts';
 import { readIdentity } from './stored-data.ts';
@@ -13,9 +13,9 @@ export async function serveConfigured(
   context: LocalContext,
   messages?: DevMessages,
 ): Promise<void> {
-  const { processes, brokerMachine, dataDir, storage } = config;
+  const { processes, dataDir, storage } = config;
   // This is one of several processes, and its supervisor has already made the checks.
-  if (brokerMachine !== undefined) return serve(config, context, messages);
+  if (isSupervised(context)) return serve(config, context, messages);
   const stored = storage === 'memory' ? new Set<number>() : await readStoredProcesses(context.disk, dataDir);
   requireAllProcesses(stored, processes, dataDir);
   if (processes === 1) return serve(config, context, messages);

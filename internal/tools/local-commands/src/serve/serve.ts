@@ -12,7 +12,7 @@ import {
   type RunningBroker,
 } from '@streambus/settings';
 import { removedLine } from '@streambus/supervisor';
-import type { LocalContext } from '../base/context.ts';
+import { isSupervised, type LocalContext } from '../base/context.ts';
 import { consoleField, consoleUrlOf } from './console-url.ts';
 import type { DevMessages } from './dev-messages.ts';
 import { LogOutput } from './log-output.ts';
@@ -46,7 +46,8 @@ export async function serve(config: BrokerConfig, context: LocalContext, message
     late.cancel();
     if (broker === undefined) return;
     const isWatched = context.stdout.isTTY === true;
-    const consoleUrl = consoleUrlOf(config, broker.adminAddress);
+    // The admin listener of a supervised process only serves the machine's shared one.
+    const consoleUrl = isSupervised(context) ? undefined : consoleUrlOf(config, broker.adminAddress);
     context.stdout.write(readyLine(broker, consoleUrl, context));
     if (messages !== undefined && isWatched) context.stdout.write(messages.nextSteps(broker.bootstrap, consoleUrl));
     await output.open();
@@ -72,7 +73,7 @@ async function runUntilStopped(
   else log.logger.info({ signal: cause }, 'shutting down');
   await closeInTime(broker, config, context);
   log.logger.info({}, 'shutdown complete');
-  if (wasRemoved(cause) && config.brokerMachine !== undefined) context.stdout.write(`${removedLine}\n`);
+  if (wasRemoved(cause) && isSupervised(context)) context.stdout.write(`${removedLine}\n`);
   if (cause instanceof Error) throw new CliError('CLI_FAILED', `the broker ended: ${cause.message}`, { cause });
 }
 
@@ -100,8 +101,9 @@ async function start(
     logger: log.all,
     logLevels: log.levels,
     signal: stop,
+    isSupervised: isSupervised(context),
     // A process of a machine also serves clients that connected to the machine's common address.
-    network: config.brokerMachine === undefined ? network : withConnectionsOfMachine(network, config),
+    network: isSupervised(context) ? withConnectionsOfMachine(network, config) : network,
   });
   const tooLate = aborted(stop).then(() => untilTooLate(config, context));
   try {

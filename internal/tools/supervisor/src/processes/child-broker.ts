@@ -2,6 +2,7 @@ import { type ChildProcess, type StdioOptions, spawn } from 'node:child_process'
 import { BrokerError } from '@streambus/broker-api';
 import { type Clock, defer, isWindows } from '@streambus/runtime';
 import { createSignalSender } from '@streambus/runtime/node';
+import { supervisedVariable } from '@streambus/settings';
 import type { Reaper } from './reaper.ts';
 
 /** Young-generation collections take an eighth of the CPU time of a start. A larger initial size makes them rarer. */
@@ -32,7 +33,7 @@ export interface ChildBrokerOptions {
   readonly ownGroup?: boolean;
   /** Receives each line of its output. */
   readonly onLine?: (line: string) => void;
-  /** Whether the child shares this process's stderr and can be handed connections. Default false. */
+  /** Whether the child shares this process's stderr and admin listener, and can be handed connections. Default false. */
   readonly isOwn?: boolean;
 }
 
@@ -61,8 +62,9 @@ export interface ChildBroker {
 
 /** Starts a broker as a child process, which ends with this one. */
 export function startChildBroker(options: ChildBrokerOptions, clock: Clock): ChildBroker {
+  const supervised = options.isOwn === true && { [supervisedVariable]: 'true' };
   const child = spawn(process.execPath, commandOf(options), {
-    env: { ...withoutSettings(options.environment), ...options.secrets },
+    env: { ...withoutSettings(options.environment), ...options.secrets, ...supervised },
     stdio: stdioOf(options),
     // Advanced serialization passes requests as bytes.
     serialization: options.isTested === true ? 'advanced' : 'json',
