@@ -21,6 +21,10 @@ it.each([
   ['queues empty mails --state failed --state delayed', 2, 'can be given only once'],
   ['consume absent --partition 0 --partition 1', 2, 'can be given only once'],
   ['acls add User: --deny read --topic orders', 2, 'the user name is empty'],
+  ['acls add bob --deny read --topic payroll*', 2, 'no topic can match the literal name "payroll*"'],
+  ['acls add bob --deny read --topic a,b', 2, 'no topic can match'],
+  ['acls add bob --deny read --topic * --prefixed', 2, 'no topic can match the prefixed name "*"'],
+  ['acls add bob --deny read --topic * --host db.example', 2, 'no client can match the host "db.example"'],
   ['topics create wide --replicas 2', 1, 'drained'],
   ['schemas list', 1, 'schema.registry'],
 ])('%s fails', async (line, code, text) => {

@@ -42,6 +42,12 @@ describe('access in the console', () => {
     await expect(incomplete).rejects.toMatchObject({ status: 400, message: expect.stringContaining('operation') });
   });
 
+  it('refuses an ACL that no topic can match', async () => {
+    const body = { principal: 'User:bob', operation: 'read', resourceType: 'topic', resourceName: 'pay*' } as const;
+    const added = callApi(test.broker, access.addRule, { body });
+    await expect(added).rejects.toMatchObject({ status: 400, message: expect.stringContaining('no topic can match') });
+  });
+
   it('has quotas, of which each value can be set and removed', async () => {
     const entity = { user: 'alice', clientId: null };
     const set = (values: Record<string, number | null>): Promise<void> =>

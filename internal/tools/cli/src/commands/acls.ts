@@ -1,4 +1,11 @@
-import { type AclFilter, createAcls, deleteAcls, describeAcls } from '@streambus/client/admin';
+import {
+  type AclFilter,
+  type AdminTransport,
+  aclProblem,
+  createAcls,
+  deleteAcls,
+  describeAcls,
+} from '@streambus/client/admin';
 import {
   type AccessRule,
   clusterResource,
@@ -16,6 +23,7 @@ import { addConnectionOptions, type ConnectionOptions, readConnection } from '..
 import { failAs } from '../client/refusals.ts';
 import { createTransport } from '../client/transport.ts';
 import { textsOption } from '../options/options.ts';
+import { type ConfirmOption, confirm } from '../output/confirm.ts';
 import { printResult, type ResultOptions } from '../output/result.ts';
 import { formatTable } from '../output/table.ts';
 
@@ -88,24 +96,34 @@ function defineList(command: Command, context: CliContext): void {
       filter.pattern === 'literal' ? { ...filter, pattern: 'matching' as const } : filter,
     );
     const transport = createTransport(await readConnection(options, context), 'cannot list ACLs');
-    const found = new Map<string, AccessRule>();
-    for (const filter of filters)
-      for (const rule of inOrder(await describeAcls(transport, filter))) found.set(JSON.stringify(rule), rule);
-    const rules = [...found.values()];
+    const rules = await findRules(transport, filters);
     printResult(context, options, rules, rules.length === 0 ? 'there are no such ACLs\n' : formatRules(rules));
   });
+}
+
+async function findRules(transport: AdminTransport, filters: readonly AclFilter[]): Promise<readonly AccessRule[]> {
+  const found = new Map<string, AccessRule>();
+  for (const filter of filters)
+    for (const rule of inOrder(await describeAcls(transport, filter))) found.set(JSON.stringify(rule), rule);
+  return [...found.values()];
 }
 
 function defineRemove(command: Command, context: CliContext): void {
   command
     .description('remove the ACLs that have all of the given properties')
-    .argument('[USER]', 'name of the user; default: the ACLs of all users');
+    .argument('[USER]', 'name of the user; default: the ACLs of all users')
+    .option('--yes', 'confirm a removal that names no user, resource or address');
   addRuleOptions(command);
-  command.action(async (user: string | undefined, options: RuleOptions) => {
+  command.action(async (user: string | undefined, options: RuleOptions & ConfirmOption) => {
     const filters = readFilters(user, options);
     if (filters.some((filter) => Object.values(filter).every((value) => value === undefined)))
       throw new CliError('CLI_USAGE', 'this would remove every ACL; name a user or a resource');
     const transport = createTransport(await readConnection(options, context), 'cannot remove ACLs');
+    const isBroad = filters.some(({ principal, resourceName, host = '*' }) => !principal && !resourceName && host === '*');
+    if (isBroad && options.yes !== true) {
+      context.stderr.write(formatRules(await findRules(transport, filters).catch(failAs('cannot remove ACLs'))));
+      await confirm(context, 'Remove these ACLs?', 'this removes ACLs of all users on all resources');
+    }
     const rules = inOrder((await deleteAcls(transport, filters).catch(failAs('cannot remove ACLs'))).flat());
     const text = rules.length === 0 ? 'there were no such ACLs\n' : `removed:\n${formatRules(rules)}`;
     printResult(context, options, rules, text);
@@ -194,8 +212,10 @@ function readRules(principal: string, options: RuleOptions): readonly AccessRule
     return own.flatMap((each) =>
       (options.host ?? ['*']).map((host) => ({ principal, ...each, ...resource, pattern, host })),
     );
-  });
-  return rules as readonly AccessRule[];
+  }) as readonly AccessRule[];
+  const [problem] = rules.flatMap((rule) => aclProblem(rule) ?? []);
+  if (problem !== undefined) throw new CliError('CLI_USAGE', problem);
+  return rules;
 }
 
 function readOperations({

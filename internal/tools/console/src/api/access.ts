@@ -1,4 +1,5 @@
 import {
+  aclProblem,
   alterQuotas,
   createAcls,
   deleteAcls,
@@ -104,9 +105,11 @@ export function addAccessRoutes(app: ConsoleApp, random: Pick<Random, 'bytes'>):
     }));
     return { rules: rules.sort((one, other) => (JSON.stringify(one) < JSON.stringify(other) ? -1 : 1)) };
   });
-  serve(app, accessRoutes.addRule, ({ context, body }) =>
-    createAcls(context.var.cluster, [body]).catch(failAs('ACL', alter)),
-  );
+  serve(app, accessRoutes.addRule, async ({ context, body }) => {
+    const problem = aclProblem(body);
+    if (problem !== undefined) throw new ConsoleError(400, 'INVALID_REQUEST', problem);
+    await createAcls(context.var.cluster, [body]).catch(failAs('ACL', alter));
+  });
   serve(app, accessRoutes.removeRule, async ({ context, query }) => {
     const deleted = await deleteAcls(context.var.cluster, [query]).catch(failAs('ACL', alter));
     if (deleted.flat().length === 0)

@@ -12,6 +12,7 @@ export { ClientError } from '../../support/errors/client-error.ts';
 export { deleteGroupWithRetries } from '../repeated-changes.ts';
 export { creationAttempt, deletionAttempt, growthAttempt, type TopicAttempt } from '../topic-attempts.ts';
 export { withRetries } from '../with-retries.ts';
+export { aclProblem } from './acl-problem.ts';
 export * from './acls.ts';
 export * from './configs.ts';
 export * from './describe-groups.ts';
