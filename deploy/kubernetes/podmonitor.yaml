@@ -15,5 +15,6 @@ spec:
         username: { name: streambus-prometheus, key: username }
         password: { name: streambus-prometheus, key: password }
       tlsConfig:
+        # With cert-manager, the key is ca.crt.
         ca: { secret: { name: streambus-tls, key: authority.pem } }
         serverName: streambus

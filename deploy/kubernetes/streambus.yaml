@@ -113,9 +113,10 @@ spec:
                   - --eval
                   - |
                     const url = `https://${process.env.HOSTNAME}.streambus:9644/health/cluster`;
-                    const isHealthy = () => fetch(url).then(({ ok }) => ok, () => true);
+                    const isDown = (error) => error.cause?.code === 'ECONNREFUSED';
+                    const mayStop = () => fetch(url).then(({ ok }) => ok, isDown);
                     const end = Date.now() + 120_000;
-                    while (Date.now() < end && !(await isHealthy())) await new Promise((next) => setTimeout(next, 1000));
+                    while (Date.now() < end && !(await mayStop())) await new Promise((next) => setTimeout(next, 1000));
           resources:
             requests: { cpu: "1", memory: 4Gi }
             limits: { memory: 4Gi }
@@ -129,7 +130,13 @@ spec:
             - { name: tmp, mountPath: /tmp }
       volumes:
         - name: tls
-          secret: { secretName: streambus-tls, defaultMode: 0440 }
+          secret:
+            secretName: streambus-tls
+            defaultMode: 0440
+            # For a secret of cert-manager:
+            # items:
+            #   - { key: tls-combined.pem, path: broker.pem }
+            #   - { key: ca.crt, path: authority.pem }
         - name: tmp
           emptyDir: {}
   volumeClaimTemplates:

@@ -11,6 +11,15 @@ groups:
           summary: The broker {{ $labels.instance }} does not respond.
           action: Start it again. Its log says why it stopped.
 
+      - alert: StreamBusClusterDown
+        expr: absent(up{job="streambus"} == 1)
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: No broker responds.
+          action: Start the brokers. If they run, check the scrape configuration.
+
       - alert: StreamBusProgrammingError
         expr: increase(streambus_programming_errors_total[15m]) > 0
         labels:

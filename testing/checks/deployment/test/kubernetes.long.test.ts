@@ -92,16 +92,18 @@ it('the pods of deploy/kubernetes become a cluster, which another one can join',
   expect(await streambus('cluster status')).toContain(containers.addressOf('streambus-3:9092'));
 });
 
-it('a pod waits until the cluster is healthy before it stops', async () => {
+it('a pod waits until the cluster is healthy before it stops, unless its broker is down', async () => {
   await using temporary = await makeTemporaryDirectory();
   const containers = await LocalContainers.create(temporary.path, ['streambus-0:9644']);
   const command = ['streambus', 'certs', 'create', '--broker', '0=streambus-0.streambus'];
   expect(await containers.start({ host: 'laptop', command, mounts: {} }).ended).toMatchObject({ code: 0 });
   const directory = join(temporary.path, 'streambus-certs', 'broker-0');
   const pem = await readFile(join(directory, 'broker.pem'));
-  const responses = [503, 503, 200];
+  const responses: (number | 'reset')[] = [503, 'reset', 200];
   const server = createServer({ key: pem, cert: pem }, ({ url }, response) => {
-    response.writeHead(url === '/health/cluster' ? (responses.shift() ?? 500) : 404).end();
+    const status = url === '/health/cluster' ? (responses.shift() ?? 500) : 404;
+    if (status === 'reset') response.destroy();
+    else response.writeHead(status).end();
   });
   const [, port] = containers.addressOf('streambus-0:9644').split(':');
   server.listen(Number(port), '127.0.0.1');
@@ -112,4 +114,5 @@ it('a pod waits until the cluster is healthy before it stops', async () => {
   expect(responses).toEqual([]);
   server.closeAllConnections();
   server.close();
+  expect(await containers.start({ ...pod, command: exec.command }).ended).toEqual({ code: 0, output: '' });
 });
