@@ -71,7 +71,7 @@ const permissions: Readonly<Record<keyof typeof apis, ApiPermissions>> = {
   getTelemetrySubscriptions: [],
   heartbeat: ['read group'],
   incrementalAlterConfigs: ['alterConfigs cluster', 'alterConfigs topic', 'alterConfigs group'],
-  initProducerId: ['idempotentWrite cluster', 'write topic'],
+  initProducerId: ['idempotentWrite cluster', 'write topic', 'write transactionalId'],
   joinGroup: ['read group'],
   leaveGroup: ['read group'],
   listConfigResources: ['describeConfigs cluster'],

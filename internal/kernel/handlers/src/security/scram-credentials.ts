@@ -52,8 +52,16 @@ export function describeUserScramCredentialsHandler({
         const results = users?.map(() => ({ user: '', ...refusal, credentialInfos: [] })) ?? [];
         return { ...unthrottled, ...refusal, results };
       }
-      const { scramCredentials } = store.state;
+      let { scramCredentials } = store.state;
       const counts = countNames(users ?? []);
+      try {
+        // A user may have been added a moment ago on another broker.
+        const barrier = [...counts.keys()].some((user) => !scramCredentials.has(user));
+        ({ scramCredentials } = await store.read({ barrier }));
+      } catch (thrown) {
+        if (!(thrown instanceof MetadataError)) throw thrown;
+        return { ...unthrottled, ...failureOf(thrown), results: [] };
+      }
       const names = counts.size === 0 ? [...scramCredentials.keys()] : [...counts.keys()].sort();
       const results = await mapInTurns(clock, names, (user) =>
         describeUser(user, scramCredentials.get(user), counts.get(user) ?? 1),

@@ -3,18 +3,20 @@ import {
   createMetadataStateMachine,
   createMetadataStore,
   latestMetadataLevel,
+  MetadataError,
   metadataFeature,
 } from '@streambus/metadata';
 import { createLocalProposer } from '@streambus/metadata/testing';
 import { createManualClock, createSeededRandom } from '@streambus/runtime/testing';
 import { openAuthorizer } from '@streambus/security';
 import type { Handler } from '@streambus/server';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { TokenSecrets } from '../services/delegation-tokens.ts';
 import type { BrokerServices } from '../services/services.ts';
 // Handlers are loaded with their first request, which takes real time.
 import './acls.ts';
 import './delegation-tokens.ts';
+import './scram-credentials.ts';
 import { securityHandlers } from './security-handlers.ts';
 
 /** Handlers of a cluster at a metadata level, and how clients call them. */
@@ -106,6 +108,16 @@ describe('ACLs', () => {
       },
     ]);
   });
+});
+
+it('reports a user as missing only after a read barrier', async () => {
+  const { callAs, store } = await startCluster();
+  const describeAnn = () => callAs('admin')(apis.describeUserScramCredentials, { users: [{ name: 'ann' }] });
+  const read = vi.spyOn(store, 'read');
+  expect((await describeAnn())?.results).toMatchObject([{ errorCode: errorCode('RESOURCE_NOT_FOUND') }]);
+  expect(read.mock.calls).toEqual([[{ barrier: true }]]);
+  read.mockRejectedValueOnce(new MetadataError('METADATA_TIMEOUT', 'no quorum'));
+  expect(await describeAnn()).toMatchObject({ errorCode: errorCode('REQUEST_TIMED_OUT'), results: [] });
 });
 
 describe('delegation tokens', () => {
