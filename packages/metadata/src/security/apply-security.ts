@@ -68,7 +68,7 @@ export function changeScramCredentials(draft: Draft, { set, remove }: ChangeScra
   return { kind: 'changeScramCredentials' };
 }
 
-/** A removed user must not be able to authenticate with tokens that they created earlier. */
+/** A token authenticates as its owner, so it ends with that user, and not with its requester. */
 function removeTokensOf(draft: Draft, owners: ReadonlySet<string>): void {
   if (owners.size === 0) return;
   const { delegationTokens } = draft.security;
