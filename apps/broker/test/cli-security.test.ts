@@ -251,7 +251,9 @@ it('denies the first job for a deleted queue that the user may not create', asyn
 it('removes ACLs of all users on all resources only with a confirmation', async () => {
   const hosts = '--host * --host 10.0.0.7 --host 10.1.0.0/16 --host fe80::1%eth0';
   await asAdmin(`acls add ivan --deny read --topic . --prefixed ${hosts}`);
-  const refusals = await Promise.all(['--host *', '--deny read', '--prefixed'].map((each) => asAdmin(`acls remove ${each}`)));
+  const refusals = await Promise.all(
+    ['--host *', '--deny read', '--prefixed'].map((each) => asAdmin(`acls remove ${each}`)),
+  );
   for (const refusal of refusals) expect(refusal).toMatch(/User:ivan.*add --yes to confirm/s);
   expect(JSON.parse(await asAdmin('acls remove --host 10.0.0.7 --json'))).toHaveLength(1);
   expect(JSON.parse(await asAdmin('acls remove --deny read --yes --json'))).toHaveLength(3);

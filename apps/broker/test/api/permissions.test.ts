@@ -104,7 +104,10 @@ const variants: ReadonlyMap<Api, (name: string) => readonly Body[]> = new Map<Ap
   [apis.shareGroupDescribe, (name) => [{ groupIds: [`${name}-shared`] }]],
   [apis.listTransactions, () => [{ stateFilters: [], producerIdFilters: [], transactionalIdPattern: null }]],
   [apis.findCoordinator, () => [0, 1, 2].map((keyType) => ({ keyType }))],
-  [apis.initProducerId, (name) => [null, name].map((transactionalId) => ({ transactionalId, producerId: -1, producerEpoch: -1 }))],
+  [
+    apis.initProducerId,
+    (name) => [null, name].map((transactionalId) => ({ transactionalId, producerId: -1, producerEpoch: -1 })),
+  ],
   [apis.describeCluster, () => [{ endpointType: 1 }]],
   [apis.metadata, (name) => [{ topics: [{ name }], allowAutoTopicCreation: true }, { topics: null }]],
   [apis.listGroups, () => [{ statesFilter: [], typesFilter: [] }]],

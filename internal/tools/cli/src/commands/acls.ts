@@ -119,7 +119,9 @@ function defineRemove(command: Command, context: CliContext): void {
     if (filters.some((filter) => Object.values(filter).every((value) => value === undefined)))
       throw new CliError('CLI_USAGE', 'this would remove every ACL; name a user or a resource');
     const transport = createTransport(await readConnection(options, context), 'cannot remove ACLs');
-    const isBroad = filters.some(({ principal, resourceName, host = '*' }) => !principal && !resourceName && host === '*');
+    const isBroad = filters.some(
+      ({ principal, resourceName, host = '*' }) => !principal && !resourceName && host === '*',
+    );
     if (isBroad && options.yes !== true) {
       context.stderr.write(formatRules(await findRules(transport, filters).catch(failAs('cannot remove ACLs'))));
       await confirm(context, 'Remove these ACLs?', 'this removes ACLs of all users on all resources');
