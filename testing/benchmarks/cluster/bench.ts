@@ -16,10 +16,7 @@ import { printMachine } from '../src/machine.ts';
 import { readNumber, readParts } from '../src/options.ts';
 import { formatNumber } from '../src/table.ts';
 
-/**
- * Three brokers with three copies of everything, under librdkafka: ours, or any cluster that speaks the protocol, and beside it another one. What is
- * said of a cluster is the ratio to the other in the same run.
- */
+/** Three brokers with three replicas under librdkafka, beside other clusters in the same run. */
 const { values } = parseArgs({
   options: {
     bootstrap: { type: 'string' },
@@ -59,10 +56,7 @@ stack.use(program);
 const dataDirectory = await createDataDirectory();
 const contenders = [values.bootstrap === undefined ? await startOurs() : given('given', values.bootstrap, values.pids)];
 if (values.beside === 'kafka') contenders.push(await startKafka(stack, { directory: dataDirectory }));
-else if (values.checkout !== undefined) {
-  const options = { dataDir: `${dataDirectory}/checkout`, binary: findBinary(values.checkout) };
-  contenders.push({ ...(await startStreamBus(stack, options)), name: 'checkout' });
-} else if (values.beside !== undefined) {
+else if (values.beside !== undefined) {
   const beside = given('beside', values.beside, values['beside-pids']);
   const { 'beside-clients': bootstrap, 'beside-authority': ca } = values;
   const isSecured = bootstrap !== undefined && ca !== undefined;
@@ -70,6 +64,10 @@ else if (values.checkout !== undefined) {
   contenders.push(
     isSecured ? { ...beside, clients: await createSecuredClient(administration, bootstrap, ca) } : beside,
   );
+}
+if (values.checkout !== undefined) {
+  const options = { dataDir: `${dataDirectory}/checkout`, binary: findBinary(values.checkout) };
+  contenders.push({ ...(await startStreamBus(stack, options)), name: 'checkout' });
 }
 
 const loadBefore = loadavg();

@@ -54,7 +54,7 @@ export class MissingLogs implements KeptEntries {
     for (const [id, ofJournal] of Map.groupBy(listed, ({ journal }) => journal)) {
       this.#ids.add(id);
       const kept = filesOf(id).filter((name) => files.has(name + suffix));
-      const logs = byLog(await readEntries(this.#disk, directory, kept, { suffix: suffix }));
+      const logs = byLog(await readEntries(this.#disk, directory, kept, { suffix }));
       for (const [name, segments] of Map.groupBy(ofJournal, ({ log }) => log)) {
         const offsets = new Set(segments.map(({ baseOffset }) => baseOffset));
         const entries = withoutObsolete(logs.get(name) ?? []).filter(({ baseOffset }) => offsets.has(baseOffset));

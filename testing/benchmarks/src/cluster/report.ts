@@ -49,25 +49,26 @@ const columns: readonly (readonly [string, (summary: Summary) => number])[] = [
   ['MiB/broker', ({ mebibytesPerBroker }) => mebibytesPerBroker],
 ];
 
-/** Prints what clusters reached, and where there are two, the ratios of the first to the second. */
+/** Prints the figures of all clusters, and the ratios of the first to each other one. */
 export function printClusterFigures(figures: readonly ClusterFigures[]): void {
   const title =
     'Three replicas, acks=all, librdkafka: k records/s at full speed; latency at a tenth of what the slower cluster takes';
-  const head = ['flush', 'bytes', 'partitions'];
+  const head = ['flush', 'bytes', 'partitions', 'cluster'];
   const rows: (string | number)[][] = [];
   const ratios: (string | number)[][] = [];
   for (const group of Map.groupBy(figures, shapeOf).values()) {
-    const [first, second] = [...Map.groupBy(group, ({ contender }) => contender)].map(([name, rounds]) => {
+    let first: Summary | undefined;
+    for (const [name, rounds] of Map.groupBy(group, ({ contender }) => contender)) {
       const summary = summarize(rounds);
+      const base = first;
       rows.push([...cellsOf(group), name, ...columns.map(([, value]) => value(summary))]);
-      return summary;
-    });
-    if (first === undefined || second === undefined) continue;
-    ratios.push([...cellsOf(group), ...columns.map(([, value]) => value(first) / value(second))]);
+      if (base === undefined) first = summary;
+      else ratios.push([...cellsOf(group), name, ...columns.map(([, value]) => value(base) / value(summary))]);
+    }
   }
   const headings = columns.map(([heading]) => heading);
-  printTable(title, [...head, 'cluster', ...headings], rows);
-  if (ratios.length > 0) printTable('Ratios of the first to the second', [...head, ...headings], ratios);
+  printTable(title, [...head, ...headings], rows);
+  if (ratios.length > 0) printTable('The first cluster divided by each other one', [...head, ...headings], ratios);
 }
 
 function shapeOf({ flush, recordBytes, partitions }: ClusterFigures): string {
