@@ -53,7 +53,7 @@ export function backoffOf(record: ShareRecord, options: JobRetryOptions, random:
   const minMs = chosen?.initialMs ?? defaultBackoff.initialMs;
   const maxMs = chosen?.maxMs ?? Math.max(minMs, defaultBackoff.maxMs);
   const fullMs = backoffMs(record.deliveryCount, { minMs, maxMs });
-  return Math.ceil(fullMs * (1 - (chosen?.jitter ?? 0) * (random.uint32() / 2 ** 32)));
+  return Math.ceil(chosen?.jitter ? fullMs * (1 - chosen.jitter * (random.uint32() / 2 ** 32)) : fullMs);
 }
 
 /** As in the broker, a delay takes precedence over a time. */

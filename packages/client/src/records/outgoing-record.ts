@@ -115,10 +115,12 @@ export function toRecordInput(
   if (!Number.isInteger(partition) || partition < 0)
     throw new ClientError('CLIENT_INVALID', `partition is ${showValue(partition)}; it must be an integer from 0`);
   const sentAtMs = isDate(timestamp) ? timestamp.getTime() : (timestamp ?? wallTimeMs);
-  const input = { key: typeof key === 'string' ? Buffer.from(key) : key, value, timestamp: sentAtMs };
-  if (deliveryOptionOf(record) !== undefined)
-    return { ...input, headers: [...listHeaders(headers ?? []), ...deliveryHeaders(record)] };
-  return headers === undefined ? input : { ...input, headers: listHeaders(headers) };
+  const keyBytes = typeof key === 'string' ? Buffer.from(key) : key;
+  const hasOptions = deliveryOptionOf(record) !== undefined;
+  if (headers === undefined && !hasOptions) return { key: keyBytes, value, timestamp: sentAtMs };
+  const listed = headers === undefined ? [] : listHeaders(headers);
+  if (hasOptions) listed.push(...deliveryHeaders(record));
+  return { key: keyBytes, value, timestamp: sentAtMs, headers: listed };
 }
 
 function notAnObject(record: unknown): ClientError {
