@@ -29,7 +29,7 @@ it('follows the machine, and shows the values as defaults', () => {
     schemaBytes: 64 * mebibyte,
     groupBytes: 64 * mebibyte,
     transactionalIdBytes: 32 * mebibyte,
-    deduplicationIds: 262_144,
+    deduplicationIds: 524_288,
     requestElements: 131_072,
     fetchSessionPartitions: 65_536,
   });

@@ -18,7 +18,7 @@ export const memoryShares: Readonly<Record<BudgetKey | 'jobs' | 'schemaProcesses
 };
 
 /** The most that the state which clients create may take. It is part of that rest. */
-const stateShares = { schemas: 1 / 16, groups: 1 / 16, transactionalIds: 1 / 32, deduplication: 1 / 16 } as const;
+const stateShares = { schemas: 1 / 16, groups: 1 / 16, transactionalIds: 1 / 32, deduplication: 1 / 8 } as const;
 
 /** A deduplication id of a usual length, with its entry in a map. */
 const bytesPerDeduplicationId = 256;
@@ -60,7 +60,8 @@ export function memoryBudgetsOf({
     schemaBytes: partOf(stateShares.schemas),
     groupBytes: partOf(stateShares.groups),
     transactionalIdBytes: partOf(stateShares.transactionalIds),
-    deduplicationIds: partOf(stateShares.deduplication / bytesPerDeduplicationId),
+    // More would exceed V8's heap, whatever the machine has.
+    deduplicationIds: Math.min(10_000_000, partOf(stateShares.deduplication / bytesPerDeduplicationId)),
     requestElements: Math.min(500_000, Math.floor(memoryMaxBytes / bytesPerElement)),
     fetchSessionPartitions: Math.min(500_000, Math.floor(memoryMaxBytes / bytesPerSessionPartition)),
   };
