@@ -51,7 +51,7 @@ const statements = {
   'README.md': () => [
     `synced to disk by three brokers | ${range('ratio', /^disk, \d+ KiB/)} times`,
     `acknowledged from memory | ${range('ratio', /^memory, \d+ KiB/)} times`,
-    `all with defaults | ${span(cells('produce', /^\d+ \| [\d,]+ and /))} times`,
+    `all with defaults | ${span(cells('produce', /^1 \| \d+ \| [\d,]+ and /))} times`,
     `from the page cache | ${range('from the beginning', anyLoad)} times`,
     `memory under that load | ${range('memory', anyLoad)} times`,
     `ten producers | ${cell('commits/s, StreamBus and Kafka', /^disk \| 10 /).replace('and', 'against')} |`,
