@@ -42,6 +42,7 @@ function span(figures: readonly string[]): string {
 }
 
 const anyLoad = /^(disk|memory), /;
+const medianSecond = /^p99 of the median second/;
 const [ours, bullmq] = [/^StreamBus \|/, /^BullMQ, `always`/];
 const p50 = (row: RegExp): string => `${cell('latency, p50 and p99', row).split(' and ')[0]} ms`;
 const idleMemory = (column: string): string => cell(column, /^resident memory/);
@@ -54,6 +55,7 @@ const statements = {
     `all with defaults | ${span(cells('produce', /^1 \| \d+ \| [\d,]+ and /))} times`,
     `from the page cache | ${range('from the beginning', anyLoad)} times`,
     `memory under that load | ${range('memory', anyLoad)} times`,
+    `with TLS | ${cell('StreamBus', medianSecond)} against ${cell('Apache Kafka', medianSecond)} |`,
     `ten producers | ${cell('commits/s, StreamBus and Kafka', /^disk \| 10 /).replace('and', 'against')} |`,
     `jobs per second on one broker | ${cell('plain, jobs/s', ours)} against ${cell('plain, jobs/s', bullmq)} |`,
     `in the same run | ${p50(ours)} against ${p50(bullmq)} |`,
