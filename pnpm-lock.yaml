@@ -230,16 +230,16 @@ importers:
         specifier: ^2.1.13
         version: 2.1.13(hono@5.0.3)
       '@streambus/metadata':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/metadata
       '@streambus/runtime':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/runtime
       '@streambus/security':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/security
       '@streambus/server':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/server
       hono:
         specifier: ^5.0.3
@@ -260,16 +260,16 @@ importers:
         specifier: ^0.0.0
         version: link:../handlers
       '@streambus/metadata':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/metadata
       '@streambus/runtime':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/runtime
       '@streambus/security':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/security
       '@streambus/server':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/server
       '@streambus/settings':
         specifier: ^0.0.0
@@ -281,13 +281,13 @@ importers:
   internal/kernel/broker-api:
     dependencies:
       '@streambus/kafka':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/kafka
       '@streambus/runtime':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/runtime
       '@streambus/transport':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/transport
 
   internal/kernel/certificates:
@@ -305,31 +305,31 @@ importers:
         specifier: ^0.0.0
         version: link:../broker-api
       '@streambus/codec':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/codec
       '@streambus/kafka':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/kafka
       '@streambus/metadata':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/metadata
       '@streambus/raft-node':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/raft-node
       '@streambus/runtime':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/runtime
       '@streambus/security':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/security
       '@streambus/server':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/server
       '@streambus/settings':
         specifier: ^0.0.0
         version: link:../settings
       '@streambus/transport':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/transport
 
   internal/kernel/coordination:
@@ -341,22 +341,22 @@ importers:
         specifier: ^0.0.0
         version: link:../cluster
       '@streambus/coordinator':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/coordinator
       '@streambus/kafka':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/kafka
       '@streambus/metadata':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/metadata
       '@streambus/partitions':
         specifier: ^0.0.0
         version: link:../partitions
       '@streambus/replication':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/replication
       '@streambus/runtime':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/runtime
       '@streambus/settings':
         specifier: ^0.0.0
@@ -374,31 +374,31 @@ importers:
         specifier: ^0.0.0
         version: link:../coordination
       '@streambus/coordinator':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/coordinator
       '@streambus/kafka':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/kafka
       '@streambus/metadata':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/metadata
       '@streambus/partitions':
         specifier: ^0.0.0
         version: link:../partitions
       '@streambus/raft-node':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/raft-node
       '@streambus/replication':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/replication
       '@streambus/runtime':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/runtime
       '@streambus/security':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/security
       '@streambus/server':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/server
       '@streambus/settings':
         specifier: ^0.0.0
@@ -410,10 +410,10 @@ importers:
   internal/kernel/logging:
     dependencies:
       '@streambus/metadata':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/metadata
       '@streambus/runtime':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/runtime
       '@streambus/settings':
         specifier: ^0.0.0
@@ -438,31 +438,31 @@ importers:
         specifier: ^0.0.0
         version: link:../cluster
       '@streambus/coordinator':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/coordinator
       '@streambus/handlers':
         specifier: ^0.0.0
         version: link:../handlers
       '@streambus/metadata':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/metadata
       '@streambus/partitions':
         specifier: ^0.0.0
         version: link:../partitions
       '@streambus/raft-node':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/raft-node
       '@streambus/replication':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/replication
       '@streambus/runtime':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/runtime
       '@streambus/security':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/security
       '@streambus/server':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/server
       '@streambus/service':
         specifier: ^0.0.0
@@ -471,7 +471,7 @@ importers:
         specifier: ^0.0.0
         version: link:../settings
       '@streambus/transport':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/transport
 
   internal/kernel/partitions:
@@ -480,19 +480,19 @@ importers:
         specifier: ^0.0.0
         version: link:../broker-api
       '@streambus/kafka':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/kafka
       '@streambus/log':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/log
       '@streambus/metadata':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/metadata
       '@streambus/replication':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/replication
       '@streambus/runtime':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/runtime
       '@streambus/settings':
         specifier: ^0.0.0
@@ -513,22 +513,22 @@ importers:
         specifier: ^0.0.0
         version: link:../handlers
       '@streambus/kafka':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/kafka
       '@streambus/metadata':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/metadata
       '@streambus/replication':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/replication
       '@streambus/runtime':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/runtime
       '@streambus/security':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/security
       '@streambus/server':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/server
       '@streambus/settings':
         specifier: ^0.0.0
@@ -541,16 +541,16 @@ importers:
   internal/kernel/settings:
     dependencies:
       '@streambus/kafka':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/kafka
       '@streambus/metadata':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/metadata
       '@streambus/runtime':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/runtime
       '@streambus/security':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/security
 
   internal/services/backup:
@@ -559,34 +559,34 @@ importers:
         specifier: ^0.0.0
         version: link:../../kernel/broker-api
       '@streambus/codec':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/codec
       '@streambus/coordinator':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/coordinator
       '@streambus/kafka':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/kafka
       '@streambus/log':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/log
       '@streambus/metadata':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/metadata
       '@streambus/object-store':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/object-store
       '@streambus/raft-node':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/raft-node
       '@streambus/replication':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/replication
       '@streambus/runtime':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/runtime
       '@streambus/security':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/security
       '@streambus/service':
         specifier: ^0.0.0
@@ -611,19 +611,19 @@ importers:
         specifier: ^0.0.0
         version: link:../../kernel/handlers
       '@streambus/kafka':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/kafka
       '@streambus/metadata':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/metadata
       '@streambus/partitions':
         specifier: ^0.0.0
         version: link:../../kernel/partitions
       '@streambus/replication':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/replication
       '@streambus/runtime':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/runtime
       '@streambus/service':
         specifier: ^0.0.0
@@ -645,19 +645,19 @@ importers:
         specifier: ^0.0.0
         version: link:../../kernel/cluster
       '@streambus/kafka':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/kafka
       '@streambus/metadata':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/metadata
       '@streambus/replication':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/replication
       '@streambus/runtime':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/runtime
       '@streambus/security':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/security
       '@streambus/service':
         specifier: ^0.0.0
@@ -676,28 +676,28 @@ importers:
         specifier: ^0.0.0
         version: link:../../kernel/broker-api
       '@streambus/client':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/client
       '@streambus/handlers':
         specifier: ^0.0.0
         version: link:../../kernel/handlers
       '@streambus/kafka':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/kafka
       '@streambus/metadata':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/metadata
       '@streambus/partitions':
         specifier: ^0.0.0
         version: link:../../kernel/partitions
       '@streambus/replication':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/replication
       '@streambus/runtime':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/runtime
       '@streambus/security':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/security
       '@streambus/service':
         specifier: ^0.0.0
@@ -713,25 +713,25 @@ importers:
   internal/services/queues:
     dependencies:
       '@streambus/coordinator':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/coordinator
       '@streambus/handlers':
         specifier: ^0.0.0
         version: link:../../kernel/handlers
       '@streambus/kafka':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/kafka
       '@streambus/metadata':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/metadata
       '@streambus/partitions':
         specifier: ^0.0.0
         version: link:../../kernel/partitions
       '@streambus/replication':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/replication
       '@streambus/runtime':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/runtime
       '@streambus/service':
         specifier: ^0.0.0
@@ -756,25 +756,25 @@ importers:
         specifier: ^0.0.0
         version: link:../../kernel/cluster
       '@streambus/kafka':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/kafka
       '@streambus/metadata':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/metadata
       '@streambus/replication':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/replication
       '@streambus/runtime':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/runtime
       '@streambus/schemas':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/schemas
       '@streambus/security':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/security
       '@streambus/server':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/server
       '@streambus/service':
         specifier: ^0.0.0
@@ -802,25 +802,25 @@ importers:
         specifier: ^0.0.0
         version: link:../../kernel/certificates
       '@streambus/client':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/client
       '@streambus/filter':
         specifier: ^0.0.0
         version: link:../filter
       '@streambus/kafka':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/kafka
       '@streambus/metadata':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/metadata
       '@streambus/runtime':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/runtime
       '@streambus/schemas':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/schemas
       '@streambus/security':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/security
       '@streambus/settings':
         specifier: ^0.0.0
@@ -838,7 +838,7 @@ importers:
         specifier: ^0.0.0
         version: link:../../kernel/broker-api
       '@streambus/client':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/client
       '@streambus/cluster':
         specifier: ^0.0.0
@@ -847,22 +847,22 @@ importers:
         specifier: ^0.0.0
         version: link:../filter
       '@streambus/kafka':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/kafka
       '@streambus/metadata':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/metadata
       '@streambus/runtime':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/runtime
       '@streambus/schemas':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/schemas
       '@streambus/security':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/security
       '@streambus/server':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/server
       '@streambus/settings':
         specifier: ^0.0.0
@@ -903,7 +903,7 @@ importers:
   internal/tools/filter:
     dependencies:
       '@streambus/runtime':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/runtime
 
   internal/tools/local-commands:
@@ -927,7 +927,7 @@ importers:
         specifier: ^0.0.0
         version: link:../cli
       '@streambus/client':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/client
       '@streambus/cluster':
         specifier: ^0.0.0
@@ -936,22 +936,22 @@ importers:
         specifier: ^0.0.0
         version: link:../../services/delays
       '@streambus/kafka':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/kafka
       '@streambus/logging':
         specifier: ^0.0.0
         version: link:../../kernel/logging
       '@streambus/metadata':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/metadata
       '@streambus/object-store':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/object-store
       '@streambus/runtime':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/runtime
       '@streambus/schemas':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/schemas
       '@streambus/service':
         specifier: ^0.0.0
@@ -981,16 +981,16 @@ importers:
         specifier: ^0.0.0
         version: link:../console
       '@streambus/metadata':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/metadata
       '@streambus/runtime':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/runtime
       '@streambus/settings':
         specifier: ^0.0.0
         version: link:../../kernel/settings
       '@streambus/transport':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/transport
       hono:
         specifier: ^5.0.3
@@ -1002,22 +1002,22 @@ importers:
         specifier: ^0.0.0
         version: link:../../kernel/broker-api
       '@streambus/client':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/client
       '@streambus/handlers':
         specifier: ^0.0.0
         version: link:../../kernel/handlers
       '@streambus/kafka':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/kafka
       '@streambus/runtime':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/runtime
       '@streambus/security':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/security
       '@streambus/server':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../../../packages/server
       '@streambus/settings':
         specifier: ^0.0.0
@@ -1070,10 +1070,10 @@ importers:
   packages/codec:
     dependencies:
       '@streambus/metadata':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../metadata
       '@streambus/raft':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../raft
       protobufjs:
         specifier: ^8.8.1
@@ -1089,7 +1089,7 @@ importers:
   packages/coordinator:
     dependencies:
       '@streambus/kafka':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../kafka
       re2js:
         specifier: ^2.10.0
@@ -1225,16 +1225,16 @@ importers:
   packages/raft-node:
     dependencies:
       '@streambus/codec':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../codec
       '@streambus/log':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../log
       '@streambus/raft':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../raft
       '@streambus/transport':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../transport
       zod:
         specifier: ^4.6.7
@@ -1256,10 +1256,10 @@ importers:
   packages/replication:
     dependencies:
       '@streambus/kafka':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../kafka
       '@streambus/log':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../log
       zod:
         specifier: ^4.6.7
@@ -1316,10 +1316,10 @@ importers:
   packages/server:
     dependencies:
       '@streambus/kafka':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../kafka
       '@streambus/security':
-        specifier: ^0.1.0
+        specifier: ^0.2.0
         version: link:../security
       zod:
         specifier: ^4.6.7
