@@ -1,12 +1,5 @@
-import { callPeer, collectDelays, type PeerHandler, type PeerRpc } from '@streambus/broker-api';
-import {
-  createRecordProcessor,
-  delaysTopicName,
-  errorCode,
-  errorName,
-  type RecordProcessor,
-  zeroUuid,
-} from '@streambus/kafka';
+import type { PeerRpc } from '@streambus/broker-api';
+import { createRecordProcessor, delaysTopicName, type RecordProcessor, zeroUuid } from '@streambus/kafka';
 import {
   delaysFromLevel,
   type MetadataDelta,
@@ -23,7 +16,6 @@ import {
   fallbackTo,
   type Logger,
   type Random,
-  rethrowProgrammingError,
   SerialQueue,
 } from '@streambus/runtime';
 import type { TopicState } from '@streambus/service';
@@ -34,25 +26,20 @@ import { type HeldBack, type HeldBatches, holdBack } from './headers/hold-back.t
 import { mayHaveDelayed } from './headers/is-delaying.ts';
 import { CopyRequests } from './mirroring/copy-requests.ts';
 import { mirroredDelays } from './mirroring/mirrored-delays.ts';
-import type { Collected, CollectedRecords } from './queue/delay-queue.ts';
-import { DelayQueues, type DelayQueuesDependencies, queueOf } from './queue/delay-queues.ts';
+import { DelayQueues, type DelayQueuesDependencies } from './queue/delay-queues.ts';
 import type { OutboxDependencies } from './queue/outbox.ts';
 import { keyOfPartition, type TargetPartition } from './records/stored-records.ts';
 import { ScheduleRequests } from './schedule-requests.ts';
 import { Collector } from './sources/collector.ts';
 import { FollowedPartitions } from './sources/followed-partitions.ts';
+import { Forwarder, forwardTimeoutMs } from './sources/forwarder.ts';
 
 const maxDelayKey = 'streambus.delay.max.ms';
 const defaultMaxDelayMs = 366 * 24 * 60 * 60 * 1000;
 
-/** The timeout for a queue on another broker to store records. */
-const forwardTimeoutMs = 10_000;
-
 const warnEveryMs = 10 * 60 * 1000;
 
 const lookupRetry = { minMs: 20, maxMs: 1000 };
-
-const request = { api: collectDelays, version: 0 };
 
 const tooManyIds: HeldBack = {
   kind: 'refused',
@@ -92,6 +79,7 @@ export interface DelaysDependencies
 export class DelayService {
   readonly #dependencies: DelaysDependencies;
   readonly queues: DelayQueues;
+  readonly forwarder: Forwarder;
   readonly schedules: ScheduleRequests;
   readonly records: DelayedRecordRequests;
   readonly copies: CopyRequests;
@@ -131,6 +119,7 @@ export class DelayService {
       deliver: (target, batch, signal) => this.#deliver(target, batch, signal),
       onDelivered: () => {},
     });
+    this.forwarder = new Forwarder({ ...dependencies, queues: this.queues });
     this.schedules = new ScheduleRequests({ ...dependencies, queues: this.queues });
     this.records = new DelayedRecordRequests({
       ...dependencies,
@@ -176,7 +165,11 @@ export class DelayService {
     if (!(await isReadySoon(collector, clock))) return unavailable(`${delaysTopicName} accepts no records at present`);
     if (held.idCount === 0) return held;
     // The queue has to take whatever is appended, so this is the last chance to refuse.
-    const { error } = await this.#query(source, held.idCount + collector.uncollectedIds);
+    const { error } = await this.forwarder.query(
+      source,
+      this.#stopping.signal,
+      held.idCount + collector.uncollectedIds,
+    );
     return error === 'POLICY_VIOLATION' && !partition.isRepeated(batch) ? tooManyIds : held;
   }
 
@@ -223,29 +216,6 @@ export class DelayService {
     return isReadySoon({ ready: collector.requeueDelivered(fromOffset) }, clock);
   }
 
-  /** Handles the records that other brokers forward. */
-  get peerHandler(): PeerHandler<typeof collectDelays> {
-    return {
-      api: collectDelays,
-      handle: async (_from, { topicId, partition, leaderEpoch, fromOffset, fromCount, toOffset, toCount, records }) => {
-        const source = { topicId, partition };
-        const {
-          error,
-          position,
-          duplicates = [],
-        } = await this.queues.collect(this.#queueOf(source), {
-          ...source,
-          leaderEpoch,
-          from: fromOffset < 0 ? undefined : { offset: fromOffset, count: fromCount },
-          to: { offset: toOffset, count: toCount },
-          records,
-        });
-        const { leaderEpoch: epoch = -1, offset = -1, count = 0 } = position ?? {};
-        return { errorCode: errorCode(error), leaderEpoch: epoch, offset, count, duplicates: [...duplicates] };
-      },
-    };
-  }
-
   async stop(): Promise<void> {
     this.#stopping.abort();
     this.clock.stop();
@@ -283,7 +253,7 @@ export class DelayService {
       random,
       logger,
       processor: this.#processorNow,
-      pass: (collected, signal) => this.#forward(collected, signal),
+      pass: (collected, signal) => this.forwarder.forward(collected, signal),
     });
     this.#collectors.set(key, created);
     return created;
@@ -344,14 +314,8 @@ export class DelayService {
     const { signal } = this.#stopping;
     const topicId = topics.get(name)?.topicId;
     if (topicId === undefined || signal.aborted || !topics.has(delaysTopicName)) return undefined;
-    const { error, position } = await this.#query({ topicId, partition }, 0);
+    const { error, position } = await this.forwarder.query({ topicId, partition }, signal);
     return error === 'NONE' ? position !== undefined : undefined;
-  }
-
-  /** Asks the queue of a partition for its position, or for room for deduplication ids. */
-  #query(source: TargetPartition, idCount: number): Promise<Collected> {
-    const query = { ...source, leaderEpoch: -1, from: undefined, to: { offset: 0, count: idCount }, records: [] };
-    return this.#forward(query, this.#stopping.signal);
   }
 
   async #startCollector(name: string, index: number): Promise<void> {
@@ -379,48 +343,6 @@ export class DelayService {
     });
     const ready = Promise.all(collectors.map((collector) => collector.whenCaughtUp()));
     return (await isReadySoon({ ready }, clock)) && collectors.every(({ isOver }) => !isOver);
-  }
-
-  #queueOf(source: TargetPartition): number {
-    return queueOf(source, this.#dependencies.store.state.topics.get(delaysTopicName)?.partitions.length ?? 1);
-  }
-
-  async #forward(collected: CollectedRecords, signal: AbortSignal): Promise<Collected> {
-    const { store, nodeId, peers, createTopic } = this.#dependencies;
-    if (!store.state.topics.has(delaysTopicName)) await createTopic(delaysTopicName);
-    const queue = this.#queueOf(collected);
-    const leader = store.state.topics.get(delaysTopicName)?.partitions[queue]?.leader;
-    if (leader === undefined) return { error: 'LEADER_NOT_AVAILABLE', position: undefined };
-    if (leader === nodeId) return this.queues.collect(queue, collected);
-    const { topicId, partition, leaderEpoch, from, to, records } = collected;
-    const late = new AbortController();
-    const timer = this.#dependencies.clock.setTimer(forwardTimeoutMs, () => late.abort());
-    try {
-      const response = await callPeer(
-        peers,
-        leader,
-        request,
-        {
-          topicId,
-          partition,
-          leaderEpoch,
-          fromOffset: from?.offset ?? -1,
-          fromCount: from?.count ?? 0,
-          toOffset: to.offset,
-          toCount: to.count,
-          records: [...records],
-        },
-        AbortSignal.any([signal, late.signal]),
-      );
-      const { errorCode: code, offset, count, duplicates } = response;
-      const position = offset < 0 ? undefined : { leaderEpoch: response.leaderEpoch, offset, count };
-      return { error: errorName(code), position, duplicates };
-    } catch (thrown) {
-      rethrowProgrammingError(thrown);
-      return { error: 'NETWORK_EXCEPTION', position: undefined };
-    } finally {
-      timer.cancel();
-    }
   }
 
   /** This broker may not know a new topic yet, so it asks the metadata quorum. */

@@ -67,7 +67,7 @@ export const delays: ServiceDefinition<DelayService> = {
   apis: [manageDelayedRecordsApi, manageSchedulesApi, copyDelaysApi],
   peerApis: [
     definePeerApi(readClock, ({ clock }) => clock.peerHandler),
-    definePeerApi(collectDelays, ({ peerHandler }) => peerHandler),
+    definePeerApi(collectDelays, ({ forwarder }) => forwarder.peerHandler),
     definePeerApi(manageSchedules, ({ schedules }) => schedules.peerHandler),
     definePeerApi(manageDelayedRecords, ({ records }) => records.peerHandler),
     definePeerApi(copyDelays, ({ copies }) => copies.peerHandler),

@@ -111,7 +111,7 @@ export async function createWorld(seed: number, holder: 1 | 2 = 1, { hasSetting 
   /** What was sent arrives, also if the sender gives up. */
   const call = async (_to: number, chunks: readonly Uint8Array[]): Promise<Uint8Array> => {
     await delay(clock, random.below(maxTransitMs));
-    const handlers = [keeping.peerHandler, keeping.records.peerHandler, keeping.schedules.peerHandler];
+    const handlers = [keeping.forwarder.peerHandler, keeping.records.peerHandler, keeping.schedules.peerHandler];
     const serve = dispatchToPeerHandlers(handlers as never);
     queuePartition.leader = peerView.leader;
     const response = await serve(1, Buffer.concat(chunks), new AbortController().signal);

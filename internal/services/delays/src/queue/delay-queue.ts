@@ -36,9 +36,10 @@ export interface CollectedRecords extends TargetPartition {
   readonly leaderEpoch: number;
   /** The position that the sender knows; undefined to query it. */
   readonly from: Omit<SourcePosition, 'leaderEpoch'> | undefined;
-  /** In a query, its `count` is the number of deduplication ids for which the sender needs room. */
   readonly to: Omit<SourcePosition, 'leaderEpoch'>;
   readonly records: readonly WaitingRecord[];
+  /** In a query, the number of deduplication ids for which the sender needs room. */
+  readonly idCount?: number;
 }
 
 export interface Collected {

@@ -119,9 +119,9 @@ export class DelayQueues {
     const led = this.#led.get(partition);
     if (led === undefined) return refused('NOT_COORDINATOR');
     if (led.queue === undefined || !led.isLoaded) return refused('COORDINATOR_LOAD_IN_PROGRESS');
-    if (collected.from !== undefined || collected.to.count === 0) return led.queue.collect(collected);
+    if (!collected.idCount) return led.queue.collect(collected);
     return {
-      error: (await this.#hasRoomForIds(collected.to.count)) ? 'NONE' : 'POLICY_VIOLATION',
+      error: (await this.#hasRoomForIds(collected.idCount)) ? 'NONE' : 'POLICY_VIOLATION',
       position: undefined,
     };
   }
