@@ -4,6 +4,7 @@ import type { Target } from '../../cluster/cluster-link.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
 import { callCoordinators, coordinatorOf, type GroupRef, type ListedGroup } from './groups.ts';
+import { findCoordinator } from './metadata.ts';
 import { indexBy, ResultCollector, type Results, type Status, valueAt } from './results.ts';
 import type { AdminTransport } from './transport.ts';
 
@@ -77,6 +78,23 @@ export async function describeGroup(
     if (described !== undefined) return described;
   }
   return valueAt(await describeGroups(transport, [{ group, type: 'classic' }], options), group);
+}
+
+/**
+ * Asks the coordinator for a group that a listing lacks. Brokers learn of a new coordinator at different times, so a
+ * listing does not prove that a group is absent.
+ *
+ * @returns undefined if there is no such group @throws ClientError
+ */
+export async function findUnlistedGroup(transport: AdminTransport, group: string): Promise<ListedGroup | undefined> {
+  const coordinator = await findCoordinator(transport, 'group', group);
+  try {
+    const { type, state } = await describeGroup(transport, group);
+    return state === 'Dead' ? undefined : { group, type, state, coordinator };
+  } catch (thrown) {
+    if (thrown instanceof ClientError && thrown.kafkaError === 'GROUP_ID_NOT_FOUND') return undefined;
+    throw thrown;
+  }
 }
 
 /** @returns undefined if there is no such group of this type @throws ClientError */

@@ -2,7 +2,7 @@ import {
   type AdminTransport,
   type DescribedGroup,
   describeGroups,
-  findCoordinator,
+  findUnlistedGroup,
   kafkaErrorOf,
   type ListedGroup,
   listGroups,
@@ -24,23 +24,24 @@ export interface FoundGroups {
 export async function findGroups(transport: AdminTransport, names: readonly string[]): Promise<FoundGroups> {
   const { groups, errors } = await listGroups(transport);
   const byName = new Map(groups.map((listed) => [listed.group, listed]));
-  const missing = names.filter((name) => !byName.has(name));
-  if (missing.length > 0 && errors.size > 0) {
-    const message = `cannot find the group ${JSON.stringify(missing[0])}: ${describeFailures(errors.values())}`;
-    throw new CliError('CLI_FAILED', message);
+  for (const name of names.filter((each) => !byName.has(each))) {
+    if (errors.size > 0) {
+      const message = `cannot find the group ${JSON.stringify(name)}: ${describeFailures(errors.values())}`;
+      throw new CliError('CLI_FAILED', message);
+    }
+    const unlisted = await askCoordinator(transport, name);
+    if (unlisted !== undefined) byName.set(name, unlisted);
   }
-  // The list can lack a group that has no coordinator, in which case this fails.
-  for (const name of missing) await requireCoordinator(transport, name);
   return {
     found: names.flatMap((name) => byName.get(name) ?? []),
-    missing,
+    missing: names.filter((name) => !byName.has(name)),
     describeMissing: (name) => `there is no group ${JSON.stringify(name)}${didYouMean(name, [...byName.keys()])}`,
   };
 }
 
-async function requireCoordinator(transport: AdminTransport, group: string): Promise<void> {
+async function askCoordinator(transport: AdminTransport, group: string): Promise<ListedGroup | undefined> {
   try {
-    await findCoordinator(transport, 'group', group);
+    return await findUnlistedGroup(transport, group);
   } catch (thrown) {
     rethrowProgrammingError(thrown);
     throw new CliError(
