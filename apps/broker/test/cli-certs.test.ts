@@ -116,7 +116,9 @@ describe('streambus certs', () => {
       const { code, stderr } = await certs(directory.path, ...args);
       expect([code, stderr]).toEqual([
         1,
-        expect.stringMatching(/(authority|broker)\.pem exists; nothing was changed\n$/),
+        expect.stringMatching(
+          /(authority\.pem exists; nothing was changed\. .* --dir .*|broker\.pem exists; nothing was changed)\n$/,
+        ),
       ]);
     }
     expect(filesIn(path)).toEqual(before);

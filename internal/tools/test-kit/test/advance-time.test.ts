@@ -125,4 +125,6 @@ it('says why it cannot advance or drain', async () => {
   await mails.add({});
   await mails.pause();
   await expect(broker.drain(mails, { timeoutMs: 0 })).rejects.toThrow('is paused and still has 1 waiting');
+  await mails.setRateLimit({ max: 100, perMs: 1000 });
+  await expect(broker.drain(mails, { timeoutMs: 0 })).rejects.toThrow('has a rate limit and still has 1 waiting');
 });

@@ -13,7 +13,14 @@ it.each([
   ['requires a client certificate', closed('tlsv13 alert certificate required'), { tls: {} }, 'CLIENT_TLS', true],
   ["does not trust the CA of the client's", closed('tlsv1 alert unknown ca'), { tls: {} }, 'CLIENT_TLS', true],
   ['closed the connection after the TLS handshake', closed(), { tls: {} }, 'CLIENT_UNREACHABLE', true],
-  ['closed the connection without a response', closed(), { tls: { cert: 'x' } }, 'CLIENT_UNREACHABLE', true],
+  [
+    'closed the connection after the TLS handshake; perhaps',
+    closed(),
+    { tls: { cert: 'x' } },
+    'CLIENT_UNREACHABLE',
+    true,
+  ],
+  ['closed the connection without a response', closed(), { tls: { cert: 'x', key: 'x' } }, 'CLIENT_UNREACHABLE', true],
 ])('says that a server %s', (text, cause, known, code, retriable) => {
   const error = explainHandshake('a:1', cause, { received: '', tls: undefined, timeoutMs: 5000, ...known });
   expect(error).toMatchObject({ code, retriable, message: expect.stringContaining(`a:1 ${text}`) });

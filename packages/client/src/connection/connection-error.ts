@@ -61,7 +61,7 @@ const tlsDiagnoses: readonly (readonly [RegExp, ...Diagnosis])[] = [
   [
     /UNABLE_TO_GET_ISSUER_CERT|UNABLE_TO_VERIFY_LEAF_SIGNATURE|SELF_SIGNED_CERT|CERT_SIGNATURE_FAILURE/,
     'untrustedCertificate',
-    'has a certificate that no trusted CA has issued: set "ca" in the option tls to its CA certificate',
+    'has a certificate that no trusted CA has issued: set "ca" in the option tls to the PEM text of its CA certificate',
   ],
   [/CERT_HAS_EXPIRED/, 'otherTls', 'has a certificate that has expired, or whose CA certificate has'],
   [/CERT_NOT_YET_VALID/, 'otherTls', 'has a certificate that is not valid yet; compare the clocks'],
@@ -126,7 +126,7 @@ export function describeTimeout(timeoutMs: number): string {
 function diagnoseSilence(cause: unknown, { received, tls, timeoutMs }: FailedHandshake): Diagnosis {
   if (isTimeout(cause)) return ['timeout', describeTimeout(timeoutMs)];
   const closed = 'closed the connection without a response';
-  if (received !== '' || (tls?.cert ?? tls?.pfx) !== undefined) return ['closed', closed];
+  if (received !== '' || (tls?.cert && tls.key) || tls?.pfx) return ['closed', closed];
   if (tls === undefined) return ['closed', `${closed} (it may expect TLS, or be another kind of server)`];
   const text = 'closed the connection after the TLS handshake; perhaps it requires a client certificate';
   return ['mayNeedCertificate', `${text}: ${setCertificate}`];

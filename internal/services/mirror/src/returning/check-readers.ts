@@ -33,6 +33,6 @@ export async function readersProblem(
   );
   const busy = new Set(readers.filter(({ topic }) => losing.has(topic)).map(({ groupId }) => groupId));
   if (busy.size > 0)
-    return `stop the consumers of ${nameSome([...busy])} in this cluster: they may have read records that will be removed`;
+    return `stop the consumers of ${nameSome([...busy])} in this cluster, and wait until their sessions expire: they may have read records that will be removed`;
   return isKnown || losing.size === 0 ? '' : uncoordinatedProblem;
 }

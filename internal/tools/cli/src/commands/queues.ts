@@ -15,7 +15,8 @@ Examples:
   streambus queues jobs mails --state failed
   streambus queues show mails welcome-ann      its data, error and stack
   streambus queues retry mails --all
-  streambus queues pause mails`;
+  streambus queues pause mails
+  streambus topics delete mails                deletes the queue`;
 
 /** `streambus queues …`: job queues. */
 export function define(command: Command, context: CliContext): void {

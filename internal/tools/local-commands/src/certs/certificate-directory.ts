@@ -119,10 +119,10 @@ export class CertificateDirectory {
   }
 
   /** Writes new files. @throws CliError if any of them exists; nothing is written then */
-  async create(files: readonly CertificateFile[]): Promise<void> {
+  async create(files: readonly CertificateFile[], advice = ''): Promise<void> {
     for (const { path } of files) {
       if ((await this.#disk.stat(`${this.path}/${path}`)) === undefined) continue;
-      throw new CliError('CLI_FAILED', `${this.path}/${path} exists; nothing was changed`);
+      throw new CliError('CLI_FAILED', `${this.path}/${path} exists; nothing was changed${advice}`);
     }
     for (const file of files) await this.#write(file, file.path);
     await this.#sync(files);

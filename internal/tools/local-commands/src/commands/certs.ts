@@ -81,12 +81,13 @@ function defineCreate(command: Command, context: CliContext): void {
     const ca = createCa({ name: 'StreamBus cluster', validity: validFor(caDays, nowMs) });
     const directory = new CertificateDirectory(options.dir, context.disk);
     const planned = planBrokers(brokers);
-    await directory.create([
+    const files = [
       ...caFiles(ca),
       ...issueFor(holdersOf(brokers, clients), ca, options.days, nowMs),
       ...planned.map((each) => brokerFile(each, { begins: planned })),
       ...clients.map((name) => directory.clientFile(name, planned)),
-    ]);
+    ];
+    await directory.create(files, '. Use "certs add" for this cluster, or --dir for another one');
     await printDirectory(directory, options, context);
   });
 }
