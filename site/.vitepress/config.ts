@@ -24,7 +24,14 @@ const config: UserConfig<DefaultTheme.Config> = defineConfig({
       { text: 'Client API', link: '/api/client/' },
     ],
     sidebar: sidebarOf(readFileSync(new URL('../.pages/contents.md', import.meta.url), 'utf8')),
-    search: { provider: 'local', options: { detailedView: true } },
+    search: {
+      provider: 'local',
+      options: {
+        detailedView: true,
+        // The manual comes before the API pages and the pages for contributors, which have many more headings.
+        miniSearch: { searchOptions: { boostDocument: (id) => (/\/(api|internals)\//.test(id) ? 0.1 : 1) } },
+      },
+    },
     socialLinks: [{ icon: 'github', link: repositoryUrl }],
   },
 });
