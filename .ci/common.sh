@@ -15,7 +15,7 @@ missing=()
 declare -A debian=(
   [chromium]=chromium [curl]=curl [fish]=fish [go]=golang-go [ip]=iproute2 [jq]=jq [kcat]=kcat [keytool]=default-jdk-headless
   [librdkafka]=librdkafka-dev [mvn]=maven [openssl]=openssl [pgbouncer]=pgbouncer [postgresql]=postgresql [prometheus]=prometheus [promtool]=prometheus
-  [python3]='python3 python3-venv' [script]=bsdutils [wine]='wine wine64' [zsh]=zsh
+  [python3]='python3 python3-venv' [redis-server]=redis-server [script]=bsdutils [wine]='wine wine64' [zsh]=zsh
 )
 
 has() {

@@ -2,7 +2,7 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { skipMissing, startLineProcess } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, skipMissing, startLineProcess } from '@streambus-testing/harness';
 import { startBroker } from 'streambus';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type ClientCommand, goFileCommand, javaCommand, KafkaTools, pythonCommand } from '../src/index.ts';
@@ -126,6 +126,21 @@ describe('the programs of docs/guides/clients.md that authenticate over TLS', ()
     expect(code, output).toBe(0);
     expect(await countOrders()).toBe(before + 1);
   });
+});
+
+it('the Python program of docs/guides/schemas.md reads its order', { timeout: 600_000 }, async (context) => {
+  const guide = await readPage('guides/schemas.md');
+  const blockOf = (language: string): string => guide.split(`\`\`\`${language}\n`)[1]?.split('```')[0] ?? '';
+  const { command, environment } = await pythonCommand('', 'registry.txt').catch((thrown) =>
+    skipMissing(context, thrown),
+  );
+  await using broker = await startBroker();
+  await using directory = await makeTemporaryDirectory();
+  const schema = join(directory.path, 'order.avsc');
+  await writeFile(schema, blockOf('json'));
+  const code = blockOf('python').replaceAll('localhost:9092', broker.bootstrap).replace('order.avsc', schema);
+  await using program = startLineProcess(command, ['-c', code], environment);
+  await program.until('the order', (lines) => lines.includes("{'item': 'coffee', 'count': 2}"), 120_000);
 });
 
 it('docs/guides/clients.md names the versions that are tested', async () => {

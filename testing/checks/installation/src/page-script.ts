@@ -12,6 +12,8 @@ export interface Treatment {
   readonly within?: string;
   /** For a program that later commands run: the file to which it is saved, instead of being run. */
   readonly saveAs?: string;
+  /** For a program that `node` cannot run as it is: the command for its file. */
+  readonly run?: (file: string) => string;
   /** Values for the step's placeholders. In a command they may be shell expressions. */
   readonly replace?: Readonly<Record<string, string>>;
   /** Why the step cannot run. */
@@ -94,13 +96,13 @@ function treatmentOf(text: string, treatments: Readonly<Record<string, Treatment
 }
 
 function commandOf({ language, text }: Step, index: number, treatment: Treatment): string {
-  const { input, until, saveAs, within = 'EXCERPT' } = treatment;
+  const { input, until, saveAs, within = 'EXCERPT', run = (file) => `node ${file}` } = treatment;
   if (/^(npx )?streambus (dev|start)\b/.test(text)) return `serve 'streambus ready' ${quote(text)}`;
   if (input !== undefined) return `{ ${text}\n} <<< ${quote(input)}`;
   const file = `example-${index}.m${language}`;
   const program = quote(within.replace('EXCERPT', () => text));
   if (saveAs !== undefined) return `printf %s ${program} > ${saveAs}`;
-  const command = language === 'sh' ? text : `printf %s ${program} > ${file}; node ${file}`;
+  const command = language === 'sh' ? text : `printf %s ${program} > ${file}; ${run(file)}`;
   // A subshell, so that a later "stop" still means the broker.
   return until === undefined ? command : `(set -m; serve ${quote(until)} ${quote(command)}; kill -KILL -- -$served)`;
 }

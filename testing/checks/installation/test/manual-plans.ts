@@ -62,6 +62,8 @@ const pendingId = { '3-1042': "$(streambus delayed list mails | grep -oE -m 1 '^
 const withTls = `mkdir tls; (cd tls; streambus certs create --brokers 1)
   serve 'streambus ready' 'cd tls; streambus start --config streambus-certs'`;
 const healthCheck = { replace: { '/etc/streambus': 'tls/streambus-certs/broker-1', '10.0.0.1': 'localhost' } };
+const withDecorators = (file: string): string =>
+  `tsc --strict --skipLibCheck --module nodenext --experimentalDecorators --emitDecoratorMetadata ${file}; node ${file.replace(/ts$/, 'js')}`;
 const parcel = { until: '2 coffee for customer-7', before: 'stop; broker' };
 
 export const plans: Readonly<Record<string, PagePlan>> = {
@@ -89,7 +91,6 @@ export const plans: Readonly<Record<string, PagePlan>> = {
   'docs/guides/clients.md': {
     steps: {
       kitchen: { until: 'two coffees', before: 'stop; broker' },
-      'node-rdkafka': { skip: 'compiles librdkafka when it is installed' },
       'alice-secret': { skip: 'ecosystem/test/manual.long.test.ts runs it against a secured broker' },
     },
   },
@@ -129,7 +130,11 @@ export const plans: Readonly<Record<string, PagePlan>> = {
   },
   'docs/guides/from-bullmq.md': {
     steps: {
-      "'bullmq'": { skip: 'needs Redis' },
+      "'bullmq'": {
+        before: "serve 'Ready to accept' redis-server",
+        within: "EXCERPT\nawait mails.add('welcome', { to: 'bob@example.com' });",
+        until: 'mail to bob@example.com',
+      },
       "'@streambus/client'": {
         within: "EXCERPT\nawait mails.add({ to: 'bob@example.com' });",
         until: 'mail to bob@example.com',
@@ -147,8 +152,10 @@ export const plans: Readonly<Record<string, PagePlan>> = {
     steps: { cooking: { until: 'cooking {' } },
   },
   'docs/guides/deploy-workers.md': {
+    setUp: `${withAcls}; streambus queues create mails; streambus queues add mails '{"to":"ann"}'`,
     steps: {
-      SIGTERM: { within: mails('EXCERPT\nawait mails.add({});\nawait mails.work(() => process.kill(process.pid));') },
+      SIGTERM: { within: 'console.log = () => process.kill(process.pid);\nEXCERPT' },
+      'queues create': { before: 'streambus topics delete mails --yes' },
     },
   },
   'docs/guides/from-pg-boss.md': {
@@ -169,7 +176,7 @@ export const plans: Readonly<Record<string, PagePlan>> = {
     },
   },
   'docs/guides/migrate-schemas.md': { setUp: `${oldRegistry}; broker` },
-  'docs/guides/nestjs.md': { setUp: '', steps: { '@nestjs': { skip: 'needs NestJS, and a compiler for decorators' } } },
+  'docs/guides/nestjs.md': { steps: { '@nestjs': { run: withDecorators, until: 'mail to ann@example.com' } } },
   'docs/guides/transactions-in-other-clients.md': {
     setUp: `broker; ${orders}; streambus topics create bills`,
     steps: {

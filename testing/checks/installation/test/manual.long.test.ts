@@ -20,10 +20,16 @@ const pages = ['README.md', 'apps/broker/README.md', ...withExcerpts, ...manual.
   .map((path) => ({ path, steps: stepsOf(read(path)) }))
   .filter(({ steps }) => steps.length > 0);
 
+const otherPackages = [
+  ...['kafkajs@2', '@platformatic/kafka@2', 'zod@4', '@opentelemetry/api@1', 'bullmq@6', 'ioredis@5'],
+  ...['@nestjs/common@12', '@nestjs/core@12', 'typescript@5', '@types/node@24'],
+];
+
 /** A page gets its own ports and /etc/hosts, reaches no network, and leaves no process behind. */
 const namespaces = ['--map-root-user', '--net', '--mount', '--pid', '--mount-proc', '--kill-child'];
 const canRun =
-  spawnSync('unshare', [...namespaces, 'true']).status === 0 && ['ip', 'curl', 'jq', 'kcat', 'git'].every(hasProgram);
+  spawnSync('unshare', [...namespaces, 'true']).status === 0 &&
+  ['ip', 'curl', 'jq', 'kcat', 'git', 'redis-server'].every(hasProgram);
 
 let project: TemporaryDirectory;
 
@@ -35,7 +41,7 @@ beforeAll(async () => {
   const scoped = libraries.map((name) => `@streambus/${name}`);
   expect(registry.published().toSorted()).toEqual([...scoped, 'streambus'].toSorted());
   await writeFile(join(directory, 'package.json'), '{ "name": "user", "private": true, "type": "module" }');
-  const names = [...registry.published(), 'kafkajs@2', '@platformatic/kafka@2', 'zod@4', '@opentelemetry/api@1'];
+  const names = [...registry.published(), ...otherPackages];
   await runIn({ directory, variables: registry.variables }, 'npm', 'install', '--no-audit', '--no-fund', ...names);
 }, 900_000);
 
@@ -50,7 +56,7 @@ it('every treatment matches an example', () => {
 });
 
 describe.skipIf(!canRun)(
-  'with the packages of a local registry (needs user namespaces, ip, curl, jq, kcat and git)',
+  'with the packages of a local registry (needs user namespaces, ip, curl, jq, kcat, git and redis-server)',
   () => {
     it.for(pages)('the examples of $path run in order, in an empty directory', async ({ path, steps }) => {
       const outer = join(project.path, path.replaceAll('/', '-'));
