@@ -42,6 +42,18 @@ describe('settings', () => {
     ]);
   });
 
+  it('refuses to pause the copy of a queue while it follows the settings, and pauses it after the stop', async () => {
+    await using there = connect(source.broker.bootstrap);
+    await there.queue('paused').add({});
+    const mirror = mirrorCalls(target.client, 'paused');
+    await mirror.create(source.broker.bootstrap, 'paused', { also: 'settings' });
+    await mirror.whenMissing();
+    await using here = connect(target.broker.bootstrap);
+    await expect(here.queue('paused').pause()).rejects.toThrow('read-only while the mirror paused copies it');
+    expect((await mirror.stop()).isStopped).toBe(true);
+    await here.queue('paused').pause();
+  });
+
   it('creates no topic whose settings it may not read, and names the permission', async () => {
     const mirror = mirrorCalls(target.client, 'tables');
     await mirror.create(source.broker.bootstrap, 'table*');

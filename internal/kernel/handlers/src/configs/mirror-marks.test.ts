@@ -1,5 +1,6 @@
+import type { ConfigChange } from '@streambus/metadata';
 import { expect, it } from 'vitest';
-import { withoutMarks } from './mirror-marks.ts';
+import { requireNotCopied, withoutMarks } from './mirror-marks.ts';
 
 const set = (key: string, value: string) => ({ operation: 'set', key, value }) as const;
 
@@ -20,4 +21,19 @@ it('replaces the settings of a copy without writing those of its mirror, which m
 it('replaces all settings of another topic', () => {
   const wanted = { replace: true, changes: [set('retention.ms', '2000')] };
   expect(withoutMarks(wanted, new Map([['segment.ms', '1000']]))).toEqual(wanted);
+});
+
+it('refuses only the changes that a mirror would undo', () => {
+  const copy = { 'mirror.name': 'spare', 'streambus.mirror.parts': 'acls,settings;*', 'retention.ms': '1000' };
+  const change = (configs: Record<string, string>, one: ConfigChange) => () =>
+    requireNotCopied('mails', { replace: false, changes: [one] }, new Map(Object.entries(configs)));
+  const pause = set('streambus.queue.paused', 'true');
+  expect(change(copy, pause)).toThrow('streambus.queue.paused of mails is read-only while the mirror spare copies it');
+  expect(change(copy, { operation: 'delete', key: 'retention.ms' })).toThrow('read-only');
+  expect(change(copy, set('retention.ms', '1000'))).not.toThrow();
+  expect(change(copy, set('leader.replication.throttled.replicas', '*'))).not.toThrow();
+  expect(change(copy, set('local.retention.ms', '1000'))).not.toThrow();
+  expect(change({ ...copy, 'streambus.mirror.parts': 'acls;settings' }, pause)).not.toThrow();
+  // The list of parts remains after a stop.
+  expect(change({ ...copy, 'mirror.name': '' }, pause)).not.toThrow();
 });

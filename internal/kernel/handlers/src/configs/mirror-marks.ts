@@ -23,6 +23,22 @@ export function withoutMarks({ replace, changes }: ConfigChanges, present: Confi
   return { replace: false, changes: [...removed.map((key) => ({ operation: 'delete', key }) as const), ...own] };
 }
 
+/** The settings that the target of a mirror keeps for itself. */
+const ownSetting = /^(remote|local|(leader|follower)\.replication\.throttled)\./;
+
+/** @throws MetadataError if a mirror that copies the topic's settings would undo a change */
+export function requireNotCopied(name: string, { changes }: ConfigChanges, present: ConfigValues): void {
+  const mirror = present.get('mirror.name');
+  const [parts = ''] = present.get('streambus.mirror.parts')?.split(';') ?? [];
+  if (!mirror || !parts.split(',').includes('settings')) return;
+  for (const change of changes) {
+    const value = change.operation === 'delete' ? undefined : change.value;
+    if (ownSetting.test(change.key) || (change.operation !== 'subtract' && value === present.get(change.key))) continue;
+    const message = `setting ${change.key} of ${name} is read-only while the mirror ${mirror} copies it; change it in the source cluster, or after "streambus mirror stop"`;
+    throw new MetadataError('INVALID_CONFIG', message);
+  }
+}
+
 /** Removes the mirror settings from those of a new topic. @throws MetadataError if one has a value */
 export function unmarked(settings: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
   for (const [key, value] of Object.entries(settings)) if (marks.includes(key)) requireUnmarked(key, value, undefined);

@@ -18,7 +18,7 @@ import {
   refused,
   submitChange,
 } from './config-resource.ts';
-import { withoutMarks } from './mirror-marks.ts';
+import { requireNotCopied, withoutMarks } from './mirror-marks.ts';
 import { requireQueueChange } from './queue-settings.ts';
 import { requireRemoteChange } from './remote-storage.ts';
 import { requireRoomForSchemas, schemasTopicError, storesSchemas } from './schemas-topic.ts';
@@ -72,6 +72,7 @@ export const alterTopicConfigs: AlterResource = async (services, { resourceName:
   // Validate the settings before checking that the topic exists.
   const refusal = refusedSettings(services.store.state, command);
   if (refusal !== undefined) throw new MetadataError(refusal.code, refusal.message);
+  requireNotCopied(name, changes, present ?? new Map());
   requireRemoteChange(services, command);
   const converted = await requireQueueChange(services.store, command);
   if (converted !== undefined) await (await import('./queue-conversion.ts')).requireFewRecords(services, converted);
