@@ -125,10 +125,17 @@ describe('the join server', () => {
     for (const brokerId of [1, 2]) {
       const added = named(brokerId * 10, 'SSL', ...(brokerId === 1 ? ['NEW'] : []));
       await store.updateBroker({ brokerId, incarnation: `first-${brokerId}`, endpoints: added });
+      await store.unfenceBroker({ brokerId, incarnation: `first-${brokerId}` });
     }
     expect(await ask(join)).toMatchObject({ type: 'refused', reason: expect.stringContaining('listener SSL of') });
     expect(store.state.brokers.has(4)).toBe(false);
     expect(await ask({ ...join, endpoints: named(40, 'SSL') })).toEqual({ type: 'admitted' });
+  });
+
+  it('does not compare listeners with a restored broker that has not registered its own yet', async () => {
+    const { ask } = await setUp(undefined, [1]);
+    const secured = [...endpoints(40), { listener: 'SSL', host: 'h', port: 40 }];
+    expect(await ask({ ...join, endpoints: secured })).toEqual({ type: 'admitted' });
   });
 
   it('admits a broker whose id was vacated', async () => {

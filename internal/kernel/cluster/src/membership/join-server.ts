@@ -117,7 +117,9 @@ export class JoinServer {
     if (machine !== undefined && metadataLevel(state) < sharedMachineLevel) {
       return { type: 'later', reason: 'a second broker on a machine can join once every broker runs this version' };
     }
-    const listeners = Array.from(state.brokers.values(), (member) => listenerNames(member.endpoints));
+    // The listeners of a fenced broker may be outdated. Those of a restored one are unknown until it has registered.
+    const running = [...state.brokers.values()].filter(({ status }) => status !== 'fenced');
+    const listeners = running.map((member) => listenerNames(member.endpoints));
     const lacking = missingFeature(state, supportedFeatures) ?? refuseListeners(listenerNames(endpoints), listeners);
     if (lacking !== undefined) return refused(lacking);
     await store.registerBroker(
