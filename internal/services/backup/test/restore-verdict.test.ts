@@ -513,8 +513,13 @@ describe('the startup settings of the saved brokers', () => {
 
   it('are named if another broker had them as its dynamic ones', async () => {
     const backup = new WrittenBackup();
-    const configs = new Map(Object.entries({ 'log.retention.ms': '-1', 'message.max.bytes': '5000000' }));
-    await backup.metadata(0, 5, { brokers: [broker, { ...broker, brokerId: 2, epoch: metadataVersion(1), configs }] });
+    const configs = new Map(
+      Object.entries({ 'balance.share.given': 'true', 'log.retention.ms': '-1', 'message.max.bytes': '5000000' }),
+    );
+    const supportedFeatures = [{ name: 'streambus.metadata', minLevel: 0, maxLevel: 12 }];
+    const first = { ...broker, supportedFeatures };
+    const brokers = [first, { ...first, brokerId: 2, epoch: metadataVersion(1), configs }];
+    await backup.metadata(0, 5, { brokers, featureLevels: new Map([['streambus.metadata', 12]]) });
     await backup.recent(0, {}, { brokerId: 1, settings: {} });
     expect((await backup.restore()).droppedSettings).toEqual({ 2: ['message.max.bytes'] });
   });

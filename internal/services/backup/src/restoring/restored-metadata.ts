@@ -113,8 +113,9 @@ export function droppedSettings(
   restored: RestoredBroker,
 ): Readonly<Record<number, readonly string[]>> {
   const dropped = Array.from(brokers.values(), ({ brokerId, configs }) => {
-    const names = [...configs.keys()].filter((key) => brokerId !== restored.brokerId && !isDeletionSetting(key));
-    return [brokerId, names] as const;
+    // The controller sets `balance.share.given` by itself.
+    const names = [...configs.keys()].filter((key) => !isDeletionSetting(key) && key !== 'balance.share.given');
+    return [brokerId, brokerId === restored.brokerId ? [] : names] as const;
   });
   return Object.fromEntries(dropped.filter(([, names]) => names.length > 0));
 }
