@@ -6,7 +6,7 @@ export interface Treatment {
   readonly before?: string;
   /** What the reader types. */
   readonly input?: string;
-  /** For a step that does not end: it is stopped once its output has this text. */
+  /** A text that the step must print. A step that does not end is stopped then. */
   readonly until?: string;
   /** For an excerpt of a program: the rest of it, with `EXCERPT` in its place. */
   readonly within?: string;
@@ -103,8 +103,9 @@ function commandOf({ language, text }: Step, index: number, treatment: Treatment
   const program = quote(within.replace('EXCERPT', () => text));
   if (saveAs !== undefined) return `printf %s ${program} > ${saveAs}`;
   const command = language === 'sh' ? text : `printf %s ${program} > ${file}; ${run(file)}`;
-  // A subshell, so that a later "stop" still means the broker.
-  return until === undefined ? command : `(set -m; serve ${quote(until)} ${quote(command)}; kill -KILL -- -$served)`;
+  if (until === undefined) return command;
+  // A subshell, so that a later "stop" still means the broker. The command may have ended by itself.
+  return `(set -m; serve ${quote(until)} ${quote(command)}; kill -KILL -- -$served || true)`;
 }
 
 function quote(text: string): string {

@@ -95,11 +95,11 @@ export const plans: Readonly<Record<string, PagePlan>> = {
     },
   },
   'docs/guides/cluster.md': {
-    setUp: withTls,
+    setUp: `${withTls}; export STREAMBUS_COMMAND_CONFIG=tls/streambus-certs/admin/client.properties`,
     steps: {
       '/health/': healthCheck,
       'certs add': {
-        before: `stop; streambus certs create --brokers 3; broker --brokers 4; ${orders}; echo {} > broker.json`,
+        before: `stop; unset STREAMBUS_COMMAND_CONFIG; streambus certs create --brokers 3; broker --brokers 4; ${orders}; echo {} > broker.json`,
       },
       '3001': { skip: 'needs a machine with several processes' },
       '1004': { skip: 'needs a machine with several processes' },

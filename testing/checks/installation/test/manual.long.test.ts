@@ -66,7 +66,7 @@ describe.skipIf(!canRun)(
       const prelude = `mount --bind ../hosts /etc/hosts; PATH='${join(project.path, 'node_modules/.bin')}':$PATH`;
       await writeFile(
         join(outer, 'page.sh'),
-        `${prelude}\n${scriptOf(steps, plans[path] ?? {}, common)}\necho the end`,
+        `${prelude}\n${scriptOf(steps, plans[path] ?? {}, common)}\necho; echo the end`,
       );
       expect(await runIn({ directory }, 'unshare', ...namespaces, 'bash', '../page.sh')).toMatch(/^the end$/m);
     });
