@@ -365,6 +365,7 @@ describe('DeleteRecords', () => {
     };
     expect(await ask(name, 0, 2)).toEqual(['NONE', 2]);
     expect(await ask(name, 0, 1)).toEqual(['NONE', 2]);
+    expect(await ask(name, 0, 2 ** 60)).toEqual(['OFFSET_OUT_OF_RANGE', -1]);
     expect(await valuesFrom(test.client, name, 2)).toEqual(['c', 'd']);
     expect(await ask(name, 0, 5)).toEqual(['OFFSET_OUT_OF_RANGE', -1]);
     expect(await ask(name, 0, -2)).toEqual(['OFFSET_OUT_OF_RANGE', -1]);

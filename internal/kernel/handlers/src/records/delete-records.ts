@@ -73,11 +73,11 @@ async function deleteBefore(
   // A compacted topic keeps the last value of each key, so its log is never truncated at the start.
   if ((partition.settings.compacted && !partition.settings.deleted) || storesSchemas(services.config, topic))
     return errorResponse(partitionIndex, 'POLICY_VIOLATION');
-  if (offset < toHighWatermark) return errorResponse(partitionIndex, 'OFFSET_OUT_OF_RANGE');
+  if (offset < toHighWatermark || offset > partition.highWatermark)
+    return errorResponse(partitionIndex, 'OFFSET_OUT_OF_RANGE');
   const startOffset = offset === toHighWatermark ? partition.highWatermark : offset;
   // A mirror looks up the outcome of an open transaction by the offset and the epoch of its first batch.
-  const cutsTransaction = startOffset > partition.lastStableOffset && startOffset <= partition.highWatermark;
-  if (cutsTransaction && partition.settings.mirroredBy !== undefined)
+  if (startOffset > partition.lastStableOffset && partition.settings.mirroredBy !== undefined)
     return errorResponse(partitionIndex, 'POLICY_VIOLATION');
   try {
     const lowWatermark = await partition.deleteRecordsBefore(startOffset);
