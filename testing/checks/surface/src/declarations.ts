@@ -25,8 +25,13 @@ export interface Export {
   readonly members: ReadonlySet<string>;
 }
 
-/** Reads with the compiler what declaration files export, as a program that imports them sees it. */
-export function readExports(files: readonly string[]): ReadonlyMap<string, readonly Export[]> {
+/**
+ * Reads with the compiler what declaration files export, as a program that imports them sees it.
+ *
+ * @param entries - the files, by the name with which they are imported @returns their exports, by file
+ */
+export function readExports(entries: ReadonlyMap<string, string>): ReadonlyMap<string, readonly Export[]> {
+  const files = [...entries.values()];
   const directory = mkdtempSync(join(tmpdir(), 'streambus-surface-'));
   const config = join(directory, 'tsconfig.json');
   const compilerOptions = {
@@ -35,6 +40,8 @@ export function readExports(files: readonly string[]): ReadonlyMap<string, reado
     lib: ['es2024', 'esnext.disposable'],
     types: [],
     strict: true,
+    // The exports of a package may name a bundle that exists only once it was packed.
+    paths: Object.fromEntries(Array.from(entries, ([name, file]) => [name, [file]])),
   };
   writeFileSync(config, JSON.stringify({ compilerOptions, files }));
   const api = new API();

@@ -14,7 +14,7 @@ interface Manifest {
 /** What programs can import from the published packages. */
 export function offeredExports(root: string): Surface {
   const entries = publishedEntries(root);
-  const byFile = readExports([...entries.values()]);
+  const byFile = readExports(entries);
   const offered = new Map<string, ReadonlySet<string>>();
   for (const [entry, file] of entries) {
     for (const { name, kind, members } of byFile.get(file) ?? [])
