@@ -91,7 +91,7 @@ it('a cluster whose brokers were killed in turn and then all lost is restored fr
   await mkdir(`${directory.path}/backup`);
   const location = `file:${directory.path}/backup`;
   const settings = [`backup.location=${location}`, 'backup.max.delay.ms=2000', 'offsets.topic.num.partitions=3'];
-  const brokers = await startBrokerProcesses({ dataDir: `${directory.path}/lost`, settings });
+  await using brokers = await startBrokerProcesses({ dataDir: `${directory.path}/lost`, settings });
   const cluster = connect(brokers.bootstrap);
   for (const name of ['orders', 'left', 'right', 'reborn']) {
     await cluster.admin.createTopic(name, { partitions: 3, replicas: 3 });
