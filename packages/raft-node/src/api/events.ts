@@ -4,8 +4,12 @@ import type { SnapshotTransfer } from './status.ts';
 
 /** A change of a node's state. */
 export type RaftNodeEvent =
+  /**
+   * A node that stops or fails becomes a follower. A new leader may not have applied all acknowledged writes yet, so
+   * start leader-only work with `whileLeader`.
+   */
   | { readonly type: 'role'; readonly role: Role; readonly term: Term }
-  /** `leader` is 0 while no leader is known. */
+  /** `leader` is 0 while no leader is known. Every node emits this, with 0, when it stops. */
   | { readonly type: 'leader'; readonly leader: NodeId; readonly term: Term }
   /** The membership, with addresses, as of the applied entry `index`. */
   | { readonly type: 'membership'; readonly members: ConfState; readonly index: LogIndex }

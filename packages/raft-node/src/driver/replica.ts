@@ -382,6 +382,7 @@ export class Replica implements RaftNode {
     } catch (thrown) {
       if (this.#phase === 'starting') this.#phase = 'stopped';
       this.#network?.stop();
+      this.#announceEnd();
       throw thrown;
     }
     this.#phase = 'running';
@@ -487,11 +488,13 @@ export class Replica implements RaftNode {
   async #close(): Promise<void> {
     await this.#starting?.catch(() => {});
     const running = this.#running;
+    const hasEnded = this.#phase === 'failed' || this.#phase === 'stopped';
     this.#phase = 'stopped';
     this.#network?.stop();
+    running?.loop.end();
+    running?.stopTicker();
+    if (!hasEnded) this.#announceEnd();
     if (running === undefined) return;
-    running.loop.end();
-    running.stopTicker();
     const stopped = new RaftNodeError('RAFT_NODE_STOPPED', 'the node was stopped');
     this.#endWaits(running, 'RAFT_NODE_STOPPED', stopped);
     await running.loop.idle();
@@ -508,11 +511,17 @@ export class Replica implements RaftNode {
     running.loop.resign('its storage has failed');
     running.loop.end();
     running.stopTicker();
+    this.#announceEnd();
     this.#endWaits(running, error.code, error);
-    const { role, leader, term } = coreStatus(running.raft.status());
-    if (role !== withoutRole.role) this.#emit({ type: 'role', role: withoutRole.role, term });
-    if (leader !== withoutRole.leader) this.#emit({ type: 'leader', leader: withoutRole.leader, term });
     this.#emit({ type: 'failed', error });
+  }
+
+  /** A node that stops emits `leader` even if it knew none, so that listeners always learn of its end. */
+  #announceEnd(): void {
+    const { role, leader, term } = coreStatus(this.#running?.raft.status());
+    if (role !== withoutRole.role) this.#emit({ type: 'role', role: withoutRole.role, term });
+    if (leader !== withoutRole.leader || this.#phase === 'stopped')
+      this.#emit({ type: 'leader', leader: withoutRole.leader, term });
   }
 
   #endWaits({ loop }: Running, code: RaftNodeErrorCode, error: RaftNodeError): void {

@@ -154,7 +154,13 @@ async function takeOver(stateMachine: MetadataStateMachine): Promise<void> {
   const clock = createManualClock();
   const proposer = createLocalProposer(stateMachine);
   const store = createMetadataStore({}, { proposer, stateMachine, clock, random: nodeRandom });
-  const node = { status: () => ({ role: 'leader' }) as never, subscribe: () => () => {} };
+  const status = () => ({ role: 'leader' }) as never;
+  const node = {
+    status,
+    subscribe: () => () => {},
+    readBarrier: async () => 0 as never,
+    waitFor: async () => status(),
+  };
   const transport = { nodeId: 1 as never, connectedPeers: () => [], subscribe: () => () => {} };
   const stop = startControllerTasks(makeBrokerConfig({ nodeId: 1 }), {
     node,

@@ -107,6 +107,7 @@ await misuse('@streambus/raft-node', {
       args: () => [() => {}],
       use: (_: unknown, _t, node: RaftNode) => write(node),
     },
+    whileLeader: async (t) => [(await running(t))[0], () => {}, { signal: abortsSoon(t) }],
     createRaftChannels: () => ['shard'],
     connectMembers: {
       args: async (t) => [...(await running(t)), { peers, logger: t.logger }],

@@ -28,7 +28,12 @@ it('the controller removes delegation tokens that have expired', async () => {
     maxMs: 24 * hour,
   });
   for (const each of [token('short', hour), token('long', 2 * hour)]) await store.createDelegationToken(each);
-  const node = { status: () => ({ role: 'leader' }), subscribe: () => () => {} } as unknown as LeadershipSource;
+  const node = {
+    status: () => ({ role: 'leader' }),
+    subscribe: () => () => {},
+    readBarrier: async () => 0,
+    waitFor: async () => {},
+  } as unknown as LeadershipSource;
   const stop = startTokenRemoval({ node, store, clock, logger: silentLogger });
   const left = () => [...store.state.delegationTokens.keys()];
   await clock.advance(hour - 1);

@@ -12,7 +12,7 @@ import type { RaftNode } from '@streambus/raft-node';
 import { defer } from '@streambus/runtime';
 import { isPlaceholder } from '../session/placeholder.ts';
 import { type ReconcilerDependencies, startReconciler } from './reconciler.ts';
-import { whileMetadataLeader } from './while-metadata-leader.ts';
+import { type LeadershipSource, whileMetadataLeader } from './while-metadata-leader.ts';
 
 export interface MetadataLevelDependencies extends ReconcilerDependencies {
   readonly node: Pick<RaftNode, 'status' | 'subscribe'>;
@@ -91,7 +91,9 @@ const logAfterMs = 10 * 60_000;
  *
  * @returns a function that stops it
  */
-export function startMetadataLevelUpgrades(dependencies: MetadataLevelDependencies): () => void {
+export function startMetadataLevelUpgrades(
+  dependencies: MetadataLevelDependencies & { readonly node: LeadershipSource },
+): () => void {
   const { node, store, clock, logger } = dependencies;
   return whileMetadataLeader(node, () => {
     const timer = clock.setTimer(logAfterMs, () => {

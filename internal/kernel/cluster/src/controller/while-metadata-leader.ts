@@ -1,27 +1,22 @@
-import type { RaftNode } from '@streambus/raft-node';
+import { type Leadership, type LeadershipSource, whileLeader } from '@streambus/raft-node';
+import { fallbackTo } from '@streambus/runtime';
 
-/** Reports whether this broker leads the metadata quorum. */
-export type LeadershipSource = Pick<RaftNode, 'status' | 'subscribe'>;
+export type { LeadershipSource };
 
 /**
- * Runs a task whenever this broker is the leader of the metadata quorum.
+ * Runs a task whenever this broker is the leader of the metadata quorum and has applied all committed metadata.
  *
  * @param begin - starts the task and returns a function that stops it
  * @returns a function that stops the task permanently
  */
 export function whileMetadataLeader(node: LeadershipSource, begin: () => () => void): () => void {
-  let end: (() => void) | undefined;
-  const onRole = (isLeader: boolean): void => {
-    if (isLeader === (end !== undefined)) return;
-    end?.();
-    end = isLeader ? begin() : undefined;
+  const stopping = new AbortController();
+  const run = ({ signal }: Leadership): void => {
+    const end = begin();
+    if (signal.aborted) end();
+    else signal.addEventListener('abort', () => end());
   };
-  const unsubscribe = node.subscribe((event) => {
-    if (event.type === 'role') onRole(event.role === 'leader');
-  });
-  onRole(node.status().role === 'leader');
-  return () => {
-    unsubscribe();
-    onRole(false);
-  };
+  // The broker handles the failure of its node elsewhere.
+  whileLeader(node, run, { signal: stopping.signal }).catch(fallbackTo(undefined));
+  return () => stopping.abort();
 }

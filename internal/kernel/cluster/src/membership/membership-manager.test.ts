@@ -38,6 +38,8 @@ class Bench {
           this.#listener = listener;
           return () => {};
         },
+        readBarrier: async () => 0 as never,
+        waitFor: async () => this.#status() as never,
         changeMembership: (changes) => this.#change(changes) as never,
       },
       store: this.store,

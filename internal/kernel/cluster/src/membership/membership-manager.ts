@@ -10,7 +10,7 @@ import {
   toError,
 } from '@streambus/runtime';
 import type { BrokerConfig } from '@streambus/settings';
-import { whileMetadataLeader } from '../controller/while-metadata-leader.ts';
+import { type LeadershipSource, whileMetadataLeader } from '../controller/while-metadata-leader.ts';
 import { placeholderIncarnation } from '../session/placeholder.ts';
 import { BrokerPresence } from './broker-presence.ts';
 import { choosePromotions, chooseReplacement, type MemberStatus, planRemoval } from './voters.ts';
@@ -18,7 +18,7 @@ import { choosePromotions, chooseReplacement, type MemberStatus, planRemoval } f
 export interface MembershipManagerDependencies {
   /** `balanceEnable` can change at run time. */
   readonly config: Pick<BrokerConfig, 'balanceEnable' | 'balanceAbsenceSeconds' | 'balanceCheckIntervalSeconds'>;
-  readonly node: Pick<RaftNode, 'status' | 'subscribe' | 'changeMembership'>;
+  readonly node: LeadershipSource & Pick<RaftNode, 'changeMembership'>;
   readonly store: Pick<
     MetadataStore,
     'state' | 'subscribe' | 'read' | 'registerBroker' | 'drainBroker' | 'unregisterBroker'

@@ -1,0 +1,137 @@
+import type { Term } from '@streambus/raft';
+import { checkArgument, type Deferred, defer, is, isError } from '@streambus/runtime';
+import { signalOf } from '../api/call-options.ts';
+import type { RaftNode } from '../api/raft-node.ts';
+import { RaftNodeError } from '../errors/errors.ts';
+
+/** One term in which a node leads. */
+export interface Leadership {
+  /** Aborts when the node steps down, fails or stops, and with the signal of {@link whileLeader}. */
+  readonly signal: AbortSignal;
+  /** Each later leader has a higher term, so it can serve as a fencing token. */
+  readonly term: Term;
+}
+
+/** The methods of a node that {@link whileLeader} calls. */
+export type LeadershipSource = Pick<RaftNode, 'status' | 'subscribe' | 'readBarrier' | 'waitFor'>;
+
+/**
+ * Runs a task once in each term in which this node leads. The task starts when its previous run has settled and the
+ * state machine has applied every acknowledged write.
+ *
+ * A leader that is partitioned or suspended learns late that it was replaced. Pass `term` to any external system that
+ * must reject its writes.
+ *
+ * @param task - should end soon after its signal aborts. It may then reject with the error that the abort caused
+ * @returns resolves when the node has stopped or `options.signal` has aborted, and the task has settled
+ * @throws RaftNodeError the failure of the node
+ * @throws the error of the task, which is not run again
+ */
+export async function whileLeader(
+  node: LeadershipSource,
+  task: (leadership: Leadership) => unknown,
+  options?: { readonly signal?: AbortSignal },
+): Promise<void> {
+  checkArgument('node', node, is.withMethods('a Raft node', 'status', 'subscribe', 'readBarrier', 'waitFor'));
+  checkArgument('task', task, is.function);
+  const terms = new LeaderTerms(node, signalOf('whileLeader', options));
+  try {
+    for (let next = await terms.next(); next !== undefined; next = await terms.next()) {
+      try {
+        await catchUp(node, next.signal);
+        if (!next.signal.aborted) await task(next);
+      } catch (thrown) {
+        if (!isCausedByAbort(thrown, next.signal)) throw thrown;
+      }
+    }
+  } finally {
+    terms.close();
+  }
+}
+
+/** A new leader has all committed entries in its log, but may not have applied them (dissertation, section 6.4). */
+async function catchUp(node: LeadershipSource, signal: AbortSignal): Promise<void> {
+  for (;;) {
+    try {
+      await node.readBarrier({ signal });
+      return;
+    } catch (thrown) {
+      if (!(thrown instanceof RaftNodeError && thrown.code === 'RAFT_NODE_QUEUE_FULL')) throw thrown;
+      const { waitingReads } = node.status();
+      await node.waitFor((status) => status.waitingReads < Math.max(waitingReads, 1), { signal });
+    }
+  }
+}
+
+/** The end of the leadership also fails the node's pending calls, which were not necessarily given the signal. */
+function isCausedByAbort(thrown: unknown, signal: AbortSignal): boolean {
+  if (!signal.aborted) return false;
+  const seen = new Set<unknown>();
+  for (let error = thrown; !seen.has(error); error = error.cause) {
+    if (error === signal.reason || error instanceof RaftNodeError) return true;
+    if (!isError(error)) return false;
+    if (error.name === 'AbortError') return true;
+    seen.add(error);
+  }
+  return false;
+}
+
+/** Follows the events of a node, and hands out each term in which it leads once. */
+class LeaderTerms {
+  readonly #node: LeadershipSource;
+  readonly #signal: AbortSignal | undefined;
+  readonly #unsubscribe: () => void;
+  #current: { readonly term: Term; readonly ending: AbortController } | undefined;
+  #changed: Deferred<void> = defer();
+
+  constructor(node: LeadershipSource, signal: AbortSignal | undefined) {
+    this.#node = node;
+    this.#signal = signal;
+    this.#unsubscribe = node.subscribe(({ type }) => {
+      if (type === 'role' || type === 'leader' || type === 'failed') this.#onChange();
+    });
+    signal?.addEventListener('abort', this.#onChange);
+  }
+
+  /** Waits for the next term; undefined if there will be none. @throws RaftNodeError the failure of the node */
+  async next(): Promise<Leadership | undefined> {
+    for (;;) {
+      this.#changed = defer();
+      const { phase, failure, role, term } = this.#node.status();
+      if (this.#signal?.aborted) return undefined;
+      if (failure !== undefined) throw failure;
+      if (phase === 'stopped') return undefined;
+      if (role === 'leader' && this.#current === undefined) {
+        this.#current = { term, ending: new AbortController() };
+        return { term, signal: this.#current.ending.signal };
+      }
+      await this.#changed.promise;
+    }
+  }
+
+  close(): void {
+    this.#unsubscribe();
+    this.#signal?.removeEventListener('abort', this.#onChange);
+    // A task that has failed may have left work behind that watches its signal.
+    this.#current?.ending.abort();
+  }
+
+  readonly #onChange = (): void => {
+    const current = this.#current;
+    const reason = current && this.#whyEnded(current.term);
+    if (current !== undefined && reason !== undefined) {
+      this.#current = undefined;
+      current.ending.abort(reason);
+    }
+    this.#changed.resolve();
+  };
+
+  #whyEnded(ledTerm: Term): unknown {
+    if (this.#signal?.aborted) return this.#signal.reason;
+    const { nodeId, phase, failure, role, term } = this.#node.status();
+    if (failure !== undefined) return failure;
+    if (phase === 'stopped') return new RaftNodeError('RAFT_NODE_STOPPED', `node ${nodeId} was stopped`);
+    if (role === 'leader' && term === ledTerm) return undefined;
+    return new RaftNodeError('RAFT_NODE_NOT_LEADER', `node ${nodeId} is no longer the leader of term ${ledTerm}`);
+  }
+}
