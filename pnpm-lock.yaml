@@ -1434,6 +1434,9 @@ importers:
       '@streambus/metadata':
         specifier: workspace:^
         version: link:../../packages/metadata
+      '@streambus/outbox':
+        specifier: workspace:^
+        version: link:../../packages/outbox
       '@streambus/raft':
         specifier: workspace:^
         version: link:../../packages/raft
@@ -1468,6 +1471,9 @@ importers:
       '@platformatic/kafka':
         specifier: ^2.12.1
         version: 2.12.1(supports-color@7.2.0)
+      '@types/pg':
+        specifier: ^8.23.1
+        version: 8.23.1
       ajv:
         specifier: ^8.20.0
         version: 8.20.0
@@ -1483,6 +1489,9 @@ importers:
       kafkajs:
         specifier: ^2.2.4
         version: 2.2.4(patch_hash=4c47d16cfae266309294a47d7a9ea95f834efe9176f0ccd59daffbfe95412064)
+      pg:
+        specifier: ^8.23.1
+        version: 8.23.1
       pg-boss:
         specifier: ^12.40.0
         version: 12.40.0(@opentelemetry/api@1.10.0)

@@ -11,6 +11,7 @@ const benchmarks: Readonly<Record<string, () => Promise<unknown>>> = {
   failover: () => import('./failover/bench.ts'),
   'kafka-tools': () => import('./kafka-tools/bench.ts'),
   mirror: () => import('./mirror/bench.ts'),
+  outbox: () => import('./outbox/bench.ts'),
   queues: () => import('./queues/bench.ts'),
   raft: () => import('./raft/bench.ts'),
   'raft-node': () => import('./raft-node/bench.ts'),
