@@ -484,8 +484,27 @@ export {
   type ProtocolError,
 } from './errors/error-codes.ts';
 export { KafkaError, type KafkaErrorCode, kafkaErrorCodes } from './errors/kafka-error.ts';
-export { jobHeaders, jobLeaseHeader, jobRef, jobRefHeader, parseJobRef, queueSettings } from './extensions/jobs.ts';
-export { type JobState, jobStates, manageQueue, type QueueAction, queueActions } from './extensions/manage-queue.ts';
+export {
+  type JobPriority,
+  jobHeaders,
+  jobHolds,
+  jobLeaseHeader,
+  jobLimits,
+  jobPriorities,
+  jobRef,
+  jobRefHeader,
+  parseJobRef,
+  queueSettings,
+} from './extensions/jobs.ts';
+export {
+  type JobState,
+  jobStates,
+  manageQueue,
+  type QueueAction,
+  queueActions,
+  type StoredJobState,
+  storedJobStates,
+} from './extensions/manage-queue.ts';
 export {
   manageSchedules,
   resumeSendingMissed,

@@ -22,6 +22,7 @@ export {
   conditionsFromLevel,
   delaysFromLevel,
   highestLevelOf,
+  jobFeaturesFromLevel,
   journalFromLevel,
   latestMetadataLevel,
   managedGroupsFromLevel,

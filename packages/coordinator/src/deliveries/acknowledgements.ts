@@ -23,6 +23,10 @@ export interface Acknowledgement {
   readonly failure?: string;
   /** The attempt that has failed, so that a repeated report does not fail the next one. Only job queues read it. */
   readonly attempt?: number;
+  /** The result of an accepted job, or the progress of a renewed one. Only job queues read it. */
+  readonly output?: Uint8Array | null;
+  /** What released jobs hold during their delay, as one of `jobHolds`. Only job queues read it. */
+  readonly holds?: number;
 }
 
 /** Consecutive records with the same acknowledgement type. */

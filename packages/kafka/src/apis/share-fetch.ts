@@ -41,6 +41,8 @@ export const shareFetch = {
                 longReleaseDelayMs: { type: 'int64', versions: '0+', tag: 10_002, tagged: '0+', default: 0 },
                 failure: { type: 'string', versions: '0+', tag: 10_010, tagged: '0+', default: '' },
                 attempt: { type: 'int16', versions: '0+', tag: 10_011, tagged: '0+', default: 0 },
+                output: { type: 'bytes', versions: '0+', nullable: '0+', tag: 10_012, tagged: '0+', default: null },
+                holds: { type: 'int8', versions: '0+', tag: 10_013, tagged: '0+', default: 0 },
               },
             },
             /**
@@ -71,6 +73,11 @@ export const shareFetch = {
     maxCrashes: { type: 'int8', versions: '0+', tag: 10_011, tagged: '0+', default: 0 },
     /** A StreamBus extension: the member runs suspects alone, as those with `reportsAttempts` and no `maxCrashes` do. */
     isolates: { type: 'boolean', versions: '0+', tag: 10_012, tagged: '0+', default: false },
+    /**
+     * A StreamBus extension for queues: the port of the member's own socket; 0 if it is unknown. If the broker sees
+     * another one, a proxy is in between, and a closed connection does not mean that the member has ended.
+     */
+    clientPort: { type: 'int32', versions: '0+', tag: 10_013, tagged: '0+', default: 0 },
   },
   response: {
     throttleTimeMs: { type: 'int32', versions: '0+' },
@@ -111,6 +118,8 @@ export const shareFetch = {
                 isSuspect: { type: 'boolean', versions: '0+', tag: 10_000, tagged: '0+', default: false },
                 /** A StreamBus extension: the number of leases of these records that have ended without a result. */
                 crashes: { type: 'int8', versions: '0+', tag: 10_001, tagged: '0+', default: 0 },
+                /** A StreamBus extension for queues: these jobs have saved progress, which ManageQueue returns. */
+                hasProgress: { type: 'boolean', versions: '0+', tag: 10_002, tagged: '0+', default: false },
               },
             },
             /** A StreamBus extension: the number of records that were deleted before the group finished them. */
@@ -144,6 +153,8 @@ export const shareFetch = {
     maxReleaseDelayMs: { type: 'int64', versions: '0+', tag: 10_002, tagged: '0+', default: 0 },
     /** A StreamBus extension: confirms `maxCrashes`. The broker supports `claimsLeases` and `isClosing` too. */
     hasLeases: { type: 'boolean', versions: '0+', tag: 10_003, tagged: '0+', default: false },
+    /** A StreamBus extension, sent with `hasLeases`: queues support `output` and `holds` in acknowledgements. */
+    hasJobFeatures: { type: 'boolean', versions: '0+', tag: 10_004, tagged: '0+', default: false },
   },
 } as const;
 

@@ -12,7 +12,39 @@ export const jobHeaders = {
   attempts: 'streambus.job.attempts',
   /** The name of the schedule that has sent the record. The broker sets it. */
   schedule: 'streambus.schedule',
+  /** For how many milliseconds the job is kept after it has completed. This header and those below need metadata level 16. */
+  keepMs: 'streambus.job.keep.ms',
+  /** Jobs with the same key start in order, and keys take turns. Only a queue with one partition accepts it. */
+  key: 'streambus.job.key',
+  /** The job starts only while fewer jobs of its key are active. Default 1. */
+  keyConcurrency: 'streambus.job.key.concurrency',
+  /** One of {@link jobPriorities}. Default `normal`. */
+  priority: 'streambus.job.priority',
 } as const;
+
+/** The priorities of jobs, highest first. */
+export const jobPriorities = ['high', 'normal', 'low'] as const;
+
+/** One of {@link jobPriorities}. */
+export type JobPriority = (typeof jobPriorities)[number];
+
+/** What hands out no jobs while a released job is delayed: the values of `holds` in an acknowledgement. */
+export const jobHolds = { none: 0, key: 1, queue: 2 } as const;
+
+/** The highest values of a job's options, and the sizes of its outputs. */
+export const jobLimits: {
+  readonly keepMs: number;
+  readonly keyBytes: number;
+  readonly keyConcurrency: number;
+  readonly resultBytes: number;
+  readonly progressBytes: number;
+} = {
+  keepMs: 366 * 24 * 60 * 60 * 1000,
+  keyBytes: 255,
+  keyConcurrency: 10_000,
+  resultBytes: 64 * 1024,
+  progressBytes: 4 * 1024,
+};
 
 /** The topic settings of a queue. */
 export const queueSettings = {
@@ -23,6 +55,8 @@ export const queueSettings = {
   maxJobs: 'streambus.queue.max.jobs',
   maxBytes: 'streambus.queue.max.bytes',
   failedRetentionMs: 'streambus.queue.failed.retention.ms',
+  completedMaxJobs: 'streambus.queue.completed.max.jobs',
+  completedMaxBytes: 'streambus.queue.completed.max.bytes',
 } as const;
 
 /**

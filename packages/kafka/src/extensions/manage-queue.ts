@@ -1,6 +1,7 @@
 /**
  * Actions of {@link manageQueue}, by their number. `sync` waits until the leader has the latest settings. `search` lists
- * failed jobs, newest first, and needs version 1.
+ * failed jobs, newest first, and needs version 1. `keys` lists the keys with the most waiting jobs, and `holds` the
+ * holds that end last; both need version 2.
  */
 export const queueActions = [
   'describe',
@@ -12,34 +13,48 @@ export const queueActions = [
   'promote',
   'sync',
   'search',
+  'keys',
+  'holds',
 ] as const;
 
 /** One of {@link queueActions}. */
 export type QueueAction = (typeof queueActions)[number];
 
-/** The states of a job, by their number. Finished and cancelled jobs are not kept. */
+/** The states of a job that has not completed, by their number. Cancelled jobs are not kept. */
 export const jobStates = ['waiting', 'active', 'delayed', 'failed'] as const;
 
 /** One of {@link jobStates}. */
 export type JobState = (typeof jobStates)[number];
 
-/** Inspects and changes the jobs in one partition of a StreamBus queue. The request goes to the partition's leader. */
+/** {@link jobStates}, and the state of a job that is kept after it has completed. Only version 2 shows that. */
+export const storedJobStates = ['waiting', 'active', 'delayed', 'failed', 'completed'] as const;
+
+/** One of {@link storedJobStates}. */
+export type StoredJobState = (typeof storedJobStates)[number];
+
+/**
+ * Inspects and changes the jobs in one partition of a StreamBus queue. The request goes to the partition's leader.
+ * Version 2 may be sent if Metadata reports `hasJobFeatures` for the queue.
+ */
 export const manageQueue = {
   key: 1050,
   name: 'ManageQueue',
-  versions: '0-1',
+  versions: '0-2',
   flexible: 'none',
   request: {
     /** The index in {@link queueActions}. */
     action: { type: 'int8', versions: '0+' },
     topic: { type: 'string', versions: '0+' },
     partition: { type: 'int32', versions: '0+' },
-    /** The id or the ref of one job. Null selects the jobs in `state` from `fromOffset` on. */
+    /**
+     * The id or the ref of one job. Null selects the jobs in `state` from `fromOffset` on; for `get` in version 2, the job
+     * that is stored at `fromOffset`.
+     */
     id: { type: 'string', versions: '0+', nullable: '0+', default: null },
-    /** The index in {@link jobStates}. */
+    /** The index in {@link storedJobStates}. `search` examines failed jobs, unless this is `completed`. */
     state: { type: 'int8', versions: '0+', default: 0 },
     fromOffset: { type: 'int64', versions: '0+', default: 0 },
-    /** The maximum number of jobs to list. */
+    /** The maximum number of jobs, keys or holds to list. */
     limit: { type: 'int32', versions: '0+', default: 0 },
     /** For `search`: must occur in a job's id, data or error, in any case. */
     text: { type: 'string', versions: '1+', default: '' },
@@ -69,6 +84,14 @@ export const manageQueue = {
     /** 0 without a rate limit. */
     rateMax: { type: 'int32', versions: '0+', default: 0 },
     rateMs: { type: 'int64', versions: '0+', default: 0 },
+    /** The number of completed jobs that are kept. */
+    keptJobs: { type: 'int64', versions: '2+', default: 0 },
+    /** The number of waiting jobs that are behind a hold. */
+    heldJobs: { type: 'int64', versions: '2+', default: 0 },
+    /** The number of keys that have waiting jobs. */
+    waitingKeys: { type: 'int64', versions: '2+', default: 0 },
+    /** Until when the whole partition is held, as Unix time in milliseconds; 0 if it is not. */
+    heldUntilMs: { type: 'int64', versions: '2+', default: 0 },
     jobs: {
       type: 'array',
       versions: '0+',
@@ -79,7 +102,7 @@ export const manageQueue = {
         /** The number of failed attempts. */
         attempts: { type: 'int32', versions: '0+' },
         addedMs: { type: 'int64', versions: '0+' },
-        /** When the job is or was due; for a failed job, when it failed. */
+        /** When the job is or was due; for a failed or completed job, when it became so. */
         timeMs: { type: 'int64', versions: '0+' },
         key: { type: 'bytes', versions: '0+', nullable: '0+' },
         value: { type: 'bytes', versions: '0+', nullable: '0+' },
@@ -91,8 +114,52 @@ export const manageQueue = {
             value: { type: 'bytes', versions: '0+', nullable: '0+' },
           },
         },
-        /** The error of the last failed attempt, as JSON with `name`, `message` and `stack`; empty without one. */
+        /**
+         * The error of the last failed attempt, as JSON with `name`, `message` and `stack`; empty without one. For a
+         * completed job, why its result was not stored.
+         */
         failure: { type: 'bytes', versions: '0+' },
+        /** The result of a completed job, or the progress of another one, as its worker has sent it. */
+        output: { type: 'bytes', versions: '2+', nullable: '2+', default: null },
+        /** The number of leases that have ended without a result. */
+        crashes: { type: 'int32', versions: '2+', default: 0 },
+        /** The client id of the worker that has the job, or has completed it; otherwise empty. */
+        worker: { type: 'string', versions: '2+', default: '' },
+        /** The job has failed, and a later job was added with its id. */
+        isSuperseded: { type: 'boolean', versions: '2+', default: false },
+        /** The job is waiting behind a hold of its key or its partition. */
+        isHeld: { type: 'boolean', versions: '2+', default: false },
+        /** What this delayed job holds: one of `jobHolds`. */
+        holds: { type: 'int8', versions: '2+', default: 0 },
+      },
+    },
+    /** For `keys`: the largest backlog first. */
+    keys: {
+      type: 'array',
+      versions: '2+',
+      items: {
+        key: { type: 'bytes', versions: '2+' },
+        waiting: { type: 'int64', versions: '2+' },
+        active: { type: 'int32', versions: '2+' },
+        /** For how long the key's next job has been due. */
+        nextWaitingMs: { type: 'int64', versions: '2+' },
+        isHeld: { type: 'boolean', versions: '2+' },
+      },
+    },
+    /** For `holds`: those of the partition first, and then those that end last. */
+    holds: {
+      type: 'array',
+      versions: '2+',
+      items: {
+        /** Null if the whole partition is held. */
+        key: { type: 'bytes', versions: '2+', nullable: '2+' },
+        /** The offset at which the delayed job was added, and its id, which is empty if it has none. */
+        origin: { type: 'int64', versions: '2+' },
+        id: { type: 'bytes', versions: '2+' },
+        /** When that job is due, as Unix time in milliseconds. */
+        untilMs: { type: 'int64', versions: '2+' },
+        /** The number of waiting jobs behind the hold. */
+        waiting: { type: 'int64', versions: '2+' },
       },
     },
   },

@@ -14,7 +14,9 @@ export const resumeSendingMissed: number = 8;
 export const manageSchedules = {
   key: 1025,
   name: 'ManageSchedules',
-  versions: '0',
+  versions: '0-1',
+  /** By version, the metadata level from which every broker knows it. */
+  peerLevels: [0, 16],
   flexible: 'none',
   request: {
     /** The index in {@link scheduleActions}, or {@link resumeSendingMissed}. */
@@ -40,6 +42,12 @@ export const manageSchedules = {
      * schedules, whether it includes their keys and values; older brokers always send them.
      */
     sendsMissed: { type: 'boolean', versions: '0+', default: true },
+    /** The headers of the record, such as the options of a job. */
+    headers: {
+      type: 'array',
+      versions: '1+',
+      items: { key: { type: 'string', versions: '1+' }, value: { type: 'bytes', versions: '1+', nullable: '1+' } },
+    },
   },
   response: {
     errorCode: { type: 'int16', versions: '0+' },
@@ -61,6 +69,12 @@ export const manageSchedules = {
         isPaused: { type: 'boolean', versions: '0+' },
         /** The next times, as Unix time in milliseconds: one, or ten in a preview. */
         nextTimes: { type: 'array', versions: '0+', items: 'int64' },
+        /** Empty whenever the key and the value are withheld. */
+        headers: {
+          type: 'array',
+          versions: '1+',
+          items: { key: { type: 'string', versions: '1+' }, value: { type: 'bytes', versions: '1+', nullable: '1+' } },
+        },
       },
     },
   },

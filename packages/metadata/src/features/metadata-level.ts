@@ -27,11 +27,12 @@ import type { Broker, MetadataState, SupportedFeature } from '../state/state.ts'
  * - 13: new formats of the journal, the backup and mirrors that guard against loss of data.
  * - 14: job queues. The state of share groups contains backoffs and the records that were held in a crash.
  * - 15: changes of settings can be conditional, and mirrors can read their credentials from files.
+ * - 16: the logs of queues contain completed jobs, progress and holds, and schedules have headers.
  */
 export const metadataFeature = 'streambus.metadata';
 
 /** The highest metadata level that this version supports. */
-export const latestMetadataLevel = 15;
+export const latestMetadataLevel = 16;
 
 /** The first metadata level with transactions. */
 export const transactionsFromLevel = 5;
@@ -73,6 +74,9 @@ export const queuesFromLevel = 14;
 
 /** The first metadata level at which changes of settings are checked against their `expected` values. */
 export const conditionsFromLevel = 15;
+
+/** The first metadata level with completed jobs, progress, keys, priorities and holds in queues. */
+export const jobFeaturesFromLevel = 16;
 
 /** The {@link RegisterBrokerCommand.supportedFeatures} of this version. */
 export const supportedFeatures: readonly SupportedFeature[] = [

@@ -534,6 +534,27 @@ export const topicSettings = [
     isHidden: true,
   },
   {
+    name: 'streambus.queue.completed.max.bytes',
+    type: 'long',
+    defaultValue: '268435456',
+    unit: 'bytes',
+    minimum: '-1',
+    documentation:
+      'The size of the completed jobs and their results that a partition of a queue keeps; -1 for no limit. Beyond it, those nearest their expiry are deleted early.',
+    synonyms: [],
+    isHidden: true,
+  },
+  {
+    name: 'streambus.queue.completed.max.jobs',
+    type: 'long',
+    defaultValue: '100000',
+    minimum: '-1',
+    documentation:
+      'How many completed jobs a partition of a queue keeps; -1 for no limit. Beyond it, those nearest their expiry are deleted early.',
+    synonyms: [],
+    isHidden: true,
+  },
+  {
     name: 'streambus.queue.enable',
     type: 'boolean',
     defaultValue: 'false',

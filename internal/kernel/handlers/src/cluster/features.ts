@@ -1,4 +1,10 @@
-import { type MetadataState, managedGroupsFromLevel, metadataLevel, transactionsFromLevel } from '@streambus/metadata';
+import {
+  jobFeaturesFromLevel,
+  type MetadataState,
+  managedGroupsFromLevel,
+  metadataLevel,
+  transactionsFromLevel,
+} from '@streambus/metadata';
 
 /** A feature of the cluster, with Kafka's name and levels. */
 export interface ClusterFeature {
@@ -38,6 +44,11 @@ export function transactionsRefusal(
 /** Whether every broker of the cluster supports groups whose partitions the coordinator assigns. */
 export function hasManagedGroups(state: Pick<MetadataState, 'featureLevels'>): boolean {
   return metadataLevel(state) >= managedGroupsFromLevel;
+}
+
+/** Whether every broker of the cluster supports completed jobs, progress, keys, priorities and holds. */
+export function hasJobFeatures(state: Pick<MetadataState, 'featureLevels'>): boolean {
+  return metadataLevel(state) >= jobFeaturesFromLevel;
 }
 
 /**

@@ -6,7 +6,7 @@ import {
   type ShareFetchResponseInput,
 } from '@streambus/kafka';
 import type { Handler, RequestContext } from '@streambus/server';
-import { hasManagedGroups } from '../cluster/features.ts';
+import { hasJobFeatures, hasManagedGroups } from '../cluster/features.ts';
 import { LeaderHints } from '../responses/leader-hints.ts';
 import { acknowledgeAll } from './acknowledge.ts';
 import { type AcquiredPartition, acquireForMember, modes } from './acquire-for-member.ts';
@@ -105,6 +105,7 @@ async function fetch(
     attemptLimit: request.reportsAttempts ? deliveryCountLimit : 0,
     maxReleaseDelayMs: request.reportsAttempts ? releaseDelayMaxMs : 0,
     hasLeases,
+    hasJobFeatures: hasLeases && hasJobFeatures(services.store.state),
   };
 }
 

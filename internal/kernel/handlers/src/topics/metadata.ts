@@ -11,6 +11,7 @@ import { isQueue, type MetadataState, type Partition, type Topic, topicNameProbl
 import { mapInTurns } from '@streambus/runtime';
 import { clusterResource } from '@streambus/security';
 import type { Handler, RequestContext } from '@streambus/server';
+import { hasJobFeatures } from '../cluster/features.ts';
 import { exceedsMutationQuota } from '../quotas/mutation-quota.ts';
 import { authorizedOperations, clusterOperations } from '../responses/authorized-operations.ts';
 import { brokerEndpoints } from '../responses/broker-endpoint.ts';
@@ -243,6 +244,7 @@ function describeTopic(state: MetadataState, topic: Topic): TopicInput {
     topicId: topic.topicId,
     isInternal: isInternalTopic(topic.name),
     isQueue: isQueue(topic.configs),
+    hasJobFeatures: isQueue(topic.configs) && hasJobFeatures(state),
     partitions: topic.partitions.map((partition, index) => describePartition(state, partition, index)),
   };
 }
