@@ -27,6 +27,7 @@ import { TermTable } from './term-table.ts';
  */
 export class LogWindow {
   readonly #storage: Storage;
+  /** Begins at the entry that was last at the start. Older terms are left in the storage, so a start reads only one. */
   #terms: TermTable;
   /** The entries above durable. Only copies of this array leave the class. */
   #unconfirmed: Entry[] = [];
@@ -40,13 +41,11 @@ export class LogWindow {
     const first = storage.firstIndex();
     const last = storage.lastIndex();
     assert(first <= last + 1, () => `storage begins at ${first} and ends at ${last}`);
-    const compacted = asIndex(first - 1);
     this.#storage = storage;
     this.#durable = last;
     this.#offered = last;
-    this.#commit = compacted;
-    this.#terms = new TermTable(compacted, storage.term(compacted));
-    for (let index = first; index <= last; index = asIndex(index + 1)) this.#terms.extend(index, storage.term(index));
+    this.#commit = asIndex(first - 1);
+    this.#terms = new TermTable(last, storage.term(last));
   }
 
   get firstIndex(): LogIndex {
@@ -86,7 +85,7 @@ export class LogWindow {
   /** The term at `index`; undefined if the entry was compacted or does not exist yet. */
   termAt(index: LogIndex): Term | undefined {
     if (index > this.lastIndex || index < this.#firstKnownTerm) return undefined;
-    return this.#terms.runAt(index).term;
+    return this.#terms.termAt(index) ?? this.#storage.term(index);
   }
 
   contains(index: LogIndex, term: Term): boolean {
@@ -96,19 +95,21 @@ export class LogWindow {
   /**
    * The highest position at which this log can still match another one that has `term` at `index`.
    *
-   * The other log has no higher term before `index`, so each run of a higher term in this log is ruled out in one
-   * step. An unknown term rules out nothing, and is returned as 0. `learnFromRejection` has a worked example.
+   * The other log has no higher term before `index`, so every entry of a higher term in this log is ruled out. Terms
+   * never decrease along a log, so bisection finds where those entries begin. An unknown term rules out nothing, and
+   * is returned as 0. `learnFromRejection` has a worked example.
    */
   matchBound(index: LogIndex, term: Term): Position {
-    const firstKnown = this.#firstKnownTerm;
-    let candidate = index;
-    while (candidate > 0) {
-      if (candidate < firstKnown || candidate > this.lastIndex) return { index: candidate, term: zeroTerm };
-      const run = this.#terms.runAt(candidate);
-      if (run.term <= term) return { index: candidate, term: run.term };
-      candidate = asIndex(Math.max(run.start, firstKnown) - 1);
+    if (index > this.lastIndex) return { index, term: zeroTerm };
+    let bound: Position = { index: zeroIndex, term: zeroTerm };
+    let ruledOut = index + 1;
+    while (bound.index + 1 < ruledOut) {
+      const middle = asIndex(bound.index + Math.floor((ruledOut - bound.index) / 2));
+      const found = this.termAt(middle) ?? zeroTerm;
+      if (found <= term) bound = { index: middle, term: found };
+      else ruledOut = middle;
     }
-    return { index: zeroIndex, term: zeroTerm };
+    return bound;
   }
 
   /** The longest prefix of the entries `from` to `to`, inclusive, that fits in `maxBytes`, but at least one entry. */
@@ -172,10 +173,12 @@ export class LogWindow {
       () => `entry ${index} of term ${term} would replace a committed one; committed is ${this.#commit}`,
     );
     const last = asIndex(index - 1);
+    const lastTerm = this.termAt(last);
+    assert(lastTerm !== undefined, () => `entry ${last} was compacted, but committed is ${this.#commit}`);
     this.#durable = minIndex(this.#durable, last);
     this.#offered = minIndex(this.#offered, last);
     this.#unconfirmed.length = last - this.#durable;
-    this.#terms.forgetAbove(last);
+    this.#terms.endAt(last, lastTerm);
     this.#assertWatermarks();
   }
 

@@ -77,7 +77,7 @@ export class MemoryStorage implements Storage {
     const skipped = Math.max(0, this.firstIndex() - first.index);
     const kept = Math.max(0, first.index - this.firstIndex());
     if (skipped >= entries.length) return;
-    this.#entries.length = kept;
+    if (kept < this.#entries.length) this.#entries.length = kept;
     for (const entry of skipped === 0 ? entries : entries.slice(skipped)) this.#entries.push(entry);
   }
 

@@ -2,7 +2,7 @@ import { assert, lowerBound } from '@streambus/runtime';
 import type { LogIndex, Term } from '../types/identifiers.ts';
 
 /** Consecutive entries of one term, from `start` to the start of the next run. */
-export interface TermRun {
+interface TermRun {
   readonly start: LogIndex;
   readonly term: Term;
 }
@@ -31,9 +31,9 @@ export class TermTable {
     return this.#newest.term;
   }
 
-  /** The run that contains `index`. */
-  runAt(index: LogIndex): TermRun {
-    return index >= this.#newest.start ? this.#newest : this.#row(this.#rowOf(index));
+  /** The term at `index`; undefined before the first row. */
+  termAt(index: LogIndex): Term | undefined {
+    return index >= this.#newest.start ? this.#newest.term : this.#runs[this.#rowOf(index)]?.term;
   }
 
   /** Records the term of an entry that was added at the end of the log. */
@@ -44,11 +44,11 @@ export class TermTable {
     this.#runs.push(this.#newest);
   }
 
-  /** Removes the runs that begin after `index`. */
-  forgetAbove(index: LogIndex): void {
-    const row = this.#rowOf(index);
-    this.#newest = this.#row(row);
-    this.#runs.length = row + 1;
+  /** Records that the log now ends at this position, which may be before the first row. */
+  endAt(index: LogIndex, term: Term): void {
+    this.#runs.length = this.#rowOf(index) + 1;
+    this.#newest = this.#runs.pop() ?? { start: index, term };
+    this.#runs.push(this.#newest);
   }
 
   /** Removes the runs that end before `index`. */
@@ -56,14 +56,8 @@ export class TermTable {
     this.#runs.splice(0, this.#rowOf(index));
   }
 
-  /** Bisects for the last row that starts at or before `index`. */
+  /** Bisects for the last row that starts at or before `index`; -1 if there is none. */
   #rowOf(index: LogIndex): number {
     return lowerBound(this.#runs, ({ start }) => start <= index) - 1;
-  }
-
-  #row(row: number): TermRun {
-    const run = this.#runs[row];
-    assert(run !== undefined, 'the term table does not reach back to this entry');
-    return run;
   }
 }

@@ -25,7 +25,8 @@ export function outcomeOf(voters: Voters, ballot: ReadonlyMap<NodeId, boolean>):
 
 /** The highest index that a quorum has reached; `noLimit` without any voter. */
 export function quorumIndex({ voters, votersOutgoing }: Voters, reachedBy: (id: NodeId) => LogIndex): LogIndex {
-  return minIndex(majorityIndex(voters, reachedBy), majorityIndex(votersOutgoing, reachedBy));
+  const incoming = majorityIndex(voters, reachedBy);
+  return votersOutgoing.length === 0 ? incoming : minIndex(incoming, majorityIndex(votersOutgoing, reachedBy));
 }
 
 function isMajority(ids: readonly NodeId[], agrees: (id: NodeId) => boolean): boolean {

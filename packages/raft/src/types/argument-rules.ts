@@ -15,9 +15,16 @@ function objectWith(test: (fields: Fields) => boolean): (value: unknown) => bool
   return (value) => isObject(value) && test(value as Fields);
 }
 
-const isEntry = objectWith(
-  ({ term, index, type, data }) => isCount(term) && isCount(index) && isCount(type) && isUint8Array(data),
-);
+/** Every entry passes through here on every node. V8 inlines this loop, but not the callbacks of the general helpers. */
+function isEntryList(value: unknown): boolean {
+  if (!Array.isArray(value)) return false;
+  for (let at = 0; at < value.length; at += 1) {
+    if (!isObject(value[at])) return false;
+    const { term, index, type, data }: Fields = value[at];
+    if (!(isCount(term) && isCount(index) && isCount(type) && isUint8Array(data))) return false;
+  }
+  return true;
+}
 
 const isAddresses = objectWith((addresses) => Object.values(addresses).every(is.string[0]));
 
@@ -49,7 +56,7 @@ const isMessage = objectWith((fields) => {
   const { entries, snapshot, reject, context, responses } = fields;
   return (
     hasMessageNumbers(fields) &&
-    isListOf(entries, isEntry) &&
+    isEntryList(entries) &&
     (snapshot === undefined || isSnapshot(snapshot)) &&
     typeof reject === 'boolean' &&
     isUint8Array(context) &&
@@ -67,10 +74,7 @@ const isConfChange = objectWith((fields) => {
 
 export const count: Rule = is.integer();
 export const proposals: Rule = [(value) => isListOf(value, isUint8Array), 'an array of Uint8Arrays'];
-export const entryList: Rule = [
-  (value) => isListOf(value, isEntry),
-  'an array of { term, index, type, data }, with data as a Uint8Array',
-];
+export const entryList: Rule = [isEntryList, 'an array of { term, index, type, data }, with data as a Uint8Array'];
 export const message: Rule = [
   isMessage,
   'a Message with all its fields, as createMessage returns it, and with bytes as Uint8Arrays',
