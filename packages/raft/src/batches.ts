@@ -63,8 +63,8 @@ export class Batches {
     const release = feed.release();
     const entries = log.offerEntries();
     const snapshot = log.offerSnapshot();
-    // A lost commit index is learned again, so it needs no sync.
-    const mustSync = entries.length > 0 || this.#hasNewTermOrVote;
+    // Entries, a snapshot and a vote are acknowledged to others. A lost commit index is only learned again.
+    const mustSync = entries.length > 0 || snapshot !== undefined || this.#hasNewTermOrVote;
     const hardState = this.#takeHardState();
 
     const messages: Message[] = [];

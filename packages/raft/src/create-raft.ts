@@ -19,7 +19,15 @@ import { type ConfChange, type ConfChangeV2, toConfChangeV2 } from './types/conf
 import { type ConfState, namesMember } from './types/conf-state.ts';
 import { type Entry, EntryType } from './types/entry.ts';
 import { RaftError } from './types/errors.ts';
-import { isLocalThread, type LogIndex, type NodeId, type Term, zeroIndex, zeroTerm } from './types/identifiers.ts';
+import {
+  isLocalThread,
+  type LogIndex,
+  type NodeId,
+  noNode,
+  type Term,
+  zeroIndex,
+  zeroTerm,
+} from './types/identifiers.ts';
 import {
   createMessage,
   isLocalMessage,
@@ -126,7 +134,8 @@ export class CheckedRaft implements Raft {
 
   transferLeadership(to: NodeId): void {
     checkArgument('to', to, rules.count);
-    // The wire format names the target in `from`.
+    // The wire format names the target in `from`, where a follower would replace 0 with its own id.
+    if (to === noNode) return;
     receive(this.#node, createMessage({ type: MessageType.transferLeader, from: to }));
   }
 

@@ -13,7 +13,7 @@ export type ReadOnlyMode =
 
 /** Options of a node. All nodes of a cluster should have the same values, except `id` and `applied`. */
 export interface RaftOptions {
-  /** Id of this node, from 1. */
+  /** Id of this node, from 1 to 2^53-3. The two ids above that name the local threads, and cause a warning. */
   readonly id: NodeId;
   /**
    * Ticks without a leader after which a follower starts an election. Each wait is random, from this value to twice

@@ -83,6 +83,7 @@ export interface Raft {
   readIndex(context: Uint8Array): void;
   /**
    * Asks the leader to transfer leadership to `to` (section 3.10). The transfer is cancelled after an election timeout.
+   * Ignored unless `to` is a voter.
    */
   transferLeadership(to: NodeId): void;
   /**

@@ -47,7 +47,8 @@ export interface Ready {
   /** To send, in order, after the fields above are persisted. */
   readonly messages: readonly Message[];
   /**
-   * Whether the write must be synced before the messages are sent, because it has entries, a vote or a new term.
+   * Whether the write must be synced before the messages are sent, because it has entries, a snapshot, a vote or a new
+   * term.
    */
   readonly mustSync: boolean;
 }

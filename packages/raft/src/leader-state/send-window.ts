@@ -36,7 +36,8 @@ export class SendWindow {
 
   /** The append that crosses the byte limit is still sent. Otherwise a large entry would never be. */
   get isFull(): boolean {
-    return this.#messages >= this.#limits.maxInflightMessages || this.#bytes >= this.#limits.maxInflightBytes;
+    const { maxInflightMessages, maxInflightBytes } = this.#limits;
+    return this.#messages >= maxInflightMessages || (this.#bytes > 0 && this.#bytes >= maxInflightBytes);
   }
 
   recordSent(lastIndex: LogIndex, bytes: number): void {

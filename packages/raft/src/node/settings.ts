@@ -1,7 +1,7 @@
-import { checkFields, is, type Logger, type Rule } from '@streambus/runtime';
+import { checkFields, is, type Logger, type Rule, warnOnce } from '@streambus/runtime';
 import type { RaftOptions } from '../api/options.ts';
 import { RaftError } from '../types/errors.ts';
-import { zeroIndex } from '../types/identifiers.ts';
+import { isLocalThread, localApplyThread, zeroIndex } from '../types/identifiers.ts';
 
 /** The options of a node: checked, and with every default filled in. */
 export type Settings = Required<RaftOptions>;
@@ -68,6 +68,12 @@ export function toSettings(options: RaftOptions, logger?: Logger): Settings {
   }
   if (settings.readOnlyMode === 'leaseBased' && !settings.checkQuorum) {
     throw invalid('readOnlyMode is leaseBased; a lease needs checkQuorum, which is off');
+  }
+  if (isLocalThread(settings.id)) {
+    warnOnce(
+      `createRaft: id is ${settings.id}, which names a local thread; it should be below ${localApplyThread}. ` +
+        'With asyncStorageWrites, messages to this node cannot be told from work for that thread',
+    );
   }
   return settings;
 }

@@ -75,7 +75,8 @@ function isEligible(node: NodeState): boolean {
 
 /** Whether a committed change is not applied here. The node would then count votes by a membership that is gone. */
 function mayHaveOutdatedMembership({ log, feed, settings }: NodeState): boolean {
-  for (let next = feed.applied + 1; next <= log.commit; ) {
+  // The caller compacts only what it has applied, and may do so before it reports that.
+  for (let next = Math.max(feed.applied + 1, log.firstIndex); next <= log.commit; ) {
     const page = log.page(asIndex(next), log.commit, settings.maxCommittedBytesPerReady);
     if (page.some(({ type }) => type !== EntryType.normal)) return true;
     next += page.length;

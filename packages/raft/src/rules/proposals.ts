@@ -2,10 +2,10 @@ import { decodeConfChange } from '../membership/conf-change-codec.ts';
 import { isJoint } from '../membership/membership.ts';
 import type { NodeState } from '../node/node-state.ts';
 import type { Leader } from '../node/roles.ts';
-import { type ConfChangeV2, toConfChangeV2 } from '../types/conf-change.ts';
+import { type ConfChange, type ConfChangeV2, toConfChangeV2 } from '../types/conf-change.ts';
 import { type Entry, EntryType, emptyBytes, payloadBytes } from '../types/entry.ts';
 import { RaftError, type RaftErrorCode } from '../types/errors.ts';
-import { asIndex } from '../types/identifiers.ts';
+import { asIndex, type LogIndex } from '../types/identifiers.ts';
 import { acknowledgement } from './messages.ts';
 import { broadcast } from './sending.ts';
 
@@ -29,10 +29,18 @@ export function acceptProposal(
   requireAcceptingProposals(node, leader);
   const { term } = node;
   const first = node.log.lastIndex + 1;
-  const entries = proposed.map(({ type, data }, at) =>
-    admit(node, leader, { term, index: asIndex(first + at), type, data }),
-  );
+  let barrier = leader.changeBarrier;
+  const entries = proposed.map(({ type, data }, at): Entry => {
+    const entry = { term, index: asIndex(first + at), type, data };
+    const change = decodeConfChange(entry);
+    if (change === undefined) return entry;
+    if (!admits(node, change, barrier)) return { ...entry, type: EntryType.normal, data: emptyBytes };
+    barrier = entry.index;
+    return entry;
+  });
   appendAndReplicate(node, leader, entries);
+  // The barrier moves last, because a proposal that is dropped must not block its own retry.
+  leader.changeBarrier = barrier;
 }
 
 /** A removed leader takes no proposals, and neither does one that waits for its transfer target to catch up. */
@@ -68,24 +76,17 @@ function appendAndReplicate(node: NodeState, leader: Leader, entries: readonly E
   broadcast(node, leader);
 }
 
-/** Lets one membership change through at a time (section 4.1). Returns the entry, or an empty one in its place. */
-function admit(node: NodeState, leader: Leader, entry: Entry): Entry {
-  const change = decodeConfChange(entry);
-  if (change === undefined) return entry;
-  const refusal = node.settings.disableConfChangeValidation
-    ? undefined
-    : reasonToRefuse(node, leader, toConfChangeV2(change));
-  if (refusal === undefined) {
-    leader.changeBarrier = entry.index;
-    return entry;
-  }
-  node.logger.info({ change, refusal }, 'raft ignored a membership change');
-  return { ...entry, type: EntryType.normal, data: emptyBytes };
+/** Lets one membership change through at a time (section 4.1). */
+function admits(node: NodeState, change: ConfChange | ConfChangeV2, barrier: LogIndex): boolean {
+  if (node.settings.disableConfChangeValidation) return true;
+  const refusal = reasonToRefuse(node, toConfChangeV2(change), barrier);
+  if (refusal !== undefined) node.logger.info({ change, refusal }, 'raft ignored a membership change');
+  return refusal === undefined;
 }
 
-function reasonToRefuse(node: NodeState, { changeBarrier }: Leader, { changes }: ConfChangeV2): string | undefined {
+function reasonToRefuse(node: NodeState, { changes }: ConfChangeV2, barrier: LogIndex): string | undefined {
   const { applied } = node.feed;
-  if (changeBarrier > applied) return `a change may be pending up to index ${changeBarrier}; applied is ${applied}`;
+  if (barrier > applied) return `a change may be pending up to index ${barrier}; applied is ${applied}`;
   if (isJoint(node.membership)) return changes.length > 0 ? 'the joint configuration must be left first' : undefined;
   return changes.length === 0 ? 'there is no joint configuration to leave' : undefined;
 }

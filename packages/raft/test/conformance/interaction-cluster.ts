@@ -1,3 +1,4 @@
+import { assert } from '@streambus/runtime';
 import {
   isProposalDropped,
   isRaftError,
@@ -6,6 +7,7 @@ import {
   type Message,
   type MessageType,
   RaftError,
+  type Ready,
 } from '../../src/index.ts';
 import { describeMessage, describeReady } from './describe.ts';
 import type { InteractionNode } from './interaction-node.ts';
@@ -102,7 +104,7 @@ export class InteractionCluster {
 
   processReady(node: InteractionNode): void {
     const ready = node.raft.ready();
-    this.output.write(...describeReady(ready));
+    this.output.write(...describeReady(withRecordedSyncFlag(ready, node)));
     for (const message of ready.messages) {
       const thread = threadAt.get(message.to);
       (thread === undefined ? this.messages : node.inbox[thread]).push(message);
@@ -162,4 +164,16 @@ export class InteractionCluster {
 /** Such a message crosses no network, so it cannot be lost. */
 function staysInsideNode({ from, to }: Message): boolean {
   return from === to || threadAt.has(from);
+}
+
+/**
+ * In the recordings a snapshot alone does not set `MustSync`. Here it must (docs/internals/raft-and-etcd.md), so for
+ * such a batch the flag is printed as the rest of the batch requires it.
+ */
+function withRecordedSyncFlag(ready: Ready, { storage }: InteractionNode): Ready {
+  if (ready.snapshot === undefined) return ready;
+  assert(ready.mustSync, 'a batch with a snapshot must be synced');
+  const stored = storage.initialState().hardState;
+  const { term, vote } = ready.hardState ?? stored;
+  return { ...ready, mustSync: ready.entries.length > 0 || term !== stored.term || vote !== stored.vote };
 }

@@ -18,7 +18,14 @@ import {
 import { type Call, Difference, describeDifference } from './difference.ts';
 import { type Equality, sameConfState, sameReady, sameStatus } from './equality.ts';
 import type { Features } from './features.ts';
-import { isReadRequest, leadsAnotherSoleVoter } from './known-differences.ts';
+import {
+  dropsMembershipChange,
+  forwardsTransferToNoNode,
+  isReadRequest,
+  leadsAnotherSoleVoter,
+  withOpenWindow,
+  withSyncedSnapshot,
+} from './known-differences.ts';
 
 export type CreateRaft = (options: RaftOptions, dependencies: RaftDependencies) => Raft;
 
@@ -142,7 +149,9 @@ export class Lockstep {
     this.#releasedRandom = new RecordingRandom(seed);
     this.#currentRandom = new RecordingRandom(seed);
     const call = this.#record('createRaft', []);
-    const released = attempt(() => run.comparison.released(options, { storage, random: this.#releasedRandom }));
+    const released = attempt(() =>
+      run.comparison.released(withOpenWindow(options), { storage, random: this.#releasedRandom }),
+    );
     const current = attempt(() => run.comparison.current(options, { storage, random: this.#currentRandom }));
     if (this.#compareErrors(call, released, current)) throw new Halt();
     this.#released = released as Raft;
@@ -175,10 +184,11 @@ export class Lockstep {
   ready(): Ready {
     // The caller may still be working on the previous batch, so a core must not reuse its arrays.
     const last = this.#lastReadies;
-    if (last !== undefined && !sameReady(last[0], last[1])) this.#differ('an earlier Ready, which changed', ...last);
+    if (last !== undefined && !sameReady(withSyncedSnapshot(last[0]), last[1]))
+      this.#differ('an earlier Ready, which changed', ...last);
     const ready = this.#both<Ready>('ready', [], (released, current) => {
       this.#lastReadies = [released, current];
-      return sameReady(released, current);
+      return sameReady(withSyncedSnapshot(released), current);
     });
     if (ready === undefined) throw new Halt();
     this.#run.comparison.features.countReady(ready);
@@ -198,20 +208,25 @@ export class Lockstep {
     // The state of a core is undefined after a broken invariant.
     if (refused && released instanceof InvariantError) throw new Halt();
     if (!refused && !same(released as T, current as T)) this.#differ(`the result of ${method}`, released, current);
-    if (!refused) this.#haltAtKnownDifference(method, args);
+    if (!refused && this.#mayServeReadDifferently(method, args)) this.#haltAt('read on a removed leader');
+    if (forwardsTransferToNoNode(method, args, this.#status)) this.#haltAt('transfer to node 0');
     const before = this.#status;
     this.#status = this.#compareState();
     this.#run.comparison.features.countChange(method, before, this.#status);
+    if (dropsMembershipChange(method, args, released)) this.#haltAt('dropped membership change');
     return refused ? undefined : (released as T);
   }
 
   /** A leader serves a read when it arrives, or, if it was deferred, when the commit index rises. */
-  #haltAtKnownDifference(method: Method, args: readonly unknown[]): void {
+  #mayServeReadDifferently(method: Method, args: readonly unknown[]): boolean {
     const isRead = isReadRequest(method, args);
     this.#wasAskedToRead ||= isRead;
     const mayServeRead = isRead || (this.#wasAskedToRead && this.#released.commit > this.#status.hardState.commit);
-    if (!mayServeRead || !leadsAnotherSoleVoter(this.#released.status())) return;
-    this.#run.comparison.features.count('known difference: read on a removed leader');
+    return mayServeRead && leadsAnotherSoleVoter(this.#released.status());
+  }
+
+  #haltAt(knownDifference: string): never {
+    this.#run.comparison.features.count(`known difference: ${knownDifference}`);
     throw new Halt();
   }
 
