@@ -4,6 +4,7 @@
  * @packageDocumentation
  */
 
+export { emptySortedMap, type SortedMap, sortedMapOf } from '@streambus/runtime';
 export { idForOutside, idFromOutside, nodeZero, textForOutside } from './brokers/node-zero.ts';
 export type * from './commands/commands.ts';
 export type * from './commands/results.ts';
@@ -80,7 +81,6 @@ export { diffStates, type MetadataDelta, type PartitionDelta } from './state/del
 export { machineCount, machineOf } from './state/machines.ts';
 export type * from './state/security.ts';
 export { accessRuleKey, quotaEntityKey } from './state/security.ts';
-export { emptySortedMap, type SortedMap, sortedMapOf } from './state/sorted-map.ts';
 export type * from './state/state.ts';
 export { leaderEpoch, metadataVersion, partitionEpoch } from './state/state.ts';
 export { applyCommand, type Transition } from './state-machine/apply-command.ts';

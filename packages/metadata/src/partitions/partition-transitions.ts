@@ -1,6 +1,5 @@
-import { assert } from '@streambus/runtime';
+import { assert, type SortedMap } from '@streambus/runtime';
 import { type PartitionFields, sameFields } from '../state/partition-fields.ts';
-import type { SortedMap } from '../state/sorted-map.ts';
 import { type Broker, leaderEpoch, type Partition, partitionEpoch } from '../state/state.ts';
 
 export type Brokers = SortedMap<number, Broker>;

@@ -1,3 +1,4 @@
+import type { SortedMap } from '@streambus/runtime';
 import type { PlainResult } from '../commands/results.ts';
 import type {
   ChangeAccessRulesCommand,
@@ -20,7 +21,6 @@ import {
   type ScramMechanism,
   type UserCredentials,
 } from '../state/security.ts';
-import type { SortedMap } from '../state/sorted-map.ts';
 import { accessRuleProblem, credentialsProblem, quotaProblem, requireEntry, tokenProblem } from './security-entries.ts';
 import { requireCapacity, requireChangeCount, requireSecurity } from './security-limits.ts';
 

@@ -1,4 +1,4 @@
-import { assert } from '@streambus/runtime';
+import { assert, emptySortedMap, type SortedMap, sortedMapOf } from '@streambus/runtime';
 import { LoadCount, noResourceConfigs } from '../state/content.ts';
 import { addFilters } from '../state/partition-filters.ts';
 import {
@@ -8,7 +8,6 @@ import {
   type SecurityEntries,
   type SecurityState,
 } from '../state/security.ts';
-import { emptySortedMap, type SortedMap, sortedMapOf } from '../state/sorted-map.ts';
 import {
   type Broker,
   type MetadataContent,

@@ -1,7 +1,7 @@
+import { emptySortedMap, sortedMapOf } from '@streambus/runtime';
 import { noLoad } from './draft.ts';
 import { addFilters } from './partition-filters.ts';
 import { noSecurity, securityOf } from './security.ts';
-import { emptySortedMap, sortedMapOf } from './sorted-map.ts';
 import {
   type BrokerLoad,
   type MetadataContent,

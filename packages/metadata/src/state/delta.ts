@@ -1,5 +1,5 @@
+import type { SortedMap } from '@streambus/runtime';
 import { sameFields, sameList } from './partition-fields.ts';
-import type { SortedMap } from './sorted-map.ts';
 import type {
   Broker,
   BrokerEndpoint,

@@ -1,6 +1,5 @@
-import { assert } from '@streambus/runtime';
+import { assert, type SortedMap } from '@streambus/runtime';
 import { addFilters, inheritFilters } from './partition-filters.ts';
-import type { SortedMap } from './sorted-map.ts';
 import type { ConfigValues, MetadataState, Partition, Topic } from './state.ts';
 
 export interface TopicEdit {

@@ -1,10 +1,9 @@
-import { assert } from '@streambus/runtime';
+import { assert, type SortedMap } from '@streambus/runtime';
 import { MetadataError, quoted } from '../errors/errors.ts';
 import { deltaOf, type MetadataDelta } from './delta.ts';
 import { DraftTopics } from './draft-topics.ts';
 import { type PartitionFilter, visitMatching } from './partition-filters.ts';
 import { type SecurityState, securityOf } from './security.ts';
-import type { SortedMap } from './sorted-map.ts';
 import {
   type Broker,
   type BrokerLoad,

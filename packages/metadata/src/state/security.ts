@@ -1,4 +1,4 @@
-import { emptySortedMap, type SortedMap } from './sorted-map.ts';
+import { emptySortedMap, type SortedMap } from '@streambus/runtime';
 
 /** An ACL. The fields are those of `AccessRule` in `@streambus/security`. */
 export interface AccessRule {

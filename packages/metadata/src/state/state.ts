@@ -1,7 +1,5 @@
-import type { Brand } from '@streambus/runtime';
-import { assertSafeCount } from '@streambus/runtime';
+import { assertSafeCount, type Brand, type SortedMap } from '@streambus/runtime';
 import type { SecurityState } from './security.ts';
-import type { SortedMap } from './sorted-map.ts';
 
 /** Incremented by every applied command; 0 is the empty state. */
 export type MetadataVersion = Brand<number, 'MetadataVersion'>;

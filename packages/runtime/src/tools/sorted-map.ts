@@ -1,4 +1,4 @@
-import { assert } from '@streambus/runtime';
+import { assert } from '../base/assert.ts';
 
 /**
  * An immutable map, sorted by key. A change returns a new map that shares all but one path of the tree.
@@ -32,6 +32,14 @@ export interface MapChange<Key, Value> {
   readonly kind: 'added' | 'removed';
   readonly key: Key;
   readonly value: Value;
+}
+
+/** The keys from `from`, inclusive, to `before`, exclusive. A missing bound leaves that end open. */
+export interface SortedRange<Key> {
+  readonly from?: Key | undefined;
+  readonly before?: Key | undefined;
+  /** Descending order. */
+  readonly reverse?: boolean | undefined;
 }
 
 interface Node<Key, Value> {
@@ -185,6 +193,28 @@ function* nodesOf<Key, Value>(tree: Tree<Key, Value>): Generator<Node<Key, Value
   }
 }
 
+function* entriesInRange<Key extends string | number, Value>(
+  tree: Tree<Key, Value>,
+  { from, before, reverse = false }: SortedRange<Key>,
+): Generator<readonly [Key, Value], undefined, undefined> {
+  const path: Node<Key, Value>[] = [];
+  let node = tree;
+  for (;;) {
+    while (node !== undefined) {
+      if (from !== undefined && node.key < from) node = node.right;
+      else if (before !== undefined && node.key >= before) node = node.left;
+      else {
+        path.push(node);
+        node = reverse ? node.right : node.left;
+      }
+    }
+    const next = path.pop();
+    if (next === undefined) return;
+    yield [next.key, next.value];
+    node = reverse ? next.left : next.right;
+  }
+}
+
 /** An in-order cursor that can skip a whole subtree. */
 class Walk<Key, Value> {
   /** A stack of the parts left to visit: subtrees, and nodes whose left subtree is done. */
@@ -262,6 +292,11 @@ class TreeMap<Key extends string | number, Value> implements SortedMap<Key, Valu
     this.#root = root;
   }
 
+  static rootOf<Key extends string | number, Value>(map: SortedMap<Key, Value>): Tree<Key, Value> {
+    assert(map instanceof TreeMap, 'sorted maps have one implementation');
+    return map.#root;
+  }
+
   get size(): number {
     return sizeOf(this.#root);
   }
@@ -288,8 +323,7 @@ class TreeMap<Key extends string | number, Value> implements SortedMap<Key, Valu
   }
 
   changesSince(before: SortedMap<Key, Value>): Iterable<MapChange<Key, Value>> {
-    assert(before instanceof TreeMap, 'sorted maps have one implementation');
-    return changesBetween<Key, Value>(before.#root, this.#root);
+    return changesBetween(TreeMap.rootOf(before), this.#root);
   }
 
   *keys(): Generator<Key, undefined, undefined> {
@@ -322,6 +356,14 @@ export function sortedMapOf<Key extends string | number, Value>(
 ): SortedMap<Key, Value> {
   const sorted = sortedEntries(entries);
   return new TreeMap(treeOf(sorted, 0, sorted.length));
+}
+
+/** The entries of a range, in order. Finding the first one takes logarithmic time. */
+export function sortedMapRange<Key extends string | number, Value>(
+  map: SortedMap<Key, Value>,
+  range: SortedRange<Key>,
+): IterableIterator<readonly [Key, Value]> {
+  return entriesInRange(TreeMap.rootOf(map), range);
 }
 
 function sortedEntries<Key extends string | number, Value>(
