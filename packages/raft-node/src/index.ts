@@ -10,7 +10,12 @@ export type { RaftNodeObserver } from './api/observer.ts';
 export type { RaftNodeOptions, RaftNodeStorageOption } from './api/options.ts';
 export type { ProposeOptions, RaftNetwork, RaftNode, RaftNodeDependencies } from './api/raft-node.ts';
 export type { OpenSessionOptions, Session, SessionId, SessionProposal, SessionStamp } from './api/session.ts';
-export type { StartedRaftNode, StartRaftNodeDependencies, StartRaftNodeOptions } from './api/start-options.ts';
+export type {
+  RaftNodeWithMessenger,
+  StartedRaftNode,
+  StartRaftNodeDependencies,
+  StartRaftNodeOptions,
+} from './api/start-options.ts';
 export type { AppliedEntry, StateMachine, StateMachineRestore, StateMachineSnapshot } from './api/state-machine.ts';
 export type { RaftNodePhase, RaftNodeStatus, SnapshotTransfer } from './api/status.ts';
 export { createRaftNode } from './create-raft-node.ts';
@@ -43,3 +48,23 @@ export {
   type FoundClusterOptions,
   foundCluster,
 } from './storage/found-cluster.ts';
+export { type ReadSnapshotFileDependencies, readSnapshotFile } from './storage/read-snapshot-file.ts';
+export type {
+  ListOptions,
+  Row,
+  StartStoreOptions,
+  Store,
+  StoreCallOptions,
+  StoreView,
+  Transaction,
+} from './store/api.ts';
+export { type FoundStoreOptions, foundStore } from './store/found-store.ts';
+export { startStore } from './store/start-store.ts';
+export {
+  defineTable,
+  type Table,
+  type TableCodec,
+  type TableOptions,
+  type TableSchema,
+  type TableSchemaResult,
+} from './store/table.ts';

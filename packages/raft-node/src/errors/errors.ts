@@ -43,6 +43,10 @@ import { StreamBusError, type StreamBusErrorOptions } from '@streambus/runtime';
  * - `RAFT_NODE_TRANSFER_FAILED`: leadership was not transferred in time, but may still be. Unknown, retriable. Rejected
  *   if a membership change needed the transfer: nothing was changed.
  * - `RAFT_NODE_OPTIONS_INVALID`: an option is invalid, or two options contradict each other.
+ * - `RAFT_NODE_VALUE_INVALID`: JSON would alter a value of a store, or its table's schema or codec refuses it. Rejected.
+ * - `RAFT_NODE_TRANSACTION_INVALID`: the function of a transaction is asynchronous or calls the store, its argument is
+ *   used after it has returned, or a store's node is given raw bytes. Rejected.
+ * - `RAFT_NODE_EXPORT_INVALID`: the bytes are not an export of a store, or are damaged or incomplete. Rejected.
  */
 export const raftNodeErrorCodes = [
   'RAFT_NODE_NOT_LEADER',
@@ -68,6 +72,9 @@ export const raftNodeErrorCodes = [
   'RAFT_NODE_REMOVED',
   'RAFT_NODE_TRANSFER_FAILED',
   'RAFT_NODE_OPTIONS_INVALID',
+  'RAFT_NODE_VALUE_INVALID',
+  'RAFT_NODE_TRANSACTION_INVALID',
+  'RAFT_NODE_EXPORT_INVALID',
 ] as const;
 
 /** One of {@link raftNodeErrorCodes}. */

@@ -1,5 +1,5 @@
 import { defineOptions, is, type Network, type OptionsReader, type Rule, type Tls } from '@streambus/runtime';
-import type { TransportTlsOptions } from '@streambus/transport';
+import type { AnyChannel, TransportTlsOptions } from '@streambus/transport';
 import * as z from 'zod/mini';
 import type { RaftNodeObserver } from '../api/observer.ts';
 import type { StartRaftNodeDependencies, StartRaftNodeOptions } from '../api/start-options.ts';
@@ -17,7 +17,15 @@ export interface StartSettings extends CommonSettings, Required<Pick<StartRaftNo
   readonly tls?: TransportTlsOptions | undefined;
   readonly admitsUnknown?: StartRaftNodeOptions['admitsUnknown'] | undefined;
   readonly observer?: RaftNodeObserver | undefined;
+  readonly channels?: readonly AnyChannel[] | undefined;
 }
+
+/** The transport checks the rest. The prefix is reserved, so that a later version can add channels. */
+const channelRule: Rule = [
+  (value) =>
+    is.object[0](value) && 'codec' in (value as object) && !`${(value as AnyChannel).name}`.startsWith('raft.'),
+  'a result of defineRequest or defineChannel whose name does not begin with "raft."',
+];
 
 const listenRule: Rule = [
   (value) => {
@@ -35,31 +43,38 @@ export const addressRule: Rule = [
   `${listenRule[1]}, that other nodes can dial; a wildcard such as 0.0.0.0 belongs in listen`,
 ];
 
+function startFields() {
+  const { clusterId, nodeId, ...limits } = commonFields();
+  const address = z.custom<string>(...addressRule);
+  return {
+    clusterId,
+    nodeId,
+    directory: z.string().check(z.minLength(1)),
+    peers: z.record(z.string(), address, 'an object of addresses by node id'),
+    whenEmpty: z._default(z.enum(['bootstrap', 'join', 'refuse']), 'bootstrap'),
+    listen: z.optional(z.custom<string>(...listenRule)),
+    tls: z.optional(z.custom<TransportTlsOptions>(...is.object)),
+    admitsUnknown: z.optional(z.custom<StartRaftNodeOptions['admitsUnknown']>(...is.function)),
+    plaintext: z._default(z.enum(['loopback-only', 'anywhere-without-encryption']), 'loopback-only'),
+    logger: loggerField(),
+    observer: z.optional(z.custom<RaftNodeObserver>(...observerRule)),
+    channels: z.optional(z.array(z.custom<AnyChannel>(...channelRule))),
+    ...limits,
+  };
+}
+
 export const readStartOptions: OptionsReader<StartRaftNodeOptions, StartSettings> = defineOptions(
   'startRaftNode',
-  () => {
-    const { clusterId, nodeId, ...limits } = commonFields();
-    const address = z.custom<string>(...addressRule);
-    return z.object({
-      clusterId,
-      nodeId,
-      directory: z.string().check(z.minLength(1)),
-      peers: z.record(z.string(), address, 'an object of addresses by node id'),
-      stateMachine: z.custom<StateMachine>(...stateMachineRule),
-      whenEmpty: z._default(z.enum(['bootstrap', 'join', 'refuse']), 'bootstrap'),
-      listen: z.optional(z.custom<string>(...listenRule)),
-      tls: z.optional(z.custom<TransportTlsOptions>(...is.object)),
-      admitsUnknown: z.optional(z.custom<StartRaftNodeOptions['admitsUnknown']>(...is.function)),
-      plaintext: z._default(z.enum(['loopback-only', 'anywhere-without-encryption']), 'loopback-only'),
-      logger: loggerField(),
-      observer: z.optional(z.custom<RaftNodeObserver>(...observerRule)),
-      ...limits,
-    });
-  },
+  () => z.object({ ...startFields(), stateMachine: z.custom<StateMachine>(...stateMachineRule) }),
   invalidOptions,
 );
 
-interface StartEnvironment extends Omit<Environment, 'logger'> {
+export const readStoreOptions: OptionsReader<
+  Omit<StartRaftNodeOptions, 'stateMachine'>,
+  Omit<StartSettings, 'stateMachine'>
+> = defineOptions('startStore', () => z.strictObject(startFields()), invalidOptions);
+
+export interface StartEnvironment extends Omit<Environment, 'logger'> {
   readonly network?: Network | undefined;
   readonly tls?: Tls | undefined;
 }

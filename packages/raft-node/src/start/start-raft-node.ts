@@ -1,8 +1,19 @@
 import type { ConfState } from '@streambus/raft';
 import { Closers } from '@streambus/runtime';
-import { createTransport, type Transport } from '@streambus/transport';
+import {
+  type AnyChannel,
+  createMessenger,
+  createTransport,
+  type Messenger,
+  type Transport,
+} from '@streambus/transport';
 import type { MembershipChange } from '../api/membership.ts';
-import type { StartedRaftNode, StartRaftNodeDependencies, StartRaftNodeOptions } from '../api/start-options.ts';
+import type {
+  RaftNodeWithMessenger,
+  StartedRaftNode,
+  StartRaftNodeDependencies,
+  StartRaftNodeOptions,
+} from '../api/start-options.ts';
 import type { ReplicaDependencies } from '../driver/dependencies.ts';
 import { Replica } from '../driver/replica.ts';
 import { maxNodeId, type RaftNodeSettings, toSettings } from '../driver/settings.ts';
@@ -11,7 +22,13 @@ import { checkChanges } from '../membership/membership-changes.ts';
 import { createRaftChannels } from '../messages/raft-channels.ts';
 import { connectMembers } from '../peers/connect-members.ts';
 import { parseAddress } from '../peers/parse-address.ts';
-import { addressRule, readStartDependencies, readStartOptions } from './options.ts';
+import {
+  addressRule,
+  readStartDependencies,
+  readStartOptions,
+  type StartEnvironment,
+  type StartSettings,
+} from './options.ts';
 import { recordAddress } from './record-address.ts';
 
 /** Holds the largest proposal of any node, whatever its `maxProposalBytes`. */
@@ -20,6 +37,11 @@ const maxMessageBytes = 40 * 1024 * 1024;
 /** A cluster has few nodes, so frequent attempts cost little, and it recovers soon after a long outage. */
 const maxBackoffMs = 1000;
 
+/** Starts a node whose `messenger` carries the application's `channels` on the node's own connections. */
+export function startRaftNode(
+  options: StartRaftNodeOptions & { readonly channels: readonly AnyChannel[] },
+  dependencies?: StartRaftNodeDependencies,
+): Promise<RaftNodeWithMessenger>;
 /**
  * Starts a node with its storage, its transport and the discovery of its peers. Resolves when it listens, without
  * waiting for other nodes: {@link RaftNode.readBarrier} waits for a leader.
@@ -27,11 +49,23 @@ const maxBackoffMs = 1000;
  * @throws RaftNodeError `RAFT_NODE_OPTIONS_INVALID`, and as {@link RaftNode.start}
  * @throws TransportError `TRANSPORT_LISTEN`, `TRANSPORT_PLAINTEXT_REFUSED`, `TRANSPORT_CREDENTIALS`
  */
+export function startRaftNode(
+  options: StartRaftNodeOptions,
+  dependencies?: StartRaftNodeDependencies,
+): Promise<StartedRaftNode>;
 export async function startRaftNode(
   options: StartRaftNodeOptions,
   dependencies?: StartRaftNodeDependencies,
 ): Promise<StartedRaftNode> {
-  const given = readStartOptions(options);
+  return startNode('startRaftNode', readStartOptions(options), readStartDependencies(dependencies));
+}
+
+/** @param what - the public function, for error messages */
+export async function startNode(
+  what: string,
+  given: StartSettings,
+  environment: StartEnvironment,
+): Promise<StartedRaftNode> {
   const {
     directory,
     whenEmpty,
@@ -43,15 +77,16 @@ export async function startRaftNode(
     stateMachine,
     logger,
     observer,
+    channels: ownChannels,
     ...common
   } = given;
-  const { clock, random, disk, network, tls: secure } = readStartDependencies(dependencies);
+  const { clock, random, disk, network, tls: secure } = environment;
   const { clusterId, nodeId } = common;
-  const members = Object.entries(addresses).map(([id, address]) => ({ id: parseId(id), address }));
+  const members = Object.entries(addresses).map(([id, address]) => ({ id: parseId(what, id), address }));
   const ownAddress = addresses[nodeId];
   if (ownAddress === undefined) {
     const ids = members.map(({ id }) => id).join(', ');
-    throw invalidOptions(`peers of startRaftNode has the ids [${ids}]; it must include nodeId, which is ${nodeId}`);
+    throw invalidOptions(`peers of ${what} has the ids [${ids}]; it must include nodeId, which is ${nodeId}`);
   }
   const settings = toSettings({ ...common, members, storage: { directory, whenEmpty }, bootstrapQuorum: 'all' });
   const peers = members.map(({ id, address }) => ({ id, address: parseAddress(address) }));
@@ -62,7 +97,7 @@ export async function startRaftNode(
       nodeId,
       listen: parseAddress(listen ?? ownAddress),
       peers,
-      channels: channels.all,
+      channels: [...channels.all, ...(ownChannels ?? [])],
       plaintext,
       maxMessageBytes,
       maxBackoffMs,
@@ -71,7 +106,8 @@ export async function startRaftNode(
     { clock, random, logger, ...(network !== undefined && { network }), ...(secure !== undefined && { tls: secure }) },
   );
   const parts = { clock, random, disk, logger, stateMachine, observer, network: { transport, channels } };
-  const node = new NodeWithTransport(settings, parts, transport);
+  const messenger = ownChannels && createMessenger(transport, ownChannels, { clock, logger });
+  const node = new NodeWithTransport(settings, parts, transport, messenger);
   try {
     // The directory's lock comes first: a second process must not disturb the peers of the first.
     await node.start();
@@ -87,13 +123,21 @@ export async function startRaftNode(
 
 class NodeWithTransport extends Replica implements StartedRaftNode {
   readonly transport: Transport;
+  /** Only with the option `channels`. */
+  readonly messenger: Messenger | undefined;
   /** Stopped with the node. */
   readonly tasks: Closers = new Closers();
   #stopping: Promise<void> | undefined;
 
-  constructor(settings: RaftNodeSettings, dependencies: ReplicaDependencies, transport: Transport) {
+  constructor(
+    settings: RaftNodeSettings,
+    dependencies: ReplicaDependencies,
+    transport: Transport,
+    messenger: Messenger | undefined,
+  ) {
     super(settings, dependencies);
     this.transport = transport;
+    this.messenger = messenger;
   }
 
   /** Peers dial a replicated address, so it must have the same form as those in `peers`. */
@@ -113,8 +157,8 @@ class NodeWithTransport extends Replica implements StartedRaftNode {
   }
 }
 
-function parseId(key: string): number {
+function parseId(what: string, key: string): number {
   const id = Number(key);
   if (/^[1-9][0-9]*$/.test(key) && id <= maxNodeId) return id;
-  throw invalidOptions(`peers of startRaftNode has the key "${key}"; each must be a node id, an integer from 1`);
+  throw invalidOptions(`peers of ${what} has the key "${key}"; each must be a node id, an integer from 1`);
 }

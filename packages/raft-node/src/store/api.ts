@@ -1,0 +1,98 @@
+import type { RaftNode } from '../api/raft-node.ts';
+import type { StartedRaftNode, StartRaftNodeOptions } from '../api/start-options.ts';
+import type { Table } from './table.ts';
+
+/** The options of `startRaftNode`, without a state machine. `maxProposalBytes` limits the size of a transaction. */
+export interface StartStoreOptions extends Omit<StartRaftNodeOptions, 'stateMachine'> {}
+
+export interface StoreCallOptions {
+  /** Ends the wait. Without it, a call waits until a majority of the nodes is reachable. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** Selects rows by key. All given conditions apply. Keys compare as with `<`, by UTF-16 code unit. */
+export interface ListOptions {
+  readonly prefix?: string | undefined;
+  /** The lowest key, inclusive. */
+  readonly from?: string | undefined;
+  /** Only keys above this one. Pass the last key of a page to get the next page. */
+  readonly after?: string | undefined;
+  /** Only keys below this one. */
+  readonly before?: string | undefined;
+  /** The maximum number of rows. Default: all. */
+  readonly limit?: number | undefined;
+  /** Starts at the highest key. */
+  readonly reverse?: boolean | undefined;
+}
+
+export interface Row<Value> {
+  readonly key: string;
+  readonly value: Value;
+}
+
+/** Reads tables. Values are copies: changing one does not change the store. */
+export interface StoreView {
+  /** @throws RaftNodeError `RAFT_NODE_VALUE_INVALID` if the table's schema or codec refuses the stored value */
+  get<Value>(table: Table<Value, never>, key: string): Value | undefined;
+  /** Rows in the order of their keys. @throws RaftNodeError as {@link get} */
+  list<Value>(table: Table<Value, never>, options?: ListOptions): Row<Value>[];
+}
+
+/** Reads and writes tables. It sees its own writes, and is valid until the transaction's function returns. */
+export interface Transaction extends StoreView {
+  /**
+   * @param value - encoded at once, so later changes to it have no effect
+   * @throws RaftNodeError `RAFT_NODE_VALUE_INVALID`
+   */
+  set<Input>(table: Table<unknown, Input>, key: string, value: NoInfer<Input>): void;
+  /** Does nothing if the key is absent. */
+  delete(table: Table<unknown, never>, key: string): void;
+}
+
+/** One replica of a set of tables, which are held in memory. All calls work on any node. */
+export interface Store<Node extends RaftNode = StartedRaftNode> extends AsyncDisposable {
+  /** For membership changes, status, events and `whileLeader`. It refuses proposals of raw bytes. */
+  readonly node: Node;
+  /** This node's committed state. It needs no other node, and may lag behind writes that other nodes have made. */
+  readonly local: StoreView;
+  /**
+   * Runs a synchronous function as a strictly serializable transaction, and resolves with its result when its writes
+   * are durable on a majority and visible in {@link local}. They are applied once, also through elections.
+   *
+   * The function runs again if what it has read was outdated. It may use clocks and random numbers, but should have no
+   * other effects. If it throws, nothing is written, and the call rejects with that exception once its reads are
+   * confirmed. Calls that overlap may take effect in any order. A node runs 1,024 at a time, and the others wait.
+   *
+   * @throws RaftNodeError `RAFT_NODE_TRANSACTION_INVALID`, `RAFT_NODE_VALUE_INVALID`, `RAFT_NODE_TOO_LARGE`, and as
+   *   {@link RaftNode.proposeOnce}. With the outcome `rejected` nothing was written. With `unknown`, all writes of one
+   *   run may have been applied, or may still be
+   */
+  transact<Result>(run: (tx: Transaction) => Result, options?: StoreCallOptions): Promise<Result>;
+  /**
+   * Runs a synchronous function once, on a state that has every transaction acknowledged before the call
+   * (linearizable). It writes nothing to the log.
+   *
+   * @throws RaftNodeError `RAFT_NODE_TRANSACTION_INVALID`, and as {@link RaftNode.readBarrier}
+   */
+  read<Result>(run: (view: StoreView) => Result, options?: StoreCallOptions): Promise<Result>;
+  /**
+   * Follows a table in {@link local}. The first step has all rows, and each later one the rows that differ from the
+   * step before, in key order; a deleted row has the value `undefined`. A step covers whole transactions, and as many
+   * as were applied meanwhile, so a slow consumer builds no queue. It ends when the store stops or the signal aborts.
+   *
+   * @throws RaftNodeError the failure of the node
+   */
+  watch<Value>(
+    table: Table<Value, never>,
+    options?: StoreCallOptions,
+  ): AsyncIterableIterator<Iterable<Row<Value | undefined>>>;
+  /**
+   * A backup of all tables, with every transaction acknowledged before the call. Transactions continue while it is
+   * encoded. `foundStore` founds a new cluster from it.
+   *
+   * @throws RaftNodeError as {@link RaftNode.readBarrier}
+   */
+  export(options?: StoreCallOptions): Promise<Uint8Array>;
+  /** Stops the node. Pending calls fail with `RAFT_NODE_STOPPED`. */
+  stop(): Promise<void>;
+}

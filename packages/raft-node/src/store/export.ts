@@ -1,0 +1,43 @@
+import { type Clock, createTurns, runInTurns, toError } from '@streambus/runtime';
+import { RaftNodeError } from '../errors/errors.ts';
+import { throwIfAborted, type Wait } from './calls.ts';
+import type { Tables } from './rows.ts';
+import { blockBytes, SnapshotDecoder, snapshotPieces } from './snapshot.ts';
+
+const turnMs = 5;
+
+/** An export is a snapshot in one array. It is encoded, and then joined, in many turns of the event loop. */
+export function exportTables(tables: Tables, clock: Clock, wait: Wait): Promise<Uint8Array> {
+  return runInTurns(clock, exportSteps(tables), () => throwIfAborted(wait));
+}
+
+function* exportSteps(tables: Tables): Generator<void, Uint8Array> {
+  const pieces: Uint8Array[] = [];
+  for (const piece of snapshotPieces(tables)) {
+    pieces.push(piece);
+    yield;
+  }
+  const bytes = new Uint8Array(pieces.reduce((sum, { length }) => sum + length, 0));
+  let position = 0;
+  for (const piece of pieces) {
+    bytes.set(piece, position);
+    position += piece.length;
+    yield;
+  }
+  return bytes;
+}
+
+/** @throws RaftNodeError `RAFT_NODE_EXPORT_INVALID` */
+export async function importTables(bytes: Uint8Array, clock: Clock): Promise<Tables> {
+  const decoder = new SnapshotDecoder();
+  const turns = createTurns(clock, turnMs, 1);
+  try {
+    for (let at = 0; at < bytes.length; at += blockBytes) {
+      decoder.add(bytes.subarray(at, at + blockBytes));
+      if (turns.isOver()) await turns.next();
+    }
+    return decoder.finish();
+  } catch (cause) {
+    throw new RaftNodeError('RAFT_NODE_EXPORT_INVALID', `cannot use the export: ${toError(cause).message}`, { cause });
+  }
+}

@@ -1,0 +1,69 @@
+import { type Deferred, defer } from '@streambus/runtime';
+import { digestOf } from './digest.ts';
+import type { Reads, Rows, Write } from './rows.ts';
+import { WriteLayer } from './write-layer.ts';
+
+interface PendingWrite extends Write {
+  readonly attempt: PendingAttempt;
+}
+
+/** A proposed attempt of a transaction, whose outcome is not known yet. */
+export class PendingAttempt {
+  readonly writes: readonly PendingWrite[];
+  /** The attempts that have read its writes. */
+  readonly dependents: PendingAttempt[] = [];
+  /** It has read the writes of an attempt that failed or is doomed, so it will probably conflict. */
+  isDoomed = false;
+  #ended: Deferred<void> | undefined;
+
+  constructor(writes: readonly Write[]) {
+    this.writes = writes.map(({ table, key, value }) => ({ table, key, value, attempt: this }));
+  }
+
+  /** Resolves at {@link end}, which must not have been called yet. */
+  ended(): Promise<void> {
+    this.#ended ??= defer();
+    return this.#ended.promise;
+  }
+
+  end(): void {
+    this.#ended?.resolve();
+  }
+}
+
+/**
+ * The writes that this node has proposed. Its later transactions read them, so that a thousand increments of one key
+ * share one round trip. If an attempt fails, the digests of those that have read its writes no longer match.
+ */
+export class PendingWrites {
+  readonly #layer = new WriteLayer<PendingWrite>();
+
+  over(committed: Rows): Rows {
+    return this.#layer.over(committed);
+  }
+
+  /** The digest of reads of {@link over}, and the attempts whose writes they see. */
+  inspect(reads: Reads, committed: Rows): { readonly digest: string; readonly sources: readonly PendingAttempt[] } {
+    const sources = new Set<PendingAttempt>();
+    const rows = this.#layer.over(committed, ({ attempt }) => sources.add(attempt));
+    return { digest: digestOf(reads, rows), sources: [...sources] };
+  }
+
+  add(writes: readonly Write[], sources: readonly PendingAttempt[]): PendingAttempt {
+    const attempt = new PendingAttempt(writes);
+    for (const write of attempt.writes) this.#layer.add(write);
+    for (const source of sources) source.dependents.push(attempt);
+    return attempt;
+  }
+
+  remove(attempt: PendingAttempt, isCommitted: boolean): void {
+    for (const write of attempt.writes) this.#layer.remove(write);
+    const doomed = isCommitted ? [] : [...attempt.dependents];
+    for (let next = doomed.pop(); next !== undefined; next = doomed.pop()) {
+      if (next.isDoomed) continue;
+      next.isDoomed = true;
+      doomed.push(...next.dependents);
+    }
+    attempt.end();
+  }
+}

@@ -1,0 +1,87 @@
+import { emptySortedMap, type SortedMap, type SortedRange, sortedMapRange } from '@streambus/runtime';
+
+/**
+ * The bytes of a value as a Latin-1 string. Unlike a Uint8Array, it is immutable, compares by content, and has 16 bytes
+ * of overhead instead of about 100.
+ */
+export type Stored = string;
+
+/** The replicated state: rows by table name and key. No table is empty, so that equal states have equal snapshots. */
+export type Tables = SortedMap<string, SortedMap<string, Stored>>;
+
+export const noTables: Tables = emptySortedMap();
+
+export interface RowKey {
+  readonly table: string;
+  readonly key: string;
+}
+
+export interface Write extends RowKey {
+  /** Undefined deletes the row. */
+  readonly value: Stored | undefined;
+}
+
+/** The keys of a table that have `prefix`, from `from`, inclusive, to `before`, exclusive. */
+export interface KeyRange {
+  readonly table: string;
+  readonly prefix: string;
+  readonly from: string;
+  readonly before: string | undefined;
+}
+
+/** What a transaction has read. A range includes the absence of all keys that it did not have. */
+export interface Reads {
+  readonly keys: readonly RowKey[];
+  readonly ranges: readonly KeyRange[];
+}
+
+/** A state that can be read. */
+export interface Rows {
+  get(table: string, key: string): Stored | undefined;
+  scan(range: KeyRange, reverse: boolean): Iterable<readonly [key: string, value: Stored]>;
+}
+
+export function rowsOf(tables: Tables): Rows {
+  return {
+    get: (table, key) => tables.get(table)?.get(key),
+    scan(range, reverse) {
+      const rows = tables.get(range.table);
+      return rows === undefined ? [] : sortedMapRange(rows, boundsOf(range, reverse));
+    },
+  };
+}
+
+export function withWrites(tables: Tables, writes: readonly Write[]): Tables {
+  let result = tables;
+  for (const { table, key, value } of writes) {
+    const before = result.get(table) ?? emptySortedMap<string, Stored>();
+    const after = value === undefined ? before.delete(key) : before.set(key, value);
+    result = after.size === 0 ? result.delete(table) : result.set(table, after);
+  }
+  return result;
+}
+
+export function isInRange({ table, key }: RowKey, range: KeyRange): boolean {
+  const { prefix, from, before } = range;
+  return table === range.table && key.startsWith(prefix) && key >= from && (before === undefined || key < before);
+}
+
+/** The lowest key above `key`. */
+export function keyAfter(key: string): string {
+  return `${key}\0`;
+}
+
+export function boundsOf({ prefix, from, before }: KeyRange, reverse: boolean): SortedRange<string> {
+  const end = endOfPrefix(prefix);
+  const isPrefixFirst = before === undefined || (end !== undefined && end < before);
+  return { from: from > prefix ? from : prefix, before: isPrefixFirst ? end : before, reverse };
+}
+
+/** The lowest string above all that have this prefix; undefined if there is none. */
+function endOfPrefix(prefix: string): string | undefined {
+  for (let at = prefix.length - 1; at >= 0; at--) {
+    const unit = prefix.charCodeAt(at);
+    if (unit < 0xffff) return prefix.slice(0, at) + String.fromCharCode(unit + 1);
+  }
+  return undefined;
+}

@@ -1,0 +1,21 @@
+import type { StartRaftNodeDependencies } from '../api/start-options.ts';
+import { readStartDependencies, readStoreOptions } from '../start/options.ts';
+import { startNode } from '../start/start-raft-node.ts';
+import type { StartStoreOptions, Store } from './api.ts';
+import { createStore } from './store.ts';
+import { StoreMachine } from './store-machine.ts';
+
+/**
+ * Starts one replica of a store. Resolves when it listens, without waiting for other nodes: transactions and reads wait
+ * for a leader.
+ *
+ * @throws RaftNodeError as `startRaftNode`
+ * @throws TransportError as `startRaftNode`
+ */
+export async function startStore(options: StartStoreOptions, dependencies?: StartRaftNodeDependencies): Promise<Store> {
+  const settings = readStoreOptions(options);
+  const environment = readStartDependencies(dependencies);
+  const stateMachine = new StoreMachine();
+  const node = await startNode('startStore', { ...settings, stateMachine }, environment);
+  return createStore(node, stateMachine, settings, environment.clock);
+}

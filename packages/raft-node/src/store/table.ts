@@ -1,0 +1,187 @@
+import {
+  checkArgument,
+  checkResult,
+  defineOptions,
+  is,
+  isObject,
+  type OptionsReader,
+  type Rule,
+  toError,
+} from '@streambus/runtime';
+import * as z from 'zod/mini';
+import { invalidOptions, RaftNodeError } from '../errors/errors.ts';
+import { toExactJson } from './exact-json.ts';
+import { asBuffer } from './fields.ts';
+import type { Stored } from './rows.ts';
+
+/** Converts the values of a table to bytes and back, synchronously. Replicas store the bytes and never call it. */
+export interface TableCodec<Value, Input = Value> {
+  encode(value: Input): Uint8Array;
+  /** @param bytes - a copy, which may be kept */
+  decode(bytes: Uint8Array): Value;
+}
+
+/** A synchronous schema of any library that follows https://standardschema.dev, such as zod, valibot or arktype. */
+export interface TableSchema<Value, Input = Value> {
+  readonly '~standard': {
+    readonly validate: (value: unknown) => TableSchemaResult<Value> | Promise<TableSchemaResult<Value>>;
+    readonly types?: { readonly input: Input; readonly output: Value } | undefined;
+  };
+}
+
+export type TableSchemaResult<Value> =
+  | { readonly value: Value; readonly issues?: undefined }
+  | {
+      readonly issues: readonly {
+        readonly message: string;
+        readonly path?: readonly (PropertyKey | { readonly key: PropertyKey })[] | undefined;
+      }[];
+    };
+
+export interface TableOptions<Value, Input = Value> {
+  /** Identifies the table's rows in the store. Definitions with the same name share them. */
+  readonly name: string;
+  /**
+   * Checks JSON values when they are written and when they are read. Reads return its output, so that a default fills
+   * in a field that older rows lack.
+   */
+  readonly schema?: TableSchema<Value, Input> | undefined;
+  /** Replaces JSON, for values such as bytes, dates and bigints. A table has a schema or a codec, not both. */
+  readonly codec?: TableCodec<Value, Input> | undefined;
+}
+
+/** A sorted map from strings to values, in any store. Reads return `Value`, and writes take `Input`. */
+export interface Table<Value, Input = Value> {
+  readonly name: string;
+  /** For type inference only. It is absent at run time. */
+  readonly types?: (input: Input) => Value;
+}
+
+/** A lone surrogate would not survive UTF-8. */
+export const keyRule: Rule = [
+  (value) => typeof value === 'string' && value.isWellFormed(),
+  'a string without lone surrogates',
+];
+
+const schemaRule: Rule = [
+  (value) => {
+    const standard: unknown = (isObject(value) || typeof value === 'function') && Reflect.get(value, '~standard');
+    return isObject(standard) && typeof Reflect.get(standard, 'validate') === 'function';
+  },
+  'a Standard Schema, such as one of zod, valibot or arktype',
+];
+
+const readOptions: OptionsReader<TableOptions<unknown>> = defineOptions(
+  'defineTable',
+  () =>
+    z.strictObject({
+      name: z.custom<string>((name) => name !== '' && keyRule[0](name), 'a non-empty string without lone surrogates'),
+      schema: z.optional(z.custom<TableSchema<unknown>>(...schemaRule)),
+      codec: z.optional(z.custom<TableCodec<unknown>>(...is.withMethods('a codec', 'encode', 'decode'))),
+    }),
+  invalidOptions,
+);
+
+/**
+ * Describes a table. Nothing has to be created or registered: a table exists while it has rows. Without a codec its
+ * values are JSON, and a value that JSON would alter, such as a Date, NaN or undefined, is refused.
+ *
+ * @throws RaftNodeError `RAFT_NODE_OPTIONS_INVALID`
+ */
+export function defineTable<Value = unknown, Input = Value>(options: TableOptions<Value, Input>): Table<Value, Input> {
+  const { name, schema, codec } = readOptions(options);
+  if (schema !== undefined && codec !== undefined) {
+    throw invalidOptions(`table "${name}" has a schema and a codec; it must have at most one of them`);
+  }
+  return new DefinedTable(name, codec === undefined ? jsonFormat(schema) : codecFormat(codec));
+}
+
+interface ValueFormat {
+  encode(value: unknown): Stored;
+  decode(stored: Stored): unknown;
+}
+
+export class DefinedTable {
+  readonly name: string;
+  readonly #format: ValueFormat;
+
+  constructor(name: string, format: ValueFormat) {
+    this.name = name;
+    this.#format = format;
+  }
+
+  /** @throws RaftNodeError `RAFT_NODE_VALUE_INVALID` */
+  encode(key: string, value: unknown): Stored {
+    try {
+      return this.#format.encode(value);
+    } catch (cause) {
+      throw this.#invalid('set', key, cause);
+    }
+  }
+
+  /** @throws RaftNodeError `RAFT_NODE_VALUE_INVALID` */
+  decode<Value>(key: string, stored: Stored): Value {
+    try {
+      return this.#format.decode(stored) as Value;
+    } catch (cause) {
+      throw this.#invalid('read', key, cause);
+    }
+  }
+
+  #invalid(action: string, key: string, cause: unknown): RaftNodeError {
+    const message = `cannot ${action} key ${JSON.stringify(key)} of table "${this.name}": ${toError(cause).message}`;
+    return new RaftNodeError('RAFT_NODE_VALUE_INVALID', message, { cause });
+  }
+}
+
+const tableRule: Rule = [(value) => value instanceof DefinedTable, 'a table of defineTable'];
+
+/** @throws TypeError */
+export function definitionOf(table: Table<unknown, never>): DefinedTable {
+  checkArgument('table', table, tableRule);
+  return table as DefinedTable;
+}
+
+/** Reads return undefined for an absent row, so no row may have that value. */
+const presentRule: Rule = [(value) => value !== undefined, 'a value, synchronously'];
+
+function codecFormat(codec: TableCodec<unknown>): ValueFormat {
+  return {
+    encode: (value) => asBuffer(checkResult('codec.encode', codec.encode(value), is.bytes)).toString('latin1'),
+    decode(stored) {
+      // Not from Node's pool, so that a codec can use the whole `buffer` of the bytes.
+      const bytes = Buffer.alloc(stored.length, stored, 'latin1');
+      return checkResult('codec.decode', codec.decode(bytes), presentRule);
+    },
+  };
+}
+
+/** ASCII is the same in UTF-8 and Latin-1, so most JSON needs no conversion. */
+const nonAscii = /[\u0080-\uffff]/;
+
+function jsonFormat(schema: TableSchema<unknown> | undefined): ValueFormat {
+  return {
+    encode(value) {
+      const json = toExactJson(value);
+      if (schema !== undefined) validated(schema, JSON.parse(json));
+      return nonAscii.test(json) ? Buffer.from(json).toString('latin1') : json;
+    },
+    decode(stored) {
+      const value: unknown = JSON.parse(nonAscii.test(stored) ? Buffer.from(stored, 'latin1').toString() : stored);
+      return schema === undefined ? value : validated(schema, value);
+    },
+  };
+}
+
+const validationRule: Rule = [isObject, 'its result synchronously'];
+
+function validated(schema: TableSchema<unknown>, value: unknown): unknown {
+  const returned = schema['~standard'].validate(value);
+  const result = checkResult('the schema', returned, validationRule) as TableSchemaResult<unknown>;
+  if (result.issues === undefined) return checkResult('the schema', result.value, presentRule);
+  const problems = result.issues.map(({ message, path = [] }) => {
+    const names = path.map((part) => String(typeof part === 'object' ? part.key : part));
+    return `${['value', ...names].join('.')}: ${message}`;
+  });
+  throw new TypeError(problems.join('; '));
+}

@@ -1,0 +1,113 @@
+import { checkArgument, is, isObject, isPromise } from '@streambus/runtime';
+import { RaftNodeError } from '../errors/errors.ts';
+import type { StoreView, Transaction } from './api.ts';
+import type { KeyRange, Reads, RowKey, Rows, Write } from './rows.ts';
+import { definitionOf, keyRule } from './table.ts';
+import { createView } from './view.ts';
+import { WriteLayer } from './write-layer.ts';
+
+/** One run of a transaction's function. It is valid in every state in which its reads find the same rows. */
+export interface Draft<Result> {
+  readonly reads: Reads;
+  /** Empty if the function threw. */
+  readonly writes: readonly Write[];
+  readonly ending: { readonly result: Result } | { readonly thrown: unknown };
+}
+
+/**
+ * Runs the function on a state, which it does not change.
+ *
+ * @throws RaftNodeError `RAFT_NODE_TRANSACTION_INVALID` if it returns a promise
+ */
+export function runTransaction<Result>(run: (tx: Transaction) => Result, base: Rows): Draft<Result> {
+  const writes = new WriteLayer<Write>();
+  const rows = writes.over(base);
+  const keys = new Map<string, RowKey>();
+  const ranges: KeyRange[] = [];
+  let isOpen = true;
+  const openRows = (): Rows => {
+    if (!isOpen) throw usedLate('transact');
+    return rows;
+  };
+  const { get, list } = createView(openRows, {
+    onKey(read) {
+      if (writes.get(read.table, read.key) === undefined) keys.set(rowId(read), read);
+    },
+    onRange: (range) => ranges.push(range),
+  });
+  const tx: Transaction = {
+    get,
+    list,
+    set(table, key, value) {
+      openRows();
+      const definition = definitionOf(table);
+      checkArgument('key', key, keyRule);
+      writes.add({ table: definition.name, key, value: definition.encode(key, value) });
+    },
+    delete(table, key) {
+      openRows();
+      const { name } = definitionOf(table);
+      checkArgument('key', key, keyRule);
+      writes.add({ table: name, key, value: undefined });
+    },
+  };
+  let result: Result;
+  try {
+    result = run(tx);
+  } catch (thrown) {
+    return { reads: { keys: [...keys.values()], ranges }, writes: [], ending: { thrown } };
+  } finally {
+    isOpen = false;
+  }
+  refusePromise('transact', result);
+  return { reads: { keys: [...keys.values()], ranges }, writes: writes.toArray(), ending: { result } };
+}
+
+/** Runs the function of `read`. @throws RaftNodeError `RAFT_NODE_TRANSACTION_INVALID` if it returns a promise */
+export function runRead<Result>(run: (view: StoreView) => Result, rows: Rows): Result {
+  let isOpen = true;
+  const view = createView(() => {
+    if (!isOpen) throw usedLate('read');
+    return rows;
+  });
+  try {
+    const result = run(view);
+    refusePromise('read', result);
+    return result;
+  } finally {
+    isOpen = false;
+  }
+}
+
+/** A string that is equal only for the same row. */
+export function rowId({ table, key }: RowKey): string {
+  return `${table.length}:${table}${key}`;
+}
+
+/** Refuses an `async` function or a generator before any of it runs. */
+export function checkSynchronous(call: string, run: unknown): void {
+  checkArgument(`the function of ${call}`, run, is.function);
+  const kind: unknown = Reflect.get(run as object, Symbol.toStringTag);
+  if (kind === 'AsyncFunction') throw notSynchronous(call, 'is async');
+  if (kind === 'GeneratorFunction' || kind === 'AsyncGeneratorFunction') throw notSynchronous(call, 'is a generator');
+}
+
+export function invalidTransaction(message: string): RaftNodeError {
+  return new RaftNodeError('RAFT_NODE_TRANSACTION_INVALID', message);
+}
+
+function refusePromise(call: string, result: unknown): void {
+  if (!isObject(result) || typeof Reflect.get(result, 'then') !== 'function') return;
+  // The error below reports the mistake. The promise is likely to reject too, which would end the process.
+  if (isPromise(result)) result.catch(() => {});
+  throw notSynchronous(call, 'returned a promise');
+}
+
+function notSynchronous(call: string, problem: string): RaftNodeError {
+  const remedy = 'do asynchronous work before or after the call';
+  return invalidTransaction(`the function of ${call} ${problem}; it must be synchronous: ${remedy}`);
+}
+
+function usedLate(call: string): RaftNodeError {
+  return invalidTransaction(`the function of ${call} has returned, so its argument can no longer be used`);
+}

@@ -1,0 +1,161 @@
+import { type Clock, fallbackTo } from '@streambus/runtime';
+import type { RaftNode } from '../api/raft-node.ts';
+import { RaftNodeError } from '../errors/errors.ts';
+import { maxOutstanding } from '../sessions/shared-session.ts';
+import { Slots } from '../sessions/slots.ts';
+import type { Transaction } from './api.ts';
+import { abortable, beforeWriting, throwIfAborted, type Wait } from './calls.ts';
+import { Claims } from './claims.ts';
+import { digestOf } from './digest.ts';
+import { encodeEntry } from './entry.ts';
+import { type PendingAttempt, PendingWrites } from './pending-writes.ts';
+import { type Rows, rowsOf } from './rows.ts';
+import { isCommitted, type StoreMachine } from './store-machine.ts';
+import { type Draft, runTransaction } from './transaction.ts';
+
+export interface TransactorSettings {
+  readonly nodeId: number;
+  readonly maxProposalBytes: number;
+  readonly tickIntervalMs: number;
+  readonly electionTimeoutTicks: number;
+}
+
+/** A call of `transact`. */
+interface Call<Result> {
+  readonly id: number;
+  readonly run: (tx: Transaction) => Result;
+  readonly wait: Wait;
+  /** Whether this node has applied everything that was committed before the call. */
+  isCaughtUp: boolean;
+  /** Whether other nodes see a claim of it. */
+  hasClaim: boolean;
+  /** The newest claim that it waits for before its next proposal. */
+  yieldsUpTo: number | undefined;
+}
+
+/** A draft, and the state that it depends on. */
+interface Attempt<Result> extends Draft<Result> {
+  readonly digest: string;
+  readonly sources: readonly PendingAttempt[];
+}
+
+/** Runs the transactions of one node, with optimistic concurrency control. */
+export class Transactor {
+  readonly #node: RaftNode;
+  readonly #machine: StoreMachine;
+  readonly #settings: TransactorSettings;
+  readonly #claims: Claims;
+  readonly #pending = new PendingWrites();
+  /** More could not be in the log at once, and one conflict would make all of them run again. */
+  readonly #slots = new Slots(maxOutstanding);
+  #lastId = 0;
+
+  constructor(node: RaftNode, machine: StoreMachine, settings: TransactorSettings, clock: Clock) {
+    this.#node = node;
+    this.#machine = machine;
+    this.#settings = settings;
+    // Enough for several round trips on any network that suits the election timeout.
+    const claimLifetimeMs = (settings.electionTimeoutTicks * settings.tickIntervalMs) / 2;
+    this.#claims = new Claims(settings.nodeId, clock, claimLifetimeMs);
+    machine.observe((entry, hasCommitted) => this.#claims.onApplied(entry, hasCommitted));
+  }
+
+  async transact<Result>(run: (tx: Transaction) => Result, wait: Wait): Promise<Result> {
+    if (!this.#slots.tryTake()) await this.#slots.take(wait.signal);
+    const id = ++this.#lastId;
+    const call: Call<Result> = { id, run, wait, isCaughtUp: false, hasClaim: false, yieldsUpTo: undefined };
+    try {
+      for (;;) {
+        throwIfAborted(wait);
+        const attempt = this.#attempt(call);
+        const final = await (attempt.writes.length > 0 ? this.#commit(call, attempt) : this.#confirm(call, attempt));
+        if (final === undefined) continue;
+        if ('thrown' in final.ending) throw final.ending.thrown;
+        return final.ending.result;
+      }
+    } finally {
+      this.#slots.release();
+      if (call.hasClaim) this.#releaseClaim(id);
+    }
+  }
+
+  get #committed(): Rows {
+    return rowsOf(this.#machine.tables);
+  }
+
+  #attempt<Result>({ run }: Call<Result>): Attempt<Result> {
+    const committed = this.#committed;
+    const { reads, writes, ending } = runTransaction(run, this.#pending.over(committed));
+    const { digest, sources } = this.#pending.inspect(reads, committed);
+    return { reads, writes, ending, digest, sources };
+  }
+
+  /** @returns the draft that ends the call; undefined if the function must run again */
+  async #commit<Result>(call: Call<Result>, attempt: Attempt<Result>): Promise<Draft<Result> | undefined> {
+    const { reads, digest, writes, sources } = attempt;
+    const entry = encodeEntry({ origin: this.#settings.nodeId, id: call.id, reads, digest, writes });
+    if (entry.length > this.#settings.maxProposalBytes) {
+      return this.#confirm(call, { ...attempt, writes: [], ending: { thrown: this.#tooLarge(attempt, entry.length) } });
+    }
+    const delay = this.#delayOf(call, attempt);
+    if (delay !== undefined) {
+      await delay;
+      return undefined;
+    }
+    const pending = this.#pending.add(writes, sources);
+    let hasCommitted = false;
+    try {
+      hasCommitted = isCommitted(await this.#node.proposeOnce(entry, call.wait));
+    } finally {
+      this.#pending.remove(pending, hasCommitted);
+    }
+    // The entry was appended after the call began, so applying it has the effect of a read barrier.
+    call.isCaughtUp = true;
+    call.hasClaim = !hasCommitted;
+    call.yieldsUpTo = undefined;
+    return hasCommitted ? attempt : undefined;
+  }
+
+  /** What has to happen before a proposal makes sense; undefined if it does now. */
+  #delayOf(call: Call<unknown>, { sources, writes }: Attempt<unknown>): Promise<unknown> | undefined {
+    // Otherwise each retry would build on the rest of a failed chain, and fail in turn.
+    const doomed = sources.filter(({ isDoomed }) => isDoomed);
+    if (doomed.length > 0) return allEnded(doomed, call.wait);
+    const upTo = call.yieldsUpTo ?? this.#claims.newest;
+    if (!this.#claims.blocks(writes, upTo)) return undefined;
+    call.yieldsUpTo = upTo;
+    return beforeWriting(this.#node.waitFor(() => !this.#claims.blocks(writes, upTo), call.wait));
+  }
+
+  /** A run without writes needs no entry. It is valid if a committed state that is recent enough has what it read. */
+  async #confirm<Result>(call: Call<Result>, attempt: Attempt<Result>): Promise<Draft<Result> | undefined> {
+    const { reads, digest, sources, ending } = attempt;
+    if ('thrown' in ending && reads.keys.length === 0 && reads.ranges.length === 0) return attempt;
+    await Promise.all([
+      call.isCaughtUp || beforeWriting(this.#node.readBarrier(call.wait)),
+      allEnded(sources, call.wait),
+    ]);
+    call.isCaughtUp = true;
+    const committed = this.#committed;
+    if (digestOf(reads, committed) === digest) return attempt;
+    // A run on committed rows needs no further confirmation, so a reader cannot starve on a hot key.
+    const draft = runTransaction(call.run, committed);
+    return draft.writes.length === 0 ? draft : undefined;
+  }
+
+  /** An empty transaction always commits. If it is lost, the claim expires. */
+  #releaseClaim(id: number): void {
+    const entry = { origin: this.#settings.nodeId, id, reads: { keys: [], ranges: [] }, digest: '', writes: [] };
+    this.#node.proposeOnce(encodeEntry(entry)).catch(fallbackTo(undefined));
+  }
+
+  #tooLarge({ reads, writes }: Draft<unknown>, bytes: number): RaftNodeError {
+    const parts = `${writes.length} writes and ${reads.keys.length + reads.ranges.length} reads`;
+    const limit = `it must have at most ${this.#settings.maxProposalBytes} (maxProposalBytes)`;
+    return new RaftNodeError('RAFT_NODE_TOO_LARGE', `the transaction has ${bytes} bytes in ${parts}; ${limit}`);
+  }
+}
+
+function allEnded(attempts: readonly PendingAttempt[], wait: Wait): Promise<unknown> {
+  return abortable(Promise.all(attempts.map((attempt) => attempt.ended())), wait);
+}

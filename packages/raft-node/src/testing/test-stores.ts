@@ -1,0 +1,30 @@
+import { checkArgument, is } from '@streambus/runtime';
+import type { RaftNode } from '../api/raft-node.ts';
+import type { StateMachine } from '../api/state-machine.ts';
+import { resolveOptions } from '../driver/settings.ts';
+import type { Store } from '../store/api.ts';
+import { createStore } from '../store/store.ts';
+import { StoreMachine } from '../store/store-machine.ts';
+import { startTestCluster, type TestCluster, type TestClusterOptions } from './test-cluster.ts';
+
+/** A {@link TestCluster} whose nodes run a store. Wait for its calls with `clock.until`. */
+export interface TestStoreCluster extends TestCluster<StateMachine> {
+  /** The store of a node. After a restart it is a new one, as in a new process. */
+  store(id: number): Store<RaftNode>;
+}
+
+/** Starts a cluster of stores in memory, and waits for its first leader. */
+export async function startTestStores(options: TestClusterOptions = {}): Promise<TestStoreCluster> {
+  checkArgument('options', options, is.object);
+  const { size, seed, messageDelayMs, storage, logger, ...nodeOptions } = options;
+  const settings = resolveOptions({ clusterId: 'test', ...nodeOptions, nodeId: 1, members: [1], storage: 'memory' });
+  const cluster = await startTestCluster(() => new StoreMachine(), options);
+  const stores = new WeakMap<RaftNode, Store<RaftNode>>();
+  const store = (id: number): Store<RaftNode> => {
+    const { node, machine } = cluster.member(id);
+    const found = stores.get(node) ?? createStore(node, machine, { ...settings, nodeId: id }, cluster.clock);
+    stores.set(node, found);
+    return found;
+  };
+  return Object.assign(cluster, { store });
+}
