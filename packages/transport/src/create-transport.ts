@@ -17,7 +17,7 @@ import {
 } from '@streambus/runtime';
 import type { AnyChannel, Channel } from './api/channel.ts';
 import { listedNames } from './api/channel-places.ts';
-import { checkListener, checkNodeId, notify, unknownChannel } from './api/check-calls.ts';
+import { checkChunks, checkListener, checkNodeId, notify, unknownChannel } from './api/check-calls.ts';
 import { type ResolvedDependencies, resolveDependencies, type TransportDependencies } from './api/dependencies.ts';
 import { TransportError } from './api/errors.ts';
 import type { TransportMetrics } from './api/metrics.ts';
@@ -37,6 +37,7 @@ import { PeerAddresses } from './peer/peer-addresses.ts';
 import { peerMetrics } from './peer/peer-metrics.ts';
 import { RemotePeer, type RemotePeerDependencies } from './peer/remote-peer.ts';
 import { RefusalLog } from './refusal-log.ts';
+import { fromChunks } from './send/queued-message.ts';
 import { LogLimit } from './tools/log-limit.ts';
 import { type Hello, maxBodyBytes, protocolVersion, type Refusal } from './wire/hello.ts';
 
@@ -139,6 +140,16 @@ class SocketTransport implements BuiltInTransport {
     return 'unknown-peer';
   }
 
+  trySend(to: NodeId, channel: AnyChannel, chunks: readonly Uint8Array[]): SendResult {
+    const number = this.#numberOf(channel);
+    checkChunks(chunks);
+    if (this.#phase !== 'running') return 'stopped';
+    const peer = this.#peers.get(to);
+    if (peer !== undefined) return peer.trySend(number, fromChunks(chunks));
+    checkNodeId('to', to);
+    return 'unknown-peer';
+  }
+
   receive<Message>(channel: Channel<Message>, handler: MessageHandler<Message>): () => void {
     const number = this.#numberOf(channel);
     checkArgument('handler', handler, is.function);
@@ -207,9 +218,19 @@ class SocketTransport implements BuiltInTransport {
   }
 
   async #stop(): Promise<void> {
+    // A listener may call `stop` again before this call has returned.
+    if (this.#phase === 'stopped') return Promise.resolve().then(() => this.#stopping);
     this.#phase = 'stopped';
-    const peers = [...this.#peers.values()].map((peer) => peer.stop('local-stop'));
-    await Promise.all([this.#acceptor.close(), ...peers, ...this.#leaving]);
+    this.#notify((listener) => listener.onStop?.());
+    const delivering: Promise<void>[] = [];
+    const stopping: Promise<void>[] = [];
+    for (const peer of [...this.#peers.values()]) {
+      if (peer.isAboutToDeliver) delivering.push(peer.deliverAndStop());
+      else stopping.push(peer.stop('local-stop'));
+    }
+    // A peer with a lower id connects to this node's listener.
+    if (delivering.length > 0) await Promise.all(delivering);
+    await Promise.all([this.#acceptor.close(), ...stopping, ...this.#leaving]);
     await this.#links.untilAllClosed();
   }
 
@@ -226,6 +247,8 @@ class SocketTransport implements BuiltInTransport {
     const left = peer.stop('removed');
     this.#leaving.add(left);
     void left.then(() => this.#leaving.delete(left));
+    // A listener of `onPeerDown` may have added the peer again.
+    if (!this.#peers.has(id)) this.#notify((listener) => listener.onPeerRemoved?.(id));
   }
 
   #notify(call: (listener: TransportListener) => unknown): void {

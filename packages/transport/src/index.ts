@@ -1,6 +1,6 @@
 /**
  * One bidirectional connection per pair of peers: named channels with priorities over one TCP or TLS connection, with a
- * handshake, bounded queues, reconnection and metrics.
+ * handshake, bounded queues, reconnection and metrics. A messenger adds typed requests and responses.
  *
  * @packageDocumentation
  */
@@ -43,5 +43,16 @@ export type {
 } from './api/transport.ts';
 export { createTransport } from './create-transport.ts';
 export { type AskDependencies, type AskOptions, ask } from './handshake/ask.ts';
+export { createMessenger } from './messenger/create-messenger.ts';
+export { defineRequest, type RequestDefinition, type RequestOptions } from './messenger/define-request.ts';
+export { MessengerError, type MessengerErrorCode, messengerErrorCodes } from './messenger/errors.ts';
+export type {
+  CallOptions,
+  HandlerContext,
+  Messenger,
+  MessengerDependencies,
+  MessengerHandler,
+  MessengerTransport,
+} from './messenger/messenger.ts';
 export type { HistogramSnapshot } from './tools/histogram.ts';
 export { readDialler } from './wire/hello.ts';

@@ -1,5 +1,6 @@
 import { defineOptions, is, type OptionsReader, type Rule } from '@streambus/runtime';
 import * as z from 'zod/mini';
+import { assertJsonValue } from './json-value.ts';
 import { integer, invalidOption, isName } from './option-schemas.ts';
 
 /**
@@ -19,6 +20,11 @@ export interface Codec<Message> {
    * @throws when the bytes are invalid; the message is then dropped and counted as `undecodable`
    */
   decode(bytes: Uint8Array): Message;
+  /**
+   * Throws if `decode` would return another value than this one. A `Messenger` calls it before it encodes a value;
+   * `Transport.send` does not.
+   */
+  assertLossless?(message: Message): void;
 }
 
 /**
@@ -85,7 +91,7 @@ export type AnyChannel = Channel<any>;
 export const maxChannelNameBytes = 64;
 
 const [hasCodecMethods, codecWords] = is.withMethods('a Codec', 'encode', 'decode');
-const isCodec: Rule = [
+export const isCodec: Rule = [
   (value) => hasCodecMethods(value) && is.optional(is.function)[0]((value as Codec<unknown>).encodeChunks),
   codecWords,
 ];
@@ -129,14 +135,21 @@ export function defineChannel<Message>(options: ChannelOptions<Message>): Channe
 /** Codec for messages that are bytes. */
 export const bytesCodec: Codec<Uint8Array> = { encode: (bytes) => bytes, decode: (bytes) => bytes };
 
-/** Codec for messages as JSON. The type of received messages is not checked. */
+const textEncoder = new TextEncoder();
+const textDecoder = new TextDecoder('utf-8', { fatal: true });
+
+/**
+ * Codec for messages as JSON. The type of received messages is not checked. A `Messenger` refuses values that JSON
+ * would alter, such as a `Date`, a `Map` or `NaN`; `Transport.send` converts them as `JSON.stringify` does.
+ */
 export function jsonCodec<Message>(): Codec<Message> {
   return {
     encode(message) {
       const text: string | undefined = JSON.stringify(message);
       if (text === undefined) throw new TypeError(`the message is of type ${typeof message}; it must be a JSON value`);
-      return new TextEncoder().encode(text);
+      return textEncoder.encode(text);
     },
-    decode: (bytes) => JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(bytes)) as Message,
+    decode: (bytes) => JSON.parse(textDecoder.decode(bytes)) as Message,
+    assertLossless: assertJsonValue,
   };
 }

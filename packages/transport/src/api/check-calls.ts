@@ -20,6 +20,13 @@ export function checkNodeId(name: string, id: unknown): void {
   checkArgument(name, id, nodeId);
 }
 
+const chunksRule = is.arrayOf(is.bytes);
+
+/** @throws TypeError */
+export function checkChunks(chunks: unknown): void {
+  checkArgument('chunks', chunks, chunksRule);
+}
+
 /** @throws TypeError */
 export function checkListener(listener: TransportListener): void {
   checkArgument('listener', listener, is.object);
@@ -31,6 +38,8 @@ export function checkListener(listener: TransportListener): void {
     onConnectFailed: callback,
     onUnreachable: callback,
     onRoom: callback,
+    onPeerRemoved: callback,
+    onStop: callback,
   });
 }
 

@@ -1,5 +1,5 @@
 import type { SocketAddress, Startable, TlsCredentials } from '@streambus/runtime';
-import type { Channel } from './channel.ts';
+import type { AnyChannel, Channel } from './channel.ts';
 import type { PeerFailure, TransportMetrics } from './metrics.ts';
 import type { NodeId, Peer } from './options.ts';
 import type { PeerDownReason, SendDropCause } from './reasons.ts';
@@ -53,6 +53,10 @@ export interface TransportListener {
   onUnreachable?(id: NodeId, cause: SendDropCause): void;
   /** Signals the end of backpressure: a channel's queue, which had overflowed, is half empty again. */
   onRoom?(id: NodeId, channel: string): void;
+  /** {@link Transport.setPeers} has removed this peer. If it was connected, {@link onPeerDown} came first. */
+  onPeerRemoved?(id: NodeId): void;
+  /** {@link Transport.stop} was called. It is the first event of the shutdown. */
+  onStop?(): void;
 }
 
 /**
@@ -90,7 +94,9 @@ export interface Transport extends Startable, AsyncDisposable {
   start(): Promise<void>;
   /**
    * Sends the queued messages of connected peers, tells them that this node stops, and closes everything. What is not
-   * sent within a second is lost. It may be called more than once.
+   * sent within a second is lost. If messages are queued for a peer that is just being connected, it first waits up to
+   * a second for that connection. Messages that it drops are reported to `onUnreachable`. It may be called more than
+   * once.
    */
   stop(): Promise<void>;
   /**
@@ -98,6 +104,14 @@ export interface Transport extends Startable, AsyncDisposable {
    * errors in the program: an invalid node id, a channel that was not given at construction, or a codec that throws or returns no bytes.
    */
   send<Message>(to: NodeId, channel: Channel<Message>, message: Message): SendResult;
+  /**
+   * Queues an encoded message if the peer is connected and the queue has room. Otherwise the caller keeps it, and may
+   * offer it again after `onPeerUp` or `onRoom`. Unlike {@link send}, it drops no older message, and a refusal is not
+   * counted or reported as a loss. A `Messenger` is built on it.
+   *
+   * @param chunks - the message as the channel's codec encodes it. Do not change the bytes afterwards
+   */
+  trySend?(to: NodeId, channel: AnyChannel, chunks: readonly Uint8Array[]): SendResult;
   /**
    * Sets the handler of a channel; there is one per channel. Call it before {@link start}, because messages without a
    * handler are dropped.

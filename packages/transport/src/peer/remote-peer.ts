@@ -1,4 +1,13 @@
-import { Backoff, type Clock, type Logger, type Random, type SocketAddress, type Timer } from '@streambus/runtime';
+import {
+  Backoff,
+  type Clock,
+  type Deferred,
+  defer,
+  type Logger,
+  type Random,
+  type SocketAddress,
+  type Timer,
+} from '@streambus/runtime';
 import type { AnyChannel } from '../api/channel.ts';
 import type { BreakerState, PeerFailure } from '../api/metrics.ts';
 import type { NodeId } from '../api/options.ts';
@@ -19,12 +28,15 @@ import { ChannelReceiver, type HandlerTable } from '../connection/receivers.ts';
 import { compareWithConnected, isRestarted, isSameProcess } from '../handshake/check-hello.ts';
 import type { DialResult } from '../handshake/dial.ts';
 import { Outbox } from '../send/outbox.ts';
-import { encodeMessage } from '../send/queued-message.ts';
+import { encodeMessage, type QueuedMessage } from '../send/queued-message.ts';
 import { countsOf } from '../tools/counts.ts';
 import { LogLimit } from '../tools/log-limit.ts';
 import type { Hello, Refusal } from '../wire/hello.ts';
 import { Outage } from './outage.ts';
 import type { PeerAddresses } from './peer-addresses.ts';
+
+/** How long a stopping node waits for a connection that is being established. */
+const lastConnectMs = 1000;
 
 export interface RemotePeerEvents {
   onUp(peer: PeerUp): void;
@@ -84,6 +96,8 @@ export class RemotePeer {
   #attemptAgain = false;
   #retry: Timer | undefined;
   #running = false;
+  /** Set while a stopping node waits for a connection. It resolves when that is established, or has failed. */
+  #lastConnection: Deferred<void> | undefined;
   /** Failures that were reported since the last connection. */
   readonly #reportedFailures = new Set<ConnectFailure>();
   /** Causes of message loss that were reported since the queues were last empty. */
@@ -131,6 +145,22 @@ export class RemotePeer {
     this.#tryNow();
   }
 
+  /** Whether messages are queued for a connection that is being established, in either direction. */
+  get isAboutToDeliver(): boolean {
+    if (this.#connection !== undefined || this.outbox.isEmpty()) return false;
+    return this.#attempt !== undefined || this.lastFailure?.failure === 'other-direction';
+  }
+
+  /** Like {@link stop}, but first waits briefly for the connection, only to send the queued messages over it. */
+  async deliverAndStop(): Promise<void> {
+    const last = defer<void>();
+    this.#lastConnection = last;
+    const timer = this.#dependencies.clock.setTimer(lastConnectMs, () => last.resolve());
+    await last.promise;
+    timer.cancel();
+    await this.stop('local-stop');
+  }
+
   /**
    * Closes the connection and drops the messages that it does not send; resolves when all is closed.
    * @param reason - from the view of the peer
@@ -146,7 +176,7 @@ export class RemotePeer {
       this.#lost(reason, 'this node ended it');
       await closed;
     }
-    this.outbox.dropAll();
+    if (this.outbox.dropAll()) this.#noteLastLoss();
     await this.#attemptDone;
   }
 
@@ -164,6 +194,19 @@ export class RemotePeer {
     if (outcome !== 'queued') this.#noteLoss('queue-full');
     if (outcome === 'dropped-newest') return 'queue-full';
     this.#connection?.requestFlush(nowMs);
+    return 'queued';
+  }
+
+  /** See `Transport.trySend`. */
+  trySend(channelNumber: number, message: QueuedMessage): SendResult {
+    const connection = this.#connection;
+    if (connection === undefined) return 'peer-down';
+    const sender = this.outbox.senders[channelNumber];
+    if (sender === undefined || !sender.known) return 'no-such-channel';
+    if (message.length > this.outbox.maxMessageBytes) return 'too-large';
+    const nowMs = connection.flushWantedMs ?? this.#dependencies.clock.monotonicMs();
+    if (!sender.offerIfRoom(message, nowMs)) return 'queue-full';
+    connection.requestFlush(nowMs);
     return 'queued';
   }
 
@@ -301,6 +344,7 @@ export class RemotePeer {
       if (mayBeEnding || result.failure === 'other-direction') triesNextAddress = false;
       if (result.failure === 'refused' && this.#outage.provesGone()) this.#dependencies.events.onGone(this.id);
     }
+    if (result.type === 'refused' || result.failure !== 'other-direction') this.#lastConnection?.resolve();
     // A refusal at a fallback address says nothing about the process that was connected.
     if (triesNextAddress && this.addresses.advance()) this.#outage.forgetSuspicion();
     this.#tryLater(again ? 0 : this.#backoff.next());
@@ -334,6 +378,13 @@ export class RemotePeer {
         onSent: () => this.#noteSent(),
       },
     );
+    if (this.#lastConnection !== undefined) {
+      // The application has stopped this node, so it gets no event and no message from this connection.
+      this.#running = false;
+      void connection.close('local-stop');
+      this.#lastConnection.resolve();
+      return;
+    }
     this.#connection = connection;
     const { incarnation } = hello;
     const { remoteAddress: address, isEncrypted: encrypted } = link;
@@ -405,6 +456,12 @@ export class RemotePeer {
     queueMicrotask(() => {
       if (this.#running) this.#dependencies.events.onUnreachable(this.id, cause);
     });
+  }
+
+  /** Reports the messages that were dropped because this node stopped or removed the peer. */
+  #noteLastLoss(): void {
+    if (this.#reportedLosses.has('peer-down')) return;
+    queueMicrotask(() => this.#dependencies.events.onUnreachable(this.id, 'peer-down'));
   }
 
   #noteSent(): void {

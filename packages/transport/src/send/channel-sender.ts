@@ -67,16 +67,22 @@ export class ChannelSender {
     return this.#queue.bytes;
   }
 
+  /** Queues a message if it fits, and drops nothing. Otherwise `onRoom` will follow. */
+  offerIfRoom(offered: QueuedMessage, nowMs: number): boolean {
+    const message = this.#withPrefix(offered);
+    if (!this.#fits(message)) {
+      this.#wantRoom(true);
+      return false;
+    }
+    this.#queue.push(message, nowMs);
+    this.#count();
+    return true;
+  }
+
   /** @returns whether this message or an older one was dropped */
   offer(offered: QueuedMessage, nowMs: number): 'queued' | 'dropped-newest' | 'dropped-oldest' {
-    const { prefix } = this.place;
-    const message = prefix === undefined ? offered : withPrefix(prefix, offered);
-    if (this.#fits(message)) {
-      this.#queue.push(message, nowMs);
-      this.#count();
-      return 'queued';
-    }
-    this.#wantRoom(true);
+    if (this.offerIfRoom(offered, nowMs)) return 'queued';
+    const message = this.#withPrefix(offered);
     if (this.channel.whenFull === 'drop-newest' || !this.#makeRoomFor(message)) {
       this.drops['queue-full']++;
       return 'dropped-newest';
@@ -129,6 +135,11 @@ export class ChannelSender {
     this.drops['too-large'] += dropped;
     this.#count();
     return dropped;
+  }
+
+  #withPrefix(message: QueuedMessage): QueuedMessage {
+    const { prefix } = this.place;
+    return prefix === undefined ? message : withPrefix(prefix, message);
   }
 
   #count(): void {

@@ -15,6 +15,10 @@ export function encodeMessage<Message>(codec: Codec<Message>, message: Message):
   if (codec.encodeChunks === undefined) return encodeWhole(codec, message);
   const chunks = checkResult('codec.encodeChunks', codec.encodeChunks(message), is.array);
   for (const chunk of chunks) requireBytes(chunk, 'a piece of the encoded message');
+  return fromChunks(chunks);
+}
+
+export function fromChunks(chunks: readonly Uint8Array[]): QueuedMessage {
   return { chunks, length: chunks.reduce((sum, { length }) => sum + length, 0) };
 }
 

@@ -57,6 +57,13 @@ export class MemoryChannel {
     return 'queued';
   }
 
+  /** Queues a message if it fits, and drops nothing. Otherwise `onRoom` will follow. */
+  offerIfRoom(bytes: Uint8Array, nowMs: number): 'queued' | 'queue-full' {
+    if (this.#fits(bytes)) return this.offer(bytes, nowMs);
+    this.#wantsRoom = true;
+    return 'queue-full';
+  }
+
   /** Dequeues the oldest message for sending. Messages that exceed the peer's size limit are dropped. */
   take(nowMs: number, maxMessageBytes: number): Uint8Array | undefined {
     while ((this.#queue[0]?.bytes.length ?? 0) > maxMessageBytes) this.#dropOldest('too-large');

@@ -160,6 +160,8 @@ export class MemoryPeer implements LinkOwner {
     if (localReason === 'local-stop') this.#sendQueued(Number.POSITIVE_INFINITY);
     this.#deactivate();
     this.#disconnect(goodbye, localReason);
+    if (this.#outbox.isEmpty || this.#reportedLosses.has('peer-down')) return;
+    queueMicrotask(() => this.#host.tell((listener) => listener.onUnreachable?.(this.id, 'peer-down')));
   }
 
   /** Ends it as a process crash would, without notifying local listeners. */
@@ -235,6 +237,15 @@ export class MemoryPeer implements LinkOwner {
     if (cause !== undefined) channel.drop(cause);
     const result = cause ?? channel.offer(bytes, this.#host.clock.monotonicMs());
     this.#armPump();
+    return result;
+  }
+
+  /** See `Transport.trySend`. */
+  trySend(channelName: string, bytes: Uint8Array): SendResult {
+    if (this.#connected === undefined) return 'peer-down';
+    const channel = this.#outbox.channels.get(channelName) as MemoryChannel;
+    const result = this.#whyNot(channel, bytes) ?? channel.offerIfRoom(bytes, this.#host.clock.monotonicMs());
+    if (result === 'queued') this.#armPump();
     return result;
   }
 

@@ -8,7 +8,7 @@ import {
   type SocketAddress,
 } from '@streambus/runtime';
 import type { AnyChannel, Channel } from '../api/channel.ts';
-import { checkListener, checkNodeId, notify, unknownChannel } from '../api/check-calls.ts';
+import { checkChunks, checkListener, checkNodeId, notify, unknownChannel } from '../api/check-calls.ts';
 import { TransportError } from '../api/errors.ts';
 import type { TransportMetrics } from '../api/metrics.ts';
 import type { NodeId, Peer, TransportOptions } from '../api/options.ts';
@@ -91,7 +91,9 @@ export class MemoryTransport implements Transport, MemoryPeerHost {
   }
 
   async stop(): Promise<void> {
-    if (!this.#end()) return;
+    if (this.#state === 'stopped') return;
+    this.#end();
+    this.tell((listener) => listener.onStop?.());
     for (const peer of this.#peers.values()) peer.stop('stopped', 'local-stop');
   }
 
@@ -112,6 +114,14 @@ export class MemoryTransport implements Transport, MemoryPeerHost {
     checkNodeId('to', to);
     if (peer === undefined) return this.#countDrop('unknown-peer');
     return peer.send(channel.name, encodeWhole(channel.codec, message));
+  }
+
+  trySend(to: NodeId, channel: AnyChannel, chunks: readonly Uint8Array[]): SendResult {
+    this.#checkChannel(channel);
+    checkChunks(chunks);
+    if (this.#state !== 'running') return 'stopped';
+    checkNodeId('to', to);
+    return this.#peers.get(to)?.trySend(channel.name, Buffer.concat(chunks)) ?? 'unknown-peer';
   }
 
   receive<Message>(channel: Channel<Message>, handler: MessageHandler<Message>): () => void {
@@ -142,6 +152,7 @@ export class MemoryTransport implements Transport, MemoryPeerHost {
       if (wanted.has(id)) continue;
       this.#peers.delete(id);
       peer.stop('removed', 'removed');
+      if (!this.#peers.has(id)) this.tell((listener) => listener.onPeerRemoved?.(id));
       // A listener may have stopped this node or set other peers.
       if (this.#state !== 'running' || this.#wantedPeers !== resolved) return;
     }

@@ -33,6 +33,7 @@ class Pair {
   #attach(self: number, other: number, requests: PeerRpc): void {
     const { codec } = requests.channel;
     requests.attach({
+      nodeId: self,
       send: (to, _channel, message) => {
         if (!this.#connected || to !== other) return 'peer-down' as never;
         const bytes = codec.encode(message as never);
