@@ -1,5 +1,5 @@
 import type { Clock, Disk, Logger, Network, Random, Tls } from '@streambus/runtime';
-import type { Transport, TransportOptions, TransportTlsOptions } from '@streambus/transport';
+import type { AnyChannel, Messenger, Transport, TransportOptions, TransportTlsOptions } from '@streambus/transport';
 import type { UnknownNode } from './membership.ts';
 import type { RaftNodeObserver } from './observer.ts';
 import type { RaftNodeOptions } from './options.ts';
@@ -39,6 +39,12 @@ export interface StartRaftNodeOptions extends Omit<RaftNodeOptions, 'storage' | 
   /** Default: silent. */
   readonly logger?: Logger;
   readonly observer?: RaftNodeObserver;
+  /**
+   * Requests (`defineRequest`) and one-way channels (`defineChannel`) of the application, for
+   * {@link RaftNodeWithMessenger.messenger}. They share the node's port and TLS. Names that begin with `raft.` are
+   * reserved.
+   */
+  readonly channels?: readonly AnyChannel[];
 }
 
 /** The environment of a node. The defaults are Node's; a simulation passes its own. */
@@ -54,4 +60,13 @@ export interface StartRaftNodeDependencies {
 /** A running node that owns its transport. `stop` closes both. */
 export interface StartedRaftNode extends RaftNode {
   readonly transport: Pick<Transport, 'address' | 'connectedPeers' | 'metrics' | 'reloadCredentials'>;
+}
+
+/** A node that was started with the option `channels`. */
+export interface RaftNodeWithMessenger extends StartedRaftNode {
+  /**
+   * Calls other nodes by id, over the node's own connections. It stops with the node. Its peers are all connected
+   * nodes, which may include nodes that are not members (see {@link StartRaftNodeOptions.admitsUnknown}).
+   */
+  readonly messenger: Messenger;
 }

@@ -67,6 +67,8 @@ export class PeerNetwork {
    * node runs.
    */
   readonly #failures = new Map<NodeId, PeerFailure>();
+  /** By peer, the channels whose overflow was reported, until they have room again. */
+  readonly #overflowed = new Map<NodeId, Set<string>>();
   /** Each ends a registration with the transport. A user's own transport may return anything from `receive`. */
   readonly #releases: unknown[] = [];
 
@@ -128,12 +130,17 @@ export class PeerNetwork {
     const unsubscribe = transport.subscribe({
       onPeerUp: ({ id }) => introductions.onUp(nodeId(id)),
       onPeerDown: (id) => {
+        this.#overflowed.delete(nodeId(id));
         introductions.onDown(nodeId(id));
         handlers.onDown(nodeId(id));
       },
       onPeerGone: (id) => handlers.onGone(nodeId(id)),
-      onUnreachable: (id) => handlers.onUnreachable(nodeId(id)),
+      onUnreachable: (id, cause) => {
+        // The full queue may be one of the application's. `#send` reports those of this node.
+        if (cause !== 'queue-full') handlers.onUnreachable(nodeId(id));
+      },
       onRoom: (id, channel) => {
+        this.#overflowed.get(nodeId(id))?.delete(channel);
         if (channel === channels.snapshot.name) handlers.onSnapshotRoom(nodeId(id));
       },
     });
@@ -188,7 +195,17 @@ export class PeerNetwork {
   }
 
   #send<Message>(to: NodeId, channel: Channel<Message> & AnyChannel, message: Message): boolean {
-    return this.#parts.transport.send(to, channel, message) === 'queued';
+    const result = this.#parts.transport.send(to, channel, message);
+    if (result === 'queue-full') this.#reportOverflow(to, channel.name);
+    return result === 'queued';
+  }
+
+  #reportOverflow(to: NodeId, channel: string): void {
+    const reported = this.#overflowed.get(to) ?? new Set();
+    if (reported.has(channel)) return;
+    this.#overflowed.set(to, reported.add(channel));
+    // Later in this turn, because the core is sending.
+    queueMicrotask(() => this.#running?.handlers.onUnreachable(to));
   }
 
   /** The handlers, if this peer is accepted. */
