@@ -93,7 +93,9 @@ describe.concurrent('mutual TLS', () => {
     proxy.tamper = (bytes) => {
       proxy.tamper = (same) => same;
       const changed = Buffer.from(bytes);
-      changed.writeUInt8(changed.readUInt8(changed.length - 1) ^ 1, changed.length - 1);
+      // The chunk may hold several records, such as the message and then a pong. No record after the first is read.
+      const afterRecordHeader = 5;
+      changed.writeUInt8(changed.readUInt8(afterRecordHeader) ^ 1, afterRecordHeader);
       return changed;
     };
     dialler.transport.send(2, notes, { text: 'changed' });
