@@ -11,8 +11,9 @@ import { closeWithin } from './handlers/consumer-handle.ts';
 import { Producer } from './producer/producer.ts';
 import type { Sending } from './producer/sending.ts';
 import { TopicSender } from './producer/topic-sender.ts';
+import type { JobTransaction } from './producer/transactions/transactional-producer.ts';
 import { type TransactionOptions, Transactions } from './producer/transactions/transactions.ts';
-import type { Queue, QueueOptions } from './queues/queue.ts';
+import type { OpenedKeepingQueue, OpenedQueue, QueueOptions } from './queues/queue.ts';
 import { Queues } from './queues/queues.ts';
 import type { Abandoned } from './support/closing/close-error.ts';
 import type { CloseOptions, Deadline } from './support/closing/deadline.ts';
@@ -26,6 +27,21 @@ export interface Cluster extends Consuming, Sending, AsyncDisposable {
   /** Topics, settings, groups, offsets and ACLs. */
   readonly admin: Admin;
   /**
+   * Returns a job queue that keeps completed jobs and their results.
+   *
+   * ```ts
+   * const reports = cluster.queue<Request, Request, { url: string }>('reports', { keepMs: 86_400_000 });
+   * const { id } = await reports.add({ year: 2026 });
+   * const { url } = await reports.result(id);
+   * ```
+   *
+   * @throws ClientError `CLIENT_INVALID` for a bad name or option
+   */
+  queue<Input = unknown, Output = Input, Result = unknown, Progress = unknown>(
+    name: string,
+    options: QueueOptions<Input, Output> & { readonly keepMs: number },
+  ): OpenedKeepingQueue<Input, Output, Result, Progress>;
+  /**
    * Returns a job queue, which is created at its first use. It needs a StreamBus cluster.
    *
    * ```ts
@@ -36,7 +52,10 @@ export interface Cluster extends Consuming, Sending, AsyncDisposable {
    *
    * @throws ClientError `CLIENT_INVALID` for a bad name or option
    */
-  queue<Input = unknown, Output = Input>(name: string, options?: QueueOptions<Input, Output>): Queue<Input, Output>;
+  queue<Input = unknown, Output = Input, Result = unknown, Progress = unknown>(
+    name: string,
+    options?: QueueOptions<Input, Output>,
+  ): OpenedQueue<Input, Output, Result, Progress>;
   /**
    * Runs a transaction: all of its records are written, or none is read by consumers of committed records. Commits when
    * `work` resolves; aborts and rejects when it rejects, or when a record could not be sent. Transactions of one id run
@@ -48,7 +67,7 @@ export interface Cluster extends Consuming, Sending, AsyncDisposable {
    */
   transaction<T>(
     id: string,
-    work: (transaction: ProcessingTransaction) => Promise<T>,
+    work: (transaction: ProcessingTransaction & JobTransaction) => Promise<T>,
     options?: TransactionOptions,
   ): Promise<T>;
   /**
@@ -101,7 +120,8 @@ export function createCluster(
     admin: createAdmin(link),
     send: sender.send.bind(sender),
     sendAll: sender.sendAll.bind(sender),
-    queue: (name, options) => queues.open(name, options),
+    // Queues are untyped internally. A schema guarantees the type of their data at run time.
+    queue: queues.open.bind(queues) as Cluster['queue'],
     ping: (options) => ping(link, options),
     ...consumingOf(readings),
     transaction: (id, work, options) => readings.processing.run(id, work, options),

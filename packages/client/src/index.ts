@@ -56,29 +56,38 @@ export type {
 export type { HandlerOptions, RetryPolicy } from './handlers/handler-options.ts';
 export type { SendOptions } from './producer/sending.ts';
 export type { GroupMember, GroupOffset } from './producer/transactions/commit-offsets.ts';
-export type { Transaction } from './producer/transactions/transactional-producer.ts';
+export type { JobTransaction, Transaction } from './producer/transactions/transactional-producer.ts';
 export type { TransactionOptions } from './producer/transactions/transactions.ts';
+export { JobResultError, type JobResultErrorCode } from './queues/job-result-error.ts';
 export type {
   AddedJob,
   AddOptions,
   BackoffOptions,
   FailedJob,
   Job,
+  JobAttempt,
   JobCounts,
   JobError,
   JobHandler,
+  JobOptions,
+  JobPriority,
   JobRetryOptions,
   JobState,
+  JobStatus,
   JobTimes,
   Queue,
+  QueueCallOptions,
   QueuedJob,
   QueueOptions,
   QueueSchedule,
   QueueStatus,
+  QueueWithResults,
   QueueWorkOptions,
   RateLimit,
+  ScheduleOptions,
   ScheduleTiming,
   StartedJob,
+  StartedJobHandler,
 } from './queues/queue.ts';
 export type { DeliveryOptions } from './records/delivery-options.ts';
 export type { OutgoingHeaders } from './records/outgoing-headers.ts';
@@ -103,7 +112,7 @@ export {
   type ClientErrorOptions,
   clientErrorCodes,
 } from './support/errors/client-error.ts';
-export { NonRetryableError, RetryAfter } from './support/errors/handler-errors.ts';
+export { NonRetryableError, RetryAfter, type RetryAfterOptions } from './support/errors/handler-errors.ts';
 export type { ConnectOptions, Login, LoginExchange, TlsOptions } from './support/options/connect-options.ts';
 export type { OpenTelemetryApi } from './support/options/open-telemetry-api.ts';
 export type {

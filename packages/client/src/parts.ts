@@ -27,7 +27,7 @@ export type { GroupMember } from './producer/transactions/commit-offsets.ts';
 export { UnknownCommitError } from './producer/transactions/transaction-errors.ts';
 export { type Transaction, TransactionalProducer } from './producer/transactions/transactional-producer.ts';
 export { JobData } from './queues/job-data.ts';
-export { checkAddOptions } from './queues/queue-options.ts';
+export { checkAddOptions, checkQueueOptions, jobOptionsOf } from './queues/queue-options.ts';
 export { deliveryHeaders } from './records/delivery-options.ts';
 export {
   checkFields,

@@ -292,7 +292,7 @@ describe('a queue on a broker, used through the client', () => {
     const queue = cluster.queue(fresh('mistakes'));
     await expect(Reflect.apply(queue.add, queue, ['welcome', {}, { delay: 1 }])).rejects.toThrow('a job has no name');
     const withOptions = ['poll', { everyMs: hour }, {}, { attempts: 1 }];
-    await expect(Reflect.apply(queue.schedule, queue, withOptions)).rejects.toThrow('its jobs have no options');
+    await expect(Reflect.apply(queue.schedule, queue, withOptions)).rejects.toThrow('has no option attempts');
     expect(await queue.counts()).toEqual(none);
     await expect(cluster.send(queue.name, { value: '1', delayMs: hour })).rejects.toThrow('use add of cluster.queue');
   });

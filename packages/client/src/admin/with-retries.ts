@@ -9,11 +9,13 @@ import type { AdminTransport } from './operations/transport.ts';
  *
  * @param what - for the error message: `create the topic orders`
  * @param attempt - `mayBeApplied` is true if an earlier attempt got no response, so its change may have taken effect
+ * @param signal - stops the retries, and rejects with its reason
  */
 export function withRetries<T>(
   link: ClusterLink,
   what: string,
   attempt: (transport: AdminTransport, mayBeApplied: boolean) => Promise<T>,
+  signal?: AbortSignal,
 ): Promise<T> {
   const used: Target[] = [];
   let mayBeApplied = false;
@@ -27,6 +29,7 @@ export function withRetries<T>(
     },
   };
   const result = link.retry(what, () => attempt(transport, mayBeApplied), {
+    signal,
     onRetry({ outcome }) {
       mayBeApplied ||= outcome === 'unknown';
       let needsMetadata = false;

@@ -23,6 +23,7 @@ export interface TopicView {
   readonly id: string | undefined;
   readonly isInternal: boolean;
   readonly isQueue?: true;
+  readonly hasJobFeatures?: true;
   readonly partitions: readonly PartitionView[];
 }
 
@@ -142,7 +143,7 @@ export class ClusterView {
     this.#errors.delete(topic);
   }
 
-  #applyTopic({ errorCode, name, topicId, isInternal, isQueue, partitions }: TopicResponse): void {
+  #applyTopic({ errorCode, name, topicId, isInternal, isQueue, hasJobFeatures, partitions }: TopicResponse): void {
     if (name === null) return;
     if (errorCode === 0) this.#errors.delete(name);
     else this.#errors.set(name, errorCode);
@@ -163,7 +164,8 @@ export class ClusterView {
       this.#previousIds.set(name, known.id);
     }
     if (id !== undefined) this.#names.set(id, name);
-    this.#topics.set(name, { name, id, isInternal, ...(isQueue && { isQueue }), partitions: views });
+    const queue = { ...(isQueue && { isQueue }), ...(hasJobFeatures && { hasJobFeatures }) };
+    this.#topics.set(name, { name, id, isInternal, ...queue, partitions: views });
   }
 }
 

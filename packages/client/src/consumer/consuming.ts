@@ -1,6 +1,6 @@
 import type { Attempt } from '../handlers/attempt.ts';
 import type { ConsumerHandle, WorkHandle } from '../handlers/consumer-handle.ts';
-import type { Transaction } from '../producer/transactions/transactional-producer.ts';
+import type { JobTransaction } from '../producer/transactions/transactional-producer.ts';
 import type { AnyCodec, OutputOf } from '../records/topics/codec.ts';
 import type { raw } from '../records/topics/codecs.ts';
 import type { TopicSelector } from '../records/topics/subscription.ts';
@@ -104,13 +104,13 @@ export interface Consuming {
     id: string,
     topic: Topic<Key, Value>,
     options: TransactionalRunOptions,
-    handler: (record: RecordOf<Key, Value>, transaction: Transaction, attempt: Attempt) => unknown,
+    handler: (record: RecordOf<Key, Value>, transaction: JobTransaction, attempt: Attempt) => unknown,
   ): ConsumerHandle;
   runInTransactions<Selector extends TopicSelector>(
     id: string,
     topics: Selector | readonly Selector[],
     options: TransactionalRunOptions,
-    handler: (record: RecordFrom<Selector>, transaction: Transaction, attempt: Attempt) => unknown,
+    handler: (record: RecordFrom<Selector>, transaction: JobTransaction, attempt: Attempt) => unknown,
   ): ConsumerHandle;
   /**
    * Like {@link run}, in a share group (KIP-932): each record is given to one worker, whatever its partition, and in no

@@ -3,7 +3,7 @@ import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { closedError } from '../cluster/connections.ts';
 import { checkHandler } from '../handlers/handler-options.ts';
 import { TransactionInputs } from '../handlers/transactions/transaction-inputs.ts';
-import type { Transaction } from '../producer/transactions/transactional-producer.ts';
+import type { JobTransaction, Transaction } from '../producer/transactions/transactional-producer.ts';
 import type { TransactionOptions, Transactions } from '../producer/transactions/transactions.ts';
 import type { AnyCodec } from '../records/topics/codec.ts';
 import type { raw } from '../records/topics/codecs.ts';
@@ -62,11 +62,11 @@ export class ProcessingTransactions {
 
   async run<T>(
     id: string,
-    work: (transaction: ProcessingTransaction) => Promise<T>,
+    work: (transaction: ProcessingTransaction & JobTransaction) => Promise<T>,
     options?: TransactionOptions,
   ): Promise<T> {
     checkHandler('the work of transaction', work);
-    const complete = async (transaction: Transaction, inputs: TransactionInputs): Promise<T> =>
+    const complete = async (transaction: JobTransaction, inputs: TransactionInputs): Promise<T> =>
       (await awaitEach(work(this.#extend(id, transaction, inputs)))) as T;
     return await this.transact(id, complete, options);
   }
@@ -74,11 +74,11 @@ export class ProcessingTransactions {
   /** Runs a transaction, and afterwards finishes or rewinds the records that it has taken. */
   async transact<T>(
     id: string,
-    work: (transaction: Transaction, inputs: TransactionInputs) => Promise<T>,
+    work: (transaction: JobTransaction, inputs: TransactionInputs) => Promise<T>,
     options?: TransactionOptions,
   ): Promise<T> {
     const inputs = new TransactionInputs(this.#link);
-    const complete = async (transaction: Transaction): Promise<T> => {
+    const complete = async (transaction: JobTransaction): Promise<T> => {
       const result = await work(transaction, inputs);
       inputs.seal();
       return result;
@@ -98,7 +98,7 @@ export class ProcessingTransactions {
     this.#isClosed = true;
   }
 
-  #extend(id: string, transaction: Transaction, inputs: TransactionInputs): ProcessingTransaction {
+  #extend(id: string, transaction: JobTransaction, inputs: TransactionInputs): ProcessingTransaction & JobTransaction {
     const process: ProcessingTransaction['process'] = async (given, givenOptions, handler) => {
       try {
         const options = readProcessOptions(givenOptions);

@@ -1,16 +1,18 @@
-import { callSafely } from '@streambus/runtime';
+import { warnOnce } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import type { ConsumerProblem } from '../cluster/outage.ts';
 import type { DecodedRecord, RecordOf } from '../consumer/read/received-record.ts';
 import type { AnyCodec } from '../records/topics/codec.ts';
 import { CurrentWork, toInspectable } from '../support/closing/current-work.ts';
 import { ClientError } from '../support/errors/client-error.ts';
+import { RetryAfter } from '../support/errors/handler-errors.ts';
 import { maxTimerMs } from '../support/max-timer.ts';
 import { awaitEach, isThenable, withinDeadline } from '../support/options/callbacks.ts';
 import type { Attempt } from './attempt.ts';
 import { type SendRecord, sendDeadLetter, toTarget } from './dead-letter.ts';
 import { requireDeadLetterTopic, warnOfDeadLetterTopic } from './dead-letter-topic.ts';
 import type { HandlerOptions } from './handler-options.ts';
+import { PendingCallbacks } from './pending-callbacks.ts';
 import { Slots } from './slots.ts';
 import { warn } from './warn.ts';
 
@@ -48,6 +50,7 @@ const stuckAfterMs = 300_000;
 export class Runner<Options extends RunnerOptions = RunnerOptions> {
   readonly link: ClusterLink;
   readonly options: Options;
+  readonly callbacks: PendingCallbacks = new PendingCallbacks();
   /** The latest error of a handler, a hook or the consumer itself. */
   lastError: unknown;
   readonly #method: string;
@@ -114,7 +117,12 @@ export class Runner<Options extends RunnerOptions = RunnerOptions> {
       if (isPlain && Array.isArray(result)) await awaitEach(result);
       return result;
     } catch (thrown) {
-      throw toInspectable(thrown);
+      const error = toInspectable(thrown);
+      if (error instanceof RetryAfter && error.hold !== undefined && !('queue' in subject))
+        warnOnce(
+          `${this.#method} ignores hold of RetryAfter; only the jobs of cluster.queue can hold a key or a queue`,
+        );
+      throw error;
     } finally {
       work.isOver = true;
       if (slot !== undefined) this.#running.delete(slot);
@@ -135,7 +143,7 @@ export class Runner<Options extends RunnerOptions = RunnerOptions> {
     for (const record of records) record.markReported();
     // The application may change its array.
     const given = subject === undefined ? [] : [Array.isArray(subject) ? records.slice() : subject];
-    callSafely('onError', () => Reflect.apply(onError, undefined, [thrown, ...given]));
+    this.callbacks.call('onError', () => Reflect.apply(onError, undefined, [thrown, ...given]));
   }
 
   /** Sends a record to the `deadLetterTopic`, if there is one. @returns false after it has reported a failure */

@@ -1,10 +1,12 @@
-import { fallbackTo, isObject, showValue } from '@streambus/runtime';
+import { backoffMs, delay, fallbackTo, is, isObject, showValue, untilAborted } from '@streambus/runtime';
 import {
   cancelJob,
   cancelJobs,
+  deleteCompletedJobs,
   deleteFailedJob,
   deleteFailedJobs,
   getJob,
+  getJobAt,
   listJobs,
   promoteJob,
   retryFailedJobs,
@@ -16,20 +18,25 @@ import { deleteSchedule, listSchedules, upsertSchedule } from '../admin/operatio
 import type { AdminTransport } from '../admin/operations/transport.ts';
 import { withRetries } from '../admin/with-retries.ts';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
+import type { Delivery } from '../consumer/share/delivery.ts';
 import { ShareConsumption } from '../consumer/share/share-consumption.ts';
 import type { Consumption, WorkHandle } from '../handlers/consumer-handle.ts';
 import type { Runner } from '../handlers/runner.ts';
 import { abortedError } from '../producer/topic-sender.ts';
+import { type PreparedJob, registerQueue } from '../producer/transactions/transactional-jobs.ts';
 import type { OutgoingRecord } from '../records/outgoing-record.ts';
 import type { StandardSchema } from '../records/topics/standard-schema.ts';
 import { ClientError, invalid, isTopicMissing } from '../support/errors/client-error.ts';
 import { check } from '../support/options/schemas.ts';
 import { warnOrRefuse } from '../support/options/strict.ts';
+import { abortable, checkClearArguments, reportExtra, signalIn } from './call-options.ts';
 import type { CallKind, CallOrder } from './call-order.ts';
 import { JobData, parseLeniently } from './job-data.ts';
-import { headersOf, type QueueRetryOptions, scheduleOf, timesOf } from './job-headers.ts';
+import { checkJobFeature, checkJobFeatures, type QueueLookup } from './job-features.ts';
+import { headersOf, type QueueRetryOptions } from './job-headers.ts';
 import { JobProcessor, jobIdOf } from './job-processor.ts';
 import type { JobSender } from './job-sender.ts';
+import { hasResult, statusOf } from './job-status.ts';
 import type { JobTransport } from './job-transport.ts';
 import type {
   AddedJob,
@@ -37,29 +44,38 @@ import type {
   BackoffOptions,
   FailedJob,
   JobCounts,
-  JobHandler,
+  JobOptions,
+  JobPriority,
   JobState,
-  Queue,
+  JobStatus,
+  QueueCallOptions,
   QueuedJob,
   QueueOptions,
   QueueSchedule,
   QueueStatus,
+  QueueWithResults,
   QueueWorkOptions,
   RateLimit,
+  ScheduleOptions,
   ScheduleTiming,
+  StartedJobHandler,
 } from './queue.ts';
 import {
   checkAddArguments,
   checkScheduleName,
   checkTiming,
+  jobOptionsOf,
   readQueueWorkOptions,
   readRateLimit,
+  readResultOptions,
+  readScheduleOptions,
 } from './queue-options.ts';
 
 /** Bounds the memory of one listing. */
 const maxRememberedRefs = 500_000;
+const resultPollBounds = { minMs: 20, maxMs: 500 };
+const clearableStates: readonly string[] = ['waiting', 'delayed', 'failed', 'completed'];
 
-type StartedJobHandler = Parameters<Queue['work']>[0];
 type WorkerOptions = QueueWorkOptions & { readonly group: string };
 
 /** Starts consumers that the client closes. */
@@ -72,39 +88,51 @@ export interface ConsumerStarter {
   ): WorkHandle;
 }
 
-export interface ClusterQueueDependencies {
-  readonly link: ClusterLink;
+export interface ClusterQueueDependencies extends QueueLookup {
   readonly readings: ConsumerStarter;
   readonly sender: JobSender;
   readonly jobTransport: JobTransport;
   readonly order: CallOrder;
-  /** Creates the queue unless it exists. @returns undefined if it is known to exist */
-  ensure(): Promise<void> | undefined;
-  /** Makes the next {@link ensure} look the queue up in the cluster. */
-  forceLookup(): void;
+  /** The latest options with settings for a new queue that any object for this queue was given. */
+  creationOptions(): QueueOptions<never, unknown> | undefined;
 }
 
-/** The untyped implementation of {@link Queue}. */
-export class ClusterQueue implements Queue {
+/** The untyped implementation of a queue. */
+export class ClusterQueue implements QueueWithResults {
   readonly name: string;
   readonly schema: StandardSchema | undefined;
   readonly attempts: number | undefined;
   readonly backoff: BackoffOptions | undefined;
   /** Read by the outbox, together with the two above. */
   readonly retryScope: QueueRetryOptions['retryScope'];
-  readonly #retry: QueueRetryOptions;
+  readonly keepMs: number | undefined;
+  readonly key: string | undefined;
+  readonly keyConcurrency: number | undefined;
+  readonly priority: JobPriority | undefined;
+  readonly #defaults: QueueRetryOptions & JobOptions;
   readonly #dependencies: ClusterQueueDependencies;
   readonly #data: JobData;
 
   constructor(name: string, options: QueueOptions<never, unknown>, dependencies: ClusterQueueDependencies) {
     this.name = name;
     this.schema = options.schema;
-    this.attempts = options.attempts;
-    this.backoff = options.backoff;
-    this.retryScope = options.retryScope;
-    this.#retry = { attempts: options.attempts, backoff: options.backoff, retryScope: options.retryScope };
+    const { attempts, backoff, retryScope, keepMs, key, keyConcurrency, priority } = options;
+    this.attempts = attempts;
+    this.backoff = backoff;
+    this.retryScope = retryScope;
+    this.keepMs = keepMs;
+    this.key = key;
+    this.keyConcurrency = keyConcurrency;
+    this.priority = priority;
+    this.#defaults = { attempts, backoff, retryScope, keepMs, key, keyConcurrency, priority };
     this.#dependencies = dependencies;
     this.#data = new JobData(dependencies.link, name, options.schema);
+    registerQueue(this, this.#prepareForTransaction.bind(this));
+  }
+
+  /** Read by the outbox, whose relay may have another client. */
+  get creationOptions(): QueueOptions<never, unknown> | undefined {
+    return this.#dependencies.creationOptions();
   }
 
   add(data: unknown, options?: AddOptions, extra?: unknown): Promise<AddedJob> {
@@ -112,11 +140,7 @@ export class ClusterQueue implements Queue {
       checkAddArguments(data, options, extra);
       const { id, signal } = options ?? {};
       if (signal?.aborted) throw abortedError(signal, 'rejected');
-      const headers = headersOf(options ?? {}, this.#retry);
-      // The key puts all jobs with the same id into one partition.
-      const toRecord = (value: string | null): OutgoingRecord => ({ key: id, value, headers });
-      const value = this.#data.encode(data);
-      const record = value instanceof Promise ? value.then(toRecord) : toRecord(value);
+      const record = this.#toRecord(data, options ?? {});
       const { sender, order } = this.#dependencies;
       if (id === undefined) return sender.add(id, record, signal);
       // The schema may refuse the job before its turn. The sender reports that.
@@ -127,26 +151,84 @@ export class ClusterQueue implements Queue {
     }
   }
 
-  cancel(id: string): Promise<'cancelled' | 'active' | 'not-found'> {
-    return this.#callInOrder(id, 'cancel', (transport) => cancelJob(transport, this.name, id));
+  #prepareForTransaction(
+    link: ClusterLink,
+    data: unknown,
+    options: AddOptions | undefined,
+    extra: unknown,
+  ): PreparedJob {
+    const { sender, ensure, forceLookup } = this.#dependencies;
+    // Another client may belong to another cluster, where the name is that of an ordinary topic.
+    if (link !== this.#dependencies.link)
+      throw invalid(`the queue ${this.name} belongs to another client; open it with the client of the transaction`);
+    checkAddArguments(data, options, extra);
+    const { id, signal } = options ?? {};
+    if (signal !== undefined)
+      throw invalid('add of a transaction has no option signal; throw to abort the transaction');
+    const record = Promise.all([this.#toRecord(data, options ?? {}), ensure()]).then(([encoded]) => encoded);
+    const confirm: PreparedJob['confirm'] = async (sent) => {
+      try {
+        return { id: sender.confirm(id, await sent).id };
+      } catch (thrown) {
+        // The next transaction creates the queue again.
+        if (isTopicMissing(thrown)) forceLookup();
+        throw thrown;
+      }
+    };
+    return { topic: this.name, record, confirm };
   }
 
-  promote(id: string): Promise<'promoted' | 'not-found'> {
-    return this.#callInOrder(id, 'promote', (transport) => promoteJob(transport, this.name, id));
+  /** @returns a promise only while the schema runs, or the support for an option is unknown */
+  #toRecord(data: unknown, options: AddOptions): OutgoingRecord | Promise<OutgoingRecord> {
+    const headers = headersOf(options, this.#defaults);
+    // The key puts all jobs with the same id into one partition.
+    const key = options.id;
+    const value = this.#data.encode(data);
+    const checked = checkJobFeatures(this.#dependencies, this.name, jobOptionsOf(options, this.#defaults));
+    if (checked === undefined && !(value instanceof Promise)) return { key, value, headers };
+    return Promise.all([value, checked]).then(([text]) => ({ key, value: text, headers }));
   }
 
-  get(id: string): Promise<QueuedJob | undefined> {
-    return this.#callInOrder(id, 'get', async (transport) => {
-      const stored = await getJob(transport, this.name, id);
-      return stored && this.#toJob(stored);
-    });
+  async cancel(id: string, ...rest: unknown[]): Promise<'cancelled' | 'active' | 'not-found'> {
+    const signal = this.#signalIn('cancel', rest);
+    return await this.#callInOrder(id, 'cancel', (transport) => cancelJob(transport, this.name, id), signal);
+  }
+
+  async promote(id: string, ...rest: unknown[]): Promise<'promoted' | 'not-found'> {
+    const signal = this.#signalIn('promote', rest);
+    return await this.#callInOrder(id, 'promote', (transport) => promoteJob(transport, this.name, id), signal);
+  }
+
+  get(id: string, options?: QueueCallOptions): Promise<JobStatus | undefined>;
+  get(id: string): Promise<QueuedJob | undefined>;
+  async get(id: string, ...rest: unknown[]): Promise<JobStatus | undefined> {
+    return await this.#get(id, this.#signalIn('get', rest));
+  }
+
+  async #get(id: string, signal: AbortSignal | undefined): Promise<JobStatus | undefined> {
+    const stored = await this.#callInOrder(id, 'get', (transport) => getJob(transport, this.name, id), signal);
+    return stored && this.#toJob(stored);
+  }
+
+  async result(id: string, options: QueueCallOptions = {}): Promise<unknown> {
+    check('the id of result', id, is.nonEmptyString);
+    const { signal } = readResultOptions(options);
+    const poll = async (): Promise<unknown> => {
+      await checkJobFeature(this.#dependencies, this.name, 'result');
+      for (let polls = 1; ; polls++) {
+        const job = await this.#get(id, signal);
+        if (hasResult(job, id, this.name)) return job?.result;
+        await delay(this.#dependencies.link.ports.clock, backoffMs(polls, resultPollBounds), signal);
+      }
+    };
+    return await abortable(signal, `result of the queue ${this.name}`, 'rejected', poll);
   }
 
   work(first: QueueWorkOptions | StartedJobHandler, second?: QueueWorkOptions | StartedJobHandler): WorkHandle {
     // The types put the options first, but JavaScript programs also pass them last.
     const isSwapped = typeof first === 'function' && second !== undefined;
     const given = typeof first === 'function' ? (isObject(second) ? (second as QueueWorkOptions) : {}) : first;
-    const handler = (typeof first === 'function' ? first : second) as JobHandler<unknown>;
+    const handler = (typeof first === 'function' ? first : second) as StartedJobHandler;
     const { readings, ensure, forceLookup } = this.#dependencies;
     const queue = this.name;
     const readOptions = (): WorkerOptions => {
@@ -165,7 +247,16 @@ export class ClusterQueue implements Queue {
       const { onCompleted } = options;
       // A worker waits for a missing topic, and the queue may have been deleted since its last use.
       forceLookup();
-      const dependencies = { runner, queue, data: this.#data, retry: this.#retry, handler, onCompleted };
+      const readProgress = this.#readProgress.bind(this);
+      const dependencies = {
+        runner,
+        queue,
+        data: this.#data,
+        retry: this.#defaults,
+        handler,
+        onCompleted,
+        readProgress,
+      };
       return new ShareConsumption({
         runner,
         concurrency: options.concurrency,
@@ -183,25 +274,34 @@ export class ClusterQueue implements Queue {
     });
   }
 
-  async schedule(name: string, timing: ScheduleTiming, data?: unknown, extra?: unknown): Promise<void> {
-    if (extra !== undefined)
-      throw new ClientError('CLIENT_INVALID', 'schedule takes a name, a timing and the data; its jobs have no options');
+  async schedule(name: string, timing: ScheduleTiming, data?: unknown, options: ScheduleOptions = {}): Promise<void> {
     checkScheduleName(name);
     checkTiming(timing);
+    const { id, ...own } = readScheduleOptions(options);
+    const job = { id, ...jobOptionsOf(own, this.#defaults) };
     const copy = { ...timing };
     const text = this.#data.encode(data);
     // The schema may refuse the data before the call's turn.
     if (text instanceof Promise) text.catch(fallbackTo(undefined));
-    const store = async (): Promise<void> => await this.#storeSchedule(name, copy, await text);
+    const store = async (): Promise<void> => await this.#storeSchedule(name, copy, await text, job);
     await this.#dependencies.order.run(orderKeyOfSchedule(name), 'schedule', store);
   }
 
-  async #storeSchedule(name: string, { skipMissed, ...times }: ScheduleTiming, text: string | null): Promise<void> {
+  async #storeSchedule(
+    name: string,
+    { skipMissed, ...times }: ScheduleTiming,
+    text: string | null,
+    job: ScheduleOptions,
+  ): Promise<void> {
+    await checkJobFeatures(this.#dependencies, this.name, job);
+    if (job.id !== undefined) await checkJobFeature(this.#dependencies, this.name, 'schedules with an id');
     const schedule = {
       ...times,
       name: this.#scheduleName(name),
       topic: this.name,
+      key: job.id === undefined ? null : Buffer.from(job.id),
       value: text === null ? null : Buffer.from(text),
+      headers: headersOf(job).map(([key, value]) => ({ key, value: Buffer.from(value) })),
       sendsMissed: skipMissed === undefined ? undefined : !skipMissed,
     };
     // The broker stores a schedule for any topic, and an ordinary one may have replaced the queue since its last use.
@@ -216,17 +316,17 @@ export class ClusterQueue implements Queue {
     }
   }
 
-  async unschedule(name: string): Promise<boolean> {
+  async unschedule(name: string, ...extra: unknown[]): Promise<boolean> {
+    this.#reportExtra(extra, 'unschedule takes only the name of a schedule');
     checkScheduleName(name);
     return await this.#dependencies.order.run(orderKeyOfSchedule(name), 'unschedule', () =>
       this.#call('delete a schedule of', (transport) => deleteSchedule(transport, this.#scheduleName(name))),
     );
   }
 
-  async schedules(): Promise<QueueSchedule[]> {
-    const all = await this.#call('list the schedules of', (transport) =>
-      listSchedules(transport, { topic: this.name, withRecords: false }),
-    );
+  async schedules(...rest: unknown[]): Promise<QueueSchedule[]> {
+    const list = (transport: AdminTransport) => listSchedules(transport, { topic: this.name, withRecords: false });
+    const all = await this.#read('list the schedules of', list, this.#signalIn('schedules', rest));
     const prefix = this.#scheduleName('');
     return all
       .filter(({ name }) => name.startsWith(prefix))
@@ -240,24 +340,38 @@ export class ClusterQueue implements Queue {
       }));
   }
 
-  async counts(): Promise<JobCounts> {
-    return (await this.status()).counts;
+  async counts(...rest: unknown[]): Promise<JobCounts> {
+    return (await this.#status(this.#signalIn('counts', rest))).counts;
   }
 
-  async status(): Promise<QueueStatus> {
-    const { counts, isPaused, rateLimit } = await this.#call('describe', (transport) =>
-      describeQueue(transport, this.name),
-    );
+  async status(...rest: unknown[]): Promise<QueueStatus> {
+    return await this.#status(this.#signalIn('status', rest));
+  }
+
+  async #status(signal: AbortSignal | undefined): Promise<QueueStatus> {
+    const describe = (transport: AdminTransport) => describeQueue(transport, this.name);
+    const { counts, isPaused, rateLimit } = await this.#read('describe', describe, signal);
     return { counts, isPaused, rateLimit };
   }
 
-  async *jobs(state: JobState): AsyncGenerator<QueuedJob, void, void> {
-    // The broker copies old delayed and failed jobs to the end of the log, where a slow listing would meet them forever.
-    const listed = state === 'delayed' || state === 'failed' ? new Set<string>() : undefined;
+  jobs(state: JobState, options?: QueueCallOptions): AsyncGenerator<QueuedJob, void, void>;
+  jobs(state: JobStatus['state'], options?: QueueCallOptions): AsyncGenerator<JobStatus, void, void>;
+  jobs(state: JobStatus['state'], ...rest: unknown[]): AsyncGenerator<JobStatus, void, void> {
+    return this.#list('jobs', state, rest);
+  }
+
+  failed(...rest: unknown[]): AsyncIterable<FailedJob> {
+    return this.#list('failed', 'failed', rest) as AsyncIterable<FailedJob>;
+  }
+
+  async *#list(method: string, state: JobStatus['state'], rest: unknown[]): AsyncGenerator<JobStatus, void, void> {
+    const signal = this.#signalIn(method, rest);
+    // The broker copies old jobs of the other states to the end of the log, where a slow listing would meet them forever.
+    const listed = state === 'waiting' || state === 'active' ? undefined : new Set<string>();
     let cursor: string | undefined;
     do {
       const options = { state, cursor };
-      const page = await this.#call('list the jobs of', (transport) => listJobs(transport, this.name, options));
+      const page = await this.#read('list the jobs of', (transport) => listJobs(transport, this.name, options), signal);
       for (const stored of page.jobs) {
         if (listed?.has(stored.ref)) continue;
         if (listed !== undefined && listed.size < maxRememberedRefs) listed.add(stored.ref);
@@ -267,33 +381,40 @@ export class ClusterQueue implements Queue {
     } while (cursor !== undefined);
   }
 
-  failed(): AsyncIterable<FailedJob> {
-    return this.jobs('failed') as AsyncIterable<FailedJob>;
+  async retryFailed(...extra: unknown[]): Promise<number> {
+    this.#reportExtra(extra, 'retryFailed takes no argument, and retries all failed jobs; for one, call its retry()');
+    return await this.#call('retry the failed jobs of', (transport) => retryFailedJobs(transport, this.name));
   }
 
-  retryFailed(): Promise<number> {
-    return this.#call('retry the failed jobs of', (transport) => retryFailedJobs(transport, this.name));
+  async clear(state: Exclude<JobStatus['state'], 'active'>, ...extra: unknown[]): Promise<number> {
+    if (!clearableStates.includes(state))
+      throw invalid(
+        `the state to clear is ${showValue(state)}; it must be waiting, delayed or failed, or else completed`,
+      );
+    checkClearArguments(this.#dependencies.link.settings, state, extra);
+    return await this.#call('clear', (transport) => {
+      if (state === 'failed') return deleteFailedJobs(transport, this.name);
+      return state === 'completed'
+        ? deleteCompletedJobs(transport, this.name)
+        : cancelJobs(transport, this.name, state);
+    });
   }
 
-  async clear(state: 'waiting' | 'delayed' | 'failed'): Promise<number> {
-    if (state === 'failed') return await this.#call('clear', (transport) => deleteFailedJobs(transport, this.name));
-    if (state === 'waiting' || state === 'delayed')
-      return await this.#call('clear', (transport) => cancelJobs(transport, this.name, state));
-    throw new ClientError(
-      'CLIENT_INVALID',
-      `the state to clear is ${showValue(state)}; it must be waiting, delayed or failed`,
+  async pause(...extra: unknown[]): Promise<void> {
+    this.#reportExtra(
+      extra,
+      "pause takes no argument, and lasts until resume(); for a limited time, throw new RetryAfter(ms, { hold: 'queue' }) in a handler",
     );
+    await this.#call('pause', (transport) => setQueuePaused(transport, this.name, true));
   }
 
-  pause(): Promise<void> {
-    return this.#call('pause', (transport) => setQueuePaused(transport, this.name, true));
+  async resume(...extra: unknown[]): Promise<void> {
+    this.#reportExtra(extra, 'resume takes no argument, and resumes the whole queue');
+    await this.#call('resume', (transport) => setQueuePaused(transport, this.name, false));
   }
 
-  resume(): Promise<void> {
-    return this.#call('resume', (transport) => setQueuePaused(transport, this.name, false));
-  }
-
-  async setRateLimit(limit: RateLimit | null): Promise<void> {
+  async setRateLimit(limit: RateLimit | null, ...extra: unknown[]): Promise<void> {
+    this.#reportExtra(extra, 'setRateLimit takes only a limit, which applies to the whole queue');
     check('the limit of setRateLimit', limit, [(value) => value !== undefined, '{ max, perMs }, or null']);
     const own = limit === null ? undefined : readRateLimit(limit);
     const onProblem = (problem: ClientError): void => warnOrRefuse(this.#dependencies.link.settings, problem);
@@ -305,19 +426,29 @@ export class ClusterQueue implements Queue {
     return `${this.name}/${name}`;
   }
 
-  #toJob(stored: StoredJob): QueuedJob | FailedJob {
-    const { id, ref, state, attempts, addedMs, dueMs, failedMs } = stored;
-    const error = stored.error && { ...stored.error, stack: stored.error.stack || undefined };
-    const runAt = state === 'delayed' && dueMs !== undefined ? new Date(dueMs) : undefined;
-    const data = parseLeniently(stored.value);
-    const schedule = scheduleOf(stored, this.name);
-    const job = { id, state, data, failedAttempts: attempts, ...timesOf(stored, addedMs), runAt, schedule, error };
+  #signalIn(method: string, rest: readonly unknown[]): AbortSignal | undefined {
+    return rest.length === 0 ? undefined : signalIn(this.#dependencies.link.settings, method, rest);
+  }
+
+  #reportExtra(extra: readonly unknown[], rule: string): void {
+    reportExtra(this.#dependencies.link.settings, extra, rule);
+  }
+
+  async #readProgress(delivery: Delivery, signal: AbortSignal): Promise<{ readonly progress: unknown } | undefined> {
+    const read = (transport: AdminTransport) => getJobAt(transport, this.name, delivery);
+    const stored = await untilAborted(this.#callForJob('read the progress of a job of', read, signal), signal);
+    return stored?.state === 'active' ? { progress: parseLeniently(stored.output ?? null) } : undefined;
+  }
+
+  #toJob(stored: StoredJob): JobStatus | FailedJob {
+    const { ref, state, addedMs, failedMs } = stored;
+    const job = statusOf(stored, this.name);
     if (state !== 'failed') return job;
     return {
       ...job,
       state,
       failedAt: new Date(failedMs ?? addedMs),
-      error: error ?? { name: 'Error', message: 'the worker has reported no error', stack: undefined },
+      error: job.error ?? { name: 'Error', message: 'the worker has reported no error', stack: undefined },
       // Cached metadata may be that of a deleted queue, whose refs would then name the jobs of its successor.
       retry: () => this.#callForJob('retry a job of', (_, uncached) => retryJob(uncached, this.name, ref)),
       delete: () => this.#callForJob('delete a job of', (_, uncached) => deleteFailedJob(uncached, this.name, ref)),
@@ -328,20 +459,36 @@ export class ClusterQueue implements Queue {
     id: string,
     kind: CallKind,
     operation: (transport: AdminTransport) => Promise<Result>,
+    signal: AbortSignal | undefined,
   ): Promise<Result> {
-    return this.#dependencies.order.run(id, kind, () => this.#callForJob(`${kind} a job of`, operation));
+    const call = () => this.#callForJob(`${kind} a job of`, operation, signal);
+    // Later calls for the id still wait for a request that has been sent.
+    return abortable(signal, `${kind} of the queue ${this.name}`, kind === 'get' ? 'rejected' : 'unknown', () =>
+      this.#dependencies.order.run(id, kind, call, signal),
+    );
+  }
+
+  #read<Result>(
+    verb: string,
+    operation: (transport: AdminTransport) => Promise<Result>,
+    signal: AbortSignal | undefined,
+  ): Promise<Result> {
+    const what = `the call to ${verb} the queue ${this.name}`;
+    return abortable(signal, what, 'rejected', () => this.#call(verb, operation, signal));
   }
 
   /** @param operation - `uncached` does not share the queue's metadata between calls */
   async #callForJob<Result>(
     verb: string,
     operation: (transport: AdminTransport, uncached: AdminTransport) => Promise<Result>,
+    signal?: AbortSignal,
   ): Promise<Result> {
     let isRepeated = false;
-    const result = await this.#call(verb, (transport, mayBeApplied) => {
+    const attempt = (transport: AdminTransport, mayBeApplied: boolean): Promise<Result> => {
       isRepeated ||= mayBeApplied;
       return this.#dependencies.jobTransport.run(transport, (shared) => operation(shared, transport));
-    });
+    };
+    const result = await this.#call(verb, attempt, signal);
     // The attempt without a response may be the reason why the job is not found.
     if (!isRepeated || result !== 'not-found') return result;
     const message = `cannot tell whether the request to ${verb} the queue ${this.name} had an effect: its response was lost, and the job is no longer in that state`;
@@ -352,11 +499,12 @@ export class ClusterQueue implements Queue {
   async #call<Result>(
     verb: string,
     operation: (transport: AdminTransport, mayBeApplied: boolean) => Promise<Result>,
+    signal?: AbortSignal,
   ): Promise<Result> {
     const { link, ensure, forceLookup } = this.#dependencies;
     const attempt = async (): Promise<Result> => {
       await ensure();
-      return await withRetries(link, `${verb} the queue ${this.name}`, operation);
+      return await withRetries(link, `${verb} the queue ${this.name}`, operation, signal);
     };
     try {
       return await attempt();

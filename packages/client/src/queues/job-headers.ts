@@ -1,8 +1,8 @@
 import { jobHeaders, type RecordHeader } from '@streambus/kafka';
 import { backoffMs, type Random } from '@streambus/runtime';
 import type { ShareRecord } from '../consumer/share/share-record.ts';
-import type { AddOptions, JobRetryOptions, JobTimes, QueueOptions } from './queue.ts';
-import { attemptsLimit, latestUnixMs, longestBackoffMs } from './queue-options.ts';
+import type { AddOptions, JobOptions, JobRetryOptions, JobTimes, QueueOptions } from './queue.ts';
+import { attemptsLimit, jobOptionsOf, latestUnixMs, longestBackoffMs } from './queue-options.ts';
 
 /** The headers with which a job overrides the backoff of its worker. */
 const backoffHeaders = {
@@ -26,8 +26,13 @@ interface WithHeaders {
 
 type Header = readonly [name: string, value: string];
 
-/** The headers that carry the options of a job. @param queue - the options of the queue that adds it */
-export function headersOf(options: AddOptions, queue: QueueRetryOptions = {}): Header[] {
+/**
+ * The headers that carry the options of a job.
+ *
+ * @param queue - the options of the queue that adds it
+ * @throws ClientError `CLIENT_INVALID` for `keyConcurrency` without a key
+ */
+export function headersOf(options: AddOptions, queue: QueueRetryOptions & JobOptions = {}): Header[] {
   const defaults = queue.retryScope === 'workers' ? {} : queue;
   const { id, delayMs, runAt, replace, attempts = defaults.attempts, backoff = defaults.backoff } = options;
   const headers: Header[] = [];
@@ -42,6 +47,11 @@ export function headersOf(options: AddOptions, queue: QueueRetryOptions = {}): H
   addNumber(backoffHeaders.initialMs, backoff?.initialMs);
   addNumber(backoffHeaders.maxMs, backoff?.maxMs);
   if (backoff?.jitter !== undefined) headers.push([backoffHeaders.jitter, backoff.jitter.toFixed(3)]);
+  const { keepMs, key, keyConcurrency, priority } = jobOptionsOf(options, queue);
+  addNumber(jobHeaders.keepMs, keepMs);
+  if (key !== undefined) headers.push([jobHeaders.key, key]);
+  addNumber(jobHeaders.keyConcurrency, keyConcurrency === 1 ? undefined : keyConcurrency);
+  if (priority !== undefined) headers.push([jobHeaders.priority, priority]);
   if (queue.retryScope !== undefined || (queue.attempts ?? queue.backoff) === undefined) return headers;
   const inherited = retryOptionNames.filter((name) => options[name] === undefined && queue[name] !== undefined);
   if (inherited.length > 0) headers.push([inheritedHeader, inherited.join()]);
@@ -88,6 +98,11 @@ function backoffBoundsOf(record: ShareRecord, worker: QueueRetryOptions): Record
   const minMs = chosen?.initialMs ?? defaultBackoff.initialMs;
   const maxMs = chosen?.maxMs ?? Math.max(minMs, defaultBackoff.maxMs);
   return { minMs, maxMs, jitter: chosen?.jitter ?? 0 };
+}
+
+/** Whether the job is kept after it has completed. */
+export function isKept(job: WithHeaders): boolean {
+  return (numberIn(job, jobHeaders.keepMs, 1) ?? 0) > 0;
 }
 
 /** As in the broker, a delay takes precedence over a time. */

@@ -1,39 +1,54 @@
-import { jobHeaders, jobRef, jobRefHeader } from '@streambus/kafka';
-import { callSafely, fallbackTo, warnOnce } from '@streambus/runtime';
+import { jobHeaders, jobHolds, jobRef, jobRefHeader } from '@streambus/kafka';
+import { warnOnce } from '@streambus/runtime';
+import { unsupportedJobFeature } from '../admin/operations/queues.ts';
 import { DecodedRecord } from '../consumer/read/received-record.ts';
-import { type Delivery, DeliveryAttempt } from '../consumer/share/delivery.ts';
+import type { Delivery } from '../consumer/share/delivery.ts';
 import type { Processor, ProcessorHost } from '../consumer/share/share-consumption.ts';
 import type { Runner } from '../handlers/runner.ts';
 import { type Topic, topic } from '../records/topics/topic.ts';
 import { ClientError } from '../support/errors/client-error.ts';
 import { NonRetryableError, RetryAfter } from '../support/errors/handler-errors.ts';
+import { isThenable, messageOf } from '../support/options/callbacks.ts';
 import type { JobData } from './job-data.ts';
 import { encodeFailure } from './job-failure.ts';
 import {
   backoffOf,
   dependsOnRetryScope,
+  isKept,
   lastHeader,
   maxAttemptsOf,
   type QueueRetryOptions,
   scheduleOf,
   timesOf,
 } from './job-headers.ts';
-import type { Job, JobHandler, QueueWorkOptions } from './queue.ts';
+import { encodeOutput } from './job-output.ts';
+import { ProgressAttempt } from './job-progress.ts';
+import { resultNotKept } from './job-status.ts';
+import type { Job, QueueWorkOptions, StartedJob, StartedJobHandler } from './queue.ts';
 
 export interface JobProcessorDependencies {
   readonly runner: Runner;
   readonly queue: string;
   readonly data: JobData;
   readonly retry: QueueRetryOptions;
-  readonly handler: JobHandler<unknown>;
+  readonly handler: StartedJobHandler;
   readonly onCompleted: QueueWorkOptions['onCompleted'];
+  /** @returns undefined if the broker no longer has the job */
+  readProgress(delivery: Delivery, signal: AbortSignal): Promise<{ readonly progress: unknown } | undefined>;
 }
 
-type MutableJob = { -readonly [Field in keyof Job]: Job[Field] };
+/** The delay of a job whose progress cannot be read. */
+const unreadableDelayMs = 1000;
+
+type MutableJob = { -readonly [Field in keyof StartedJob]: StartedJob[Field] };
 
 export function jobIdOf(delivery: Delivery): string {
   const { partition, offset } = delivery;
   return lastHeader(delivery, jobHeaders.id) ?? lastHeader(delivery, jobRefHeader) ?? jobRef(partition, offset);
+}
+
+function hasPromises(result: unknown): result is unknown[] {
+  return Array.isArray(result) && result.some(isThenable);
 }
 
 /** Runs the handler of a queue for each job, and tells the broker its result. */
@@ -51,6 +66,7 @@ export class JobProcessor implements Processor {
   async process(delivery: Delivery): Promise<void> {
     const job = this.#toJob(delivery);
     let isDecoded = false;
+    let attempt: ProgressAttempt | undefined;
     try {
       // Only a broker without leases delivers such a job.
       const crashError = this.#host.worker.crashErrorOf(delivery);
@@ -58,6 +74,7 @@ export class JobProcessor implements Processor {
       const data = this.#dependencies.data.decode(delivery.value === null ? null : delivery.text());
       job.data = data instanceof Promise ? await data : data;
       isDecoded = true;
+      if (delivery.hasProgress && !(await this.#loadProgress(delivery, job))) return;
       // The lock can end while the schema runs, or while another handler blocks the event loop. The job may have been
       // cancelled since.
       if (!delivery.isLocked || this.#host.worker.mustHandBack(delivery)) {
@@ -65,10 +82,19 @@ export class JobProcessor implements Processor {
         delivery.handBack();
         return;
       }
-      const result = await this.#run(delivery, job);
+      attempt = new ProgressAttempt(delivery, job, this.#dependencies.runner.link.ports.clock);
+      const result = await this.#run(delivery, job, attempt);
+      const writing = attempt.end();
+      if (writing !== undefined) await writing;
+      // The runner has awaited the promises in an array.
+      if (result !== undefined && isKept(delivery))
+        this.#attachResult(delivery, job, hasPromises(result) ? await Promise.all(result) : result);
       this.#host.worker.finish(delivery);
       this.#complete(delivery, job, result);
     } catch (thrown) {
+      // The next attempt gets progress that this one has not awaited.
+      const writing = attempt?.end();
+      if (writing !== undefined) await writing;
       const isInvalid = !isDecoded && thrown instanceof ClientError && thrown.code === 'CLIENT_SCHEMA';
       this.#fail(delivery, job, thrown, isInvalid);
     }
@@ -84,28 +110,58 @@ export class JobProcessor implements Processor {
       attempt: delivery.deliveryCount,
       maxAttempts: maxAttemptsOf(delivery, retry),
       schedule: scheduleOf(delivery, queue),
+      key: lastHeader(delivery, jobHeaders.key),
+      progress: undefined,
       addedAt,
       scheduledAt,
       startedAt: new Date(runner.link.ports.clock.wallTimeMs()),
     };
   }
 
-  #run(delivery: Delivery, job: Job): Promise<unknown> {
+  /** A job never starts without its progress. @returns false if it was handed back instead, which uses no attempt */
+  async #loadProgress(delivery: Delivery, job: MutableJob): Promise<boolean> {
+    const { runner, readProgress } = this.#dependencies;
+    const { worker, closing } = this.#host;
+    const stored = await readProgress(delivery, closing).catch((thrown: unknown) => {
+      if (!closing.aborted) runner.report(thrown, job);
+      return undefined;
+    });
+    job.progress = stored?.progress;
+    if (stored !== undefined) return true;
+    worker.finish(delivery);
+    delivery.handBack(closing.aborted ? 0 : unreadableDelayMs);
+    return false;
+  }
+
+  #run(delivery: Delivery, job: StartedJob, attempt: ProgressAttempt): Promise<unknown> {
     const { runner, handler } = this.#dependencies;
     const { partition, offset, timestamp, key, value, headers } = delivery;
-    const attempt = new DeliveryAttempt(delivery);
     const recordOf = () => new DecodedRecord(this.#topic, partition, offset, timestamp, key, value, headers);
     return runner.call(job, attempt, () => handler(job, attempt), recordOf);
   }
 
+  /** The work is done, so a result that cannot be kept must not make the job run again. */
+  #attachResult(delivery: Delivery, job: Job, result: unknown): void {
+    try {
+      delivery.acceptance = { output: encodeOutput('result', job, result) };
+    } catch (cause) {
+      delivery.acceptance = { failure: encodeFailure(cause) };
+      this.#dependencies.runner.report(resultNotKept(messageOf(cause), { cause }), job);
+    }
+  }
+
+  #postpone(delivery: Delivery, job: Job, { delayMs, hold }: RetryAfter): void {
+    // Without a delay the job would count as never started: it would stay first, and not count toward the rate limit.
+    delivery.handBack(Math.max(1, Math.ceil(delayMs)), jobHolds[hold ?? 'none']);
+    if (hold !== undefined && !delivery.from.leader.hasJobFeatures)
+      this.#dependencies.runner.report(unsupportedJobFeature(job.queue, 'hold of RetryAfter'), job);
+  }
+
   #complete(delivery: Delivery, job: Job, result: unknown): void {
-    const { onCompleted } = this.#dependencies;
+    const { onCompleted, runner } = this.#dependencies;
     if (onCompleted === undefined) delivery.complete();
     // The worker reports an acknowledgement that fails.
-    else
-      delivery
-        .accept()
-        .then(() => void callSafely('onCompleted', () => onCompleted(job, result)), fallbackTo(undefined));
+    else runner.callbacks.call('onCompleted', () => onCompleted(job, result), delivery.accept());
   }
 
   #fail(delivery: Delivery, job: Job, thrown: unknown, isInvalid: boolean): void {
@@ -113,8 +169,7 @@ export class JobProcessor implements Processor {
     this.#host.worker.finish(delivery);
     // The handler of a lost job has probably only obeyed its signal.
     if (delivery.isLost) delivery.handBack();
-    // Without a delay the job would count as never started: it would stay first, and not count toward the rate limit.
-    else if (thrown instanceof RetryAfter) delivery.handBack(Math.max(1, Math.ceil(thrown.delayMs)));
+    else if (thrown instanceof RetryAfter) this.#postpone(delivery, job, thrown);
     else {
       if (dependsOnRetryScope(delivery, retry))
         warnOnce(

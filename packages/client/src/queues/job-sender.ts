@@ -57,6 +57,11 @@ export class JobSender {
     } finally {
       this.#unconfirmed--;
     }
+    return this.confirm(id, sent);
+  }
+
+  /** @throws ClientError `CLIENT_INVALID` if the record may have gone to an ordinary topic */
+  confirm(id: string | undefined, sent: SentRecord): AddedJob {
     // The producer follows a topic that is created again.
     if (this.#dependencies.isReplaced()) {
       const message = `the queue ${this.#dependencies.name} was deleted; the topic that has its name now is not a queue, and may have received the job as a record`;

@@ -1,3 +1,4 @@
+import { jobLimits } from '@streambus/kafka';
 import { defineOptions, is, type Rule } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import { delayRule, idRule } from '../records/delivery-options.ts';
@@ -6,7 +7,18 @@ import { schemaRule } from '../records/topics/standard-schema.ts';
 import { ClientError, invalid } from '../support/errors/client-error.ts';
 import { check, milliseconds, optional, required, strictly } from '../support/options/schemas.ts';
 import { hasMethods } from '../support/options/values.ts';
-import type { AddOptions, BackoffOptions, QueueOptions, QueueWorkOptions, RateLimit, ScheduleTiming } from './queue.ts';
+import type {
+  AddOptions,
+  BackoffOptions,
+  JobOptions,
+  JobPriority,
+  QueueCallOptions,
+  QueueOptions,
+  QueueWorkOptions,
+  RateLimit,
+  ScheduleOptions,
+  ScheduleTiming,
+} from './queue.ts';
 
 /** The number of attempts is an int16 on the wire. */
 export const attemptsLimit = 32_767;
@@ -19,6 +31,12 @@ export const latestUnixMs = 8.64e15;
 const jobId: Rule = [
   (value) => idRule[0](value) && (value as string)[0] !== '@' && (value as string).isWellFormed(),
   `${idRule[1]} that does not start with @`,
+];
+const jobKey: Rule = [(value) => idRule[0](value) && (value as string).isWellFormed(), idRule[1]];
+// Other queues disagree on whether a high number is a high priority.
+const priority: Rule = [
+  (value) => value === 'high' || value === 'normal' || value === 'low',
+  "'high', 'normal' or 'low'",
 ];
 const settings: Rule = [
   (value) =>
@@ -45,12 +63,22 @@ const addRules: { readonly [Name in keyof AddOptions]-?: Rule } = {
   signal: is.signal,
   attempts: is.integer(1, attemptsLimit),
   backoff: [is.object[0], 'an object such as { initialMs: 1000, maxMs: 60_000 }'],
+  keepMs: milliseconds(0, jobLimits.keepMs),
+  key: jobKey,
+  keyConcurrency: is.integer(1, jobLimits.keyConcurrency),
+  priority,
 };
 
 const count = () => optional<number>(is.integer(1));
 const retrying = () => ({
   attempts: optional<number>(addRules.attempts),
   backoff: optional<BackoffOptions>(addRules.backoff),
+});
+const keepingAndOrdering = () => ({
+  keepMs: optional<number>(addRules.keepMs),
+  key: optional<string>(addRules.key),
+  keyConcurrency: optional<number>(addRules.keyConcurrency),
+  priority: optional<JobPriority>(addRules.priority),
 });
 
 /** Refuses unknown options, unlike the rest of the client: with BullMQ's `delay`, a job would run too early. */
@@ -69,6 +97,7 @@ const readQueue = define<QueueOptions<never, unknown>>('queue', () =>
     partitions: count(),
     replicationFactor: count(),
     config: optional<QueueOptions['config']>(settings),
+    ...keepingAndOrdering(),
   }),
 );
 const readAdd = define<AddOptions>('add', () =>
@@ -79,7 +108,14 @@ const readAdd = define<AddOptions>('add', () =>
     replace: optional<boolean>(addRules.replace),
     signal: optional<AbortSignal>(addRules.signal),
     ...retrying(),
+    ...keepingAndOrdering(),
   }),
+);
+export const readScheduleOptions: (options: ScheduleOptions) => ScheduleOptions = define('the job of schedule', () =>
+  z.object({ id: optional<string>(addRules.id), ...keepingAndOrdering() }),
+);
+export const readResultOptions: (options: QueueCallOptions) => QueueCallOptions = define('result', () =>
+  z.object({ signal: optional<AbortSignal>(is.signal) }),
 );
 const readBackoff = define<BackoffOptions>('backoff', () => {
   const duration = optional<number>(milliseconds(0, longestBackoffMs));
@@ -107,7 +143,28 @@ export const readRateLimit: (limit: RateLimit) => RateLimit = define('setRateLim
 );
 
 export function checkQueueOptions(options: QueueOptions<never, unknown>): void {
-  checkBackoff(readQueue(options).backoff);
+  const { backoff, key, partitions = 1 } = readQueue(options);
+  checkBackoff(backoff);
+  if (key !== undefined && partitions > 1)
+    throw invalid(`partitions of queue is ${partitions}; it must be 1 for a queue whose jobs have a key`);
+}
+
+/**
+ * The {@link JobOptions} of a job, from its own and the defaults of its queue object. Those that change nothing are left
+ * out, so that such a job needs no new broker. @throws ClientError `CLIENT_INVALID`
+ */
+export function jobOptionsOf(own: JobOptions, defaults: JobOptions): JobOptions {
+  const { keepMs = defaults.keepMs, key = defaults.key, priority = defaults.priority } = own;
+  if (key === undefined && own.keyConcurrency !== undefined)
+    throw invalid(
+      `keyConcurrency is ${own.keyConcurrency}, but the job has no key; a constant key limits a whole queue`,
+    );
+  return {
+    keepMs: keepMs || undefined,
+    key,
+    keyConcurrency: key === undefined ? undefined : (own.keyConcurrency ?? defaults.keyConcurrency),
+    priority: priority === 'normal' ? undefined : priority,
+  };
 }
 
 export function checkAddOptions(options: AddOptions): void {

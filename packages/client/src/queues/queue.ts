@@ -25,8 +25,34 @@ export interface JobRetryOptions {
   readonly backoff?: BackoffOptions | undefined;
 }
 
+export type JobPriority = 'high' | 'normal' | 'low';
+
+/**
+ * How a job is ordered and kept. In `cluster.queue`, these are the defaults for the jobs and schedules that the queue
+ * object adds. They need metadata level 16.
+ */
+export interface JobOptions {
+  /**
+   * Keeps the job and its result for this many milliseconds after it has completed, up to 366 days. It goes earlier if
+   * its id is used again, or the partition keeps too many. Default 0.
+   */
+  readonly keepMs?: number | undefined;
+  /**
+   * 1 to 255 bytes. The jobs of a key start in order, `keyConcurrency` at a time on all workers together, and keys take
+   * turns. The queue must have one partition.
+   */
+  readonly key?: string | undefined;
+  /**
+   * The job starts only while fewer jobs of its key are active: 1 to 10,000. With 1, it also holds the key through its
+   * backoffs and crashes, so that no later job overtakes it. Default 1.
+   */
+  readonly keyConcurrency?: number | undefined;
+  /** A partition starts the highest priority first, so lower ones can starve. Default `normal`. */
+  readonly priority?: JobPriority | undefined;
+}
+
 /** Options of `cluster.queue`. */
-export interface QueueOptions<Input = unknown, Output = Input> extends JobRetryOptions {
+export interface QueueOptions<Input = unknown, Output = Input> extends JobRetryOptions, JobOptions {
   /**
    * Any Standard Schema. It checks the JSON form of the data when a job is added, and again before it runs. A job that
    * does not fit fails at once; if the schema throws, the job is retried.
@@ -47,7 +73,7 @@ export interface QueueOptions<Input = unknown, Output = Input> extends JobRetryO
 }
 
 /** Options of one job. */
-export interface AddOptions extends JobRetryOptions {
+export interface AddOptions extends JobRetryOptions, JobOptions {
   /**
    * 1 to 255 bytes, not starting with `@`. While a job with this id is waiting, delayed or active, no other is added.
    * Default: the job's position, such as `@0-42`. Positions start over in a queue that is deleted and created again.
@@ -69,6 +95,18 @@ export interface AddOptions extends JobRetryOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
+/** Options of the jobs of a schedule. Their `attempts` and `backoff` are those of the worker. */
+export interface ScheduleOptions extends JobOptions {
+  /** The id of each run's job, so that a run is skipped while the previous one is unfinished. With a `key`, it waits. */
+  readonly id?: string | undefined;
+}
+
+/** Options of the calls that read a queue, or change one job. */
+export interface QueueCallOptions {
+  /** Rejects the call with `CLIENT_ABORTED` at once. Without it, a call waits out an outage for `timeoutMs` of the client. */
+  readonly signal?: AbortSignal | undefined;
+}
+
 export interface AddedJob {
   readonly id: string;
   /** False if another job has the id. */
@@ -86,7 +124,7 @@ export interface JobTimes {
 }
 
 /** A job that a handler receives. One that a test builds needs no times. */
-export interface Job<Data = unknown> extends JobTimes {
+export interface Job<Data = unknown, Progress = unknown> extends JobTimes {
   readonly id: string;
   readonly queue: string;
   readonly data: Data;
@@ -98,17 +136,32 @@ export interface Job<Data = unknown> extends JobTimes {
   readonly startedAt?: AlwaysPresent<Date>;
   /** The name of the schedule that added the job, if one did. */
   readonly schedule: string | undefined;
+  readonly key?: string | undefined;
+  /** What an earlier attempt has saved last. Saving in this attempt does not change it. */
+  readonly progress?: Progress | undefined;
+}
+
+/** The context that a worker passes to the handler of a job. */
+export interface JobAttempt<Progress = unknown> extends Attempt {
+  /**
+   * Stores up to 4 KiB of JSON, which `get` shows and later attempts receive as `job.progress`. Resolves once it is on
+   * the disks of the cluster. Writes are at least 100 ms apart and the newest value wins, so frequent calls need no `await`.
+   *
+   * @throws ClientError `CLIENT_ABORTED` once the attempt or its lease has ended; `CLIENT_SCHEMA` if the value is not
+   * JSON; `CLIENT_TOO_LARGE`; `CLIENT_UNSUPPORTED` below metadata level 16
+   */
+  readonly saveProgress: (progress: Progress) => Promise<void>;
 }
 
 /** The {@link Job} that a worker passes to its handler. */
-export interface StartedJob<Data = unknown> extends Job<Data> {
+export interface StartedJob<Data = unknown, Progress = unknown> extends Job<Data, Progress> {
   readonly addedAt: Date;
   readonly scheduledAt: Date;
   readonly startedAt: Date;
 }
 
 /** Options of `queue.work`. */
-export interface QueueWorkOptions<Data = unknown> extends Pick<HandlerOptions, 'handlerTimeoutMs'> {
+export interface QueueWorkOptions<Data = unknown, Result = unknown> extends Pick<HandlerOptions, 'handlerTimeoutMs'> {
   /** The number of jobs that this worker runs at the same time. Default 1. */
   readonly concurrency?: number | undefined;
   /** Another name of `handlerTimeoutMs`, which takes precedence. */
@@ -120,13 +173,16 @@ export interface QueueWorkOptions<Data = unknown> extends Pick<HandlerOptions, '
   readonly maxCrashes?: number | undefined;
   /** Fetches the jobs of the next 100 ms before a handler is free. They are active, so `pause` of the queue lets them start. Default true, except under a rate limit. */
   readonly prefetch?: boolean | undefined;
-  /** Receives the error of each attempt that fails in this worker, so not that of a crash. Default: a process warning. */
+  /**
+   * Receives the error of each attempt that fails in this worker, so not that of a crash, and a `JobResultError` for a
+   * result that cannot be kept. `close` waits for it for up to 5 seconds. Default: a process warning.
+   */
   readonly onError?: ((error: unknown, job: Job<Data | undefined>) => unknown) | undefined;
   /**
-   * Receives each job, and what its handler returned, once the broker has confirmed that it is done. It is not awaited,
-   * and a crash or a lost response can skip it: use it for logs and metrics.
+   * Receives each job, and what its handler returned, once the broker has confirmed that it is done. Only `close` waits for it,
+   * for up to 5 seconds. A crash or a lost response can skip it: use it for logs and metrics.
    */
-  readonly onCompleted?: ((job: Job<Data>, result: unknown) => unknown) | undefined;
+  readonly onCompleted?: ((job: Job<Data>, result: Result) => unknown) | undefined;
   /** Closes the worker when it is aborted. */
   readonly signal?: AbortSignal | undefined;
 }
@@ -139,6 +195,13 @@ export interface QueueWorkOptions<Data = unknown> extends Pick<HandlerOptions, '
  */
 export type JobHandler<Data> = (job: Job<Data>, attempt: Attempt) => unknown;
 
+/** A {@link JobHandler} with all that a worker passes to it. If the job has `keepMs`, what it returns is the result. */
+export type StartedJobHandler<Data = unknown, Result = unknown, Progress = unknown> = (
+  job: StartedJob<Data, Progress>,
+  attempt: JobAttempt<Progress>,
+) => Result | PromiseLike<Result>;
+
+/** The states that `counts` reports. A job with `keepMs` can also be `completed`; see {@link JobStatus}. */
 export type JobState = 'waiting' | 'active' | 'delayed' | 'failed';
 
 /** The number of jobs in each state. `delayed` includes jobs in a backoff. */
@@ -152,8 +215,8 @@ export interface JobError {
   readonly stack: string | undefined;
 }
 
-/** A job as the broker has it. */
-export interface QueuedJob<Data = unknown> extends JobTimes {
+/** An unfinished or failed job, as the broker has it. */
+export interface QueuedJob<Data = unknown, Progress = unknown> extends JobTimes {
   readonly id: string;
   readonly addedAt: Date;
   readonly state: JobState;
@@ -167,10 +230,34 @@ export interface QueuedJob<Data = unknown> extends JobTimes {
   readonly schedule: string | undefined;
   /** The error of the last failed attempt. */
   readonly error: JobError | undefined;
+  readonly key?: string | undefined;
+  /** Undefined for `normal`. */
+  readonly priority?: JobPriority | undefined;
+  /** The last value of `saveProgress`, until the job completes. */
+  readonly progress?: Progress | undefined;
+  /** The number of workers that have crashed while they had the job. Undefined if the broker does not report it. */
+  readonly crashes?: number | undefined;
+  /** When a worker got the active job. */
+  readonly startedAt?: Date | undefined;
+  /** The worker of an active job: its client id and, if it reports them, its host and process id. */
+  readonly worker?: string | undefined;
+  /** What a delayed job holds until `runAt`, at the request of a `RetryAfter`. */
+  readonly hold?: 'key' | 'queue' | undefined;
+}
+
+/** A job in any state, as the broker has it. */
+export interface JobStatus<Data = unknown, Result = unknown, Progress = unknown>
+  extends Omit<QueuedJob<Data, Progress>, 'state'> {
+  readonly state: JobState | 'completed';
+  readonly completedAt?: Date | undefined;
+  /** What the handler of a completed job has returned, after a round trip through JSON. */
+  readonly result?: Result | undefined;
+  /** Why what the handler of a completed job has returned was not kept. */
+  readonly resultError?: string | undefined;
 }
 
 /** A job that has used up its attempts. It is kept until it is retried or deleted, or its retention ends. */
-export interface FailedJob<Data = unknown> extends QueuedJob<Data> {
+export interface FailedJob<Data = unknown, Progress = unknown> extends QueuedJob<Data, Progress> {
   readonly state: 'failed';
   readonly failedAt: Date;
   readonly error: JobError;
@@ -229,32 +316,44 @@ export interface QueueStatus {
  * `retryFailed` finish their work but can return too low a count.
  *
  * The calls of one client for the same id or schedule take effect in their order, even if they are not awaited.
+ *
+ * @typeParam Input - the data that `add` takes
+ * @typeParam Output - the data that handlers get, which a schema may have converted
+ * @typeParam Result - what handlers return
+ * @typeParam Progress - what handlers pass to `saveProgress`
  */
-export interface Queue<Input = unknown, Output = Input> extends JobRetryOptions {
+export interface Queue<Input = unknown, Output = Input, Result = unknown, Progress = unknown>
+  extends JobRetryOptions,
+    JobOptions {
   readonly name: string;
   readonly schema: StandardSchema<Input, Output> | undefined;
   /**
    * Adds a job, and resolves when it is on the disks of the cluster. Concurrent calls share requests.
    *
    * @throws ClientError `CLIENT_SCHEMA` if the data does not fit the schema or is not JSON; `CLIENT_TOO_LARGE` above
-   * `max.message.bytes`; `CLIENT_REFUSED` if the queue is full or the delay too long
+   * `max.message.bytes`; `CLIENT_REFUSED` if the queue is full or the delay too long; `CLIENT_UNSUPPORTED` for
+   * {@link JobOptions} below metadata level 16
    */
   add(data: Input, options?: AddOptions): Promise<AddedJob>;
   /**
    * Removes a waiting or delayed job, and frees its id. `active`: a worker has it, or may still have it; a replacement
    * that waits for that job is removed.
    */
-  cancel(id: string): Promise<'cancelled' | 'active' | 'not-found'>;
+  cancel(id: string, options?: QueueCallOptions): Promise<'cancelled' | 'active' | 'not-found'>;
   /** Makes a delayed job due now. */
-  promote(id: string): Promise<'promoted' | 'not-found'>;
-  /** The unfinished job with this id, or else the one that failed last. */
-  get(id: string): Promise<QueuedJob<Input> | undefined>;
+  promote(id: string, options?: QueueCallOptions): Promise<'promoted' | 'not-found'>;
+  /** The latest job with this id, if it is unfinished, has failed, or has completed within its `keepMs`. */
+  get(id: string, options: QueueCallOptions | undefined): Promise<JobStatus<Input, Result, Progress> | undefined>;
+  /** The same, typed for a queue that keeps no completed jobs. */
+  get(id: string): Promise<QueuedJob<Input, Progress> | undefined>;
+  /** Waits for the result of a job. {@link QueueWithResults} has its types. */
+  readonly result?: AlwaysPresent<QueueWithResults<Input, Output, Result, Progress>['result']>;
   /**
    * Starts a worker, which runs jobs until it or the client is closed. `await queue.work(…).ready` waits for its start;
    * awaiting the handle itself waits for its end.
    */
-  work(options: QueueWorkOptions<Output>, handler: (job: StartedJob<Output>, attempt: Attempt) => unknown): WorkHandle;
-  work(handler: (job: StartedJob<Output>, attempt: Attempt) => unknown): WorkHandle;
+  work(options: QueueWorkOptions<Output, Result>, handler: StartedJobHandler<Output, Result, Progress>): WorkHandle;
+  work(handler: StartedJobHandler<Output, Result, Progress>): WorkHandle;
   /**
    * Creates or updates a schedule that adds a job. Safe to call at every start, from any number of processes. A
    * paused schedule stays paused. Its name in the cluster is `QUEUE/NAME`; replacing another topic's schedule of that
@@ -265,23 +364,26 @@ export interface Queue<Input = unknown, Output = Input> extends JobRetryOptions 
   schedule(
     name: string,
     timing: ScheduleTiming,
-    ...data: undefined extends Input ? [data?: Input] : [data: Input]
+    ...rest: undefined extends Input
+      ? [data?: Input, options?: ScheduleOptions]
+      : [data: Input, options?: ScheduleOptions]
   ): Promise<void>;
   /** Deletes a schedule. @returns whether it existed */
   unschedule(name: string): Promise<boolean>;
-  schedules(): Promise<QueueSchedule[]>;
-  counts(): Promise<JobCounts>;
-  status(): Promise<QueueStatus>;
+  schedules(options?: QueueCallOptions): Promise<QueueSchedule[]>;
+  counts(options?: QueueCallOptions): Promise<JobCounts>;
+  status(options?: QueueCallOptions): Promise<QueueStatus>;
   /** Lists the jobs in a state. Jobs that change their state meanwhile may be missing; above 500,000, one may appear twice. */
-  jobs(state: JobState): AsyncIterable<QueuedJob<Input>>;
-  failed(): AsyncIterable<FailedJob<Input>>;
+  jobs(state: JobState, options?: QueueCallOptions): AsyncIterable<QueuedJob<Input, Progress>>;
+  jobs(state: JobState | 'completed', options?: QueueCallOptions): AsyncIterable<JobStatus<Input, Result, Progress>>;
+  failed(options?: QueueCallOptions): AsyncIterable<FailedJob<Input, Progress>>;
   /**
    * Retries the failed jobs whose id is free. Of several with one id it retries the one that failed last; the others
    * stay failed, and a later call retries the next. @returns the number of retried jobs
    */
   retryFailed(): Promise<number>;
-  /** Removes all jobs in a state. @returns their number */
-  clear(state: 'waiting' | 'delayed' | 'failed'): Promise<number>;
+  /** Removes all jobs in a state. It refuses a further argument that may select only some. @returns their number */
+  clear(state: 'waiting' | 'delayed' | 'failed' | 'completed'): Promise<number>;
   /** Gives no worker further jobs until {@link resume}. Jobs can still be added. */
   pause(): Promise<void>;
   resume(): Promise<void>;
@@ -291,3 +393,30 @@ export interface Queue<Input = unknown, Output = Input> extends JobRetryOptions 
    */
   setRateLimit(limit: RateLimit | null): Promise<void>;
 }
+
+/** The type of a {@link Queue} that has the option `keepMs` or a type for its results. */
+export interface QueueWithResults<Input = unknown, Output = Input, Result = unknown, Progress = unknown>
+  extends Queue<Input, Output, Result, Progress> {
+  /** The latest job with this id, if it is unfinished, has failed, or has completed within its `keepMs`. */
+  get(id: string, options?: QueueCallOptions): Promise<JobStatus<Input, Result, Progress> | undefined>;
+  /** Only makes this type a {@link Queue}. Calls take the signature above. */
+  get(id: string): Promise<QueuedJob<Input, Progress> | undefined>;
+  /**
+   * Waits until the job with this id has completed, and resolves with what its handler returned. The job needs `keepMs`.
+   * This polls, at intervals from 20 to 500 ms, so any process can call it, and it survives failovers. Only `signal`
+   * limits the wait for a job that does not finish.
+   *
+   * @throws JobResultError if the job has failed or is missing, or its result could not be kept
+   */
+  result(id: string, options?: QueueCallOptions): Promise<Result>;
+}
+
+/** What `cluster.queue` returns. Without a type for results, a test double of a cluster needs only a {@link Queue}. */
+export type OpenedQueue<Input, Output, Result, Progress> = unknown extends Result
+  ? Queue<Input, Output, Result, Progress>
+  : QueueWithResults<Input, Output, Result, Progress>;
+
+/** What `cluster.queue` returns with `keepMs`. TypeScript checks a test double of a cluster with `any` for `Result`. */
+export type OpenedKeepingQueue<Input, Output, Result, Progress> = 0 extends 1 & Result
+  ? Queue<Input, Output, Result, Progress>
+  : QueueWithResults<Input, Output, Result, Progress>;

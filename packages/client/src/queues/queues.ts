@@ -10,7 +10,7 @@ import { CallOrder } from './call-order.ts';
 import { ClusterQueue, type ConsumerStarter } from './cluster-queue.ts';
 import { JobSender } from './job-sender.ts';
 import { JobTransport } from './job-transport.ts';
-import type { Queue, QueueOptions } from './queue.ts';
+import type { QueueOptions } from './queue.ts';
 import { checkQueueOptions } from './queue-options.ts';
 
 /** What queues use of the client's producer. */
@@ -25,7 +25,7 @@ interface SharedQueue {
   readonly jobTransport: JobTransport;
   readonly order: CallOrder;
   /** The latest options with settings for a new queue. */
-  options: QueueOptions<never, unknown>;
+  options?: QueueOptions<never, unknown>;
   exists: boolean;
   /** The id that the topic had when it was last known to be a queue. */
   topicId?: string | undefined;
@@ -54,25 +54,23 @@ export class Queues {
   }
 
   /** @throws ClientError `CLIENT_INVALID` */
-  open<Input, Output>(name: string, options: QueueOptions<Input, Output> = {}): Queue<Input, Output> {
+  open(name: string, options: QueueOptions<never, unknown> = {}): ClusterQueue {
     checkTopicName(name);
-    const untyped = options as QueueOptions<never, unknown>;
-    checkQueueOptions(untyped);
+    checkQueueOptions(options);
     const shared = this.#find(name) ?? this.#create(name);
-    if (options.partitions ?? options.replicationFactor ?? options.config) shared.options = untyped;
-    const queue = new ClusterQueue(name, untyped, {
+    if (options.partitions ?? options.replicationFactor ?? options.config) shared.options = options;
+    return new ClusterQueue(name, options, {
       link: this.#link,
       readings: this.#readings,
       sender: shared.sender,
       jobTransport: shared.jobTransport,
       order: shared.order,
+      creationOptions: () => shared.options,
       ensure: () => this.#ensure(name, shared),
       forceLookup: () => {
         shared.exists = false;
       },
     });
-    // The schema guarantees the types at run time.
-    return queue as Queue as Queue<Input, Output>;
   }
 
   /** Waits until the producer has all added jobs. @returns the number of those that it has not at the deadline */
@@ -114,7 +112,7 @@ export class Queues {
     });
     const jobTransport = new JobTransport(this.#link);
     const order = new CallOrder();
-    const shared: SharedQueue = { sender, jobTransport, order, options: {}, exists: false, ensuring: undefined };
+    const shared: SharedQueue = { sender, jobTransport, order, exists: false, ensuring: undefined };
     this.#deleted.delete(name);
     this.#shared.set(name, shared);
     return shared;
@@ -135,7 +133,7 @@ export class Queues {
   }
 
   async #createQueue(name: string, shared: SharedQueue): Promise<void> {
-    const { partitions, replicationFactor, config = {} } = shared.options;
+    const { partitions, replicationFactor, config = {} } = shared.options ?? {};
     const configs = Object.fromEntries(Object.entries(config).map(([setting, value]) => [setting, String(value)]));
     const options = { partitions, replicationFactor, configs };
     try {

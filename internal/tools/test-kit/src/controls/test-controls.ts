@@ -85,7 +85,7 @@ export interface TestControls {
   /** Removes the records that retention would remove after this time. Later records and jobs are not affected. */
   applyRetention(afterMs: number): Promise<void>;
   /**
-   * Advances the time of delayed jobs and records, job backoffs, rate limits and schedules. Resolves when everything
+   * Advances the time of delayed jobs and records, job backoffs, holds, `keepMs`, rate limits and schedules. Resolves when everything
    * that became due is ready for workers and consumers. Sessions, locks and retention follow the real clock.
    *
    * A broker in this process also follows a faked `Date`. After `vi.setSystemTime`, call `advanceTime(0)`.
@@ -96,7 +96,10 @@ export interface TestControls {
   advanceTime(durationMs: number, options?: AdvanceTimeOptions): Promise<void>;
   /** The brokers' time as Unix time in milliseconds: `Date.now()` plus all calls of {@link advanceTime}. */
   now(): number;
-  /** Waits until the workers of a queue have left no waiting or active job. Delayed and failed jobs stay. */
+  /**
+   * Waits until the workers of a queue have left no waiting or active job. Delayed and failed jobs stay, and so do those
+   * that wait behind a delayed job that holds their key or queue.
+   */
   drain(queue: string | { readonly name: string }, options?: DrainOptions): Promise<void>;
 }
 
@@ -271,14 +274,14 @@ function requireNamed(api: string, thing: 'topic' | 'group', name: string): void
   refuse(`${api} names no ${thing}, such as ${JSON.stringify(name)}; those that do: ${allowed}`);
 }
 
-/** Waits until a queue has no waiting or active job. It also waits for the queue, which is created at first use. */
+/** Waits until no job of a queue is active or can start. It also waits for the queue, which is created at first use. */
 async function drainQueue(calls: BrokerCalls, name: string, timeoutMs: number): Promise<void> {
   let last: QueueDescription | undefined;
   await calls.until(
     timeoutMs,
     async () => {
       last = await describeQueue(calls.transport, name);
-      return last.counts.waiting + last.counts.active === 0 || undefined;
+      return last.counts.waiting - (last.heldJobs ?? 0) + last.counts.active === 0 || undefined;
     },
     () => explain(name, last),
   );

@@ -1,17 +1,18 @@
 import {
   errorCodes,
-  type JobState,
   jobHeaders,
+  jobHolds,
   jobLeaseHeader,
   jobRef,
-  jobStates,
   parseJobRef,
   type QueueAction,
   type RecordHeader,
+  type StoredJobState,
+  storedJobStates,
 } from '@streambus/kafka';
 import { ClientError, invalid } from '../../support/errors/client-error.ts';
-import type { PartitionMetadata, TopicMetadata } from './metadata.ts';
-import { callQueue, findQueue, type QueueResponse } from './queues.ts';
+import type { TopicMetadata } from './metadata.ts';
+import { callQueue, findQueue, type QueuePartition, type QueueResponse, requireJobFeatures } from './queues.ts';
 import type { AdminTransport } from './transport.ts';
 
 /** Why an attempt failed. */
@@ -22,14 +23,15 @@ export interface JobFailure {
   readonly stack: string;
 }
 
-/** An unfinished or failed job. */
+/** A job that is unfinished, has failed, or is kept after it has completed. */
 export interface StoredJob {
   /** The id that the job was added with, or else its position, such as `@0-42`. */
   readonly id: string;
   /** Names this job alone, wherever an id is accepted. Several failed jobs can have the same id, and so can those of a recreated queue. */
   readonly ref: string;
-  readonly state: JobState;
+  readonly state: StoredJobState;
   readonly partition: number;
+  /** The key of the record. That of the job is the header `jobHeaders.key`. */
   readonly key: Uint8Array | null;
   readonly value: Uint8Array | null;
   readonly headers: readonly RecordHeader[];
@@ -38,17 +40,29 @@ export interface StoredJob {
   readonly addedMs: number;
   /** When a worker got an active job, as Unix time in milliseconds. Undefined if the broker does not report it. */
   readonly startedMs?: number | undefined;
-  /** The client id of an active job's worker. */
+  /** The worker that has the job, or has completed it. */
   readonly worker?: string | undefined;
-  /** When the job is or was due; undefined if it has failed. */
+  /** When the job is or was due; undefined if it has failed or completed. */
   readonly dueMs: number | undefined;
   readonly failedMs: number | undefined;
-  /** The error of the last failed attempt. */
+  /** The error of the last failed attempt. For a completed job, why its result was not kept. */
   readonly error: JobFailure | undefined;
+  /** This field and those below are undefined below metadata level 16. */
+  readonly completedMs?: number | undefined;
+  /** The result of a completed job, or the progress of another one, as JSON. */
+  readonly output?: Uint8Array | undefined;
+  /** The number of leases that have ended without a result. */
+  readonly crashes?: number | undefined;
+  /** The job has failed, and a later job was added with its id. */
+  readonly isSuperseded?: boolean | undefined;
+  /** The job is waiting behind a hold of its key or its partition. */
+  readonly isHeld?: boolean | undefined;
+  /** What this delayed job holds. */
+  readonly hold?: 'key' | 'queue' | undefined;
 }
 
 export interface ListJobsOptions {
-  readonly state: JobState;
+  readonly state: StoredJobState;
   /** From 1 to 1,000. Default 100. A page of large jobs has fewer. */
   readonly limit?: number | undefined;
   /** From the previous page. */
@@ -80,6 +94,7 @@ export async function listJobs(
   const code = codeOf(state);
   const jobs: StoredJob[] = [];
   const queue = await findQueue(transport, name);
+  if (state === 'completed') requireJobFeatures(queue, 'completed jobs');
   for (const led of queue.partitions.slice(from.partition)) {
     const { partition } = led;
     if (jobs.length === limit) return { jobs, cursor: jobRef(partition, 0) };
@@ -91,7 +106,7 @@ export async function listJobs(
   return { jobs, cursor: undefined };
 }
 
-/** Returns the unfinished job with an id, or else the one that failed last. */
+/** Returns the latest job with an id. */
 export async function getJob(transport: AdminTransport, name: string, id: string): Promise<StoredJob | undefined> {
   const { queue, partitions, idOrPosition } = await locate(transport, name, id);
   const found = await Promise.all(
@@ -101,7 +116,22 @@ export async function getJob(transport: AdminTransport, name: string, id: string
     }),
   );
   const jobs = found.flat();
-  return jobs.find(({ state }) => state !== 'failed') ?? jobs[0];
+  const isUnfinished = ({ state }: StoredJob): boolean => state !== 'failed' && state !== 'completed';
+  return jobs.find(isUnfinished) ?? jobs.sort((one, other) => other.addedMs - one.addedMs)[0];
+}
+
+/** Returns the job that a worker has received at an offset. It needs metadata level 16. */
+export async function getJobAt(
+  transport: AdminTransport,
+  name: string,
+  { partition, offset }: { readonly partition: number; readonly offset: number },
+): Promise<StoredJob | undefined> {
+  const queue = await findQueue(transport, name);
+  const led = queue.partitions[partition];
+  if (led === undefined) return undefined;
+  // The leader has handed out the job with progress, whatever the broker that sent the metadata knows.
+  const [job] = (await callQueue(transport, { ...led, hasJobFeatures: true }, 'get', { fromOffset: offset })).jobs;
+  return job && toJob(queue, partition, job);
 }
 
 /** Removes a waiting or delayed job. `cancelled` means that no worker will start it; `active` that a worker holds it. */
@@ -124,6 +154,7 @@ export async function retryJob(
   return changed ? 'retried' : skipped ? 'id-taken' : 'not-found';
 }
 
+/** Deletes a failed or completed job. */
 export async function deleteFailedJob(
   transport: AdminTransport,
   name: string,
@@ -149,6 +180,11 @@ export function retryFailedJobs(transport: AdminTransport, name: string): Promis
 /** @returns the number of deleted jobs */
 export function deleteFailedJobs(transport: AdminTransport, name: string): Promise<number> {
   return changeAll(transport, name, 'delete', 'failed');
+}
+
+/** @returns the number of deleted jobs @throws ClientError `CLIENT_UNSUPPORTED` below metadata level 16 */
+export function deleteCompletedJobs(transport: AdminTransport, name: string): Promise<number> {
+  return changeAll(transport, name, 'delete', 'completed');
 }
 
 /** Makes all delayed jobs due now. @returns their number */
@@ -189,11 +225,13 @@ async function changeAll(
   transport: AdminTransport,
   name: string,
   action: QueueAction,
-  state: JobState,
+  state: StoredJobState,
 ): Promise<number> {
   const code = codeOf(state);
+  const queue = await findQueue(transport, name);
+  if (state === 'completed') requireJobFeatures(queue, 'completed jobs');
   let total = 0;
-  for (const led of (await findQueue(transport, name)).partitions) {
+  for (const led of queue.partitions) {
     for (let fromOffset = 0; fromOffset >= 0; ) {
       const { changed, nextOffset } = await callQueue(transport, led, action, { state: code, fromOffset });
       total += changed;
@@ -206,7 +244,7 @@ async function changeAll(
 interface JobLocation {
   readonly queue: TopicMetadata;
   /** The partitions that may have the job. */
-  readonly partitions: readonly PartitionMetadata[];
+  readonly partitions: readonly QueuePartition[];
   readonly idOrPosition: string;
 }
 
@@ -217,7 +255,7 @@ async function locate(transport: AdminTransport, name: string, id: string): Prom
   const [, idOrPosition = id, mark = markOf(queue)] = /^(@\d+-\d+)-([^-]{8})$/.exec(id) ?? [];
   const position = parseJobRef(idOrPosition);
   // In UTF-8, a lone surrogate would become U+FFFD, and could name another job.
-  const mayHaveJob = ({ partition }: PartitionMetadata): boolean =>
+  const mayHaveJob = ({ partition }: QueuePartition): boolean =>
     id.isWellFormed() && mark === markOf(queue) && partition === (position?.partition ?? partition);
   return { queue, partitions: queue.partitions.filter(mayHaveJob), idOrPosition };
 }
@@ -231,12 +269,12 @@ export function toJob(queue: TopicMetadata, partition: number, job: QueueRespons
   const { key, value, headers, attempts, addedMs, timeMs, failure } = job;
   const position = jobRef(partition, job.origin);
   const id = headers.findLast((header) => header.key === jobHeaders.id)?.value;
-  const state = jobStates[job.state] ?? 'waiting';
+  const state = storedJobStates[job.state] ?? 'waiting';
   const last = headers.at(-1);
   const lease = state === 'active' && last?.key === jobLeaseHeader ? Buffer.from(last.value ?? []).toString() : '';
   const [, startedMs, worker] = /^(\d+) (.*)$/s.exec(lease) ?? [];
   return {
-    id: id ? new TextDecoder('utf-8', { ignoreBOM: true }).decode(id) : position,
+    id: id ? textOf(id) : position,
     ref: `${position}-${markOf(queue)}`,
     state,
     partition,
@@ -246,15 +284,24 @@ export function toJob(queue: TopicMetadata, partition: number, job: QueueRespons
     attempts,
     addedMs,
     startedMs: startedMs === undefined ? undefined : Number(startedMs),
-    worker: worker || undefined,
-    dueMs: state === 'failed' ? undefined : timeMs,
+    worker: job.worker || worker || undefined,
+    dueMs: state === 'failed' || state === 'completed' ? undefined : timeMs,
     failedMs: state === 'failed' ? timeMs : undefined,
     error: failure.length === 0 ? undefined : (JSON.parse(new TextDecoder().decode(failure)) as JobFailure),
+    ...(queue.hasJobFeatures && { crashes: job.crashes, isSuperseded: job.isSuperseded, isHeld: job.isHeld }),
+    completedMs: state === 'completed' ? timeMs : undefined,
+    output: job.output ?? undefined,
+    hold: (['key', 'queue'] as const).find((each) => jobHolds[each] === job.holds),
   };
 }
 
-function codeOf(state: JobState): number {
-  const code = jobStates.indexOf(state);
-  if (code < 0) throw invalid(`the state is ${JSON.stringify(state)}; it must be one of ${jobStates.join(', ')}`);
+/** A byte order mark is a part of an id or a key. */
+export function textOf(bytes: Uint8Array): string {
+  return new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes);
+}
+
+function codeOf(state: StoredJobState): number {
+  const code = storedJobStates.indexOf(state);
+  if (code < 0) throw invalid(`the state is ${JSON.stringify(state)}; it must be one of ${storedJobStates.join(', ')}`);
   return code;
 }

@@ -16,6 +16,8 @@ export interface TopicMetadata {
   readonly isInternal: boolean;
   /** Set for a StreamBus job queue. */
   readonly isQueue?: true;
+  /** Set for a queue that supports completed jobs, progress, keys, priorities and holds: from metadata level 16. */
+  readonly hasJobFeatures?: true;
   /** In index order. */
   readonly partitions: readonly PartitionMetadata[];
 }
@@ -65,6 +67,7 @@ export async function readMetadata(transport: AdminTransport, names?: readonly s
       id,
       isInternal: entry.isInternal,
       ...(entry.isQueue && { isQueue: true }),
+      ...(entry.hasJobFeatures && { hasJobFeatures: true }),
       partitions,
     });
   }

@@ -48,6 +48,20 @@ export interface QueueDescription {
    * is undefined while a leader runs a version without it.
    */
   readonly completed?: number | undefined;
+  /** The number of completed jobs that are kept. This field and those below are undefined below metadata level 16. */
+  readonly keptJobs?: number | undefined;
+  /** The number of waiting jobs that are behind a hold. */
+  readonly heldJobs?: number | undefined;
+  /** The number of keys that have waiting jobs. */
+  readonly waitingKeys?: number | undefined;
+  /** When the last hold of a whole partition ends, as Unix time in milliseconds; 0 without one. */
+  readonly heldUntilMs?: number | undefined;
+}
+
+export interface QueuePartition extends PartitionMetadata, Pick<TopicMetadata, 'hasJobFeatures'> {}
+
+export interface QueueMetadata extends TopicMetadata {
+  readonly partitions: readonly QueuePartition[];
 }
 
 /**
@@ -84,7 +98,7 @@ export async function listQueues(transport: AdminTransport): Promise<readonly st
 }
 
 export async function describeQueue(transport: AdminTransport, name: string): Promise<QueueDescription> {
-  const { partitions } = await findQueue(transport, name);
+  const { partitions, hasJobFeatures } = await findQueue(transport, name);
   const all = await Promise.all(partitions.map((partition) => callQueue(transport, partition, 'describe')));
   const sum = (of: (response: QueueResponse) => number): number => all.reduce((total, one) => total + of(one), 0);
   const count = (state: JobState): number => sum(({ counts }) => counts[jobStates.indexOf(state)] ?? 0);
@@ -96,6 +110,12 @@ export async function describeQueue(transport: AdminTransport, name: string): Pr
     isPaused: all.every(({ isPaused }) => isPaused),
     rateLimit: limited && { max: limited.rateMax, perMs: limited.rateMs },
     completed: all.some((one) => completedOf(one) === undefined) ? undefined : sum((one) => completedOf(one) ?? 0),
+    ...(hasJobFeatures && {
+      keptJobs: sum(({ keptJobs }) => keptJobs),
+      heldJobs: sum(({ heldJobs }) => heldJobs),
+      waitingKeys: sum(({ waitingKeys }) => waitingKeys),
+      heldUntilMs: Math.max(...all.map(({ heldUntilMs }) => heldUntilMs)),
+    }),
   };
 }
 
@@ -140,7 +160,7 @@ export async function setQueueRateLimit(
 
 async function configure(
   transport: AdminTransport,
-  { name, partitions }: TopicMetadata,
+  { name, partitions }: QueueMetadata,
   changes: readonly (readonly [string, string | null])[],
 ): Promise<void> {
   throwIfAny(await alterConfigs(transport, 'topic', [name], changes));
@@ -150,9 +170,11 @@ async function configure(
 export type QueueResponse = ResponseOf<typeof manageQueue>;
 
 /** Also protects other clusters from ManageQueue: they close the connection on an unknown request. */
-export async function findQueue(transport: AdminTransport, name: string): Promise<TopicMetadata> {
+export async function findQueue(transport: AdminTransport, name: string): Promise<QueueMetadata> {
   const { topics, errors } = await readMetadata(transport, [name]);
   const topic = valueAt({ values: topics, errors }, name);
+  if (topic.hasJobFeatures)
+    return { ...topic, partitions: topic.partitions.map((each) => ({ ...each, hasJobFeatures: true })) };
   if (topic.isQueue) return topic;
   if (await lacksQueues(transport, name)) throw unsupported(name);
   throw new ClientError(
@@ -175,19 +197,30 @@ function unsupported(name: string, reason = 'it is Apache Kafka, or an older ver
   return new ClientError('CLIENT_UNSUPPORTED', `the cluster cannot hold the queue ${name}: ${reason}`);
 }
 
+/** @param feature - such as `keepMs` @throws ClientError `CLIENT_UNSUPPORTED` */
+export function requireJobFeatures({ name, hasJobFeatures }: TopicMetadata, feature: string): void {
+  if (!hasJobFeatures) throw unsupportedJobFeature(name, feature);
+}
+
+export function unsupportedJobFeature(name: string, feature: string): ClientError {
+  const message = `the queue ${name} does not support ${feature}: that needs metadata level 16, so upgrade all brokers`;
+  return new ClientError('CLIENT_UNSUPPORTED', message);
+}
+
 export async function callQueue(
   transport: AdminTransport,
-  { topic, partition, leader }: PartitionMetadata,
+  { topic, partition, leader, hasJobFeatures }: QueuePartition,
   action: QueueAction,
   fields: Omit<RequestInputOf<typeof manageQueue>, 'action' | 'topic' | 'partition'> = {},
   options: Pick<AdminCallOptions, 'isRepeatable'> = {},
 ): Promise<QueueResponse> {
   const isOfQueue = action === 'describe' || action === 'sync';
-  const what = `cannot ${isOfQueue ? 'describe' : `${action} jobs of`} the queue ${topic}`;
+  const verb = action === 'keys' || action === 'holds' ? `list the ${action} of` : `${action} jobs of`;
+  const what = `cannot ${isOfQueue ? 'describe' : verb} the queue ${topic}`;
   if (leader < 0) throw protocolError(what, errorCodes.LEADER_NOT_AVAILABLE);
   const request = { ...fields, action: queueActions.indexOf(action), topic, partition };
   // ApiVersions does not list the APIs of StreamBus.
-  const version = action === 'search' ? 1 : 0;
+  const version = hasJobFeatures ? 2 : action === 'search' ? 1 : 0;
   const response = await transport.call({ broker: leader }, manageQueue, request, { ...options, version });
   requireSuccess(response, what);
   return response;

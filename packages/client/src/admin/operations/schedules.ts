@@ -1,5 +1,6 @@
 import {
   manageSchedules,
+  type RecordHeader,
   type RequestInputOf,
   type ResponseOf,
   resumeSendingMissed,
@@ -23,6 +24,8 @@ export interface NewSchedule {
   readonly timeZone?: string | undefined;
   readonly key?: Uint8Array | null | undefined;
   readonly value: Uint8Array | null;
+  /** Such as the options of a job. Any header needs metadata level 16; older brokers close the connection. */
+  readonly headers?: readonly RecordHeader[] | undefined;
   /** Whether all runs of an outage are sent later, or only the latest. Default: true for `cron`, false for `everyMs`. */
   readonly sendsMissed?: boolean | undefined;
 }
@@ -37,6 +40,8 @@ export interface Schedule {
   /** Key and value are null unless the user may read the topic. */
   readonly key: Uint8Array | null;
   readonly value: Uint8Array | null;
+  /** Set if the record has any, and they were requested with `withHeaders`. */
+  readonly headers?: readonly RecordHeader[];
   readonly sendsMissed: boolean;
   readonly isPaused: boolean;
   /** The next run, as Unix time in milliseconds; undefined while the schedule is paused. */
@@ -45,26 +50,32 @@ export interface Schedule {
 
 /** Creates or replaces a schedule. An existing one stays paused, and keeps its next run unless its times change. */
 export async function upsertSchedule(transport: AdminTransport, schedule: NewSchedule): Promise<Schedule> {
-  const { name, topic, cron, everyMs, timeZone = 'UTC', key = null, value } = schedule;
+  const { name, topic, cron, everyMs, timeZone = 'UTC', key = null, value, headers = [] } = schedule;
   if ((cron === undefined) === (everyMs === undefined))
     throw new ClientError('CLIENT_INVALID', `the schedule ${name} needs either cron or everyMs`);
   const sendsMissed = schedule.sendsMissed ?? cron !== undefined;
   const request = { name, topic, cron: cron ?? `@every ${everyMs}ms`, timeZone, key, value, sendsMissed };
-  const [stored] = await call(transport, 'replace', request);
+  const [stored] = await call(transport, 'replace', { ...request, headers }, headers.length > 0);
   if (stored === undefined) throw omittedError(`cannot store the schedule ${name}`);
   return stored;
 }
 
-/**
- * Lists the schedules of one topic, or of all that the user may describe, in name order. With `withRecords: false`, the
- * broker omits their keys and values.
- */
+export interface ListSchedulesOptions {
+  /** Default: all that the user may describe. */
+  readonly topic?: string | undefined;
+  /** With false, the broker omits the keys, values and headers. Default true. */
+  readonly withRecords?: boolean;
+  /** Needs metadata level 16. Default false. */
+  readonly withHeaders?: boolean | undefined;
+}
+
+/** Lists schedules in name order. */
 export async function listSchedules(
   transport: AdminTransport,
-  { topic, withRecords = true }: { readonly topic?: string | undefined; readonly withRecords?: boolean } = {},
+  { topic, withRecords = true, withHeaders }: ListSchedulesOptions = {},
 ): Promise<readonly Schedule[]> {
   // Older brokers ignore the topic.
-  return (await call(transport, 'list', { name: '', topic: topic ?? '', sendsMissed: withRecords }))
+  return (await call(transport, 'list', { name: '', topic: topic ?? '', sendsMissed: withRecords }, withHeaders))
     .filter((schedule) => topic === undefined || schedule.topic === topic)
     .sort((one, other) => (one.name < other.name ? -1 : 1));
 }
@@ -115,10 +126,11 @@ async function call(
   transport: AdminTransport,
   action: ScheduleAction,
   fields: Omit<RequestInputOf<typeof manageSchedules>, 'action'>,
+  hasHeaders = false,
 ): Promise<Schedule[]> {
   const request = { ...fields, action: scheduleActions.indexOf(action) };
   // ApiVersions does not list the APIs of StreamBus.
-  const response = await transport.call('any', manageSchedules, request, { version: 0 });
+  const response = await transport.call('any', manageSchedules, request, { version: hasHeaders ? 1 : 0 });
   const verb = action === 'replace' ? 'store' : action;
   requireSuccess(
     response,
@@ -128,9 +140,10 @@ async function call(
 }
 
 function toSchedule(stored: ResponseOf<typeof manageSchedules>['schedules'][number]): Schedule {
-  const { name, topic, timeZone, key, value, sendsMissed, isPaused, nextTimes } = stored;
+  const { name, topic, timeZone, key, value, sendsMissed, isPaused, nextTimes, headers } = stored;
   const interval = /^@every (\d+)ms$/.exec(stored.cron)?.[1];
   const cron = interval === undefined ? stored.cron : undefined;
   const everyMs = interval === undefined ? undefined : Number(interval);
-  return { name, topic, cron, everyMs, timeZone, key, value, sendsMissed, isPaused, nextMs: nextTimes[0] };
+  const record = { key, value, ...(headers.length > 0 && { headers }) };
+  return { name, topic, cron, everyMs, timeZone, ...record, sendsMissed, isPaused, nextMs: nextTimes[0] };
 }

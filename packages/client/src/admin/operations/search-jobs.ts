@@ -1,10 +1,12 @@
+import { storedJobStates } from '@streambus/kafka';
 import { ClientError, invalid } from '../../support/errors/client-error.ts';
 import { type JobPage, listJobs, requirePageLimit, toJob } from './jobs.ts';
-import type { PartitionMetadata } from './metadata.ts';
-import { callQueue, completedOf, findQueue } from './queues.ts';
+import { callQueue, completedOf, findQueue, type QueuePartition, requireJobFeatures } from './queues.ts';
 import type { AdminTransport } from './transport.ts';
 
 export interface SearchFailedJobsOptions {
+  /** With `completed`, the text may also occur in the result. Default `failed`. */
+  readonly state?: 'failed' | 'completed' | undefined;
   /** Must occur in the id, the data, or the name or message of the error, in any case. At most 1,000 characters. */
   readonly text?: string | undefined;
   /** From 1 to 1,000. Default 100. */
@@ -26,7 +28,7 @@ const maxRounds = 20;
 const start: Position = { timeMs: Number.MAX_SAFE_INTEGER, origin: 0, partition: 0 };
 
 /**
- * Lists failed jobs, newest first. A page that is short or empty is the last one only if it has no cursor. While a leader
+ * Lists failed or completed jobs, newest first. A page that is short or empty is the last one only if it has no cursor. While a leader
  * runs a version that cannot search, the order is that of {@link listJobs}.
  *
  * @throws ClientError `CLIENT_UNSUPPORTED` for a text, if a leader runs such a version
@@ -34,16 +36,18 @@ const start: Position = { timeMs: Number.MAX_SAFE_INTEGER, origin: 0, partition:
 export async function searchFailedJobs(
   transport: AdminTransport,
   name: string,
-  { text = '', limit = 100, cursor }: SearchFailedJobsOptions = {},
+  { state = 'failed', text = '', limit = 100, cursor }: SearchFailedJobsOptions = {},
 ): Promise<JobPage> {
   requirePageLimit(limit);
   if (typeof text !== 'string' || text.length > maxTextLength)
     throw invalid(`the text to search for must be a string of at most ${maxTextLength} characters`);
   const queue = await findQueue(transport, name);
+  if (state === 'completed') requireJobFeatures(queue, 'completed jobs');
+  const query = { state: storedJobStates.indexOf(state), text, limit };
   const described = await Promise.all(queue.partitions.map((led) => callQueue(transport, led, 'describe')));
   let before = cursor === undefined ? start : parseCursor(cursor);
   if (before === undefined || described.some((response) => completedOf(response) === undefined)) {
-    if (text === '') return listJobs(transport, name, { state: 'failed', limit, cursor });
+    if (text === '') return listJobs(transport, name, { state, limit, cursor });
     if (before === undefined)
       throw invalid(`the cursor is ${JSON.stringify(cursor)}; it must come from the previous page`);
     throw new ClientError('CLIENT_UNSUPPORTED', `cannot search the jobs of ${name} until its brokers are upgraded`);
@@ -51,7 +55,7 @@ export async function searchFailedJobs(
   const jobs: JobPage['jobs'][number][] = [];
   for (let round = 0; before !== undefined && round < maxRounds && jobs.length === 0; round++) {
     const from: Position = before;
-    const pages = await Promise.all(queue.partitions.map((led) => searchPartition(transport, led, from, text, limit)));
+    const pages = await Promise.all(queue.partitions.map((led) => searchPartition(transport, led, from, query)));
     // Beyond the place where one leader has stopped, its jobs would be missing between those of the others.
     const end: Position | undefined = pages.flatMap(({ last }) => last ?? []).sort(newestFirst)[0];
     const found = pages
@@ -66,14 +70,13 @@ export async function searchFailedJobs(
 
 async function searchPartition(
   transport: AdminTransport,
-  led: PartitionMetadata,
+  led: QueuePartition,
   before: Position,
-  text: string,
-  limit: number,
+  query: { readonly state: number; readonly text: string; readonly limit: number },
 ) {
   const { partition } = led;
   const fromOffset = before.origin + (partition < before.partition ? 1 : 0);
-  const page = await callQueue(transport, led, 'search', { text, limit, beforeMs: before.timeMs, fromOffset });
+  const page = await callQueue(transport, led, 'search', { ...query, beforeMs: before.timeMs, fromOffset });
   return {
     jobs: page.jobs.map((job) => ({ ...job, partition })),
     last: page.nextOffset < 0 ? undefined : { timeMs: page.nextMs, origin: page.nextOffset, partition },

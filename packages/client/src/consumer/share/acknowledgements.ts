@@ -20,6 +20,10 @@ export interface ReleaseOptions {
   readonly failure?: string;
   /** For a queue: the attempt that has failed. Default: the current one. */
   readonly attempt?: number;
+  /** For a queue: the result of an accepted job, or the progress of a renewed one. Default: none. */
+  readonly output?: Uint8Array | null;
+  /** For a queue: what a released job holds during its delay; one of `jobHolds`. Default: nothing. */
+  readonly holds?: number;
 }
 
 /** An acknowledgement of consecutive offsets, both inclusive. */
@@ -66,13 +70,13 @@ function toBatch({
   ...options
 }: Acknowledgement): AcknowledgementBatch {
   const { isUnused = false, isClosing = false, runsAlone = false, endsIsolation = false } = options;
-  const { failure = '', attempt = 0 } = options;
+  const { failure = '', attempt = 0, output = null, holds = 0 } = options;
   const delays = {
     releaseDelayMs: Math.min(releaseDelayMs, maxInt32),
     longReleaseDelayMs: releaseDelayMs > maxInt32 ? releaseDelayMs : 0,
   };
   const flags = { isUnused, isClosing, runsAlone, endsIsolation };
-  return { firstOffset, lastOffset, acknowledgeTypes: [type], ...delays, ...flags, failure, attempt };
+  return { firstOffset, lastOffset, acknowledgeTypes: [type], ...delays, ...flags, failure, attempt, output, holds };
 }
 
 function isSame(one: Acknowledgement, other: Acknowledgement): boolean {
@@ -84,6 +88,9 @@ function isSame(one: Acknowledgement, other: Acknowledgement): boolean {
     one.runsAlone === other.runsAlone &&
     one.endsIsolation === other.endsIsolation &&
     one.failure === other.failure &&
-    one.attempt === other.attempt
+    one.attempt === other.attempt &&
+    one.holds === other.holds &&
+    !one.output &&
+    !other.output
   );
 }

@@ -27,6 +27,8 @@ export interface AcquiredRange extends OffsetRange {
   readonly crashes?: number;
   /** Whether the records were in repeated crashes; see `Isolation` and `LegacySuspects`. */
   readonly isSuspect?: boolean;
+  /** Whether the jobs have saved progress. */
+  readonly hasProgress?: boolean;
 }
 
 /** Receives the contents of {@link AcquiredRange}s. */

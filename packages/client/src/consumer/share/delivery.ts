@@ -1,6 +1,7 @@
 import type { KafkaRecord } from '@streambus/kafka';
 import { type Deferred, defer } from '@streambus/runtime';
 import type { Attempt } from '../../handlers/attempt.ts';
+import { onAbort } from '../../support/options/on-abort.ts';
 import {
   type Acknowledgement,
   type AcknowledgeType,
@@ -28,7 +29,7 @@ export interface PendingAcknowledgement extends Acknowledgement {
 export interface DeliverySource extends SharedPartition {
   readonly canHandBack: boolean;
   readonly session: unknown;
-  readonly leader: { readonly hasLeases: boolean };
+  readonly leader: { readonly hasLeases: boolean; readonly hasJobFeatures?: boolean };
   /** Whether the record's lease has certainly not expired yet. */
   isLeased(delivery: Delivery): boolean;
   receive(delivery: Delivery): boolean;
@@ -55,6 +56,10 @@ export class Delivery implements ShareRecord {
   readonly isLegacySuspect: boolean;
   /** See `Isolation`. */
   readonly mustRunAlone: boolean;
+  /** Whether an earlier attempt of the job has saved progress. */
+  hasProgress: boolean;
+  /** What the acceptance carries: the result of a job. */
+  acceptance: ReleaseOptions | undefined;
   /** What renewals tell the broker about a record that must run alone. */
   isolation: 'alone' | 'ended' | undefined;
   /** When the lease began or was renewed, in monotonic milliseconds. */
@@ -80,6 +85,7 @@ export class Delivery implements ShareRecord {
   /** Created only if the application asks for it. */
   #confirmation: Deferred<void> | undefined;
   #isolationReport: Deferred<void> | undefined;
+  #progress: { readonly output: Uint8Array; readonly saved: Deferred<void> } | undefined;
 
   constructor(from: DeliverySource, record: KafkaRecord, range: AcquiredRange, leasedAtMs: number) {
     this.from = from;
@@ -95,6 +101,7 @@ export class Delivery implements ShareRecord {
     this.crashes = range.crashes ?? 0;
     this.isLegacySuspect = range.isSuspect === true && !from.leader.hasLeases;
     this.mustRunAlone = range.isSuspect === true && from.leader.hasLeases;
+    this.hasProgress = range.hasProgress === true;
     this.leasedAtMs = leasedAtMs;
   }
 
@@ -162,7 +169,7 @@ export class Delivery implements ShareRecord {
   }
 
   accept(): Promise<void> {
-    return this.#settleAndWait(acknowledgeTypes.accept);
+    return this.#settleAndWait(acknowledgeTypes.accept, this.acceptance);
   }
 
   release(): Promise<void> {
@@ -182,12 +189,26 @@ export class Delivery implements ShareRecord {
 
   /** Like {@link accept}, without the cost of a promise. */
   complete(): void {
-    this.settle(acknowledgeTypes.accept);
+    this.settle(acknowledgeTypes.accept, this.acceptance);
   }
 
   /** Releases the record without counting its delivery. No consumer gets it before the delay is over. */
-  handBack(delayMs = 0): void {
-    this.settle(acknowledgeTypes.release, { isUnused: true, releaseDelayMs: delayMs });
+  handBack(delayMs = 0, holds = 0): void {
+    this.settle(acknowledgeTypes.release, { isUnused: true, releaseDelayMs: delayMs, holds });
+  }
+
+  /** What renewals carry until the broker has confirmed it. */
+  get unsavedProgress(): Uint8Array | undefined {
+    return this.#progress?.output;
+  }
+
+  /** Stores the progress of a job with a renewal. Call it again only when it has settled. @throws ShareError */
+  saveProgress(output: Uint8Array): Promise<void> {
+    const saved = defer<void>();
+    this.#progress = { output, saved };
+    if (this.#loss === undefined) this.from.renew(this);
+    else this.#settleProgress(this.#loss);
+    return saved.promise;
   }
 
   /** Reports a failed attempt of a job. @param backoffMs - undefined if the job gets no further attempt */
@@ -224,8 +245,9 @@ export class Delivery implements ShareRecord {
   }
 
   /** Called when the broker has responded to a renewal. It may have been sent before the last report. */
-  onRenewalDone({ runsAlone, endsIsolation }: ReleaseOptions): void {
+  onRenewalDone({ runsAlone, endsIsolation, output }: ReleaseOptions, error?: ShareError): void {
     this.isRenewing = false;
+    if (output === this.#progress?.output) this.#settleProgress(error);
     if (!(this.isolation === 'alone' ? runsAlone : endsIsolation)) return;
     this.#isolationReport?.resolve();
     this.#isolationReport = undefined;
@@ -247,6 +269,7 @@ export class Delivery implements ShareRecord {
   /** Tells the handler to stop. */
   lose(error: ShareError): void {
     this.#loss ??= error;
+    this.#settleProgress(error);
     this.#isolationReport?.resolve();
     this.#isolationReport = undefined;
     if (this.#settledAs !== acknowledgeTypes.accept) this.#controller?.abort(error);
@@ -255,6 +278,16 @@ export class Delivery implements ShareRecord {
   /** After an unclean election, another record may have the offset. */
   isSame({ timestamp, value }: Delivery): boolean {
     return timestamp === this.timestamp && (value && this.value ? value.equals(this.value) : value === this.value);
+  }
+
+  #settleProgress(error: ShareError | undefined): void {
+    if (this.#progress === undefined) return;
+    const { saved } = this.#progress;
+    this.#progress = undefined;
+    // A handler that gets the error may stop, as it would for its signal.
+    this.#isWatched ||= error !== undefined;
+    if (error === undefined) saved.resolve();
+    else saved.reject(error);
   }
 
   #settleAndWait(type: AcknowledgeType, options?: ReleaseOptions): Promise<void> {
@@ -299,8 +332,12 @@ export class DeliveryAttempt implements Attempt {
 
   /** A delivery can have several attempts, so a timeout must not abort its own signal. */
   get signal(): AbortSignal {
+    if (this.#signal !== undefined) return this.#signal;
     this.#controller ??= new AbortController();
-    this.#signal ??= AbortSignal.any([this.#delivery.signal, this.#controller.signal]);
+    this.#signal = this.#controller.signal;
+    // With `AbortSignal.any`, Node would keep the signal forever if one of its listeners can reach this object.
+    const lease = this.#delivery.signal;
+    onAbort(lease, () => this.#controller?.abort(lease.reason));
     return this.#signal;
   }
 

@@ -8,6 +8,8 @@ const renewAfter = 1 / 3;
 const checksPerLease = 10;
 /** Above this limit, the oldest unconfirmed records are forgotten, and run again if they are redelivered. */
 const maxUnconfirmed = 10_000;
+/** Above this many bytes of the results of jobs, the others go into the next request. */
+const maxOutputBytes = 1024 * 1024;
 const lastResults = { timeoutMs: 5000, pollMs: 10 };
 
 /** The acknowledgements of a partition in one request. */
@@ -24,6 +26,8 @@ export interface LeaderTraits {
   readonly takesBack: boolean;
   /** Whether it counts crashes, and lets the leases of a queue outlast connections and leaders. */
   readonly hasLeases: boolean;
+  /** Whether its queues store results and progress, and support holds. */
+  readonly hasJobFeatures?: boolean;
   /** The longest delay of a release; 0 if it supports none. */
   readonly maxReleaseDelayMs: number;
 }
@@ -114,6 +118,7 @@ export class LeasedPartition implements DeliverySource {
       (known.hasResult || !(known.isSettled || known.mayBeInterrupted))
     ) {
       known.deliveryCount = delivery.deliveryCount;
+      known.hasProgress = delivery.hasProgress;
       known.renew(delivery.leasedAtMs);
       return false;
     }
@@ -121,10 +126,12 @@ export class LeasedPartition implements DeliverySource {
     this.#held.set(offset, delivery);
     if (this.#timer === undefined) this.#checkIn(this.leader.leaseMs / 100);
     if (this.#unconfirmed.size === 0) return true;
-    const isProcessed = this.#unconfirmed.get(offset)?.isSame(delivery) === true;
+    const processed = this.#unconfirmed.get(offset);
     this.#unconfirmed.delete(offset);
-    if (isProcessed) delivery.settle(acknowledgeTypes.accept);
-    return !isProcessed;
+    if (!processed?.isSame(delivery)) return true;
+    delivery.acceptance = processed.acceptance;
+    delivery.complete();
+    return false;
   }
 
   acknowledge(delivery: Delivery, type: AcknowledgeType, options?: ReleaseOptions): void {
@@ -167,7 +174,7 @@ export class LeasedPartition implements DeliverySource {
     if (sentAtMs >= this.#checkAtMs) this.#check();
     const acknowledgements: PendingAcknowledgement[] = [];
     let lost: ShareError | undefined;
-    for (const each of this.#outbox.splice(0)) {
+    for (const each of this.#outbox.splice(0, countWithinLimit(this.#outbox))) {
       if (this.#maySend(each)) acknowledgements.push(each);
       else {
         lost ??= leaseLost();
@@ -176,15 +183,20 @@ export class LeasedPartition implements DeliverySource {
     }
     const isClosing = this.#isClosing && this.leader.hasLeases;
     for (const delivery of this.#renewals) {
-      const { offset, isolation } = delivery;
-      const flags = { isClosing, runsAlone: isolation === 'alone', endsIsolation: isolation === 'ended' };
+      const { offset, isolation, unsavedProgress: output, deliveryCount: attempt } = delivery;
+      const flags = {
+        isClosing,
+        runsAlone: isolation === 'alone',
+        endsIsolation: isolation === 'ended',
+        ...(output && { output, attempt }),
+      };
       const renewal = { firstOffset: offset, lastOffset: offset, type: acknowledgeTypes.renew, delivery, ...flags };
       // A broker refuses a request that names a record twice.
       if (!delivery.hasResult && this.#maySend(renewal)) acknowledgements.push(renewal);
       else delivery.isRenewing = false;
     }
     this.#renewals.clear();
-    this.#isUrgent = false;
+    this.#isUrgent &&= this.#outbox.length > 0;
     if (acknowledgements.length === 0) return undefined;
     const outgoing = { partition: this, acknowledgements, sentAtMs };
     this.#inFlight.add(outgoing);
@@ -269,7 +281,7 @@ export class LeasedPartition implements DeliverySource {
     onDone?.(error);
     if (delivery === undefined) return;
     if (type === acknowledgeTypes.renew) {
-      delivery.onRenewalDone(acknowledgement);
+      delivery.onRenewalDone(acknowledgement, error);
       // If a broker cannot renew a lease, the lease still holds until it expires.
       if (error?.code === 'SHARE_LOCK_LOST') delivery.revoke(error);
       return;
@@ -314,6 +326,14 @@ export class LeasedPartition implements DeliverySource {
     this.#checkAtMs = clock.monotonicMs() + delayMs;
     this.#timer = Number.isFinite(delayMs) ? clock.setTimer(Math.ceil(delayMs), () => this.#check()) : undefined;
   }
+}
+
+/** The number of leading acknowledgements that fit into one request. */
+function countWithinLimit(acknowledgements: readonly PendingAcknowledgement[]): number {
+  let [count, bytes] = [0, 0];
+  while (count < acknowledgements.length && bytes < maxOutputBytes)
+    bytes += acknowledgements[count++]?.output?.length ?? 0;
+  return count;
 }
 
 export function leaseLost(): ShareError {

@@ -41,6 +41,7 @@ export class ShareConsumption implements Consumption {
   readonly #worker: ShareWorker;
   readonly #ready = defer<void>();
   readonly #drained = defer<void>();
+  readonly #handlersDue = defer<void>();
   readonly #due = defer<void>();
   readonly #stop = new AbortController();
   readonly #abandoned = new AbortController();
@@ -94,9 +95,13 @@ export class ShareConsumption implements Consumption {
   }
 
   close(shared?: Deadline, flushed?: Promise<void>): Promise<Partial<Abandoned>> {
+    this.runner.callbacks.releaseCaller();
     if (shared === undefined && this.#closing !== undefined) return this.#closing;
     const deadline = shared ?? Deadline.of(this.runner.link);
-    void deadline.handlersDue.then(() => this.#worker.abandon());
+    void deadline.handlersDue.then(() => {
+      this.#worker.abandon();
+      this.#handlersDue.resolve();
+    });
     void deadline.due.then(() => this.#due.resolve());
     this.#closing ??= this.#close(flushed).finally(() => shared ?? deadline.cancel());
     return this.#closing;
@@ -141,6 +146,9 @@ export class ShareConsumption implements Consumption {
     this.#abandoned.abort(closedError());
     // They may send dead letters, which the client refuses once its consumers are drained.
     await Promise.race([Promise.all(this.#abandoning), this.#due.promise]);
+    // After a failure, no broker confirms the results for which `onCompleted` waits.
+    const { callbacks, link } = this.runner;
+    if (worker.failure === undefined) await callbacks.ended(link.ports.clock, this.#handlersDue.promise);
     this.#drained.resolve();
     await Promise.race([flushed, this.#due.promise]);
     await worker.leave(this.#due.promise);

@@ -344,12 +344,12 @@ export class ShareSession {
   /** @returns whether the response has new records */
   async #onFetched(response: ShareFetchResponse, sentAtMs: number): Promise<boolean> {
     const { taker, clock, connection } = this.#options;
-    const { acquisitionLockTimeoutMs, attemptLimit, maxReleaseDelayMs, hasLeases } = response;
+    const { acquisitionLockTimeoutMs, attemptLimit, maxReleaseDelayMs, hasLeases, hasJobFeatures } = response;
     const leaseMs = acquisitionLockTimeoutMs || 30_000;
     const durationMs = clock.monotonicMs() - sentAtMs;
     this.#takesBack = attemptLimit > 0;
     if (attemptLimit > 0) taker.onLimit(attemptLimit);
-    const leader = { leaseMs, takesBack: this.#takesBack, hasLeases, maxReleaseDelayMs };
+    const leader = { leaseMs, takesBack: this.#takesBack, hasLeases, hasJobFeatures, maxReleaseDelayMs };
     const deliveries: Delivery[] = [];
     let bytes = 0;
     let isHealthy = true;

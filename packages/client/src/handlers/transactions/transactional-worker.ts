@@ -5,7 +5,7 @@ import type { GroupWork } from '../../consumer/group/group-work.ts';
 import type { HeldPartition } from '../../consumer/group/held-partition.ts';
 import type { TransactionalRunOptions } from '../../consumer/group/run-options.ts';
 import type { RecordOf } from '../../consumer/read/received-record.ts';
-import type { Transaction } from '../../producer/transactions/transactional-producer.ts';
+import type { JobTransaction } from '../../producer/transactions/transactional-producer.ts';
 import { defaultTransactionTimeoutMs } from '../../producer/transactions/transactions.ts';
 import type { AnyCodec } from '../../records/topics/codec.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
@@ -20,7 +20,7 @@ import { maxTransactionRecords, type TransactionInputs } from './transaction-inp
 /** Processes a record of a group in a transaction. */
 export type TransactionalHandler = (
   record: RecordOf<AnyCodec, AnyCodec>,
-  transaction: Transaction,
+  transaction: JobTransaction,
   attempt: Attempt,
 ) => unknown;
 
@@ -33,7 +33,7 @@ export interface TransactionalWorkerDependencies {
   /** The requests of the transactional id that keep failing. */
   outages(): Iterable<Outage>;
   /** Runs one transaction. */
-  transact(work: (transaction: Transaction, inputs: TransactionInputs) => Promise<unknown>): Promise<unknown>;
+  transact(work: (transaction: JobTransaction, inputs: TransactionInputs) => Promise<unknown>): Promise<unknown>;
 }
 
 /** The retry state of a record whose handler threw. It outlives the aborted transactions. */
@@ -52,7 +52,7 @@ export class TransactionalWorker {
   readonly #backoffs = new Map<HeldPartition, { readonly retry: Retry; readonly timer: Timer }>();
   readonly #seeks: DeferredSeeks;
   /** The transactions whose handlers have all succeeded. */
-  readonly #completed = new WeakSet<Transaction>();
+  readonly #completed = new WeakSet<JobTransaction>();
   /** The retried records in the current transaction. */
   #retried: GroupWork[] = [];
   /** The record that the current transaction is processing, or on which it failed. */
@@ -166,7 +166,7 @@ export class TransactionalWorker {
     return true;
   }
 
-  async #fill(transaction: Transaction, inputs: TransactionInputs): Promise<void> {
+  async #fill(transaction: JobTransaction, inputs: TransactionInputs): Promise<void> {
     const { consumer } = this.#dependencies;
     this.#retried = [];
     this.#failedCalls = new Map();
@@ -185,7 +185,7 @@ export class TransactionalWorker {
     this.#completed.add(transaction);
   }
 
-  async #handle(work: GroupWork, transaction: Transaction): Promise<void> {
+  async #handle(work: GroupWork, transaction: JobTransaction): Promise<void> {
     const { link, options } = this.#runner;
     const { group, deadLetterTopic, timeoutMs = defaultTransactionTimeoutMs } = options;
     const { record, held } = work;
@@ -220,7 +220,7 @@ export class TransactionalWorker {
     this.#seeks.finish(work);
   }
 
-  #attributeTo(work: GroupWork, transaction: Transaction, calls: Set<unknown>): Transaction {
+  #attributeTo(work: GroupWork, transaction: JobTransaction, calls: Set<unknown>): JobTransaction {
     const failedCalls = this.#failedCalls;
     const watch = <T>(result: Promise<T>): Promise<T> => {
       calls.add(result);
@@ -233,6 +233,7 @@ export class TransactionalWorker {
       return result;
     };
     return {
+      add: (queue, data, ...rest) => watch(transaction.add(queue, data, ...rest)),
       send: (...call) => watch(transaction.send(...call)),
       commitOffsets: (group, offsets) => watch(transaction.commitOffsets(group, offsets)),
     };

@@ -1,6 +1,7 @@
-import { SerialQueue, type Timer } from '@streambus/runtime';
+import { SerialQueue, type Timer, untilAborted } from '@streambus/runtime';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import type { Outage } from '../../cluster/outage.ts';
+import type { AddOptions, Queue } from '../../queues/queue.ts';
 import type { SentRecord } from '../../records/outgoing-record.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
 import type { AnyCodec } from '../../records/topics/codec.ts';
@@ -24,6 +25,7 @@ import {
 } from './commit-offsets.ts';
 import { TransactionCoordinator } from './transaction-coordinator.ts';
 import { isStale } from './transaction-errors.ts';
+import { type PreparedJob, preparerOf } from './transactional-jobs.ts';
 
 /** An open transaction. Consumers that read committed records see all of it, or nothing. */
 export interface Transaction {
@@ -37,6 +39,21 @@ export interface Transaction {
    * written. Calls take effect in order, even if they are not awaited.
    */
   commitOffsets(group: string | GroupMember, offsets: readonly GroupOffset[]): Promise<void>;
+}
+
+/** The {@link Transaction} that a client passes to its work. */
+export interface JobTransaction extends Transaction {
+  /**
+   * Adds a job as a part of the transaction: it exists from the commit on. If an unfinished job has its id then, it is
+   * dropped without a report, unless it has `replace`. If this call fails, the transaction cannot be committed.
+   *
+   * @param queue - a queue of the same client
+   */
+  add<Input>(
+    queue: Pick<Queue<Input>, 'name' | 'add'>,
+    data: NoInfer<Input>,
+    options?: Omit<AddOptions, 'signal'>,
+  ): Promise<{ readonly id: string }>;
 }
 
 const memberFields: readonly (keyof GroupMember)[] = ['groupId', 'memberId', 'generation', 'instanceId'];
@@ -96,7 +113,7 @@ export class TransactionalProducer {
   }
 
   /** Commits when `work` resolves, and aborts when it rejects or a record could not be sent. */
-  run<T>(work: (transaction: Transaction) => Promise<T>): Promise<T> {
+  run<T>(work: (transaction: JobTransaction) => Promise<T>): Promise<T> {
     return isCalledByWork(this) ? this.#runNested(work) : this.#turns.run(() => this.#run(work));
   }
 
@@ -113,7 +130,7 @@ export class TransactionalProducer {
   }
 
   /** The outer transaction may be awaiting this one, so the wait for its end is limited. */
-  #runNested<T>(work: (transaction: Transaction) => Promise<T>): Promise<T> {
+  #runNested<T>(work: (transaction: JobTransaction) => Promise<T>): Promise<T> {
     const { transactionalId, timeoutMs } = this.#coordinator;
     const { ports, settings } = this.#link;
     return new Promise<T>((resolve, reject) => {
@@ -155,13 +172,14 @@ export class TransactionalProducer {
     return this.#identity ?? { producerId: -1, producerEpoch: -1 };
   }
 
-  async #run<T>(work: (transaction: Transaction) => Promise<T>): Promise<T> {
+  async #run<T>(work: (transaction: JobTransaction) => Promise<T>): Promise<T> {
     await this.#prepare();
     const pending = new Set<Promise<unknown>>();
     const aborted = new AbortController();
     let failure: unknown;
     let isOpen = true;
     let lastCommit = Promise.resolve();
+    let lastJob: Promise<unknown> = Promise.resolve();
     /** Tracks calls that the application may not await. A failure of one aborts the transaction. */
     const track = <R>(begin: () => Promise<R>): Promise<R> => {
       if (!isOpen) return Promise.reject(new ClientError('CLIENT_ABORTED', 'the transaction is over'));
@@ -173,7 +191,20 @@ export class TransactionalProducer {
       });
       return result;
     };
-    const transaction: Transaction = {
+    /** Jobs reach the producer in the order of the calls, however long their queues and schemas take. */
+    const sendJob = async ({ topic, record }: PreparedJob): Promise<SentRecord> => {
+      const ready = untilAborted(Promise.all([record, lastJob]), aborted.signal);
+      lastJob = ready;
+      const [outgoing] = await ready;
+      aborted.signal.throwIfAborted();
+      return await this.#sender.send(topic, outgoing);
+    };
+    const transaction: JobTransaction = {
+      add: (queue, data, options, extra?: unknown) =>
+        track(async () => {
+          const job = preparerOf(queue)(this.#link, data, options, extra);
+          return await job.confirm(sendJob(job));
+        }),
       send: (topic, record, options?: unknown) =>
         track(async () => {
           checkMisplacedDelay('send', options);

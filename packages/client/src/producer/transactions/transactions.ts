@@ -6,7 +6,7 @@ import type { Outage } from '../../cluster/outage.ts';
 import type { Deadline } from '../../support/closing/deadline.ts';
 import { invalid } from '../../support/errors/client-error.ts';
 import { check, milliseconds, optional } from '../../support/options/schemas.ts';
-import { type Transaction, TransactionalProducer } from './transactional-producer.ts';
+import { type JobTransaction, TransactionalProducer } from './transactional-producer.ts';
 
 export interface TransactionOptions {
   /**
@@ -43,7 +43,7 @@ export class Transactions {
 
   async run<T>(
     id: string,
-    work: (transaction: Transaction) => Promise<T>,
+    work: (transaction: JobTransaction) => Promise<T>,
     options: TransactionOptions = {},
   ): Promise<T> {
     checkTransactionalId(id);

@@ -1,0 +1,73 @@
+import { is, isObject, showValue } from '@streambus/runtime';
+import { ClientError, invalid } from '../support/errors/client-error.ts';
+import type { ClientSettings } from '../support/options/connect-options.ts';
+import { onAbort } from '../support/options/on-abort.ts';
+import { warnOrRefuse } from '../support/options/strict.ts';
+
+type Settings = Pick<ClientSettings, 'strict'>;
+
+/** Returns the signal among the last arguments of a call. Anything else there is reported, since it has no effect. */
+export function signalIn(
+  settings: Settings,
+  method: string,
+  [options, ...rest]: readonly unknown[],
+): AbortSignal | undefined {
+  const report = (message: string): void => warnOrRefuse(settings, invalid(message));
+  if (rest.some((each) => each !== undefined)) report(`${method} of a queue takes no argument after its options`);
+  if (options === undefined) return undefined;
+  if (!is.object[0](options) || is.signal[0](options)) {
+    report(`the last argument of ${method} is not an object of options; it must be one such as { signal }`);
+    return undefined;
+  }
+  const { signal, ...others } = options as { readonly signal?: unknown };
+  for (const name of namesIn(others)) report(`${method} has no option ${name}; its only option is signal`);
+  if (signal === undefined || is.signal[0](signal)) return signal as AbortSignal | undefined;
+  report(`signal of ${method} is ${showValue(signal)}; it must be ${is.signal[1]}`);
+  return undefined;
+}
+
+/** Reports the arguments that a call ignores. @param rule - such as `pause takes no argument` */
+export function reportExtra(settings: Settings, extra: readonly unknown[], rule: string): void {
+  if (extra.some((each) => each !== undefined)) warnOrRefuse(settings, invalid(rule));
+}
+
+/** A further argument of `clear` probably selects some jobs, as in BullMQ's `clean`, and all would be deleted. */
+export function checkClearArguments(settings: Settings, state: string, extra: readonly unknown[]): void {
+  const rule = `clear takes only a state, and removes all ${state} jobs`;
+  // `map` and `forEach` pass the index and the array.
+  if (Array.isArray(extra[1]) && extra[1][extra[0] as number] === state) return;
+  const filter = extra.find(maySelect);
+  if (filter === undefined) reportExtra(settings, extra, rule);
+  else throw invalid(`${rule}, so it has removed none for the argument ${showValue(filter)}`);
+}
+
+function maySelect(argument: unknown): boolean {
+  if (!isObject(argument)) return argument !== undefined && argument !== null && typeof argument !== 'boolean';
+  return Object.getPrototypeOf(argument) !== Object.prototype || namesIn(argument).some((name) => name !== 'signal');
+}
+
+function namesIn(options: object): string[] {
+  return Object.entries(options).flatMap(([name, value]) => (value === undefined ? [] : name));
+}
+
+/**
+ * Rejects as soon as the signal is aborted. A request that has been sent continues.
+ *
+ * @param what - such as `get of the queue mails`
+ * @param outcome - of a call that has begun
+ */
+export function abortable<Result>(
+  signal: AbortSignal | undefined,
+  what: string,
+  outcome: 'rejected' | 'unknown',
+  call: () => Promise<Result>,
+): Promise<Result> {
+  if (signal === undefined) return call();
+  const aborted = (known: typeof outcome): ClientError =>
+    new ClientError('CLIENT_ABORTED', `${what} was aborted by its signal`, { cause: signal.reason, outcome: known });
+  if (signal.aborted) return Promise.reject(aborted('rejected'));
+  const { promise, resolve, reject } = Promise.withResolvers<Result>();
+  const stopListening = onAbort(signal, () => reject(aborted(outcome)));
+  call().then(resolve, reject);
+  return promise.finally(stopListening);
+}

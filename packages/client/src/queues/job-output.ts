@@ -1,0 +1,38 @@
+import { types } from 'node:util';
+import { jobLimits } from '@streambus/kafka';
+import { ClientError } from '../support/errors/client-error.ts';
+import { isThenable, messageOf } from '../support/options/callbacks.ts';
+import type { Job } from './queue.ts';
+
+type OutputKind = 'result' | 'progress';
+
+const maxBytes: Record<OutputKind, number> = { result: jobLimits.resultBytes, progress: jobLimits.progressBytes };
+
+/** Encodes the result or the progress of a job. @throws ClientError `CLIENT_SCHEMA`, `CLIENT_TOO_LARGE` */
+export function encodeOutput(kind: OutputKind, job: Pick<Job, 'id' | 'queue'>, value: unknown): Buffer {
+  let output: Buffer;
+  try {
+    output = Buffer.from(stringify(value));
+  } catch (cause) {
+    const message = `the ${kind} of the job ${job.id} of ${job.queue} is not JSON: ${messageOf(cause)}`;
+    throw new ClientError('CLIENT_SCHEMA', message, { cause });
+  }
+  if (output.length <= maxBytes[kind]) return output;
+  const message = `the ${kind} of the job ${job.id} of ${job.queue} has ${output.length} bytes of JSON; the limit is ${maxBytes[kind]}, so store it elsewhere and pass on its address`;
+  throw new ClientError('CLIENT_TOO_LARGE', message);
+}
+
+function stringify(value: unknown): string {
+  const text = JSON.stringify(value);
+  if (text === undefined) throw new TypeError(`its type is ${typeof value}`);
+  // A replacer is slow, and everything that it refuses is written as an empty object.
+  if (text.includes('{}')) JSON.stringify(value, refuseOpaque);
+  return text;
+}
+
+function refuseOpaque(_name: string, value: unknown): unknown {
+  if (isThenable(value)) throw new TypeError('it contains a promise; await that first');
+  if (types.isMap(value) || types.isSet(value))
+    throw new TypeError('it contains a Map or a Set; convert that to an object or an array');
+  return value;
+}

@@ -1,0 +1,26 @@
+import { StreamBusError } from '@streambus/runtime';
+import type { JobStatus } from './queue.ts';
+
+/**
+ * - `JOB_FAILED`: the job has failed for good.
+ * - `JOB_NOT_FOUND`: the queue has no job with the id. It never existed, was cancelled, or is no longer kept.
+ * - `JOB_RESULT_INVALID`: the job has completed, but what its handler returned is not JSON, or is too large.
+ */
+export type JobResultErrorCode = 'JOB_FAILED' | 'JOB_NOT_FOUND' | 'JOB_RESULT_INVALID';
+
+/** Says why a job has no result. */
+export class JobResultError extends StreamBusError<JobResultErrorCode> {
+  static override readonly classId: string = '@streambus/client/JobResultError';
+  override readonly name = 'JobResultError';
+  /** The job as `queue.result` has read it, if it exists. */
+  readonly job: JobStatus | undefined;
+
+  constructor(
+    code: JobResultErrorCode,
+    message: string,
+    options: { readonly cause?: unknown; readonly job?: JobStatus | undefined } = {},
+  ) {
+    super(code, message, { cause: options.cause, outcome: 'rejected', retriable: false });
+    this.job = options.job;
+  }
+}

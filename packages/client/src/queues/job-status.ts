@@ -1,0 +1,60 @@
+import { jobHeaders, jobPriorities } from '@streambus/kafka';
+import type { StoredJob } from '../admin/operations/jobs.ts';
+import { parseLeniently } from './job-data.ts';
+import { lastHeader, scheduleOf, timesOf } from './job-headers.ts';
+import { JobResultError } from './job-result-error.ts';
+import type { JobStatus } from './queue.ts';
+
+/** Converts a job of the broker to the application's form. */
+export function statusOf(stored: StoredJob, queue: string): JobStatus {
+  const { id, state, attempts, addedMs, dueMs, startedMs, completedMs, crashes, worker, hold } = stored;
+  const priority = lastHeader(stored, jobHeaders.priority);
+  const output = parseLeniently(stored.output ?? null);
+  const job = {
+    id,
+    state,
+    data: parseLeniently(stored.value),
+    failedAttempts: attempts,
+    crashes,
+    ...timesOf(stored, addedMs),
+    runAt: state === 'delayed' && dueMs !== undefined ? new Date(dueMs) : undefined,
+    schedule: scheduleOf(stored, queue),
+    key: lastHeader(stored, jobHeaders.key),
+    priority: jobPriorities.find((each) => each === priority && each !== 'normal'),
+    worker,
+  };
+  if (completedMs !== undefined)
+    return {
+      ...job,
+      error: undefined,
+      completedAt: new Date(completedMs),
+      result: output,
+      resultError: stored.error?.message,
+    };
+  return {
+    ...job,
+    error: stored.error && { ...stored.error, stack: stored.error.stack || undefined },
+    progress: output,
+    startedAt: startedMs === undefined ? undefined : new Date(startedMs),
+    hold,
+  };
+}
+
+/** Whether a job has its result. @throws JobResultError if it will never have one */
+export function hasResult(job: JobStatus | undefined, id: string, queue: string): boolean {
+  if (job === undefined) {
+    const message = `the queue ${queue} has no job ${id}; a completed job is kept only if it was added with keepMs, and only for that long`;
+    throw new JobResultError('JOB_NOT_FOUND', message);
+  }
+  if (job.state === 'failed')
+    throw new JobResultError('JOB_FAILED', `the job ${id} of ${queue} has failed: ${job.error?.message}`, { job });
+  if (job.resultError !== undefined) throw resultNotKept(job.resultError, { job });
+  return job.state === 'completed';
+}
+
+export function resultNotKept(
+  reason: string,
+  options: ConstructorParameters<typeof JobResultError>[2],
+): JobResultError {
+  return new JobResultError('JOB_RESULT_INVALID', `the job has completed without a result: ${reason}`, options);
+}
