@@ -1,5 +1,5 @@
 import { type Logger, silentLogger } from '@streambus/runtime';
-import { createNodeNetwork, nodeClock, nodeRandom } from '@streambus/runtime/node';
+import { createNodeNetwork, nodeClock, nodeRandom, processName } from '@streambus/runtime/node';
 import { ClientError } from '../support/errors/client-error.ts';
 import { guardLogger } from '../support/options/callbacks.ts';
 import type { TlsOptions } from '../support/options/connect-options.ts';
@@ -23,6 +23,7 @@ export function nodePorts(
     clock: nodeClock,
     random: nodeRandom,
     logger: logger ? guardLogger(logger) : silentLogger,
+    processName,
     async dial(address, timeoutMs, signal) {
       const connection = await network.connect(address, { timeoutMs, ...(signal && { signal }) });
       if (tls === undefined) return connection;

@@ -28,6 +28,8 @@ export interface ClientPorts {
    * @throws NetworkError or TlsError
    */
   dial(address: SocketAddress, timeoutMs: number, signal?: Signal): Promise<Connection>;
+  /** Returns `HOST:PID`, by which the workers of queues identify themselves to operators. */
+  processName?(): string;
   /** Observes each successful Produce response of a partition, before its sends resolve. */
   onProduced?(topic: string, partition: number, response: ProducedBatch): void;
   /** Returns the observer of the requests of a new connection. @param address - `HOST:PORT` */

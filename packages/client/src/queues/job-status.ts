@@ -7,7 +7,7 @@ import type { JobStatus } from './queue.ts';
 
 /** Converts a job of the broker to the application's form. */
 export function statusOf(stored: StoredJob, queue: string): JobStatus {
-  const { id, state, attempts, addedMs, dueMs, startedMs, completedMs, crashes, worker, hold } = stored;
+  const { id, state, attempts, addedMs, dueMs, startedMs, completedMs, crashes, worker, workerProcess, hold } = stored;
   const priority = lastHeader(stored, jobHeaders.priority);
   const output = parseLeniently(stored.output ?? null);
   const job = {
@@ -21,7 +21,7 @@ export function statusOf(stored: StoredJob, queue: string): JobStatus {
     schedule: scheduleOf(stored, queue),
     key: lastHeader(stored, jobHeaders.key),
     priority: jobPriorities.find((each) => each === priority && each !== 'normal'),
-    worker,
+    worker: workerProcess === undefined ? worker : `${worker} (${workerProcess})`,
   };
   if (completedMs !== undefined)
     return {

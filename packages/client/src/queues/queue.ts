@@ -239,7 +239,7 @@ export interface QueuedJob<Data = unknown, Progress = unknown> extends JobTimes 
   readonly crashes?: number | undefined;
   /** When a worker got the active job. */
   readonly startedAt?: Date | undefined;
-  /** The worker of an active job: its client id and, if it reports them, its host and process id. */
+  /** The worker that has the job, or has completed it: its client id, host and process id, as in `streambus (web-3:4711)`. */
   readonly worker?: string | undefined;
   /** What a delayed job holds until `runAt`, at the request of a `RetryAfter`. */
   readonly hold?: 'key' | 'queue' | undefined;

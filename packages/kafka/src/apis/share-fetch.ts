@@ -78,6 +78,8 @@ export const shareFetch = {
      * another one, a proxy is in between, and a closed connection does not mean that the member has ended.
      */
     clientPort: { type: 'int32', versions: '0+', tag: 10_013, tagged: '0+', default: 0 },
+    /** A StreamBus extension for queues: `HOST:PID` of the member. Its jobs show it in brackets after the client id. */
+    processName: { type: 'string', versions: '0+', tag: 10_014, tagged: '0+', default: '' },
   },
   response: {
     throttleTimeMs: { type: 'int32', versions: '0+' },

@@ -19,6 +19,7 @@ export { createNodeTls } from './node-tls.ts';
 export { createNodeTlsServer } from './node-tls-server.ts';
 export { connectWithSocket } from './opened-socket.ts';
 export { optimizeEarly } from './optimize-early.ts';
+export { processName } from './process-name.ts';
 export { createSignalSender, receiveSignals } from './process-signals.ts';
 export type { ResolveName } from './resolve-name.ts';
 export { tuneGarbageCollection } from './tune-garbage-collection.ts';

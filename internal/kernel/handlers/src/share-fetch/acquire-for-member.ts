@@ -208,7 +208,7 @@ function acquireLoaded(
       maxAttempts,
       maxCrashes,
       isolates,
-      clientId,
+      clientId: request.processName ? `${clientId} (${request.processName})` : clientId,
       nowMs: clock.monotonicMs(),
     };
     const found = share.acquire(memberId, limits, rest.bytes);

@@ -18,6 +18,7 @@ export interface AcquireLimits
   > {
   /** Above 0 if the member decides which attempt of a job is the last. */
   readonly maxAttempts?: number;
+  /** Names the worker to operators: its client id, and its process in brackets if it reports one. */
   readonly clientId?: string;
 }
 

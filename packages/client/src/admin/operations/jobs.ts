@@ -40,8 +40,10 @@ export interface StoredJob {
   readonly addedMs: number;
   /** When a worker got an active job, as Unix time in milliseconds. Undefined if the broker does not report it. */
   readonly startedMs?: number | undefined;
-  /** The worker that has the job, or has completed it. */
+  /** The client id of the worker that has the job, or has completed it. */
   readonly worker?: string | undefined;
+  /** `HOST:PID` of that worker, if it reports them. */
+  readonly workerProcess?: string | undefined;
   /** When the job is or was due; undefined if it has failed or completed. */
   readonly dueMs: number | undefined;
   readonly failedMs: number | undefined;
@@ -272,7 +274,8 @@ export function toJob(queue: TopicMetadata, partition: number, job: QueueRespons
   const state = storedJobStates[job.state] ?? 'waiting';
   const last = headers.at(-1);
   const lease = state === 'active' && last?.key === jobLeaseHeader ? Buffer.from(last.value ?? []).toString() : '';
-  const [, startedMs, worker] = /^(\d+) (.*)$/s.exec(lease) ?? [];
+  const [, startedMs, holder = ''] = /^(\d+) (.*)$/s.exec(lease) ?? [];
+  const [, worker, workerProcess] = /^(.*?)(?: \(([^()]*:\d+)\))?$/s.exec(job.worker || holder) ?? [];
   return {
     id: id ? textOf(id) : position,
     ref: `${position}-${markOf(queue)}`,
@@ -284,7 +287,8 @@ export function toJob(queue: TopicMetadata, partition: number, job: QueueRespons
     attempts,
     addedMs,
     startedMs: startedMs === undefined ? undefined : Number(startedMs),
-    worker: job.worker || worker || undefined,
+    worker: worker || undefined,
+    workerProcess,
     dueMs: state === 'failed' || state === 'completed' ? undefined : timeMs,
     failedMs: state === 'failed' ? timeMs : undefined,
     error: failure.length === 0 ? undefined : (JSON.parse(new TextDecoder().decode(failure)) as JobFailure),

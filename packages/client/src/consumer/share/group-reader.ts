@@ -386,6 +386,7 @@ export class GroupReader implements RecordTaker {
       memberId: this.#memberId,
       isQueue: this.#host.isQueue,
       maxCrashes,
+      processName: this.#host.isQueue ? this.#link.ports.processName?.() : undefined,
       address,
       link: this.#link,
       compression: this.#compression,

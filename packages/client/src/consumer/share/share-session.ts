@@ -26,6 +26,7 @@ export interface ShareSessionOptions {
   readonly memberId: string;
   readonly isQueue: boolean;
   readonly maxCrashes: number;
+  readonly processName?: string | undefined;
   readonly connection: BrokerConnection;
   readonly compression: Compression;
   readonly checkCrcs?: boolean | undefined;
@@ -332,6 +333,7 @@ export class ShareSession {
       maxAttempts: isQueue ? maxInt16 : 0,
       maxCrashes,
       isolates: true,
+      processName: this.#options.processName ?? '',
       topics: byTopicId(new Set([...added, ...batches.keys()]), (from) => ({
         partitionIndex: from.partition,
         acknowledgementBatches: batches.get(from) ?? [],
