@@ -40,7 +40,7 @@ function findInArray(items: readonly unknown[], ancestors: object[]): Alteration
     const inner = findAlteration(items[index], ancestors);
     if (inner !== undefined) return { path: `[${index}]${inner.path}`, found: inner.found };
   }
-  return undefined;
+  return Object.keys(items).length > items.length ? { path: '', found: 'an array with named properties' } : undefined;
 }
 
 function findInObject(object: object, ancestors: object[]): Alteration | undefined {

@@ -10,6 +10,7 @@ import {
   type WithDefaults,
 } from '@streambus/runtime';
 import * as z from 'zod/mini';
+import { channelFieldsOf } from '../messenger/define-request.ts';
 import { type AnyChannel, isChannel, readChannelOptions } from './channel.ts';
 import { isCarrier } from './channel-places.ts';
 import { TransportError } from './errors.ts';
@@ -150,7 +151,7 @@ function checkChannels(channels: readonly AnyChannel[]): void {
   const names = new Set<string>();
   for (const channel of channels) {
     // A channel may be a changed copy of another.
-    const { name } = readChannelOptions(channel);
+    const { name } = readChannelOptions(channelFieldsOf(channel));
     if (names.has(name)) throw invalidOption(`channel '${name}' is given twice`);
     if (isCarrier(name, channels.length))
       throw invalidOption(`the name of channel '${name}' is reserved with so many channels`);
