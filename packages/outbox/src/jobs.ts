@@ -1,7 +1,15 @@
-import type { AddOptions, JobRetryOptions, StandardSchema } from '@streambus/client';
-import { ClientError } from '@streambus/client/parts';
-import { rawJson, toError, warnOnce } from '@streambus/runtime';
+import type { AddOptions, JobOptions, JobRetryOptions, StandardSchema } from '@streambus/client';
 import {
+  ClientError,
+  checkAddOptions,
+  checkQueueOptions,
+  checkTopicName,
+  invalid,
+  jobOptionsOf,
+} from '@streambus/client/parts';
+import { rawJson, showValue, toError, warnOnce } from '@streambus/runtime';
+import {
+  type CreationOptions,
   dueTimeOf,
   type NewRow,
   type Row,
@@ -12,11 +20,31 @@ import {
 } from './rows.ts';
 
 /** A queue of `cluster.queue`, or its name and options. */
-export interface QueueDefinition<Input> extends JobRetryOptions {
+export interface QueueDefinition<Input> extends JobRetryOptions, JobOptions, CreationOptions {
   readonly name: string;
   readonly schema?: StandardSchema<Input, unknown> | undefined;
   /** With `workers`, `attempts` and `backoff` do not travel with the job. Default `jobs`, with a warning if they do. */
   readonly retryScope?: 'jobs' | 'workers' | undefined;
+}
+
+/** Copies and checks the queue of `add`. @throws ClientError `CLIENT_INVALID` */
+export function readQueue(queue: string | QueueDefinition<unknown>): QueueDefinition<unknown> {
+  const given: QueueDefinition<unknown> & { readonly creationOptions?: CreationOptions } =
+    typeof queue === 'object' && queue !== null ? queue : { name: queue };
+  const { name, schema, attempts, backoff, retryScope, keepMs, key, keyConcurrency, priority } = given;
+  if (typeof name !== 'string') throw invalid(`queue of add is ${showValue(queue)}; it must be a queue or its name`);
+  checkAddOptions({ attempts, backoff });
+  if (retryScope !== undefined && retryScope !== 'jobs' && retryScope !== 'workers')
+    throw invalid(`retryScope of the queue is ${showValue(retryScope)}; it must be 'jobs' or 'workers'`);
+  const options = { keepMs, key, keyConcurrency, priority, ...creationOptionsOf(given.creationOptions ?? given) };
+  if (Object.values(options).some((value) => value !== undefined)) checkQueueOptions(options);
+  return { name: checkTopicName(name), schema, attempts, backoff, retryScope, ...options };
+}
+
+function creationOptionsOf({ partitions, replicationFactor, config }: CreationOptions): CreationOptions | undefined {
+  return (partitions ?? replicationFactor ?? config) === undefined
+    ? undefined
+    : { partitions, replicationFactor, config };
 }
 
 /** The retry options that a job takes from its queue object. */
@@ -40,6 +68,9 @@ export function toJobRow(
 ): NewRow {
   const inherited = inheritedBy(options, queue);
   const { id = rowId, delayMs, runAt, replace, attempts = inherited.attempts, backoff = inherited.backoff } = options;
+  const jobOptions = jobOptionsOf(options, queue);
+  if (jobOptions.key !== undefined && (queue.partitions ?? 1) > 1)
+    throw invalid(`the queue ${queue.name} has ${queue.partitions} partitions; it must have 1 for a job with a key`);
   const stored: StoredOptions = {
     job: {
       id,
@@ -48,7 +79,9 @@ export function toJobRow(
       attempts,
       // JSON would omit getters and inherited fields.
       backoff: backoff && { initialMs: backoff.initialMs, maxMs: backoff.maxMs, jitter: backoff.jitter },
+      ...jobOptions,
     },
+    queue: creationOptionsOf(queue),
     trace,
   };
   return {
@@ -62,9 +95,15 @@ export function toJobRow(
   };
 }
 
+interface RelayedJob {
+  readonly data: unknown;
+  readonly options: AddOptions;
+  readonly queue: CreationOptions | undefined;
+}
+
 /** @returns undefined if the row is a record @throws ClientError `CLIENT_SCHEMA` */
-export function toJob(row: Row): { readonly data: unknown; readonly options: AddOptions } | undefined {
-  const { job } = JSON.parse(row.options) as StoredOptions;
+export function toJob(row: Row): RelayedJob | undefined {
+  const { job, queue } = JSON.parse(row.options) as StoredOptions;
   if (job === undefined) return undefined;
   const runAt = dueTimeOf(row) ?? job.runAt;
   // `add` would take a small number for seconds, and refuse it.
@@ -72,6 +111,7 @@ export function toJob(row: Row): { readonly data: unknown; readonly options: Add
   return {
     data: row.value === null ? undefined : parseData(Buffer.from(row.value, 'base64').toString()),
     options,
+    queue,
   };
 }
 

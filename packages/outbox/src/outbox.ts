@@ -14,7 +14,7 @@ import { nodeClock, nodeRandom } from '@streambus/runtime/node';
 import * as z from 'zod/mini';
 import type { Database, Queryable } from './database.ts';
 import { insertInOrder } from './insert-order.ts';
-import { type QueueDefinition, toJobRow } from './jobs.ts';
+import { type QueueDefinition, readQueue, toJobRow } from './jobs.ts';
 import { type OutboxOptions, readOutboxOptions } from './options.ts';
 import { OutboxRelay, type Relay, type RelayOptions } from './relay.ts';
 import { type NewRow, type TraceContext, toBase64, toRow } from './rows.ts';
@@ -53,10 +53,11 @@ export interface Outbox {
   /**
    * Inserts a job for a queue of a StreamBus cluster in the application's transaction.
    *
-   * Rows with the same `id` keep their order, and one whose `id` is taken adds no job unless it has `replace`. A relay
+   * Rows with the same `id` or `key` keep their order, and one whose `id` is taken adds no job unless it has `replace`. A relay
    * that loses its lock cannot withdraw the jobs in flight, so a late `replace` can overwrite a newer job.
    *
-   * The relay creates a missing queue with the options that its client was given for that queue, or else the defaults.
+   * The relay creates a missing queue with the options that its client was given for that queue, or else with
+   * `partitions`, `replicationFactor` and `config` of `queue`.
    *
    * The job exists for `get` and `cancel` once it is relayed. A row that is relayed twice adds no second job while the
    * first is unfinished.
@@ -139,19 +140,13 @@ export function createOutbox(options: OutboxOptions = {}): Outbox {
     },
     async add(transaction, queue, data, addOptions = {}) {
       return await insert(checkQueryable('add', transaction), (id, trace) => {
-        const { name, schema, attempts, backoff, retryScope }: QueueDefinition<unknown> =
-          typeof queue === 'object' && queue !== null ? queue : { name: queue };
-        if (typeof name !== 'string')
-          throw invalid(`queue of add is ${showValue(queue)}; it must be a queue or its name`);
+        const definition = readQueue(queue);
         checkAddOptions(addOptions);
-        checkAddOptions({ attempts, backoff });
-        if (retryScope !== undefined && retryScope !== 'jobs' && retryScope !== 'workers')
-          throw invalid(`retryScope of the queue is ${showValue(retryScope)}; it must be 'jobs' or 'workers'`);
         if (Reflect.get(addOptions, 'signal') !== undefined)
           throw invalid('add of an outbox has no option signal; roll the transaction back instead');
         // The caller may change the options while an asynchronous schema runs.
-        const row = toJobRow(id, { name: checkTopicName(name), attempts, backoff, retryScope }, addOptions, trace);
-        const json = new JobData(callbacks, name, schema).encode(data);
+        const row = toJobRow(id, definition, addOptions, trace);
+        const json = new JobData(callbacks, definition.name, definition.schema).encode(data);
         const rowOf = (text: string | null): NewRow => ({ ...row, value: toBase64('the data', text) });
         return json instanceof Promise ? json.then(rowOf) : rowOf(json);
       });

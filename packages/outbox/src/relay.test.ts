@@ -25,10 +25,21 @@ function createWorld(topics: readonly string[]) {
       return 'oid';
     },
     listen: async () => {},
-    async read(session: { readonly id: string }, maxRows: number, _maxBytes: number, skipped: readonly string[]) {
-      const found = rows.filter(({ topic }) => !skipped.includes(topic)).slice(0, maxRows);
+    retryUnknownOptions: async () => {},
+    async read(
+      session: { readonly id: string },
+      maxRows: number,
+      _maxBytes: number,
+      skipped: readonly string[],
+      inFlight: readonly Row[] = [],
+    ) {
+      const found = rows
+        .filter(({ id, topic }) => !skipped.includes(topic) && inFlight.every((row) => row.id !== id))
+        .slice(0, maxRows);
       return found.map((row) => ({ ...row, tableOid: 'oid', sessionId: session.id }));
     },
+    hasRowAfter: async (_session: Database, position: string) =>
+      rows.some((row) => Number(row.position) > Number(position)),
     async delete(_session: Database, deleted: readonly Row[]) {
       rows = rows.filter((row) => !deleted.some(({ id }) => id === row.id));
     },
@@ -43,6 +54,7 @@ function createWorld(topics: readonly string[]) {
     table,
     pool,
     queryTimesMs,
+    insert: (topic: string, position: string) => rows.push({ ...toRow(position, topic, { value: 'x' }), position }),
     pendingTopics: () => [...new Set(rows.map(({ topic }) => topic))],
     /** Sending to a topic with an error fails after the client's timeout. */
     startRelay(errorOf: (topic: string) => ClientErrorCode | undefined, maxBatchRows = 2): OutboxRelay {
@@ -94,6 +106,31 @@ it('leaves the lock to a standby when its records time out', async () => {
   expect([isolated.state, standby.state]).toEqual(['active', 'standby']);
   await clock.advance(5 * minute);
   expect([isolated.state, standby.state, pendingTopics()]).toEqual(['standby', 'active', []]);
+});
+
+it('reads seldom while reads are slow, but finds a new row at the next poll', async () => {
+  const { clock, table, startRelay, pendingTopics, insert } = createWorld(['orders']);
+  const read = table.read.bind(table);
+  let reads = 0;
+  table.read = async (...args) => {
+    reads++;
+    await delay(clock, 250);
+    return await read(...args);
+  };
+  startRelay(() => undefined);
+  await clock.advance(10_000);
+  reads = 0;
+  await clock.advance(10 * 5250);
+  expect(reads).toBe(10);
+  for (const position of ['7', '8', '9']) {
+    insert('new', position);
+    await clock.advance(1300);
+    expect(pendingTopics()).toEqual([]);
+    await clock.advance(1000);
+  }
+  insert('late', '3');
+  await clock.advance(5300);
+  expect(pendingTopics()).toEqual([]);
 });
 
 it('renews its lease during a long batch', async () => {

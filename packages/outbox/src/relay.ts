@@ -5,6 +5,7 @@ import {
   Backoff,
   type Clock,
   defineOptions,
+  fallbackTo,
   is,
   type OptionsReader,
   type Random,
@@ -17,11 +18,12 @@ import {
 import * as z from 'zod/mini';
 import type { DatabasePool } from './database.ts';
 import { type BatchPlan, FailingTopics, retryBounds } from './failing-topics.ts';
+import { IdleReads } from './idle-reads.ts';
 import { TransactionPoolerError } from './pooler.ts';
 import type { Row } from './rows.ts';
 import { type BatchResult, type RelayCluster, sendBatch } from './send-batch.ts';
 import { Session } from './session.ts';
-import type { OutboxTable } from './table.ts';
+import type { OutboxTable, ReadRow } from './table.ts';
 
 export interface RelayOptions {
   /**
@@ -33,6 +35,7 @@ export interface RelayOptions {
   /**
    * How often an idle relay reads the table (default 100, or 1000 with a `channel`), and a standby tries the lock
    * (1000). Without a `channel`, a row waits this long, so a value above 100 causes a warning unless `channel` is given.
+   * While a long transaction makes reading slow, the first row, and one that commits after a later one, can wait 5 seconds.
    */
   readonly pollIntervalMs?: number | undefined;
   /**
@@ -118,6 +121,7 @@ export class OutboxRelay implements Relay {
   readonly #backoff: Backoff;
   readonly #stop = new AbortController();
   readonly #failingTopics = new FailingTopics();
+  readonly #idleReads = new IdleReads();
   readonly #running: Promise<void>;
   #state: Relay['state'] = 'connecting';
   #session: Session | undefined;
@@ -170,7 +174,8 @@ export class OutboxRelay implements Relay {
       this.#session = session;
       try {
         const lockedOid = await this.#acquireLock(session);
-        while (!this.#stop.signal.aborted) await this.#relayBatch(session, lockedOid);
+        let readAhead: ReadRow[] | undefined;
+        while (!this.#stop.signal.aborted) readAhead = await this.#relayBatch(session, lockedOid, readAhead);
       } catch (thrown) {
         reportIfProgrammingError(thrown);
         if (!this.#stop.signal.aborted) this.#report(toError(thrown));
@@ -201,40 +206,68 @@ export class OutboxRelay implements Relay {
     await this.#table.listen(session);
     // On a read replica or without the permission to delete, the relay would send the same rows again and again.
     await this.#table.delete(session, []);
+    await this.#table.retryUnknownOptions(session);
     this.#state = 'active';
     return lockedOid;
   }
 
-  async #relayBatch(session: Session, lockedOid: string): Promise<void> {
-    const {
-      cluster,
-      maxBatchRows,
-      maxBatchBytes,
-      pollIntervalMs = this.#table.notifies ? 1000 : defaultPollIntervalMs,
-    } = this.#options;
+  /**
+   * @param readAhead - the result of the previous call
+   * @returns the rows of the next batch, if they were read while this one was sent
+   */
+  async #relayBatch(session: Session, lockedOid: string, readAhead?: ReadRow[]): Promise<ReadRow[] | undefined> {
+    const { maxBatchRows, maxBatchBytes } = this.#options;
     const plan = this.#failingTopics.plan(this.#clock.monotonicMs());
     this.#isNotified = false;
-    const rows = await this.#table.read(session, maxBatchRows, maxBatchBytes, plan.skipped);
-    if (rows[0] !== undefined && rows[0].sessionId !== session.id) throw new TransactionPoolerError();
-    if (rows[0] !== undefined && rows[0].tableOid !== lockedOid)
-      throw new ClientError('CLIENT_INVALID', 'the table of the outbox was replaced, so the relay locks it again');
-    if (rows.length > 0) {
-      const result = await sendBatch(cluster, rows, {
-        mayContinue: () => !this.#stop.signal.aborted && session.hasLease,
-        abort: session.ended,
-        clock: this.#clock,
-        minDelayMs: this.#options.minDelayMs,
-        openTelemetry: this.#openTelemetry,
-      });
-      await this.#finishBatch(session, plan, result);
-      this.#backoff.reset();
-      return;
+    const rows = readAhead ?? (await this.#table.read(session, maxBatchRows, maxBatchBytes, plan.skipped));
+    if (rows[0] === undefined) {
+      await this.#idle(session, plan);
+      return undefined;
     }
+    if (rows[0].sessionId !== session.id) throw new TransactionPoolerError();
+    if (rows[0].tableOid !== lockedOid)
+      throw new ClientError('CLIENT_INVALID', 'the table of the outbox was replaced, so the relay locks it again');
+    this.#idleReads.onRows(rows);
+    const hasBacklog = rows.length === maxBatchRows && this.#failingTopics.isEmpty;
+    // The acknowledged rows are deleted even if this read fails. The next one reports the error.
+    const next = hasBacklog
+      ? this.#table.read(session, maxBatchRows, maxBatchBytes, [], rows).catch(fallbackTo([]))
+      : [];
+    const [result, nextRows] = await Promise.all([this.#send(session, rows), next]);
+    await this.#finishBatch(session, plan, result);
+    this.#backoff.reset();
+    // Rows that remain must go before those that were read ahead.
+    return result.acknowledged.length === rows.length && nextRows.length > 0 ? nextRows : undefined;
+  }
+
+  #send(session: Session, rows: readonly Row[]): Promise<BatchResult> {
+    return sendBatch(this.#options.cluster, rows, {
+      mayContinue: () => !this.#stop.signal.aborted && session.hasLease,
+      abort: session.ended,
+      clock: this.#clock,
+      minDelayMs: this.#options.minDelayMs,
+      openTelemetry: this.#openTelemetry,
+    });
+  }
+
+  async #idle(session: Session, plan: BatchPlan): Promise<void> {
     this.#failingTopics.onEmpty(plan);
     // While rows fail, the lock is released for longer each time, until a standby finds it free.
     if (this.#failingTopics.isEmpty) this.#backoff.reset();
-    const waitMs = Math.min(pollIntervalMs, this.#failingTopics.nextRetryAtMs - this.#clock.monotonicMs());
-    if (!this.#isNotified && waitMs > 0) await this.#sleep(waitMs);
+    this.#idleReads.onEmpty(this.#clock.monotonicMs() - plan.startedMs - session.roundTripMs);
+    await this.#waitForRows(session, plan);
+  }
+
+  async #waitForRows(session: Session, { skipped }: BatchPlan): Promise<void> {
+    const { pollIntervalMs = this.#table.notifies ? 1000 : defaultPollIntervalMs } = this.#options;
+    const { backoffMs, lastPosition } = this.#idleReads;
+    for (let waitedMs = pollIntervalMs; ; waitedMs += pollIntervalMs) {
+      const untilRetryMs = this.#failingTopics.nextRetryAtMs - this.#clock.monotonicMs();
+      if (!this.#isNotified && untilRetryMs > 0) await this.#sleep(Math.min(pollIntervalMs, untilRetryMs));
+      const isDue = waitedMs >= backoffMs || untilRetryMs <= pollIntervalMs;
+      if (isDue || this.#isNotified || this.#stop.signal.aborted) return;
+      if (lastPosition !== undefined && (await this.#table.hasRowAfter(session, lastPosition, skipped))) return;
+    }
   }
 
   async #finishBatch(session: Session, plan: BatchPlan, result: BatchResult): Promise<void> {

@@ -1,4 +1,4 @@
-import type { AddOptions } from '@streambus/client';
+import type { AddOptions, QueueOptions } from '@streambus/client';
 import { ClientError, deliveryHeaders, type OutgoingRecord, toRecordInput } from '@streambus/client/parts';
 import { showValue } from '@streambus/runtime';
 
@@ -25,10 +25,15 @@ export interface Row extends Omit<NewRow, 'delayMs'> {
 /** The fields of a propagator, such as `traceparent`. */
 export type TraceContext = Readonly<Record<string, string>>;
 
+/** The options of a queue that does not exist yet. */
+export type CreationOptions = Pick<QueueOptions, 'partitions' | 'replicationFactor' | 'config'>;
+
 export interface StoredOptions extends Pick<OutgoingRecord, 'partition' | 'timestamp' | 'deduplicate'> {
   readonly headers?: readonly (readonly [name: string, value: string | null])[];
   /** Makes the row a job. Its topic is the queue, and its value the data as JSON. */
   readonly job?: AddOptions;
+  /** Kept apart from `job`, which relays of earlier releases pass to `add` as it is. */
+  readonly queue?: CreationOptions | undefined;
   readonly trace?: TraceContext | undefined;
 }
 
@@ -100,6 +105,10 @@ export function dueTimeOf({ dueMs = null }: Row): number | undefined {
 
 export function partitionOf(row: Row): number | undefined {
   return (JSON.parse(row.options) as StoredOptions).partition;
+}
+
+export function jobKeyOf(row: Row): string | undefined {
+  return (JSON.parse(row.options) as StoredOptions).job?.key;
 }
 
 export function toStoredDelay(delayMs = 0): string | null {

@@ -1,15 +1,17 @@
-import type { AddOptions, OpenTelemetryApi } from '@streambus/client';
+import type { OpenTelemetryApi } from '@streambus/client';
 import { ClientError, type OutgoingRecord } from '@streambus/client/parts';
 import { type Clock, fallbackTo, reportIfProgrammingError, toError, untilAborted, warnOnce } from '@streambus/runtime';
+import { BatchQueues, type RelayQueue } from './batch-queues.ts';
 import { BatchTopics, type RelayAdmin } from './batch-topics.ts';
+import { toChains } from './chains.ts';
 import { toJob } from './jobs.ts';
-import { dueTimeOf, isOrdered, orderingKey, partitionOf, type Row, toRecord } from './rows.ts';
+import { type CreationOptions, dueTimeOf, isOrdered, partitionOf, type Row, toRecord } from './rows.ts';
 import { inTraceOf } from './traces.ts';
 
 /** The result of `connect()` of `@streambus/client`. */
 export interface RelayCluster {
   send(topic: string, record: OutgoingRecord, options: { readonly signal: AbortSignal }): Promise<unknown>;
-  queue(name: string): { add(data: unknown, options: AddOptions): Promise<unknown> };
+  queue(name: string, options?: CreationOptions): RelayQueue;
   readonly admin?: RelayAdmin;
 }
 
@@ -47,10 +49,17 @@ export async function sendBatch(
   const maySend = (row: Row): boolean => mayContinue() && !abort.aborted && !result.errors.has(row.topic);
 
   const topics = new BatchTopics(cluster.admin);
+  const queues = new BatchQueues(cluster);
+
+  // One listener serves the batch, because adding one to a signal takes time in proportion to those that it has.
+  const finished = Promise.withResolvers<void>();
+  const abandoned = untilAborted(finished.promise, abort);
+  abandoned.catch(fallbackTo(undefined));
 
   async function sendRow(row: Row): Promise<unknown> {
     const job = toJob(row);
-    if (job !== undefined) return untilAborted(cluster.queue(row.topic).add(job.data, job.options), abort);
+    if (job !== undefined)
+      return Promise.race([queues.get(row.topic, job.queue).add(job.data, job.options), abandoned]);
     const record = toRecord(row);
     const dueMs = dueTimeOf(row);
     const sendWith = (changes: Partial<OutgoingRecord>) =>
@@ -87,7 +96,7 @@ export async function sendBatch(
     return undefined;
   }
 
-  const chains = [...Map.groupBy(rows, orderingKey).values()];
+  const chains = toChains(rows);
   await Promise.all(
     chains.map(async (chain) => {
       for (const row of [...chain]) if (!maySend(row) || (await send(row, chain, false)) !== undefined) return;
@@ -100,6 +109,7 @@ export async function sendBatch(
     const refusal = await send(row, chain, true);
     if (refusal !== undefined) result.refused.set(row, refusal);
   }
+  finished.resolve();
   return result;
 }
 

@@ -32,6 +32,7 @@ export class Session implements Database {
   #leaseEndMs = 0;
   #heartbeatTimer: Timer | undefined;
   #heartbeat: Promise<unknown> | undefined;
+  #roundTripMs = Number.POSITIVE_INFINITY;
 
   constructor(id: string, clock: Clock, timeoutMs: number) {
     this.id = id;
@@ -50,6 +51,11 @@ export class Session implements Database {
   /** False once the server may have ended the session. A process that was frozen knows this before it reads its socket. */
   get hasLease(): boolean {
     return this.#clock.monotonicMs() < this.#leaseEndMs;
+  }
+
+  /** The duration of the fastest query so far. */
+  get roundTripMs(): number {
+    return this.#roundTripMs;
   }
 
   async open(pool: DatabasePool, onNotification: () => void): Promise<void> {
@@ -118,6 +124,7 @@ export class Session implements Database {
     const result = await this.#withTimeout('respond', Promise.resolve(this.#connection.query(text, values)));
     this.ended.throwIfAborted();
     this.#leaseEndMs = startedMs + this.#leaseMs;
+    this.#roundTripMs = Math.min(this.#roundTripMs, this.#clock.monotonicMs() - startedMs);
     const delayMs = Math.max(0, startedMs + this.#timeoutMs / 2 - this.#clock.monotonicMs());
     this.#heartbeatTimer = this.#clock.setTimer(delayMs, () => {
       this.#heartbeat = this.#query('select 1', [])

@@ -11,7 +11,7 @@ export interface FailedRow {
   readonly error: string;
 }
 
-interface ReadRow extends Row {
+export interface ReadRow extends Row {
   /** A table that is dropped and created again has another OID, and so another lock. */
   readonly tableOid: string;
   /** The id of the `Session` that has last configured the server's session. */
@@ -21,7 +21,10 @@ interface ReadRow extends Row {
 /** The first key of the advisory lock, "SBOX" in ASCII. The second is the OID of the table, or 0 during `install`. */
 const lockClass = 0x53424f58;
 
-/** All SQL of an outbox. Values and results are strings, so that a driver's type conversions do not matter. */
+/**
+ * All SQL of an outbox. Values and results are strings, so that a driver's type conversions do not matter. PostgreSQL
+ * repeats a cast from text for each row, so arrays and table names are cast in a subquery, which runs once.
+ */
 export class OutboxTable {
   /** The statement that creates the table. */
   readonly definition: string;
@@ -108,29 +111,57 @@ export class OutboxTable {
   /**
    * Reads the oldest committed rows. It always starts at the beginning: positions are assigned before the commit, so a
    * cursor would skip rows that commit late.
+   *
+   * @param inFlight - rows to leave out
    */
-  async read(connection: Database, maxRows: number, maxBytes: number, skippedTopics: string[]): Promise<ReadRow[]> {
+  async read(
+    connection: Database,
+    maxRows: number,
+    maxBytes: number,
+    skippedTopics: string[],
+    inFlight: readonly Row[] = [],
+  ): Promise<ReadRow[]> {
     const text = `select position::text, id::text, topic, encode(key, 'base64') as key,
-        encode(value, 'base64') as value, options::text, $4::text::regclass::oid::text as "tableOid",
+        encode(value, 'base64') as value, options::text, (select $4::text::regclass::oid::text) as "tableOid",
         current_setting('streambus.session', true) as "sessionId",
         ceil(extract(epoch from due_at) * 1000)::bigint::text as "dueMs"
       from (
         select *, sum(bytes) over (order by position) - bytes as bytes_before
         from (
           select *, coalesce(length(key), 0) + coalesce(length(value), 0) + octet_length(options::text) as bytes
-          from ${this.#name} where not failed and topic <> all($3::text::text[]) order by position limit $1::text::int
+          from ${this.#name} where not failed and topic not in (select unnest($3::text::text[]))
+            and position not in (select unnest((select $5::text::bigint[])))
+          order by position limit $1::text::int
         ) as oldest
       ) as batch
       where bytes_before < $2::text::bigint order by batch.position`;
-    const values = [String(maxRows), String(maxBytes), toArray(skippedTopics), this.#regclass];
+    const positions = toArray(inFlight.map((row) => row.position));
+    const values = [String(maxRows), String(maxBytes), toArray(skippedTopics), this.#regclass, positions];
     return (await connection.query(text, values)).rows as ReadRow[];
   }
 
-  /** Matches the ids too, because `truncate … restart identity` gives the same positions to other rows. */
+  /** Whether {@link read} would find a row above a position. It does not pass the deleted rows below. */
+  async hasRowAfter(connection: Database, position: string, skippedTopics: string[]): Promise<boolean> {
+    const text = `select 1 from ${this.#name}
+      where not failed and position > $1::text::bigint and topic not in (select unnest($2::text::text[]))
+      order by position limit 1`;
+    return (await connection.query(text, [position, toArray(skippedTopics)])).rows.length > 0;
+  }
+
+  /**
+   * Matches the ids too, because `truncate … restart identity` gives the same positions to other rows.
+   *
+   * The statistics of an outbox are usually those of an almost empty table. The range and `is true` leave the planner
+   * one choice whatever it estimates: it scans that range of the index, and looks each row up in a hash table.
+   */
   async delete(connection: Database, rows: readonly Row[]): Promise<void> {
     const text = `delete from ${this.#name}
-      where not failed and position = any($1::text::bigint[]) and id = any($2::text::uuid[])`;
-    await connection.query(text, [toArray(rows.map((row) => row.position)), toArray(rows.map((row) => row.id))]);
+      where not failed and position between $3::text::bigint and $4::text::bigint
+        and ((position, id) in (select * from unnest((select $1::text::bigint[]), (select $2::text::uuid[])))) is true`;
+    const sorted = rows.toSorted((one, other) => Number(BigInt(one.position) - BigInt(other.position)));
+    const positions = sorted.map((row) => row.position);
+    const range = [positions[0] ?? null, positions.at(-1) ?? null];
+    await connection.query(text, [toArray(positions), toArray(sorted.map((row) => row.id)), ...range]);
   }
 
   /** An error may quote the record. A database that is not in UTF-8 gets it in ASCII, because it refuses characters that it lacks. */
@@ -144,6 +175,17 @@ export class OutboxTable {
       (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`,
     );
     await connection.query(text, [position, id, Buffer.from(message).toString('base64'), ascii]);
+  }
+
+  /**
+   * Returns the jobs to the relay that one with a client of 0.1.0 or 0.2.0 has set aside because it did not know their
+   * options. That happens during a deployment, while an old instance of the application has the lock.
+   */
+  async retryUnknownOptions(connection: Database): Promise<void> {
+    const rows = `failed and error ~ '^CLIENT_INVALID: add has no option (keepMs|key|keyConcurrency|priority);'`;
+    // A relay that never sets a row aside works without the UPDATE privilege.
+    if ((await connection.query(`select 1 from ${this.#name} where ${rows} limit 1`, [])).rows.length === 0) return;
+    await connection.query(`update ${this.#name} set failed = false, error = null where ${rows}`, []);
   }
 
   async failed(database: Database, limit: number): Promise<FailedRow[]> {

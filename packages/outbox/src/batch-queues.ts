@@ -1,0 +1,36 @@
+import type { AddOptions } from '@streambus/client';
+import type { CreationOptions } from './rows.ts';
+
+export interface RelayQueue {
+  add(data: unknown, options: AddOptions): Promise<unknown>;
+  /** The options with which the client would create the queue, if it was given any. */
+  readonly creationOptions?: CreationOptions | undefined;
+}
+
+interface Queues {
+  queue(name: string, options?: CreationOptions): RelayQueue;
+}
+
+/** A client remembers the options that it got last. Those of a row give way to those of a later row. */
+const fromRows = new WeakSet<CreationOptions>();
+
+/** The queue objects of one batch. */
+export class BatchQueues {
+  readonly #cluster: Queues;
+  readonly #queues = new Map<string, RelayQueue>();
+
+  constructor(cluster: Queues) {
+    this.#cluster = cluster;
+  }
+
+  /** @param ofRow - applies unless the application has given the relay's client options for this queue */
+  get(name: string, ofRow: CreationOptions | undefined): RelayQueue {
+    const queue = this.#queues.get(name) ?? this.#cluster.queue(name);
+    this.#queues.set(name, queue);
+    const known = queue.creationOptions;
+    if (ofRow === undefined || (known !== undefined && !fromRows.has(known))) return queue;
+    if (JSON.stringify(known) === JSON.stringify(ofRow)) return queue;
+    fromRows.add(ofRow);
+    return this.#cluster.queue(name, ofRow);
+  }
+}

@@ -1,0 +1,21 @@
+import { jobKeyOf, orderingKey, type Row } from './rows.ts';
+
+/**
+ * Groups the rows that must be sent one after the other, each group in the order of `rows`. A job keeps its order both
+ * with the jobs of its id and with those of its key, so a replacement with another key joins two groups.
+ */
+export function toChains(rows: readonly Row[]): Row[][] {
+  const joinedTo = new Map<string, string>();
+  const rootOf = (name: string): string => {
+    let root = name;
+    for (let next = joinedTo.get(root); next !== undefined; next = joinedTo.get(root)) root = next;
+    return root;
+  };
+  for (const row of rows) {
+    const key = jobKeyOf(row);
+    if (key === undefined) continue;
+    const [ofId, ofKey] = [rootOf(orderingKey(row)), rootOf(`${row.topic} job key ${key}`)];
+    if (ofId !== ofKey) joinedTo.set(ofId, ofKey);
+  }
+  return [...Map.groupBy(rows, (row) => rootOf(orderingKey(row))).values()];
+}

@@ -1,0 +1,81 @@
+import { type AddOptions, ClientError, connect } from '@streambus/client';
+import { hasPostgres } from '@streambus-testing/harness';
+import { describe, expect, it, vi } from 'vitest';
+import { createOutbox } from '../src/index.ts';
+import { untilRelayed, useServers } from './support/use-servers.ts';
+
+it.each([
+  [{ partitions: 0 }, {}, /partitions of queue is 0/],
+  [{ keepMs: -1 }, {}, /keepMs of queue is -1/],
+  [{}, { priority: 1 }, /priority of add is 1; it must be 'high'/],
+  [{}, { keyConcurrency: 2 }, /the job has no key/],
+  [{ partitions: 3 }, { key: 'a' }, /has 3 partitions/],
+])('refuses a queue with %j and a job with %j before the transaction is used', async (queue, options, message) => {
+  const query = vi.fn();
+  await expect(createOutbox().add({ query }, { name: 'q', ...queue }, 1, options as never)).rejects.toThrow(message);
+  expect(query).not.toHaveBeenCalled();
+});
+
+describe.skipIf(!hasPostgres())('the jobs of an outbox (needs PostgreSQL)', () => {
+  const servers = useServers();
+
+  it("create a queue with the options of the writer, unless the relay's client has its own", async () => {
+    const { pool, cluster, broker } = servers;
+    const outbox = createOutbox({ table: 'creation' });
+    await outbox.install(pool);
+    const config = { 'streambus.queue.max.jobs': 77 };
+    await outbox.add(pool, cluster.queue('object', { partitions: 4, config }), 1);
+    await outbox.add(pool, { name: 'plain', partitions: 2 }, 1);
+    await outbox.add(pool, { name: 'own', partitions: 2 }, 1);
+    await outbox.add(pool, 'name', 1);
+    await using other = connect(broker.bootstrap);
+    other.queue('own', { partitions: 5 });
+    await using _relay = outbox.relay({ pool, cluster: other });
+    const partitions = async () => {
+      await untilRelayed(pool, 'creation');
+      return Object.fromEntries((await cluster.admin.topics()).map((each) => [each.name, each.partitions.length]));
+    };
+    expect(await partitions()).toMatchObject({ object: 4, plain: 2, own: 5, name: 1 });
+    expect((await cluster.admin.config({ topic: 'object' })).get('streambus.queue.max.jobs')?.value).toBe('77');
+
+    await other.admin.deleteTopic('plain');
+    await outbox.add(pool, { name: 'plain', partitions: 6 }, 1);
+    expect(await partitions()).toMatchObject({ plain: 6 });
+  });
+
+  it('have their own options and those of their queue object, and keep the order of their key', async () => {
+    const { pool, cluster } = servers;
+    const outbox = createOutbox({ table: 'features' });
+    await outbox.install(pool);
+    const reports = cluster.queue<number>('reports', { keepMs: 60_000, key: 'tenant' });
+    const numbers = Array.from({ length: 30 }, (_, index) => index);
+    for (const number of numbers) await outbox.add(pool, reports, number, { id: `r${number}` });
+    await outbox.add(pool, reports, -1, { id: 'urgent', priority: 'high' });
+    await using _relay = outbox.relay({ pool, cluster, maxBatchRows: 7 });
+    await untilRelayed(pool, 'features');
+    const started: number[] = [];
+    await using _worker = reports.work({ concurrency: 5 }, ({ data }) => started.push(data));
+    expect(await reports.result('r29')).toBe(31);
+    expect(started).toEqual([-1, ...numbers]);
+  });
+
+  it('are sent in order by the next relay, if an old client has refused their options', async () => {
+    const { pool } = servers;
+    const outbox = createOutbox({ table: 'deployment' });
+    await outbox.install(pool);
+    for (const id of ['a', 'broken', 'b']) await outbox.add(pool, 'q', 1, { id, key: 'k' });
+    const relayWith = (add: (data: unknown, options: AddOptions) => Promise<unknown>) =>
+      outbox.relay({ pool, cluster: { send: vi.fn(), queue: () => ({ add }) }, onError() {} });
+    // The first message is that of 0.2.0.
+    const unknown = 'add has no option key; its options are id, delayMs, runAt, replace, signal, attempts, backoff';
+    const old = relayWith(async (_data, { id }) => {
+      throw new ClientError('CLIENT_INVALID', id === 'broken' ? 'another reason' : unknown);
+    });
+    await untilRelayed(pool, 'deployment');
+    await old.close();
+    const added: unknown[] = [];
+    await using _relay = relayWith(async (_data, { id }) => added.push(id));
+    await expect.poll(() => added).toEqual(['a', 'b']);
+    expect(await outbox.failed(pool)).toMatchObject([{ error: 'CLIENT_INVALID: another reason' }]);
+  });
+});
