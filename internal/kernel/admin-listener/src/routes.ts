@@ -20,6 +20,8 @@ export interface ReadinessCheck {
    * them worse.
    */
   readonly warnings?: readonly string[];
+  /** What a single failure would break. A risk changes no status, because scripts wait for a healthy cluster. */
+  readonly risks?: readonly string[];
 }
 
 /** Routes that another package adds to the listener, with request variables of their own. */
@@ -90,7 +92,7 @@ function respondWithReadiness(context: AdminContext, checks: readonly ReadinessC
   return respondWithJson(context, ready ? 200 : 503, {
     status,
     ...(warnings.length > 0 && { warnings }),
-    checks: checks.map(({ warnings: _, ...check }) => check),
+    checks: checks.map(({ warnings: _warnings, risks: _risks, ...check }) => check),
   });
 }
 
@@ -99,10 +101,11 @@ function respondWithClusterHealth(context: AdminContext, checks: readonly Readin
   const missing = checks.filter(({ ready }) => !ready).map(({ name, detail }) => `this broker: ${name}: ${detail}`);
   const problems = [...missing, ...warningsOf(checks)];
   const healthy = problems.length === 0;
+  const risks = checks.flatMap((check) => check.risks ?? []);
   const isBrief = context.get('isBrief') === true;
   return respondWithJson(context, healthy ? 200 : 503, {
     status: healthy ? 'healthy' : 'unhealthy',
-    ...(!isBrief && { problems }),
+    ...(!isBrief && { problems, ...(risks.length > 0 && { risks }) }),
   });
 }
 

@@ -1,4 +1,4 @@
-import type { MetadataState, Partition } from '@streambus/metadata';
+import { type MetadataState, machineCount, type Partition } from '@streambus/metadata';
 import type { PartitionHealthCounts } from '@streambus/partitions';
 import { countedPartitions } from '@streambus/runtime';
 
@@ -24,6 +24,16 @@ export function clusterWarnings(
     warnings.push(`${countedPartitions(underReplicated)} with a replica that is not in sync (${names})`);
   }
   return warnings;
+}
+
+/** Returns what the failure of one machine would make unavailable, although the cluster has others. */
+export function clusterRisks({ brokers, topics }: Pick<MetadataState, 'brokers' | 'topics'>): readonly string[] {
+  const machines = machineCount(brokers.values());
+  const names = machines > 1 ? namesOf(topics, ({ replicas }) => replicas.length === 1) : '';
+  if (names === '') return [];
+  return [
+    `partitions with one replica are unavailable while their broker is down (${names}): "streambus cluster reassign --replicas ${Math.min(machines, 3)}" adds replicas, and default.replication.factor sets them for new topics`,
+  ];
 }
 
 /** Stops after a few names: there may be thousands of partitions, and health checks run every second. */

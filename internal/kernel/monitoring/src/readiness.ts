@@ -3,7 +3,7 @@ import { listenerDifference, type WaitStatus } from '@streambus/cluster';
 import type { MetadataStore } from '@streambus/metadata';
 import type { PartitionHealthCounts, PartitionManager } from '@streambus/partitions';
 import type { RaftNode } from '@streambus/raft-node';
-import { clusterWarnings } from './cluster-warnings.ts';
+import { clusterRisks, clusterWarnings } from './cluster-warnings.ts';
 
 /** Partitions listed by name. */
 const maxNames = 10;
@@ -61,6 +61,7 @@ export function readinessOf({
       ready: true,
       detail: replicationDetail(health),
       warnings: clusterWarnings(store.state, health),
+      risks: clusterRisks(store.state),
     },
     ...listenerChecks(store.state),
   ];

@@ -55,7 +55,7 @@ testInBrowser('the first page does not count a silent broker as running', deskto
   const silent = { id: 2, status: 'active', disk: null, isInMemory: false, backup: null };
   const brokers = [{ ...silent, id: 1, isInMemory: true }, silent];
   const backup = { state: 'unknown', lagMs: null };
-  const json = { status: 'unknown', problems: [], unknown: [], brokers, backup, mirrors: [], jobs: null };
+  const json = { status: 'unknown', problems: [], risks: [], unknown: [], brokers, backup, mirrors: [], jobs: null };
   await page.route('**/api/v1/overview', (route) => route.fulfill({ json }));
   await open('');
   expect(await page.locator('.tiles > div').first().textContent()).toBe('Brokers1 of 2without broker 2');

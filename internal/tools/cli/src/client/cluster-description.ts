@@ -1,7 +1,7 @@
 import { apis, type DescribeQuorumResponse, type MetadataResponse } from '@streambus/kafka';
 import { describeBrokers, type RegisteredBroker } from './describe-brokers.ts';
 import type { BrokerDescription, ClusterDescription } from './described-cluster.ts';
-import { findWithoutController, summarizeKnown } from './known-brokers.ts';
+import { findWithoutController, summarizeKnown, withSingleReplica } from './known-brokers.ts';
 import { findLostReplicas } from './lost-replicas.ts';
 import type { CommandTransport } from './transport.ts';
 
@@ -56,6 +56,7 @@ export function summarize(
     partitions: partitions.length,
     underReplicated: partitions.filter(({ isrNodes, replicaNodes }) => isrNodes.length < replicaNodes.length).length,
     offline: partitions.filter(({ leaderId }) => leaderId < 0).length,
+    singleReplicaTopics: withSingleReplica(topics),
   };
 }
 

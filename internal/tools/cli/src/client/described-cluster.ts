@@ -30,6 +30,8 @@ export interface ClusterDescription {
   readonly underReplicated: number;
   /** Partitions without a leader. */
   readonly offline: number;
+  /** Topics and queues with a partition that has one replica. */
+  readonly singleReplicaTopics: readonly string[];
   /** Replicas that lost records and are copying them again, or wait for a leader. */
   readonly lostReplicas: readonly LostReplicaDescription[];
 }

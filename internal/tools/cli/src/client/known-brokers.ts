@@ -67,8 +67,16 @@ export function summarizeKnown(
       ({ isrNodes, replicaNodes }) => isrNodes.filter((id) => !lost.has(id)).length < replicaNodes.length,
     ).length,
     offline: partitions.filter(({ leaderId }) => leaderId < 0 || lost.has(leaderId)).length,
+    singleReplicaTopics: withSingleReplica(topics),
     lostReplicas: [],
   };
+}
+
+export function withSingleReplica(topics: MetadataResponse['topics']): readonly string[] {
+  return topics
+    .filter(({ partitions }) => partitions.some(({ replicaNodes }) => replicaNodes.length === 1))
+    .map(({ name }) => name ?? '')
+    .sort();
 }
 
 function roleOf(text: string): 'leader' | 'voter' | 'learner' | 'none' {

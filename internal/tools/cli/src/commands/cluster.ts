@@ -60,7 +60,8 @@ function defineStatus(command: Command, context: CliContext): void {
     const transport = createTransport(await readConnection(options, context), 'cannot describe the cluster');
     const cluster = await describeCluster(transport);
     const listenerProblem = compareListeners(await readListeners(transport))?.message ?? null;
-    const text = formatCluster(cluster) + (listenerProblem === null ? '' : `${listenerProblem}\n`);
+    const text =
+      formatCluster(cluster) + formatSingleReplicas(cluster) + (listenerProblem === null ? '' : `${listenerProblem}\n`);
     printResult(context, options, { ...cluster, listenerProblem }, text);
     if (cluster.waitsFor !== null) throw new CliError('CLI_FAILED', describeMissingController(cluster.waitsFor));
   });
@@ -163,6 +164,16 @@ function formatAbsentVoters(brokers: ClusterDescription['brokers']): string {
   const spare = voters.length - absent.length - (Math.floor(voters.length / 2) + 1);
   return `voters of the metadata quorum that are down: ${absent.join(', ')}. The quorum tolerates ${spare > 0 ? `${spare} more failure` : 'no further failure'}.
 Start them, or remove those that are lost: "streambus cluster remove ID --move" gives the vote to a learner, if there is one.\n`;
+}
+
+const shownTopics = 5;
+
+function formatSingleReplicas({ brokers, singleReplicaTopics: topics }: ClusterDescription): string {
+  const machines = new Set(brokers.map(({ id, machine }) => machine ?? id)).size;
+  if (machines < 2 || topics.length === 0) return '';
+  const rest = topics.length > shownTopics ? ` and ${topics.length - shownTopics} more` : '';
+  return `warning: topics and queues with one replica are unavailable while their broker is down: ${topics.slice(0, shownTopics).join(', ')}${rest}
+"streambus cluster reassign --replicas ${Math.min(machines, 3)}" adds replicas, and default.replication.factor sets them for new topics.\n`;
 }
 
 const shownReplicas = 20;

@@ -27,7 +27,14 @@ function sample(atMs: number, ends: readonly number[], lag: number, changes: Par
     id,
     status: id === 2 && changes.inSync === 1 ? 'fenced' : 'active',
   }));
-  const counts = { partitions: 3, underReplicated: 0, offline: 0, lostReplicas: [], waitsFor: null };
+  const counts = {
+    partitions: 3,
+    underReplicated: 0,
+    offline: 0,
+    singleReplicaTopics: [],
+    lostReplicas: [],
+    waitsFor: null,
+  };
   return {
     timeMs: atMs,
     monotonicMs: atMs,

@@ -80,6 +80,18 @@ export function assessPartitions(findings: Findings, cluster: ClusterFacts, topi
   }
 }
 
+export function assessReplicas(findings: Findings, { machines }: ClusterFacts, topics: readonly TopicState[]): void {
+  const names = topics.filter(({ hasSingleReplica }) => hasSingleReplica).map(({ name }) => name);
+  if (machines < 2 || names.length === 0) return;
+  findings.addRisk({
+    summary: `Only one replica of ${named('topic', names)}`,
+    remedy:
+      'Such a topic or queue is unavailable while its broker restarts, and is lost with its disk. Set default.replication.factor for new ones, and add replicas:',
+    command: `streambus cluster reassign --replicas ${Math.min(machines, 3)}`,
+    section: 'topics',
+  });
+}
+
 export function assessDisks(findings: Findings, brokers: readonly BrokerHealth[]): void {
   for (const { id, disk } of brokers) {
     if (disk === null) continue;

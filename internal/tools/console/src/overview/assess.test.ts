@@ -16,6 +16,7 @@ const topic = {
   endOffsets: [7],
   isOffline: false,
   isUnderReplicated: false,
+  hasSingleReplica: false,
 };
 const counts = { waiting: 2, active: 0, delayed: 0, failed: 0 };
 const queue = { counts, oldestWaitingMs: 0, bytes: 0, isPaused: false, rateLimit: undefined };
@@ -26,6 +27,7 @@ const cluster: ClusterFacts = {
   waitsFor: '',
   partitions,
   brokers: [broker, { ...broker, id: 1 }],
+  machines: 2,
   mirrors: [mirror],
 };
 const healthy: Facts = {
@@ -55,6 +57,17 @@ describe('the overview', () => {
       jobs: { queues: 1, failed: 0, waiting: 2, isComplete: true },
     });
     expect(assess({ ...healthy, ...withQueue({ isPaused: true, oldestWaitingMs: 1e7 }) }).status).toBe('ok');
+  });
+
+  it('names topics with one replica as a risk if there are several machines, and stays ok', () => {
+    const single = { ...healthy, topics: [{ ...topic, hasSingleReplica: true }] };
+    expect(assess(single)).toMatchObject({
+      status: 'ok',
+      problems: [],
+      risks: [{ summary: 'Only one replica of topic mails', command: 'streambus cluster reassign --replicas 2' }],
+    });
+    expect(assess({ ...single, ...withCluster({ machines: 1 }) }).risks).toEqual([]);
+    expect(assess(healthy).risks).toEqual([]);
   });
 
   it.each<[string, Partial<Facts>]>([

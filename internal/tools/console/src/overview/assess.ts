@@ -1,5 +1,12 @@
 import type { Overview } from '../schemas/overview.ts';
-import { assessBackup, assessBrokers, assessDisks, assessMirrors, assessPartitions } from './assess-cluster.ts';
+import {
+  assessBackup,
+  assessBrokers,
+  assessDisks,
+  assessMirrors,
+  assessPartitions,
+  assessReplicas,
+} from './assess-cluster.ts';
 import { counted, Findings, minutes, named } from './findings.ts';
 import type { Facts } from './read-facts.ts';
 import { maxLagRecords, type Uncommitted } from './read-uncommitted.ts';
@@ -29,6 +36,7 @@ function assessCluster(findings: Findings, facts: Facts): Pick<Overview, 'broker
   }
   assessBrokers(findings, cluster);
   assessPartitions(findings, cluster, topics);
+  assessReplicas(findings, cluster, topics);
   assessDisks(findings, cluster.brokers);
   const backup = assessBackup(findings, cluster);
   assessMirrors(findings, cluster.mirrors);

@@ -10,21 +10,27 @@ type NewProblem = Pick<Problem, 'summary' | 'remedy'> & Partial<Pick<Problem, 'c
 /** Collects what is wrong and what is not known. */
 export class Findings {
   readonly #problems: Problem[] = [];
+  readonly #risks: Problem[] = [];
   readonly #unknown: Overview['unknown'] = [];
 
   add(severity: Problem['severity'], problem: NewProblem): void {
     this.#problems.push({ severity, command: null, section: null, ...problem });
   }
 
+  /** Nothing is wrong yet, so a risk does not change the status. */
+  addRisk(risk: NewProblem): void {
+    this.#risks.push({ severity: 'warning', command: null, section: null, ...risk });
+  }
+
   addUnknown(subject: string, reason: string): void {
     this.#unknown.push({ subject, reason });
   }
 
-  get result(): Pick<Overview, 'status' | 'problems' | 'unknown'> {
+  get result(): Pick<Overview, 'status' | 'problems' | 'risks' | 'unknown'> {
     const { critical = [], warning = [] } = Object.groupBy(this.#problems, ({ severity }) => severity);
     const problems = [...critical, ...warning];
     const status = problems[0]?.severity ?? (this.#unknown.length > 0 ? 'unknown' : 'ok');
-    return { status, problems, unknown: this.#unknown };
+    return { status, problems, risks: this.#risks, unknown: this.#unknown };
   }
 }
 

@@ -43,6 +43,7 @@ export interface TopicState {
   readonly startOffsets: readonly (number | undefined)[];
   readonly isOffline: boolean;
   readonly isUnderReplicated: boolean;
+  readonly hasSingleReplica: boolean;
 }
 
 /** Reads the topics that the user may describe, without the internal ones. */
@@ -63,6 +64,7 @@ export async function readTopicStates(cluster: ClusterClient): Promise<readonly 
         startOffsets: partitions.map((partition) => starts.values.get(partitionName(partition))),
         isOffline: partitions.some(({ leader }) => leader < 0),
         isUnderReplicated: partitions.some(({ replicas, inSyncReplicas }) => inSyncReplicas.length < replicas.length),
+        hasSingleReplica: partitions.some(({ replicas }) => replicas.length === 1),
       });
     }
     after = names.at(-1) ?? null;

@@ -33,6 +33,8 @@ export interface ClusterFacts {
   readonly waitsFor: string;
   readonly partitions: PartitionCounts;
   readonly brokers: readonly BrokerHealth[];
+  /** A machine has at most one replica of a partition, however many brokers it runs. */
+  readonly machines: number;
   readonly mirrors: readonly MirrorHealth[] | undefined;
 }
 
@@ -115,6 +117,7 @@ async function readCluster({ cluster, local, mirrors }: FactSources): Promise<Cl
     waitsFor: known.waitsFor,
     partitions: local.partitionCounts(),
     brokers,
+    machines: new Set(known.brokers.map(({ machine }) => machine)).size,
     mirrors: mirrored,
   };
 }

@@ -7,7 +7,7 @@ import { SeriesSet } from './series-set.ts';
 const all = (): boolean => true;
 
 function orders(end: number | undefined, changes: Partial<TopicState> = {}): TopicState {
-  const flags = { isQueue: false, isOffline: false, isUnderReplicated: false };
+  const flags = { isQueue: false, isOffline: false, isUnderReplicated: false, hasSingleReplica: false };
   return { name: 'orders', id: 'a', startOffsets: [0], endOffsets: [end], ...flags, ...changes };
 }
 

@@ -30,6 +30,7 @@ interface ProcessHealth {
   readonly checks: readonly ReadinessCheck[];
   readonly warnings?: readonly string[];
   readonly problems: readonly string[];
+  readonly risks?: readonly string[];
 }
 
 function healthIn({ text }: ProcessResponse): ProcessHealth {
@@ -142,9 +143,12 @@ function respondWithReadiness(context: AdminContext, reports: readonly Report[])
 
 function respondWithClusterHealth(context: AdminContext, reports: readonly Report[]): Response {
   const problems = new Set<string>();
+  const risks = new Set<string>();
   for (const report of reports) {
     if (report.response !== undefined) {
-      for (const problem of healthIn(report.response).problems) problems.add(problem);
+      const health = healthIn(report.response);
+      for (const problem of health.problems) problems.add(problem);
+      for (const risk of health.risks ?? []) risks.add(risk);
       continue;
     }
     const { name, detail, warnings = [] } = report.check;
@@ -153,6 +157,6 @@ function respondWithClusterHealth(context: AdminContext, reports: readonly Repor
   const healthy = problems.size === 0;
   return respondWithJson(context, healthy ? 200 : 503, {
     status: healthy ? 'healthy' : 'unhealthy',
-    ...(context.get('isBrief') !== true && { problems: [...problems] }),
+    ...(context.get('isBrief') !== true && { problems: [...problems], ...(risks.size > 0 && { risks: [...risks] }) }),
   });
 }

@@ -38,7 +38,7 @@ export function OverviewView() {
 }
 
 function Health({ overview, error }: { readonly overview: Overview | undefined; readonly error: Error | undefined }) {
-  const { status = 'unknown', problems = [], unknown = [] } = overview ?? {};
+  const { status = 'unknown', problems = [], risks = [], unknown = [] } = overview ?? {};
   const waiting = error === undefined ? 'Checking …' : 'The state of the cluster is unknown';
   return (
     <section class={`health ${status}`} aria-label="Health">
@@ -53,9 +53,9 @@ function Health({ overview, error }: { readonly overview: Overview | undefined; 
           <ErrorText error={error} />
         </div>
       </div>
-      {problems.length + unknown.length > 0 && (
+      {problems.length + risks.length + unknown.length > 0 && (
         <ul class="findings">
-          {problems.map((problem, index) => (
+          {[...problems, ...risks].map((problem, index) => (
             <ProblemItem key={index} problem={problem} />
           ))}
           {unknown.map(({ subject, reason }) => (
@@ -77,8 +77,8 @@ function Health({ overview, error }: { readonly overview: Overview | undefined; 
   );
 }
 
-function headlineOf({ status, problems }: Overview): string {
-  if (status === 'ok') return 'Everything is all right';
+function headlineOf({ status, problems, risks }: Overview): string {
+  if (status === 'ok') return risks.length === 0 ? 'Everything is all right' : 'Everything works, but is at risk';
   if (status === 'unknown') return 'Not everything could be checked';
   return `${countOf(problems.length, 'problem')} ${problems.length === 1 ? 'needs' : 'need'} attention`;
 }
