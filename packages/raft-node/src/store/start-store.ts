@@ -1,10 +1,16 @@
-import type { StartRaftNodeDependencies } from '../api/start-options.ts';
+import type { AnyChannel } from '@streambus/transport';
+import type { RaftNodeWithMessenger, StartRaftNodeDependencies } from '../api/start-options.ts';
 import { readStartDependencies, readStoreOptions } from '../start/options.ts';
 import { startNode } from '../start/start-raft-node.ts';
 import type { StartStoreOptions, Store } from './api.ts';
 import { createStore } from './store.ts';
 import { StoreMachine } from './store-machine.ts';
 
+/** Starts a replica whose `node.messenger` carries the application's `channels` on the node's own connections. */
+export function startStore(
+  options: StartStoreOptions & { readonly channels: readonly AnyChannel[] },
+  dependencies?: StartRaftNodeDependencies,
+): Promise<Store<RaftNodeWithMessenger>>;
 /**
  * Starts one replica of a store. Resolves when it listens, without waiting for other nodes: transactions and reads wait
  * for a leader.
@@ -12,6 +18,7 @@ import { StoreMachine } from './store-machine.ts';
  * @throws RaftNodeError as `startRaftNode`
  * @throws TransportError as `startRaftNode`
  */
+export function startStore(options: StartStoreOptions, dependencies?: StartRaftNodeDependencies): Promise<Store>;
 export async function startStore(options: StartStoreOptions, dependencies?: StartRaftNodeDependencies): Promise<Store> {
   const settings = readStoreOptions(options);
   const environment = readStartDependencies(dependencies);

@@ -14,6 +14,8 @@ export function isCommitted(result: Uint8Array): boolean {
 
 /** The replicated part of a store. It runs no code of the application, and never looks into a value. */
 export class StoreMachine implements StateMachine {
+  readonly isPersistent = false;
+  readonly hasImmutableSnapshots = true;
   #tables: Tables = noTables;
   #onApplied: ((entry: StoreEntry, isCommitted: boolean) => void) | undefined;
 

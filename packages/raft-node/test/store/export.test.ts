@@ -1,0 +1,81 @@
+import { defineTable, foundStore, startRaftNode, startStore } from '@streambus/raft-node';
+import { startTestStores } from '@streambus/raft-node/testing';
+import {
+  createManualClock,
+  createMemoryDisk,
+  createMemoryNetwork,
+  createSeededRandom,
+} from '@streambus/runtime/testing';
+import { expect, it } from 'vitest';
+
+const texts = defineTable<string>({ name: 'texts' });
+const unknown = defineTable<number>({ name: 'unknown to the new cluster' });
+
+function createWorld() {
+  const clock = createManualClock();
+  const ports = {
+    clock,
+    random: createSeededRandom(1),
+    disk: createMemoryDisk(),
+    network: createMemoryNetwork({ clock }),
+  };
+  const peers = { 1: '127.0.0.1:7001', 2: '127.0.0.1:7002' };
+  const identity = (nodeId: number) => ({ clusterId: 'copy', nodeId, directory: `/${nodeId}` });
+  return { ...ports, ports, peers, identity };
+}
+
+async function exportOf(large: string): Promise<Uint8Array> {
+  await using cluster = await startTestStores({ size: 1, storage: 'memory', maxProposalBytes: 4_000_000 });
+  const write = cluster.store(1).transact((tx) => {
+    tx.set(texts, 'large', large);
+    for (let key = 0; key < 3; key++) tx.set(unknown, `é${key}`, key);
+  });
+  await cluster.clock.until(write);
+  return await cluster.clock.until(cluster.store(1).export());
+}
+
+it('founds a cluster from an export, whose added node exports the same bytes', async () => {
+  // Larger than a frame of a snapshot file.
+  const large = 'x'.repeat(1_100_000);
+  const state = await exportOf(large);
+  const { clock, ports, peers, identity } = createWorld();
+  await clock.until(foundStore({ ...identity(1), state }, ports));
+  const start = (id: number) => clock.until(startStore({ ...identity(id), peers, whenEmpty: 'join' }, ports));
+  const [one, two] = [await start(1), await start(2)];
+  expect(one.local.get(texts, 'large') === large).toBe(true);
+  await clock.until(one.node.changeMembership([{ type: 'addLearner', id: 2, address: peers[2] }]));
+  expect(Buffer.compare(await clock.until(two.export()), state)).toBe(0);
+  await clock.until(two.transact((tx) => tx.set(texts, 'large', 'small')));
+  expect(await clock.until(one.read((view) => view.get(texts, 'large')))).toBe('small');
+  await clock.until(Promise.all([one.stop(), two.stop()]));
+});
+
+it('refuses an export that is cut off or has a changed byte anywhere, and writes nothing', async () => {
+  const state = await exportOf('x');
+  const { clock, disk, ports, identity } = createWorld();
+  const damaged = [...state.keys()].flatMap((at) => [state.subarray(0, at), state.with(at, (state[at] ?? 0) ^ 1)]);
+  for (const bytes of [...damaged, Uint8Array.of(...state, 0)]) {
+    const founding = clock.until(foundStore({ ...identity(1), state: bytes }, ports));
+    await expect(founding).rejects.toMatchObject({ code: 'RAFT_NODE_EXPORT_INVALID', outcome: 'rejected' });
+  }
+  expect(await disk.stat('/1')).toBeUndefined();
+});
+
+it('stops on the log of another state machine', async () => {
+  const { clock, ports, peers, identity } = createWorld();
+  const options = { ...identity(1), peers: { 1: peers[1] } };
+  const stateMachine = { apply: () => new Uint8Array(), snapshot: () => new Uint8Array(), restore() {} };
+  const node = await clock.until(startRaftNode({ ...options, stateMachine }, ports));
+  await clock.until(node.proposeOnce(Buffer.from('add one')).then(() => node.stop()));
+  await expect(clock.until(startStore({ ...options, stateMachine } as never, ports))).rejects.toThrow(
+    'startStore has no option stateMachine',
+  );
+  const read = async (): Promise<void> => {
+    await using store = await startStore(options, ports);
+    await store.read((view) => view.list(texts));
+  };
+  await expect(clock.until(read())).rejects.toMatchObject({
+    code: 'RAFT_NODE_STATE_MACHINE_FAILED',
+    message: expect.stringContaining('another state machine'),
+  });
+});

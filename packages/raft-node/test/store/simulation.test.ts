@@ -1,0 +1,35 @@
+import { expect, it } from 'vitest';
+import type { StoreEntry } from '../../src/store/entry.ts';
+import type { Tally } from '../simulation/scenario.ts';
+import { type PlantedBug, runStoreScenario } from './scenario.ts';
+
+const seeds = Number(process.env['RAFT_NODE_SEEDS'] ?? 4);
+const first = Number(process.env['TEST_SEED'] ?? 1);
+const seedsPerTest = 50;
+
+for (let from = first; from < first + seeds; from += seedsPerTest) {
+  const end = Math.min(from + seedsPerTest, first + seeds);
+  it(`seeds ${from} to ${end - 1}: transactions are strictly serializable, and replicas are identical`, async () => {
+    const tally: Tally = {};
+    for (let seed = from; seed < end; seed++) await runStoreScenario(seed, tally);
+    for (const event of ['wrote', 'observed', 'conflict']) expect(tally[event]).toBeGreaterThan(0);
+  });
+}
+
+const unchecked = (entry: StoreEntry): StoreEntry => ({ ...entry, reads: { keys: [], ranges: [] }, digest: '' });
+const bugs: Record<string, PlantedBug> = {
+  'skips transactions that read only ranges': (entry) => (entry.reads.keys.length === 0 ? unchecked(entry) : entry),
+  'skips transactions that read only keys': (entry) => (entry.reads.ranges.length === 0 ? unchecked(entry) : entry),
+  'allows write skew': (entry) => {
+    const { reads, writes } = entry;
+    const readsOnlyOtherKeys = reads.keys.every((read) => writes.every(({ key }) => key !== read.key));
+    return reads.ranges.length === 0 && readsOnlyOtherKeys ? unchecked(entry) : entry;
+  },
+};
+
+it.each(Object.entries(bugs))('finds a conflict check that %s', async (_, bug) => {
+  const search = async (): Promise<void> => {
+    for (let seed = first; seed < first + 20; seed++) await runStoreScenario(seed, {}, bug);
+  };
+  await expect(search()).rejects.toThrow('not serializable');
+});
