@@ -122,6 +122,8 @@ export interface ProduceHook<Service> {
     batch: CheckedBatch,
     writeOnly?: string,
   ): Promise<RefusedBatch | Replacement | undefined>;
+  /** Validates the uncompressed record of a new schedule, after {@link check}. No {@link replace} will see it. */
+  checkScheduled?(service: Service, topic: string, batch: Uint8Array): Promise<RefusedBatch | undefined>;
   /** The only hook for a batch that a broker writes. Its records are acknowledged, so the sender retries any error. */
   admitFromBroker?(service: Service, partition: Partition, batch: CheckedBatch): Promise<ErrorName | undefined>;
 }

@@ -55,6 +55,14 @@ export class ServiceProduceHooks implements ProduceHooks, BrokerAppendHooks {
     return undefined;
   }
 
+  /** Runs the checks for a record that a broker will append later. */
+  async checkScheduled(topic: string, batch: Uint8Array): Promise<RefusedBatch | undefined> {
+    let refusal = await this.check(topic, batch);
+    for (const { definition, running } of this.#servicesOf(topic))
+      if (running !== undefined) refusal ??= await definition.produce?.checkScheduled?.(running, topic, batch);
+    return refusal;
+  }
+
   async admitFromBroker(partition: Partition, batch: CheckedBatch): Promise<ErrorName | undefined> {
     const service = this.#servicesOf(partition.topic).find(({ definition }) => definition.produce?.admitFromBroker);
     if (service === undefined) return undefined;

@@ -36,7 +36,7 @@ export class ServiceHost implements HandlerExtensions {
   constructor(definitions: readonly ServiceDefinition[], kernel: ServiceKernel) {
     this.#store = kernel.store;
     const others: OtherServices = {
-      checkBatch: (topic, batch) => this.hooks.check(topic, batch),
+      checkBatch: (topic, batch) => this.hooks.checkScheduled(topic, batch),
       admitFromBroker: (partition, batch) => this.hooks.admitFromBroker(partition, batch),
       topicStates: () =>
         Promise.all(

@@ -5,6 +5,7 @@ import {
   encodeRecordBatch,
   errorCode,
   isInternalTopic,
+  jobHeaders,
   type RequestOf,
   type ResponseInputOf,
 } from '@streambus/kafka';
@@ -16,7 +17,7 @@ import { actionOf } from './schedules/actions.ts';
 type Request = RequestOf<typeof manageSchedules>;
 type Response = ResponseInputOf<typeof manageSchedules>;
 
-/** Lists and changes schedules. A client needs permissions on the topic of the schedule, and Read to see its key and value. */
+/** Lists and changes schedules. A client needs permissions on the topic of the schedule, and Read to see its record. */
 export const manageSchedulesApi: ServiceApi<DelayService> = defineApi({
   api: manageSchedules,
   permissions: ['write topic', 'describe topic', 'read topic'],
@@ -34,7 +35,7 @@ export const manageSchedulesApi: ServiceApi<DelayService> = defineApi({
     // These return the record that the client has just sent.
     if (['create', 'replace', 'preview'].includes(scheduleActions[request.action] ?? '')) return response;
     const schedules = response.schedules.map((schedule) =>
-      call.allows('read', 'topic', schedule.topic) ? schedule : { ...schedule, key: null, value: null },
+      call.allows('read', 'topic', schedule.topic) ? schedule : { ...schedule, key: null, value: null, headers: [] },
     );
     return { ...response, schedules };
   },
@@ -103,13 +104,24 @@ interface ScheduleRefusal {
 /** An upper bound on the size of the headers that a record gets when it is sent, excluding its schedule's name. */
 const headerBytes = 80;
 
+/** A broker appends the record, so any other header of StreamBus, such as a delay, would have no effect or forge one. */
+const jobOptionHeaders: readonly string[] = [
+  jobHeaders.id,
+  jobHeaders.replace,
+  jobHeaders.attempts,
+  jobHeaders.keepMs,
+  jobHeaders.key,
+  jobHeaders.keyConcurrency,
+  jobHeaders.priority,
+];
+
 /**
  * Refuses a record that a producer could not send to the topic. Brokers append scheduled records themselves, so a
  * record that the partition refuses would be retried forever, and other invalid records would go unchecked.
  */
 async function checkScheduledRecord(
   { store, topicConfigs, checkBatch }: ServiceContext,
-  { name, topic: topicName, key, value }: RequestOf<typeof manageSchedules>,
+  { name, topic: topicName, key, value, headers }: RequestOf<typeof manageSchedules>,
 ): Promise<ScheduleRefusal | undefined> {
   if (isInternalTopic(topicName))
     return { error: 'INVALID_TOPIC_EXCEPTION', message: `${topicName} is an internal topic` };
@@ -123,7 +135,13 @@ async function checkScheduledRecord(
   }
   if (compacted && key === null)
     return { error: 'INVALID_RECORD', message: `the record has no key; ${topicName} is compacted and needs one` };
-  const bytes = encodeRecordBatch([{ key, value }]);
+  const allowed = isQueue(topic.configs) ? jobOptionHeaders : [];
+  const reserved = headers.find((header) => /^streambus\./i.test(header.key) && !allowed.includes(header.key));
+  if (reserved !== undefined) {
+    const message = `a schedule cannot have the header ${reserved.key.slice(0, 100)}; of those that begin with streambus., a queue allows ${jobOptionHeaders.join(', ')}`;
+    return { error: 'INVALID_RECORD', message };
+  }
+  const bytes = encodeRecordBatch([{ key, value, headers }]);
   const sentBytes = bytes.length + Buffer.byteLength(name) + headerBytes;
   if (sentBytes > maxMessageBytes) {
     const message = `the record has ${sentBytes} bytes with its headers; max.message.bytes of ${topicName} allows ${maxMessageBytes}`;

@@ -15,6 +15,7 @@ import {
 } from '@streambus/kafka';
 import {
   delaysFromLevel,
+  jobFeaturesFromLevel,
   type MetadataState,
   type MetadataStore,
   metadataLevel,
@@ -35,7 +36,7 @@ type DescribedSchedule = ScheduleResponse['schedules'][number];
 /** The number of upcoming runs in a preview. */
 const previewedTimes = 10;
 const maxNameLength = 249;
-/** The limit for key and value together, because the record must fit in a batch of its topic. */
+/** The limit for key, value and headers together, because the record must fit in a batch of its topic. */
 const maxRecordBytes = 512 * 1024;
 /** How long a request waits for the controller. The client then tries again. */
 const barrierTimeoutMs = 5000;
@@ -83,6 +84,12 @@ export class ScheduleRequests {
         return failed(
           'UNSUPPORTED_VERSION',
           `${JSON.stringify(request.cron)} needs metadata level ${queuesFromLevel}; finish the upgrade of the cluster first`,
+        );
+      // Below that level, requests are passed on in a version without headers.
+      if (metadataLevel(store.state) < jobFeaturesFromLevel && request.headers.length > 0)
+        return failed(
+          'UNSUPPORTED_VERSION',
+          `a schedule with headers needs metadata level ${jobFeaturesFromLevel}; finish the upgrade of the cluster first`,
         );
       if (!store.state.topics.has(delaysTopicName)) await createTopic(delaysTopicName);
     }
@@ -180,7 +187,7 @@ export class ScheduleRequests {
   }
 
   #problemOf(request: ScheduleRequest, action: ScheduleAction): ScheduleResponse | undefined {
-    const { name, topic, partition, cron, timeZone, key, value } = request;
+    const { name, topic, partition, cron, timeZone, key, value, headers } = request;
     try {
       checkNewCron(cron, timeZone, this.#dependencies.scheduleRules.maxCronLength);
     } catch (thrown) {
@@ -194,25 +201,39 @@ export class ScheduleRequests {
     if (count === undefined) return failed('UNKNOWN_TOPIC_OR_PARTITION', `there is no topic ${topic}`);
     if (partition < -1 || partition >= count)
       return failed('INVALID_REQUEST', `the partition is ${partition}; ${topic} has partitions 0 to ${count - 1}`);
-    const bytes = (key?.length ?? 0) + (value?.length ?? 0);
+    let bytes = (key?.length ?? 0) + (value?.length ?? 0);
+    for (const header of headers) bytes += Buffer.byteLength(header.key) + (header.value?.length ?? 0);
     if (bytes <= maxRecordBytes) return undefined;
     return failed('INVALID_REQUEST', `the record has ${bytes} bytes; at most ${maxRecordBytes} are allowed`);
   }
 
-  #preview({ name, topic, partition, cron, timeZone, key, value, sendsMissed }: ScheduleRequest): ScheduleResponse {
+  #preview(request: ScheduleRequest): ScheduleResponse {
+    const { name, topic, partition, cron, timeZone, key, value, headers, sendsMissed } = request;
     const nextTimes = timesAfter(parseCron(cron, timeZone), this.#dependencies.clock.wallTimeMs(), previewedTimes);
-    const shown = { name, topic, partition, cron, timeZone, key, value, sendsMissed, isPaused: false, nextTimes };
+    const shown = {
+      name,
+      topic,
+      partition,
+      cron,
+      timeZone,
+      key,
+      value,
+      headers,
+      sendsMissed,
+      isPaused: false,
+      nextTimes,
+    };
     return succeeded([shown]);
   }
 
   #toStore(request: ScheduleRequest, owner: string): StoredSchedule | undefined {
-    const { topic, partition, cron, timeZone, key, value, sendsMissed } = request;
+    const { topic, partition, cron, timeZone, key, value, headers, sendsMissed } = request;
     const { store, clock } = this.#dependencies;
     const topicId = store.state.topics.get(topic)?.topicId;
     if (topicId === undefined) return undefined;
     const nextMs = parseCron(cron, timeZone).next(clock.wallTimeMs());
     assert(nextMs !== undefined, () => `the valid cron expression ${cron} has no next time`);
-    const batch = encodeRecordBatch([{ key, value }]);
+    const batch = encodeRecordBatch([{ key, value, headers }]);
     return { topicId, partition, cron, timeZone, batch, sendsMissed, isPaused: false, isDenied: false, nextMs, owner };
   }
 
@@ -220,7 +241,7 @@ export class ScheduleRequests {
     const { topicId, partition, cron, timeZone, sendsMissed, isPaused, nextMs } = schedule;
     const topic = this.#dependencies.store.state.topicNamesById.get(topicId);
     // The permission to read a deleted topic cannot be checked.
-    const { key = null, value = null } = topic === undefined || !withRecord ? {} : contentOf(schedule);
+    const { key = null, value = null, headers = [] } = topic === undefined || !withRecord ? {} : contentOf(schedule);
     return {
       name,
       partition,
@@ -230,8 +251,9 @@ export class ScheduleRequests {
       isPaused,
       nextTimes: isPaused ? [] : [nextMs],
       topic: topic ?? '',
-      key: key as Uint8Array | null,
-      value: value as Uint8Array | null,
+      key,
+      value,
+      headers,
     };
   }
 }

@@ -1,5 +1,6 @@
 import { maxRecordErrors } from '@streambus/handlers';
 import { createRecordCursor, headersOf, jobHeaders, maxRejectedRecords, queueSettings } from '@streambus/kafka';
+import { jobFeaturesFromLevel } from '@streambus/metadata';
 import type { Partition, RecordError, RefusedBatch } from '@streambus/replication';
 import { type Clock, createTurns } from '@streambus/runtime';
 import type { QueueSettings } from './delivery/queue-settings.ts';
@@ -11,6 +12,7 @@ const recordsPerClockRead = 256;
 const maxHeaders = 1000;
 /** A response between brokers has this much room in addition to `socket.request.max.bytes`. */
 const alwaysAllowedJobBytes = 16 * 1024 * 1024;
+const needsUpgrade = `the headers ${jobHeaders.keepMs}, ${jobHeaders.key} and ${jobHeaders.priority} need metadata level ${jobFeaturesFromLevel}; finish the upgrade of the cluster first`;
 
 /**
  * The limit for a job without compression. Single jobs are listed, moved and sent to workers in that form, so one that
@@ -24,13 +26,14 @@ export function maxJobBytesOf({ settings }: Partition): number {
 export async function checkJobs(
   section: Uint8Array,
   { maxDelayMs, rateLimit: { partitionCount } }: QueueSettings,
-  maxJobBytes: number,
+  { maxJobBytes, hasJobFeatures }: { readonly maxJobBytes: number; readonly hasJobFeatures: boolean },
   clock: Clock,
-): Promise<RefusedBatch | { readonly kind: 'valid'; readonly hasIds: boolean }> {
+): Promise<RefusedBatch | { readonly kind: 'valid'; readonly hasIds: boolean; readonly hasKeys: boolean }> {
   const nowMs = clock.wallTimeMs();
   const turns = createTurns(clock, undefined, recordsPerClockRead);
   const recordErrors: RecordError[] = [];
   let hasIds = false;
+  let hasKeys = false;
   const cursor = createRecordCursor(section);
   for (let index = 0; recordErrors.length < maxRejectedRecords && cursor.next(); index++) {
     const sizeBytes = cursor.end - cursor.start;
@@ -44,10 +47,15 @@ export async function checkJobs(
       continue;
     }
     if (turns.isOver()) await turns.next();
-    const { id, dueMs, problem } = readJobOptions(headersOf(section, cursor), nowMs);
+    const { id, dueMs, features, problem } = readJobOptions(headersOf(section, cursor), nowMs);
     hasIds ||= id !== undefined;
+    hasKeys ||= features?.key !== undefined;
     if (problem !== undefined) recordErrors.push({ index, message: problem });
-    else if (dueMs - nowMs > maxDelayMs) {
+    else if (features !== undefined && !hasJobFeatures) recordErrors.push({ index, message: needsUpgrade });
+    else if (features?.key !== undefined && partitionCount > 1) {
+      const message = `the header ${jobHeaders.key} needs a queue with one partition; this one has ${partitionCount}`;
+      recordErrors.push({ index, message });
+    } else if (dueMs - nowMs > maxDelayMs) {
       const message = `the job is due in ${dueMs - nowMs} ms; streambus.delay.max.ms of the topic allows ${maxDelayMs}`;
       recordErrors.push({ index, message });
     } else if (id !== undefined && cursor.keyBytes < 0 && partitionCount > 1)
@@ -57,7 +65,7 @@ export async function checkJobs(
       });
   }
   const [first] = recordErrors;
-  if (first === undefined) return { kind: 'valid', hasIds };
+  if (first === undefined) return { kind: 'valid', hasIds, hasKeys };
   return { kind: 'refused', code: 'INVALID_RECORD', message: first.message, recordErrors };
 }
 

@@ -1,40 +1,38 @@
 import {
   type ErrorName,
-  type JobState,
-  jobLeaseHeader,
-  jobStates,
   type manageQueue,
   parseJobRef,
   type QueueAction,
-  type RecordHeader,
   type RequestOf,
-  type ResponseInputOf,
+  type StoredJobState,
 } from '@streambus/kafka';
 import { PartitionError } from '@streambus/replication';
 import { adderOf } from './log/adders.ts';
 import type { JobChange } from './log/queue-log.ts';
-import { changeTypes, type Holder } from './log/state-batch.ts';
+import { changeTypes } from './log/state-batch.ts';
 import type { LoadedQueue } from './queue.ts';
-import { type ReadJob, readJobs } from './read-jobs.ts';
-import { searchFailedJobs } from './search-jobs.ts';
-import { type RowState, rowStates } from './table/job-rows.ts';
-import { type JobTable, rowFlags } from './table/job-table.ts';
+import { readJobs } from './read-jobs.ts';
+import { searchJobs } from './search-jobs.ts';
+import { describeQueue, type QueueResult, showHolds, showJobs, showKeys } from './show-jobs.ts';
+import { type RowState, rowFlags, rowStates } from './table/job-rows.ts';
+import type { JobTable } from './table/job-table.ts';
 
-type Request = RequestOf<typeof manageQueue>;
-export type QueueResult = Partial<ResponseInputOf<typeof manageQueue>>;
-type ChangeAction = Exclude<QueueAction, 'describe' | 'sync' | 'list' | 'get' | 'search'>;
+interface Request extends RequestOf<typeof manageQueue> {
+  /** False for the versions whose clients do not know that state. */
+  readonly showsCompleted: boolean;
+}
+
+type ChangeAction = Exclude<QueueAction, 'describe' | 'sync' | 'list' | 'get' | 'search' | 'keys' | 'holds'>;
 
 const maxListedJobs = 1000;
 const maxChangedJobs = 2000;
-/** A string in the response has at most 32,767 bytes. */
-const maxHeaderKeyLength = 10_000;
 
 /** The states from which each action changes a job. */
 const changeable: Readonly<Record<ChangeAction, readonly RowState[]>> = {
   cancel: [rowStates.waiting, rowStates.delayed, rowStates.active],
   promote: [rowStates.delayed],
   retry: [rowStates.failed],
-  delete: [rowStates.failed],
+  delete: [rowStates.failed, rowStates.completed],
 };
 
 /**
@@ -46,22 +44,25 @@ const changeable: Readonly<Record<ChangeAction, readonly RowState[]>> = {
 export function executeRequest(
   queue: LoadedQueue,
   action: QueueAction,
-  state: JobState,
+  state: StoredJobState,
   request: Request,
   writeOnly?: string,
 ): QueueResult | ErrorName | Promise<QueueResult | ErrorName> {
-  const { table } = queue.log.state;
   if (writeOnly !== undefined && !mayBeOwn(queue, request, writeOnly)) return 'TOPIC_AUTHORIZATION_FAILED';
   switch (action) {
     case 'describe':
     case 'sync':
-      return describe(queue);
+      return describeQueue(queue);
     case 'get':
-      return show(queue, rowsWith(table, request.id ?? '', request.partition).slice(0, 1));
+      return show(queue, rowsToGet(queue, request));
     case 'list':
       return list(queue, state, request);
     case 'search':
-      return search(queue, request);
+      return search(queue, state, request);
+    case 'keys':
+      return showKeys(queue, pageSize(request.limit));
+    case 'holds':
+      return showHolds(queue, pageSize(request.limit));
     default:
       return change(queue, action, state, request);
   }
@@ -75,21 +76,7 @@ function mayBeOwn({ log: { state } }: LoadedQueue, { id, partition }: Request, p
   return row === undefined || state.table.get(row, 'adder') === adderOf(principal);
 }
 
-function describe(queue: LoadedQueue): QueueResult {
-  const { table } = queue.log.state;
-  const { isPaused, rateLimit } = queue.settings();
-  return {
-    counts: [...jobStates.map((state) => table.count(rowStates[state])), queue.completedJobs()],
-    oldestWaitingMs: queue.oldestWaitingMs(),
-    bytes: table.bytes,
-    isPaused,
-    // The topic settings allow more than the response can carry.
-    rateMax: Math.min(rateLimit.max, 2 ** 31 - 1),
-    rateMs: Math.min(rateLimit.perMs, Number.MAX_SAFE_INTEGER),
-  };
-}
-
-async function list(queue: LoadedQueue, state: JobState, { fromOffset, limit }: Request): Promise<QueueResult> {
+async function list(queue: LoadedQueue, state: StoredJobState, { fromOffset, limit }: Request): Promise<QueueResult> {
   const { table } = queue.log.state;
   const most = pageSize(limit);
   const rows = firstRows(table, state, fromOffset, most + 1);
@@ -98,69 +85,51 @@ async function list(queue: LoadedQueue, state: JobState, { fromOffset, limit }: 
   return { jobs, nextOffset: offsets[jobs.length] ?? -1 };
 }
 
-async function search(queue: LoadedQueue, { beforeMs, fromOffset, text, limit }: Request): Promise<QueueResult> {
-  const { jobs, last } = await searchFailedJobs(queue, { timeMs: beforeMs, origin: fromOffset }, text, pageSize(limit));
-  return { ...toResult(jobs, queue.dispatcher), nextOffset: last?.origin ?? -1, nextMs: last?.timeMs ?? 0 };
+async function search(queue: LoadedQueue, state: StoredJobState, request: Request): Promise<QueueResult> {
+  const { beforeMs, fromOffset, text, limit } = request;
+  const searched = state === 'completed' || state === 'delayed' ? rowStates[state] : rowStates.failed;
+  const { jobs, last } = await searchJobs(
+    queue,
+    searched,
+    { timeMs: beforeMs, origin: fromOffset },
+    text,
+    pageSize(limit),
+  );
+  return { ...showJobs(queue, jobs), nextOffset: last?.origin ?? -1, nextMs: last?.timeMs ?? 0 };
 }
 
 function pageSize(limit: number): number {
   return Math.min(Math.max(1, limit), maxListedJobs);
 }
 
-async function show({ log, dispatcher }: LoadedQueue, rows: readonly number[]): Promise<QueueResult> {
-  return toResult(await readJobs(log, rows), dispatcher);
-}
-
-function toResult(read: readonly ReadJob[], dispatcher: LoadedQueue['dispatcher']): QueueResult {
-  const jobs = read.map(({ state, origin, attempts, timeMs, failure, record }) => ({
-    origin,
-    state: jobStates.findIndex((name) => rowStates[name] === state),
-    attempts,
-    addedMs: record.timestamp,
-    timeMs,
-    key: record.key,
-    value: record.value,
-    headers: [
-      ...record.headers.map(({ key, value }) => ({ key: key.slice(0, maxHeaderKeyLength), value })),
-      ...(state === rowStates.active ? [leaseHeader(dispatcher.holderOf(record.offset))] : []),
-    ],
-    failure: Buffer.from(failure),
-  }));
-  return { jobs };
-}
-
-/** A job whose result is being written has no holder. It gets the header too, so that a producer cannot forge one. */
-function leaseHeader(holder: Holder | undefined): RecordHeader {
-  return {
-    key: jobLeaseHeader,
-    value: Buffer.from(holder ? `${Math.floor(holder.startedMs)} ${holder.clientId}` : '-'),
-  };
+async function show(queue: LoadedQueue, rows: readonly number[]): Promise<QueueResult> {
+  return showJobs(queue, await readJobs(queue.log, rows));
 }
 
 async function change(
   queue: LoadedQueue,
   action: ChangeAction,
-  state: JobState,
+  state: StoredJobState,
   request: Request,
 ): Promise<QueueResult | ErrorName> {
   const { log } = queue;
   const { table } = log.state;
-  const { id, partition, fromOffset } = request;
-  const found = id === null ? firstRows(table, state, fromOffset, maxChangedJobs + 1) : rowsWith(table, id, partition);
+  const { id, fromOffset } = request;
+  const found = id === null ? firstRows(table, state, fromOffset, maxChangedJobs + 1) : rowsWith(queue, id, request);
   const next = found[maxChangedJobs];
   const rows = found.slice(0, maxChangedJobs).filter((row) => changeable[action].includes(table.rows.stateOf(row)));
-  if (rows.some((row) => table.has(row, rowFlags.held))) {
+  if (rows.some((row) => table.has(row, rowFlags.reserved))) {
     await log.whenWritten();
     return change(queue, action, state, request);
   }
   const nextOffset = next === undefined ? -1 : table.offsetOf(next);
-  const named = action === 'retry' && id === null ? rows.filter((row) => isLastFailure(table, row)) : rows;
+  const named = action === 'retry' && id === null ? rows.filter((row) => isCurrentFailure(table, row)) : rows;
   const allowed = withoutConflicts(queue, action, named);
   const retriedIds = action === 'retry' ? allowed.map((row) => idTextOf(table, row)) : [];
   for (const each of retriedIds) queue.retriedIds.add(each);
   const jobChange = changeOf(action, queue.clock.wallTimeMs());
   for (const row of allowed) {
-    table.hold(row);
+    table.reserve(row);
     log.change(table.offsetOf(row), jobChange);
   }
   // Without a change, the write proves that no later leader has accepted the job.
@@ -187,10 +156,10 @@ function withoutConflicts(queue: LoadedQueue, action: ChangeAction, rows: number
   return rows.filter((row) => queue.log.state.table.rows.stateOf(row) !== rowStates.active);
 }
 
-/** An id names the job that failed last. Earlier ones stay failed, and the id names the next of them afterwards. */
-function isLastFailure(table: JobTable, row: number): boolean {
+/** The data of an id's earlier failures is outdated, so retrying all jobs leaves them failed. */
+function isCurrentFailure(table: JobTable, row: number): boolean {
   const id = table.idOf(row);
-  return id.length === 0 || table.failedWith(id) === row;
+  return id.length === 0 || (table.ids.failedWith(id) === row && !table.has(row, rowFlags.superseded));
 }
 
 /** Leaves out rows whose id is taken, by an unfinished job or another retry. */
@@ -206,20 +175,38 @@ function idTextOf(table: JobTable, row: number): string {
   return Buffer.from(table.idOf(row)).toString('latin1');
 }
 
-function firstRows(table: JobTable, state: JobState, fromOffset: number, count: number): number[] {
+function firstRows(table: JobTable, state: StoredJobState, fromOffset: number, count: number): number[] {
   const rows: number[] = [];
   for (const row of table.rows.from(fromOffset, rowStates[state])) if (rows.push(row) === count) break;
   return rows;
 }
 
-/** The jobs with an id or a ref; unfinished ones come first. */
-function rowsWith(table: JobTable, id: string, partition: number): number[] {
+/** The job that `get` shows. A worker asks by offset, because it does not know where a moved job was added. */
+function rowsToGet(queue: LoadedQueue, request: Request): number[] {
+  const { table } = queue.log.state;
+  const { id, fromOffset } = request;
+  if (id !== null && parseJobRef(id) !== undefined) return rowsWith(queue, id, request);
+  return visibleRows(queue, request, [id === null ? table.rows.at(fromOffset) : table.newestWith(Buffer.from(id))]);
+}
+
+/** The jobs with an id or a ref; unfinished ones come first. Of the failed ones, an id names the last. */
+function rowsWith(queue: LoadedQueue, id: string, request: Request): number[] {
+  const { table } = queue.log.state;
   const ref = parseJobRef(id);
-  if (ref !== undefined) {
-    const row = ref.partition === partition ? table.addedAt(ref.offset) : undefined;
-    return row === undefined || table.rows.stateOf(row) === rowStates.uncommitted ? [] : [row];
-  }
+  if (ref !== undefined)
+    return ref.partition === request.partition ? visibleRows(queue, request, [table.addedAt(ref.offset)]) : [];
   const bytes = Buffer.from(id);
-  const failed = table.failedWith(bytes);
-  return [...table.unfinishedWith(bytes), ...(failed === undefined ? [] : [failed])];
+  const rows = [...table.unfinishedWith(bytes), table.ids.failedWith(bytes), ...table.ids.completedWith(bytes)];
+  return visibleRows(queue, request, rows);
+}
+
+/** An expired job is hidden before its deletion is written. */
+function visibleRows({ log, clock }: LoadedQueue, request: Request, rows: readonly (number | undefined)[]): number[] {
+  const { table } = log.state;
+  return rows.filter((row): row is number => {
+    if (row === undefined) return false;
+    const state = table.rows.stateOf(row);
+    if (state !== rowStates.completed) return state !== rowStates.uncommitted;
+    return request.showsCompleted && table.expiryOf(row) > clock.wallTimeMs();
+  });
 }

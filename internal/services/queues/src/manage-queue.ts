@@ -7,19 +7,22 @@ import {
   type QueueAction,
   queueActions,
   type ResponseInputOf,
+  storedJobStates,
 } from '@streambus/kafka';
 import { isQueue } from '@streambus/metadata';
 import { lookupError } from '@streambus/partitions';
 import { defineApi, type ServiceApi } from '@streambus/service';
 import type { QueueService } from './queue-service.ts';
 
-/** A producer can replace a job anyway, so Write suffices to cancel one by its id. Only Delete removes many, or failed ones. */
+/** A producer can replace a job anyway, so Write suffices to cancel one by its id. Only Delete removes many, or failed and completed ones. */
 const operations = {
   describe: 'describe',
   sync: 'describe',
   list: 'read',
   get: 'read',
   search: 'read',
+  keys: 'read',
+  holds: 'read',
   cancel: 'write',
   retry: 'write',
   promote: 'write',
@@ -42,13 +45,14 @@ export const manageQueueApi: ServiceApi<QueueService> = defineApi({
       const action = queueActions[code];
       // Applications cancel single jobs as routinely as they add them.
       if (action === undefined || !isChange(action) || (action === 'cancel' && id !== null)) return [];
-      return [{ fields: { action, topic, jobs: id ?? `all ${jobStates[state]}` }, errorCode, errorMessage }];
+      return [{ fields: { action, topic, jobs: id ?? `all ${storedJobStates[state]}` }, errorCode, errorMessage }];
     },
   },
   async handle(request, { allows, client, context, load }) {
     const { topic: name, partition: index, id } = request;
     const action = queueActions[request.action];
-    const state = jobStates[request.state];
+    const showsCompleted = client.apiVersion >= 2;
+    const state = (showsCompleted ? storedJobStates : jobStates)[request.state];
     if (action === undefined) return refused('INVALID_REQUEST', `there is no action ${request.action}`);
     if (state === undefined) return refused('INVALID_REQUEST', `there is no state ${request.state}`);
     if (!allows(action === 'cancel' && id === null ? 'delete' : operations[action], 'topic', name))
@@ -68,7 +72,7 @@ export const manageQueueApi: ServiceApi<QueueService> = defineApi({
     if (mirroredBy !== undefined && isChange(action))
       return refused('POLICY_VIOLATION', `${name} is read-only while the mirror ${mirroredBy} copies it`);
     const writeOnly = isOnlyOwn ? `${client.principal.type}:${client.principal.name}` : undefined;
-    const result = await (await load()).execute(partition, action, state, request, writeOnly);
+    const result = await (await load()).execute(partition, action, state, { ...request, showsCompleted }, writeOnly);
     if (result === 'TOPIC_AUTHORIZATION_FAILED') return lacksRead(action, name, id);
     return typeof result === 'string'
       ? refused(result)

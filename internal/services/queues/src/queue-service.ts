@@ -1,6 +1,6 @@
 import type { Replacement, SharedPartition } from '@streambus/handlers';
-import { createRecordProcessor, type ErrorName, type RecordProcessor } from '@streambus/kafka';
-import { isQueue, type MetadataDelta, type Topic } from '@streambus/metadata';
+import { batchHeaderBytes, createRecordProcessor, type ErrorName, type RecordProcessor } from '@streambus/kafka';
+import { isQueue, jobFeaturesFromLevel, type MetadataDelta, metadataLevel, type Topic } from '@streambus/metadata';
 import type { CheckedBatch, Partition, RefusedBatch } from '@streambus/replication';
 import { defer, fallbackTo } from '@streambus/runtime';
 import type { ServiceContext } from '@streambus/service';
@@ -9,11 +9,13 @@ import { checkCapacity, checkJobs, hasCapacity, maxJobBytesOf } from './check-jo
 import { DeletedQueues } from './deleted-queues.ts';
 import { CacheBudget } from './delivery/cache-budget.ts';
 import { type QueueSettings, readQueueSettings } from './delivery/queue-settings.ts';
-import { executeRequest, type QueueResult } from './job-requests.ts';
+import { executeRequest } from './job-requests.ts';
 import { adderOf } from './log/adders.ts';
 import type { JobChange } from './log/queue-log.ts';
-import { changeTypes } from './log/state-batch.ts';
+import { changeTypes, isCompletion } from './log/state-batch.ts';
 import { type LoadedQueue, Queue } from './queue.ts';
+import type { QueueResult } from './show-jobs.ts';
+import { countHeldJobs } from './table/backlogs.ts';
 import { JobMemory } from './table/job-memory.ts';
 import { rowStates } from './table/job-rows.ts';
 
@@ -36,6 +38,13 @@ export interface QueueFigures {
   readonly name: string;
   readonly counts: { waiting: number; active: number; delayed: number; failed: number };
   oldestWaitingMs: number;
+  /** The number of completed jobs that are kept. */
+  kept: number;
+  /** The number of waiting jobs behind a hold. */
+  held: number;
+  waitingKeys: number;
+  /** The number of completed jobs that this broker has deleted early. */
+  readonly evicted: number;
   isPaused: boolean;
   readonly outcomes: Outcomes;
 }
@@ -58,6 +67,7 @@ export class QueueService {
   /** The topics that are queues. */
   readonly #names = new Set<string>();
   readonly #outcomes = new Map<string, Outcomes>();
+  readonly #evicted = new Map<string, number>();
   #isStopped = false;
   #hasWarnedOfWaiting = false;
 
@@ -107,15 +117,16 @@ export class QueueService {
     section: Uint8Array,
     writeOnly: string | undefined,
   ): Promise<RefusedBatch | Replacement> {
-    const checked = await checkJobs(section, queue.settings, maxJobBytesOf(partition), this.#context.clock);
+    const rules = { maxJobBytes: maxJobBytesOf(partition), hasJobFeatures: this.#hasJobFeatures };
+    const checked = await checkJobs(section, queue.settings, rules, this.#context.clock);
     if (checked.kind === 'refused') return checked;
     const { table } = log.state;
-    const { hasIds } = checked;
-    const limits = this.#limitsOf(queue, hasIds);
+    const { hasIds, hasKeys } = checked;
+    const limits = this.#limitsOf(queue, hasIds, hasKeys);
     const jobs = hasCapacity(table, batch.recordCount, section.length, limits)
       ? batch.recordCount
       : await checkCapacity(partition.topic, section, table, limits, this.#context.clock);
-    const refusal = typeof jobs !== 'number' ? jobs : this.#memory.admit(jobs, hasIds) ? undefined : tooFast;
+    const refusal = typeof jobs !== 'number' ? jobs : this.#memory.admit(jobs, hasIds, hasKeys) ? undefined : tooFast;
     // A producer that repeats a batch must learn that its jobs are stored.
     if (refusal !== undefined && !partition.isRepeated(batch)) return refusal;
     const duplicatesAt = (firstOffset: number): number[] => {
@@ -146,6 +157,21 @@ export class QueueService {
     };
   }
 
+  /** Validates the record of a schedule, which is not checked again when it is sent. @param batch - without compression */
+  async checkScheduled(name: string, batch: Uint8Array): Promise<RefusedBatch | undefined> {
+    const { store, clock } = this.#context;
+    const topic = store.state.topics.get(name);
+    if (topic === undefined) return undefined;
+    const rules = { maxJobBytes: Number.POSITIVE_INFINITY, hasJobFeatures: this.#hasJobFeatures };
+    const settings = readQueueSettings(store.state, topic);
+    const checked = await checkJobs(batch.subarray(batchHeaderBytes), settings, rules, clock);
+    return checked.kind === 'refused' ? checked : undefined;
+  }
+
+  get #hasJobFeatures(): boolean {
+    return metadataLevel(this.#context.store.state) >= jobFeaturesFromLevel;
+  }
+
   /** Refuses a broker's batch while the queue is full. Room for one job suffices, or a large batch might never fit. */
   async admitFromBroker(partition: Partition, batch: CheckedBatch): Promise<ErrorName | undefined> {
     const queue = this.#queueOf(partition);
@@ -165,8 +191,12 @@ export class QueueService {
     return this.#memory.admit(Math.min(batch.recordCount, limits.brokerRoom), false) ? undefined : tooFast.code;
   }
 
-  #limitsOf({ settings: { maxJobs, maxBytes } }: Queue, hasIds: boolean): Parameters<typeof hasCapacity>[3] {
-    return { maxJobs, maxBytes, brokerRoom: this.#memory.room(hasIds), brokerBytes: this.#memory.maxBytes };
+  #limitsOf(
+    { settings: { maxJobs, maxBytes } }: Queue,
+    hasIds: boolean,
+    hasKeys = false,
+  ): Parameters<typeof hasCapacity>[3] {
+    return { maxJobs, maxBytes, brokerRoom: this.#memory.room(hasIds, hasKeys), brokerBytes: this.#memory.maxBytes };
   }
 
   /** The jobs of a partition, for the members of its share group. */
@@ -207,10 +237,16 @@ export class QueueService {
       const name = partition.topic;
       const counts = { waiting: 0, active: 0, delayed: 0, failed: 0 };
       const { isPaused } = settings;
-      const figures = all.get(name) ?? { name, counts, oldestWaitingMs: 0, isPaused, outcomes: this.#outcomesOf(name) };
+      const totals = { outcomes: this.#outcomesOf(name), evicted: this.#evicted.get(name) ?? 0 };
+      const sums = { counts, oldestWaitingMs: 0, kept: 0, held: 0, waitingKeys: 0 };
+      const figures = all.get(name) ?? { name, isPaused, ...sums, ...totals };
+      const { table } = loaded.log.state;
       all.set(name, figures);
       for (const state of ['waiting', 'active', 'delayed', 'failed'] as const)
-        figures.counts[state] += loaded.log.state.table.count(rowStates[state]);
+        figures.counts[state] += table.count(rowStates[state]);
+      figures.kept += table.count(rowStates.completed);
+      figures.held += countHeldJobs(table);
+      figures.waitingKeys += table.order.waitingKeys;
       figures.oldestWaitingMs = Math.max(figures.oldestWaitingMs, loaded.oldestWaitingMs());
     }
     return [...all.values()];
@@ -237,7 +273,9 @@ export class QueueService {
       cacheBudget: this.cacheBudget,
       groupSettings: () => groupSettings(topic.name).share,
       confirmSettings: (signal) => this.#confirmSettings(topic, signal),
+      hasJobFeatures: () => this.#hasJobFeatures,
       onOutcome: (change) => count(outcomes, change),
+      onEvicted: (jobs) => this.#noteEvicted(topic.name, jobs),
     });
     this.#queues.set(partition, queue);
     return queue;
@@ -248,6 +286,16 @@ export class QueueService {
     const state = await reading.catch(fallbackTo(undefined));
     const topic = state?.topics.get(name);
     return state && topic && topic.topicId === topicId ? readQueueSettings(state, topic) : undefined;
+  }
+
+  #noteEvicted(queue: string, jobs: number): void {
+    if (jobs === 0) return;
+    const before = this.#evicted.get(queue) ?? 0;
+    this.#evicted.set(queue, before + jobs);
+    if (before > 0) return;
+    const message =
+      'completed jobs are deleted before their keepMs ends; raise streambus.queue.completed.max.jobs, streambus.queue.completed.max.bytes or job.index.bytes, or lower keepMs';
+    this.#context.logger.warn({ queue }, message);
   }
 
   #outcomesOf(name: string): Outcomes {
@@ -262,6 +310,7 @@ export class QueueService {
     for (const { name } of topicsDeleted) {
       if (this.#names.delete(name)) this.#deleted.add(name);
       this.#outcomes.delete(name);
+      this.#evicted.delete(name);
     }
     const changed = new Set([...topicsConfigured, ...[...topicsCreated, ...partitions].map(({ name }) => name)]);
     for (const name of changed) if (isQueue(state.topics.get(name)?.configs ?? new Map())) this.#names.add(name);
@@ -280,13 +329,13 @@ export class QueueService {
       queue.end();
       this.#queues.delete(partition);
     }
+    this.#memory.measure([...this.#queues.values()].flatMap(({ loaded }) => loaded?.log.state.table ?? []));
     for (const name of this.#names) {
       for (const index of store.state.topics.get(name)?.partitions.keys() ?? []) {
         const partition = leading(name, index);
-        if (partition !== undefined) this.#queueOf(partition)?.tick();
+        if (partition !== undefined) this.#queueOf(partition)?.tick(this.#memory.pressure);
       }
     }
-    this.#memory.measure([...this.#queues.values()].flatMap(({ loaded }) => loaded?.log.state.table ?? []));
   }
 
   /** Whether no job that is due by a time is still delayed. Each turn makes only a limited number of them wait. */
@@ -308,7 +357,7 @@ export class QueueService {
 type RequestArguments = Parameters<typeof executeRequest> extends [unknown, ...infer Rest] ? Rest : never;
 
 function count(outcomes: Outcomes, { type, attempts, crashes }: JobChange): void {
-  if (type === changeTypes.finished) outcomes.completed++;
+  if (isCompletion({ type })) outcomes.completed++;
   else if (type === changeTypes.failed) outcomes.failed++;
   else if (attempts !== undefined || crashes !== undefined) outcomes.retried++;
 }

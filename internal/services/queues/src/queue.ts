@@ -8,9 +8,18 @@ import { Dispatcher } from './delivery/dispatcher.ts';
 import { JobCache } from './delivery/job-cache.ts';
 import type { QueueSettings } from './delivery/queue-settings.ts';
 import { RateLimiter } from './delivery/rate-limiter.ts';
-import { expireFailedJobs, moveOldJobs } from './housekeeping.ts';
+import {
+  type CompletedLimits,
+  evictCompletedJobs,
+  exceedsLimits,
+  expireCompletedJobs,
+  expireFailedJobs,
+} from './expire-jobs.ts';
 import { type JobChange, notLeader, QueueLog } from './log/queue-log.ts';
-import { changeTypes } from './log/state-batch.ts';
+import { isCompletion } from './log/state-batch.ts';
+import { moveOldJobs, moveSparseJobs } from './move-jobs.ts';
+import type { MemoryPressure } from './table/job-memory.ts';
+import { rowStates } from './table/job-rows.ts';
 
 const logEveryMs = 60_000;
 
@@ -24,7 +33,11 @@ export interface QueueDependencies {
   groupSettings(): DeliverySettings;
   /** The settings that the cluster has committed by now; undefined if they are unknown, or the queue is deleted. */
   confirmSettings(signal: AbortSignal): Promise<QueueSettings | undefined>;
+  /** Whether every broker can read completed jobs, progress and holds. */
+  hasJobFeatures(): boolean;
   onOutcome(change: JobChange): void;
+  /** Completed jobs were deleted before their `keepMs` had ended. */
+  onEvicted(count: number): void;
 }
 
 /** A queue's partition whose log has been replayed. */
@@ -36,7 +49,7 @@ export interface LoadedQueue {
   /** The ids of the failed jobs whose retry is being written, in Latin-1. They are taken already. */
   readonly retriedIds: Set<string>;
   settings(): QueueSettings;
-  /** For how long the next job has been due. */
+  /** For how long the oldest waiting job has been due. */
   oldestWaitingMs(): number;
   /** The number of jobs that workers have completed under this leader. */
   completedJobs(): number;
@@ -93,7 +106,7 @@ export class Queue {
   }
 
   /** Called every second. It also notices a clock that has jumped. */
-  tick(): void {
+  tick(pressure: MemoryPressure): void {
     const { loaded } = this;
     if (loaded === undefined) return;
     // A mirror may have truncated the log.
@@ -102,7 +115,7 @@ export class Queue {
     loaded.cache.tick();
     if (this.#isTidying || this.#settings.isMirrored || this.isOver) return;
     this.#isTidying = true;
-    void this.#tidy(loaded.log)
+    void this.#tidy(loaded.log, pressure)
       .catch((thrown: unknown) => this.errorOf(thrown))
       .finally(() => {
         this.#isTidying = false;
@@ -137,7 +150,7 @@ export class Queue {
   }
 
   async #load(): Promise<LoadedQueue> {
-    const { partition, clock, groupSettings, onOutcome } = this.#dependencies;
+    const { partition, clock, groupSettings, hasJobFeatures, onOutcome } = this.#dependencies;
     const settings = (): QueueSettings => this.#settings;
     const { signal } = this.#ending;
     const log = await QueueLog.open({ ...this.#dependencies, signal, onFailure: (thrown) => this.#fail(thrown) });
@@ -155,8 +168,9 @@ export class Queue {
       clock,
       settings,
       groupSettings,
+      hasJobFeatures,
       onOutcome(change) {
-        if (change.type === changeTypes.finished) completedJobs++;
+        if (isCompletion(change)) completedJobs++;
         onOutcome(change);
       },
       onReadError: (thrown) => this.errorOf(thrown),
@@ -173,18 +187,33 @@ export class Queue {
       clock,
       retriedIds: new Set(),
       settings,
-      oldestWaitingMs: () => Math.max(0, clock.wallTimeMs() - table.waiting.firstTimeMs),
+      oldestWaitingMs: () => Math.max(0, clock.wallTimeMs() - table.order.earliestTimeMs),
       completedJobs: () => completedJobs,
     };
     return this.#loaded;
   }
 
-  async #tidy(log: QueueLog): Promise<void> {
+  async #tidy(log: QueueLog, pressure: MemoryPressure): Promise<void> {
     await log.whenApplied(0);
+    await expireCompletedJobs(log, this.#dependencies.clock.wallTimeMs());
+    await this.#evictCompletedJobs(log, pressure);
     await this.#expireFailedJobs(log);
     await moveOldJobs(log, this.partition);
+    await moveSparseJobs(log, this.partition, pressure.isHigh);
     if (log.isCheckpointDue) log.checkpoint();
     await log.whenWritten();
+  }
+
+  /** A broker that is cut off from the controller may have missed higher limits. A lack of memory is certain. */
+  async #evictCompletedJobs(log: QueueLog, { keptShare }: MemoryPressure): Promise<void> {
+    const { confirmSettings, onEvicted } = this.#dependencies;
+    const { table } = log.state;
+    const evict = async (limits: CompletedLimits): Promise<void> => onEvicted(await evictCompletedJobs(log, limits));
+    if (keptShare < 1)
+      await evict({ jobs: Math.floor(keptShare * table.count(rowStates.completed)), bytes: Number.POSITIVE_INFINITY });
+    if (!exceedsLimits(table, this.#settings.completedLimits)) return;
+    const settings = await confirmSettings(this.#ending.signal);
+    if (settings?.isMirrored === false) await evict(settings.completedLimits);
   }
 
   /** A broker that is cut off from the controller may have missed a longer retention. */

@@ -1,14 +1,15 @@
 import type { KafkaRecord } from '@streambus/kafka';
-import type { JobBatch } from './log/job-batch.ts';
+import type { JobBatch, JobOutput } from './log/job-batch.ts';
 import type { QueueLog } from './log/queue-log.ts';
 import { sizeOfContent } from './log/state-batch.ts';
-import type { RowState } from './table/job-rows.ts';
+import { type RowState, rowFlags, rowStates } from './table/job-rows.ts';
+import type { JobTable } from './table/job-table.ts';
 
 /** The limit for the jobs of one response or one move, which have at least one job. */
 export const maxReadBytes: number = 1024 * 1024;
 
-/** A job with its data, as it was when it was requested. */
-export interface ReadJob {
+/** What the table knows of a job. */
+interface JobFacts {
   readonly row: number;
   readonly state: RowState;
   readonly origin: number;
@@ -16,8 +17,40 @@ export interface ReadJob {
   readonly timeMs: number;
   readonly crashes: number;
   readonly adder: number;
+  readonly failureOffset: number;
+  readonly outputOffset: number;
+  readonly isSuperseded: boolean;
+  /** One of `jobHolds`. */
+  readonly holds: number;
+}
+
+/** A job with its data, as it was when it was requested. */
+export interface ReadJob extends JobOutput {
+  readonly facts: JobFacts;
   readonly record: KafkaRecord;
   readonly failure: string;
+}
+
+export function factsOf(table: JobTable, row: number): JobFacts {
+  const state = table.rows.stateOf(row);
+  return {
+    row,
+    state,
+    origin: table.originOf(row),
+    attempts: table.get(row, 'attempts'),
+    timeMs: table.get(row, 'timeMs'),
+    crashes: table.get(row, 'crashes'),
+    adder: table.get(row, 'adder'),
+    failureOffset: table.get(row, 'failureOffset'),
+    outputOffset: table.get(row, 'outputOffset'),
+    isSuperseded: table.has(row, rowFlags.superseded),
+    holds: state === rowStates.delayed ? (table.order.holds.get(row) ?? 0) : 0,
+  };
+}
+
+/** The bytes that a job takes in a response or a move. */
+export function sizeOfRead({ record, failure, output }: ReadJob): number {
+  return sizeOfContent(record) + failure.length + (output?.length ?? 0);
 }
 
 /** Reads the first of some ascending rows, up to a limit on bytes. @throws PartitionError, KafkaError */
@@ -32,32 +65,32 @@ export async function readJobs(
   const wanted = rows.map((row) => ({
     offset: table.offsetOf(row),
     batchOffset: table.batchOffsetOf(row),
-    failureOffset: table.get(row, 'failureOffset'),
-    facts: {
-      row,
-      state: table.rows.stateOf(row),
-      origin: table.originOf(row),
-      attempts: table.get(row, 'attempts'),
-      timeMs: table.get(row, 'timeMs'),
-      crashes: table.get(row, 'crashes'),
-      adder: table.get(row, 'adder'),
-    },
+    facts: factsOf(table, row),
   }));
   const jobs: ReadJob[] = [];
   let failures: JobBatch | undefined;
+  let outputs: JobBatch | undefined;
   let bytes = 0;
   for (const [batchOffset, some] of Map.groupBy(wanted, (job) => job.batchOffset)) {
     // A new job may not be committed yet.
     await log.whenApplied(batchOffset + 1);
     const batch = await reader.loadOne(batchOffset);
+    const load = (baseOffset: number): JobBatch | Promise<JobBatch> =>
+      [batch, failures, outputs].find((each) => each?.baseOffset === baseOffset) ?? reader.loadOne(baseOffset);
     const records = batch.records(some.map(({ offset }) => offset));
-    for (const [index, { offset, failureOffset, facts }] of some.entries()) {
-      if (failureOffset > 0 && failures?.baseOffset !== failureOffset) failures = await reader.loadOne(failureOffset);
+    for (const [index, { offset, facts }] of some.entries()) {
+      const { failureOffset, outputOffset } = facts;
+      if (failureOffset > 0) failures = await load(failureOffset);
+      if (outputOffset > 0) outputs = await load(outputOffset);
       const failure = (failureOffset > 0 && failures?.failureOf(offset)) || '';
+      const stored = outputOffset > 0 ? outputs?.outputOf(offset) : { output: null, worker: '' };
       const record = records[index];
-      if (record?.offset !== offset) throw reader.missing(offset);
-      jobs.push({ ...facts, record, failure });
-      bytes += failure.length + sizeOfContent(record);
+      if (record?.offset !== offset || stored === undefined) throw reader.missing(offset);
+      // A view would keep the whole batch of each output in memory.
+      const output = stored.output && Buffer.from(stored.output);
+      const job = { facts, record, failure, output, worker: stored.worker };
+      jobs.push(job);
+      bytes += sizeOfRead(job);
       if (bytes >= maxBytes) return jobs;
     }
   }

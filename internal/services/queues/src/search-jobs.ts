@@ -1,49 +1,49 @@
 import { jobHeaders } from '@streambus/kafka';
 import { createTurns } from '@streambus/runtime';
-import { sizeOfContent } from './log/state-batch.ts';
 import type { LoadedQueue } from './queue.ts';
-import { maxReadBytes, type ReadJob, readJobs } from './read-jobs.ts';
-import { rowStates } from './table/job-rows.ts';
+import { maxReadBytes, type ReadJob, readJobs, sizeOfRead } from './read-jobs.ts';
+import { type RowState, rowStates } from './table/job-rows.ts';
 
 /** One request examines at most this many jobs, however few of them match. */
 const maxExaminedJobs = 1000;
 const rowsPerClockRead = 1024;
 
-/** A place in the order of failures. The origin separates jobs that failed in the same millisecond. */
-export interface FailurePosition {
+/** A place in the order of jobs by the time at which they ended or are due. The origin separates those of the same millisecond. */
+export interface SearchPosition {
   readonly timeMs: number;
   readonly origin: number;
 }
 
-type Candidate = FailurePosition & { readonly row: number };
+type Candidate = SearchPosition & { readonly row: number };
 
 export interface FoundJobs {
   readonly jobs: readonly ReadJob[];
-  /** The last job that was examined; undefined if no older one is left. */
-  readonly last: FailurePosition | undefined;
+  /** The last job that was examined; undefined if none is left. */
+  readonly last: SearchPosition | undefined;
 }
 
 /**
- * Finds the jobs that failed before a position, newest first.
+ * Finds the jobs in a state that follow a position: failed and completed ones newest first, delayed ones soonest first.
  *
- * @param text - must occur in the id, the data or the error, in any case
+ * @param text - must occur in the id, the key, the data, the result or the error, in any case
  * @throws PartitionError, KafkaError
  */
-export async function searchFailedJobs(
+export async function searchJobs(
   queue: LoadedQueue,
-  before: FailurePosition,
+  state: RowState,
+  before: SearchPosition,
   text: string,
   limit: number,
 ): Promise<FoundJobs> {
   const { table } = queue.log.state;
   const most = text === '' ? limit : maxExaminedJobs;
-  const candidates = await newestFailed(queue, before, most + 1);
+  const candidates = await firstIn(queue, state, before, most + 1);
   const rows: number[] = [];
   let bytes = 0;
   let examined = 0;
   for (const { row } of candidates.slice(0, most)) {
     examined++;
-    if (table.rows.stateOf(row) !== rowStates.failed) continue;
+    if (table.rows.stateOf(row) !== state) continue;
     rows.push(row);
     bytes += table.get(row, 'sizeBytes');
     if (bytes >= maxReadBytes) break;
@@ -53,35 +53,49 @@ export async function searchFailedJobs(
   const wanted = text.toLowerCase();
   const jobs: ReadJob[] = [];
   let responseBytes = 0;
-  for (const job of read.sort(newestFirst)) {
+  for (const job of read.sort((one, other) => orderOf(state)(one.facts, other.facts))) {
     if (wanted !== '' && !textsOf(job).some((each) => each.toLowerCase().includes(wanted))) continue;
-    if (jobs.length === limit || responseBytes >= maxReadBytes) return { jobs, last: jobs.at(-1) };
+    if (jobs.length === limit || responseBytes >= maxReadBytes) return { jobs, last: jobs.at(-1)?.facts };
     jobs.push(job);
-    responseBytes += job.failure.length + sizeOfContent(job.record);
+    responseBytes += sizeOfRead(job);
   }
   return { jobs, last: examined < candidates.length ? candidates[examined - 1] : undefined };
 }
 
-async function newestFailed({ log, clock }: LoadedQueue, before: FailurePosition, count: number): Promise<Candidate[]> {
+async function firstIn(
+  { log, clock }: LoadedQueue,
+  state: RowState,
+  before: SearchPosition,
+  count: number,
+): Promise<Candidate[]> {
   const { table } = log.state;
   const turns = createTurns(clock, undefined, rowsPerClockRead);
-  let newest: Candidate[] = [];
-  for (const row of table.rows.from(0, rowStates.failed)) {
+  const compare = orderOf(state);
+  let first: Candidate[] = [];
+  for (const row of table.rows.from(0, state)) {
     const candidate = { row, timeMs: table.get(row, 'timeMs'), origin: table.originOf(row) };
-    if (newestFirst(before, candidate) < 0 && newest.push(candidate) === 2 * count)
-      newest = newest.sort(newestFirst).slice(0, count);
+    if (compare(before, candidate) < 0 && first.push(candidate) === 2 * count)
+      first = first.sort(compare).slice(0, count);
     if (turns.isOver()) await turns.next();
   }
-  return newest.sort(newestFirst).slice(0, count);
+  return first.sort(compare).slice(0, count);
 }
 
-function newestFirst(one: FailurePosition, other: FailurePosition): number {
+function orderOf(state: RowState): typeof newestFirst {
+  return state === rowStates.delayed ? (one, other) => newestFirst(other, one) : newestFirst;
+}
+
+function newestFirst(one: SearchPosition, other: SearchPosition): number {
   return other.timeMs - one.timeMs || other.origin - one.origin;
 }
 
-/** The stack is left out: its paths and function names would match almost anything. */
-function textsOf({ record, failure }: ReadJob): string[] {
-  const { name = '', message = '' } = failure === '' ? {} : JSON.parse(failure);
-  const id = record.headers.findLast(({ key }) => key === jobHeaders.id)?.value;
-  return [`${name}: ${message}`, Buffer.from(id ?? []).toString(), Buffer.from(record.value ?? []).toString()];
+/** Of the stack only the causes count: its paths and function names would match almost anything. */
+function textsOf({ record, failure, output }: ReadJob): string[] {
+  const { name = '', message = '', stack = '' } = failure === '' ? {} : JSON.parse(failure);
+  const header = (name: string) => record.headers.findLast(({ key }) => key === name)?.value;
+  const causes = String(stack).split('\nCaused by: ').slice(1);
+  const data = [header(jobHeaders.id), header(jobHeaders.key), record.value, output].map((bytes) =>
+    Buffer.from(bytes ?? []).toString(),
+  );
+  return [`${name}: ${message}`, ...causes, ...data];
 }

@@ -26,6 +26,7 @@ export const queues: ServiceDefinition<QueueService> = {
   produce: {
     appliesTo: isQueue,
     replace: (service, partition, batch, writeOnly) => service.admit(partition, batch, writeOnly),
+    checkScheduled: (service, topic, batch) => service.checkScheduled(topic, batch),
     admitFromBroker: (service, partition, batch) => service.admitFromBroker(partition, batch),
   },
   share: {
@@ -44,6 +45,8 @@ export const queues: ServiceDefinition<QueueService> = {
 function queueMetrics(queues: readonly QueueFigures[], cacheBytes: number): readonly MetricFamily[] {
   const byKey = (of: (queue: QueueFigures) => object) => () =>
     queues.flatMap((queue) => Object.entries(of(queue)).map(([key, value]) => ({ labels: [queue.name, key], value })));
+  const byQueue = (of: (queue: QueueFigures) => number) => () =>
+    queues.map((queue) => ({ labels: [queue.name], value: of(queue) }));
   return [
     declareMetric({
       type: 'gauge',
@@ -65,6 +68,34 @@ function queueMetrics(queues: readonly QueueFigures[], cacheBytes: number): read
       help: '1 if a queue is paused, otherwise 0.',
       labels: ['queue'],
       source: () => queues.map(({ name, isPaused }) => ({ labels: [name], value: isPaused ? 1 : 0 })),
+    }),
+    declareMetric({
+      type: 'gauge',
+      name: 'streambus_jobs_kept',
+      help: 'Completed jobs that a queue keeps until their keepMs ends.',
+      labels: ['queue'],
+      source: byQueue(({ kept }) => kept),
+    }),
+    declareMetric({
+      type: 'counter',
+      name: 'streambus_jobs_evicted_total',
+      help: 'Completed jobs that were deleted before their keepMs ended, because of a limit or a lack of memory.',
+      labels: ['queue'],
+      source: byQueue(({ evicted }) => evicted),
+    }),
+    declareMetric({
+      type: 'gauge',
+      name: 'streambus_jobs_held',
+      help: 'Waiting jobs that cannot start, because a delayed job holds their key or their partition.',
+      labels: ['queue'],
+      source: byQueue(({ held }) => held),
+    }),
+    declareMetric({
+      type: 'gauge',
+      name: 'streambus_job_keys',
+      help: 'Keys of a queue that have waiting jobs.',
+      labels: ['queue'],
+      source: byQueue(({ waitingKeys }) => waitingKeys),
     }),
     declareMetric({
       type: 'gauge',

@@ -54,7 +54,8 @@ describe('ids', () => {
     expect(await clock.until(world.request('retry', { state: 'failed' }))).toMatchObject({ changed: 1, skipped: 2 });
     const third = await fetchOne(world);
     await clock.until(third.acknowledge(accept));
-    await clock.until(world.request('retry', { state: 'failed' }));
+    expect(await clock.until(world.request('retry', { state: 'failed' }))).toMatchObject({ changed: 0, skipped: 2 });
+    await clock.until(world.request('retry', { id: 'ann' }));
     expect([third.value, ...(await valuesFetched(world))]).toEqual(['third', 'second']);
   });
 

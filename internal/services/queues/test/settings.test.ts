@@ -10,7 +10,7 @@ const withoutId = ['cancel @0-0', 'retry @0-0', 'promote @0-0', 'retry all', 'pr
 
 it.each([
   ['Describe', [8], ['describe', 'sync']],
-  ['Read', [3], ['describe', 'list', 'get', 'sync', 'search']],
+  ['Read', [3], ['describe', 'list', 'get', 'sync', 'search', 'keys', 'holds']],
   ['Write', [4], ['describe', 'cancel', 'retry', 'promote', 'sync']],
   ['Read and Write', [3, 4], [...queueActions.filter((action) => action !== 'delete'), ...withoutId]],
   ['Delete', [6], ['describe', 'delete', 'sync', 'cancel all']],

@@ -4,14 +4,15 @@ import {
   createCompression,
   decodeRecords,
   encodeRecordBatch,
-  type JobState,
   jobHeaders,
   jobStates,
   type QueueAction,
   queueActions,
   type RecordBatchOptions,
+  type StoredJobState,
+  storedJobStates,
 } from '@streambus/kafka';
-import type { MetadataDelta } from '@streambus/metadata';
+import { latestMetadataLevel, type MetadataDelta, metadataFeature } from '@streambus/metadata';
 import { openPartition, type Partition, type PartitionSettings, soleReplica } from '@streambus/replication';
 import { type Clock, delay, silentLogger } from '@streambus/runtime';
 import {
@@ -21,8 +22,8 @@ import {
   createSeededRandom,
 } from '@streambus/runtime/testing';
 import type { ServiceContext } from '@streambus/service';
-import type { QueueResult } from '../src/job-requests.ts';
 import { QueueService } from '../src/queue-service.ts';
+import type { QueueResult } from '../src/show-jobs.ts';
 
 export const lockMs = 30_000;
 export const [accept, release, reject, renew] = [1, 2, 3, 4] as const;
@@ -54,6 +55,7 @@ export interface HeldJob {
   readonly value: string;
   readonly offset: number;
   readonly attempt: number;
+  readonly hasProgress: boolean;
   readonly headers: Readonly<Record<string, string>>;
   /** Resolves with the error of the acknowledgement, once it is stored. */
   acknowledge(type: number, fields?: Partial<Acknowledgement>): Promise<string | undefined>;
@@ -61,7 +63,7 @@ export interface HeldJob {
 
 export interface ListedJob {
   readonly value: string;
-  readonly state: JobState;
+  readonly state: StoredJobState;
   readonly origin: number;
   readonly attempts: number;
   readonly timeMs: number;
@@ -81,6 +83,7 @@ export async function createWorld(
     jobBytes = Number.POSITIVE_INFINITY,
     segmentBytes = 2048,
     schedulesExceedQueueLimits = false,
+    level = latestMetadataLevel,
   } = {},
 ) {
   const random = createSeededRandom(seed);
@@ -106,7 +109,8 @@ export async function createWorld(
     configs: new Map(Object.entries({ ...configs, 'streambus.queue.enable': 'true' })),
     partitions: [{ leader: 1 }],
   };
-  const state = { topics: new Map([['jobs', topic]]), clusterConfigs: new Map(), brokers: new Map() };
+  const featureLevels = new Map([[metadataFeature, level]]);
+  const state = { featureLevels, topics: new Map([['jobs', topic]]), clusterConfigs: new Map(), brokers: new Map() };
   /** What a read with a barrier returns. */
   const controller = { read: async () => state };
   const opening = openPartition(
@@ -159,11 +163,27 @@ export async function createWorld(
 
   async function request(
     action: QueueAction,
-    target: { id?: string; state?: JobState; fromOffset?: number; writeOnly?: string } = {},
+    target: {
+      id?: string;
+      state?: StoredJobState;
+      fromOffset?: number;
+      writeOnly?: string;
+      text?: string;
+      showsCompleted?: boolean;
+    } = {},
   ) {
-    const { id = null, state = 'waiting', fromOffset = 0 } = target;
-    const fields = { topic: 'jobs', partition: 0, id, fromOffset, limit: 7, text: '', beforeMs: 0 };
-    const codes = { action: queueActions.indexOf(action), state: jobStates.indexOf(state) };
+    const { id = null, state = 'waiting', fromOffset = 0, text = '', showsCompleted = true } = target;
+    const fields = {
+      topic: 'jobs',
+      partition: 0,
+      id,
+      fromOffset,
+      limit: 7,
+      text,
+      beforeMs: Number.MAX_SAFE_INTEGER,
+      showsCompleted,
+    };
+    const codes = { action: queueActions.indexOf(action), state: storedJobStates.indexOf(state) };
     const result = await service.execute(partition, action, state, { ...fields, ...codes }, target.writeOnly);
     if (typeof result === 'string') throw new Error(result);
     return result;
@@ -233,6 +253,7 @@ export async function createWorld(
             value: text(value),
             offset,
             attempt: range.deliveryCount,
+            hasProgress: 'hasProgress' in range,
             headers: Object.fromEntries(headers.map((header) => [header.key, text(header.value)])),
             async acknowledge(type, fields) {
               const one = { firstOffset: offset, lastOffset: offset, acknowledgeTypes: [type], ...fields };

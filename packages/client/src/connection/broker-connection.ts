@@ -64,6 +64,8 @@ export interface CallLimits {
 /** An authenticated connection to one broker. It calls each API in the newest version that both sides support. */
 export class BrokerConnection {
   readonly address: string;
+  /** The port of this end of the connection. */
+  readonly localPort: number;
   readonly #client: ProtocolClient;
   readonly #settings: ConnectionSettings;
   readonly #ports: ClientPorts;
@@ -79,6 +81,7 @@ export class BrokerConnection {
 
   private constructor(address: string, connection: Connection, settings: ConnectionSettings, ports: ClientPorts) {
     this.address = address;
+    this.localPort = connection.localAddress.port;
     this.#throttle = new Throttle(ports.clock);
     this.#client = createProtocolClient(connection, {
       clientId: settings.clientId,

@@ -1,5 +1,5 @@
 import { type Acknowledgement, acknowledgeTypes } from '@streambus/coordinator';
-import type { ErrorName } from '@streambus/kafka';
+import { type ErrorName, jobHolds, jobLimits } from '@streambus/kafka';
 import type { RequestContext } from '@streambus/server';
 import type { ShareServices } from './share-services.ts';
 import type { SessionPartition } from './share-sessions.ts';
@@ -79,6 +79,8 @@ async function acknowledge(
 ): Promise<Pick<Acknowledged, 'error' | 'message' | 'lostOffsets'>> {
   const { clock, sharePartitions, groupSettings } = services;
   if (!areValid(acknowledgements, renews)) return { error: 'INVALID_REQUEST', message: null };
+  const problem = acknowledgements.map(problemOfExtensions).find((each) => each !== undefined);
+  if (problem !== undefined) return { error: 'INVALID_REQUEST', message: problem };
   const isRenewal = acknowledgements.some(({ acknowledgeTypes: types }) => types.includes(acknowledgeTypes.renew));
   if (isRenewal && !groupSettings(groupId).share.renewAcknowledgeEnable) {
     // Kafka's code means a lost lease to our client, which would stop handlers whose leases still hold.
@@ -97,10 +99,10 @@ async function acknowledge(
       message: 'a record is not acquired by this member: its lock has ended, or it was acknowledged before',
     };
   }
-  const problem = await storeChange(share, services);
-  return problem === undefined
+  const storeError = await storeChange(share, services);
+  return storeError === undefined
     ? { error: 'NONE', message: null, lostOffsets: lostOffsets ?? [] }
-    : { error: problem, message: 'the acknowledgement may not be stored' };
+    : { error: storeError, message: 'the acknowledgement may not be stored' };
 }
 
 /** Applies the acknowledgement of each record by itself. @returns the refused offsets; undefined if there are too many */
@@ -135,6 +137,16 @@ export async function storeChange(
   const error = await promise;
   timer.cancel();
   return error;
+}
+
+/** A result that is too large is not refused, because its job has completed. */
+function problemOfExtensions(acknowledgement: Acknowledgement): string | undefined {
+  const { firstOffset, lastOffset, acknowledgeTypes: types, output, holds = jobHolds.none } = acknowledgement;
+  if (holds < jobHolds.none || holds > jobHolds.queue) return `holds is ${holds}; it must be 0, 1 or 2`;
+  if (!output) return undefined;
+  if (firstOffset !== lastOffset) return `an output is for ${lastOffset - firstOffset + 1} jobs; it must be for one`;
+  if (types[0] !== acknowledgeTypes.renew || output.length <= jobLimits.progressBytes) return undefined;
+  return `the progress has ${output.length} bytes; the limit is ${jobLimits.progressBytes}`;
 }
 
 /** Whether the ranges are in order, and each has one type, or one for every record. */

@@ -33,6 +33,12 @@ export interface ShareSession {
   nextEpoch: number;
   /** Whether a lost record leaves the other acknowledgements of a request valid. */
   readsLostOffsets?: boolean;
+  /**
+   * Whether the connection comes from another port than the member's own. A direct connection is closed by the member's
+   * kernel, so the process has ended unless it reconnects. A proxy closes it also while the member runs its jobs, which the
+   * member cannot tell from a restart of the broker. Its leases therefore run to their end, where it stops first.
+   */
+  isBehindProxy?: boolean;
   /** `replaced`: a later session has taken over its records. `closed`: they were released. */
   state: 'open' | 'replaced' | 'closed';
   /** Stops watching the member's connection. */
@@ -114,7 +120,8 @@ export class ShareSessions {
     session.state = 'closed';
     session.stopWatching();
     for (const partition of session.held) {
-      if (cause === 'stopping' && partition.claim !== undefined) continue;
+      const mayGoOn = cause === 'stopping' || (cause === 'crashed' && session.isBehindProxy === true);
+      if (mayGoOn && partition.claim !== undefined) continue;
       const isCrash = cause === 'crashed' && !partition.isOver;
       partition.deliveries.releaseMember(session.memberId, isCrash ? 'crashed' : 'left', this.#clock.monotonicMs());
       void partition.changed().catch(fallbackTo(undefined));

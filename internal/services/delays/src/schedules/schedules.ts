@@ -4,6 +4,7 @@ import {
   encodeRecordBatch,
   jobHeaders,
   KafkaError,
+  type KafkaRecord,
   partitionOfKey,
   type RecordInput,
 } from '@streambus/kafka';
@@ -442,8 +443,8 @@ function refused(error: ErrorName, message: string | null): ScheduleChange {
   return { error, message };
 }
 
-/** Returns the key and the value of the record that a schedule sends. @throws KafkaError */
-export function contentOf({ batch }: StoredSchedule): Pick<RecordInput, 'key' | 'value'> {
+/** Returns the record that a schedule sends. @throws KafkaError */
+export function contentOf({ batch }: StoredSchedule): Pick<KafkaRecord, 'key' | 'value' | 'headers'> {
   const [record] = decodeRecords(batch);
   if (record === undefined) throw new KafkaError('KAFKA_CORRUPT_BATCH', 'a schedule has no record');
   return record;

@@ -8,7 +8,8 @@ import type { Holder } from '../log/state-batch.ts';
 import { rowStates } from '../table/job-rows.ts';
 import type { JobTable } from '../table/job-table.ts';
 import type { JobCache } from './job-cache.ts';
-import { Leases, maxIdLength } from './leases.ts';
+import { Leases } from './leases.ts';
+import { attemptLimitOf, maxIdLength } from './outcomes.ts';
 import type { QueueSettings } from './queue-settings.ts';
 import type { RateLimiter } from './rate-limiter.ts';
 
@@ -24,13 +25,14 @@ export interface DispatcherDependencies {
   readonly clock: Clock;
   settings(): QueueSettings;
   groupSettings(): DeliverySettings;
+  hasJobFeatures(): boolean;
   /** A worker has ended an attempt, or was lost. */
   onOutcome(change: JobChange): void;
   /** Logs a failed read, and returns the error for workers. */
   onReadError(thrown: unknown): ErrorName;
 }
 
-/** Hands the waiting jobs of a partition to the members of its share group, in the order of their due times. */
+/** Hands the waiting jobs of a partition to the members of its share group, in the table's `StartOrder`. */
 export class Dispatcher implements SharedPartition {
   readonly deliveries: SharedPartition['deliveries'];
   readonly copiesRecords = true;
@@ -40,6 +42,8 @@ export class Dispatcher implements SharedPartition {
   /** Each fetch, with the number of changes that it has seen. The one that has waited longest is first. */
   readonly #waiting = new Map<WaitingFetch, number>();
   #changes = 0;
+  /** Whether jobs that are due were left delayed, which may have to start before the waiting ones. */
+  #isBehind = false;
   #loading: Promise<ErrorName> | undefined;
   #timer: Timer | undefined;
   #timerAtMs = Number.POSITIVE_INFINITY;
@@ -115,14 +119,22 @@ export class Dispatcher implements SharedPartition {
     const { limiter, clock, cache } = this.#dependencies;
     const table = this.#table;
     const startedMs = clock.wallTimeMs();
+    // The timer may be late for a job that has to start first.
+    if (!table.order.isByDueTime) this.#promoteDue(startedMs);
     const most = Math.min(limits.maxRecords, this.#room());
     const maxCrashes = Math.max(limits.maxCrashes ?? 0, 0) || crashRule.defaultMax;
     const { isolates = false } = limits;
     const isSuspect = (row: number): boolean => isolationRule.isSuspect(table.get(row, 'crashes'), maxCrashes);
+    const { deliveryCountLimit } = this.#dependencies.groupSettings();
+    // A member of another client that leaves uses an attempt of every job that it has, so the last one is not shared.
+    const isLastDelivery = (row: number): boolean =>
+      !limits.maxAttempts &&
+      table.get(row, 'attempts') >= Math.max(1, attemptLimitOf(table, row, deliveryCountLimit) - 1);
     const rows: number[] = [];
     for (let bytes = 0, row = table.nextWaiting(); row !== undefined && rows.length < most; row = table.nextWaiting()) {
       bytes += table.get(row, 'sizeBytes');
-      const isAlone = isolates ? isSuspect(row) : crashRule.isLastChance(table.get(row, 'crashes'), maxCrashes);
+      const mayCrash = isolates ? isSuspect(row) : crashRule.isLastChance(table.get(row, 'crashes'), maxCrashes);
+      const isAlone = mayCrash || isLastDelivery(row);
       if (!cache.has(row) || (rows.length > 0 && (isAlone || bytes > maxBytes))) break;
       table.setState(row, rowStates.active);
       rows.push(row);
@@ -140,13 +152,15 @@ export class Dispatcher implements SharedPartition {
   }
 
   #rangesOf(rows: readonly number[]): AcquiredRecords[] {
-    const ranges: (AcquiredRecords & { lastOffset: number })[] = [];
+    const ranges: (AcquiredRecords & { lastOffset: number; readonly hasProgress?: true })[] = [];
     for (const row of rows) {
       const offset = this.#table.offsetOf(row);
       const deliveryCount = this.#table.get(row, 'attempts') + 1;
+      const hasProgress = this.#table.get(row, 'outputOffset') > 0 || undefined;
       const last = ranges.at(-1);
-      if (last?.lastOffset === offset - 1 && last.deliveryCount === deliveryCount) last.lastOffset = offset;
-      else ranges.push({ firstOffset: offset, lastOffset: offset, deliveryCount });
+      if (last?.lastOffset === offset - 1 && last.deliveryCount === deliveryCount && last.hasProgress === hasProgress)
+        last.lastOffset = offset;
+      else ranges.push({ firstOffset: offset, lastOffset: offset, deliveryCount, ...(hasProgress && { hasProgress }) });
     }
     return ranges;
   }
@@ -178,7 +192,7 @@ export class Dispatcher implements SharedPartition {
   refresh(): void {
     const { clock } = this.#dependencies;
     if (this.isOver) return;
-    this.#table.promoteDue(clock.wallTimeMs(), maxPromotedJobs);
+    this.#promoteDue(clock.wallTimeMs());
     this.#leases.expire(clock.monotonicMs());
     this.#changes++;
     this.wakeNext();
@@ -191,11 +205,17 @@ export class Dispatcher implements SharedPartition {
     for (const fetch of [...this.#waiting.keys()]) fetch.wake();
   }
 
+  #promoteDue(nowMs: number): void {
+    const table = this.#table;
+    table.promoteDue(nowMs, maxPromotedJobs);
+    this.#isBehind = !table.order.isByDueTime && table.delayed.firstTimeMs <= nowMs;
+  }
+
   /** The number of jobs that workers may get now. */
   #room(): number {
     const { settings, groupSettings, limiter, clock } = this.#dependencies;
     const { isPaused, isMirrored } = settings();
-    if (isPaused || isMirrored || this.isOver) return 0;
+    if (isPaused || isMirrored || this.#isBehind || this.isOver) return 0;
     return Math.min(groupSettings().partitionMaxRecordLocks - this.#leases.size, limiter.available(clock.wallTimeMs()));
   }
 
@@ -209,7 +229,7 @@ export class Dispatcher implements SharedPartition {
     const { clock, limiter } = this.#dependencies;
     const wallMs = clock.wallTimeMs();
     const nowMs = clock.monotonicMs();
-    const isLimited = this.#table.waiting.first !== undefined && limiter.available(wallMs) === 0;
+    const isLimited = this.#table.order.first !== undefined && limiter.available(wallMs) === 0;
     const dueMs = Math.min(
       this.#table.delayed.firstTimeMs,
       isLimited ? limiter.nextMs(wallMs) : Number.POSITIVE_INFINITY,

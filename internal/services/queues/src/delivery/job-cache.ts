@@ -3,12 +3,10 @@ import type { Clock } from '@streambus/runtime';
 import type { QueueLog } from '../log/queue-log.ts';
 import { rowStates } from '../table/job-rows.ts';
 import type { JobTable } from '../table/job-table.ts';
-import type { HeapPlace } from '../table/row-heap.ts';
 import type { CacheBudget, CacheEntry } from './cache-budget.ts';
-import { CachedBatch, indexBytes } from './cached-batch.ts';
+import { CachedBatch } from './cached-batch.ts';
+import { ReadAhead } from './read-ahead.ts';
 
-/** One load reads the batches of this many of the next jobs, up to a limit on bytes. */
-const loadedJobs = 1000;
 const maxReadBytes: number = 4 * 1024 * 1024;
 /** With a longer backlog, new jobs would be evicted before their turn. */
 const maxBacklogToCache = 5000;
@@ -54,22 +52,14 @@ export class JobCache {
     await this.#log.whenApplied(0);
     this.#usedAtMs = this.#clock.monotonicMs();
     const shareBytes = this.#budget.shareOf(this);
-    const count = Math.ceil(shareBytes / (table.bytes / Math.max(1, table.size) + indexBytes));
-    const next = new Set<number>();
-    let nextBytes = 0;
-    for (const row of table.waiting.peek(loadedJobs)) {
-      next.add(row);
-      nextBytes += table.get(row, 'sizeBytes');
-      if (nextBytes >= shareBytes) break;
-    }
-    const missing = new Set([...next].filter((row) => !this.has(row)).map((row) => table.batchOffsetOf(row)));
-    const last = table.waiting.estimate(count) ?? table.delayed.estimate(count - table.waiting.size);
+    const ahead = new ReadAhead(table, shareBytes);
+    const missing = new Set([...ahead.next].filter((row) => !this.has(row)).map((row) => table.batchOffsetOf(row)));
     const loaded: (readonly [number, CachedBatch])[] = [];
     let keptBytes = 0;
     let readBytes = 0;
     await this.#log.whenApplied(Math.max(-1, ...missing) + 1);
     await this.#log.reader.visit([...missing], (batch, section) => {
-      const jobs = this.#select(batch, section, (row) => next.has(row) || this.#isUpTo(row, last));
+      const jobs = this.#select(batch, section, (row) => ahead.keeps(row));
       if (jobs !== undefined) loaded.push([batchBaseOffset(batch), jobs]);
       keptBytes += jobs?.sizeBytes ?? 0;
       readBytes += section.length;
@@ -97,7 +87,7 @@ export class JobCache {
 
   /** Offers a batch that has just been applied, which saves a read. @param isAwaited - a worker waits for jobs */
   offer(batch: Uint8Array, section: Uint8Array, isAwaited: boolean): void {
-    if ((this.#isIdle && !isAwaited) || this.#table.waiting.size > maxBacklogToCache) return;
+    if ((this.#isIdle && !isAwaited) || this.#table.count(rowStates.waiting) > maxBacklogToCache) return;
     const jobs = this.#select(batch, section, () => true);
     if (jobs !== undefined) this.#add(batchBaseOffset(batch), jobs);
   }
@@ -129,15 +119,11 @@ export class JobCache {
     return offsets.length === 0 ? undefined : CachedBatch.of(batch, section, offsets, this.#partition);
   }
 
-  /** Whether a job's turn comes no later than a place in the heaps. Without a place, all jobs fit. */
-  #isUpTo(row: number, last: HeapPlace | undefined): boolean {
-    return last === undefined || (this.#table.get(row, 'timeMs') - last.timeMs || row - last.row) <= 0;
-  }
-
   /** Active jobs count, so that a retry needs no read. */
   #mayRun(row: number, untilMs: number): boolean {
     const state = this.#table.rows.stateOf(row);
-    return state === rowStates.delayed ? this.#table.get(row, 'timeMs') <= untilMs : state !== rowStates.failed;
+    if (state === rowStates.delayed) return this.#table.get(row, 'timeMs') <= untilMs;
+    return state !== rowStates.failed && state !== rowStates.completed;
   }
 
   #isNeeded(entry: Entry): boolean {

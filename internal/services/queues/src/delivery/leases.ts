@@ -1,52 +1,27 @@
-import {
-  type Acknowledgement,
-  type AcquiredRecords,
-  acknowledgeTypes,
-  crashRule,
-  type DeliverySettings,
-} from '@streambus/coordinator';
-import { isolationRule } from '@streambus/coordinator/internal';
-import type { Clock } from '@streambus/runtime';
-import { maxAttempts } from '../log/job-options.ts';
+import { type Acknowledgement, type AcquiredRecords, acknowledgeTypes } from '@streambus/coordinator';
 import type { JobChange, QueueLog } from '../log/queue-log.ts';
-import { changeTypes, type Holder } from '../log/state-batch.ts';
-import { rowStates } from '../table/job-rows.ts';
-import { type JobTable, rowFlags } from '../table/job-table.ts';
-import { failureOf, readFailure } from './failures.ts';
+import { changeTypes, type Holder, isCompletion } from '../log/state-batch.ts';
+import { rowFlags, rowStates } from '../table/job-rows.ts';
+import type { JobTable } from '../table/job-table.ts';
+import { readFailure } from './failures.ts';
+import { type Attempt, columnOf, maxIdLength, Outcomes, type OutcomesDependencies, waiting } from './outcomes.ts';
 
-/** How long a lease outlasts the connection of its worker. The client's `ShareSession` knows this too. */
+/** How long a lease outlasts a direct connection of its worker. The client's `ShareSession` knows this too. */
 const reconnectMs = 5000;
 /** A leader checks its leases every second. After a longer gap than this, its process did not run. */
 const frozenMs = 3000;
-/** The ids of a worker are stored with each lease, up to this length. */
-export const maxIdLength = 200;
-/** Keeps due times within safe integers. */
-const maxBackoffMs = 100 * 365 * 24 * 60 * 60 * 1000;
 
-const finished: JobChange = { type: changeTypes.finished };
-const waiting: JobChange = { type: changeTypes.waiting };
-const rejected = failureOf('JobRejected', 'the worker rejected the job');
-const released = failureOf('JobReleased', 'the worker released the job');
-
-interface Lease {
-  readonly row: number;
-  readonly holder: Holder;
+interface Lease extends Attempt {
   /** On the monotonic clock. */
   untilMs: number;
   /** False if its worker has begun to close, or cannot claim it from this leader. Its expiry is no crash then. */
   expectsResult: boolean;
-  /** What its worker has reported. It is not stored, so after a leader change a crash spares the job until the next renewal. */
-  isolation?: 'alone' | 'ended';
 }
 
-export interface LeasesDependencies {
+export interface LeasesDependencies extends OutcomesDependencies {
   readonly log: QueueLog;
-  readonly clock: Clock;
-  groupSettings(): DeliverySettings;
   /** A worker has ended an attempt, or was lost. */
   onOutcome(change: JobChange): void;
-  /** No handler has seen a job. */
-  onUnused(holder: Holder): void;
 }
 
 /**
@@ -58,6 +33,7 @@ export interface LeasesDependencies {
 export class Leases {
   readonly #dependencies: LeasesDependencies;
   readonly #table: JobTable;
+  readonly #outcomes: Outcomes;
   readonly #leases = new Map<number, Lease>();
   #nextExpiryMs = Number.POSITIVE_INFINITY;
   #checkedAtMs = Number.POSITIVE_INFINITY;
@@ -65,6 +41,7 @@ export class Leases {
   constructor(dependencies: LeasesDependencies) {
     this.#dependencies = dependencies;
     this.#table = dependencies.log.state.table;
+    this.#outcomes = new Outcomes(this.#table, dependencies);
   }
 
   get size(): number {
@@ -111,9 +88,9 @@ export class Leases {
         const type = types[offset - firstOffset] ?? types[0];
         if (lease?.holder.memberId !== memberId) continue;
         // A worker repeats a failure whose response it has missed, and may have the next attempt by then.
-        if (source.attempt && source.attempt !== this.#read(lease, 'attempts') + 1) continue;
-        if (type === acknowledgeTypes.renew) this.#renew(lease, nowMs, source);
-        else this.#end(offset, this.#outcome(lease, type, source, failure));
+        if (!this.#isOfAttempt(source, lease)) continue;
+        if (type === acknowledgeTypes.renew) this.#renew(offset, lease, nowMs, source);
+        else this.#end(offset, lease, this.#outcomes.ofAcknowledgement(lease, type, source, failure));
       }
     }
     return undefined;
@@ -139,12 +116,15 @@ export class Leases {
     }
   }
 
-  /** Ends the leases of a member that has left, and shortens those of one whose connection has closed. */
+  /**
+   * Ends the leases of a member that has left, and shortens those of one whose process has closed its connection. It is not
+   * called for a member behind a proxy, which may still run its jobs; see `ShareSession.isBehindProxy`.
+   */
   releaseMember(memberId: string, cause: 'left' | 'crashed' = 'crashed'): void {
     const untilMs = this.#dependencies.clock.monotonicMs() + reconnectMs;
     for (const [offset, lease] of this.#leases) {
       if (lease.holder.memberId !== memberId) continue;
-      if (cause === 'left') this.#end(offset, waiting);
+      if (cause === 'left') this.#end(offset, lease, this.#outcomes.ofLeaving(lease));
       else lease.untilMs = Math.min(lease.untilMs, untilMs);
       this.#nextExpiryMs = Math.min(this.#nextExpiryMs, lease.untilMs);
     }
@@ -158,33 +138,48 @@ export class Leases {
     this.#nextExpiryMs = Number.POSITIVE_INFINITY;
     for (const [offset, lease] of this.#leases) {
       if (lease.untilMs > nowMs) this.#nextExpiryMs = Math.min(this.#nextExpiryMs, lease.untilMs);
-      else this.#end(offset, lease.expectsResult ? this.#crash(offset, lease) : waiting);
+      else this.#end(offset, lease, lease.expectsResult ? this.#outcomes.ofCrash(offset, lease) : waiting);
     }
   }
 
-  #isValid(memberId: string, { firstOffset, lastOffset, acknowledgeTypes: types }: Acknowledgement): boolean {
+  #isValid(memberId: string, source: Acknowledgement): boolean {
+    const { firstOffset, lastOffset, acknowledgeTypes: types, output } = source;
     for (let offset = firstOffset; offset <= lastOffset; offset++) {
-      if (this.holderOf(offset)?.memberId === memberId) continue;
+      const lease = this.#leases.get(offset);
+      if (lease?.holder.memberId === memberId) {
+        // Progress that is not stored must not be confirmed.
+        if (output && types[0] === acknowledgeTypes.renew)
+          return this.#isOfAttempt(source, lease) && this.#dependencies.hasJobFeatures();
+        continue;
+      }
       // A worker repeats a result whose response it has missed. Only single ones, so that a huge range costs nothing.
       return firstOffset === lastOffset && types[0] === acknowledgeTypes.accept && this.#isFinished(offset);
     }
     return true;
   }
 
-  #isFinished(offset: number): boolean {
-    const table = this.#table;
-    const row = table.rows.at(offset);
-    if (row === undefined) return offset >= this.#dependencies.log.state.movedEndOffset;
-    return table.rows.stateOf(row) === rowStates.active && table.has(row, rowFlags.held);
+  #isOfAttempt({ attempt }: Acknowledgement, { row }: Lease): boolean {
+    return !attempt || attempt === columnOf(this.#table, row, 'attempts') + 1;
   }
 
-  #renew(lease: Lease, nowMs: number, { isClosing, runsAlone, endsIsolation }: Acknowledgement): void {
+  #isFinished(offset: number): boolean {
+    const table = this.#table;
+    const row = table.rows.at(offset) ?? table.addedAt(offset);
+    if (row === undefined) return offset >= this.#dependencies.log.state.movedEndOffset;
+    const state = table.rows.stateOf(row);
+    return state === rowStates.completed || (state === rowStates.active && table.has(row, rowFlags.reserved));
+  }
+
+  #renew(offset: number, lease: Lease, nowMs: number, source: Acknowledgement): void {
+    const { isClosing, runsAlone, endsIsolation, output } = source;
+    const { log } = this.#dependencies;
     lease.untilMs = this.#expiryFrom(nowMs);
     lease.expectsResult = !isClosing;
     if (endsIsolation) lease.isolation = 'ended';
     else if (runsAlone) lease.isolation ??= 'alone';
     // The write proves that no later leader has given the job to another worker.
-    this.#dependencies.log.checkpoint();
+    if (output) log.change(offset, { type: changeTypes.progress, output: Buffer.from(output) });
+    else log.checkpoint();
   }
 
   #expiryFrom(nowMs: number): number {
@@ -193,57 +188,18 @@ export class Leases {
     return untilMs;
   }
 
-  #takeBack(offset: number, { holder }: Lease): void {
-    this.#dependencies.onUnused(holder);
-    this.#end(offset, waiting);
+  #takeBack(offset: number, lease: Lease): void {
+    this.#dependencies.onUnused(lease.holder);
+    this.#end(offset, lease, waiting);
   }
 
-  #outcome(lease: Lease, type: number | undefined, source: Acknowledgement, failure: string | undefined): JobChange {
-    if (type === acknowledgeTypes.accept) {
-      if (this.#table.rows.stateOf(lease.row) === rowStates.active) this.#table.mark(lease.row, rowFlags.held);
-      return finished;
+  #end(offset: number, { row }: Lease, change: JobChange): void {
+    const table = this.#table;
+    if (table.rows.stateOf(row) === rowStates.active) {
+      if (isCompletion(change)) table.mark(row, rowFlags.reserved);
+      // A lease that is granted from now on would follow the hold in the log.
+      if (change.holds) table.order.setHold(row, change.holds);
     }
-    const { clock, groupSettings, onUnused } = this.#dependencies;
-    const nowMs = clock.wallTimeMs();
-    const attempts = Math.min(this.#read(lease, 'attempts') + 1, maxAttempts);
-    // Every acquired offset has a job, so a gap means that the worker could not read it.
-    if (type !== acknowledgeTypes.release)
-      return { type: changeTypes.failed, attempts, timeMs: nowMs, failure: failure ?? rejected };
-    const delayMs = Math.min(Math.max(source.releaseDelayMs ?? 0, source.longReleaseDelayMs ?? 0), maxBackoffMs);
-    const later = delayMs > 0 ? { type: changeTypes.delayed, timeMs: nowMs + delayMs } : undefined;
-    if (source.isUnused) {
-      if (later === undefined) onUnused(lease.holder);
-      return later ?? waiting;
-    }
-    const limit = this.#read(lease, 'maxAttempts') || groupSettings().deliveryCountLimit;
-    const isLast = lease.holder.maxCrashes === 0 && attempts >= limit;
-    const next = isLast ? { type: changeTypes.failed } : (later ?? waiting);
-    return { timeMs: nowMs, ...next, attempts, failure: failure ?? released };
-  }
-
-  #crash(offset: number, lease: Lease): JobChange {
-    const { maxCrashes, clientId, isolates } = lease.holder;
-    const nowMs = this.#dependencies.clock.wallTimeMs();
-    const crashes = crashRule.count(this.#read(lease, 'crashes'));
-    const limit = maxCrashes || crashRule.defaultMax;
-    const isSpared = isolates && lease.isolation !== 'alone';
-    if (!isolationRule.hasFailed(crashes, limit, isSpared)) {
-      const leaseMs = this.#dependencies.groupSettings().recordLockDurationMs;
-      const delayMs = isolates
-        ? isolationRule.delayMs(crashes, leaseMs, offset + nowMs, isSpared)
-        : crashRule.delayMs(crashes, leaseMs, offset + nowMs);
-      return delayMs === 0 ? { ...waiting, crashes } : { type: changeTypes.delayed, crashes, timeMs: nowMs + delayMs };
-    }
-    const message = `the job's lease ended without a result in ${crashes} of its runs, last in the worker ${clientId}; maxCrashes is ${limit}`;
-    return { type: changeTypes.failed, crashes, timeMs: nowMs, failure: failureOf('WorkerLost', message) };
-  }
-
-  /** DeleteRecords can remove a job while a worker has it. Its changes have no effect then. */
-  #read({ row }: Lease, column: 'attempts' | 'maxAttempts' | 'crashes'): number {
-    return this.#table.rows.stateOf(row) === rowStates.gone ? 0 : this.#table.get(row, column);
-  }
-
-  #end(offset: number, change: JobChange): void {
     this.#leases.delete(offset);
     this.#dependencies.log.change(offset, change);
     this.#dependencies.onOutcome(change);

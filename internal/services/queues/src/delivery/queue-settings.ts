@@ -1,5 +1,6 @@
 import { queueSettings } from '@streambus/kafka';
 import { effectiveTopicConfig, type MetadataState, type Topic } from '@streambus/metadata';
+import type { CompletedLimits } from '../expire-jobs.ts';
 import type { RateLimit } from './rate-limiter.ts';
 
 /** Limits that are off are infinite. */
@@ -12,6 +13,7 @@ export interface QueueSettings {
   readonly maxBytes: number;
   readonly maxDelayMs: number;
   readonly failedRetentionMs: number;
+  readonly completedLimits: CompletedLimits;
 }
 
 export function readQueueSettings(state: MetadataState, { configs, partitions }: Topic): QueueSettings {
@@ -29,5 +31,6 @@ export function readQueueSettings(state: MetadataState, { configs, partitions }:
     maxBytes: limit(queueSettings.maxBytes),
     maxDelayMs: limit('streambus.delay.max.ms'),
     failedRetentionMs: limit(queueSettings.failedRetentionMs),
+    completedLimits: { jobs: limit(queueSettings.completedMaxJobs), bytes: limit(queueSettings.completedMaxBytes) },
   };
 }

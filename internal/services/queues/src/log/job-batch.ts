@@ -8,7 +8,14 @@ import {
   headersOf,
   type KafkaRecord,
 } from '@streambus/kafka';
-import { decodeStateBatch, type StateBatch } from './state-batch.ts';
+import { type Change, changeTypes, decodeStateBatch, type StateBatch } from './state-batch.ts';
+
+export interface JobOutput {
+  /** The result of a completed job, or the progress of another one. */
+  readonly output: Uint8Array | null;
+  /** The client id of the worker that has completed the job; otherwise empty. */
+  readonly worker: string;
+}
 
 /** A batch of a queue's log, in memory of its own. */
 export class JobBatch {
@@ -54,11 +61,23 @@ export class JobBatch {
 
   /** The error that this batch has stored for the job at an offset; empty if there is none. */
   failureOf(offset: number): string {
-    const { checkpoint, moved } = this.#state ?? {};
-    if (offset >= this.baseOffset) return moved?.get(offset)?.failure ?? '';
-    const change = checkpoint?.changes.findLast(
-      (each) => each.failure !== '' && offset >= each.offset && offset < each.offset + each.count,
+    if (offset >= this.baseOffset) return this.#state?.moved.get(offset)?.failure ?? '';
+    return this.#lastChange(offset, ({ failure }) => failure !== '')?.failure ?? '';
+  }
+
+  /** The completion or the progress that this batch has stored for the job at an offset. */
+  outputOf(offset: number): JobOutput | undefined {
+    if (offset >= this.baseOffset) return this.#state?.moved.get(offset);
+    const change = this.#lastChange(
+      offset,
+      ({ type }) => type === changeTypes.completed || type === changeTypes.progress,
     );
-    return change?.failure ?? '';
+    return change && { output: change.output, worker: change.clientId };
+  }
+
+  #lastChange(offset: number, isWanted: (change: Change) => boolean): Change | undefined {
+    return this.#state?.checkpoint?.changes.findLast(
+      (each) => offset >= each.offset && offset < each.offset + each.count && isWanted(each),
+    );
   }
 }

@@ -1,5 +1,6 @@
-import { jobHeaders, type RecordHeader } from '@streambus/kafka';
+import { type JobPriority, jobHeaders, jobLimits, jobPriorities, type RecordHeader } from '@streambus/kafka';
 import { findDelayMistake, readDueTime, readNumberHeader } from '@streambus/kafka/broker';
+import type { RowFeatures } from '../table/job-table.ts';
 
 const maxIdBytes = 255;
 const refPrefix = '@'.charCodeAt(0);
@@ -18,12 +19,23 @@ export interface JobOptions {
   dueMs: number;
   /** 0 for the worker's limit. */
   maxAttempts: number;
+  /** Undefined unless the job has one of their headers. */
+  features: Features | undefined;
   /** Why a producer's record is refused. */
   problem: string | undefined;
 }
 
+type Features = { -readonly [Name in keyof RowFeatures]: RowFeatures[Name] };
+
 export function readJobOptions(headers: readonly RecordHeader[], addedMs: number): JobOptions {
-  const options: JobOptions = { id: undefined, replaces: false, dueMs: addedMs, maxAttempts: 0, problem: undefined };
+  const options: JobOptions = {
+    id: undefined,
+    replaces: false,
+    dueMs: addedMs,
+    maxAttempts: 0,
+    features: undefined,
+    problem: undefined,
+  };
   for (const header of headers) {
     switch (header.key) {
       case jobHeaders.id:
@@ -35,10 +47,24 @@ export function readJobOptions(headers: readonly RecordHeader[], addedMs: number
       case jobHeaders.attempts:
         options.maxAttempts = readAttempts(header, options);
         break;
+      case jobHeaders.keepMs:
+        featuresOf(options).keepMs = readInRange(header, 0, jobLimits.keepMs, options);
+        break;
+      case jobHeaders.key:
+        featuresOf(options).key = readBytes(header, jobLimits.keyBytes, options);
+        break;
+      case jobHeaders.keyConcurrency:
+        featuresOf(options).keyConcurrency = readInRange(header, 1, jobLimits.keyConcurrency, options);
+        break;
+      case jobHeaders.priority:
+        featuresOf(options).priority = readPriority(header, options);
+        break;
       case 'streambus.deduplicate':
         options.problem = `a queue does not support the header ${header.key}; use ${jobHeaders.id}`;
     }
   }
+  if (options.features?.key === undefined && (options.features?.keyConcurrency ?? 1) > 1)
+    options.problem ??= `header ${jobHeaders.keyConcurrency} needs the header ${jobHeaders.key}`;
   // The limit of the delay applies only to new jobs, not to those in the log.
   const due = readDueTime(headers, addedMs, Number.POSITIVE_INFINITY) ?? { dueMs: addedMs };
   if ('problem' in due) options.problem = due.problem;
@@ -52,13 +78,38 @@ function looksLikeDelay({ key, value }: RecordHeader): boolean {
   return key === 'streambus.delay' || (delayName.test(key) && /^\+?\d/.test(textOf(value)));
 }
 
-function readId({ key, value }: RecordHeader, options: JobOptions): Uint8Array | undefined {
-  const bytes = value?.length ?? 0;
-  if (value === null || bytes === 0 || bytes > maxIdBytes)
-    options.problem = `header ${key} has ${bytes} bytes; it must have 1 to ${maxIdBytes}`;
-  else if (value[0] === refPrefix) options.problem = `header ${key} is ${shown(value)}; it must not begin with @`;
-  else return value;
+function featuresOf(options: JobOptions): Features {
+  options.features ??= { keepMs: 0, key: undefined, keyConcurrency: 1, priority: 0 };
+  return options.features;
+}
+
+function readId(header: RecordHeader, options: JobOptions): Uint8Array | undefined {
+  const id = readBytes(header, maxIdBytes, options);
+  if (id?.[0] !== refPrefix) return id;
+  options.problem = `header ${header.key} is ${shown(id)}; it must not begin with @`;
   return undefined;
+}
+
+function readBytes({ key, value }: RecordHeader, maxBytes: number, options: JobOptions): Uint8Array | undefined {
+  if (value !== null && value.length > 0 && value.length <= maxBytes) return value;
+  options.problem = `header ${key} has ${value?.length ?? 0} bytes; it must have 1 to ${maxBytes}`;
+  return undefined;
+}
+
+/** @param lowest - also the default */
+function readInRange(header: RecordHeader, lowest: number, highest: number, options: JobOptions): number {
+  const read = readNumberHeader(header, 'a decimal number');
+  if ('number' in read && read.number >= lowest && read.number <= highest) return read.number;
+  options.problem = `header ${header.key} is ${shown(header.value)}; it must be an integer from ${lowest} to ${highest}`;
+  return lowest;
+}
+
+function readPriority({ key, value }: RecordHeader, options: JobOptions): number {
+  const text = textOf(value);
+  const index = jobPriorities.indexOf(text as JobPriority);
+  if (index >= 0) return index - jobPriorities.indexOf('normal');
+  options.problem = `header ${key} is ${shown(value)}; it must be one of ${jobPriorities.join(', ')}`;
+  return 0;
 }
 
 function readBoolean({ key, value }: RecordHeader, options: JobOptions): boolean {

@@ -139,10 +139,10 @@ export class QueueLog {
     for (const offset of checkpoint?.duplicates ?? []) this.state.rememberDuplicate(offset);
   }
 
-  /** Queues a change. Its job must be active or held until the change is applied. */
+  /** Queues a change. Its job must be active or reserved until the change is applied. */
   change(offset: number, change: JobChange): void {
     const { type, attempts = -1, timeMs = -1, failure = '', crashes = -1 } = change;
-    const { memberId = '', clientId = '', maxCrashes = 0, isolates = false } = change;
+    const { memberId = '', clientId = '', maxCrashes = 0, isolates = false, output = null, holds = 0 } = change;
     const write = this.#nextWrite();
     const last = write.changes.at(-1);
     const isNext = last !== undefined && last.offset + last.count === offset && last.type === type;
@@ -152,13 +152,16 @@ export class QueueLog {
       last.timeMs === timeMs &&
       last.crashes === crashes &&
       last.memberId === memberId &&
-      last.failure === failure
+      last.clientId === clientId &&
+      last.failure === failure &&
+      last.holds === holds &&
+      last.output === output
     )
       last.count++;
     else {
       const holder = { memberId, clientId, maxCrashes, isolates };
-      write.changes.push({ type, offset, count: 1, attempts, timeMs, failure, crashes, ...holder });
-      write.bytes += changeBytes + failure.length + memberId.length + clientId.length;
+      write.changes.push({ type, offset, count: 1, attempts, timeMs, failure, crashes, output, holds, ...holder });
+      write.bytes += changeBytes + failure.length + memberId.length + clientId.length + (output?.length ?? 0);
     }
   }
 
@@ -174,7 +177,7 @@ export class QueueLog {
     return this.#adders.length > 0 || this.state.isCheckpointDue;
   }
 
-  /** Queues copies of held jobs. */
+  /** Queues copies of reserved jobs. */
   move(jobs: readonly MovedJob[]): void {
     this.#nextWrite().moved.push(...jobs);
   }

@@ -10,8 +10,8 @@ import {
   decodeTransactionMarker,
   headersOf,
 } from '@streambus/kafka';
-import { rowStates } from '../table/job-rows.ts';
-import { JobTable, rowFlags } from '../table/job-table.ts';
+import { type RowState, rowFlags, rowStates } from '../table/job-rows.ts';
+import { JobTable } from '../table/job-table.ts';
 import type { AdderRange } from './adders.ts';
 import { readJobOptions } from './job-options.ts';
 import {
@@ -33,8 +33,10 @@ interface Drop {
   /** The offset of the batch that caused it. */
   readonly causeOffset: number;
   readonly offset: number;
-  readonly isDuplicate: boolean;
+  readonly list: keyof Drops;
 }
+
+type Drops = Pick<Checkpoint, 'duplicates' | 'replaced' | 'superseded'>;
 
 /**
  * The jobs of a partition, as a function of its committed log. It does no I/O and reads no clock.
@@ -58,7 +60,7 @@ export class QueueState {
   #logBytes = 0;
   #isInBatch = false;
   /** The checkpoint at which the replay begins to decide conflicts. */
-  #resumeFrom: Pick<Checkpoint, 'appliedOffset' | 'duplicates' | 'replaced'> | undefined;
+  #resumeFrom: (Drops & Pick<Checkpoint, 'appliedOffset'>) | undefined;
   /** The leases that the last checkpoint grants, until it is replayed. Its leader knew them before it wrote it. */
   #comingLeases: readonly Change[];
   #drops: Drop[] = [];
@@ -73,7 +75,7 @@ export class QueueState {
     this.#replayOffset = this.#appliedOffset;
     this.#floorOffset = this.#appliedOffset;
     this.#checkpointOffset = this.#appliedOffset;
-    this.#resumeFrom = last ?? { appliedOffset: 0, duplicates: [], replaced: [] };
+    this.#resumeFrom = last ?? { appliedOffset: 0, duplicates: [], replaced: [], superseded: [] };
     this.#comingLeases = last?.changes.filter(({ type }) => type === changeTypes.started) ?? [];
   }
 
@@ -92,15 +94,17 @@ export class QueueState {
     return this.#floorOffset;
   }
 
-  /** A job that is missing below this offset may live on as a copy. The move of every live copy is replayed. */
+  /**
+   * A copy that is missing below this offset may have been moved again, so that neither its offset nor its origin finds
+   * it. The move of every live copy is replayed.
+   */
   get movedEndOffset(): number {
     return this.#movedEndOffset;
   }
 
-  /** The size of the log from the oldest job on. */
-  get pinnedBytes(): number {
-    const { oldest } = this.table;
-    return oldest === undefined ? 0 : this.#logBytes - this.table.get(oldest, 'logBytes');
+  /** The size of the log from a job on. */
+  logBytesFrom(row: number | undefined): number {
+    return row === undefined ? 0 : this.#logBytes - this.table.get(row, 'logBytes');
   }
 
   /** Whether a checkpoint without changes would free finished jobs for retention, or shorten the next replay. */
@@ -115,13 +119,14 @@ export class QueueState {
   }
 
   checkpoint(changes: readonly Change[], adders: readonly AdderRange[]): Checkpoint {
-    const dropped = (isDuplicate: boolean): number[] =>
-      this.#drops.filter((drop) => drop.isDuplicate === isDuplicate).map(({ offset }) => offset);
+    const dropped = (list: keyof Drops): number[] =>
+      this.#drops.filter((drop) => drop.list === list).map(({ offset }) => offset);
     return {
       appliedOffset: this.#appliedOffset,
       floorOffset: this.#oldestOffset,
-      duplicates: dropped(true),
-      replaced: dropped(false),
+      duplicates: dropped('duplicates'),
+      replaced: dropped('replaced'),
+      superseded: dropped('superseded'),
       changes,
       adders,
     };
@@ -162,8 +167,9 @@ export class QueueState {
     const offset = batchBaseOffset(batch);
     this.#isInBatch = true;
     if (this.#resumeFrom !== undefined && offset >= this.#resumeFrom.appliedOffset) {
+      this.#applySuperseded(this.#resumeFrom);
       this.#applyDrops(this.#resumeFrom);
-      yield* this.table.indexIds();
+      yield* this.table.ids.build();
       this.#resumeFrom = undefined;
     }
     if (!batchIsControl(batch)) yield* this.#addJobs(batch, section);
@@ -174,8 +180,9 @@ export class QueueState {
     this.#isInBatch = false;
   }
 
-  /** Forgets the jobs that DeleteRecords has removed, in steps. @returns their number */
+  /** Forgets the jobs that DeleteRecords has removed, in steps. @returns the number of those that had not completed */
   *trimBefore(logStartOffset: number): Generator<void, number> {
+    const { size } = this.table;
     let count = 0;
     for (const row of this.table.rows.from(0)) {
       if (this.table.offsetOf(row) >= logStartOffset) break;
@@ -184,7 +191,7 @@ export class QueueState {
     }
     this.#appliedOffset = Math.max(this.#appliedOffset, logStartOffset);
     this.#floorOffset = Math.max(this.#floorOffset, logStartOffset);
-    return count;
+    return size - this.table.size;
   }
 
   *#addJobs(batch: Uint8Array, section: Uint8Array): Generator<void, void> {
@@ -197,9 +204,10 @@ export class QueueState {
       const offset = batchOffset + cursor.offsetDelta;
       if (offset < this.#appliedOffset) continue;
       const headers = cursor.headerCount === 0 ? [] : headersOf(section, cursor);
-      const { id, replaces, dueMs: timeMs, maxAttempts } = readJobOptions(headers, addedMs);
+      const { id, replaces, dueMs: timeMs, maxAttempts, features } = readJobOptions(headers, addedMs);
       const sizeBytes = cursor.end - cursor.start;
-      const row = this.table.add({ offset, batchOffset, origin: offset, id, timeMs, logBytes, sizeBytes, maxAttempts });
+      const job = { offset, batchOffset, origin: offset, id, timeMs, logBytes, sizeBytes, maxAttempts };
+      const row = this.table.add(job, features);
       if (replaces) this.table.mark(row, rowFlags.replaces);
       if (transaction === undefined) this.#admit(row, batchOffset, addedMs);
       else transaction.push(row);
@@ -231,21 +239,26 @@ export class QueueState {
   #admit(row: number, causeOffset: number, nowMs: number): void {
     const { table } = this;
     const id = table.idOf(row);
-    const all = id.length === 0 || this.#resumeFrom !== undefined ? [] : table.unfinishedWith(id);
-    const holders = all.length === 0 ? all : all.filter((each) => !table.isReplaced(each));
-    if (holders.length > 0 && !table.has(row, rowFlags.replaces)) {
-      this.#drop(row, causeOffset, true);
-      return;
+    if (id.length > 0 && this.#resumeFrom === undefined) {
+      const all = table.unfinishedWith(id);
+      const holders = all.length === 0 ? all : all.filter((each) => !table.isReplaced(each));
+      if (holders.length > 0 && !table.has(row, rowFlags.replaces)) {
+        this.#drop(row, causeOffset, 'duplicates');
+        return;
+      }
+      for (const holder of holders) this.#drop(holder, causeOffset, 'replaced');
+      for (const completed of table.ids.completedWith(id)) this.#drop(completed, causeOffset, 'replaced');
+      for (const failed of table.ids.currentFailuresOf(id)) this.#drop(failed, causeOffset, 'superseded');
     }
-    for (const holder of holders) this.#drop(holder, causeOffset, false);
     table.setState(row, table.get(row, 'timeMs') > nowMs ? rowStates.delayed : rowStates.waiting);
   }
 
-  #drop(row: number, causeOffset: number, isDuplicate: boolean): void {
+  #drop(row: number, causeOffset: number, list: keyof Drops): void {
     const offset = this.table.offsetOf(row);
-    this.#drops.push({ causeOffset, offset, isDuplicate });
-    if (isDuplicate) this.rememberDuplicate(offset);
-    this.#removeUnlessLeased(row);
+    this.#drops.push({ causeOffset, offset, list });
+    if (list === 'duplicates') this.rememberDuplicate(offset);
+    if (list === 'superseded') this.table.mark(row, rowFlags.superseded);
+    else this.#removeUnlessLeased(row);
   }
 
   /** A replaced job stays active until its lease ends, so that its successor does not run beside it. */
@@ -266,7 +279,16 @@ export class QueueState {
     for (const oldest of recent) if (recent.delete(oldest) && recent.size <= 0.9 * maxRecentDuplicates) break;
   }
 
-  #applyDrops({ duplicates, replaced }: Pick<Checkpoint, 'duplicates' | 'replaced'>): void {
+  /** A job that is no longer failed was retried after it had been superseded, which ends that. */
+  #applySuperseded({ superseded }: Drops): void {
+    const { table } = this;
+    for (const offset of superseded) {
+      const row = table.rows.at(offset);
+      if (row !== undefined && table.rows.stateOf(row) === rowStates.failed) table.mark(row, rowFlags.superseded);
+    }
+  }
+
+  #applyDrops({ duplicates, replaced }: Drops): void {
     for (const offset of duplicates) this.rememberDuplicate(offset);
     for (const offset of [...duplicates, ...replaced]) {
       const row = this.table.rows.at(offset);
@@ -278,11 +300,12 @@ export class QueueState {
     const { checkpoint, moved = [] } = decodeStateBatch(batch) ?? {};
     const batchOffset = batchBaseOffset(batch);
     if (checkpoint !== undefined) yield* this.#applyCheckpoint(checkpoint, batchOffset, batchMaxTimestamp(batch));
-    for (const [offset, job] of moved) this.#move(job, offset, batchOffset);
+    for (const [offset, job] of moved) this.#move(job, offset, batchOffset, batchMaxTimestamp(batch));
   }
 
   *#applyCheckpoint(checkpoint: Checkpoint, batchOffset: number, writtenMs: number): Generator<void, void> {
     this.#drops = this.#drops.filter(({ causeOffset }) => causeOffset >= checkpoint.appliedOffset);
+    if (this.#resumeFrom !== undefined) this.#applySuperseded(checkpoint);
     let count = 0;
     for (const change of checkpoint.changes) {
       if (change.type === changeTypes.started) this.onStarted?.(change.count, writtenMs);
@@ -291,7 +314,7 @@ export class QueueState {
         if (row !== undefined) this.#change(row, change, batchOffset);
         if (row !== undefined && change.type === changeTypes.started)
           this.#holders?.set(offset, { ...change, startedMs: writtenMs });
-        else this.#holders?.delete(offset);
+        else if (change.type !== changeTypes.progress) this.#holders?.delete(offset);
         if (++count % jobsPerStep === 0) yield;
       }
     }
@@ -305,40 +328,60 @@ export class QueueState {
     this.#checkpointOffset = batchOffset;
   }
 
-  #change(row: number, { type, attempts, timeMs, failure, crashes }: Change, batchOffset: number): void {
+  #change(row: number, change: Change, batchOffset: number): void {
     const { table } = this;
+    const { type, attempts, timeMs, failure, crashes } = change;
     if (type === changeTypes.started) {
       if (table.rows.stateOf(row) !== rowStates.active) table.setState(row, rowStates.active);
-    } else if (type === changeTypes.finished || table.isReplaced(row)) table.remove(row);
-    else {
+    } else if (type === changeTypes.progress) table.set(row, 'outputOffset', batchOffset);
+    else if (type === changeTypes.finished || table.isReplaced(row)) table.remove(row);
+    else if (type === changeTypes.completed) {
+      table.complete(row, timeMs, change.output?.length ?? 0);
+      table.set(row, 'outputOffset', batchOffset);
+      table.set(row, 'failureOffset', failure === '' ? 0 : batchOffset);
+    } else {
       const pending = type === changeTypes.delayed ? rowStates.delayed : rowStates.waiting;
       table.setState(row, type === changeTypes.failed ? rowStates.failed : pending, timeMs < 0 ? undefined : timeMs);
       if (attempts >= 0) table.set(row, 'attempts', attempts);
       if (failure !== '') table.set(row, 'failureOffset', batchOffset);
       if (crashes >= 0) table.set(row, 'crashes', crashes);
+      if (change.holds !== 0) table.order.setHold(row, change.holds);
     }
   }
 
-  #move(job: MovedJob, offset: number, batchOffset: number): void {
+  #move(job: MovedJob, offset: number, batchOffset: number, writtenMs: number): void {
     const { table } = this;
     if (offset < this.#appliedOffset) return;
-    this.#movedEndOffset = Math.max(this.#movedEndOffset, job.fromOffset + 1);
     const { origin, timeMs } = job;
-    const { id, maxAttempts } = readJobOptions(job.headers, job.addedMs);
+    if (job.fromOffset !== origin) this.#movedEndOffset = Math.max(this.#movedEndOffset, job.fromOffset + 1);
+    const { id, maxAttempts, features } = readJobOptions(job.headers, job.addedMs);
     const original = table.rows.at(job.fromOffset);
+    const isSuperseded = job.isSuperseded || (original !== undefined && table.has(original, rowFlags.superseded));
     if (original !== undefined) table.remove(original);
     const place = { offset, batchOffset, logBytes: this.#logBytes, sizeBytes: sizeOfMoved(job) };
-    const row = table.add({ ...place, origin, id, timeMs, maxAttempts });
+    const row = table.add({ ...place, origin, id, timeMs, maxAttempts }, features);
     this.#jobsEndOffset = offset + 1;
     // The job was replaced while its copy was being written.
     if (original === undefined && this.#resumeFrom === undefined) {
-      this.#drop(row, batchOffset, false);
+      this.#drop(row, batchOffset, 'replaced');
       return;
     }
-    table.setState(row, job.isFailed ? rowStates.failed : rowStates.delayed);
+    const state = stateOfMoved(job, writtenMs);
+    table.setState(row, state, undefined, isSuperseded ? rowFlags.superseded : 0);
+    // The job was superseded while its copy was being written, and a replay may not see the original.
+    if (isSuperseded && !job.isSuperseded) this.#drop(row, batchOffset, 'superseded');
+    if (state === rowStates.delayed && job.holds !== 0) table.order.setHold(row, job.holds);
+    if (job.isCompleted || job.output !== null) table.set(row, 'outputOffset', batchOffset);
     table.set(row, 'attempts', job.attempts);
     if (job.failure !== '') table.set(row, 'failureOffset', batchOffset);
     table.set(row, 'crashes', job.crashes);
     if (job.adder > 0) table.set(row, 'adder', job.adder);
   }
+}
+
+/** A due job waits at once, so that no later job of its key can start before it. */
+function stateOfMoved({ isCompleted, isFailed, timeMs }: MovedJob, writtenMs: number): RowState {
+  if (isCompleted) return rowStates.completed;
+  if (isFailed) return rowStates.failed;
+  return timeMs > writtenMs ? rowStates.delayed : rowStates.waiting;
 }

@@ -14,22 +14,37 @@ import type { CheckedBatch } from '@streambus/replication';
 /** The keys of our control records: the version, and types that Apache Kafka does not use. Consumers skip them. */
 const checkpointKey = Uint8Array.of(0, 0, 0x53, 0x51);
 const movedJobKey = Uint8Array.of(0, 0, 0x53, 0x52);
-const version = 0;
+/** Only a batch that needs version 1 has it. Earlier brokers refuse that, and would otherwise repeat completed jobs. */
+const latestVersion = 1;
 
-export const changeTypes = { started: 0, finished: 1, waiting: 2, delayed: 3, failed: 4 } as const;
+/** `finished` removes a job, and `completed` keeps it. That type and `progress` need version 1. */
+export const changeTypes = {
+  started: 0,
+  finished: 1,
+  waiting: 2,
+  delayed: 3,
+  failed: 4,
+  completed: 5,
+  progress: 6,
+} as const;
+
+/** Whether the outcome of an attempt is a success. */
+export function isCompletion({ type }: Pick<Change, 'type'>): boolean {
+  return type === changeTypes.finished || type === changeTypes.completed;
+}
 
 const checkpointSchema = {
   name: 'QueueCheckpoint',
-  versions: '0',
+  versions: '0-1',
   flexible: '0+',
   fields: {
     /** The writer had applied the log below this offset. */
     appliedOffset: { type: 'int64', versions: '0+' },
-    /** No job below this offset was unfinished or failed then. */
+    /** No job below this offset was stored then. */
     floorOffset: { type: 'int64', versions: '0+' },
     /** The records since the previous `appliedOffset` that were dropped, because their id was taken. */
     duplicates: { type: 'array', versions: '0+', items: 'int64' },
-    /** The jobs that those records have replaced, and copies of jobs that were gone when they had been moved. */
+    /** The unfinished and completed jobs that those records have replaced, and copies of jobs that were gone when they had been moved. */
     replaced: { type: 'array', versions: '0+', items: 'int64' },
     /** They take effect in order, at the offset of this record. */
     changes: {
@@ -47,11 +62,15 @@ const checkpointSchema = {
         failure: { type: 'string', versions: '0+', tag: 2, tagged: '0+', default: '' },
         /** Earlier versions wrote tags 3 and 4, which are skipped. */
         crashes: { type: 'int8', versions: '0+', tag: 5, tagged: '0+', default: -1 },
-        /** For `started`: the holder of the lease, which begins at the timestamp of the batch. */
+        /** For `started`: the holder of the lease, which begins at the timestamp of the batch. `completed` has `clientId` too. */
         memberId: { type: 'string', versions: '0+', tag: 6, tagged: '0+', default: '' },
         clientId: { type: 'string', versions: '0+', tag: 7, tagged: '0+', default: '' },
         maxCrashes: { type: 'int8', versions: '0+', tag: 8, tagged: '0+', default: 0 },
         isolates: { type: 'boolean', versions: '0+', tag: 9, tagged: '0+', default: false },
+        /** The result for `completed`, or the value for `progress`. */
+        output: { type: 'bytes', versions: '1+', nullable: '1+', tag: 10, tagged: '1+', default: null },
+        /** For `delayed`: one of `jobHolds`. */
+        holds: { type: 'int8', versions: '1+', tag: 11, tagged: '1+', default: 0 },
       },
     },
     /** Earlier batches of producers that may only write; see `adderOf`. */
@@ -66,12 +85,14 @@ const checkpointSchema = {
         adder: { type: 'int64', versions: '0+' },
       },
     },
+    /** The failed jobs whose id a record since the previous `appliedOffset` has taken. Earlier versions skip it. */
+    superseded: { type: 'array', versions: '0+', tag: 1, tagged: '0+', items: 'int64' },
   },
 } as const;
 
 const movedJobSchema = {
   name: 'MovedJob',
-  versions: '0',
+  versions: '0-1',
   flexible: '0+',
   fields: {
     fromOffset: { type: 'int64', versions: '0+' },
@@ -93,6 +114,13 @@ const movedJobSchema = {
     },
     crashes: { type: 'int8', versions: '0+', tag: 0, tagged: '0+', default: 0 },
     adder: { type: 'int64', versions: '0+', tag: 1, tagged: '0+', default: 0 },
+    isSuperseded: { type: 'boolean', versions: '0+', tag: 2, tagged: '0+', default: false },
+    isCompleted: { type: 'boolean', versions: '1+', tag: 3, tagged: '1+', default: false },
+    /** The result of a completed job, or the progress of another one. */
+    output: { type: 'bytes', versions: '1+', nullable: '1+', tag: 4, tagged: '1+', default: null },
+    holds: { type: 'int8', versions: '1+', tag: 5, tagged: '1+', default: 0 },
+    /** The client id of the worker that has completed the job. */
+    worker: { type: 'string', versions: '1+', tag: 6, tagged: '1+', default: '' },
   },
 } as const;
 
@@ -109,7 +137,7 @@ export interface Holder {
   /** On the wall clock. */
   readonly startedMs: number;
 }
-/** A delayed or failed job that continues at the offset of this record, so that the log before it can be removed. */
+/** A job that continues at the offset of this record, so that the log or the page of rows that it was in can be freed. */
 export type MovedJob = Omit<MessageOf<typeof movedJobSchema>, 'headers'> & {
   readonly headers: readonly RecordHeader[];
 };
@@ -123,9 +151,10 @@ export interface StateBatch {
 }
 
 export function encodeStateBatch(checkpoint: Checkpoint, moved: readonly MovedJob[], timestamp: number): CheckedBatch {
+  const version = checkpoint.changes.some(isNewChange) || moved.some(isNewMove) ? latestVersion : 0;
   const records = [
     { key: checkpointKey, value: encodeMessage(checkpointSchema, version, checkpoint, true) },
-    ...moved.map((job) => ({ key: movedJobKey, value: encodeMovedJob(job) })),
+    ...moved.map((job) => ({ key: movedJobKey, value: encodeMovedJob(job, version) })),
   ];
   return {
     kind: 'checked',
@@ -140,6 +169,14 @@ export function encodeStateBatch(checkpoint: Checkpoint, moved: readonly MovedJo
   };
 }
 
+function isNewChange({ type, holds }: Change): boolean {
+  return type >= changeTypes.completed || holds !== 0;
+}
+
+function isNewMove({ isCompleted, output, holds }: MovedJob): boolean {
+  return isCompleted || output !== null || holds !== 0;
+}
+
 /** @returns undefined for every other batch @throws KafkaError */
 export function decodeStateBatch(batch: Uint8Array): StateBatch | undefined {
   if (!batchIsControl(batch) || batchIsTransactional(batch)) return undefined;
@@ -149,27 +186,30 @@ export function decodeStateBatch(batch: Uint8Array): StateBatch | undefined {
     if (key === null || value === null) return undefined;
     const isCheckpoint = Buffer.compare(key, checkpointKey) === 0;
     if (!isCheckpoint && Buffer.compare(key, movedJobKey) !== 0) return undefined;
-    if (value[0] !== 0 || value[1] !== version)
-      throw new KafkaError('KAFKA_CORRUPT_BATCH', `the state of a queue has version ${value[1]}; expected ${version}`);
+    const version = (value[0] ?? 0) * 256 + (value[1] ?? 0);
+    if (version > latestVersion) {
+      const message = `the state of a queue has version ${version}; expected 0 to ${latestVersion}`;
+      throw new KafkaError('KAFKA_CORRUPT_BATCH', message);
+    }
     if (isCheckpoint) checkpoint = decodeMessage(checkpointSchema, version, value, 2, false);
-    else moved.set(offset, decodeMovedJob(value));
+    else moved.set(offset, decodeMovedJob(value, version));
   }
   return { checkpoint, moved };
 }
 
-function encodeMovedJob(job: MovedJob): Uint8Array {
+function encodeMovedJob(job: MovedJob, version: number): Uint8Array {
   const headers = job.headers.map(({ key, value }) => ({ key: Buffer.from(key), value }));
   return encodeMessage(movedJobSchema, version, { ...job, headers }, true);
 }
 
-function decodeMovedJob(bytes: Uint8Array): MovedJob {
+function decodeMovedJob(bytes: Uint8Array, version: number): MovedJob {
   const job = decodeMessage(movedJobSchema, version, bytes, 2, false);
   return { ...job, headers: job.headers.map(({ key, value }) => ({ key: Buffer.from(key).toString(), value })) };
 }
 
 /** The approximate size of a moved job in the log. With less than half of the true size, it would be moved forever. */
 export function sizeOfMoved(job: MovedJob): number {
-  return 64 + sizeOfContent(job) + Buffer.byteLength(job.failure);
+  return 64 + sizeOfContent(job) + Buffer.byteLength(job.failure) + (job.output?.length ?? 0) + job.worker.length;
 }
 
 /** The bytes of a job's key, value and headers. An empty header takes three. */

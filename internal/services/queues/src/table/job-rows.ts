@@ -1,20 +1,65 @@
 import { assert } from '@streambus/runtime';
+import type { JobKey } from './job-key.ts';
 
-const pageRows = 256;
+export const pageRows = 256;
 /** The columns of a page, with the objects of their arrays. */
 const pageBytes = 47 * pageRows + 2560;
 const noId = new Uint8Array(0);
 
 /** The state of a row. `uncommitted` jobs belong to an open transaction. */
-export const rowStates = { gone: 0, uncommitted: 1, waiting: 2, active: 3, delayed: 4, failed: 5 } as const;
+export const rowStates = {
+  gone: 0,
+  uncommitted: 1,
+  waiting: 2,
+  active: 3,
+  delayed: 4,
+  failed: 5,
+  completed: 6,
+} as const;
 export type RowState = (typeof rowStates)[keyof typeof rowStates];
+
+/** A change of state clears them. */
+export const rowFlags = {
+  /** A change of the job is being written. */
+  reserved: 1,
+  /** The job replaces others with its id when its transaction commits. */
+  replaces: 2,
+  /** The job is waiting, and an active job has its id. */
+  blocked: 4,
+  /** The job has failed, and a later job was added with its id. */
+  superseded: 8,
+} as const;
+
+/** The columns that a page allocates for its first value other than 0. */
+const optionalColumns = [
+  'movedBy',
+  'failureOffset',
+  'outputOffset',
+  'adder',
+  'keepMs',
+  'priority',
+  'maxSiblings',
+] as const;
+export type OptionalColumn = (typeof optionalColumns)[number];
+
+/** The columns that are read as they were written. */
+export type Column =
+  | OptionalColumn
+  | 'offset'
+  | 'offsetDelta'
+  | 'timeMs'
+  | 'logBytes'
+  | 'sizeBytes'
+  | 'attempts'
+  | 'crashes'
+  | 'maxAttempts';
 
 /** The columns of consecutive rows. {@link slotOf} gives the index of a row. */
 export class Page {
   readonly offset: Float64Array = new Float64Array(pageRows);
   /** The offset minus the base offset of its batch. */
   readonly offsetDelta: Uint32Array = new Uint32Array(pageRows);
-  /** When the job is or was due, or when it failed. */
+  /** When the job is or was due, or when it failed or completed. */
   readonly timeMs: Float64Array = new Float64Array(pageRows);
   /** The bytes of the log before the job's batch, counted from an arbitrary start. */
   readonly logBytes: Float64Array = new Float64Array(pageRows);
@@ -27,24 +72,39 @@ export class Page {
   readonly crashes: Uint8Array = new Uint8Array(pageRows);
   readonly state: Uint8Array = new Uint8Array(pageRows);
   readonly flags: Uint8Array = new Uint8Array(pageRows);
-  /** By how many offsets the job has been moved since it was added. This column and the next two are allocated on demand. */
+  /** By how many offsets the job has been moved since it was added. The columns from here on are optional. */
   movedBy: Float64Array | undefined;
   /** The base offset of the batch with the job's last error; 0 for none. */
   failureOffset: Float64Array | undefined;
   /** The `adderOf` the principal who has added the job; 0 unless that one may only write. */
   adder: Float64Array | undefined;
+  /** The base offset of the batch with the job's completion or its last progress; 0 for none. */
+  outputOffset: Float64Array | undefined;
+  keepMs: Float64Array | undefined;
+  /** -1 for high, 0 for normal and 1 for low. */
+  priority: Float64Array | undefined;
+  /** How many other jobs of its key may be active when the job starts: its `keyConcurrency` minus 1. */
+  maxSiblings: Float64Array | undefined;
+  /** A completed job has none. */
+  keys: (JobKey | undefined)[] | undefined;
   /** The number of rows that are not gone. */
   live = 0;
   readonly #idEnds = new Uint32Array(pageRows + 1);
   #ids = noId;
 
   get memoryBytes(): number {
-    const onDemand =
-      (this.movedBy?.byteLength ?? 0) + (this.failureOffset?.byteLength ?? 0) + (this.adder?.byteLength ?? 0);
-    return pageBytes + this.#ids.length + onDemand;
+    let columns = this.keys === undefined ? 0 : 1;
+    for (const column of optionalColumns) if (this[column] !== undefined) columns++;
+    return pageBytes + this.#ids.length + columns * pageRows * Float64Array.BYTES_PER_ELEMENT;
   }
 
-  store(column: 'movedBy' | 'failureOffset' | 'adder', slot: number, value: number): void {
+  storeKey(slot: number, key: JobKey | undefined): void {
+    this.keys ??= new Array(pageRows).fill(undefined);
+    this.keys[slot] = key;
+  }
+
+  store(column: OptionalColumn, slot: number, value: number): void {
+    if (value === 0 && this[column] === undefined) return;
     this[column] ??= new Float64Array(pageRows);
     this[column][slot] = value;
   }
@@ -122,6 +182,53 @@ export class JobRows {
 
   stateOf(row: number): RowState {
     return (this.#pages[this.#indexOf(row)]?.state[slotOf(row)] ?? rowStates.gone) as RowState;
+  }
+
+  get(row: number, column: Column): number {
+    return this.page(row)[column]?.[slotOf(row)] ?? 0;
+  }
+
+  /** Whether a row has any of these {@link rowFlags}. */
+  has(row: number, flags: number): boolean {
+    return ((this.page(row).flags[slotOf(row)] ?? 0) & flags) !== 0;
+  }
+
+  /** Empty for a job without an id. */
+  idOf(row: number): Uint8Array {
+    return this.page(row).idAt(slotOf(row));
+  }
+
+  keyOf(row: number): JobKey | undefined {
+    return this.page(row).keys?.[slotOf(row)];
+  }
+
+  /** The offset at which the job was added. */
+  originOf(row: number): number {
+    const { offset, movedBy } = this.page(row);
+    return (offset[slotOf(row)] ?? 0) - (movedBy?.[slotOf(row)] ?? 0);
+  }
+
+  /** Scans all rows. Infinite if none is in this state. */
+  earliestTimeMs(state: RowState): number {
+    let earliestMs = Number.POSITIVE_INFINITY;
+    for (const page of this.#pages) {
+      if (page === undefined) continue;
+      const { state: states, timeMs } = page;
+      for (let slot = 0; slot < pageRows; slot++)
+        if (states[slot] === state) earliestMs = Math.min(earliestMs, timeMs[slot] ?? 0);
+    }
+    return earliestMs;
+  }
+
+  /** The rows of each page that has at most this many, in order. The last page is still being filled, and is left out. */
+  *sparsePages(maxLive: number): Generator<number[], void> {
+    for (const [index, page] of this.#pages.slice(0, -1).entries()) {
+      if (page === undefined || page.live > maxLive) continue;
+      const firstRow = (this.#firstPage + index) * pageRows;
+      const rows: number[] = [];
+      for (let slot = 0; slot < pageRows; slot++) if (page.state[slot] !== rowStates.gone) rows.push(firstRow + slot);
+      yield rows;
+    }
   }
 
   /** The row of the job at an offset, unless it is gone. */

@@ -6,7 +6,7 @@ import { JobTable } from './job-table.ts';
 it('finds rows by offset, id and time while it grows and shrinks', () => {
   const random = createSeededRandom(1);
   const table = new JobTable(7);
-  Array.from(table.indexIds());
+  Array.from(table.ids.build());
   const jobs: { row: number; offset: number; id: Buffer; timeMs: number }[] = [];
   let offset = 0;
   for (const size of [14_000, 10, 3000, 0, 5]) {
@@ -32,7 +32,7 @@ it('finds rows by offset, id and time while it grows and shrinks', () => {
 
 it('finds each failed job of an id in turn, beginning with the one that failed last', () => {
   const table = new JobTable(7);
-  Array.from(table.indexIds());
+  Array.from(table.ids.build());
   const id = Buffer.from('again');
   // The last one is an older failure that was moved.
   const [first, second, third, fourth, moved] = [10, 20, 30, 40, 35].map((timeMs, offset) => {
@@ -43,7 +43,7 @@ it('finds each failed job of an id in turn, beginning with the one that failed l
   });
   table.setState(second ?? -1, rowStates.waiting);
   const found: number[] = [];
-  for (let row = table.failedWith(id); row !== undefined; row = table.failedWith(id)) {
+  for (let row = table.ids.failedWith(id); row !== undefined; row = table.ids.failedWith(id)) {
     found.push(row);
     table.remove(row);
   }

@@ -1,27 +1,8 @@
-import { JobRows, type RowState, rowStates, slotOf } from './job-rows.ts';
+import { IdIndex } from './id-index.ts';
+import { type Column, JobRows, type RowState, rowFlags, rowStates, slotOf } from './job-rows.ts';
 import { RowHeap } from './row-heap.ts';
-import { hashBytes, hashNumber, RowIndex } from './row-index.ts';
-
-export const rowFlags = {
-  /** A change of the job is being written. */
-  held: 1,
-  /** The job replaces others with its id when its transaction commits. */
-  replaces: 2,
-} as const;
-
-/** The columns that are read as they were written. */
-type Column =
-  | 'offset'
-  | 'offsetDelta'
-  | 'movedBy'
-  | 'timeMs'
-  | 'logBytes'
-  | 'failureOffset'
-  | 'adder'
-  | 'sizeBytes'
-  | 'attempts'
-  | 'crashes'
-  | 'maxAttempts';
+import { hashNumber, RowIndex } from './row-index.ts';
+import { StartOrder } from './start-order.ts';
 
 export interface NewRow {
   readonly offset: number;
@@ -34,45 +15,58 @@ export interface NewRow {
   readonly maxAttempts: number;
 }
 
+/** The options that most jobs lack. */
+export interface RowFeatures {
+  readonly keepMs: number;
+  readonly key: Uint8Array | undefined;
+  readonly keyConcurrency: number;
+  /** -1 for high, 0 for normal and 1 for low. */
+  readonly priority: number;
+}
+
 /**
- * The unfinished and failed jobs of a partition, without their data.
+ * The jobs of a partition, without their data.
  *
  * Invariants:
- * 1. A waiting, delayed or failed row is in the heap of its state, unless it is held or blocked.
- * 2. Once ids are indexed, every waiting, active or delayed row with an id is in `#unfinishedIds`, and `#failedIds` has one
- *    row for each id that has failed. The other failed rows with that id are linked to it through `#earlierFailed`.
- * 3. A replaced row is active. It is removed when its lease ends.
+ * 1. A delayed, failed or completed row is in the heap of its state, unless it is reserved. {@link order} has the waiting ones.
+ * 2. A replaced row is active. It is removed when its lease ends.
  */
 export class JobTable {
   readonly rows: JobRows = new JobRows();
-  readonly waiting: RowHeap = new RowHeap(this.rows);
+  readonly order: StartOrder = new StartOrder(this.rows);
+  readonly ids: IdIndex;
   readonly delayed: RowHeap = new RowHeap(this.rows);
   readonly failed: RowHeap = new RowHeap(this.rows);
-  readonly #heaps = [undefined, undefined, this.waiting, undefined, this.delayed, this.failed];
-  readonly #counts = [0, 0, 0, 0, 0, 0];
-  readonly #unfinishedIds = new RowIndex();
-  readonly #failedIds = new RowIndex();
-  readonly #earlierFailed = new Map<number, number>();
-  readonly #laterFailed = new Map<number, number>();
+  /** Ordered by expiry. */
+  readonly completed: RowHeap = new RowHeap(this.rows);
+  readonly #heaps = [undefined, undefined, undefined, undefined, this.delayed, this.failed, this.completed];
+  readonly #counts = [0, 0, 0, 0, 0, 0, 0];
   readonly #movedOrigins = new RowIndex();
   readonly #replaced = new Set<number>();
-  /** Waiting rows whose id an active row has. */
-  readonly #blocked = new Set<number>();
   readonly #seed: number;
-  #indexesIds = false;
-  #size = 0;
-  #bytes = 0;
+  #rowCount = 0;
+  #allBytes = 0;
+  #completedBytes = 0;
+  #blockedRows = 0;
 
   constructor(hashSeed: number) {
     this.#seed = hashSeed;
+    this.ids = new IdIndex(this.rows, hashSeed);
   }
 
+  /** The number of unfinished and failed jobs. Completed ones never fill a queue. */
   get size(): number {
-    return this.#size;
+    return this.#rowCount - this.count(rowStates.completed);
   }
 
+  /** The size of the unfinished and failed jobs. */
   get bytes(): number {
-    return this.#bytes;
+    return this.#allBytes - this.#completedBytes;
+  }
+
+  /** The size of the completed jobs and their results. */
+  get completedBytes(): number {
+    return this.#completedBytes;
   }
 
   /** The row with the lowest offset. */
@@ -85,18 +79,18 @@ export class JobTable {
   }
 
   get(row: number, column: Column): number {
-    return this.rows.page(row)[column]?.[slotOf(row)] ?? 0;
+    return this.rows.get(row, column);
   }
 
-  set(row: number, column: 'attempts' | 'crashes' | 'failureOffset' | 'adder', value: number): void {
+  set(row: number, column: 'attempts' | 'crashes' | 'failureOffset' | 'outputOffset' | 'adder', value: number): void {
     const page = this.rows.page(row);
-    if (column === 'failureOffset' || column === 'adder') page.store(column, slotOf(row), value);
-    else page[column][slotOf(row)] = value;
+    if (column === 'attempts' || column === 'crashes') page[column][slotOf(row)] = value;
+    else page.store(column, slotOf(row), value);
   }
 
   /** The offset at which the job was added. */
   originOf(row: number): number {
-    return this.offsetOf(row) - this.get(row, 'movedBy');
+    return this.rows.originOf(row);
   }
 
   offsetOf(row: number): number {
@@ -109,11 +103,11 @@ export class JobTable {
   }
 
   idOf(row: number): Uint8Array {
-    return this.rows.page(row).idAt(slotOf(row));
+    return this.rows.idOf(row);
   }
 
   has(row: number, flag: number): boolean {
-    return ((this.rows.page(row).flags[slotOf(row)] ?? 0) & flag) !== 0;
+    return this.rows.has(row, flag);
   }
 
   mark(row: number, flag: number): void {
@@ -122,7 +116,7 @@ export class JobTable {
   }
 
   /** Adds an uncommitted row. */
-  add(job: NewRow): number {
+  add(job: NewRow, features?: RowFeatures): number {
     const row = this.rows.append(job.offset, job.id, rowStates.uncommitted);
     const page = this.rows.page(row);
     const slot = slotOf(row);
@@ -133,36 +127,54 @@ export class JobTable {
     page.sizeBytes[slot] = job.sizeBytes;
     page.maxAttempts[slot] = job.maxAttempts;
     this.#counts[rowStates.uncommitted] = this.count(rowStates.uncommitted) + 1;
-    this.#size++;
-    this.#bytes += job.sizeBytes;
+    this.#rowCount++;
+    this.#allBytes += job.sizeBytes;
     if (job.origin !== job.offset) this.#movedOrigins.add(hashNumber(job.origin, this.#seed), row);
+    if (features === undefined) return row;
+    page.store('keepMs', slot, features.keepMs);
+    this.order.add(row, features.priority, features.key, features.keyConcurrency);
     return row;
   }
 
-  /** Changes the state of a row, and clears its flags. */
-  setState(row: number, state: RowState, timeMs?: number): void {
+  /** Changes the state of a row, replaces its flags, and ends its hold. */
+  setState(row: number, state: RowState, timeMs?: number, flags = 0): void {
     const page = this.rows.page(row);
     const slot = slotOf(row);
     const before = page.state[slot] as RowState;
     this.#heaps[before]?.remove(row);
     this.#counts[before] = this.count(before) - 1;
     this.#counts[state] = this.count(state) + 1;
+    if (before === rowStates.completed) this.#completedBytes -= page.sizeBytes[slot] ?? 0;
+    if (state === rowStates.completed) this.#completedBytes += page.sizeBytes[slot] ?? 0;
+    if (this.#blockedRows > 0 && this.has(row, rowFlags.blocked)) this.#blockedRows--;
     page.state[slot] = state;
-    page.flags[slot] = 0;
+    page.flags[slot] = flags;
     if (timeMs !== undefined) page.timeMs[slot] = timeMs;
-    this.#heaps[state]?.add(row, page.timeMs[slot] ?? 0);
-    if (this.#indexesIds) this.#reindex(row, this.#indexFor(before), this.#indexFor(state));
-    if (this.#blocked.size === 0) return;
-    this.#blocked.delete(row);
-    if (before !== rowStates.active) return;
+    this.order.change(row, before, state);
+    this.#heaps[state]?.add(row, state === rowStates.completed ? this.expiryOf(row) : (page.timeMs[slot] ?? 0));
+    this.ids.change(row, before, state);
+    if (this.#blockedRows === 0 || before !== rowStates.active) return;
     for (const other of this.unfinishedWith(this.idOf(row)))
-      if (this.#blocked.has(other) && !this.has(other, rowFlags.held)) this.setState(other, rowStates.waiting);
+      if (this.has(other, rowFlags.blocked) && !this.has(other, rowFlags.reserved))
+        this.setState(other, rowStates.waiting);
+  }
+
+  /** Keeps the row of a job that has completed. */
+  complete(row: number, timeMs: number, resultBytes: number): void {
+    this.rows.page(row).sizeBytes[slotOf(row)] = this.get(row, 'sizeBytes') + resultBytes;
+    this.#allBytes += resultBytes;
+    this.setState(row, rowStates.completed, timeMs);
+  }
+
+  /** When a completed job is deleted. */
+  expiryOf(row: number): number {
+    return this.get(row, 'timeMs') + this.get(row, 'keepMs');
   }
 
   remove(row: number): void {
     this.setState(row, rowStates.gone);
-    this.#size--;
-    this.#bytes -= this.get(row, 'sizeBytes');
+    this.#rowCount--;
+    this.#allBytes -= this.get(row, 'sizeBytes');
     const origin = this.originOf(row);
     if (origin !== this.offsetOf(row)) this.#movedOrigins.remove(hashNumber(origin, this.#seed), row);
     this.#replaced.delete(row);
@@ -179,23 +191,26 @@ export class JobTable {
     return this.#replaced.has(row);
   }
 
-  /** Returns the first waiting row whose id no active row has. Those before it leave the heap until that changes. */
+  /** Returns the next row to start whose id no active row has. Those before it are blocked until that changes. */
   nextWaiting(): number | undefined {
     for (;;) {
-      const row = this.waiting.first;
+      const row = this.order.first;
       if (row === undefined) return undefined;
       const id = this.idOf(row);
       const twins = id.length === 0 ? [] : this.unfinishedWith(id);
       if (!twins.some((other) => this.rows.stateOf(other) === rowStates.active)) return row;
-      this.waiting.remove(row);
-      this.#blocked.add(row);
+      this.mark(row, rowFlags.blocked);
+      this.#blockedRows++;
+      this.order.suspend(row);
     }
   }
 
   /** Keeps workers, timers and other requests away from a row until its next change of state. */
-  hold(row: number): void {
-    this.#heaps[this.rows.stateOf(row)]?.remove(row);
-    this.mark(row, rowFlags.held);
+  reserve(row: number): void {
+    const state = this.rows.stateOf(row);
+    this.#heaps[state]?.remove(row);
+    this.mark(row, rowFlags.reserved);
+    if (state === rowStates.waiting) this.order.suspend(row);
   }
 
   /** Makes up to `limit` delayed jobs wait that are due. @returns their number */
@@ -206,25 +221,19 @@ export class JobTable {
     return count;
   }
 
-  /** Indexes the ids of all rows, in steps, and those of later rows as they are added. */
-  *indexIds(): Generator<void, void> {
-    let count = 0;
-    for (const row of this.rows.from(0)) {
-      this.#reindex(row, undefined, this.#indexFor(this.rows.stateOf(row)));
-      if (++count % 1000 === 0) yield;
-    }
-    this.#indexesIds = true;
-  }
-
   /** The waiting, active and delayed rows with an id. A replaced one is last; otherwise there are several only if a retry and an add have raced. */
   unfinishedWith(id: Uint8Array): readonly number[] {
-    const rows = this.#find(this.#unfinishedIds, id);
+    const rows = this.ids.unfinishedWith(id);
     return rows.length < 2 ? rows : rows.toSorted((one, other) => +this.isReplaced(one) - +this.isReplaced(other));
   }
 
-  /** The row with an id that failed last. */
-  failedWith(id: Uint8Array): number | undefined {
-    return this.#find(this.#failedIds, id)[0];
+  /** The row with an id that was added last, unless it is a superseded failure. */
+  newestWith(id: Uint8Array): number | undefined {
+    const { ids } = this;
+    let newest: number | undefined;
+    for (const row of [...ids.unfinishedWith(id), ...ids.completedWith(id), ...ids.currentFailuresOf(id)])
+      if (newest === undefined || this.originOf(row) > this.originOf(newest)) newest = row;
+    return newest;
   }
 
   /** The row of the job that was added at an offset. */
@@ -232,61 +241,5 @@ export class JobTable {
     const row = this.rows.at(origin);
     const candidates = row === undefined ? this.#movedOrigins.find(hashNumber(origin, this.#seed)) : [row];
     return candidates.find((each) => this.originOf(each) === origin);
-  }
-
-  #find(index: RowIndex, id: Uint8Array): readonly number[] {
-    const rows = index.find(hashBytes(id, this.#seed));
-    return rows.length === 0 ? rows : rows.filter((row) => Buffer.compare(this.idOf(row), id) === 0);
-  }
-
-  #indexFor(state: RowState): RowIndex | undefined {
-    if (state === rowStates.gone || state === rowStates.uncommitted) return undefined;
-    return state === rowStates.failed ? this.#failedIds : this.#unfinishedIds;
-  }
-
-  #reindex(row: number, from: RowIndex | undefined, to: RowIndex | undefined): void {
-    if (from === to) return;
-    const id = this.idOf(row);
-    if (id.length === 0) return;
-    const hash = hashBytes(id, this.#seed);
-    if (from === this.#failedIds) this.#removeFailed(hash, row);
-    else from?.remove(hash, row);
-    if (to === this.#failedIds) this.#addFailed(hash, row, this.failedWith(id));
-    else to?.add(hash, row);
-  }
-
-  /** Only the last failure is indexed: an id that fails again and again would make its probe sequence ever longer. */
-  #addFailed(hash: number, row: number, last: number | undefined): void {
-    if (last !== undefined && this.get(row, 'timeMs') < this.get(last, 'timeMs')) {
-      this.#linkFailed(this.#earlierFailed.get(last), row);
-      this.#linkFailed(row, last);
-      return;
-    }
-    if (last !== undefined) this.#failedIds.remove(hash, last);
-    this.#linkFailed(last, row);
-    this.#failedIds.add(hash, row);
-  }
-
-  #removeFailed(hash: number, row: number): void {
-    const earlier = this.#earlierFailed.get(row);
-    const later = this.#laterFailed.get(row);
-    this.#earlierFailed.delete(row);
-    this.#laterFailed.delete(row);
-    if (later !== undefined) {
-      this.#linkFailed(earlier, later);
-      return;
-    }
-    this.#failedIds.remove(hash, row);
-    if (earlier === undefined) return;
-    this.#laterFailed.delete(earlier);
-    this.#failedIds.add(hash, earlier);
-  }
-
-  #linkFailed(earlier: number | undefined, later: number): void {
-    if (earlier === undefined) this.#earlierFailed.delete(later);
-    else {
-      this.#earlierFailed.set(later, earlier);
-      this.#laterFailed.set(earlier, later);
-    }
   }
 }

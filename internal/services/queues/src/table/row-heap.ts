@@ -49,6 +49,12 @@ export class RowHeap {
     if (this.#size >= minEntries && 8 * this.#size < this.#entries.length) this.#resize(2 * this.#size);
   }
 
+  /** The time by which a row of this heap is ordered; undefined for a row that is in no heap. */
+  timeOf(row: number): number | undefined {
+    const position = this.#rows.page(row).heapPosition[slotOf(row)] ?? 0;
+    return position === 0 ? undefined : this.#entries[2 * (position - 1)];
+  }
+
   /** The first rows, in order. */
   peek(count: number): number[] {
     const taken: (readonly [row: number, timeMs: number])[] = [];

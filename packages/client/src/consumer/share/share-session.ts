@@ -333,6 +333,7 @@ export class ShareSession {
       maxAttempts: isQueue ? maxInt16 : 0,
       maxCrashes,
       isolates: true,
+      clientPort: isQueue ? connection.localPort : 0,
       processName: this.#options.processName ?? '',
       topics: byTopicId(new Set([...added, ...batches.keys()]), (from) => ({
         partitionIndex: from.partition,

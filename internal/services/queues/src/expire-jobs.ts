@@ -1,0 +1,56 @@
+import type { QueueLog } from './log/queue-log.ts';
+import { changeTypes } from './log/state-batch.ts';
+import { rowStates } from './table/job-rows.ts';
+import type { JobTable } from './table/job-table.ts';
+import type { RowHeap } from './table/row-heap.ts';
+
+const maxJobsPerWrite = 5000;
+
+/** How many completed jobs a partition may keep. */
+export interface CompletedLimits {
+  readonly jobs: number;
+  readonly bytes: number;
+}
+
+/** Deletes the jobs that failed at or before a time. @throws PartitionError */
+export function expireFailedJobs(log: QueueLog, untilMs: number): Promise<void> {
+  const { failed } = log.state.table;
+  return deleteFirst(log, failed, () => failed.firstTimeMs <= untilMs);
+}
+
+/** Deletes the completed jobs whose `keepMs` has ended. @throws PartitionError */
+export function expireCompletedJobs(log: QueueLog, nowMs: number): Promise<void> {
+  const { completed } = log.state.table;
+  return deleteFirst(log, completed, () => completed.firstTimeMs <= nowMs);
+}
+
+export function exceedsLimits(table: JobTable, { jobs, bytes }: CompletedLimits): boolean {
+  return table.count(rowStates.completed) > jobs || table.completedBytes > bytes;
+}
+
+/** Deletes the completed jobs nearest their expiry until the others fit. @returns their number @throws PartitionError */
+export async function evictCompletedJobs(log: QueueLog, limits: CompletedLimits): Promise<number> {
+  const { table } = log.state;
+  const excessJobs = table.count(rowStates.completed) - limits.jobs;
+  let excessBytes = table.completedBytes - limits.bytes;
+  let count = 0;
+  await deleteFirst(log, table.completed, (row) => {
+    if (count >= excessJobs && excessBytes <= 0) return false;
+    count++;
+    excessBytes -= table.get(row, 'sizeBytes');
+    return true;
+  });
+  return count;
+}
+
+/** Deletes the first job of a heap for as long as `shouldDelete` agrees. */
+async function deleteFirst(log: QueueLog, heap: RowHeap, shouldDelete: (row: number) => boolean): Promise<void> {
+  const { table } = log.state;
+  let count = 0;
+  for (let row = heap.first; row !== undefined && shouldDelete(row); row = heap.first) {
+    table.reserve(row);
+    log.change(table.offsetOf(row), { type: changeTypes.finished });
+    if (++count % maxJobsPerWrite === 0) await log.whenWritten();
+  }
+  if (count > 0) await log.whenWritten();
+}

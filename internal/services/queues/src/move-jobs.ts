@@ -1,0 +1,114 @@
+import type { Partition } from '@streambus/replication';
+import { maxJobBytesOf } from './check-jobs.ts';
+import type { QueueLog } from './log/queue-log.ts';
+import type { MovedJob } from './log/state-batch.ts';
+import { factsOf, type ReadJob, readJobs } from './read-jobs.ts';
+import { pageRows, rowFlags, rowStates } from './table/job-rows.ts';
+import type { JobTable } from './table/job-table.ts';
+
+const maxJobsPerWrite = 1000;
+/** Old jobs may keep this many bytes of finished ones in the log, or one segment, in addition to their own size. */
+const maxSlackBytes = 64 * 1024 * 1024;
+/**
+ * The jobs of pages with at most `maxLive` rows are moved once there are `minPages` such pages. Their copies fill at most
+ * half as many pages, and one more at the border, so a move always frees memory.
+ */
+const sparseRules = {
+  usual: { maxLive: pageRows / 8, minPages: 32 },
+  underPressure: { maxLive: pageRows / 2, minPages: 4 },
+} as const;
+/** The limit for one pass over the sparse pages, so that expiry gets its turn. */
+const maxSparseJobs = 20_000;
+
+/**
+ * Copies the oldest jobs to the end of the log while most of the log after them is finished. Otherwise one job that
+ * failed or is due next year would stop retention, and every new leader would replay all jobs since.
+ *
+ * @throws PartitionError, KafkaError
+ */
+export async function moveOldJobs(log: QueueLog, partition: Partition): Promise<void> {
+  const { segmentBytes = Number.POSITIVE_INFINITY } = partition.settings.log;
+  const { state } = log;
+  const { table } = state;
+  const pinsLog = (row: number | undefined): boolean =>
+    state.logBytesFrom(row) > 2 * (table.bytes + table.completedBytes) + Math.min(segmentBytes, maxSlackBytes);
+  while (pinsLog(table.oldest)) {
+    const rows = oldestMovable(table, partition);
+    if (!pinsLog(rows[0]) || (await moveFirst(log, rows)).moved === 0) return;
+  }
+}
+
+/**
+ * Moves the jobs of sparse pages together. A page is freed only with its last job, so with one failure in 200 jobs each
+ * failed job would keep a page of its own.
+ *
+ * @throws PartitionError, KafkaError
+ */
+export async function moveSparseJobs(log: QueueLog, partition: Partition, isUnderPressure: boolean): Promise<void> {
+  const { table } = log.state;
+  const { maxLive, minPages } = isUnderPressure ? sparseRules.underPressure : sparseRules.usual;
+  const mayMove = (row: number): boolean => isMovable(table, row, partition, isUnderPressure);
+  let rows: number[] = [];
+  let pages = 0;
+  for (const ofPage of table.rows.sparsePages(maxLive)) {
+    if (!ofPage.every(mayMove)) continue;
+    pages++;
+    if (rows.push(...ofPage) >= maxSparseJobs) break;
+  }
+  if (pages < minPages) return;
+  while (rows.length > 0) {
+    const { read } = await moveFirst(log, rows.slice(0, maxJobsPerWrite));
+    rows = rows.slice(read).filter(mayMove);
+  }
+}
+
+/**
+ * In the order of due times, a waiting job is at the head of the backlog, and finishes soon. With keys or priorities it
+ * can wait for days while others run, and the oldest job of a slow key is always active.
+ */
+function oldestMovable(table: JobTable, partition: Partition): number[] {
+  const { isByDueTime } = table.order;
+  const rows: number[] = [];
+  for (const row of table.rows.from(0)) {
+    if (!isByDueTime && table.rows.stateOf(row) === rowStates.active) continue;
+    if (rows.length === maxJobsPerWrite || !isMovable(table, row, partition, true)) break;
+    rows.push(row);
+  }
+  return rows;
+}
+
+function isMovable(table: JobTable, row: number, partition: Partition, mayBeWaiting: boolean): boolean {
+  const state = table.rows.stateOf(row);
+  const isAtRest = state === rowStates.delayed || state === rowStates.failed || state === rowStates.completed;
+  const isOvertaken = state === rowStates.waiting && mayBeWaiting && !table.order.isByDueTime;
+  if (!(isAtRest || isOvertaken) || table.has(row, rowFlags.reserved)) return false;
+  // A topic may have got such a record before it became a queue. Followers could not fetch its copy.
+  return table.get(row, 'sizeBytes') <= maxJobBytesOf(partition);
+}
+
+/** Reads as many of the rows as fit into one write, and moves those that have not changed meanwhile. */
+async function moveFirst(log: QueueLog, rows: readonly number[]): Promise<{ read: number; moved: number }> {
+  const { table } = log.state;
+  const read = await readJobs(log, rows);
+  const jobs = read.filter((job) => isUnchanged(table, job));
+  if (jobs.length > 0) {
+    for (const { facts } of jobs) table.reserve(facts.row);
+    log.move(jobs.map(toMoved));
+    await log.whenWritten();
+  }
+  return { read: read.length, moved: jobs.length };
+}
+
+function isUnchanged(table: JobTable, { facts }: ReadJob): boolean {
+  if (table.rows.stateOf(facts.row) !== facts.state || table.has(facts.row, rowFlags.reserved)) return false;
+  const before = Object.values(facts);
+  return Object.values(factsOf(table, facts.row)).every((value, index) => value === before[index]);
+}
+
+function toMoved({ facts, record, ...outcome }: ReadJob): MovedJob {
+  const { state, origin, attempts, timeMs, crashes, adder, isSuperseded, holds } = facts;
+  const { offset: fromOffset, timestamp: addedMs, key, value, headers } = record;
+  const states = { isFailed: state === rowStates.failed, isCompleted: state === rowStates.completed, isSuperseded };
+  const counts = { attempts, crashes, hasCrashed: crashes > 0 };
+  return { fromOffset, origin, ...states, ...counts, ...outcome, holds, timeMs, adder, addedMs, key, value, headers };
+}

@@ -1,0 +1,97 @@
+import {
+  jobLeaseHeader,
+  jobStates,
+  type manageQueue,
+  type RecordHeader,
+  type ResponseInputOf,
+  storedJobStates,
+} from '@streambus/kafka';
+import type { Holder } from './log/state-batch.ts';
+import type { LoadedQueue } from './queue.ts';
+import type { ReadJob } from './read-jobs.ts';
+import { countHeldJobs, isBehindHold, largestBacklogs, listHolds } from './table/backlogs.ts';
+import { rowStates } from './table/job-rows.ts';
+
+export type QueueResult = Partial<ResponseInputOf<typeof manageQueue>>;
+
+/** A string in the response has at most 32,767 bytes. */
+const maxHeaderKeyLength = 10_000;
+
+export function describeQueue(queue: LoadedQueue): QueueResult {
+  const { table } = queue.log.state;
+  const { isPaused, rateLimit } = queue.settings();
+  return {
+    counts: [...jobStates.map((state) => table.count(rowStates[state])), queue.completedJobs()],
+    oldestWaitingMs: queue.oldestWaitingMs(),
+    bytes: table.bytes,
+    isPaused,
+    // The topic settings allow more than the response can carry.
+    rateMax: Math.min(rateLimit.max, 2 ** 31 - 1),
+    rateMs: Math.min(rateLimit.perMs, Number.MAX_SAFE_INTEGER),
+    keptJobs: table.count(rowStates.completed),
+    heldJobs: countHeldJobs(table),
+    waitingKeys: table.order.waitingKeys,
+    heldUntilMs: (table.order.isQueueHeld && listHolds(table, 1).find(({ key }) => key === undefined)?.untilMs) || 0,
+  };
+}
+
+export function showJobs({ log, dispatcher }: LoadedQueue, read: readonly ReadJob[]): QueueResult {
+  const jobs = read.map(({ facts, failure, record, output, worker }) => {
+    const { row, state, origin, attempts, timeMs, crashes, isSuperseded, holds } = facts;
+    const holder = state === rowStates.active ? dispatcher.holderOf(record.offset) : undefined;
+    return {
+      origin,
+      state: storedJobStates.findIndex((name) => rowStates[name] === state),
+      attempts,
+      addedMs: record.timestamp,
+      timeMs,
+      key: record.key,
+      value: record.value,
+      headers: [
+        ...record.headers.map(({ key, value }) => ({ key: key.slice(0, maxHeaderKeyLength), value })),
+        ...(state === rowStates.active ? [leaseHeader(holder)] : []),
+      ],
+      failure: Buffer.from(failure),
+      output,
+      crashes,
+      worker: holder?.clientId ?? worker,
+      isSuperseded,
+      isHeld: state === rowStates.waiting && isBehindHold(log.state.table, row),
+      holds,
+    };
+  });
+  return { jobs };
+}
+
+export function showKeys({ log: { state }, clock }: LoadedQueue, limit: number): QueueResult {
+  const { table } = state;
+  const nowMs = clock.wallTimeMs();
+  const keys = largestBacklogs(table, limit).map(({ name, waiting, active, holds, next }) => ({
+    key: Buffer.from(name, 'latin1'),
+    waiting,
+    active,
+    nextWaitingMs: next === undefined ? 0 : Math.max(0, nowMs - table.get(next, 'timeMs')),
+    isHeld: holds > 0 || table.order.isQueueHeld,
+  }));
+  return { keys };
+}
+
+export function showHolds({ log: { state } }: LoadedQueue, limit: number): QueueResult {
+  const { table } = state;
+  const holds = listHolds(table, limit).map(({ row, key, untilMs }) => ({
+    key: key === undefined ? null : Buffer.from(key.name, 'latin1'),
+    origin: table.originOf(row),
+    id: table.idOf(row),
+    untilMs,
+    waiting: key?.waiting ?? table.count(rowStates.waiting),
+  }));
+  return { holds };
+}
+
+/** A job whose result is being written has no holder. It gets the header too, so that a producer cannot forge one. */
+function leaseHeader(holder: Holder | undefined): RecordHeader {
+  return {
+    key: jobLeaseHeader,
+    value: Buffer.from(holder ? `${Math.floor(holder.startedMs)} ${holder.clientId}` : '-'),
+  };
+}
