@@ -224,6 +224,19 @@ importers:
         specifier: workspace:*
         version: link:../../testing/libraries/processes
 
+  examples/replicated-store:
+    dependencies:
+      '@streambus/raft-node':
+        specifier: workspace:^
+        version: link:../../packages/raft-node
+    devDependencies:
+      '@streambus-testing/processes':
+        specifier: workspace:*
+        version: link:../../testing/libraries/processes
+      '@streambus/runtime':
+        specifier: workspace:^
+        version: link:../../packages/runtime
+
   internal/kernel/admin-listener:
     dependencies:
       '@hono/node-server':

@@ -22,18 +22,22 @@ async function countOf(process: LineProcess): Promise<string | undefined> {
   return process.lines[0]?.split(' ').at(-1);
 }
 
-it('the README’s counter has at most 20 lines, runs as three processes, and survives a kill', async () => {
-  await runReadmeExample(import.meta.url, async (file) => {
-    expect((await isolate(file)).trimEnd().split('\n').length).toBeLessThanOrEqual(20);
-    await using one = start(file, '1');
-    await using two = start(file, '2');
-    await using three = start(file, '3');
-    expect((await Promise.all([one, two, three].map(countOf))).sort()).toEqual(['1', '2', '3']);
-    await one.kill('SIGKILL');
-    await using again = start(file, '1');
-    expect(await countOf(again)).toBe('4');
-  });
-});
+it.each(['A replicated counter', 'Your own state machine'])(
+  'the README’s counter in "%s" has at most 20 lines, runs as three processes, and survives a kill',
+  async (heading) => {
+    const run = async (file: string): Promise<void> => {
+      expect((await isolate(file)).trimEnd().split('\n').length).toBeLessThanOrEqual(20);
+      await using one = start(file, '1');
+      await using two = start(file, '2');
+      await using three = start(file, '3');
+      expect((await Promise.all([one, two, three].map(countOf))).sort()).toEqual(['1', '2', '3']);
+      await one.kill('SIGKILL');
+      await using again = start(file, '1');
+      expect(await countOf(again)).toBe('4');
+    };
+    await runReadmeExample(import.meta.url, run, heading);
+  },
+);
 
 it('its example of adding and removing nodes runs', async () => {
   const run = async (file: string): Promise<void> => {

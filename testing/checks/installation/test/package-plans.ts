@@ -54,7 +54,9 @@ export const packagePlans: Readonly<Record<string, PagePlan>> = {
         await consumer.close();`),
     },
   },
-  'docs/tutorials/replicated-store.md': { setUp: '', steps: { startRaftNode: { saveAs: 'store.mjs' } } },
+  'docs/tutorials/replicated-store.md': { setUp: '', steps: { startStore: { saveAs: 'bank.mjs' } } },
+  'docs/guides/raft-store.md': { setUp: '' },
+  'docs/guides/back-up-a-raft-store.md': { setUp: '' },
   'docs/reference/client-options.md': {
     setUp: '',
     steps: { generateAuthToken: { skip: 'needs accounts with hosted services' } },
