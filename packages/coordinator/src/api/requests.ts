@@ -85,7 +85,7 @@ export interface LeaveGroupResponse {
 export interface OffsetCommitPartition {
   readonly partitionIndex: number;
   readonly offset: number;
-  /** The leader epoch of the last consumed record; -1 if unknown. */
+  /** The leader epoch that goes with the offset, for detecting log truncation; -1 if unknown. */
   readonly leaderEpoch: number;
   /** An arbitrary string from the client; null is stored as an empty string. */
   readonly metadata: string | null;

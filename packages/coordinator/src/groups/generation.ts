@@ -36,8 +36,8 @@ export function beginGeneration(turn: Turn, group: Group, leader: Member): void 
 }
 
 /**
- * Begins a generation without members. Nothing waits for its record: if that is lost, the next coordinator loads the
- * previous members, which then expire.
+ * Begins a generation without members. No client is told of it, so its record is appended without a waiting call or a
+ * retry.
  */
 export function beginEmptyGeneration(turn: Turn, group: Group): void {
   numberGeneration(turn, group, null);

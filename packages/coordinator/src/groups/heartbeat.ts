@@ -21,7 +21,7 @@ function heartbeat(turn: Turn, request: HeartbeatRequest): GroupErrorName {
   if (request.generationId !== group.generationId) return 'ILLEGAL_GENERATION';
   const member = group.members.get(request.memberId);
   if (member !== undefined) keepAlive(turn, member);
-  // Members may also send heartbeats between JoinGroup and SyncGroup; only `PreparingRebalance` asks them to rejoin.
+  // The error means "send JoinGroup", which only the join phase waits for.
   return group.state === 'PreparingRebalance' ? 'REBALANCE_IN_PROGRESS' : 'NONE';
 }
 

@@ -90,8 +90,7 @@ function findOrCreateGroup(
 }
 
 /**
- * Whether the group has room for the member. During a rebalance only the members that have joined count, so that after
- * the limit was lowered the last members to rejoin are refused.
+ * Applies the limits on bytes and members. Each join phase fills the group's places again, in order of arrival.
  */
 function checkCapacity(
   turn: Turn,
@@ -182,7 +181,7 @@ function rejoin(join: Join, group: Group, member: Member): void {
   const { turn, request, token } = join;
   const isLeader = group.leaderId === member.memberId;
   const unchanged = offersSame(member, request.protocols);
-  // A leader that rejoins a `Stable` group requests a new assignment; other members may have missed the response.
+  // Repeating a JoinGroup is harmless, except from the leader of a `Stable` group, for which it means "assign again".
   const goesOn = unchanged && (group.state === 'CompletingRebalance' || (group.state === 'Stable' && !isLeader));
   if (goesOn) {
     const response = generationResponse(group, member);
@@ -216,7 +215,7 @@ function replaceStaticMember(join: Join, group: Group, oldMember: Member, newMem
   substituteMember(state, group, oldMember, member);
   waitForJoin(turn, group, member, token);
   if (group.state !== 'Stable') {
-    // The leader may be computing an assignment for the old member id, so the new id would get no assignment.
+    // Only a durable assignment can be inherited, and this group has none for the coming generation.
     rebalance(turn, group, { cause: 'staticMemberReplaced', reason: reasonOf(request) });
     return;
   }
@@ -268,8 +267,7 @@ export function onReplacementStored(
   }
   member.idTold ||= member.joinToken !== undefined;
   const response = generationResponse(group, member);
-  // Older clients cannot skip the assignment. They must not learn that they lead, or they would send an assignment that
-  // is ignored.
+  // The stored assignment stays in force. Before version 9, the response can say so only by naming another leader.
   const forVersion = stored.maySkipAssignment
     ? { skipAssignment: group.leaderId === member.memberId }
     : { leader: stored.oldLeaderId ?? '', members: [] };

@@ -163,8 +163,7 @@ export function waitForJoin(turn: Turn, group: Group, member: Member, token: Cal
   member.joinToken = token;
   group.joinedMembers++;
   turn.state.waiters.set(token, { kind: 'join', group, member });
-  // A closed connection is not always noticed. Without a timeout, a client that never received its member id would
-  // remain a member forever.
+  // Only this call ties a member without a known id to its client, so the call may hold its place for a limited time.
   if (member.idTold) turn.state.deadlines.clear(member.session);
   else turn.state.deadlines.set(member.session, turn.moment.monotonicMs + newMemberJoinTimeoutMs);
 }

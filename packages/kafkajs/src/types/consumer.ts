@@ -102,7 +102,7 @@ export interface EachMessagePayload {
   message: KafkaMessage;
   /** Throws if the group is rebalancing. */
   heartbeat(): Promise<void>;
-  /** Pauses the partition and returns a function that resumes it. */
+  /** Stops the delivery from this partition until the result is called. */
   pause(): () => void;
 }
 

@@ -64,7 +64,7 @@ export const groupProtocolSettings: GroupProtocolSettings = {
   'group.share.delivery.count.limit': countOfShare(
     [5, 2, 10],
     'deliveries',
-    'The maximum number of delivery attempts for a record. A record that is not accepted by then is archived.',
+    'A record that has been delivered this many times without being accepted is archived.',
   ),
   'group.share.min.delivery.count.limit': countOfShare([2, 2, 5], 'deliveries', lowest('share.delivery.count.limit')),
   'group.share.max.delivery.count.limit': countOfShare(

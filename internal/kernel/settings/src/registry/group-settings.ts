@@ -68,7 +68,7 @@ const unsorted: readonly Declaration[] = [
   integer(
     'share.delivery.count.limit',
     ['group.share.min.delivery.count.limit', 'group.share.max.delivery.count.limit'],
-    'The maximum number of delivery attempts for a record in a share group.',
+    'How often the share group delivers a record that is not accepted, before it archives the record.',
   ),
   {
     name: 'share.isolation.level',

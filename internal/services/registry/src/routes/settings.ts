@@ -130,7 +130,7 @@ async function putMode(services: Services, request: RouteRequest): Promise<objec
   return reader.write(() => {
     const beginsImport = mode === 'IMPORT' && modeInScope(reader.state, place) !== 'IMPORT';
     if (beginsImport && !request.query.flag('force') && hasVersions(reader.state.subjects.values(), place))
-      refuse('NOT_PERMITTED', `mode IMPORT requires that no schemas exist yet; force=true overrides this check`);
+      refuse('NOT_PERMITTED', 'there are schemas already, so mode IMPORT needs force=true');
     const addedBytes = reader.state.modes.has(place) ? 0 : settingBytes(place, mode);
     return { records: [modeRecord(place, mode)], result: { mode }, addedBytes };
   });

@@ -13,7 +13,7 @@ export function checkCommit(
   topics: readonly CommittedTopic[],
 ): GroupErrorName {
   const { memberId, memberEpoch, groupInstanceId, transactional, apiVersion } = caller;
-  // Allow commits from admin clients, and from consumers that assign their partitions manually.
+  // No member owns a partition, so a commit from outside cannot overwrite a member's progress.
   if (memberEpoch < 0 && group.members.size === 0) return 'NONE';
   // Old producers know nothing but the group id (KIP-447).
   if (transactional && memberEpoch < 0 && memberId === '' && groupInstanceId === null) return 'NONE';
