@@ -115,11 +115,15 @@ export class ChunkWriter {
     this.at = writeString(this.bytes, this.at, value, what);
   }
 
-  /** Writes bytes without a length prefix. Small pieces are copied; large pieces and file ranges are passed through. */
-  raw(bytes: SendablePiece): void {
+  /**
+   * Writes bytes without a length prefix. Small pieces are copied; large pieces and file ranges are passed through.
+   *
+   * @param isTagged - copies large pieces too, because {@link closeTagged} needs the whole field in the current chunk
+   */
+  raw(bytes: SendablePiece, isTagged = false): void {
     const isStored = isFileRange(bytes);
-    if (isStored && !this.#takesFiles) invalidValue('records', 'a part of a file', 'in memory');
-    if (isStored || bytes.length >= passThroughBytes) {
+    if (isStored && (isTagged || !this.#takesFiles)) invalidValue('records', 'a part of a file', 'in memory');
+    if (isStored || (bytes.length >= passThroughBytes && !isTagged)) {
       this.#cut();
       this.#chunks.push(bytes);
       return;
@@ -130,12 +134,12 @@ export class ChunkWriter {
   }
 
   /** Writes records, as one view or several, with their length. */
-  records(value: RecordsInput, flexible: boolean, what: string): void {
+  records(value: RecordsInput, flexible: boolean, what: string, isTagged = false): void {
     const length = isUint8Array(value) ? value.length : this.#listLength(value, what);
     if (flexible) this.uvarint(length + 1);
     else this.int32(length);
-    if (isUint8Array(value)) this.raw(value);
-    else for (const view of value) this.raw(view);
+    if (isUint8Array(value)) this.raw(value, isTagged);
+    else for (const view of value) this.raw(view, isTagged);
   }
 
   /** Writes the size of a tagged field, for which one byte was reserved at `sizeAt` (relative to `start`). */

@@ -85,6 +85,8 @@ class EncoderSource {
   readonly inSteps: boolean;
   /** Fixed-size writes that are not generated yet, so that space is reserved for several at once. */
   #pending: { readonly bytes: number; readonly write: (place: string) => void }[] = [];
+  /** The number of tagged fields around the one that is being generated. */
+  #taggedDepth = 0;
 
   constructor(version: number, flexible: boolean, inSteps: boolean) {
     this.#version = version;
@@ -157,7 +159,7 @@ class EncoderSource {
     } else {
       const wrong = `!isUint8Array(${value})${type === 'records' ? ` && !Array.isArray(${value})` : ''}`;
       this.#source.line(`if (${wrong}) invalidValue(${quoted(name)}, ${value}, ${text(type)});`);
-      this.#source.line(`w.at = p; w.records(${value}, ${this.#flexible}, ${quoted(name)});`);
+      this.#source.line(`w.at = p; w.records(${value}, ${this.#flexible}, ${quoted(name)}, ${this.#taggedDepth > 0});`);
       this.#source.line('b = w.bytes; view = w.view; p = w.at;');
     }
     if (nullable) this.#source.line('}');
@@ -219,7 +221,9 @@ class EncoderSource {
       this.#source.line(`if (${has}) {`);
       this.#reserve('6');
       this.#source.line(`p = writeUvarint(b, p, ${field.tag}); const ${sizeAt} = p++ - w.start;`);
+      this.#taggedDepth++;
       this.#field(name, field, value);
+      this.#taggedDepth--;
       this.#flush();
       this.#source.line(`w.at = p; w.closeTagged(${sizeAt}); b = w.bytes; view = w.view; p = w.at; }`);
     }
