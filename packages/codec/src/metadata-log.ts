@@ -49,7 +49,9 @@ export function createMetadataLogStateMachine(machine: MetadataStateMachine): Me
       },
     };
   };
+  const properties = { isPersistent: false, hasImmutableSnapshots: true };
   return {
+    ...properties,
     apply: ({ data }) => encodeMetadataAnswer(machine.apply(decodeMetadataCommand(data))),
     snapshot: () => encodeMetadataStatePieces(machine.snapshot()),
     restore(snapshot) {

@@ -8,6 +8,7 @@ import {
 } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { createJournal, encode } from './journal.ts';
+import { recordWarnings } from './warnings.ts';
 
 describe('waitFor', () => {
   it('resolves with the first status for which the condition is true', async () => {
@@ -56,5 +57,28 @@ describe('network', () => {
     expect(() => createRaftNode({ ...options, members: [1, 2, 3] }, ports)).toThrow(
       'the members are 1, 2, 3, and there is no network to reach them',
     );
+  });
+});
+
+describe('a status in JSON', () => {
+  it('has the progress of each member', async () => {
+    await using cluster = await startTestCluster(createJournal);
+    const status = cluster.member(await cluster.leader()).node.status();
+    expect([status.progress instanceof Map, status.progress.size]).toEqual([true, 3]);
+    expect(JSON.parse(JSON.stringify(status))).toEqual({ ...status, progress: Object.fromEntries(status.progress) });
+  });
+
+  it('has the failure, which a node without a logger also emits as a warning', async () => {
+    using warnings = recordWarnings();
+    const apply = (): never => {
+      throw new Error('a bug');
+    };
+    await using test = await startTestNode({ ...createJournal(), apply });
+    await expect(test.propose(encode('one'))).rejects.toThrow('a bug');
+    expect(JSON.parse(JSON.stringify(test.node.status())).failure).toMatchObject({
+      code: 'RAFT_NODE_STATE_MACHINE_FAILED',
+      message: expect.stringContaining('a bug'),
+    });
+    expect(warnings.all).toEqual([expect.stringMatching(/^node 1 of cluster "test": the Raft node failed: .*a bug/)]);
   });
 });

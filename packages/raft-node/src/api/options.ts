@@ -67,7 +67,8 @@ export interface RaftNodeOptions {
   readonly waitsForOutcome?: boolean;
   /**
    * Refuses a transport whose `maxMessageBytes` is below 16 KiB, an option or a dependency of `createRaftNode` that is
-   * `null`, and a number or an object as the result of `apply`. Default false: each causes a warning.
+   * `null`, and a number or an object as the result of `apply`. Fails the node if `snapshot` throws. Default false:
+   * each causes a warning.
    */
   readonly strict?: boolean;
   /** Readers waiting in `readBarrier`. Further readers are refused at once. Default 100,000. */

@@ -29,7 +29,7 @@ export interface RaftNodeDependencies {
   readonly network?: RaftNetwork;
   /** The state machine of this node. It must be new: the node restores a snapshot and applies the log to it. */
   readonly stateMachine: StateMachine;
-  /** Default: silent. */
+  /** Default: silent, except that a failure of the node or of a snapshot becomes a process warning. */
   readonly logger?: Logger;
   readonly observer?: RaftNodeObserver;
 }
@@ -73,7 +73,9 @@ export interface RaftNode extends Startable, AsyncDisposable {
   /**
    * Proposes `data` and retries until it is applied or the signal aborts: after the loss of a leader, without a leader,
    * and while a queue or the disk is full. The proposal is applied once, however many attempts this takes. All such
-   * proposals of a node share one session: 1,024 run at a time, and the others wait.
+   * proposals of a node share one session: 1,024 run at a time, and the others wait. Retries keep the order of the calls,
+   * also through elections. A follower's call can be overtaken only if the leader refuses it and then accepts one that
+   * was already in flight, which takes a full disk, a full log or a cancelled transfer of its leadership.
    *
    * @param data - must not be changed before the promise has settled
    * @throws RaftNodeError when the proposal is permanently rejected, or aborted; its `outcome` covers all attempts

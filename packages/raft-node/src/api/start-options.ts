@@ -36,7 +36,7 @@ export interface StartRaftNodeOptions extends Omit<RaftNodeOptions, 'storage' | 
   readonly admitsUnknown?: (node: UnknownNode) => boolean;
   /** Where connections without TLS are allowed. Default `loopback-only`. */
   readonly plaintext?: NonNullable<TransportOptions['plaintext']>;
-  /** Default: silent. */
+  /** Default: silent, except that a failure of the node or of a snapshot becomes a process warning. */
   readonly logger?: Logger;
   readonly observer?: RaftNodeObserver;
   /**

@@ -40,6 +40,22 @@ export interface StateMachineRestore {
  */
 export interface StateMachine {
   /**
+   * Whether the state outlives the process, for example in a file. Each start applies the log again, from the newest
+   * snapshot or else from its beginning. With true, the node saves {@link snapshot} before the first entry, and restores
+   * it at each start without a newer one. Set it from the first start, and delete the state together with the directory.
+   *
+   * Default: the node restores the initial state if it finds the machine as the last `stop` left it, which does not cover
+   * a crash. It warns whenever the machine is not in its initial state. With false it does neither.
+   */
+  readonly isPersistent?: boolean;
+  /**
+   * Whether the iterable that {@link snapshot} returns is unaffected by later entries and restores. With true its pieces
+   * are read while further entries are applied; with false they are all copied at once.
+   *
+   * Default: the first MiB or 10,000 pieces are copied at once, and the others are read later, with a warning.
+   */
+  readonly hasImmutableSnapshots?: boolean;
+  /**
    * Applies one proposal and returns the result for its proposer, which may be empty; no result counts as empty, and
    * any other type fails the node. The result is copied. One call should take well under a millisecond; the node
    * yields to the event loop between calls.
@@ -47,12 +63,14 @@ export interface StateMachine {
   apply(entry: AppliedEntry): Uint8Array;
   /**
    * The state as of this call. A single `Uint8Array`, and everything that a generator method (`*snapshot()`) yields, is
-   * copied at once. A plain method that returns an iterable avoids the copy. Its first piece is read at once, and the
-   * others after further entries were applied or another state was restored: all must still show the earlier state.
+   * copied at once. A plain method that returns an iterable can avoid the copy: see {@link hasImmutableSnapshots}.
+   *
+   * If it throws, the node reports that, keeps its log and tries again; with `strict` it fails.
    */
   snapshot(): StateMachineSnapshot;
   /**
-   * Replaces the state. Called before the first {@link apply}, and whenever a leader sends its snapshot.
+   * Replaces the state. Called at the start if the node has a snapshot or must reset the state ({@link isPersistent}),
+   * and whenever a leader sends its snapshot.
    *
    * @param snapshot - everything that {@link snapshot} gave, in one piece
    */

@@ -27,7 +27,7 @@ export interface SnapshotTransfer {
   readonly doneBytes: number;
 }
 
-/** State of a node at the time of the call. */
+/** State of a node at the time of the call. In JSON, `progress` is an object by member id, and `failure` has its message. */
 export interface RaftNodeStatus {
   readonly nodeId: NodeId;
   readonly clusterId: string;

@@ -11,7 +11,7 @@ import {
   RaftError,
   type SoftState,
 } from '@streambus/raft';
-import { fallbackTo, type Random, randomUuid, StreamBusError, toError } from '@streambus/runtime';
+import { type Random, randomUuid, StreamBusError, toError } from '@streambus/runtime';
 import type { PeerFailure } from '@streambus/transport';
 import { DiskWatch } from '../election/disk-watch.ts';
 import { EagerElection } from '../election/eager-election.ts';
@@ -31,6 +31,7 @@ import { type SnapshotThresholds, Snapshotter } from '../snapshots/snapshotter.t
 import { AppliedState, type AppliedStateDependencies } from './applied-state.ts';
 import { CommitNotices } from './commit-notices.ts';
 import { ReadBarriers } from './read-barriers.ts';
+import type { ReportProblem } from './report-problem.ts';
 
 /** The components that the loop drives, and its callbacks. */
 export interface CoreLoopDependencies extends AppliedStateDependencies {
@@ -45,6 +46,10 @@ export interface CoreLoopDependencies extends AppliedStateDependencies {
   readonly isAloneByDefault: boolean;
   /** The option `bootstrapQuorum` is `all`. */
   readonly needsAll: boolean;
+  /** Undefined for storage in memory. */
+  readonly directory: string | undefined;
+  readonly isStrict: boolean;
+  readonly report: ReportProblem;
   readonly random: Random;
   readonly thresholds: SnapshotThresholds;
   readonly maxWaitingReads: number;
@@ -93,7 +98,7 @@ export class CoreLoop {
   #wasAdded = false;
   #softState: SoftState;
   constructor(parts: CoreLoopDependencies) {
-    const { raft, clock, storage, logger, observer, thresholds } = parts;
+    const { raft, clock, storage, observer, thresholds } = parts;
     this.#parts = parts;
     this.#softState = { role: raft.role, leader: raft.leader };
     this.reads = new ReadBarriers({
@@ -105,7 +110,7 @@ export class CoreLoop {
     this.exchange = createExchange(parts, {
       enter: (input) => this.enter(input),
       step: (message) => this.#step(message),
-      onUnusable: () => void this.snapshots.request().catch(fallbackTo(undefined)),
+      onUnusable: () => this.snapshots.onUnusable(),
     });
     const followers = createSnapshotFollowers({ raft, storage, exchange: this.exchange, members: () => this.members });
     this.snapshots = new Snapshotter({
@@ -113,13 +118,18 @@ export class CoreLoop {
       storage,
       followers,
       clock,
-      logger,
+      report: parts.report,
+      isStrict: parts.isStrict,
       observer,
       capture: () => this.#state.capture(),
       onDurable: (index, sizeBytes) => parts.emit({ type: 'snapshot', index, sizeBytes }),
       onBroken: (error) => this.#fail(error),
     });
-    this.#router = new ProposalRouter({ ...parts, awaited: () => this.#founding.awaited });
+    this.#router = new ProposalRouter({
+      ...parts,
+      awaited: () => this.#founding.awaited,
+      correction: () => this.#founding.correction,
+    });
     this.#diskWatch = new DiskWatch(parts);
     this.#notices = new CommitNotices({
       send: (message) => parts.network?.send(message),
@@ -282,6 +292,12 @@ export class CoreLoop {
   /** Resolves when all work in progress has ended. */
   async idle(): Promise<void> {
     await Promise.all([this.snapshots.idle(), this.exchange.stop(), this.#state.idle()]);
+  }
+
+  /** Writes the applied state to the snapshot file. Call it after {@link end} and {@link idle}. @throws RaftNodeError */
+  async saveLastSnapshot(): Promise<void> {
+    const { metadata, snapshot } = this.#state.capture();
+    await this.#parts.storage.snapshots.save(metadata, snapshot);
   }
 
   /** Gives input to the core, and handles the output once for all input of the same turn. */
@@ -510,6 +526,7 @@ function guardFounding(parts: CoreLoopDependencies): FoundingGuard {
     isAloneByDefault,
     needsAll,
     firstVoters: identity.firstVoters,
+    directory: parts.directory,
     lastIndex: () => raft.lastIndex,
     isNew: (id) => network?.isNew(id) === true,
     term: () => raft.term,

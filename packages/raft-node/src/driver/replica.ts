@@ -21,7 +21,9 @@ import {
   isJsonObject,
   type Logger,
   type Rule,
+  reportIfProgrammingError,
   requireBytes,
+  toError,
 } from '@streambus/runtime';
 import { optionalSignal, signalOf, synchronous } from '../api/call-options.ts';
 import type { RaftNodeEvent, RaftNodeListener } from '../api/events.ts';
@@ -31,22 +33,28 @@ import type { OpenSessionOptions, Session, SessionId, SessionProposal, SessionSt
 import type { RaftNodePhase, RaftNodeStatus } from '../api/status.ts';
 import { Slab } from '../bytes/slab.ts';
 import { RaftNodeError, type RaftNodeErrorCode } from '../errors/errors.ts';
+import { catchUp } from '../membership/catch-up.ts';
+import { howToCorrect, initialIndex } from '../membership/founding-guard.ts';
 import { chooseHeir, leavingVoters, misnamedChange, toConfChange } from '../membership/membership-changes.ts';
 import { addressExchangeOf } from '../peers/address-exchange.ts';
 import { PeerNetwork } from '../peers/peer-network.ts';
 import { PendingProposals } from '../proposals/pending-proposals.ts';
 import { ClientSession, type ProposalResponse } from '../sessions/client-session.ts';
-import { encodeClose, encodeOpen, encodePlain, encodeStamped } from '../sessions/envelope.ts';
+import { decodeEnvelope, encodeClose, encodeOpen, encodePlain, encodeStamped } from '../sessions/envelope.ts';
 import { OnceProposer } from '../sessions/propose-once.ts';
 import { SessionedStateMachine } from '../sessions/sessioned-state-machine.ts';
 import { SharedSession } from '../sessions/shared-session.ts';
 import { restoreStateMachine } from '../snapshots/restore-state-machine.ts';
+import { InitialState } from '../storage/initial-state.ts';
 import { createMemoryStorage } from '../storage/memory-storage.ts';
 import { openDurableStorage } from '../storage/open-durable-storage.ts';
 import type { OpenedStorage, ReplicaStorage, StorageObserver } from '../storage/replica-storage.ts';
 import { isolated, isolateObserver } from './callbacks.ts';
 import { CoreLoop } from './core-loop.ts';
 import type { ReplicaDependencies } from './dependencies.ts';
+import { FileWatch } from './file-watch.ts';
+import { createProblemReport, type ReportProblem } from './report-problem.ts';
+import { serializable } from './serializable-status.ts';
 import type { RaftNodeSettings } from './settings.ts';
 import { type StopTicker, startTicker } from './ticker.ts';
 
@@ -70,6 +78,7 @@ interface Running {
   readonly raft: Raft;
   readonly storage: ReplicaStorage;
   readonly loop: CoreLoop;
+  readonly files: FileWatch;
   readonly stopTicker: StopTicker;
 }
 
@@ -79,7 +88,10 @@ export class Replica implements RaftNode {
   readonly #slab = new Slab();
   readonly #dependencies: ReplicaDependencies;
   readonly #logger: Logger;
+  readonly #report: ReportProblem;
   readonly #machine: SessionedStateMachine;
+  /** Undefined for storage in memory. */
+  readonly #initialState: InitialState | undefined;
   readonly #proposals: PendingProposals;
   readonly #network: PeerNetwork | undefined;
   readonly #listeners = new Map<RaftNodeListener, RaftNodeListener>();
@@ -90,17 +102,33 @@ export class Replica implements RaftNode {
   #running: Running | undefined;
   #starting: Promise<void> | undefined;
   #stopping: Promise<void> | undefined;
+  /** Set once a part of the log is gone. Resolves when the state is saved. */
+  #rescuing: Promise<void> | undefined;
 
   constructor(settings: RaftNodeSettings, dependencies: ReplicaDependencies) {
     this.#settings = settings;
     this.#dependencies = dependencies;
     this.#logger = dependencies.logger.child({ nodeId: settings.nodeId });
     this.#machine = new SessionedStateMachine(dependencies.stateMachine, settings.strict);
+    this.#report = createProblemReport(this.#logger, settings.nodeId, settings.clusterId);
+    const directory = directoryOf(settings);
+    this.#initialState =
+      directory === undefined
+        ? undefined
+        : new InitialState({ disk: dependencies.disk, directory, machine: this.#machine, report: this.#report });
     this.#proposals = new PendingProposals(
       { ...settings, maxMessageBytes: dependencies.network?.transport.maxMessageBytes },
       dependencies.clock,
     );
-    this.#once = new OnceProposer(this.#sharedSession, dependencies.clock);
+    this.#once = new OnceProposer({
+      session: this.#sharedSession,
+      clock: dependencies.clock,
+      withdraw: (isChosen) =>
+        this.#proposals.withdraw((bytes) => {
+          const envelope = decodeEnvelope(bytes);
+          return envelope.kind === 'stamped' && isChosen(envelope.stamp);
+        }),
+    });
     const { network } = dependencies;
     this.#network =
       network &&
@@ -204,19 +232,32 @@ export class Replica implements RaftNode {
   async #refuseMisnamed(changes: readonly MembershipChange[], signal: AbortSignal | undefined): Promise<void> {
     const { loop, raft } = this.#assertMember();
     const promotesOnlyLearners = this.#settings.bootstrapQuorum === 'all';
-    if (misnamedChange(changes, loop.members, promotesOnlyLearners) === undefined) return;
-    // A follower may not have applied an earlier change yet.
-    if (raft.role === 'follower' && raft.leader !== noNode)
-      await this.readBarrier(signal === undefined ? {} : { signal });
+    // Outdated members can also let a change pass: `addLearner` of a voter would take its vote away.
+    const isBehind = raft.leader === noNode || loop.applied < raft.commit;
+    if (!isBehind && misnamedChange(changes, loop.members, promotesOnlyLearners) === undefined) return;
+    await this.#catchUp(signal);
     const refusal = misnamedChange(changes, loop.members, promotesOnlyLearners);
     if (refusal !== undefined) throw refusal;
+  }
+
+  /** A follower, a new leader and a node that has just started may not have applied the latest membership. */
+  #catchUp(signal: AbortSignal | undefined): Promise<void> {
+    const { loop } = this.#assertMember();
+    const { maxLeaderWaitMs, tickIntervalMs } = this.#settings;
+    const node = {
+      readBarrier: (own: AbortSignal) => this.readBarrier({ signal: own }),
+      leaderProblem: () => loop.leaderProblem,
+    };
+    return catchUp({ ...node, clock: this.#dependencies.clock, maxLeaderWaitMs, tickIntervalMs }, signal);
   }
 
   async transferLeadership(to: number, options?: { readonly signal?: AbortSignal }): Promise<void> {
     checkArgument('to', to, is.integer());
     const signal = signalOf('transferLeadership', options);
     const { loop, raft } = this.#assertMember();
-    if (!loop.members.voters.some((voter) => voter === to)) {
+    const isVoter = (): boolean => loop.members.voters.some((voter) => voter === to);
+    if (!isVoter()) await this.#catchUp(signal);
+    if (!isVoter()) {
       const message = `node ${to} is not a voter; the voters are ${loop.members.voters.join(', ')}`;
       throw new RaftNodeError('RAFT_NODE_CHANGE_INVALID', message);
     }
@@ -262,13 +303,13 @@ export class Replica implements RaftNode {
 
   status(): RaftNodeStatus {
     const running = this.#running;
-    return {
+    return serializable({
       nodeId: nodeId(this.#settings.nodeId),
       clusterId: this.#settings.clusterId,
       phase: this.#phase,
       failure: this.#failure,
       ...coreStatus(running?.raft.status()),
-      ...((this.#phase === 'failed' || this.#phase === 'stopped') && withoutRole),
+      ...((this.#phase === 'failed' || this.#phase === 'stopped') && { ...withoutRole, progress: new Map() }),
       applied: running?.loop.applied ?? logIndex(0),
       members: running?.loop.members ?? emptyConfState,
       snapshotIndex: logIndex(running?.storage.snapshotIndex ?? 0),
@@ -278,7 +319,7 @@ export class Replica implements RaftNode {
       logBytes: running?.storage.logBytes ?? 0,
       transfers: running?.loop.exchange.transfers ?? [],
       sessions: this.#machine.sessionCount,
-    };
+    });
   }
 
   async waitFor(
@@ -370,7 +411,9 @@ export class Replica implements RaftNode {
     }
     const { maxLogBytes } = this.#settings;
     if (storage.logBytes <= maxLogBytes) return undefined;
-    const message = `the log without a snapshot has ${storage.logBytes} bytes; maxLogBytes is ${maxLogBytes}`;
+    const failure = this.#running?.loop.snapshots.failure;
+    const why = failure === undefined ? '' : `; the last snapshot failed: ${failure.message}`;
+    const message = `the log without a snapshot has ${storage.logBytes} bytes; maxLogBytes is ${maxLogBytes}${why}`;
     return new RaftNodeError('RAFT_NODE_QUEUE_FULL', message, { retriable: true });
   }
 
@@ -378,6 +421,7 @@ export class Replica implements RaftNode {
     try {
       const opened = await this.#openStorage();
       await this.#restore(opened.storage);
+      this.#warnOfIgnoredMembers(opened);
       this.#running = this.#run(opened);
     } catch (thrown) {
       if (this.#phase === 'starting') this.#phase = 'stopped';
@@ -420,7 +464,7 @@ export class Replica implements RaftNode {
         clock,
         isWanted,
       });
-      if (restored === undefined) return;
+      if (restored === undefined) return await this.#initialState?.open(storage.view.lastIndex() > initialIndex);
       const { metadata, sizeBytes } = restored;
       const restoreMs = clock.monotonicMs() - startMs;
       this.#logger.info({ index: metadata.index, sizeBytes, restoreMs }, 'restored the state machine from a snapshot');
@@ -430,7 +474,18 @@ export class Replica implements RaftNode {
     }
   }
 
-  #run({ storage, storageId, firstVoters, knownPeers, isNew }: OpenedStorage): Running {
+  /** The options name other voters than the first start did, and this node has never seen a leader. */
+  #warnOfIgnoredMembers({ storage, firstVoters }: OpenedStorage): void {
+    const { storage: place, members, isAloneByDefault } = this.#settings;
+    if (place === 'memory' || isAloneByDefault || firstVoters.length === 0) return;
+    const given = place.whenEmpty === 'join' ? [] : members;
+    const isSame = given.length === firstVoters.length && given.every((id) => firstVoters.includes(id));
+    if (isSame || storage.view.lastIndex() > initialIndex) return;
+    const ignored = given.length === 0 ? "whenEmpty 'join' is" : `the members ${given.join(', ')} are`;
+    this.#report('warn', `${ignored} ignored: ${howToCorrect(place.directory, firstVoters)}`, { firstVoters });
+  }
+
+  #run({ storage, storageId, firstVoters, forcedAt = 0, knownPeers, isNew }: OpenedStorage): Running {
     const settings = this.#settings;
     const { clock, random } = this.#dependencies;
     const observer = isolateObserver(this.#dependencies.observer ?? {}, this.#logger);
@@ -468,6 +523,9 @@ export class Replica implements RaftNode {
       isNew,
       isAloneByDefault: settings.isAloneByDefault && this.#network !== undefined,
       needsAll: settings.bootstrapQuorum === 'all',
+      directory: directoryOf(settings),
+      isStrict: settings.strict === true,
+      report: this.#report,
       random,
       responseTimeoutTicks: settings.electionTimeoutTicks,
       stallAfterTicks: stallElectionTimeouts * settings.electionTimeoutTicks,
@@ -481,8 +539,24 @@ export class Replica implements RaftNode {
       emit: (event) => this.#emit(event),
       onFailed: (error) => this.#fail(error),
     });
-    const stopTicker = startTicker(clock, settings.tickIntervalMs, () => loop.tick());
-    return { raft, storage, loop, stopTicker };
+    const exchange = addressExchangeOf(this);
+    exchange.wasLost = (id) => (knownPeers.marks.forgottenAt(id) ?? Number.POSITIVE_INFINITY) <= forcedAt;
+    exchange.isLost = (id) =>
+      exchange.wasLost(id) && (loop.applied <= forcedAt || !namesMember(loop.members, nodeId(id)));
+    const files = new FileWatch({
+      storage,
+      clock,
+      report: this.#report,
+      onLogLost: (error) => {
+        this.#rescuing ??= this.#rescueState(running, error);
+      },
+    });
+    const stopTicker = startTicker(clock, settings.tickIntervalMs, () => {
+      loop.tick();
+      files.onTick();
+    });
+    const running = { raft, storage, loop, files, stopTicker };
+    return running;
   }
 
   async #close(): Promise<void> {
@@ -498,7 +572,44 @@ export class Replica implements RaftNode {
     const stopped = new RaftNodeError('RAFT_NODE_STOPPED', 'the node was stopped');
     this.#endWaits(running, 'RAFT_NODE_STOPPED', stopped);
     await running.loop.idle();
+    await this.#saveWhatIsLost(running);
+    await this.#initialState?.close(running.storage.snapshots.current !== undefined);
     await running.storage.close();
+  }
+
+  /** The state in memory is about to go, so this is the last chance to replace a lost file. */
+  async #saveWhatIsLost({ files, loop, storage }: Running): Promise<void> {
+    // The state of a machine that has thrown is not to be trusted.
+    await (this.#failure === undefined ? files.finish() : files.idle());
+    if (this.#rescuing !== undefined) return await this.#rescuing;
+    if (this.#failure !== undefined || storage.snapshots.isLost !== true) return;
+    await loop.saveLastSnapshot().catch((thrown: unknown) => {
+      reportIfProgrammingError(thrown);
+      this.#report('error', 'cannot replace the lost snapshot', { err: toError(thrown) });
+    });
+  }
+
+  /**
+   * A node without its log cannot start again, so it stops acknowledging. Its memory may have the only copy of what it has
+   * acknowledged, and programs exit on `failed`, so the state is saved first.
+   */
+  async #rescueState({ loop, stopTicker }: Running, lost: RaftNodeError): Promise<void> {
+    if (this.#failure !== undefined) return;
+    loop.resign('its log is gone');
+    loop.end();
+    stopTicker();
+    await loop.idle();
+    const outcome = await loop.saveLastSnapshot().then(
+      () => `its applied state is in ${directoryOf(this.#settings)}/snapshot`,
+      (thrown: unknown) => {
+        reportIfProgrammingError(thrown);
+        return `its state could not be saved: ${toError(thrown).message}`;
+      },
+    );
+    const { code, message, file } = lost;
+    const err = new RaftNodeError(code, `${message}; ${outcome}`, { outcome: 'unknown', ...(file && { file }) });
+    if (this.#phase === 'stopped') this.#report('error', 'the Raft node cannot start again', { err });
+    else this.#fail(err);
   }
 
   #fail(error: RaftNodeError): void {
@@ -506,7 +617,7 @@ export class Replica implements RaftNode {
     if (running === undefined || this.#failure !== undefined || this.#phase === 'stopped') return;
     this.#phase = 'failed';
     this.#failure = error;
-    this.#logger.error({ err: error }, 'the Raft node failed');
+    this.#report('error', 'the Raft node failed', { err: error });
     // Has no effect if the loop itself has failed, because it then ignores all input.
     running.loop.resign('its storage has failed');
     running.loop.end();
@@ -539,12 +650,13 @@ export class Replica implements RaftNode {
   }
 
   #emit(event: RaftNodeEvent): void {
+    if (event.type === 'leader' || event.type === 'failed') this.#once.onLeader();
     for (const listener of [...this.#listeners.values()]) listener(event);
   }
 }
 
 /** A node that has failed or stopped takes no part in the cluster, whatever its core was last. */
-const withoutRole = { role: 'follower', leader: noNode, progress: new Map() } as const;
+const withoutRole = { role: 'follower', leader: noNode } as const;
 
 function coreStatus(status: Status | undefined) {
   return {
@@ -557,6 +669,10 @@ function coreStatus(status: Status | undefined) {
     lastTerm: status?.lastTerm ?? term(0),
     progress: status?.progress ?? new Map(),
   };
+}
+
+function directoryOf({ storage }: RaftNodeSettings): string | undefined {
+  return storage === 'memory' ? undefined : storage.directory;
 }
 
 function refusedAfter(failure: RaftNodeError): RaftNodeError {

@@ -20,14 +20,14 @@ import { StreamBusError, type StreamBusErrorOptions } from '@streambus/runtime';
  * - `RAFT_NODE_STORAGE_FAILED`: a write or a sync failed, so it is not known what is on the disk. Restart the node.
  *   Unknown for proposals in flight, rejected for later ones.
  * - `RAFT_NODE_STORAGE_DAMAGED`: durable data is missing or wrong. The message names the file and the byte. The node
- *   does not start.
+ *   does not start, or shuts down if a part of its log disappears while it runs.
  * - `RAFT_NODE_STORAGE_LOCKED`: another process has opened the directory.
  * - `RAFT_NODE_IDENTITY_MISMATCH`: the directory belongs to another cluster or another node, or has an unknown format.
  *   Also: a node was about to found a cluster, and a peer has other first voters or refuses its connections.
  * - `RAFT_NODE_IDENTITY_MISSING`: the directory was deleted, in whole or in part, or restored from an older copy. The
  *   node has forgotten votes and must not vote again: remove it from the cluster, and add it on an empty directory.
  * - `RAFT_NODE_STATE_MACHINE_FAILED`: the state machine threw an error, or returned a value of the wrong type. The node
- *   has stopped applying entries. Unknown for proposals in flight.
+ *   has stopped applying entries, unless only `snapshot` has failed. Unknown for proposals in flight.
  * - `RAFT_NODE_BROKEN`: an invariant is broken, which is a bug. The node has shut itself down. Unknown for proposals in
  *   flight.
  * - `RAFT_NODE_SESSION_EXPIRED`: the session was closed, or ended to make room for newer ones. Rejected for a first

@@ -15,6 +15,8 @@ export interface FoundingGuardDependencies {
   readonly needsAll: boolean;
   /** Empty on a node that joins. */
   readonly firstVoters: readonly number[];
+  /** Undefined for storage in memory. */
+  readonly directory: string | undefined;
   readonly lastIndex: () => number;
   /** Whether this peer is connected and knows no committed entry. */
   readonly isNew: (id: NodeId) => boolean;
@@ -82,6 +84,12 @@ export class FoundingGuard {
     return this.#parts.lastIndex() > initialIndex && (this.#parts.needsAll || voters.length > 1);
   }
 
+  /** The end of a message that advises other members. */
+  get correction(): string {
+    const { directory, firstVoters } = this.#parts;
+    return directory === undefined || firstVoters.length === 0 ? '' : `; ${howToCorrect(directory, firstVoters)}`;
+  }
+
   get #isUnproven(): boolean {
     return this.#parts.needsAll && this.#parts.lastIndex() <= initialIndex;
   }
@@ -94,7 +102,7 @@ export class FoundingGuard {
     const [its, own] = [itsFirstVoters, ownFirstVoters].map(showClusterVoters);
     const message = `node ${peer} belongs to a cluster that began with the voters ${its}, and node ${self} to one that began with ${own}`;
     const isFounding = this.isUndecided || this.awaited.length > 0;
-    if (isFounding) throw mismatch(`${message}: ${remedy}; ${alternative}`);
+    if (isFounding) throw mismatch(`${message}: ${remedy}; ${alternative}${this.correction}`);
     logger.error({ peer }, `${message}; they ignore each other: ${remedy}`);
   }
 
@@ -117,6 +125,14 @@ export class FoundingGuard {
     const peers = [...failures()].map(([id, { failure, address }]) => ({ id, failure, address }));
     logger.warn({ peers }, `began a cluster of its own, because none of its peers was reached; ${remedy}`);
   }
+}
+
+/**
+ * The first voters are never replaced automatically: a node that has missed the first election looks the same as one
+ * whose cluster was never founded, and with other voters it would found a second one.
+ */
+export function howToCorrect(directory: string, firstVoters: readonly number[]): string {
+  return `this node keeps the voters of its first start (${showClusterVoters(firstVoters)}); if those were wrong, stop it, empty ${directory}, and start it again`;
 }
 
 function mismatch(message: string): RaftNodeError {

@@ -5,6 +5,10 @@ import type { Peer } from '@streambus/transport';
 export class AddressExchange {
   /** The connected peers at the addresses that they have announced. Replaced, never changed. */
   connected: readonly Peer[] = [];
+  /** Whether `forceNewCluster` has removed this node, which may still run in the original cluster. */
+  wasLost: (id: number) => boolean = () => false;
+  /** Whether it was lost, and its id has not been added again. */
+  isLost: (id: number) => boolean = () => false;
   onTold: ((peers: readonly Peer[]) => void) | undefined;
 
   /** @param told - from a peer's JSON */

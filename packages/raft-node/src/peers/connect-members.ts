@@ -17,6 +17,7 @@ import type { UnknownNode } from '../api/membership.ts';
 import type { RaftNode } from '../api/raft-node.ts';
 import { invalidOptions } from '../errors/errors.ts';
 import { memberIds } from '../storage/member-ids.ts';
+import { addressExchangeOf } from './address-exchange.ts';
 import { parseAddress } from './parse-address.ts';
 import {
   type DiscoveryTransport,
@@ -65,6 +66,8 @@ const readOptions: OptionsReader<
  * with, so that a node which is new or lags behind reaches members that it does not know yet.
  *
  * A removed member stays among the peers for as long as this process lives, so that it can learn that it was removed.
+ * Members that `forceNewCluster` has removed are not dialed: a copy of a directory would displace the connections of its
+ * original.
  *
  * For a node that has moved, call `changeMembership([{ type: 'update', id, address }])`.
  *
@@ -76,13 +79,21 @@ export function connectMembers(
   options?: ConnectMembersOptions,
 ): () => void {
   checkArgument('node', node, is.withMethods('a RaftNode', 'status', 'subscribe'));
-  const { peers, admitsUnknown, parse, logger } = readOptions(options);
+  const { peers: configured, admitsUnknown, parse, logger } = readOptions(options);
+  const { wasLost, isLost } = addressExchangeOf(node);
+  const peers = configured.filter(({ id }) => !wasLost(id));
+  /** The configured addresses of lost members. They may be the originals', so a recorded address replaces them. */
+  const withheld = configured.filter(({ id }) => wasLost(id));
   const recorded = new Map<number, SocketAddress>();
   /** A member whose address is invalid keeps its previous one. */
   const record = (members: ConfState): readonly PeerAddress[] => {
     for (const id of memberIds(members)) {
+      if (isLost(id)) continue;
       const text = members.addresses?.[id];
-      if (text === undefined) continue;
+      if (text === undefined) {
+        for (const peer of withheld) if (peer.id === id) recorded.set(id, peer.address);
+        continue;
+      }
       try {
         recorded.set(id, checkResult('parse', parse(text), is.address));
       } catch (thrown) {
@@ -98,7 +109,7 @@ export function connectMembers(
     if (unknown.isReferred || ids.some((id) => id === unknown.id)) return true;
     if (admitsUnknown !== undefined) return admitsUnknown(unknown);
     // A node that waits to be added has no other way to learn of its cluster.
-    if (ids.length === 0 && peers.every(({ id }) => id === nodeId)) return true;
+    if (ids.length === 0 && configured.every(({ id }) => id === nodeId)) return true;
     if (hasWarned) return false;
     hasWarned = true;
     const message = `node ${unknown.id} may not connect, because it is not a member; add it with changeMembership, or admit it with admitsUnknown`;

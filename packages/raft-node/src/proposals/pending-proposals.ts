@@ -143,6 +143,19 @@ export class PendingProposals {
     for (const proposal of overdue) this.#reject(proposal, error());
   }
 
+  /** Rejects the chosen proposals among those that wait for {@link take}, so that their callers submit them again. */
+  withdraw(isChosen: (data: Uint8Array) => boolean): void {
+    const error = new RaftNodeError('RAFT_NODE_NOT_LEADER', 'the proposal waits for the retry of an earlier one', {
+      retriable: true,
+    });
+    const arrived = this.#arrived;
+    this.#arrived = [];
+    for (const proposal of arrived) {
+      if (proposal.change === undefined && isChosen(proposal.data)) this.#reject(proposal, error);
+      else this.#arrived.push(proposal);
+    }
+  }
+
   /** Rejects the proposals that are in a log, because nothing tells this node whether they will be committed. */
   abandonPlaced(error: () => RaftNodeError): void {
     for (const proposal of this.#placed.values()) this.#reject(proposal, error());

@@ -22,6 +22,8 @@ export interface ProposalRouterDependencies {
   readonly incarnation: Uint8Array;
   /** The first voters that the first election waits for. */
   readonly awaited: () => readonly number[];
+  /** How to correct the first voters. */
+  readonly correction: () => string;
   /** The error for new proposals; undefined while this node accepts them. */
   readonly refusal: () => RaftNodeError | undefined;
 }
@@ -101,7 +103,9 @@ export class ProposalRouter {
     const { leader } = this.#parts.raft;
     const state = leader === noNode ? 'no leader is known' : `the leader, node ${leader}, cannot be reached`;
     const awaited = this.#parts.awaited().join(', ');
-    const why = awaited && `; a new cluster starts when all its nodes run and are new, and waits for node ${awaited}`;
+    const why =
+      awaited &&
+      `; a new cluster starts when all its nodes run and are new, and waits for node ${awaited}${this.#parts.correction()}`;
     return `${state}${waited}${why}`;
   }
 

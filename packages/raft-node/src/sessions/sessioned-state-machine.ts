@@ -4,6 +4,7 @@ import { synchronous } from '../api/call-options.ts';
 import type { AppliedEntry, StateMachine, StateMachineRestore, StateMachineSnapshot } from '../api/state-machine.ts';
 import { joined } from '../bytes/joined.ts';
 import { RaftNodeError } from '../errors/errors.ts';
+import { maxPieceBytes } from '../storage/snapshot-frames.ts';
 import { decodeEnvelope } from './envelope.ts';
 import { type SessionRefusal, SessionTable } from './session-table.ts';
 
@@ -13,6 +14,10 @@ export interface SessionedSnapshot {
 }
 
 const emptyResult: Uint8Array = new Uint8Array(0);
+
+/** How much of a snapshot is copied at once without `hasImmutableSnapshots`: a few milliseconds of work. */
+const maxEagerBytes = 1024 * 1024;
+const maxEagerPieces = 10_000;
 
 /** The pieces of an iterable are checked as they are read. */
 export const snapshotRule: Rule = [
@@ -34,6 +39,10 @@ export class SessionedStateMachine {
 
   get sessionCount(): number {
     return this.#sessions.size;
+  }
+
+  get isPersistent(): boolean | undefined {
+    return declared(this.#stateMachine.isPersistent);
   }
 
   /** Applies an entry of type normal with data. */
@@ -82,6 +91,29 @@ export class SessionedStateMachine {
     }
   }
 
+  /** The user's state alone. Read all pieces before the next entry is applied. @throws RaftNodeError */
+  *readState(): Generator<Uint8Array> {
+    try {
+      const state = checkResult('stateMachine.snapshot', this.#stateMachine.snapshot(), snapshotRule);
+      yield* guardedPieces(ArrayBuffer.isView(state) ? [state as Uint8Array] : state);
+    } catch (cause) {
+      throw snapshotFailure(cause);
+    }
+  }
+
+  /** Replaces the user's state alone by the pieces of {@link readState}. @throws RaftNodeError */
+  restoreState(pieces: readonly Uint8Array[]): void {
+    try {
+      const restore = this.beginRestore(this.#sessions.encode());
+      for (const piece of pieces) {
+        for (let at = 0; at < piece.length; at += maxPieceBytes) restore.add(piece.subarray(at, at + maxPieceBytes));
+      }
+      restore.finish();
+    } catch (cause) {
+      throw snapshotFailure(cause);
+    }
+  }
+
   /** Starts to replace both parts. The change takes effect when the restore is finished. */
   beginRestore(sessions: Uint8Array): StateMachineRestore {
     const machine = this.#stateMachine;
@@ -117,14 +149,35 @@ function capture(machine: StateMachine): StateMachineSnapshot {
   if (ArrayBuffer.isView(state)) return new Uint8Array(state as Uint8Array);
   const pieces = guardedPieces(state);
   const isGenerator = Reflect.get(machine.snapshot, Symbol.toStringTag) === 'GeneratorFunction';
-  if (isGenerator) return Array.from(pieces, (piece) => new Uint8Array(piece));
-  // A generator that the method returns has not run its first statement yet.
-  return resumed(pieces.next(), pieces);
+  const isImmutable = declared(machine.hasImmutableSnapshots);
+  if (isGenerator || isImmutable === false) return Array.from(pieces, (piece) => new Uint8Array(piece));
+  const head: Uint8Array[] = [];
+  let headBytes = 0;
+  // At least one piece is read, because a generator that the method returns has not run its first statement yet.
+  for (let next = pieces.next(); next.done !== true; next = pieces.next()) {
+    if (isImmutable) return concatenated([next.value], pieces);
+    headBytes += next.value.length;
+    if (headBytes > maxEagerBytes || head.length === maxEagerPieces) {
+      warnOnce(
+        'the pieces of a large stateMachine.snapshot are read while later entries are applied; set hasImmutableSnapshots of the state machine to true if these cannot change them, or to false to copy them at once',
+      );
+      return concatenated([...head, next.value], pieces);
+    }
+    head.push(new Uint8Array(next.value));
+  }
+  return head;
 }
 
-function* resumed(first: IteratorResult<Uint8Array>, rest: Iterable<Uint8Array>): Iterable<Uint8Array> {
-  if (first.done !== true) yield first.value;
+function* concatenated(head: readonly Uint8Array[], rest: Iterable<Uint8Array>): Iterable<Uint8Array> {
+  yield* head;
   yield* rest;
+}
+
+/** A machine that was written for an earlier version may have an unrelated member of the same name. */
+function declared(flag: unknown): boolean | undefined {
+  if (flag === undefined || typeof flag === 'boolean') return flag;
+  warnOnce('isPersistent and hasImmutableSnapshots of a state machine must be true or false; another value is ignored');
+  return undefined;
 }
 
 /** The pieces are read while a file is written, where their errors would pass for those of the disk. */

@@ -27,12 +27,17 @@ export class SharedSession {
     this.#openSession = openSession;
   }
 
+  /** The session, if it is open. */
+  get current(): Session | undefined {
+    return this.#current?.session;
+  }
+
   /**
    * Prepares a proposal in the session.
    * @throws RaftNodeError as {@link RaftNode.openSession}, and `RAFT_NODE_SESSION_WINDOW_FULL`
    */
   async prepare(data: Uint8Array, options: CallOptions): Promise<SessionProposal> {
-    const session = this.#current?.session ?? (await this.get(options));
+    const session = this.current ?? (await this.get(options));
     return new SharedProposal(this, data, session);
   }
 

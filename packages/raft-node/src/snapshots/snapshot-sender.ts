@@ -224,6 +224,7 @@ export class SnapshotSender {
     if (!(error instanceof StreamBusError)) throw error;
     if (this.#outgoing.get(outgoing.to) !== outgoing) return;
     this.#parts.logger.error({ err: error, peer: outgoing.to }, 'cannot read the snapshot that a follower needs');
+    this.#parts.onUnusable();
     this.#end(outgoing, 'failed');
   }
 

@@ -1,5 +1,5 @@
 import { createConfState, logIndex, term } from '@streambus/raft';
-import { type Clock, DiskError, silentLogger } from '@streambus/runtime';
+import { type Clock, DiskError } from '@streambus/runtime';
 import { describe, expect, it } from 'vitest';
 import { RaftNodeError } from '../errors/errors.ts';
 import type { LogKeep, ReplicaStorage } from '../storage/replica-storage.ts';
@@ -47,7 +47,8 @@ function rig(seen: { logBytes?: number; snapshotBytes?: number; maxLogBytes?: nu
       lackAfter: () => 42,
     },
     clock: { monotonicMs: () => state.nowMs } as Clock,
-    logger: silentLogger,
+    report: () => {},
+    isStrict: true,
     observer: {},
     capture: () => ({
       metadata: { index: logIndex(applied), term: term(1), confState: createConfState([]) },

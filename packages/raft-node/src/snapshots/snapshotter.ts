@@ -3,12 +3,13 @@ import {
   type Clock,
   type Deferred,
   defer,
-  type Logger,
+  fallbackTo,
   reportIfProgrammingError,
   StreamBusError,
   toError,
 } from '@streambus/runtime';
 import type { RaftNodeObserver } from '../api/observer.ts';
+import type { ReportProblem } from '../driver/report-problem.ts';
 import type { SessionedSnapshot } from '../sessions/sessioned-state-machine.ts';
 import type { LogKeep, ReplicaStorage } from '../storage/replica-storage.ts';
 
@@ -39,12 +40,14 @@ export interface SnapshotterDependencies {
   readonly storage: ReplicaStorage;
   readonly followers: SnapshotFollowers;
   readonly clock: Clock;
-  readonly logger: Logger;
+  readonly report: ReportProblem;
+  /** Whether a state machine that cannot give a snapshot fails the node. */
+  readonly isStrict: boolean;
   readonly observer: RaftNodeObserver;
   /** Captures the state machine, which must be at the position that the core knows. */
   readonly capture: () => CapturedSnapshot;
   readonly onDurable: (index: LogIndex, sizeBytes: number) => void;
-  /** A failure that is not caused by the disk. */
+  /** A failure after which the node cannot continue. */
   readonly onBroken: (error: Error) => void;
 }
 
@@ -66,6 +69,8 @@ export class Snapshotter {
   #underWay: Promise<void> | undefined;
   #wanted: Deferred<LogIndex> | undefined;
   #notBeforeMs = 0;
+  #verifying: Promise<void> | undefined;
+  #failure: Error | undefined;
 
   constructor(parts: SnapshotterDependencies) {
     this.#parts = parts;
@@ -80,17 +85,32 @@ export class Snapshotter {
   /** Call this whenever no batch is partly applied. */
   onApplied(applied: LogIndex): void {
     if (this.#underWay !== undefined || !this.#isDue(applied)) return;
-    // If the state machine throws, the request must still be here, so that the failing node rejects it.
-    const captured = applied > this.#parts.storage.snapshotIndex ? this.#parts.capture() : undefined;
     const wanted = this.#wanted;
     this.#wanted = undefined;
-    if (captured === undefined) {
+    if (!this.#isNeeded(applied)) {
       wanted?.resolve(applied);
       return;
     }
-    this.#underWay = this.#save(captured, wanted).finally(() => {
+    this.#underWay = this.#save(applied, wanted).finally(() => {
       this.#underWay = undefined;
     });
+  }
+
+  /** Why the last attempt failed; undefined after a success. */
+  get failure(): Error | undefined {
+    return this.#failure;
+  }
+
+  /** The snapshot could not be sent. If its file is the cause, it is written again, whether or not entries follow it. */
+  onUnusable(): void {
+    // A state machine that cannot give a snapshot is not asked again for each attempt of a follower.
+    if (this.#parts.clock.monotonicMs() >= this.#notBeforeMs) this.request().catch(fallbackTo(undefined));
+    this.#verifying ??= this.#parts.storage.snapshots
+      .verify?.()
+      .catch(fallbackTo(undefined))
+      .finally(() => {
+        this.#verifying = undefined;
+      });
   }
 
   /** Rejects requests whose snapshot has not begun. */
@@ -101,15 +121,20 @@ export class Snapshotter {
 
   /** Resolves when no snapshot is being taken. */
   async idle(): Promise<void> {
-    await this.#underWay;
+    await Promise.all([this.#underWay, this.#verifying]);
+  }
+
+  #isNeeded(applied: LogIndex): boolean {
+    const { snapshotIndex, snapshots } = this.#parts.storage;
+    return applied > snapshotIndex || (applied === snapshotIndex && snapshots.isLost === true);
   }
 
   #isDue(applied: LogIndex): boolean {
     if (this.#wanted !== undefined) return true;
     const { storage, thresholds, followers, clock } = this.#parts;
     const entries = applied - storage.snapshotIndex;
-    if (entries <= 0 || clock.monotonicMs() < this.#notBeforeMs) return false;
-    if (followers.areUnnamed()) return true;
+    if (!this.#isNeeded(applied) || clock.monotonicMs() < this.#notBeforeMs) return false;
+    if (storage.snapshots.isLost === true || followers.areUnnamed()) return true;
     const { logBytes } = storage;
     const { entries: dueEntries, bytes: dueBytes } = this.#dueAfter();
     if (entries < dueEntries && logBytes < dueBytes) return false;
@@ -139,11 +164,15 @@ export class Snapshotter {
     };
   }
 
-  async #save({ metadata, snapshot }: CapturedSnapshot, wanted: Deferred<LogIndex> | undefined): Promise<void> {
-    const { clock, storage, observer, logger } = this.#parts;
+  async #save(index: LogIndex, wanted: Deferred<LogIndex> | undefined): Promise<void> {
+    const { clock, storage, observer, report, isStrict } = this.#parts;
     const startMs = clock.monotonicMs();
     try {
+      const { metadata, snapshot } = this.#parts.capture();
+      if (storage.snapshots.isLost === true)
+        report('warn', 'the file snapshot was missing or damaged, and is written again', { index });
       const sizeBytes = await storage.saveSnapshot(metadata, snapshot, () => this.#keep());
+      this.#failure = undefined;
       if (sizeBytes !== undefined) {
         observer.onSnapshot?.(clock.monotonicMs() - startMs, sizeBytes);
         this.#parts.onDurable(metadata.index, sizeBytes);
@@ -152,14 +181,13 @@ export class Snapshotter {
     } catch (thrown) {
       reportIfProgrammingError(thrown);
       this.#notBeforeMs = clock.monotonicMs() + retryAfterMs;
-      wanted?.reject(toError(thrown));
-      if (isOutside(thrown)) logger.warn({ err: thrown, index: metadata.index }, 'cannot write a snapshot');
-      else this.#parts.onBroken(toError(thrown));
+      const err = toError(thrown);
+      this.#failure = err;
+      wanted?.reject(err);
+      // The log is complete without the snapshot. Every replica runs the same code, so failing would stop them all.
+      const isOfMachine = err instanceof StreamBusError && err.code === 'RAFT_NODE_STATE_MACHINE_FAILED';
+      if (!(err instanceof StreamBusError) || (isOfMachine && isStrict)) this.#parts.onBroken(err);
+      else report(isOfMachine ? 'error' : 'warn', 'cannot write a snapshot', { err, index });
     }
   }
-}
-
-/** Whether the disk caused the error. Then the node continues, because the log is complete without the snapshot. */
-function isOutside(thrown: unknown): boolean {
-  return thrown instanceof StreamBusError && thrown.code !== 'RAFT_NODE_STATE_MACHINE_FAILED';
 }

@@ -20,6 +20,7 @@ import { maxNodeId, type RaftNodeSettings, toSettings } from '../driver/settings
 import { invalidOptions } from '../errors/errors.ts';
 import { checkChanges } from '../membership/membership-changes.ts';
 import { createRaftChannels } from '../messages/raft-channels.ts';
+import { addressExchangeOf } from '../peers/address-exchange.ts';
 import { connectMembers } from '../peers/connect-members.ts';
 import { parseAddress } from '../peers/parse-address.ts';
 import {
@@ -112,6 +113,8 @@ export async function startNode(
     // The directory's lock comes first: a second process must not disturb the peers of the first.
     await node.start();
     await transport.start();
+    // Cancels the first attempts to dial lost members, before any of them is connected.
+    transport.setPeers(peers.filter(({ id }) => !addressExchangeOf(node).wasLost(id)));
   } catch (thrown) {
     await node.stop();
     throw thrown;

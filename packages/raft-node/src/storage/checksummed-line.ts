@@ -25,6 +25,16 @@ export async function readChecksummedLine(disk: Disk, path: string): Promise<unk
   throw new RaftNodeError('RAFT_NODE_STORAGE_DAMAGED', message, { file: path, position: 0 });
 }
 
+/** Whether the file is missing or damaged. @throws DiskError */
+export async function isLineLost(disk: Disk, path: string): Promise<boolean> {
+  try {
+    return (await readChecksummedLine(disk, path)) === undefined;
+  } catch (thrown) {
+    if (thrown instanceof RaftNodeError) return true;
+    throw thrown;
+  }
+}
+
 export function checksum(line: string): string {
   return crc32c(Buffer.from(line)).toString(16).padStart(8, '0');
 }

@@ -10,6 +10,7 @@ import {
 import {
   assert,
   type Clock,
+  type Disk,
   type DiskLock,
   type Logger,
   reportIfProgrammingError,
@@ -23,6 +24,7 @@ import { compactLog } from './compact-log.ts';
 import type { FileSnapshotStore, StagedSnapshot } from './file-snapshot-store.ts';
 import type { LogExtent } from './log-extent.ts';
 import { encodeLogRecord } from './log-record.ts';
+import { findLostSegment } from './lost-segment.ts';
 import type { LogKeep, ReplicaStorage, StorageBatch, StorageObserver } from './replica-storage.ts';
 import { toStorageError } from './storage-errors.ts';
 
@@ -72,6 +74,9 @@ export interface DurableStorageDependencies {
   readonly observer: StorageObserver;
   /** The lock of the directory, released by `close`. */
   readonly lock: DiskLock;
+  readonly disk: Disk;
+  /** Writes the small files of the directory again if they are missing or damaged. */
+  readonly repairSmallFiles: (onRewritten: (file: string) => void) => Promise<void>;
 }
 
 /**
@@ -156,6 +161,16 @@ export class DurableStorage implements ReplicaStorage {
       throw toStorageError(thrown, `compact the log up to ${metadata.index}`);
     }
     return saved.sizeBytes;
+  }
+
+  async checkFiles(onRewritten: (file: string) => void): Promise<RaftNodeError | undefined> {
+    const { log, disk, repairSmallFiles } = this.#parts;
+    // The log comes first: without it this may be another directory, in which nothing must be written.
+    const lost = await findLostSegment(log, disk);
+    if (lost !== undefined) return lost;
+    await this.snapshots.checkSize();
+    await repairSmallFiles(onRewritten);
+    return undefined;
   }
 
   async close(): Promise<void> {

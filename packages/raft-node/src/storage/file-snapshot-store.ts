@@ -1,5 +1,13 @@
 import type { SnapshotMetadata } from '@streambus/raft';
-import { assert, type Clock, type Disk, DiskError, type DiskFile, SerialQueue } from '@streambus/runtime';
+import {
+  assert,
+  type Clock,
+  type Disk,
+  DiskError,
+  type DiskFile,
+  SerialQueue,
+  StreamBusError,
+} from '@streambus/runtime';
 import { RaftNodeError } from '../errors/errors.ts';
 import type { SessionedSnapshot } from '../sessions/sessioned-state-machine.ts';
 import { IncomingFile } from './incoming-file.ts';
@@ -42,6 +50,7 @@ export class FileSnapshotStore implements SnapshotStore {
   readonly #directory: string;
   readonly #clock: Clock;
   #current: SnapshotIdentity | undefined;
+  #isLost = false;
   #incoming: IncomingFile | undefined;
   /** The highest index of the stored snapshots and those that are about to be installed. */
   #newestIndex = 0;
@@ -77,6 +86,10 @@ export class FileSnapshotStore implements SnapshotStore {
     return this.#current;
   }
 
+  get isLost(): boolean {
+    return this.#isLost;
+  }
+
   get incomingIndex(): number {
     return this.#incoming?.identity.metadata.index ?? this.#leftBehind?.index ?? 0;
   }
@@ -88,9 +101,31 @@ export class FileSnapshotStore implements SnapshotStore {
     });
   }
 
+  /** Checks that the newest snapshot exists and has its size. Sets {@link isLost}. @throws RaftNodeError */
+  checkSize(): Promise<void> {
+    return this.#alone('check the snapshot', async () => {
+      if (this.#current === undefined) return;
+      this.#isLost ||= (await this.#disk.stat(this.#path))?.sizeBytes !== this.#current.sizeBytes;
+    });
+  }
+
+  verify(): Promise<void> {
+    return this.#alone('verify the snapshot', async () => {
+      if (this.#current === undefined || this.#isLost) return;
+      try {
+        await verifySnapshotFile(this.#disk, this.#path, this.#current);
+      } catch (thrown) {
+        // Anything but a lack of file descriptors is a property of this file, which a new one may not have.
+        if (!(thrown instanceof StreamBusError) || thrown.retriable) throw thrown;
+        this.#isLost = true;
+      }
+    });
+  }
+
   async save(metadata: SnapshotMetadata, snapshot: SessionedSnapshot): Promise<SnapshotIdentity | undefined> {
     const temporary = `${this.#path}.tmp`;
-    const isNewest = (): boolean => metadata.index > this.#newestIndex;
+    const isNewest = (): boolean =>
+      metadata.index > this.#newestIndex || (this.#isLost && metadata.index === this.#newestIndex);
     try {
       const written = await writeSnapshotFile(this.#disk, temporary, metadata, snapshot, {
         isWanted: isNewest,
@@ -166,9 +201,10 @@ export class FileSnapshotStore implements SnapshotStore {
   #replace(from: string, identity: SnapshotIdentity, isNewest: () => boolean): Promise<boolean> {
     return this.#alone(`replace the snapshot by ${from}`, async () => {
       if (!isNewest()) return false;
-      if (this.#current === undefined || !isSameSnapshot(this.#current, identity)) {
+      if (this.#current === undefined || this.#isLost || !isSameSnapshot(this.#current, identity)) {
         await this.#moveIntoPlace(from);
         this.#current = identity;
+        this.#isLost = false;
         this.#newestIndex = Math.max(this.#newestIndex, identity.metadata.index);
       }
       await this.#disk.syncDirectory(this.#directory);
@@ -250,7 +286,7 @@ export class FileSnapshotStore implements SnapshotStore {
   }
 }
 
-class SnapshotFileReader implements SnapshotReader {
+export class SnapshotFileReader implements SnapshotReader {
   readonly identity: SnapshotIdentity;
   readonly #file: DiskFile;
 

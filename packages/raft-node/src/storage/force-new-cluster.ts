@@ -51,6 +51,11 @@ export interface ForceNewClusterOptions {
    * lost and will never be restarted with their old directories.
    */
   readonly lostMembers: readonly number[];
+  /**
+   * Gives the cluster this id, 1 to 255 characters, with which its nodes must be started. Use it for a copy whose original
+   * cluster still runs: nodes with different ids refuse each other's connections. Default: it keeps `clusterId`.
+   */
+  readonly newClusterId?: string;
   /** Makes all checks and returns the result, but leaves the node in its cluster. Default false. */
   readonly dryRun?: boolean;
 }
@@ -69,7 +74,7 @@ export interface ForceNewClusterDependencies {
   readonly logger?: Logger;
 }
 
-type Settings = WithDefaults<ForceNewClusterOptions, 'directory' | 'folder'>;
+type Settings = WithDefaults<ForceNewClusterOptions, 'directory' | 'folder' | 'newClusterId'>;
 
 const readOptions: OptionsReader<ForceNewClusterOptions, Settings> = defineOptions(
   'forceNewCluster',
@@ -79,6 +84,7 @@ const readOptions: OptionsReader<ForceNewClusterOptions, Settings> = defineOptio
       nodeId: z.int().check(z.gte(1)),
       ...directoryFields(),
       lostMembers: z.array(z.int().check(z.gte(1))),
+      newClusterId: z.optional(z.string().check(z.minLength(1), z.maxLength(255))),
       dryRun: z._default(z.boolean(), false),
     }),
   invalidOptions,
@@ -88,7 +94,7 @@ const readDependencies = defineEnvironment('forceNewCluster');
 /**
  * Makes a stopped node the only member of its cluster, when so many others are permanently lost that there will never
  * be a majority again. The node then leads alone,
- * and others can be added on empty directories.
+ * and others can be added on empty directories. It does not dial the lost members unless they are added again.
  *
  * This may lose acknowledged data: entries that this node lacks are gone. Of the remaining nodes, choose the one with the
  * highest `lastTerm`, and among those the highest `lastIndex`; `dryRun` returns both. Proposals that were never
@@ -110,7 +116,9 @@ export async function forceNewCluster(
     const path = `${directory}/identity`;
     const identity = await readIdentity(disk, path);
     if (identity === undefined) throw wiped(directory, 'has no identity file');
-    assertSameIdentity(path, identity, options.clusterId, options.nodeId);
+    // A call that a crash has interrupted may have renamed the cluster already.
+    const isRenamed = identity.forcedMark !== undefined && identity.clusterId === settings.newClusterId;
+    assertSameIdentity(path, identity, isRenamed ? identity.clusterId : options.clusterId, options.nodeId);
     const lock = await disk.lock(`${directory}/lock`);
     try {
       return await force(identity, directory, settings, environment);
@@ -125,7 +133,7 @@ export async function forceNewCluster(
 async function force(
   identity: Identity,
   directory: string,
-  { lostMembers, dryRun }: Settings,
+  { lostMembers, dryRun, newClusterId: clusterId = identity.clusterId }: Settings,
   { disk, clock, random, logger }: Environment,
 ): Promise<ForceNewClusterResult> {
   // A killed process may have renamed a snapshot into place without a sync, and the log is about to depend on it.
@@ -153,10 +161,10 @@ async function force(
     });
     // Write the identity first, because it locks the lost members out. After a crash here, this can be run again.
     const forcedMark = minForcedMark + random.below(2 ** 31);
-    await writeIdentity(disk, `${directory}/identity`, { ...identity, forcedMark });
-    const knownPeers = await openKnownPeers(disk, `${directory}/peers`);
-    for (const id of lostMembers) await knownPeers.forget(id);
     const commit = logIndex(lastIndex + entries.length);
+    await writeIdentity(disk, `${directory}/identity`, { ...identity, clusterId, forcedMark, forcedAt: commit });
+    const knownPeers = await openKnownPeers(disk, `${directory}/peers`);
+    for (const id of lostMembers) await knownPeers.forget(id, commit);
     await appendRecord(log, { hardState: { term: ownTerm, vote: self, commit }, entries });
     logger.warn({ directory, lostMembers, lastIndex }, `node ${self} is the only member of its cluster now`);
     return { lastIndex, lastTerm };

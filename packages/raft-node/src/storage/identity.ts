@@ -16,6 +16,8 @@ export interface Identity {
    * back.
    */
   readonly forcedMark?: number | undefined;
+  /** The last entry that {@link forceNewCluster} has appended. Members removed up to it are not dialed. */
+  readonly forcedAt?: number | undefined;
   /** A random id for each new directory. It shows whether a directory was deleted and created again. */
   readonly storageId: string;
 }
@@ -50,7 +52,7 @@ export async function readIdentity(disk: Disk, path: string): Promise<Identity |
       },
     );
   }
-  const { format, clusterId, nodeId, firstVoters, firstAddresses, forcedMark, storageId } = JSON.parse(
+  const { format, clusterId, nodeId, firstVoters, firstAddresses, forcedMark, forcedAt, storageId } = JSON.parse(
     line,
   ) as Identity & {
     readonly format: number;
@@ -65,6 +67,7 @@ export async function readIdentity(disk: Disk, path: string): Promise<Identity |
     firstVoters,
     ...(firstAddresses && { firstAddresses }),
     ...(forcedMark && { forcedMark }),
+    ...(forcedAt && { forcedAt }),
     storageId,
   };
 }

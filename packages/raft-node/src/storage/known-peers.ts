@@ -1,5 +1,5 @@
 import { type Disk, SerialQueue } from '@streambus/runtime';
-import { readChecksummedLine, writeChecksummedLine } from './checksummed-line.ts';
+import { isLineLost, readChecksummedLine, writeChecksummedLine } from './checksummed-line.ts';
 import { createMarksInMemory, openStorageMarks, type StorageMarks } from './storage-marks.ts';
 
 /**
@@ -16,6 +16,8 @@ export interface KnownPeers {
    * @param removedAt - the entry that removed it. If a restart replays that entry, a peer that was added again is kept
    */
   forget(peer: number, removedAt?: number): Promise<void>;
+  /** Writes its files again if they are missing or damaged. */
+  repair(onRewritten: (file: string) => void): Promise<void>;
   /** Marks that reveal whether a node's storage was restored from an older copy. */
   readonly marks: StorageMarks;
 }
@@ -26,6 +28,7 @@ export function createKnownPeersInMemory(): KnownPeers {
   const marks = createMarksInMemory();
   return {
     marks,
+    async repair() {},
     storageIdOf: (peer) => known.get(peer),
     async remember(peer, storageId) {
       known.set(peer, storageId);
@@ -76,6 +79,16 @@ class KnownPeersFile implements KnownPeers {
     // The removal must be durable before a new storage id is stored for the peer.
     const marked = this.marks.forget(peer, removedAt);
     await this.#write((known) => known.delete(peer), marked);
+  }
+
+  async repair(onRewritten: (file: string) => void): Promise<void> {
+    if (await this.marks.repair()) onRewritten(`${this.#path}-marks`);
+    const isLost = await this.#writes.run(
+      async () => this.#known.size > 0 && (await isLineLost(this.#disk, this.#path)),
+    );
+    if (!isLost) return;
+    await this.#write(() => {});
+    onRewritten(this.#path);
   }
 
   /** Changes run one after another. */

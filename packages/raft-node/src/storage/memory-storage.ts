@@ -59,6 +59,7 @@ export function createMemoryStorage(
       if (saved !== undefined) compactLog(view, extent, metadata, keep());
       return saved?.sizeBytes;
     },
+    checkFiles: async () => undefined,
     async close() {},
   };
   const storageId = randomUuid(random);

@@ -10,6 +10,7 @@ import {
   randomUuid,
 } from '@streambus/runtime';
 import { AcknowledgedEnd } from './acknowledged-end.ts';
+import { isLineLost } from './checksummed-line.ts';
 import { DurableStorage } from './durable-storage.ts';
 import { FileSnapshotStore } from './file-snapshot-store.ts';
 import { assertSameIdentity, clusterVoters, type Identity, readIdentity, writeIdentity } from './identity.ts';
@@ -103,7 +104,22 @@ async function openLocked(
     const { view, extent, entryCount } = await readView(log, identity, snapshots.current?.metadata);
     const knownPeers = await openKnownPeers(disk, `${directory}/peers`);
     const acknowledgedEnd = await AcknowledgedEnd.open(endPath, log.endOffset, dependencies);
-    storage = new DurableStorage({ ...dependencies, log, view, extent, acknowledgedEnd, snapshots, lock });
+    const repairSmallFiles = async (onRewritten: (file: string) => void): Promise<void> => {
+      await knownPeers.repair(onRewritten);
+      if (!(await isLineLost(disk, identityPath))) return;
+      await writeIdentity(disk, identityPath, identity);
+      onRewritten(identityPath);
+    };
+    storage = new DurableStorage({
+      ...dependencies,
+      log,
+      view,
+      extent,
+      acknowledgedEnd,
+      snapshots,
+      lock,
+      repairSmallFiles,
+    });
     const { logBytes } = storage;
     const fields = { directory, entries: entryCount, logBytes, verifyLogMs, checkSnapshotMs, replayMs: watch.lap() };
     logger.info(fields, 'opened the storage of the Raft node');
@@ -111,6 +127,7 @@ async function openLocked(
       storage,
       storageId: identity.storageId,
       firstVoters: clusterVoters(identity),
+      forcedAt: identity.forcedAt,
       knownPeers,
       isNew: found === undefined,
     };

@@ -61,6 +61,13 @@ export interface ReplicaStorage {
     snapshot: SessionedSnapshot,
     keep: () => LogKeep,
   ): Promise<number | undefined>;
+  /**
+   * Checks that the files still exist. Writes the small ones again if necessary, and sets `snapshots.isLost`.
+   *
+   * @returns an error if a part of the log is gone
+   * @throws DiskError, RaftNodeError if the check itself fails
+   */
+  checkFiles(onRewritten: (file: string) => void): Promise<RaftNodeError | undefined>;
   /** Writes what has been accepted, as far as the disk allows, and closes all files. */
   close(): Promise<void>;
 }
@@ -71,6 +78,8 @@ export interface OpenedStorage {
   readonly storageId: string;
   /** The first voters of the cluster; empty on a node that was added later. */
   readonly firstVoters: readonly number[];
+  /** See `Identity.forcedAt`. */
+  readonly forcedAt?: number | undefined;
   readonly knownPeers: KnownPeers;
   /** Whether the directory was empty. */
   readonly isNew: boolean;

@@ -12,7 +12,7 @@ import type { SnapshotIdentity } from './snapshot-store.ts';
  * The format of a snapshot, on disk and between nodes: checksummed frames as in the log, numbered from 0. They hold the
  * metadata, the sessions and the state in pieces. An empty frame marks the end.
  */
-const maxPieceBytes = 1024 * 1024;
+export const maxPieceBytes: number = 1024 * 1024;
 const maxMetadataBytes = 1024 * 1024;
 const firstStateFrame = 2;
 const empty = new Uint8Array(0);

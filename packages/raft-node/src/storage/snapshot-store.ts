@@ -62,6 +62,10 @@ export interface ReceiveOptions {
 export interface SnapshotStore {
   /** The newest durable snapshot. */
   readonly current: SnapshotIdentity | undefined;
+  /** Whether {@link current} was found missing or damaged. {@link save} then also accepts a snapshot at its index. */
+  readonly isLost?: boolean;
+  /** Reads all of the newest snapshot, and sets {@link isLost}. Absent if it cannot be lost. @throws RaftNodeError */
+  verify?(): Promise<void>;
   /** Opens the newest durable snapshot. @throws RaftNodeError */
   open(): Promise<SnapshotReader | undefined>;
   /**

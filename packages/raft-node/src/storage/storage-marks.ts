@@ -1,5 +1,5 @@
 import { type Disk, SerialQueue } from '@streambus/runtime';
-import { readChecksummedLine, writeChecksummedLine } from './checksummed-line.ts';
+import { isLineLost, readChecksummedLine, writeChecksummedLine } from './checksummed-line.ts';
 
 /**
  * Lets peers detect that a node's storage was restored from a backup (decision 18). While it votes or acknowledges
@@ -21,6 +21,8 @@ export interface StorageMarks {
   /** The first voters of the cluster that this node has joined; empty on a founder, and before the first leader. */
   readonly joinedCluster: readonly number[];
   rememberCluster(firstVoters: readonly number[]): Promise<void>;
+  /** Writes the file again if it is missing or damaged. @returns whether it was */
+  repair(): Promise<boolean>;
 }
 
 const keptMarks = 100;
@@ -42,7 +44,11 @@ const nothing: Content = { own: [], peers: {} };
 
 /** Keeps marks in memory only. */
 export function createMarksInMemory(): StorageMarks {
-  return new Marks(nothing, async () => {});
+  return new Marks(
+    nothing,
+    async () => {},
+    async () => false,
+  );
 }
 
 /**
@@ -52,16 +58,22 @@ export function createMarksInMemory(): StorageMarks {
  */
 export async function openStorageMarks(disk: Disk, path: string): Promise<StorageMarks> {
   const found = (await readChecksummedLine(disk, path)) as Content | undefined;
-  return new Marks(found ?? nothing, (content) => writeChecksummedLine(disk, path, content));
+  return new Marks(
+    found ?? nothing,
+    (content) => writeChecksummedLine(disk, path, content),
+    () => isLineLost(disk, path),
+  );
 }
 
 class Marks implements StorageMarks {
   /** The stored marks. */
   #content: Content;
   readonly #save: (content: Content) => Promise<void>;
+  readonly #isLost: () => Promise<boolean>;
   readonly #saves = new SerialQueue();
 
-  constructor(content: Content, save: (content: Content) => Promise<void>) {
+  constructor(content: Content, save: (content: Content) => Promise<void>, isLost: () => Promise<boolean>) {
+    this.#isLost = isLost;
     this.#content = content;
     this.#save = save;
   }
@@ -108,6 +120,14 @@ class Marks implements StorageMarks {
     // Takes effect at once, because a node with new storage may already be connected.
     this.#content = without(this.#content);
     await this.#change(without);
+  }
+
+  repair(): Promise<boolean> {
+    return this.#saves.run(async () => {
+      if (this.#content === nothing || !(await this.#isLost())) return false;
+      await this.#save(this.#content);
+      return true;
+    });
   }
 
   /** Changes run one after another. */

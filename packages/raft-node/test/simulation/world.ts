@@ -5,6 +5,7 @@ import {
   createMemoryDisk,
   createMemoryNetwork,
   createSeededRandom,
+  type DiskOperation,
   type MemoryDisk,
   type SeededRandom,
 } from '@streambus/runtime/testing';
@@ -39,6 +40,8 @@ export const peersOf = (...ids: readonly number[]): Record<number, string> =>
 export class World implements AsyncDisposable {
   readonly clock = createManualClock();
   readonly network = createMemoryNetwork({ clock: this.clock });
+  /** Runs before each operation on the disk of a node. */
+  beforeOperation: (id: number, operation: DiskOperation) => Promise<void> | void = () => {};
   readonly #random: SeededRandom;
   readonly #disks = new Map<number, MemoryDisk>();
   readonly #lives = new Map<number, Life>();
@@ -65,12 +68,18 @@ export class World implements AsyncDisposable {
     return life;
   }
 
+  diskOf(id: number): MemoryDisk {
+    const disk =
+      this.#disks.get(id) ?? createMemoryDisk({ beforeOperation: (operation) => this.beforeOperation(id, operation) });
+    this.#disks.set(id, disk);
+    return disk;
+  }
+
   async start(id: number, options: NodeOptions): Promise<StartedRaftNode> {
     const { clock } = this;
     // The start time is the transport's incarnation.
     await clock.advance(1);
-    const lasting = this.#disks.get(id) ?? createMemoryDisk();
-    this.#disks.set(id, lasting);
+    const lasting = this.diskOf(id);
     const disk = createMortalDisk(lasting);
     const { network, unplug } = this.#networkOf(id);
     const stateMachine = createJournal();

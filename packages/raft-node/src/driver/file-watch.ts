@@ -1,0 +1,60 @@
+import { type Clock, reportIfProgrammingError } from '@streambus/runtime';
+import type { RaftNodeError } from '../errors/errors.ts';
+import type { ReplicaStorage } from '../storage/replica-storage.ts';
+import type { ReportProblem } from './report-problem.ts';
+
+const intervalMs = 5000;
+
+export interface FileWatchDependencies {
+  readonly storage: ReplicaStorage;
+  readonly clock: Clock;
+  readonly report: ReportProblem;
+  readonly onLogLost: (error: RaftNodeError) => void;
+}
+
+/**
+ * Checks the files of a running node. Writes to a deleted file succeed while it is open, and the other files are not
+ * read again before the next start, so nothing else would notice their loss.
+ */
+export class FileWatch {
+  readonly #parts: FileWatchDependencies;
+  #dueMs: number;
+  #checking: Promise<void> | undefined;
+
+  constructor(parts: FileWatchDependencies) {
+    this.#parts = parts;
+    this.#dueMs = parts.clock.monotonicMs() + intervalMs;
+  }
+
+  onTick(): void {
+    if (this.#checking !== undefined || this.#parts.clock.monotonicMs() < this.#dueMs) return;
+    this.#checking = this.#check().finally(() => {
+      this.#checking = undefined;
+      this.#dueMs = this.#parts.clock.monotonicMs() + intervalMs;
+    });
+  }
+
+  /** Checks once more, after the check in progress. */
+  async finish(): Promise<void> {
+    await this.#checking;
+    await this.#check();
+  }
+
+  /** Resolves when no check is in progress. */
+  async idle(): Promise<void> {
+    await this.#checking;
+  }
+
+  async #check(): Promise<void> {
+    const { storage, report, onLogLost } = this.#parts;
+    try {
+      const lost = await storage.checkFiles((file) =>
+        report('warn', `${file} was missing or damaged, and is written again`, { file }),
+      );
+      if (lost !== undefined) onLogLost(lost);
+    } catch (thrown) {
+      // A disk that is full or fails proves no loss. The next check tries again, and appends report the disk.
+      reportIfProgrammingError(thrown);
+    }
+  }
+}
