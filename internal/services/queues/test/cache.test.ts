@@ -1,4 +1,5 @@
 import { expect, it, vi } from 'vitest';
+import { withHeaders } from './steps.ts';
 import { accept, createWorld, gzip, type NewJob, release, type World } from './world.ts';
 
 const jobBytes = 1000;
@@ -91,4 +92,18 @@ it('delivers jobs that are larger than the budget, one at a time', async () => {
   await using world = await createWorld(1, {}, { jobCacheBytes: 100 });
   await addJobs(world, [0, 0, 0]);
   expect(await drain(world)).toEqual([0, 1, 2]);
+});
+
+// As above, the jobs have twice the size of the budget. Each key has 20 of them, and the cache room for five.
+it.each([
+  ['interleaved', (index: number) => index % 100, 1.5],
+  ['one after the other', (index: number) => Math.floor(index / 20), 6],
+])('reads the backlogs of keys that were added %s only a few times', async (_name, keyOf, mostReads) => {
+  await using world = await createWorld(1, {}, options);
+  const value = '.'.repeat(jobBytes);
+  const jobs = Array.from({ length: count }, (_, index) => withHeaders({ value, key: `${keyOf(index)}` }));
+  for (let first = 0; first < count; first += 100) await world.clock.until(world.add(jobs.slice(first, first + 100)));
+  const read = countBytesRead(world);
+  expect(new Set(await drain(world)).size).toBe(count);
+  expect(read.bytes / (count * jobBytes)).toBeLessThan(mostReads);
 });

@@ -1,4 +1,4 @@
-import { jobLeaseHeader } from '@streambus/kafka';
+import { jobHeaders, jobLeaseHeader } from '@streambus/kafka';
 import { expect, it } from 'vitest';
 import { accept, createWorld, lockMs, renew, type World } from './world.ts';
 
@@ -127,3 +127,29 @@ it('the time in which its broker was frozen is no crash of a worker', async () =
   await clock.advance(lockMs);
   expect(await statesOf(world)).toEqual(['failed']);
 });
+
+it.each([
+  [3, ['bad good other', 'bad good other', 'bad', 'good', 'other']],
+  [1, ['bad good other', 'bad', 'good', 'other']],
+])(
+  'a job with %i attempts fails alone if a worker of another client keeps leaving at it',
+  async (attempts, fetches) => {
+    await using world = await createWorld(1);
+    const { clock } = world;
+    const headers = { [jobHeaders.attempts]: `${attempts}` };
+    await clock.until(world.add(['bad', 'good', 'other'].map((value) => ({ value, headers }))));
+    const seen: string[] = [];
+    while (seen.length < fetches.length) {
+      const jobs = await clock.until(world.fetch('python', 10, { reportsAttempts: false, maxAttempts: 0 }));
+      seen.push(jobs.map(({ value }) => value).join(' '));
+      for (const job of jobs) {
+        if (job.value === 'bad') break;
+        await clock.until(job.acknowledge(accept));
+      }
+      await clock.until(world.lose('python', 'left'));
+    }
+    expect(seen).toEqual(fetches);
+    const error = 'the worker closed without acknowledging the job';
+    expect(await clock.until(world.list())).toMatchObject([{ value: 'bad', state: 'failed', error }]);
+  },
+);
