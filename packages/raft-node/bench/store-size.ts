@@ -21,6 +21,11 @@ async function measure<Result>(name: string, work: () => Promise<Result>): Promi
   const turnsMs: number[] = [];
   const startMs = performance.now();
   let lastMs = startMs;
+  const pausesMs: number[] = [];
+  const collections = new PerformanceObserver((list) =>
+    pausesMs.push(...list.getEntries().map(({ duration }) => duration)),
+  );
+  collections.observe({ entryTypes: ['gc'] });
   const onTurn = (): void => {
     const nowMs = performance.now();
     turnsMs.push(nowMs - lastMs);
@@ -32,9 +37,12 @@ async function measure<Result>(name: string, work: () => Promise<Result>): Promi
   clearImmediate(next);
   turnsMs.push(performance.now() - lastMs);
   const totalMs = performance.now() - startMs;
+  collections.disconnect();
   const longestMs = turnsMs.reduce((one, other) => Math.max(one, other));
   const long = turnsMs.filter((ms) => ms >= 10).length;
-  console.log(`${name}: ${totalMs.toFixed(0)} ms, longest turn ${longestMs.toFixed(1)} ms, ${long} of 10 ms or more`);
+  console.log(
+    `${name}: ${totalMs.toFixed(0)} ms, longest turn ${longestMs.toFixed(1)} ms, ${long} of 10 ms or more, longest garbage collection ${Math.max(0, ...pausesMs).toFixed(1)} ms`,
+  );
   return result;
 }
 

@@ -117,7 +117,14 @@ export { type ConnectionObserver, observeConnection } from './tools/observe-conn
 export { PacedCalls } from './tools/paced-calls.ts';
 export { copyMemory, returnMemory, takeMemory } from './tools/reused-memory.ts';
 export { SerialQueue } from './tools/serial-queue.ts';
-export { emptySortedMap, type SortedMap, type SortedRange, sortedMapOf, sortedMapRange } from './tools/sorted-map.ts';
+export {
+  emptySortedMap,
+  type SortedMap,
+  type SortedRange,
+  sortedMapFloor,
+  sortedMapOf,
+  sortedMapRange,
+} from './tools/sorted-map.ts';
 export { StepQueue } from './tools/step-queue.ts';
 export { tableCrc32c } from './tools/table-crc32c.ts';
 export { type CountTime, withTurnTime } from './tools/turn-time.ts';

@@ -4,6 +4,9 @@ import type { Stored } from './rows.ts';
 
 const maxVarintBytes = 8;
 
+/** Up to this length, a loop copies a string faster than a call into Node does. */
+const maxShortLength = 32;
+
 /** Writes the fields of the store's formats (docs/internals/formats/store.md) into a buffer that grows. */
 export class FieldWriter {
   #buffer: Buffer = Buffer.allocUnsafe(256);
@@ -28,6 +31,7 @@ export class FieldWriter {
   }
 
   text(text: string): void {
+    if (text.length <= maxShortLength && this.#tryShort(text, text.length, 0x7f)) return;
     const length = Buffer.byteLength(text);
     this.varint(length);
     this.#write(text, length, 'utf8');
@@ -35,8 +39,24 @@ export class FieldWriter {
 
   /** The length is written plus 1, and 0 stands for no value. */
   value(value: Stored | undefined): void {
+    if (value !== undefined && value.length <= maxShortLength && this.#tryShort(value, value.length + 1, 0xff)) return;
     this.varint(value === undefined ? 0 : value.length + 1);
     if (value !== undefined) this.#write(value, value.length, 'latin1');
+  }
+
+  /** Writes a length of one byte, and one byte for each character. @returns false if a character is above `maxCode` */
+  #tryShort(text: string, lengthByte: number, maxCode: number): boolean {
+    this.#reserve(1 + text.length);
+    const buffer = this.#buffer;
+    let position = this.#length;
+    buffer[position++] = lengthByte;
+    for (let at = 0; at < text.length; at++) {
+      const code = text.charCodeAt(at);
+      if (code > maxCode) return false;
+      buffer[position++] = code;
+    }
+    this.#length = position;
+    return true;
   }
 
   #write(text: string, length: number, encoding: BufferEncoding): void {

@@ -33,7 +33,8 @@ function restored(): StoreMachine {
 
 const apply = (machine: StoreMachine, data: Uint8Array): Uint8Array =>
   machine.apply({ index: logIndex(1), term: term(1), data });
-const contentOf = ({ tables }: StoreMachine) => [...tables].map(([name, rows]) => [name, Object.fromEntries(rows)]);
+const contentOf = ({ tables }: StoreMachine) =>
+  [...tables].map(([name, rows]) => [name, Object.fromEntries(rows.scan())]);
 
 it('reads and writes the sample of a snapshot', () => {
   const machine = restored();

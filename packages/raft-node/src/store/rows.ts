@@ -1,13 +1,11 @@
-import { emptySortedMap, type SortedMap, type SortedRange, sortedMapRange } from '@streambus/runtime';
+import { emptySortedMap, type SortedMap, type SortedRange } from '@streambus/runtime';
+import { TableRows } from './table-rows.ts';
 
-/**
- * The bytes of a value as a Latin-1 string. Unlike a Uint8Array, it is immutable, compares by content, and has 16 bytes
- * of overhead instead of about 100.
- */
+/** The bytes of a value as a Latin-1 string. Unlike a Uint8Array, it is immutable and has no buffer outside the heap. */
 export type Stored = string;
 
 /** The replicated state: rows by table name and key. No table is empty, so that equal states have equal snapshots. */
-export type Tables = SortedMap<string, SortedMap<string, Stored>>;
+export type Tables = SortedMap<string, TableRows>;
 
 export const noTables: Tables = emptySortedMap();
 
@@ -44,19 +42,15 @@ export interface Rows {
 export function rowsOf(tables: Tables): Rows {
   return {
     get: (table, key) => tables.get(table)?.get(key),
-    scan(range, reverse) {
-      const rows = tables.get(range.table);
-      return rows === undefined ? [] : sortedMapRange(rows, boundsOf(range, reverse));
-    },
+    scan: (range, reverse) => tables.get(range.table)?.scan(boundsOf(range, reverse)) ?? [],
   };
 }
 
 export function withWrites(tables: Tables, writes: readonly Write[]): Tables {
   let result = tables;
   for (const { table, key, value } of writes) {
-    const before = result.get(table) ?? emptySortedMap<string, Stored>();
-    const after = value === undefined ? before.delete(key) : before.set(key, value);
-    result = after.size === 0 ? result.delete(table) : result.set(table, after);
+    const rows = (result.get(table) ?? TableRows.empty).with(key, value);
+    result = rows.isEmpty ? result.delete(table) : result.set(table, rows);
   }
   return result;
 }

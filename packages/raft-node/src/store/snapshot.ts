@@ -1,7 +1,8 @@
-import { emptySortedMap, joinBytes, type SortedMap } from '@streambus/runtime';
+import { joinBytes } from '@streambus/runtime';
 import { crc32c } from '@streambus/runtime/crc32c';
 import { asBuffer, FieldReader, FieldWriter } from './fields.ts';
 import { noTables, type Stored, type Tables } from './rows.ts';
+import { TableRows } from './table-rows.ts';
 
 /*
  * The format of snapshots and exports (docs/internals/formats/store.md): a header, blocks of rows, and an empty block.
@@ -33,7 +34,7 @@ export function* snapshotPieces(tables: Tables): Generator<Uint8Array, void, voi
 function* payloadsOf(tables: Tables): Generator<Uint8Array, void, void> {
   const fields = new FieldWriter();
   for (const [name, rows] of tables) {
-    for (const [key, value] of rows) {
+    for (const [key, value] of rows.scan()) {
       if (fields.length === 0) fields.text(name);
       fields.text(key);
       fields.value(value);
@@ -107,8 +108,8 @@ export class SnapshotDecoder {
       if (fields.broken || value === undefined) throw this.#damaged();
       rows.push([key, value]);
     } while (!fields.atEnd);
-    const table: SortedMap<string, Stored> = this.#tables.get(name) ?? emptySortedMap();
-    this.#tables = this.#tables.set(name, table.setAll(rows));
+    const table = this.#tables.get(name) ?? TableRows.empty;
+    this.#tables = this.#tables.set(name, table.withAppended(rows));
   }
 
   #damaged(): Error {

@@ -2,7 +2,6 @@ import { type Clock, fallbackTo } from '@streambus/runtime';
 import type { RaftNode } from '../api/raft-node.ts';
 import { RaftNodeError } from '../errors/errors.ts';
 import { maxOutstanding } from '../sessions/shared-session.ts';
-import { Slots } from '../sessions/slots.ts';
 import type { Transaction } from './api.ts';
 import { abortable, beforeWriting, throwIfAborted, type Wait } from './calls.ts';
 import { Claims } from './claims.ts';
@@ -10,6 +9,7 @@ import { digestOf } from './digest.ts';
 import { encodeEntry } from './entry.ts';
 import { type PendingAttempt, PendingWrites } from './pending-writes.ts';
 import { type Rows, rowsOf } from './rows.ts';
+import { Slots } from './slots.ts';
 import { isCommitted, type StoreMachine } from './store-machine.ts';
 import { type Draft, runTransaction } from './transaction.ts';
 
@@ -61,7 +61,7 @@ export class Transactor {
   }
 
   async transact<Result>(run: (tx: Transaction) => Result, wait: Wait): Promise<Result> {
-    if (!this.#slots.tryTake()) await this.#slots.take(wait.signal);
+    if (!this.#slots.tryTake()) await this.#slots.take(wait);
     const id = ++this.#lastId;
     const call: Call<Result> = { id, run, wait, isCaughtUp: false, hasClaim: false, yieldsUpTo: undefined };
     try {

@@ -1,15 +1,10 @@
-import { emptySortedMap, type SortedMap } from '@streambus/runtime';
 import type { RaftNode } from '../api/raft-node.ts';
 import { RaftNodeError } from '../errors/errors.ts';
 import type { Row } from './api.ts';
 import type { Wait } from './calls.ts';
-import type { Stored } from './rows.ts';
 import type { StoreMachine } from './store-machine.ts';
 import type { DefinedTable } from './table.ts';
-
-type TableRows = SortedMap<string, Stored>;
-
-const noRows: TableRows = emptySortedMap();
+import { TableRows } from './table-rows.ts';
 
 /** Compares versions of the table's tree, so it needs no buffer, and also works across a restored snapshot. */
 export async function* watchTable<Value>(
@@ -18,8 +13,8 @@ export async function* watchTable<Value>(
   table: DefinedTable,
   wait: Wait,
 ): AsyncGenerator<Iterable<Row<Value | undefined>>, void, void> {
-  const current = (): TableRows => machine.tables.get(table.name) ?? noRows;
-  let seen = noRows;
+  const current = (): TableRows => machine.tables.get(table.name) ?? TableRows.empty;
+  let seen = TableRows.empty;
   while (wait.signal?.aborted !== true) {
     const [before, after] = [seen, current()];
     seen = after;
@@ -38,8 +33,7 @@ function* changedRows<Value>(
   before: TableRows,
   after: TableRows,
 ): Generator<Row<Value | undefined>> {
-  for (const { kind, key, value } of after.changesSince(before)) {
-    if (kind === 'added') yield { key, value: table.decode<Value>(key, value) };
-    else if (!after.has(key)) yield { key, value: undefined };
+  for (const [key, stored] of after.changesSince(before)) {
+    yield { key, value: stored === undefined ? undefined : table.decode<Value>(key, stored) };
   }
 }

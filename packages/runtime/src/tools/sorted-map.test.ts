@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { emptySortedMap, type SortedMap, sortedMapOf, sortedMapRange } from './sorted-map.ts';
+import { emptySortedMap, type SortedMap, sortedMapFloor, sortedMapOf, sortedMapRange } from './sorted-map.ts';
 
 const changes = fc.array(
   fc.record({ key: fc.integer({ min: 0, max: 40 }), remove: fc.boolean(), value: fc.integer() }),
@@ -8,13 +8,14 @@ const changes = fc.array(
 );
 
 describe('a sorted map', () => {
-  it('lists a range in both directions', () => {
+  it('lists a range in both directions, and finds the floor of a key', () => {
     const bound = fc.option(fc.integer({ min: -1, max: 41 }), { nil: undefined });
     fc.assert(
       fc.property(changes, bound, bound, fc.boolean(), (entries, from, before, reverse) => {
         const map = sortedMapOf(entries.map(({ key, value }) => [key, value] as const));
         const inside = [...map].filter(([key]) => key >= (from ?? -1) && key < (before ?? 41));
         expect([...sortedMapRange(map, { from, before, reverse })]).toEqual(reverse ? inside.reverse() : inside);
+        expect(sortedMapFloor(map, from ?? 0)).toEqual([...map].findLast(([key]) => key <= (from ?? 0)));
       }),
     );
   });

@@ -366,6 +366,18 @@ export function sortedMapRange<Key extends string | number, Value>(
   return entriesInRange(TreeMap.rootOf(map), range);
 }
 
+/** The entry with the highest key that is at most `key`. */
+export function sortedMapFloor<Key extends string | number, Value>(
+  map: SortedMap<Key, Value>,
+  key: Key,
+): readonly [Key, Value] | undefined {
+  let found: Tree<Key, Value>;
+  for (let node = TreeMap.rootOf(map); node !== undefined; node = node === found ? node.right : node.left) {
+    if (node.key <= key) found = node;
+  }
+  return found && [found.key, found.value];
+}
+
 function sortedEntries<Key extends string | number, Value>(
   entries: Iterable<readonly [Key, Value]>,
 ): readonly (readonly [Key, Value])[] {

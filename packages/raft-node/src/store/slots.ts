@@ -1,5 +1,5 @@
-import { type Deferred, defer, untilAborted } from '@streambus/runtime';
-import { RaftNodeError } from '../errors/errors.ts';
+import { type Deferred, defer } from '@streambus/runtime';
+import { abortable, type Wait } from './calls.ts';
 
 /** A semaphore whose callers wait in order of arrival, and can abort. */
 export class Slots {
@@ -18,15 +18,15 @@ export class Slots {
   }
 
   /** @throws RaftNodeError `RAFT_NODE_ABORTED` */
-  async take(signal: AbortSignal | undefined): Promise<void> {
+  async take(wait: Wait): Promise<void> {
     if (this.tryTake()) return;
     const slot = defer<void>();
     this.#waiting.add(slot);
     try {
-      await (signal === undefined ? slot.promise : untilAborted(slot.promise, signal));
-    } catch (cause) {
+      await abortable(slot.promise, wait);
+    } catch (thrown) {
       if (!this.#waiting.delete(slot)) this.release();
-      throw new RaftNodeError('RAFT_NODE_ABORTED', 'aborted while waiting for earlier proposals', { cause });
+      throw thrown;
     }
   }
 
