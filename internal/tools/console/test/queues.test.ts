@@ -162,7 +162,7 @@ it('lets a user with Describe count jobs, and nothing more', async () => {
   const { broker } = test;
   await using cluster = connect(broker.bootstrap);
   await cluster.queue('mails').add('secret', { id: 'a' });
-  await cluster.queue('mails').schedule('digest', { cron: '0 3 1 1 *' }, 'secret');
+  await cluster.queue('mails').schedule('digest', { cron: '0 3 1 1 *' }, 'secret', { key: 'secret' });
   await cluster.queue('hidden').add('secret');
   await callApi(broker, access.setPassword, { names: { user: 'ann' }, body: { password: 'a long password' } });
   const body = { principal: 'User:ann', resourceType: 'topic', resourceName: 'mails', operation: 'describe' } as const;
@@ -172,9 +172,20 @@ it('lets a user with Describe count jobs, and nothing more', async () => {
     queues: [{ name: 'mails', status: { counts: { waiting: 1 } } }],
   });
   expect(await callApi(broker, schedules.list, { headers })).toMatchObject({ schedules: [{ value: null }] });
+  expect(await callApi(broker, schedules.list, { headers, query: { topic: 'mails' } })).toMatchObject({
+    schedules: [{ value: null, jobOptions: null }],
+  });
   const call = { headers, names: { queue: 'mails', id: 'a', schedule: 'mails/digest' } };
   const denied = (permission: string): string => `User:ann lacks the permission ${permission}`;
   await expect(callApi(broker, queues.job, call)).rejects.toThrow(denied('Read'));
+  for (const route of [queues.keys, queues.holds])
+    await expect(callApi(broker, route, call)).rejects.toThrow(denied('Read'));
+  const completed = { ...call, query: { state: 'completed' } } as const;
+  await expect(callApi(broker, queues.jobs, completed)).rejects.toThrow(denied('Read'));
+  await expect(callApi(broker, queues.clear, completed)).rejects.toThrow(denied('Delete'));
+  await expect(callApi(broker, queues.retryMatching, { ...call, body: { search: 'a' } })).rejects.toThrow(
+    denied('Write and Read'),
+  );
   await expect(callApi(broker, queues.cancel, call)).rejects.toThrow(denied('Write'));
   await expect(callApi(broker, schedules.run, call)).rejects.toThrow(denied('Write'));
   await expect(callApi(broker, queues.clear, { ...call, query: { state: 'waiting' } })).rejects.toThrow(

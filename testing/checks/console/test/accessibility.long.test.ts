@@ -1,4 +1,4 @@
-import { connect } from '@streambus/client';
+import { connect, RetryAfter } from '@streambus/client';
 import { expect } from 'vitest';
 import { findViolations } from '../src/accessibility.ts';
 import { type BrowserTest, testInBrowser } from '../src/browser-test.ts';
@@ -19,6 +19,10 @@ const views = [
   ['queues', 'Queues', 'table'],
   ['queues/mails?state=failed', 'mails · Queue', 'table'],
   ['queues/mails/jobs/welcome', 'welcome · mails · Job', 'pre'],
+  ['queues/reports?state=waiting', 'reports · Queue', '[aria-label="Keys with a backlog"]'],
+  ['queues/reports?state=completed', 'reports · Queue', '[aria-label="Completed jobs"] td'],
+  ['queues/reports/jobs/done', 'done · reports · Job', '[aria-label="Result"]'],
+  ['queues/reports/jobs/limited', 'limited · reports · Job', '[aria-label="Progress"]'],
   ['groups', 'Groups', 'table'],
   ['groups/audit', 'audit · Group', 'table'],
   ['groups/mails', 'mails · Group', '.facts'],
@@ -53,6 +57,14 @@ async function fill({ url, bootstrap, commit, register }: BrowserTest): Promise<
   await expect
     .poll(async () => (await fetch(`${url}/api/v1/queues/mails`)).json())
     .toMatchObject({ counts: { failed: 1 } });
+  const reports = cluster.queue('reports', { keepMs: 3_600_000, key: 'tenant', priority: 'high' });
+  for (const id of ['done', 'limited', 'held']) await reports.add({}, { id });
+  reports.work(async ({ id }, { saveProgress }) => {
+    if (id === 'done') return { pages: 3 };
+    await saveProgress({ page: 1 });
+    throw new RetryAfter(3_600_000, { hold: 'key' });
+  });
+  await expect.poll(() => reports.counts()).toMatchObject({ delayed: 1 });
 }
 
 let filled: Promise<void> | undefined;

@@ -60,3 +60,14 @@ testInBrowser('the first page does not count a silent broker as running', deskto
   await open('');
   expect(await page.locator('.tiles > div').first().textContent()).toBe('Brokers1 of 2without broker 2');
 });
+
+testInBrowser('the first page shows a risk, although nothing is wrong yet', desktop, async ({ page, open }) => {
+  const command = 'streambus cluster reassign --replicas 3';
+  const risk = { severity: 'warning', summary: 'Only one replica', remedy: '', command, section: 'topics' };
+  const backup = { state: 'none', lagMs: null };
+  const json = { status: 'ok', problems: [], risks: [risk], unknown: [], brokers: [], backup, mirrors: [], jobs: null };
+  await page.route('**/api/v1/overview', (route) => route.fulfill({ json }));
+  await open('');
+  await page.getByRole('heading', { name: 'Everything works, but is at risk' }).waitFor();
+  expect(await page.getByRole('listitem').filter({ hasText: risk.summary }).textContent()).toContain(command);
+});

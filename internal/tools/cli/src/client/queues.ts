@@ -1,4 +1,11 @@
-import { type AdminTransport, ClientError, kafkaErrorOf, listQueues, readMetadata } from '@streambus/client/admin';
+import {
+  type AdminTransport,
+  ClientError,
+  kafkaErrorOf,
+  listQueues,
+  type QueueDescription,
+  readMetadata,
+} from '@streambus/client/admin';
 import { manageQueue } from '@streambus/kafka';
 import { fallbackTo } from '@streambus/runtime';
 import type { Operation } from '@streambus/security';
@@ -48,6 +55,12 @@ export async function withQueue<Result>(
       reason += '; the change may still take effect, so check the jobs before you repeat it';
     throw new CliError('CLI_FAILED', `${what}: ${reason}`, { cause });
   }
+}
+
+/** An older broker would take a job, and ignore these options. @throws CliError */
+export function requireJobFeatures(what: string, { keptJobs }: QueueDescription): void {
+  if (keptJobs === undefined)
+    throw new CliError('CLI_FAILED', `${what}: these job options need metadata level 16, so upgrade all brokers`);
 }
 
 async function lacksDescribe(transport: AdminTransport, queue: string): Promise<boolean> {

@@ -5,7 +5,10 @@ import { defineChange, defineEmpty } from './queues/change-jobs.ts';
 import { definePause, defineRateLimit } from './queues/control.ts';
 import { defineCreate } from './queues/create.ts';
 import { defineDescribe, defineList, defineSchedules } from './queues/describe.ts';
-import { defineJobs, defineShow } from './queues/jobs.ts';
+import { defineJobs } from './queues/jobs.ts';
+import { defineHolds, defineKeys } from './queues/keys.ts';
+import { defineSchedule } from './queues/schedule.ts';
+import { defineShow } from './queues/show-job.ts';
 
 const examples = `
 Examples:
@@ -13,7 +16,8 @@ Examples:
   streambus queues add mails '{"to":"ann"}' --id welcome-ann
   streambus queues list
   streambus queues jobs mails --state failed
-  streambus queues show mails welcome-ann      its data, error and stack
+  streambus queues show mails welcome-ann      its progress, result or error
+  streambus queues keys mails                  which keys have a backlog
   streambus queues retry mails --all
   streambus queues pause mails
   streambus topics delete mails                deletes the queue`;
@@ -27,6 +31,8 @@ export function define(command: Command, context: CliContext): void {
   defineDescribe(command.command('describe'), context);
   defineJobs(command.command('jobs'), context);
   defineShow(command.command('show'), context);
+  defineKeys(command.command('keys'), context);
+  defineHolds(command.command('holds'), context);
   defineChange(command.command('retry'), context, 'retry');
   defineChange(command.command('promote'), context, 'promote');
   defineChange(command.command('cancel'), context, 'cancel');
@@ -35,5 +41,6 @@ export function define(command: Command, context: CliContext): void {
   definePause(command.command('pause'), context, true);
   definePause(command.command('resume'), context, false);
   defineRateLimit(command.command('rate-limit'), context);
+  defineSchedule(command.command('schedule'), context);
   defineSchedules(command.command('schedules'), context);
 }

@@ -158,7 +158,7 @@ async function call(
   return response.schedules;
 }
 
-function toJson({ key, value, nextTimes, ...schedule }: Schedule): object {
+function toJson({ key, value, nextTimes, headers: _, ...schedule }: Schedule): object {
   const text = (bytes: Uint8Array | null): string | null => (bytes === null ? null : Buffer.from(bytes).toString());
   const times = nextTimes.map((ms) => new Date(ms).toISOString());
   return { ...schedule, key: text(key), value: text(value), nextTimes: times };

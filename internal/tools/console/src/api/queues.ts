@@ -4,6 +4,7 @@ import {
   ClientError,
   cancelJob,
   cancelJobs,
+  deleteCompletedJobs,
   deleteFailedJob,
   deleteFailedJobs,
   describeGroups,
@@ -17,32 +18,36 @@ import {
   readMetadata,
   retryFailedJobs,
   retryJob,
-  type StoredJob,
   searchFailedJobs,
   setQueuePaused,
   setQueueRateLimit,
 } from '@streambus/client/admin';
-import { fallbackTo, type Logger } from '@streambus/runtime';
+import { type Clock, fallbackTo, type Logger } from '@streambus/runtime';
 import { type ClusterClient, withTimeout } from '../cluster/cluster-client.ts';
 import { ConsoleError, failAs, requireAll } from '../http/console-error.ts';
 import type { ConsoleApp } from '../http/environment.ts';
 import { defineRoute, serve } from '../http/route.ts';
+import { maxRetriedMatches, retryMatching } from '../operations/retry-matching.ts';
+import { toJobSummary } from '../operations/show-job.ts';
 import { sortedPage } from '../operations/sorted-page.ts';
 import { contentOf } from '../records/content.ts';
 import {
   changedJobs,
   clearQuery,
-  type JobSummary,
+  type JobState,
   jobDescription,
   jobPage,
   jobQuery,
+  matchingJobs,
   type QueueStatus,
   type QueueSummary,
   queueChanges,
   queuePage,
   queueStatus,
+  retriedMatches,
 } from '../schemas/queues.ts';
 import { pageQuery } from '../schemas/topics.ts';
+import { addKeyRoutes, keyRoutes } from './queue-keys.ts';
 
 export const queueRoutes = {
   list: defineRoute({
@@ -65,7 +70,7 @@ export const queueRoutes = {
     query: jobQuery,
     result: jobPage,
     summary:
-      'Lists the jobs in one state, with the first 1,000 bytes of their data. Failed jobs are listed newest first, unless `order` is `log`.',
+      'Lists the jobs in one state, with the first 1,000 bytes of their data, progress and result. Failed and completed jobs are listed newest first, unless `order` is `log`.',
   }),
   clear: defineRoute({
     method: 'DELETE',
@@ -80,6 +85,13 @@ export const queueRoutes = {
     result: changedJobs,
     summary: 'Retries all failed jobs whose id is free; of several with one id, the one that failed last.',
   }),
+  retryMatching: defineRoute({
+    method: 'POST',
+    path: '/queues/:queue/failed-jobs/retry',
+    body: matchingJobs,
+    result: retriedMatches,
+    summary: `Retries the failed jobs that a search finds, up to the oldest ${maxRetriedMatches.toLocaleString('en')}.`,
+  }),
   promoteAll: defineRoute({
     method: 'POST',
     path: '/queues/:queue/promotion',
@@ -90,7 +102,7 @@ export const queueRoutes = {
     method: 'GET',
     path: '/queues/:queue/jobs/:id',
     result: jobDescription,
-    summary: 'Describes the unfinished job with an id, or else the one that failed last.',
+    summary: 'Describes the latest job with an id, if it is unfinished, has failed, or is kept after it has completed.',
   }),
   cancel: defineRoute({
     method: 'DELETE',
@@ -110,15 +122,16 @@ export const queueRoutes = {
   deleteFailed: defineRoute({
     method: 'DELETE',
     path: '/queues/:queue/failed-jobs/:id',
-    summary: 'Deletes a failed job.',
+    summary: 'Deletes a failed or completed job.',
   }),
+  ...keyRoutes,
 } as const;
 
 const previewBytes = 1000;
 /** One leader that hangs must not delay the list of all queues for long. */
 const listTimeoutMs = 3000;
 
-export function addQueueRoutes(app: ConsoleApp, logger: Logger): void {
+export function addQueueRoutes(app: ConsoleApp, logger: Logger, clock: Clock): void {
   serve(
     app,
     queueRoutes.list,
@@ -149,17 +162,37 @@ export function addQueueRoutes(app: ConsoleApp, logger: Logger): void {
   serve(app, queueRoutes.clear, async ({ context, name, query: { state } }) => {
     const { cluster } = context.var;
     const queue = name('queue');
-    const removing = state === 'failed' ? deleteFailedJobs(cluster, queue) : cancelJobs(cluster, queue, state);
-    return { jobs: await removing.catch(failFor(queue, 'Delete')) };
+    return { jobs: await clear(cluster, queue, state).catch(failFor(queue, 'Delete')) };
   });
   serve(app, queueRoutes.retryAll, async ({ context, name }) => ({
     jobs: await retryFailedJobs(context.var.cluster, name('queue')).catch(failFor(name('queue'), 'Write and Read')),
   }));
+  serve(app, queueRoutes.retryMatching, ({ context, name, body: { search } }) =>
+    retryMatching(context.var.cluster, clock, name('queue'), search).catch(failFor(name('queue'), 'Write and Read')),
+  );
   serve(app, queueRoutes.promoteAll, async ({ context, name }) => ({
     jobs: await promoteDelayedJobs(context.var.cluster, name('queue')).catch(failFor(name('queue'), 'Write and Read')),
   }));
   addJobList(app, logger);
   addJobRoutes(app);
+  addKeyRoutes(app);
+}
+
+function clear(cluster: AdminTransport, queue: string, state: Exclude<JobState, 'active'>): Promise<number> {
+  if (state === 'completed') return deleteCompletedJobs(cluster, queue);
+  return state === 'failed' ? deleteFailedJobs(cluster, queue) : cancelJobs(cluster, queue, state);
+}
+
+/** @returns the state, if its jobs are to be listed by time @throws ConsoleError for a combination that has no order */
+function sortedState(state: JobState, order: string | undefined, search: string) {
+  const refuse = (message: string): ConsoleError => new ConsoleError(400, 'INVALID_REQUEST', message);
+  const hasEnded = state === 'failed' || state === 'completed';
+  if (!hasEnded && (search !== '' || order === 'newest'))
+    throw refuse(`${search === '' ? 'the order newest' : 'search'} needs the state failed or completed, not ${state}`);
+  if (order === 'due' && state !== 'delayed') throw refuse(`the order due needs the state delayed, not ${state}`);
+  if (search !== '' && order === 'log') throw refuse('search needs the order newest, not log');
+  if (order === 'due') return 'delayed';
+  return hasEnded && order !== 'log' ? state : undefined;
 }
 
 function addJobList(app: ConsoleApp, logger: Logger): void {
@@ -167,26 +200,20 @@ function addJobList(app: ConsoleApp, logger: Logger): void {
   serve(app, queueRoutes.jobs, async ({ context, name, query: { state, search, order, limit, after } }) => {
     const queue = name('queue');
     const { cluster } = context.var;
-    if (state !== 'failed' && (search !== '' || order === 'newest')) {
-      const what = search === '' ? 'the order newest' : 'search';
-      throw new ConsoleError(400, 'INVALID_REQUEST', `${what} needs the state failed, not ${state}`);
-    }
-    if (search !== '' && order === 'log')
-      throw new ConsoleError(400, 'INVALID_REQUEST', 'search needs the order newest, not log');
-    const isNewestFirst = state === 'failed' && order !== 'log';
-    const listing = isNewestFirst
-      ? searchFailedJobs(cluster, queue, { text: search, limit, cursor: after })
+    const sorted = sortedState(state, order, search);
+    const listing = sorted
+      ? searchFailedJobs(cluster, queue, { state: sorted, text: search, limit, cursor: after })
       : listJobs(cluster, queue, { state, limit, cursor: after });
     const page = await listing.catch(failFor(queue, 'Read'));
     const hasSeveral = page.jobs.length > 1 || page.cursor !== undefined;
-    if (isNewestFirst && order === undefined && search === '' && hasSeveral && !hasWarned) {
+    if (sorted === 'failed' && order === undefined && search === '' && hasSeveral && !hasWarned) {
       hasWarned = true;
       logger.warn(
         { path: context.req.path },
         'a request for failed jobs names no order, and gets the newest first; add order=newest or order=log',
       );
     }
-    return { jobs: page.jobs.map((job) => toSummary(job, previewBytes)), next: page.cursor ?? null };
+    return { jobs: page.jobs.map((job) => toJobSummary(job, previewBytes)), next: page.cursor ?? null };
   });
 }
 
@@ -194,9 +221,9 @@ function addJobRoutes(app: ConsoleApp): void {
   serve(app, queueRoutes.job, async ({ context, name }) => {
     const [queue, id] = [name('queue'), name('id')];
     const job = await getJob(context.var.cluster, queue, id).catch(failFor(queue, 'Read'));
-    if (job === undefined) throw noJob(queue, 'unfinished or failed', id);
+    if (job === undefined) throw noJob(queue, 'unfinished, failed or kept', id);
     const headers = job.headers.map(({ key, value }) => ({ name: key, value: contentOf(value, previewBytes) }));
-    return { ...toSummary(job, Number.POSITIVE_INFINITY), stack: job.error?.stack ?? '', headers };
+    return { ...toJobSummary(job, Number.POSITIVE_INFINITY), stack: job.error?.stack ?? '', headers };
   });
   const changes = [
     { route: queueRoutes.cancel, change: cancelJob, permission: 'Write', states: 'waiting or delayed' },
@@ -240,7 +267,9 @@ async function readStatus(cluster: AdminTransport, name: string): Promise<QueueS
     describeQueue(cluster, name),
     readWorkers(withTimeout(cluster, listTimeoutMs), name).catch(fallbackTo(null)),
   ]);
-  return { ...queue, rateLimit: queue.rateLimit ?? null, completed: queue.completed ?? null, workers };
+  const { rateLimit = null, completed = null } = queue;
+  const { keptJobs = null, heldJobs = null, waitingKeys = null, heldUntilMs = null } = queue;
+  return { ...queue, rateLimit, completed, keptJobs, heldJobs, waitingKeys, heldUntilMs, workers };
 }
 
 /** The workers of a queue are the members of the share group with its name. */
@@ -248,20 +277,4 @@ async function readWorkers(cluster: AdminTransport, group: string): Promise<Queu
   const { values, errors } = await describeGroups(cluster, [{ group, type: 'share' }]);
   if (kafkaErrorOf(errors.get(group)) === 'GROUP_ID_NOT_FOUND') return [];
   return values.get(group)?.members.map(({ clientId, host }) => ({ clientId, host })) ?? null;
-}
-
-function toSummary(job: StoredJob, maxBytes: number): JobSummary {
-  return {
-    id: job.id,
-    ref: job.ref,
-    state: job.state,
-    data: contentOf(job.value, maxBytes),
-    attempts: job.attempts,
-    addedMs: job.addedMs,
-    dueMs: job.dueMs ?? null,
-    failedMs: job.failedMs ?? null,
-    startedMs: job.startedMs ?? null,
-    worker: job.worker ?? null,
-    error: job.error === undefined ? null : { name: job.error.name, message: job.error.message },
-  };
 }

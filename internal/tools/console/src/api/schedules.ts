@@ -1,4 +1,12 @@
-import { deleteSchedule, listSchedules, pauseSchedule, resumeSchedule, runSchedule } from '@streambus/client/admin';
+import {
+  deleteSchedule,
+  jobOptionsIn,
+  listSchedules,
+  pauseSchedule,
+  readMetadata,
+  resumeSchedule,
+  runSchedule,
+} from '@streambus/client/admin';
 import { ConsoleError, failAs } from '../http/console-error.ts';
 import type { ConsoleApp } from '../http/environment.ts';
 import { defineRoute, serve } from '../http/route.ts';
@@ -32,7 +40,10 @@ const previewBytes = 1000;
 export function addScheduleRoutes(app: ConsoleApp): void {
   const failFor = (name: string) => failAs(`schedule ${name}`, 'Write on its topic');
   serve(app, scheduleRoutes.list, async ({ context, query }) => {
-    const found = await listSchedules(context.var.cluster, query).catch(failAs('schedules', 'Describe'));
+    const { cluster } = context.var;
+    const { topic } = query;
+    const withHeaders = topic ? (await readMetadata(cluster, [topic])).topics.get(topic)?.hasJobFeatures : false;
+    const found = await listSchedules(cluster, { topic, withHeaders }).catch(failAs('schedules', 'Describe'));
     const schedules = found.map((schedule) => ({
       name: schedule.name,
       topic: schedule.topic,
@@ -40,6 +51,7 @@ export function addScheduleRoutes(app: ConsoleApp): void {
       everyMs: schedule.everyMs ?? null,
       timeZone: schedule.timeZone,
       value: contentOf(schedule.value, previewBytes),
+      jobOptions: schedule.headers === undefined ? null : jobOptionsIn(schedule.headers),
       isPaused: schedule.isPaused,
       nextMs: schedule.nextMs ?? null,
     }));

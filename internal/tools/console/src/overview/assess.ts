@@ -142,7 +142,9 @@ function assessQueues(findings: Findings, { topics, queues, mayHideTopics }: Fac
   if (stalled.length > 0) {
     findings.add('warning', {
       summary: `Jobs have waited for more than ${minutes(maxWaitingMs)} in ${namesOf(stalled)}`,
-      remedy: 'Check that workers run. Add workers, or raise the rate limit.',
+      remedy: stalled.some(({ heldJobs = 0 }) => heldJobs > 0)
+        ? 'Some wait behind a hold, which the queue lists. Otherwise check that enough workers run.'
+        : 'Check that workers run. Add workers, or raise the rate limit.',
       section: 'queues',
     });
   }

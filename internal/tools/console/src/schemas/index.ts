@@ -30,13 +30,16 @@ export type {
 export type { BrokerHealth, History, HistoryChart, Overview, Problem } from './overview.ts';
 export type {
   ChangedJobs,
+  HoldList,
   JobDescription,
   JobPage,
   JobState,
   JobSummary,
+  KeyList,
   QueuePage,
   QueueStatus,
   QueueSummary,
+  RetriedMatches,
 } from './queues.ts';
 export type {
   ContentSchema,

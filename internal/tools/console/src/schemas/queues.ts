@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { plainBytes } from './records.ts';
 
-const jobState = z.enum(['waiting', 'active', 'delayed', 'failed']);
+const jobState = z.enum(['waiting', 'active', 'delayed', 'failed', 'completed']);
 export type JobState = z.infer<typeof jobState>;
 
 const positive = z.number().int().min(1).max(2_147_483_647);
@@ -25,6 +25,13 @@ export const queueStatus = z.object({
     .number()
     .nullable()
     .describe('a counter of completed jobs, which falls when a leader changes; null during an upgrade'),
+  keptJobs: z
+    .number()
+    .nullable()
+    .describe('completed jobs that are kept; null below metadata level 16, as the next three'),
+  heldJobs: z.number().nullable().describe('waiting jobs behind a hold'),
+  waitingKeys: z.number().nullable().describe('keys that have waiting jobs'),
+  heldUntilMs: z.number().nullable().describe('when the last hold of a whole partition ends; 0 without one'),
   workers: z
     .array(z.object({ clientId: z.string(), host: z.string() }))
     .nullable()
@@ -49,12 +56,16 @@ export const queueChanges = z.strictObject({ isPaused: z.boolean().optional(), r
 
 export const jobQuery = z.strictObject({
   state: jobState,
-  search: z.string().max(1000).default('').describe('for failed jobs: text in the id, data or error, in any case'),
+  search: z
+    .string()
+    .max(1000)
+    .default('')
+    .describe('for failed and completed jobs: text in the id, key, data, result, error or its causes, in any case'),
   order: z
-    .enum(['newest', 'log'])
+    .enum(['newest', 'log', 'due'])
     .optional()
     .describe(
-      '`log`: by partition and offset. `newest`: by the time of failure; only for failed jobs, and their default',
+      '`log`: by partition and offset. `newest`: only for failed and completed jobs, and their default. `due`: soonest first, only for delayed jobs; as `log` below metadata level 16',
     ),
   after: z.string().optional().describe('`next` of the previous page'),
   limit: z.coerce.number().int().min(1).max(1000).default(100).describe('page size; a page of large jobs has fewer'),
@@ -62,18 +73,41 @@ export const jobQuery = z.strictObject({
 
 export const clearQuery = z.strictObject({ state: jobState.exclude(['active']) });
 
+export const jobOptions = z.object({
+  key: z.string().nullable(),
+  keyConcurrency: z.number().nullable().describe('null without a key'),
+  priority: z.enum(['high', 'normal', 'low']),
+  keepMs: z.number().describe('for how long the job is kept after it has completed'),
+});
+
 const job = z.object({
   id: z.string().describe('the id that the job was added with, or else its position'),
   ref: z.string().describe('names this job alone, wherever an id is accepted; failed jobs can share an id'),
   state: jobState,
   data: plainBytes,
+  ...jobOptions.shape,
   attempts: z.number().describe('failed attempts'),
+  crashes: z.number().nullable().describe('workers that crashed while they had the job; null below metadata level 16'),
   addedMs: z.number().describe('Unix time in milliseconds'),
-  dueMs: z.number().nullable().describe('null for a failed job'),
+  dueMs: z.number().nullable().describe('null for a failed or completed job'),
   failedMs: z.number().nullable(),
   startedMs: z.number().nullable().describe('when a worker got an active job; null if unknown'),
-  worker: z.string().nullable().describe("the client id of an active job's worker; null if unknown"),
-  error: z.object({ name: z.string(), message: z.string() }).nullable().describe('of the last failed attempt'),
+  completedMs: z.number().nullable(),
+  worker: z
+    .string()
+    .nullable()
+    .describe('the client id of the worker that has the job, or has completed it; null if unknown'),
+  workerProcess: z.string().nullable().describe('`HOST:PID` of that worker; null if unknown'),
+  error: z
+    .object({ name: z.string(), message: z.string(), cause: z.string().nullable().describe('the innermost one') })
+    .nullable()
+    .describe('of the last failed attempt; null for a completed job'),
+  progress: plainBytes.describe('what an attempt has saved last, until the job completes'),
+  result: plainBytes.describe('what the handler of a completed job has returned'),
+  resultError: z.string().nullable().describe('why the result of a completed job was not kept'),
+  hold: z.enum(['key', 'queue']).nullable().describe('what this delayed job holds'),
+  isHeld: z.boolean().describe('the job waits behind a hold'),
+  isSuperseded: z.boolean().describe('the job has failed, and a later job was added with its id'),
 });
 export type JobSummary = z.infer<typeof job>;
 
@@ -94,3 +128,41 @@ export type JobDescription = z.infer<typeof jobDescription>;
 
 export const changedJobs = z.object({ jobs: z.number().describe('the number of changed jobs') });
 export type ChangedJobs = z.infer<typeof changedJobs>;
+
+export const matchingJobs = z.strictObject({
+  search: z.string().min(1).max(1000).describe('as in the list of failed jobs'),
+});
+
+export const retriedMatches = changedJobs.extend({
+  skipped: z.number().describe('matches that a later job with their id has superseded, or that are gone'),
+  hasMore: z.boolean().describe('newer matches are left for another request'),
+});
+export type RetriedMatches = z.infer<typeof retriedMatches>;
+
+export const keyQuery = z.strictObject({ limit: z.coerce.number().int().min(1).max(1000).default(100) });
+
+export const keyList = z.object({
+  keys: z.array(
+    z.object({
+      key: z.string(),
+      waiting: z.number(),
+      active: z.number(),
+      nextWaitingMs: z.number().describe("for how long the key's next job has been due"),
+      isHeld: z.boolean(),
+    }),
+  ),
+});
+export type KeyList = z.infer<typeof keyList>;
+
+export const holdList = z.object({
+  holds: z.array(
+    z.object({
+      key: z.string().nullable().describe('null if the whole partition is held'),
+      partition: z.number(),
+      id: z.string().describe('of the delayed job'),
+      untilMs: z.number().describe('when that job is due, as Unix time in milliseconds'),
+      waiting: z.number().describe('jobs behind the hold'),
+    }),
+  ),
+});
+export type HoldList = z.infer<typeof holdList>;

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { jobOptions } from './queues.ts';
 import { plainBytes } from './records.ts';
 
 export const scheduleQuery = z.strictObject({
@@ -12,6 +13,9 @@ const schedule = z.object({
   everyMs: z.number().nullable(),
   timeZone: z.string(),
   value: plainBytes.describe('null without the Read permission on the topic'),
+  jobOptions: jobOptions
+    .nullable()
+    .describe('null if the schedule sets none, without the Read permission, and unless the request names the queue'),
   isPaused: z.boolean(),
   nextMs: z.number().nullable().describe('the next run, as Unix time in milliseconds'),
 });

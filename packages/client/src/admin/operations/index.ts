@@ -18,6 +18,7 @@ export * from './configs.ts';
 export * from './describe-groups.ts';
 export * from './group-offsets.ts';
 export { deleteGroup, findCoordinators, type GroupRef, type ListedGroup, listGroups } from './groups.ts';
+export * from './job-details.ts';
 export * from './job-keys.ts';
 export * from './jobs.ts';
 export * from './metadata.ts';

@@ -5,9 +5,9 @@ import { callQueue, completedOf, findQueue, type QueuePartition, requireJobFeatu
 import type { AdminTransport } from './transport.ts';
 
 export interface SearchFailedJobsOptions {
-  /** With `completed`, the text may also occur in the result. Default `failed`. */
-  readonly state?: 'failed' | 'completed' | undefined;
-  /** Must occur in the id, the data, or the name or message of the error, in any case. At most 1,000 characters. */
+  /** With `completed`, the text may also occur in the result. `delayed` jobs come soonest first. Default `failed`. */
+  readonly state?: 'failed' | 'completed' | 'delayed' | undefined;
+  /** Must occur in the id, key or data, or in the error or its causes, in any case. At most 1,000 characters. */
   readonly text?: string | undefined;
   /** From 1 to 1,000. Default 100. */
   readonly limit?: number | undefined;
@@ -25,7 +25,6 @@ interface Position {
 const maxTextLength = 1000;
 /** A leader examines up to 1,000 jobs in each round. */
 const maxRounds = 20;
-const start: Position = { timeMs: Number.MAX_SAFE_INTEGER, origin: 0, partition: 0 };
 
 /**
  * Lists failed or completed jobs, newest first. A page that is short or empty is the last one only if it has no cursor. While a leader
@@ -45,8 +44,12 @@ export async function searchFailedJobs(
   if (state === 'completed') requireJobFeatures(queue, 'completed jobs');
   const query = { state: storedJobStates.indexOf(state), text, limit };
   const described = await Promise.all(queue.partitions.map((led) => callQueue(transport, led, 'describe')));
+  const direction = state === 'delayed' ? -1 : 1;
+  const compare = (one: Position, other: Position): number => direction * newestFirst(one, other);
+  const start = { timeMs: direction * Number.MAX_SAFE_INTEGER, origin: 0, partition: 0 };
   let before = cursor === undefined ? start : parseCursor(cursor);
-  if (before === undefined || described.some((response) => completedOf(response) === undefined)) {
+  const lacksOrder = state === 'delayed' && !queue.hasJobFeatures;
+  if (before === undefined || lacksOrder || described.some((response) => completedOf(response) === undefined)) {
     if (text === '') return listJobs(transport, name, { state, limit, cursor });
     if (before === undefined)
       throw invalid(`the cursor is ${JSON.stringify(cursor)}; it must come from the previous page`);
@@ -55,13 +58,15 @@ export async function searchFailedJobs(
   const jobs: JobPage['jobs'][number][] = [];
   for (let round = 0; before !== undefined && round < maxRounds && jobs.length === 0; round++) {
     const from: Position = before;
-    const pages = await Promise.all(queue.partitions.map((led) => searchPartition(transport, led, from, query)));
+    const pages = await Promise.all(
+      queue.partitions.map((led) => searchPartition(transport, led, from, direction, query)),
+    );
     // Beyond the place where one leader has stopped, its jobs would be missing between those of the others.
-    const end: Position | undefined = pages.flatMap(({ last }) => last ?? []).sort(newestFirst)[0];
+    const end: Position | undefined = pages.flatMap(({ last }) => last ?? []).sort(compare)[0];
     const found = pages
       .flatMap((page) => page.jobs)
-      .filter((job) => end === undefined || newestFirst(job, end) <= 0)
-      .sort(newestFirst);
+      .filter((job) => end === undefined || compare(job, end) <= 0)
+      .sort(compare);
     jobs.push(...found.slice(0, limit).map((job) => toJob(queue, job.partition, job)));
     before = found.length > limit ? found[limit - 1] : end;
   }
@@ -72,10 +77,12 @@ async function searchPartition(
   transport: AdminTransport,
   led: QueuePartition,
   before: Position,
+  direction: 1 | -1,
   query: { readonly state: number; readonly text: string; readonly limit: number },
 ) {
   const { partition } = led;
-  const fromOffset = before.origin + (partition < before.partition ? 1 : 0);
+  // The job with the same time and origin belongs to the page if its partition comes later in the order.
+  const fromOffset = before.origin + (direction * (before.partition - partition) > 0 ? direction : 0);
   const page = await callQueue(transport, led, 'search', { ...query, beforeMs: before.timeMs, fromOffset });
   return {
     jobs: page.jobs.map((job) => ({ ...job, partition })),
@@ -88,7 +95,7 @@ function newestFirst(one: Position, other: Position): number {
 }
 
 function parseCursor(cursor: string): Position | undefined {
-  const match = /^(\d{1,15})-(\d{1,15})-(\d{1,9})$/.exec(cursor);
+  const match = /^(\d{1,16})-(\d{1,15})-(\d{1,9})$/.exec(cursor);
   if (match === null) return undefined;
   return { timeMs: Number(match[1]), origin: Number(match[2]), partition: Number(match[3]) };
 }

@@ -75,6 +75,13 @@ const queues: readonly Step[] = [
   ...json('queues retry mails failed-1', 'queues discard mails failed-2', 'queues promote mails delayed-1'),
   ...json('queues cancel mails delayed-2', 'queues cancel mails missing', 'queues retry mails --all'),
   ...json('queues resume mails', 'queues rate-limit mails --remove', 'queues empty mails --yes'),
+  ...json('queues add reports {} --key tenant --priority high --keep 1h', 'queues keys reports'),
+  ...json('queues schedule reports sync --every 1d --id sync --key tenant', 'queues holds hooks'),
+  ...json(
+    'queues jobs hooks --state completed',
+    'queues show hooks done',
+    'queues empty hooks --state completed --yes',
+  ),
   ...plain('queues describe missing', 'queues show mails missing'),
 ];
 

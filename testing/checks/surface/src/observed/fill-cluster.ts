@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { connect, type ProcessingTransaction } from '@streambus/client';
+import { connect, type ProcessingTransaction, RetryAfter } from '@streambus/client';
 
 const hourMs = 3_600_000;
 
 /**
- * Creates the state that no command can: failed jobs, a group with a member, and an open transaction. The clients stay
+ * Creates the state that no command can: failed, completed and held jobs, a group with a member, and an open transaction. The clients stay
  * connected until the result is disposed.
  */
 export async function fillCluster(bootstrap: string): Promise<AsyncDisposable> {
@@ -19,6 +19,14 @@ export async function fillCluster(bootstrap: string): Promise<AsyncDisposable> {
   const worker = mails.work({ onError: () => {} }, () => Promise.reject(new Error('no such address')));
   while ((await mails.counts()).failed < 2) await sleep(50);
   await worker.close();
+
+  const hooks = cluster.queue('hooks', { keepMs: hourMs, key: 'shop' });
+  for (const id of ['done', 'limited', 'held']) await hooks.add({}, { id });
+  const sender = hooks.work(({ id }) =>
+    id === 'done' ? 200 : Promise.reject(new RetryAfter(hourMs, { hold: 'key' })),
+  );
+  while ((await hooks.counts()).delayed < 1) await sleep(50);
+  await sender.close();
 
   await cluster.admin.createTopic('reminders', { partitions: 1, config: { 'streambus.delay.enable': 'true' } });
   const headers = { 'streambus.delay-ms': String(hourMs) };

@@ -1,24 +1,23 @@
 import { describeQueue } from '@streambus/client/admin';
 import { jobRef } from '@streambus/kafka';
-import { toError } from '@streambus/runtime';
-import { type Command, InvalidArgumentError } from 'commander';
+import type { Command } from 'commander';
 import type { CliContext } from '../../base/context.ts';
-import { CliError } from '../../base/errors.ts';
 import { addCommonOptions, type CommonOptions } from '../../client/common-options.ts';
 import { readConnection } from '../../client/connection.ts';
 import { requireBroker } from '../../client/first-contact.ts';
 import { openCluster } from '../../client/open-cluster.ts';
-import { withQueue } from '../../client/queues.ts';
+import { requireJobFeatures, withQueue } from '../../client/queues.ts';
 import { explain } from '../../client/unknown-topic.ts';
 import { countOption } from '../../options/options.ts';
 import { printResult } from '../../output/result.ts';
 import { toCell } from '../../output/table.ts';
 import { durationOption } from './control.ts';
+import { addJobFlags, headersOfJob, type JobFlags, jsonArgument, needsJobFeatures } from './job-options.ts';
 
 /** Longer than an election takes after a broker has crashed. */
 const timeoutMs = 15_000;
 
-interface AddOptions extends CommonOptions {
+interface AddOptions extends CommonOptions, JobFlags {
   readonly id?: string;
   readonly delay?: number;
   readonly attempts?: number;
@@ -34,6 +33,7 @@ export function defineAdd(command: Command, context: CliContext): void {
     .option('--replace', 'replace the job that has this --id')
     .option('--delay <DURATION>', 'start at the earliest after this time, such as 30s or 2h', durationOption)
     .option('--attempts <N>', "the maximum number of attempts (default: the worker's)", countOption(1, 32_767));
+  addJobFlags(command);
   addCommonOptions(command);
   command.action(async (queue: string, data: string | undefined, options: AddOptions) => {
     const job = await add(queue, data ?? null, options, context);
@@ -44,37 +44,24 @@ export function defineAdd(command: Command, context: CliContext): void {
 
 async function add(queue: string, value: string | null, options: AddOptions, context: CliContext) {
   const { id, delay: delayMs, attempts, replace } = options;
-  const { checkAddOptions, jobHeadersOf, Producer } = await import('@streambus/client/tools');
-  const jobOptions = { id, delayMs, attempts, replace };
-  try {
-    checkAddOptions(jobOptions);
-  } catch (cause) {
-    throw new CliError('CLI_USAGE', toError(cause).message, { cause });
-  }
+  const headers = await headersOfJob(options, { id, delayMs, attempts, replace });
   const what = `cannot add a job to ${queue}`;
   // An ordinary topic would take the record, and ignore its options.
-  await withQueue(options, context, { queue, what, operation: 'describe' }, (transport) =>
+  const description = await withQueue(options, context, { queue, what, operation: 'describe' }, (transport) =>
     describeQueue(transport, queue),
   );
+  if (needsJobFeatures(options)) requireJobFeatures(what, description);
+  const { Producer } = await import('@streambus/client/tools');
   const connection = await requireBroker(await readConnection(options, context), what);
   const cluster = await openCluster(connection, { timeoutMs });
   const producer = new Producer(cluster);
   try {
-    const sent = await producer.send(queue, { key: id, value, headers: jobHeadersOf(jobOptions) });
+    const sent = await producer.send(queue, { key: id, value, headers });
     return { id: id ?? jobRef(sent.partition, sent.offset), added: sent.isDuplicate !== true };
   } catch (thrown) {
     throw await explain(thrown, what, connection, [queue], [{ operation: 'write', type: 'topic', name: queue }]);
   } finally {
     await producer.close();
     cluster.close();
-  }
-}
-
-function jsonArgument(text: string): string {
-  try {
-    JSON.parse(text);
-    return text;
-  } catch {
-    throw new InvalidArgumentError(`It must be JSON, such as '{"to":"ann"}' or '"text"'.`);
   }
 }

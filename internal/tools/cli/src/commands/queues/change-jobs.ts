@@ -2,6 +2,7 @@ import {
   type AdminTransport,
   cancelJob,
   cancelJobs,
+  deleteCompletedJobs,
   deleteFailedJob,
   deleteFailedJobs,
   describeQueue,
@@ -57,8 +58,8 @@ const changes: Readonly<Record<'retry' | 'promote' | 'cancel' | 'discard', JobCh
     one: cancelJob,
   },
   discard: {
-    description: 'delete failed jobs',
-    states: 'failed',
+    description: 'delete failed or completed jobs',
+    states: 'failed or completed',
     operation: 'delete',
     done: 'deleted',
     one: deleteFailedJob,
@@ -108,36 +109,44 @@ export function defineChange(command: Command, context: CliContext, verb: keyof 
 
 /** Delayed jobs come first, because they become waiting ones. */
 const removable = ['delayed', 'waiting', 'failed'] as const;
+type RemovedState = (typeof removable)[number] | 'completed';
 
 interface EmptyOptions extends CommonOptions, ConfirmOption {
-  readonly state?: (typeof removable)[number];
+  readonly state?: RemovedState;
 }
 
 export function defineEmpty(command: Command, context: CliContext): void {
   command
-    .description('remove all waiting, delayed and failed jobs; active jobs and schedules stay')
+    .description('remove all waiting, delayed and failed jobs; active and completed jobs and schedules stay')
     .argument('<QUEUE>', 'name of the queue')
-    .addOption(onlyOneChoice(new Option('--state <STATE>', 'remove only the jobs in this state').choices(removable)))
+    .addOption(
+      onlyOneChoice(
+        new Option('--state <STATE>', 'remove only the jobs in this state').choices([...removable, 'completed']),
+      ),
+    )
     .option('--yes', 'do not ask for confirmation');
   addCommonOptions(command);
   command.action(async (queue: string, options: EmptyOptions) => {
-    const states = options.state === undefined ? removable : [options.state];
-    const list = (counts: Readonly<Record<string, number>>): string =>
+    const states: readonly RemovedState[] = options.state === undefined ? removable : [options.state];
+    const list = (counts: Readonly<Record<string, number | undefined>>): string =>
       `${new Intl.ListFormat('en').format(states.map((state) => `${counts[state]} ${state}`))} jobs`;
     const removed: Record<string, number> = {};
     const call = { queue, what: `cannot empty the queue ${queue}`, operation: 'delete' } as const;
     await withQueue(options, context, call, async (transport) => {
       if (options.yes !== true) {
-        const jobs = `${list((await describeQueue(transport, queue)).counts)} of ${queue}`;
+        const { counts, keptJobs = 0 } = await describeQueue(transport, queue);
+        const jobs = `${list({ ...counts, completed: keptJobs })} of ${queue}`;
         await confirm(context, `Remove ${jobs}?`, `this removes ${jobs}`);
       }
-      for (const state of states)
-        removed[state] = await (state === 'failed'
-          ? deleteFailedJobs(transport, queue)
-          : cancelJobs(transport, queue, state));
+      for (const state of states) removed[state] = await removeAll(transport, queue, state);
     });
     printResult(context, options, removed, `removed ${list(removed)}\n`);
   });
+}
+
+function removeAll(transport: AdminTransport, queue: string, state: RemovedState): Promise<number> {
+  if (state === 'completed') return deleteCompletedJobs(transport, queue);
+  return state === 'failed' ? deleteFailedJobs(transport, queue) : cancelJobs(transport, queue, state);
 }
 
 function countJobs(jobs: number): string {

@@ -1,12 +1,14 @@
 import {
   describeQueue,
+  jobOptionsIn,
   listQueues,
   listSchedules,
   type QueueDescription,
   type RateLimit,
   type Schedule,
+  type ShownJobOptions,
 } from '@streambus/client/admin';
-import { jobStates } from '@streambus/kafka';
+import { jobHeaders, jobStates } from '@streambus/kafka';
 import { rethrowProgrammingError, toError } from '@streambus/runtime';
 import type { Command } from 'commander';
 import type { CliContext } from '../../base/context.ts';
@@ -18,6 +20,19 @@ import { createTransport } from '../../client/transport.ts';
 import { formatDuration } from '../../output/duration.ts';
 import { printResult } from '../../output/result.ts';
 import { formatTable } from '../../output/table.ts';
+
+interface ScheduledJobOptions extends ShownJobOptions {
+  readonly id: string | null;
+}
+
+interface ShownSchedule extends Pick<Schedule, 'name' | 'timeZone' | 'isPaused'> {
+  readonly cron: string | null;
+  readonly everyMs: number | null;
+  readonly data: string | null;
+  /** Null if the schedule sets none, or the user may not read the queue. */
+  readonly jobOptions: ScheduledJobOptions | null;
+  readonly nextRun: string | null;
+}
 
 const headings = ['QUEUE', ...jobStates.map((state) => state.toUpperCase()), 'LONGEST WAIT', 'RATE LIMIT', 'STATE'];
 
@@ -50,7 +65,7 @@ export function defineDescribe(command: Command, context: CliContext): void {
   command.action(async (name: string, options: CommonOptions) => {
     const { queue, schedules } = await read(name, options, context);
     const table = formatTable([...headings, 'BYTES'], [[...toRow(name, queue), String(queue.bytes)]]);
-    const text = schedules.length === 0 ? table : `${table}\n${formatSchedules(schedules)}`;
+    const text = table + formatFeatures(queue) + (schedules.length === 0 ? '' : `\n${formatSchedules(schedules)}`);
     printResult(context, options, { ...toJson(name, queue), schedules: schedules.map(scheduleToJson) }, text);
   });
 }
@@ -74,10 +89,22 @@ export function formatRateLimit({ max, perMs }: RateLimit): string {
 
 function read(name: string, options: CommonOptions, context: CliContext) {
   const call = { queue: name, what: `cannot describe the queue ${name}`, operation: 'describe' } as const;
-  return withQueue(options, context, call, async (transport) => ({
-    queue: await describeQueue(transport, name),
-    schedules: await listSchedules(transport, { topic: name, withRecords: options.json === true }),
-  }));
+  return withQueue(options, context, call, async (transport) => {
+    const queue = await describeQueue(transport, name);
+    const withHeaders = queue.keptJobs !== undefined;
+    const withRecords = withHeaders || options.json === true;
+    return { queue, schedules: await listSchedules(transport, { topic: name, withRecords, withHeaders }) };
+  });
+}
+
+/** A line for each of completed jobs, keys and holds that the queue has. */
+function formatFeatures({ keptJobs, waitingKeys, heldJobs, heldUntilMs }: QueueDescription): string {
+  return [
+    keptJobs ? `completed jobs that are kept: ${keptJobs}\n` : '',
+    waitingKeys ? `keys with waiting jobs: ${waitingKeys}\n` : '',
+    heldJobs ? `jobs behind a hold: ${heldJobs}\n` : '',
+    heldUntilMs ? `held until: ${new Date(heldUntilMs).toISOString()}\n` : '',
+  ].join('');
 }
 
 function toRow(name: string, queue: QueueDescription | undefined): readonly string[] {
@@ -88,7 +115,7 @@ function toRow(name: string, queue: QueueDescription | undefined): readonly stri
     ...jobStates.map((state) => String(counts[state])),
     counts.waiting === 0 ? '-' : formatDuration(queue.oldestWaitingMs),
     rateLimit === undefined ? '-' : formatRateLimit(rateLimit),
-    queue.isPaused ? 'paused' : 'running',
+    queue.isPaused ? 'paused' : queue.heldUntilMs ? 'held' : 'running',
   ];
 }
 
@@ -96,26 +123,47 @@ function toJson(name: string, queue: QueueDescription | undefined): object {
   return queue === undefined ? { name, counts: null } : { name, ...queue, rateLimit: queue.rateLimit ?? null };
 }
 
-function scheduleToJson({ name, cron, everyMs, timeZone, value, isPaused, nextMs }: Schedule) {
+export function scheduleToJson({
+  name,
+  cron,
+  everyMs,
+  timeZone,
+  value,
+  headers,
+  isPaused,
+  nextMs,
+}: Schedule): ShownSchedule {
+  const id = headers?.findLast(({ key }) => key === jobHeaders.id)?.value;
   return {
     name,
     cron: cron ?? null,
     everyMs: everyMs ?? null,
     timeZone,
     data: value && Buffer.from(value).toString(),
+    jobOptions: headers ? { id: id ? Buffer.from(id).toString() : null, ...jobOptionsIn(headers) } : null,
     isPaused,
     nextRun: isPaused || nextMs === undefined ? null : new Date(nextMs).toISOString(),
   };
 }
 
 function formatSchedules(schedules: readonly Schedule[]): string {
-  const rows = schedules
-    .map(scheduleToJson)
-    .map(({ name, cron, everyMs, timeZone, nextRun }) => [
-      name,
-      cron ?? `every ${everyMs}ms`,
-      timeZone,
-      nextRun ?? 'paused',
-    ]);
-  return formatTable(['SCHEDULE', 'RUNS', 'TIME ZONE', 'NEXT RUN'], rows);
+  const shown = schedules.map(scheduleToJson);
+  const hasOptions = shown.some(({ jobOptions }) => jobOptions !== null);
+  const rows = shown.map(({ name, cron, everyMs, timeZone, nextRun, jobOptions }) => [
+    name,
+    cron ?? `every ${everyMs}ms`,
+    timeZone,
+    nextRun ?? 'paused',
+    ...(hasOptions ? [(jobOptions && formatJobOptions(jobOptions)) || '-'] : []),
+  ]);
+  return formatTable(['SCHEDULE', 'RUNS', 'TIME ZONE', 'NEXT RUN', ...(hasOptions ? ['JOB OPTIONS'] : [])], rows);
+}
+
+function formatJobOptions({ id, key, keyConcurrency, priority, keepMs }: ScheduledJobOptions): string {
+  return [
+    ...(id === null ? [] : [`id ${id}`]),
+    ...(key === null ? [] : [`key ${key}, ${keyConcurrency} at a time`]),
+    ...(priority === 'normal' ? [] : [`${priority} priority`]),
+    ...(keepMs === 0 ? [] : [`kept for ${formatDuration(keepMs)}`]),
+  ].join(', ');
 }

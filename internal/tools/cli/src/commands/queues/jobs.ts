@@ -1,6 +1,5 @@
-import { isUtf8 } from 'node:buffer';
-import { getJob, listJobs, type StoredJob } from '@streambus/client/admin';
-import { type JobState, jobStates } from '@streambus/kafka';
+import { type AdminTransport, type JobPage, listJobs, type StoredJob, searchFailedJobs } from '@streambus/client/admin';
+import { type StoredJobState, storedJobStates } from '@streambus/kafka';
 import { type Command, Option } from 'commander';
 import type { CliContext } from '../../base/context.ts';
 import { CliError } from '../../base/errors.ts';
@@ -8,106 +7,95 @@ import { addCommonOptions, type CommonOptions } from '../../client/common-option
 import { withQueue } from '../../client/queues.ts';
 import { countOption } from '../../options/options.ts';
 import { printResult } from '../../output/result.ts';
-import { formatTable, toCell } from '../../output/table.ts';
+import { formatTable } from '../../output/table.ts';
+import { jobToJson, type ShownJob, workerOf } from './show-job.ts';
 
 const maxShownCharacters = 50;
 const maxPageJobs = 1000;
 
 interface JobsOptions extends CommonOptions {
-  readonly state: JobState;
+  readonly state: StoredJobState;
   readonly limit: number;
+  readonly byTime?: true;
+  readonly search?: string;
 }
+
+type ReadPage = (transport: AdminTransport, page: { limit: number; cursor: string | undefined }) => Promise<JobPage>;
+type Column = readonly [heading: string, cell: (job: ShownJob) => string | null];
 
 export function defineJobs(command: Command, context: CliContext): void {
   command
     .description('list the jobs in one state')
     .argument('<QUEUE>', 'name of the queue')
-    .addOption(new Option('--state <STATE>', 'state of the jobs').choices(jobStates).default('waiting'))
-    .option('--limit <N>', 'the maximum number of jobs to list', countOption(1, 100_000), 20);
+    .addOption(new Option('--state <STATE>', 'state of the jobs').choices(storedJobStates).default('waiting'))
+    .option('--limit <N>', 'the maximum number of jobs to list', countOption(1, 100_000), 20)
+    .option('--by-time', 'list delayed jobs soonest first, and failed ones newest first, as completed ones always are')
+    .option('--search <TEXT>', 'only failed or completed jobs with this text in the id, key, data, result or error');
   addCommonOptions(command);
   command.action(async (queue: string, options: JobsOptions) => {
-    const { state, limit } = options;
+    const { state, limit, search } = options;
+    const readPage = pageReader(queue, options);
     const jobs: StoredJob[] = [];
     const call = { queue, what: `cannot list the jobs of ${queue}`, operation: 'read' } as const;
     await withQueue(options, context, call, async (transport) => {
       let cursor: string | undefined;
       // One job more than the limit shows whether the list is complete.
       do {
-        const pageJobs = Math.min(limit + 1 - jobs.length, maxPageJobs);
-        const page = await listJobs(transport, queue, { state, limit: pageJobs, cursor });
+        const page = await readPage(transport, { limit: Math.min(limit + 1 - jobs.length, maxPageJobs), cursor });
         jobs.push(...page.jobs);
         cursor = page.cursor;
       } while (cursor !== undefined && jobs.length <= limit);
     });
-    const shown = jobs.slice(0, limit).map(toJson);
-    const rows = shown.map((job) => [
-      job.id,
-      job.failed ?? job.due ?? '-',
-      String(job.attempts),
-      cut(job.data),
-      cut(job.error?.message),
-    ]);
+    const shown = jobs.slice(0, limit).map(jobToJson);
+    const columns = columnsOf(state, shown);
     const table = formatTable(
-      ['ID', state === 'failed' ? 'FAILED' : 'DUE', 'FAILED ATTEMPTS', 'DATA', 'LAST ERROR'],
-      rows,
+      columns.map(([heading]) => heading),
+      shown.map((job) => columns.map(([, cell]) => cell(job) ?? '-')),
     );
-    printResult(context, options, shown, rows.length === 0 ? `the queue ${queue} has no ${state} jobs\n` : table);
+    const none = `the queue ${queue} has no ${search ? 'matching ' : ''}${state} jobs\n`;
+    printResult(context, options, shown, shown.length === 0 ? none : table);
     if (jobs.length > limit)
       context.stderr.write(`streambus: there are more ${state} jobs; --limit lists more than ${limit}\n`);
   });
 }
 
-export function defineShow(command: Command, context: CliContext): void {
-  command
-    .description('show the data and the last error of a job')
-    .argument('<QUEUE>', 'name of the queue')
-    .argument('<ID>', 'id of the job');
-  addCommonOptions(command);
-  command.action(async (queue: string, id: string, options: CommonOptions) => {
-    const call = { queue, what: `cannot show the job ${id}`, operation: 'read' } as const;
-    const found = await withQueue(options, context, call, (transport) => getJob(transport, queue, id));
-    if (found === undefined)
-      throw new CliError('CLI_FAILED', `the queue ${queue} has no unfinished or failed job ${id}`);
-    const job = toJson(found);
-    const fields = [
-      ['id', job.id],
-      ['ref', job.ref],
-      ['state', job.state],
-      ['failed attempts', String(job.attempts)],
-      ['added', job.added],
-      ['due', job.due],
-      ['failed', job.failed],
-      ...job.headers.map(({ key, value }) => ['header', `${key}=${value ?? ''}`] as const),
-      [job.dataEncoding === 'utf8' ? 'data' : 'data (base64)', job.data],
-      ['last error', job.error && `${job.error.name}: ${job.error.message}`],
-    ] as const;
-    const lines = fields.flatMap(([name, value]) =>
-      value === null ? [] : `${`${name}:`.padEnd(17)}${toCell(value)}\n`,
-    );
-    const stack = job.error?.stack ? `\n${job.error.stack}\n` : '';
-    printResult(context, options, job, `${lines.join('')}${stack}`);
-  });
+function pageReader(queue: string, { state, byTime, search }: JobsOptions): ReadPage {
+  if (search !== undefined && state !== 'failed' && state !== 'completed')
+    throw new CliError('CLI_USAGE', `--search needs --state failed or completed, not ${state}`);
+  if (state !== 'completed' && byTime === undefined && search === undefined)
+    return (transport, page) => listJobs(transport, queue, { state, ...page });
+  if (state === 'waiting' || state === 'active')
+    throw new CliError('CLI_USAGE', `--by-time needs --state delayed, failed or completed, not ${state}`);
+  return (transport, page) => searchFailedJobs(transport, queue, { state, text: search, ...page });
 }
 
-function toJson(job: StoredJob) {
-  const time = (ms: number | undefined): string | null => (ms === undefined ? null : new Date(ms).toISOString());
-  const dataEncoding = job.value === null || isUtf8(job.value) ? 'utf8' : 'base64';
-  return {
-    id: job.id,
-    ref: job.ref,
-    state: job.state,
-    attempts: job.attempts,
-    added: time(job.addedMs),
-    due: time(job.dueMs),
-    failed: time(job.failedMs),
-    data: job.value && Buffer.from(job.value).toString(dataEncoding),
-    dataEncoding,
-    headers: job.headers.map(({ key, value }) => ({ key, value: value && Buffer.from(value).toString() })),
-    error: job.error ?? null,
-  };
+/** Further columns come last, and only if a job has a value for them. */
+function columnsOf(state: StoredJobState, jobs: readonly ShownJob[]): readonly Column[] {
+  const optional: readonly Column[] = [
+    ['CAUSE', ({ error }) => cut(error?.cause)],
+    ['KEY', ({ key }) => key],
+    ['PRIORITY', ({ priority }) => (priority === 'normal' ? null : priority)],
+    ['PROGRESS', ({ progress }) => cut(progress)],
+    ['HOLD', ({ hold, isHeld }) => (hold === null ? (isHeld ? 'held' : null) : `holds its ${hold}`)],
+    ['CRASHES', ({ crashes }) => (crashes ? String(crashes) : null)],
+    ['WORKER', workerOf],
+  ];
+  return [
+    ['ID', ({ id }) => id],
+    [
+      state === 'failed' || state === 'completed' ? state.toUpperCase() : 'DUE',
+      (job) => job.completed ?? job.failed ?? job.due,
+    ],
+    ['FAILED ATTEMPTS', ({ attempts }) => String(attempts)],
+    ['DATA', ({ data }) => cut(data)],
+    state === 'completed'
+      ? ['RESULT', ({ result, resultError }) => cut(resultError === null ? result : `not kept: ${resultError}`)]
+      : ['LAST ERROR', ({ error }) => cut(error?.message)],
+    ...optional.filter(([, cell]) => jobs.some((job) => cell(job) !== null)),
+  ];
 }
 
-function cut(text: string | null | undefined): string {
-  if (text === null || text === undefined) return '-';
+function cut(text: string | null | undefined): string | null {
+  if (text === null || text === undefined) return null;
   return text.length > maxShownCharacters ? `${text.slice(0, maxShownCharacters)}…` : text;
 }

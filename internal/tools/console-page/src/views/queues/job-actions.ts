@@ -1,4 +1,4 @@
-import type { ChangedJobs, JobState, JobSummary } from '@streambus/console/schemas';
+import type { ChangedJobs, JobState, JobSummary, RetriedMatches } from '@streambus/console/schemas';
 import { send } from '../../api/request.ts';
 import { countOf } from '../../parts/format.ts';
 import type { RowAction } from '../../parts/row-actions.tsx';
@@ -20,6 +20,12 @@ export function actionsOfJob(queue: string, { id, ref, state }: JobSummary): rea
     confirmation: { action: 'Cancel job', consequence: 'It is removed, and will not run.' },
     perform: request('DELETE', `jobs/${job}`, 'Cancelled the job.'),
   };
+  const remove = (consequence: string) => ({
+    label: 'Delete',
+    target: id,
+    confirmation: { action: 'Delete job', consequence },
+    perform: request('DELETE', `failed-jobs/${job}`, 'Deleted the job.'),
+  });
   switch (state) {
     case 'active':
       return [];
@@ -33,14 +39,30 @@ export function actionsOfJob(queue: string, { id, ref, state }: JobSummary): rea
     case 'failed':
       return [
         { label: 'Retry', target: id, perform: request('POST', `jobs/${job}/retry`, 'The job will run again.') },
-        {
-          label: 'Delete',
-          target: id,
-          confirmation: { action: 'Delete job', consequence: 'Its data and its error are removed.' },
-          perform: request('DELETE', `failed-jobs/${job}`, 'Deleted the job.'),
-        },
+        remove('Its data and its error are removed.'),
       ];
+    case 'completed':
+      return [remove('Its data and its result are removed.')];
   }
+}
+
+/** Retries the failed jobs that the filter finds. */
+export function retryMatches(queue: string, search: string): RowAction {
+  return {
+    label: 'Retry matches',
+    target: queue,
+    confirmation: {
+      preposition: 'of',
+      action: 'Retry matching jobs',
+      consequence: 'All failed jobs that match the filter run again, also those on other pages.',
+    },
+    async perform() {
+      const path = `${pathOfQueue(queue)}/failed-jobs/retry`;
+      const { jobs, skipped, hasMore } = await send<RetriedMatches>('POST', path, { search });
+      const left = skipped > 0 ? ` Skipped ${countOf(skipped, 'job')} whose id was used again.` : '';
+      return `Retried ${countOf(jobs, 'job')}.${left}${hasMore ? ' More match, so retry again.' : ''}`;
+    },
+  };
 }
 
 /** The actions on all jobs in a state. */
@@ -51,7 +73,7 @@ export function actionsOfState(queue: string, state: JobState): readonly RowActi
     return `${done} ${countOf(jobs, 'job')}.`;
   };
   const clear = {
-    label: state === 'failed' ? 'Delete all' : 'Cancel all',
+    label: state === 'failed' || state === 'completed' ? 'Delete all' : 'Cancel all',
     target: queue,
     confirmation: {
       action: `Remove all ${state} jobs`,
@@ -61,7 +83,7 @@ export function actionsOfState(queue: string, state: JobState): readonly RowActi
     },
     perform: request('DELETE', `jobs?state=${state}`, 'Removed'),
   };
-  if (state === 'waiting') return [clear];
+  if (state === 'waiting' || state === 'completed') return [clear];
   if (state === 'failed') {
     const confirmation = {
       preposition: 'of',

@@ -6,34 +6,16 @@ import { EmptyState } from '../../parts/empty-state.tsx';
 import { ErrorText } from '../../parts/error-text.tsx';
 import { useRowActions } from '../../parts/row-actions.tsx';
 import { type Column, Table } from '../../parts/table.tsx';
-import { Text } from '../../parts/text.tsx';
-import { Time, timeZone } from '../../parts/time.tsx';
 import { linkTo } from '../../shell/router.ts';
-import { Unknown } from '../lists/figures.tsx';
 import { Pager, useLatest, usePages } from '../lists/pages.tsx';
-import { Preview } from '../records/preview.tsx';
-import { actionsOfJob, actionsOfState, pathOfQueue } from './job-actions.ts';
+import { actionsOfJob, actionsOfState, pathOfQueue, retryMatches } from './job-actions.ts';
+import { jobColumns } from './job-columns.tsx';
 import { stateTitles } from './job-states.tsx';
 
 const refreshMs = 2000;
 const pageLength = 20;
 
-const notReported = <Unknown reason="unknown: the broker does not report it" />;
-
-const leaseColumns: readonly Column<JobSummary>[] = [
-  {
-    title: `Started (${timeZone})`,
-    cell: ({ startedMs }) => (startedMs === null ? notReported : <Time ms={startedMs} />),
-  },
-  { title: 'Worker', cell: ({ worker }) => (worker === null ? notReported : <Text value={worker} length={60} />) },
-];
-
-function timeColumn(state: JobState): Column<JobSummary> {
-  return {
-    title: `${state === 'failed' ? 'Failed' : 'Due'} (${timeZone})`,
-    cell: (job) => <Time ms={job.failedMs ?? job.dueMs ?? job.addedMs} />,
-  };
-}
+const orders = { waiting: 'log', active: 'log', delayed: 'due', failed: 'newest', completed: 'newest' } as const;
 
 /** The jobs of a queue in one state. */
 export function JobList({
@@ -50,7 +32,7 @@ export function JobList({
   const search = useSignal('');
   const isFiltered = search.value !== '';
   const pages = usePages(search.value);
-  const order = state === 'failed' ? 'newest' : 'log';
+  const order = orders[state];
   const parameters = { state, order, search: search.value, after: pages.after, limit: pageLength };
   // A search can read thousands of jobs, so it is not repeated.
   const { value, error, refresh } = useResource<JobPage>(
@@ -59,33 +41,13 @@ export function JobList({
     isFiltered ? 0 : refreshMs,
   );
   const page = useLatest(value.value);
+  const hasJobs = page !== undefined && page.jobs.length > 0;
   const actions = useRowActions(() => {
     refresh();
     onChange();
   });
   const columns: readonly Column<JobSummary>[] = [
-    {
-      title: 'Job',
-      cell: ({ id, ref }) => (
-        <a href={linkTo(['queues', queue, 'jobs', ref])}>
-          <Text value={id} />
-        </a>
-      ),
-    },
-    ...(state === 'active' ? leaseColumns : [timeColumn(state)]),
-    { title: 'Data', cell: ({ data }) => <Preview bytes={data} /> },
-    { title: 'Failed attempts', isNumber: true, cell: ({ attempts }) => attempts },
-    {
-      title: 'Last error',
-      cell: (job) =>
-        job.error === null ? (
-          '–'
-        ) : (
-          <span class="error">
-            <Text value={job.error.message || job.error.name} length={120} />
-          </span>
-        ),
-    },
+    ...jobColumns(queue, state, page?.jobs ?? []),
     ...(state === 'active'
       ? []
       : [{ title: 'Actions', cell: (job: JobSummary) => actions.buttons(actionsOfJob(queue, job)) }]),
@@ -97,33 +59,40 @@ export function JobList({
   return (
     <>
       <div class="toolbar">
-        {state === 'failed' ? (
+        <form class="toolbar find-job" onSubmit={find}>
+          <input type="search" name="id" required aria-label="Job id" placeholder="Job id" autocomplete="off" />
+          <button type="submit">Find</button>
+        </form>
+        {order === 'newest' && (
           <Filter
+            state={state}
             onChange={(text) => {
               if (text === search.value) refresh();
               search.value = text;
             }}
           />
-        ) : (
-          <form class="toolbar find-job" onSubmit={find}>
-            <input type="search" name="id" required aria-label="Job id" placeholder="Job id" autocomplete="off" />
-            <button type="submit">Find</button>
-          </form>
         )}
         {/* These actions ignore the filter, so they are not offered beside its result. */}
         {total > 0 && !isFiltered && actions.buttons(actionsOfState(queue, state))}
+        {state === 'failed' && isFiltered && hasJobs && actions.buttons([retryMatches(queue, search.value)])}
       </div>
       <ErrorText error={error.value} />
       {actions.feedback}
       {page?.jobs.length === 0 &&
         (page.next === null ? (
-          <EmptyState title={`No ${pages.isFirst ? '' : 'more '}${state} jobs${isFiltered ? ' match' : ''}`} />
+          <EmptyState title={`No ${pages.isFirst ? '' : 'more '}${state} jobs${isFiltered ? ' match' : ''}`}>
+            {state === 'completed' && total === 0 && (
+              <p>
+                A job is kept after it has completed if it was added with <code>keepMs</code>.
+              </p>
+            )}
+          </EmptyState>
         ) : (
           <EmptyState title="No jobs on this page">
             <p>Next continues with further jobs.</p>
           </EmptyState>
         ))}
-      {page !== undefined && page.jobs.length > 0 && (
+      {hasJobs && (
         <Table label={`${stateTitles[state]} jobs`} columns={columns} rows={page.jobs} keyOf={({ ref }) => ref} />
       )}
       {page !== undefined && (!pages.isFirst || page.next !== null) && (
@@ -133,7 +102,7 @@ export function JobList({
   );
 }
 
-function Filter({ onChange }: { readonly onChange: (text: string) => void }) {
+function Filter({ state, onChange }: { readonly state: JobState; readonly onChange: (text: string) => void }) {
   const submit = (event: TargetedSubmitEvent<HTMLFormElement>): void => {
     event.preventDefault();
     onChange(String(new FormData(event.currentTarget).get('text')));
@@ -144,8 +113,8 @@ function Filter({ onChange }: { readonly onChange: (text: string) => void }) {
         type="search"
         name="text"
         maxLength={1000}
-        aria-label="Filter failed jobs"
-        placeholder="Text in id, data or error"
+        aria-label={`Filter ${state} jobs`}
+        placeholder={`Text in id, key, data or ${state === 'failed' ? 'error' : 'result'}`}
         autocomplete="off"
         onInput={({ currentTarget }) => {
           if (currentTarget.value === '') onChange('');

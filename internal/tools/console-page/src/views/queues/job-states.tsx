@@ -1,13 +1,24 @@
 import type { JobState, QueueStatus } from '@streambus/console/schemas';
 import { linkTo } from '../../shell/router.ts';
 
-export const jobStates: readonly JobState[] = ['waiting', 'active', 'delayed', 'failed'];
+/** The states of jobs that have not completed. */
+export const jobStates = ['waiting', 'active', 'delayed', 'failed'] as const;
+
+/** A cluster below metadata level 16 keeps no completed jobs. */
+export function statesOf({ keptJobs }: QueueStatus): readonly JobState[] {
+  return keptJobs === null ? jobStates : [...jobStates, 'completed'];
+}
+
+export function countIn({ counts, keptJobs }: QueueStatus, state: JobState): number {
+  return state === 'completed' ? (keptJobs ?? 0) : counts[state];
+}
 
 export const stateTitles: Readonly<Record<JobState, string>> = {
   waiting: 'Waiting',
   active: 'Active',
   delayed: 'Delayed',
   failed: 'Failed',
+  completed: 'Completed',
 };
 
 export function linkToJobs(queue: string, state: JobState): string {

@@ -1,4 +1,4 @@
-import type { JobDescription } from '@streambus/console/schemas';
+import type { JobDescription, RecordBytes } from '@streambus/console/schemas';
 import { ApiError } from '../../api/request.ts';
 import { useResource } from '../../api/resource.ts';
 import { Badge } from '../../parts/badge.tsx';
@@ -13,14 +13,15 @@ import { linkTo, type ViewProperties } from '../../shell/router.ts';
 import { bestFormat, show } from '../records/content.ts';
 import { Preview } from '../records/preview.tsx';
 import { actionsOfJob, pathOfQueue } from './job-actions.ts';
+import { JobBadges, Worker } from './job-parts.tsx';
 import { linkToJobs } from './job-states.tsx';
 
 const refreshMs = 2000;
 /** Browsers are slow to lay out a megabyte of text. The copy button copies all of it. */
 const shownCharacters = 20_000;
-const tones = { waiting: '', active: 'good', delayed: 'warn', failed: 'bad' } as const;
+const tones = { waiting: '', active: 'good', delayed: 'warn', failed: 'bad', completed: 'good' } as const;
 
-/** One job with its data and its error. */
+/** One job with its data, progress, result and error. */
 export function JobView({ names: { queue = '', id = '' } }: ViewProperties) {
   const path = `${pathOfQueue(queue)}/jobs/${encodeURIComponent(id)}`;
   const { value, error, refresh } = useResource<JobDescription>(path, {}, refreshMs);
@@ -37,7 +38,8 @@ export function JobView({ names: { queue = '', id = '' } }: ViewProperties) {
           title={
             <>
               <Text value={value.value?.id ?? id} />{' '}
-              {job !== undefined && <Badge tone={tones[job.state]}>{job.state}</Badge>}
+              {job !== undefined && <Badge tone={tones[job.state]}>{job.state}</Badge>}{' '}
+              {job !== undefined && <JobBadges job={job} />}
             </>
           }
         >
@@ -48,7 +50,9 @@ export function JobView({ names: { queue = '', id = '' } }: ViewProperties) {
       {actions.feedback}
       {isGone && (
         <EmptyState title="No such job">
-          <p>A job is removed once it is done, cancelled or deleted.</p>
+          <p>
+            A job is removed once it is cancelled or deleted. A completed one stays only for its <code>keepMs</code>.
+          </p>
         </EmptyState>
       )}
       {job !== undefined && <Details job={job} />}
@@ -62,6 +66,8 @@ function Details({ job }: { readonly job: JobDescription }) {
     ['Due', job.dueMs],
     ['Started', job.startedMs],
     ['Failed', job.failedMs],
+    ['Completed', job.completedMs],
+    ['Kept until', job.completedMs === null ? null : job.completedMs + job.keepMs],
   ] as const;
   return (
     <>
@@ -70,11 +76,25 @@ function Details({ job }: { readonly job: JobDescription }) {
           <dt>Failed attempts</dt>
           <dd>{job.attempts}</dd>
         </div>
+        {job.crashes !== null && (
+          <div>
+            <dt>Crashes</dt>
+            <dd>{job.crashes}</dd>
+          </div>
+        )}
+        {job.key !== null && (
+          <div>
+            <dt>Key</dt>
+            <dd>
+              <Text value={job.key} /> <span class="faint">{job.keyConcurrency} at a time</span>
+            </dd>
+          </div>
+        )}
         {job.worker !== null && (
           <div>
             <dt>Worker</dt>
             <dd>
-              <Text value={job.worker} length={60} />
+              <Worker job={job} />
             </dd>
           </div>
         )}
@@ -95,7 +115,10 @@ function Details({ job }: { readonly job: JobDescription }) {
         </div>
       </dl>
       {job.error !== null && <Block title="Last error" text={errorText(job.error, job.stack)} />}
-      <Block title="Data" text={job.data === null ? 'null' : show(job.data, bestFormat(job.data))} />
+      {job.resultError !== null && <Block title="Why the result was not kept" text={job.resultError} />}
+      {job.result !== null && <Block title="Result" text={textOf(job.result)} />}
+      {job.progress !== null && <Block title="Progress" text={textOf(job.progress)} />}
+      <Block title="Data" text={textOf(job.data)} />
       {job.headers.length > 0 && (
         <section class="panel">
           <h2>Headers</h2>
@@ -115,6 +138,10 @@ function Details({ job }: { readonly job: JobDescription }) {
       )}
     </>
   );
+}
+
+function textOf(bytes: RecordBytes): string {
+  return bytes === null ? 'null' : show(bytes, bestFormat(bytes));
 }
 
 /** The stack of a JavaScript error begins with its message, unless that was changed later. */

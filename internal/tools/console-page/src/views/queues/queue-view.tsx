@@ -18,7 +18,8 @@ import { formatRate } from '../lists/figures.tsx';
 import { completionRate, type QueueSample } from './completion-rate.ts';
 import { pathOfQueue } from './job-actions.ts';
 import { JobList } from './job-list.tsx';
-import { jobStates, linkToJobs, StateBar, StateDot, stateTitles } from './job-states.tsx';
+import { countIn, jobStates, linkToJobs, StateBar, StateDot, statesOf, stateTitles } from './job-states.tsx';
+import { Holds, Keys } from './keys.tsx';
 import { Schedules } from './schedules.tsx';
 import { WorkerCount, Workers } from './workers.tsx';
 
@@ -30,16 +31,16 @@ const rateSamples = 30;
 
 /** One queue: its counts, the jobs in one state, and its schedules. */
 export function QueueView({ names: { queue = '' }, parameters }: ViewProperties) {
-  return <Queue key={queue} queue={queue} chosen={jobStates.find((state) => state === parameters.get('state'))} />;
+  return <Queue key={queue} queue={queue} chosen={parameters.get('state')} />;
 }
 
-function Queue({ queue, chosen }: { readonly queue: string; readonly chosen: JobState | undefined }) {
+function Queue({ queue, chosen }: { readonly queue: string; readonly chosen: string | null }) {
   const { value, error, refresh } = useResource<QueueStatus>(pathOfQueue(queue), {}, refreshMs);
   const status = value.value;
   // The first counts choose the state, which then stays while they change.
   const initial = useRef<JobState | undefined>(undefined);
-  if (status !== undefined) initial.current ??= jobStates.findLast((each) => status.counts[each] > 0) ?? 'waiting';
-  const state = chosen ?? initial.current;
+  if (status !== undefined) initial.current ??= initialState(status);
+  const state = status && (statesOf(status).find((each) => each === chosen) ?? initial.current);
   const samples = useSamples(status);
   const isLimiting = useSignal(false);
   const setPaused = useAction(async (isPaused: boolean) => {
@@ -54,7 +55,8 @@ function Queue({ queue, chosen }: { readonly queue: string; readonly chosen: Job
         <PageHead
           title={
             <>
-              <Text value={queue} /> {status?.isPaused === true && <Badge tone="warn">paused</Badge>}
+              <Text value={queue} /> {status?.isPaused === true && <Badge tone="warn">paused</Badge>}{' '}
+              {Boolean(status?.heldUntilMs) && <Badge tone="warn">held</Badge>}
             </>
           }
         >
@@ -82,7 +84,9 @@ function Queue({ queue, chosen }: { readonly queue: string; readonly chosen: Job
       {status !== undefined && state !== undefined && (
         <>
           <Overview queue={queue} status={status} rate={completionRate(samples.slice(-rateSamples))} current={state} />
-          <JobList key={state} queue={queue} state={state} total={status.counts[state]} onChange={refresh} />
+          <JobList key={state} queue={queue} state={state} total={countIn(status, state)} onChange={refresh} />
+          {Boolean(status.heldJobs || status.heldUntilMs) && <Holds queue={queue} onChange={refresh} />}
+          {Boolean(status.waitingKeys) && <Keys queue={queue} total={status.waitingKeys ?? 0} />}
           <Workers workers={status.workers} />
           <Schedules topic={queue} onChange={refresh} />
           <Charts samples={samples} />
@@ -102,6 +106,10 @@ function Queue({ queue, chosen }: { readonly queue: string; readonly chosen: Job
   );
 }
 
+function initialState({ counts, keptJobs }: QueueStatus): JobState {
+  return jobStates.findLast((each) => counts[each] > 0) ?? (keptJobs ? 'completed' : 'waiting');
+}
+
 function Overview({
   queue,
   status,
@@ -118,14 +126,14 @@ function Overview({
   return (
     <>
       <nav class="job-counts" aria-label="Jobs by state">
-        {jobStates.map((state) => (
+        {statesOf(status).map((state) => (
           <a key={state} href={linkToJobs(queue, state)} aria-current={state === current ? 'page' : undefined}>
             <span>
               <StateDot state={state} />
               {stateTitles[state]}
             </span>{' '}
             <strong class={state === 'failed' && counts.failed > 0 ? 'error' : undefined}>
-              {formatCount(counts[state])}
+              {formatCount(countIn(status, state))}
             </strong>
           </a>
         ))}
@@ -146,6 +154,12 @@ function Overview({
           <dt>Longest wait</dt>
           <dd>{counts.waiting > 0 ? formatDuration(status.oldestWaitingMs) : '–'}</dd>
         </div>
+        {Boolean(status.heldJobs) && (
+          <div>
+            <dt>Behind a hold</dt>
+            <dd>{countOf(status.heldJobs ?? 0, 'job')}</dd>
+          </div>
+        )}
         <div>
           <dt>Rate limit</dt>
           <dd>

@@ -11,7 +11,7 @@ import { Text } from '../../parts/text.tsx';
 import { linkTo } from '../../shell/router.ts';
 import { Unknown } from '../lists/figures.tsx';
 import { Pager, useLatest, usePages } from '../lists/pages.tsx';
-import { jobStates, linkToJobs, StateBar, StateDot, stateTitles } from './job-states.tsx';
+import { countIn, jobStates, linkToJobs, StateBar, StateDot, stateTitles } from './job-states.tsx';
 import { Schedules } from './schedules.tsx';
 import { WorkerCount } from './workers.tsx';
 
@@ -27,12 +27,13 @@ const columns: readonly Column<QueueSummary>[] = [
           <Text value={name} />
         </a>{' '}
         {status === null && <Badge tone="bad">unavailable</Badge>}
-        {status?.isPaused === true && <Badge tone="warn">paused</Badge>}
+        {status?.isPaused === true && <Badge tone="warn">paused</Badge>}{' '}
+        {Boolean(status?.heldUntilMs) && <Badge tone="warn">held</Badge>}
       </>
     ),
   },
   { title: 'Jobs', cell: ({ status }) => status !== null && <StateBar counts={status.counts} /> },
-  ...jobStates.map((state) => ({
+  ...[...jobStates, 'completed' as const].map((state) => ({
     title: stateTitles[state],
     isNumber: true,
     cell: (queue: QueueSummary) => <StateCount queue={queue} state={state} />,
@@ -88,7 +89,7 @@ export function QueuesView() {
 
 function StateCount({ queue: { name, status }, state }: { readonly queue: QueueSummary; readonly state: JobState }) {
   if (status === null) return <Unknown reason="unknown: a leader does not respond" />;
-  const count = status.counts[state];
+  const count = countIn(status, state);
   if (count === 0) return <span class="faint">0</span>;
   return (
     <a

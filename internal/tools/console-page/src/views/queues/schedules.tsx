@@ -19,6 +19,7 @@ export function Schedules({ topic, onChange }: { readonly topic?: string; readon
     refresh();
     onChange?.();
   });
+  const schedules = value.value?.schedules ?? [];
   const columns: readonly Column<Schedule>[] = [
     { title: 'Schedule', cell: ({ name }) => <Text value={name} /> },
     ...(topic === undefined
@@ -31,9 +32,11 @@ export function Schedules({ topic, onChange }: { readonly topic?: string; readon
         isPaused || nextMs === null ? <Badge tone="warn">paused</Badge> : <Time ms={nextMs} />,
     },
     { title: 'Data', cell: (schedule) => <Preview bytes={schedule.value} /> },
+    ...(schedules.some(({ jobOptions }) => jobOptions !== null)
+      ? [{ title: 'Job options', cell: (each: Schedule) => <Text value={describeOptions(each)} /> }]
+      : []),
     { title: 'Actions', cell: (schedule) => actions.buttons(actionsOf(schedule)) },
   ];
-  const schedules = value.value?.schedules ?? [];
   return (
     <>
       {schedules.length > 0 && <h2>Schedules</h2>}
@@ -58,6 +61,17 @@ function Timing({ schedule }: { readonly schedule: Schedule }) {
       </span>
     </>
   );
+}
+
+function describeOptions({ jobOptions }: Schedule): string {
+  if (jobOptions === null) return '–';
+  const { key, keyConcurrency, priority, keepMs } = jobOptions;
+  const parts = [
+    ...(key === null ? [] : [`key ${key}, ${keyConcurrency} at a time`]),
+    ...(priority === 'normal' ? [] : [`${priority} priority`]),
+    ...(keepMs === 0 ? [] : [`kept for ${formatDuration(keepMs)}`]),
+  ];
+  return parts.join(', ') || '–';
 }
 
 function actionsOf({ name, isPaused }: Schedule): readonly RowAction[] {

@@ -1,0 +1,122 @@
+import { hostname } from 'node:os';
+import { connect, RetryAfter } from '@streambus/client';
+import { apiRoutes } from '@streambus/console';
+import { fresh, useBroker } from '@streambus-testing/broker';
+import { expect, it, onTestFinished } from 'vitest';
+import type { JobPage, JobSummary } from '../src/schemas/queues.ts';
+import { callApi } from './console-client.ts';
+
+const { queues, schedules } = apiRoutes;
+const test = useBroker({ config: { adminListen: { host: '127.0.0.1', port: 0 } } });
+const hourMs = 3_600_000;
+
+function openQueue(partitions = 1) {
+  const cluster = connect(test.broker.bootstrap, { clientId: 'mailer' });
+  onTestFinished(() => cluster.close());
+  const queue = fresh('mails');
+  const job = (id: string) => callApi(test.broker, queues.job, { names: { queue, id } });
+  return { names: { queue }, job, mails: cluster.queue<string>(queue, { attempts: 1, partitions }) };
+}
+
+it('shows the progress and the worker of a job, and then its result', async () => {
+  const { names, job, mails } = openQueue();
+  const release = Promise.withResolvers<void>();
+  onTestFinished(() => release.resolve());
+  mails.work({ onError() {} }, async ({ data }, { saveProgress }) => {
+    if (data === 'huge') return 'x'.repeat(70_000);
+    await saveProgress({ page: 2 });
+    await release.promise;
+    return { url: 'Report.pdf' };
+  });
+  await mails.add('', { id: 'a', keepMs: hourMs, key: 'ann', keyConcurrency: 2, priority: 'low' });
+  const worker = { worker: 'mailer', workerProcess: `${hostname()}:${process.pid}` };
+  await expect
+    .poll(() => job('a'))
+    .toMatchObject({ state: 'active', progress: { text: '{"page":2}' }, result: null, crashes: 0, ...worker });
+  release.resolve();
+  await expect
+    .poll(() => job('a'))
+    .toMatchObject({ state: 'completed', progress: null, result: { text: '{"url":"Report.pdf"}' }, ...worker });
+  expect(await job('a')).toMatchObject({ key: 'ann', keyConcurrency: 2, priority: 'low', keepMs: hourMs, dueMs: null });
+
+  await mails.add('huge', { id: 'b', keepMs: hourMs });
+  await expect
+    .poll(() => job('b'))
+    .toMatchObject({ state: 'completed', error: null, result: null, resultError: expect.stringContaining('bytes') });
+  const list = async (search: string) =>
+    (await callApi(test.broker, queues.jobs, { names, query: { state: 'completed', search } })).jobs.map(
+      ({ id }) => id,
+    );
+  expect([await list(''), await list('report.PDF'), await list('ann')]).toEqual([['b', 'a'], ['a'], ['a']]);
+  await callApi(test.broker, queues.deleteFailed, { names: { ...names, id: 'b' } });
+  expect(await callApi(test.broker, queues.describe, { names })).toMatchObject({ keptJobs: 1 });
+  expect(await callApi(test.broker, queues.clear, { names, query: { state: 'completed' } })).toEqual({ jobs: 1 });
+  await expect(job('a')).rejects.toMatchObject({ status: 404 });
+});
+
+it('lists keys and holds, and the options of a schedule', async () => {
+  const { names, job, mails } = openQueue();
+  for (const id of ['a1', 'a2', 'a3', 'b1']) await mails.add('', { id, key: id.slice(0, 1) });
+  expect(await callApi(test.broker, queues.keys, { names, query: { limit: 1 } })).toMatchObject({
+    keys: [{ key: 'a', waiting: 3, active: 0, isHeld: false }],
+  });
+  const worker = mails.work(({ id }) => id === 'a1' && Promise.reject(new RetryAfter(hourMs, { hold: 'key' })));
+  await expect.poll(() => mails.counts()).toEqual({ waiting: 2, active: 0, delayed: 1, failed: 0 });
+  await worker.close();
+  expect(await callApi(test.broker, queues.describe, { names })).toMatchObject({ heldJobs: 2, waitingKeys: 1 });
+  const holds = async () => (await callApi(test.broker, queues.holds, { names })).holds;
+  expect(await holds()).toEqual([{ key: 'a', partition: 0, id: 'a1', untilMs: (await job('a1')).dueMs, waiting: 2 }]);
+  expect([(await job('a1')).hold, (await job('a2')).isHeld]).toEqual(['key', true]);
+  await callApi(test.broker, queues.promote, { names: { ...names, id: 'a1' } });
+  expect(await holds()).toEqual([]);
+
+  await mails.schedule('sync', { cron: '@yearly' }, '', { key: 'a', priority: 'high' });
+  expect(await callApi(test.broker, schedules.list, { query: { topic: names.queue } })).toMatchObject({
+    schedules: [{ jobOptions: { key: 'a', keyConcurrency: 1, priority: 'high', keepMs: 0 } }],
+  });
+});
+
+it('lists the delayed jobs of all partitions by due time, also those that are due together', async () => {
+  const { names, mails } = openQueue(3);
+  const startMs = Date.now() + hourMs;
+  const times = Array.from({ length: 40 }, (_, index) => startMs + (index < 20 ? 5 : (index * 7) % 11));
+  await Promise.all(times.map((runAt, index) => mails.add('', { id: `job-${index}`, runAt })));
+  const jobs: JobSummary[] = [];
+  for (let after: string | null | undefined; after !== null; ) {
+    const query = { state: 'delayed', order: 'due', limit: 2, ...(after && { after }) } as const;
+    const page: JobPage = await callApi(test.broker, queues.jobs, { names, query });
+    jobs.push(...page.jobs);
+    after = page.next;
+  }
+  expect(jobs.map(({ dueMs }) => dueMs)).toEqual(times.toSorted());
+  expect(new Set(jobs.map(({ id }) => id)).size).toBe(times.length);
+  const refused = callApi(test.broker, queues.jobs, { names, query: { state: 'failed', order: 'due' } });
+  await expect(refused).rejects.toMatchObject({ status: 400 });
+});
+
+it('finds failed jobs by their cause, and retries the matches that are not superseded, in order', async () => {
+  const { names, job, mails } = openQueue();
+  const retried: string[] = [];
+  let isDown = true;
+  mails.work({ concurrency: 5, onError() {} }, ({ id, data }) => {
+    if (isDown) throw new TypeError('fetch failed', { cause: new Error(`connect ${data}`) });
+    retried.push(id);
+  });
+  const ids = Array.from({ length: 12 }, (_, index) => `job-${index}`);
+  for (const id of [...ids, 'reused']) await mails.add('ECONNREFUSED', { id, key: 'shop' });
+  await expect.poll(() => mails.counts()).toMatchObject({ failed: 13 });
+  await mails.add('ETIMEDOUT', { id: 'reused' });
+  await expect.poll(() => mails.counts()).toMatchObject({ failed: 14 });
+  expect((await job('reused')).error).toEqual({
+    name: 'TypeError',
+    message: 'fetch failed',
+    cause: 'Error: connect ETIMEDOUT',
+  });
+
+  isDown = false;
+  const result = await callApi(test.broker, queues.retryMatching, { names, body: { search: 'connect econnrefused' } });
+  expect(result).toEqual({ jobs: 12, skipped: 1, hasMore: false });
+  await expect.poll(() => retried).toEqual(ids);
+  const left = await callApi(test.broker, queues.jobs, { names, query: { state: 'failed', order: 'log' } });
+  expect(left.jobs.map(({ isSuperseded }) => isSuperseded)).toEqual([true, false]);
+});
