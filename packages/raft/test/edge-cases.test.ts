@@ -9,13 +9,17 @@ import {
   EntryType,
   emptyBytes,
   encodeConfChange,
+  hardStatesEqual,
   localAppendThread,
   localApplyThread,
   logIndex,
   MemoryStorage,
+  type MessageFields,
   MessageType,
+  messageTypeName,
   nodeId,
   noNode,
+  type RaftOptions,
   term,
 } from '@streambus/raft';
 import { createMemoryCluster, type MemoryCluster } from '@streambus/raft/testing';
@@ -31,9 +35,12 @@ function change(type: ConfChangeType, id: number): ConfChangeV2 {
   return { transition: ConfChangeTransition.auto, changes: [{ type, nodeId: nodeId(id) }], context: emptyBytes };
 }
 
-function createFollower() {
+function createFollower(options: Partial<RaftOptions> = {}) {
   const storage = new MemoryStorage(createInitialSnapshot(createConfState([one, two, three])));
-  return { storage, raft: createRaft({ id: two, ...timeouts }, { storage, random: createSeededRandom(1) }) };
+  return {
+    storage,
+    raft: createRaft({ id: two, ...timeouts, ...options }, { storage, random: createSeededRandom(1) }),
+  };
 }
 
 describe('a batch with a snapshot', () => {
@@ -240,5 +247,91 @@ describe('the start on a long log', () => {
     raft.step(createMessage({ type: MessageType.append, from: one, to: two, term: term(2 ** 17), ...place }));
     expect(raft.ready().messages).toMatchObject([{ reject: true, rejectHint: 777, logTerm: 777 }]);
     expect(reads.mock.calls.length).toBeLessThanOrEqual(1 + 17);
+  });
+});
+
+describe('local messages from a local thread', () => {
+  it('start a campaign, send heartbeats and check the quorum', () => {
+    const cluster = createMemoryCluster({ voters: 2, seed: 1 });
+    const { raft } = cluster.node(1);
+    const step = (type: MessageType): void => raft.step(createMessage({ type }, localAppendThread));
+    step(MessageType.campaign);
+    cluster.settle();
+    step(MessageType.beat);
+    cluster.process(1);
+    expect(cluster.inFlight).toMatchObject([{ type: MessageType.heartbeat, to: 2 }]);
+    step(MessageType.checkQuorum);
+    expect(raft.role).toBe('leader');
+    step(MessageType.checkQuorum);
+    expect(raft.role).toBe('follower');
+  });
+});
+
+describe('a leader', () => {
+  it('ignores its own acknowledgement after its removal', () => {
+    const cluster = createMemoryCluster({ voters: 2, seed: 1, raft: { stepDownOnRemoval: false } });
+    const { raft, storage } = cluster.elect(1);
+    raft.propose([context]);
+    storage.append(raft.ready().entries);
+    raft.applyConfChange(change(ConfChangeType.removeNode, 1));
+    raft.advance();
+    expect(raft).toMatchObject({ role: 'leader', commit: raft.lastIndex - 1 });
+  });
+
+  it('stays in office when a vote request names it as the candidate', () => {
+    const { raft } = createMemoryCluster({ voters: 2, seed: 1 }).elect(1);
+    const place = { term: raft.term, logTerm: raft.term, index: raft.lastIndex };
+    raft.step(createMessage({ type: MessageType.vote, from: one, to: one, ...place }));
+    expect(raft.status()).toMatchObject({ softState: { role: 'leader' }, hardState: { vote: 1 } });
+  });
+
+  it('sends a snapshot in place of entries that were compacted before their write was confirmed', () => {
+    const raftOptions = { maxInflightMessages: 1, maxMessageBytes: 0 };
+    const { raft, storage } = createMemoryCluster({ voters: 2, seed: 1, raft: raftOptions }).elect(1);
+    raft.propose([context, context]);
+    storage.append(raft.ready().entries);
+    storage.createSnapshot(raft.lastIndex, raft.status().confState, emptyBytes);
+    storage.compact(raft.lastIndex);
+    const index = logIndex(raft.lastIndex - 1);
+    raft.step(createMessage({ type: MessageType.appendResponse, from: two, to: one, term: raft.term, index }));
+    expect(raft.status().progress.get(two)).toMatchObject({ state: 'snapshot', pendingSnapshot: raft.lastIndex });
+  });
+});
+
+describe('with guardCommitted', () => {
+  const toFollower = (fields: MessageFields) => createMessage({ from: one, to: two, ...fields });
+
+  it.each([
+    { index: 1, role: 'candidate' },
+    { index: 2, role: 'follower' },
+  ])('a candidate at index 1 is a $role after an objection from a log that ends at $index', ({ index, role }) => {
+    const { raft } = createFollower({ ...plainRaft, guardCommitted: true });
+    raft.campaign();
+    const objection = { reject: true, index: logIndex(index), logTerm: term(1), commit: logIndex(1) };
+    raft.step(toFollower({ type: MessageType.voteResponse, term: raft.term, ...objection }));
+    expect(raft.role).toBe(role);
+  });
+
+  it('a voter does not object by the term of a commit index that its storage has compacted', () => {
+    const { raft, storage } = createFollower({ ...plainRaft, guardCommitted: true });
+    const entries = [{ term: term(2), index: logIndex(2), type: EntryType.normal, data: emptyBytes }];
+    raft.step(toFollower({ type: MessageType.append, term: term(2), index: logIndex(1), logTerm: term(1), entries }));
+    storage.append(raft.ready().entries);
+    raft.advance();
+    storage.compact(logIndex(2));
+    raft.step(toFollower({ type: MessageType.vote, term: term(3), index: logIndex(1), logTerm: term(0) }));
+    expect(raft.ready().messages).toMatchObject([{ reject: true, commit: 0 }]);
+  });
+});
+
+describe('helpers', () => {
+  it('compare hard states by every field', () => {
+    const state = { term: term(2), vote: one, commit: logIndex(3) };
+    const others = [{}, { term: term(3) }, { vote: two }, { commit: logIndex(4) }];
+    expect(others.map((other) => hardStatesEqual(state, { ...state, ...other }))).toEqual([true, false, false, false]);
+  });
+
+  it('name a message type of a later version', () => {
+    expect(messageTypeName(99 as MessageType)).toBe('unknown');
   });
 });

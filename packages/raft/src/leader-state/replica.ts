@@ -29,7 +29,6 @@ export class Replica {
   readonly #limits: FlowLimits;
   #flow: Flow;
   #match: LogIndex = zeroIndex;
-  /** The commit index that the member is assumed to have received. */
   #announcedCommit: LogIndex = zeroIndex;
 
   private constructor(id: NodeId, flow: Flow, limits: FlowLimits) {
@@ -66,6 +65,11 @@ export class Replica {
   /** The first index of the next append. */
   get next(): LogIndex {
     return asIndex(this.#flow.anchor + 1);
+  }
+
+  /** The commit index that the member is assumed to have received. */
+  get announcedCommit(): LogIndex {
+    return this.#announcedCommit;
   }
 
   get allowance(): Allowance {

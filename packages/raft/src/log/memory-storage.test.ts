@@ -18,6 +18,17 @@ function createFilled(last: number): MemoryStorage {
 const members = createConfState([nodeId(2), nodeId(1)]);
 
 describe('MemoryStorage', () => {
+  it('ignores entries that are all compacted', () => {
+    const storage = createFilled(5);
+    storage.compact(logIndex(3));
+    storage.append([entryOf(2), entryOf(3)]);
+    expect([storage.firstIndex(), storage.lastIndex()]).toEqual([4, 5]);
+  });
+
+  it.each([[entryOf(1)], [[null]], [[{ ...entryOf(1), data: 'text' }]]])('refuses to append %j', (entries) => {
+    expect(() => new MemoryStorage().append(entries as never)).toThrow('it must be an array of { term, index');
+  });
+
   it('begins empty, or where a cluster begins', () => {
     expect(new MemoryStorage().lastIndex()).toBe(0);
     const storage = new MemoryStorage(createInitialSnapshot(members));

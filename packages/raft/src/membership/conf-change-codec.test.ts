@@ -48,6 +48,15 @@ describe('membership changes as bytes', () => {
     expect(change).toEqual({ transition: ConfChangeTransition.auto, changes: [], context: emptyBytes });
   });
 
+  it('may have unknown fields, which are skipped', () => {
+    const unknown = [0x48, 1];
+    const addsNode7 = { type: ConfChangeType.addNode, nodeId: 7 };
+    const older = Uint8Array.of(...unknown, 0x18, 7);
+    expect(decodeConfChange({ type: EntryType.confChange, data: older })).toMatchObject(addsNode7);
+    const newer = Uint8Array.of(...unknown, 0x12, 4, ...unknown, 0x10, 7);
+    expect(decodeConfChange({ type: EntryType.confChangeV2, data: newer })).toMatchObject({ changes: [addsNode7] });
+  });
+
   it('are absent from a normal entry', () => {
     expect(decodeConfChange({ type: EntryType.normal, data: Uint8Array.of(1) })).toBeUndefined();
   });
@@ -57,6 +66,10 @@ describe('membership changes as bytes', () => {
     { name: 'a field past the end', bytes: [0x1a, 9, 1] },
     { name: 'an unknown wire type', bytes: [0x0d, 0, 0, 0, 0] },
     { name: 'an unknown transition', bytes: [0x08, 9] },
+    { name: 'an unknown type', bytes: [0x12, 2, 0x08, 4] },
+    { name: 'bytes in place of a number', bytes: [0x0a, 0] },
+    { name: 'a number in place of bytes', bytes: [0x18, 1] },
+    { name: 'the number 2^53', bytes: [0x12, 9, 0x10, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x10] },
     { name: 'a number above 2^53', bytes: [0x12, 11, 0x10, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 1] },
   ])('are refused with $name', ({ bytes }) => {
     const entry = { type: EntryType.confChangeV2, data: Uint8Array.from(bytes) };

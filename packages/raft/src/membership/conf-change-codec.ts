@@ -172,10 +172,10 @@ function pushVarintField(bytes: number[], number: number, value: number): void {
   pushVarint(bytes, value);
 }
 
-function pushBytesField(bytes: number[], number: number, value: ArrayLike<number>): void {
+function pushBytesField(bytes: number[], number: number, value: Uint8Array | readonly number[]): void {
   pushVarint(bytes, number * 8 + wireBytes);
   pushVarint(bytes, value.length);
-  for (let index = 0; index < value.length; index += 1) bytes.push(value[index] ?? 0);
+  for (const byte of value) bytes.push(byte);
 }
 
 function refuse(message: string): never {

@@ -48,5 +48,4 @@ export function confirmApplied(node: NodeState, { entries, bytes }: Release): vo
 function confirmSnapshot(node: NodeState, { metadata }: Snapshot): void {
   node.log.confirmSnapshot(metadata.index);
   node.feed.confirm(metadata.index, 0);
-  if (node.role.kind === 'leader') leaveJointIfDue(node, node.role);
 }
