@@ -211,6 +211,22 @@ importers:
         specifier: workspace:*
         version: link:../../apps/broker
 
+  examples/raft-metrics:
+    dependencies:
+      '@streambus/raft-node':
+        specifier: workspace:^
+        version: link:../../packages/raft-node
+      prom-client:
+        specifier: ^15.1.3
+        version: 15.1.3
+    devDependencies:
+      '@streambus-testing/processes':
+        specifier: workspace:*
+        version: link:../../testing/libraries/processes
+      '@streambus/runtime':
+        specifier: workspace:^
+        version: link:../../packages/runtime
+
   examples/replicated-kv:
     dependencies:
       '@streambus/raft-node':
@@ -1237,9 +1253,6 @@ importers:
 
   packages/raft-node:
     dependencies:
-      '@streambus/codec':
-        specifier: ^0.2.0
-        version: link:../codec
       '@streambus/log':
         specifier: ^0.2.0
         version: link:../log
@@ -1262,6 +1275,9 @@ importers:
       '@streambus-testing/processes':
         specifier: workspace:*
         version: link:../../testing/libraries/processes
+      '@streambus/codec':
+        specifier: workspace:^
+        version: link:../codec
       '@streambus/runtime':
         specifier: workspace:^
         version: link:../runtime

@@ -1,6 +1,7 @@
-import { CodecError, decodeMemberAddresses, encodeMemberAddresses } from '@streambus/codec';
 import { type ConfState, emptyBytes, type MemberAddresses, namesMember, nodeId } from '@streambus/raft';
 import type { RaftMember } from '../api/membership.ts';
+import { decodeMemberAddresses, encodeMemberAddresses } from '../wire/membership.ts';
+import { WireError } from '../wire/protobuf.ts';
 
 const maxAddressBytes = 1024;
 
@@ -39,7 +40,7 @@ function decodeContext(context: Uint8Array): MemberAddresses {
   try {
     return decodeMemberAddresses(context);
   } catch (thrown) {
-    if (thrown instanceof CodecError) return {};
+    if (thrown instanceof WireError) return {};
     throw thrown;
   }
 }

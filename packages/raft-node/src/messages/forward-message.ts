@@ -1,9 +1,9 @@
-import { decodeConfChangeV2, encodeConfChangeV2 } from '@streambus/codec';
 import { type ConfChangeV2, type LogIndex, logIndex } from '@streambus/raft';
 import { uvarintBytes, writeUvarint } from '@streambus/runtime';
 import type { Slab } from '../bytes/slab.ts';
 import { VarintReader } from '../bytes/varint.ts';
 import { type RaftNodeErrorCode, raftNodeErrorCodes } from '../errors/errors.ts';
+import { decodeConfChangeV2, encodeConfChangeV2 } from '../wire/membership.ts';
 
 /**
  * Messages between a proposer and the leader.

@@ -1,4 +1,3 @@
-import { decodeMessage, encodeMessage } from '@streambus/codec';
 import { type Message, MessageType } from '@streambus/raft';
 import { checkArgument, is } from '@streambus/runtime';
 import {
@@ -11,6 +10,7 @@ import {
   type Transport,
 } from '@streambus/transport';
 import { Slab } from '../bytes/slab.ts';
+import { decodeMessage, encodeMessage } from '../wire/messages.ts';
 import { decodeForward, encodeForward, type ForwardMessage } from './forward-message.ts';
 import type { Introduction } from './introduction.ts';
 

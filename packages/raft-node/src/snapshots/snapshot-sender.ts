@@ -1,4 +1,3 @@
-import { encodeMessage } from '@streambus/codec';
 import {
   type ConfState,
   emptyBytes,
@@ -17,6 +16,7 @@ import {
   type SenderMessage,
 } from '../messages/transfer-message.ts';
 import type { SnapshotReader } from '../storage/snapshot-store.ts';
+import { encodeMessage } from '../wire/messages.ts';
 import type { ExchangeDependencies } from './exchange-parts.ts';
 import { type OutgoingEffect, type OutgoingFailure, OutgoingTransfer } from './outgoing-transfer.ts';
 import {
