@@ -252,3 +252,32 @@ describe('changes inside a listener', () => {
     expect(heard).toEqual(['twice', 'twice', 'last', 'twice']);
   });
 });
+
+describe('start, send and stop', () => {
+  it.each([
+    [1, 2],
+    [2, 1],
+  ])('delivers from node %i to the running node %i', async (from, to) => {
+    const [running] = await start(to);
+    const received: number[] = [];
+    running?.transport.receive(channel, (_from, bytes) => void received.push(...bytes));
+    const sender = createNode(from);
+    await sender.transport.start();
+    for (const byte of [1, 2]) expect(sender.transport.send(to, channel, Uint8Array.of(byte))).toBe('queued');
+    await world.clock.until(sender.transport.stop());
+    await world.clock.advance(100);
+    expect([received, sender.takeTold()]).toEqual([[1, 2], []]);
+  });
+
+  it.each(['refuses', 'is silent'])('reports the loss if the peer %s', async (fault) => {
+    if (fault === 'is silent') {
+      await start(2);
+      world.stall(world.between(1, 2));
+    }
+    const sender = createNode(1, { connectTimeoutMs: 60_000, handshakeTimeoutMs: 60_000, breakerOpensAfterMs: 60_000 });
+    await sender.transport.start();
+    sender.transport.send(2, channel, Uint8Array.of(1));
+    await world.clock.until(sender.transport.stop(), { limitMs: 2000 });
+    expect(sender.takeTold()).toEqual(['unreachable 2']);
+  });
+});

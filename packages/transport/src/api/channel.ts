@@ -92,7 +92,9 @@ export const maxChannelNameBytes = 64;
 
 const [hasCodecMethods, codecWords] = is.withMethods('a Codec', 'encode', 'decode');
 export const isCodec: Rule = [
-  (value) => hasCodecMethods(value) && is.optional(is.function)[0]((value as Codec<unknown>).encodeChunks),
+  (value) =>
+    hasCodecMethods(value) &&
+    ['encodeChunks', 'assertLossless'].every((name) => is.optional(is.function)[0](Reflect.get(value as object, name))),
   codecWords,
 ];
 

@@ -1,3 +1,4 @@
+import { checkResult, type Rule } from '@streambus/runtime';
 import type { Codec } from '../api/channel.ts';
 import { encodeMessage } from '../send/queued-message.ts';
 
@@ -7,9 +8,11 @@ export interface Payload {
   readonly chunks: readonly Uint8Array[];
 }
 
+const isAnything: Rule = [() => true, 'nothing, without waiting'];
+
 /** @throws what the codec throws, also for a value that it would alter */
 export function encodePayload<Value>(codec: Codec<Value>, value: Value): Payload {
-  codec.assertLossless?.(value);
+  checkResult('codec.assertLossless', codec.assertLossless?.(value), isAnything);
   const encoded = encodeMessage(codec, value);
   return 'chunks' in encoded ? encoded : { length: encoded.length, chunks: [encoded] };
 }
