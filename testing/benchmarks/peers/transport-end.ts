@@ -21,7 +21,7 @@ serveCalls<EndFunctions>({
     if (connected === undefined) throw new Error('it does not listen');
     load.attach(await connected);
   },
-  begin: ({ work, messageBytes }) => load.begin(work, messageBytes),
+  begin: ({ work, messageBytes, inflight }) => load.begin(work, messageBytes, inflight),
   sample: () => load.sample(),
   readMetrics: (timesPerSecond) => load.readMetrics(timesPerSecond),
   timeMetrics: (reads) => load.timeMetrics(reads),

@@ -3,7 +3,7 @@ import { availableParallelism, loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { readParts } from '../src/options.ts';
-import { compare } from '../src/transport/compare.ts';
+import { compare, requestEntries } from '../src/transport/compare.ts';
 import { compareHeartbeats, compareStalledPeer } from '../src/transport/heartbeats.ts';
 import { measureMetricsCost } from '../src/transport/metrics-cost.ts';
 import { loads, quickPlan, usualPlan } from '../src/transport/plan.ts';
@@ -14,7 +14,7 @@ import { printComparison, printHeartbeats, printMetricsCosts, type TransportRepo
  * where the JSON is. `--quick` is a look, no result. `--only` takes some of the parts. A directory in `STREAMBUS_BENCH_PROFILES` gets a
  * profile of each process.
  */
-const parts = ['round-trips', 'bulk', 'small', 'heartbeats', 'stalled', 'metrics'] as const;
+const parts = ['requests', 'round-trips', 'bulk', 'small', 'heartbeats', 'stalled', 'metrics'] as const;
 const { values } = parseArgs({
   options: { quick: { type: 'boolean', default: false }, json: { type: 'string' }, only: { type: 'string' } },
 });
@@ -36,6 +36,13 @@ console.log(
   `node ${report.node}, ${report.cores} cores, load ${report.loadAverage.map((load) => load.toFixed(1)).join(' ')}`,
 );
 
+if (isWanted('requests')) {
+  for (const load of [loads.requests, loads.manyRequests, loads.largeRequests]) {
+    const comparison = await compare(load, plan, requestEntries);
+    report.comparisons.push(comparison);
+    printComparison(comparison, ['gRPC-js, unary']);
+  }
+}
 for (const [part, load] of [
   ['round-trips', loads.roundTrips],
   ['bulk', loads.bulk],

@@ -9,7 +9,7 @@ interface Entry {
   readonly isSecured: boolean;
 }
 
-/** Who runs in one comparison. */
+/** The contenders for one-way messages. */
 export const entries = [
   { name: 'node:net', contender: 'bare', isSecured: false },
   { name: 'StreamBus', contender: 'streambus', isSecured: false },
@@ -18,7 +18,16 @@ export const entries = [
   { name: 'StreamBus, TLS', contender: 'streambus', isSecured: true },
 ] as const satisfies readonly Entry[];
 
-export type EntryName = (typeof entries)[number]['name'];
+/** The contenders for requests with responses. */
+export const requestEntries = [
+  { name: 'messenger', contender: 'messenger', isSecured: false },
+  { name: 'gRPC-js, unary', contender: 'grpcUnary', isSecured: false },
+  { name: 'messenger, TLS', contender: 'messenger', isSecured: true },
+] as const satisfies readonly Entry[];
+
+type KnownEntry = (typeof entries | typeof requestEntries)[number];
+
+export type EntryName = KnownEntry['name'];
 
 /** What one of them did. */
 export interface EntryFigures extends PairFigures {
@@ -36,21 +45,27 @@ export interface Comparison {
 }
 
 /** Gives each the same load, in turns, each in processes of its own. */
-export async function compare(load: NamedLoad, plan: Plan): Promise<Comparison> {
+export async function compare(
+  load: NamedLoad,
+  plan: Plan,
+  compared: readonly KnownEntry[] = entries,
+): Promise<Comparison> {
   await using stack = new AsyncDisposableStack();
   const pairs: Pair[] = [];
-  for (const { contender, isSecured } of entries) {
+  for (const { contender, isSecured } of compared) {
     const pair = stack.use(await startPair(contender, isSecured, `${load.work}-${load.messageBytes}`));
     await measurePair(pair, load, 0, plan.compileMs);
     pairs.push(pair);
   }
-  const rounds: PairFigures[][] = entries.map(() => []);
+  const rounds: PairFigures[][] = compared.map(() => []);
   for (let round = 0; round < plan.rounds; round++) {
-    for (const [index, pair] of pairs.entries()) {
+    // The order alternates, so that no contender always follows the same one.
+    const order = [...pairs.entries()];
+    for (const [index, pair] of round % 2 === 0 ? order : order.reverse()) {
       rounds[index]?.push(await measurePair(pair, load, plan.warmUpMs, plan.windowMs));
     }
   }
-  return { load: load.name, entries: entries.map(({ name }, index) => summary(name, rounds[index] ?? [])) };
+  return { load: load.name, entries: compared.map(({ name }, index) => summary(name, rounds[index] ?? [])) };
 }
 
 /** How often as fast one is as another: the middle of the rounds. */

@@ -4,6 +4,8 @@ import type { Contender } from './endpoint.ts';
 const contenders = {
   bare: async () => (await import('./bare-contender.ts')).bareContender,
   grpc: async () => (await import('./grpc-contender.ts')).grpcContender,
+  grpcUnary: async () => (await import('./grpc-contender.ts')).grpcUnaryContender,
+  messenger: async () => (await import('./messenger-contender.ts')).messengerContender,
   streambus: async () => (await import('./streambus-contender.ts')).streambusContender,
 } as const satisfies Readonly<Record<string, () => Promise<Contender>>>;
 

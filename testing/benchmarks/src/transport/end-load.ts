@@ -25,7 +25,8 @@ export class EndLoad implements EndpointHandlers {
   #pump: Pump | undefined;
   #receivedMessages = 0;
   #receivedBytes = 0;
-  #sentAtMs = 0;
+  /** Of the round trips in flight. Every contender responds in order. */
+  #sentAtMs: number[] = [];
   #metricsReads = 0;
   #metricsTimer: NodeJS.Timeout | undefined;
   readonly #latencies = new Latencies();
@@ -34,7 +35,7 @@ export class EndLoad implements EndpointHandlers {
     this.#endpoint = endpoint;
   }
 
-  begin(work: Work, messageBytes: number): void {
+  begin(work: Work, messageBytes: number, inflight = 1): void {
     const endpoint = this.#attached();
     const message = Buffer.alloc(messageBytes, 'x');
     this.#work = work;
@@ -42,7 +43,8 @@ export class EndLoad implements EndpointHandlers {
     this.#pump?.stop();
     this.#pump = work === 'stream' ? new Pump(messageBytes, () => endpoint.send(message)) : undefined;
     this.#pump?.start();
-    if (work === 'round-trips') this.#sendOne(endpoint);
+    this.#sentAtMs = [];
+    if (work === 'round-trips') for (let sent = 0; sent < inflight; sent++) this.#sendOne(endpoint);
   }
 
   readonly onMessage = (message: Uint8Array): void => {
@@ -50,7 +52,7 @@ export class EndLoad implements EndpointHandlers {
     this.#receivedBytes += message.length;
     if (this.#work === 'echo') this.#endpoint?.send(message);
     if (this.#work !== 'round-trips' || this.#endpoint === undefined) return;
-    this.#latencies.add(performance.now() - this.#sentAtMs);
+    this.#latencies.add(performance.now() - (this.#sentAtMs.shift() ?? Number.NaN));
     this.#sendOne(this.#endpoint);
   };
 
@@ -95,7 +97,7 @@ export class EndLoad implements EndpointHandlers {
   }
 
   #sendOne(endpoint: Endpoint): void {
-    this.#sentAtMs = performance.now();
+    this.#sentAtMs.push(performance.now());
     endpoint.send(this.#message);
   }
 

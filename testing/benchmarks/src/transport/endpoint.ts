@@ -16,6 +16,9 @@ export interface Endpoint {
   readMetrics?(): unknown;
 }
 
+/** The listening side of a contender with requests. Its handler responds, so it has nothing to send. */
+export const respondingEndpoint: Endpoint = { send: () => false };
+
 /** Waits for one connection. */
 export interface ListeningEndpoint {
   readonly port: number;

@@ -7,26 +7,40 @@ import {
   Server,
   ServerCredentials,
   type ServerDuplexStream,
+  type ServerUnaryCall,
   type ServiceDefinition,
+  type sendUnaryData,
   type serialize,
 } from '@grpc/grpc-js';
-import { type Contender, type Endpoint, type EndpointHandlers, host, maxQueuedBytes } from './endpoint.ts';
+import {
+  type Contender,
+  type Endpoint,
+  type EndpointHandlers,
+  host,
+  maxQueuedBytes,
+  respondingEndpoint,
+} from './endpoint.ts';
 
 const asBuffer: serialize<Uint8Array> = (message) => message as Buffer;
 const asMessage: deserialize<Uint8Array> = (bytes) => bytes;
 
 const path = '/streambus.bench.Messages/Exchange';
 
+const unaryPath = '/streambus.bench.Messages/Echo';
+
+const serializers = {
+  requestSerialize: asBuffer,
+  requestDeserialize: asMessage,
+  responseSerialize: asBuffer,
+  responseDeserialize: asMessage,
+};
+
+const unaryService: ServiceDefinition = {
+  echo: { path: unaryPath, requestStream: false, responseStream: false, ...serializers },
+};
+
 const service: ServiceDefinition = {
-  exchange: {
-    path,
-    requestStream: true,
-    responseStream: true,
-    requestSerialize: asBuffer,
-    requestDeserialize: asMessage,
-    responseSerialize: asBuffer,
-    responseDeserialize: asMessage,
-  },
+  exchange: { path, requestStream: true, responseStream: true, ...serializers },
 };
 
 /** With the 64 KiB that HTTP/2 begins with, a receiver of large messages is waited for most of the time. */
@@ -44,13 +58,7 @@ export const grpcContender: Contender = {
         connected.resolve(streamEndpoint(call, handlers));
       },
     });
-    const port = await new Promise<number>((resolve, reject) => {
-      server.bindAsync(`${host}:0`, ServerCredentials.createInsecure(), (error, bound) => {
-        if (error === null) resolve(bound);
-        else reject(error);
-      });
-    });
-    return { port, connected: connected.promise };
+    return { port: await bind(server), connected: connected.promise };
   },
 
   connect(port, handlers) {
@@ -62,6 +70,43 @@ export const grpcContender: Contender = {
     });
   },
 };
+
+/** Features that cost gRPC time for each call, and that the messenger does not have. */
+const unarySettings = { ...settings, 'grpc.enable_channelz': 0, 'grpc.enable_retries': 0 };
+
+/** One unary call per round trip, without a deadline. In plain text only. */
+export const grpcUnaryContender: Contender = {
+  async listen() {
+    const server = new Server(unarySettings);
+    server.addService(unaryService, {
+      echo: (call: ServerUnaryCall<Uint8Array, Uint8Array>, respond: sendUnaryData<Uint8Array>) =>
+        respond(null, call.request),
+    });
+    return { port: await bind(server), connected: Promise.resolve(respondingEndpoint) };
+  },
+
+  async connect(port, handlers) {
+    const client = new Client(`${host}:${port}`, credentials.createInsecure(), unarySettings);
+    return {
+      send(message) {
+        client.makeUnaryRequest(unaryPath, asBuffer, asMessage, message, (error, response) => {
+          if (response === undefined) throw error;
+          handlers.onMessage(response);
+        });
+        return true;
+      },
+    };
+  },
+};
+
+function bind(server: Server): Promise<number> {
+  return new Promise<number>((resolve, reject) => {
+    server.bindAsync(`${host}:0`, ServerCredentials.createInsecure(), (error, bound) => {
+      if (error === null) resolve(bound);
+      else reject(error);
+    });
+  });
+}
 
 type Call = ClientDuplexStream<Uint8Array, Uint8Array> | ServerDuplexStream<Uint8Array, Uint8Array>;
 

@@ -13,7 +13,7 @@ export interface EndFunctions {
   connect(side: Side & { readonly port: number }): Promise<void>;
   /** Resolves when the listener has its connection. */
   connected(): Promise<void>;
-  begin(load: { readonly work: Work; readonly messageBytes: number }): void;
+  begin(load: { readonly work: Work; readonly messageBytes: number; readonly inflight?: number }): void;
   sample(): EndSample;
   readMetrics(timesPerSecond: number): void;
   timeMetrics(reads: number): number;
@@ -34,6 +34,8 @@ export interface Pair extends AsyncDisposable {
 export interface PairLoad {
   readonly work: 'round-trips' | 'stream';
   readonly messageBytes: number;
+  /** Concurrent round trips. Default 1. */
+  readonly inflight?: number;
 }
 
 /** What a pair did during one window. */
@@ -111,12 +113,12 @@ const settleMs = 50;
 /** Loads a pair, and measures what it does after the warm-up. */
 export async function measurePair(
   { dialler, listener }: Pair,
-  { work, messageBytes }: PairLoad,
+  { work, messageBytes, inflight = 1 }: PairLoad,
   warmUpMs: number,
   windowMs: number,
 ): Promise<PairFigures> {
   await listener.call('begin', { work: work === 'round-trips' ? 'echo' : 'idle', messageBytes });
-  await dialler.call('begin', { work, messageBytes });
+  await dialler.call('begin', { work, messageBytes, inflight });
   await delay(warmUpMs);
   const before = await Promise.all([dialler.call('sample'), listener.call('sample')]);
   await delay(windowMs);

@@ -1,6 +1,6 @@
 import type { PairLoad } from './pair.ts';
 
-/** One of the three questions that every contender is asked. */
+/** A load that every contender of a comparison gets. */
 export interface NamedLoad extends PairLoad {
   readonly name: string;
 }
@@ -10,6 +10,9 @@ const mib = 1024 * kib;
 
 export const loads = {
   roundTrips: { name: '64 B, one in flight', work: 'round-trips', messageBytes: 64 },
+  requests: { name: 'requests of 64 B, one in flight', work: 'round-trips', messageBytes: 64 },
+  manyRequests: { name: 'requests of 64 B, 64 in flight', work: 'round-trips', messageBytes: 64, inflight: 64 },
+  largeRequests: { name: 'requests of 64 KiB, 8 in flight', work: 'round-trips', messageBytes: 64 * kib, inflight: 8 },
   bulk: { name: '64 KiB, one way', work: 'stream', messageBytes: 64 * kib },
   small: { name: '64 B, one way, many in flight', work: 'stream', messageBytes: 64 },
 } as const satisfies Readonly<Record<string, NamedLoad>>;

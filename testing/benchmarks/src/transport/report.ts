@@ -1,5 +1,5 @@
 import { formatNumber, printTable } from '../table.ts';
-import { type Comparison, speedRatio } from './compare.ts';
+import { type Comparison, type EntryName, speedRatio } from './compare.ts';
 import type { HeartbeatComparison, HeartbeatFigures, StalledPeerComparison } from './heartbeats.ts';
 import type { MetricsCost } from './metrics-cost.ts';
 
@@ -23,7 +23,10 @@ const percent = (share: number): string => `${(share * 100).toFixed(share < 0.1 
 /** Both sides, the dialler first: in streams that is the sender. */
 const both = (dialler: number, listener: number): string => `${formatNumber(dialler)} + ${formatNumber(listener)}`;
 
-export function printComparison(comparison: Comparison): void {
+export function printComparison(
+  comparison: Comparison,
+  baselines: readonly EntryName[] = ['node:net', 'gRPC-js'],
+): void {
   const { load, entries } = comparison;
   const isRoundTrip = entries.some(({ p50Us }) => Number.isFinite(p50Us));
   printTable(
@@ -32,8 +35,7 @@ export function printComparison(comparison: Comparison): void {
       'over',
       isRoundTrip ? 'round trips/s' : 'messages/s',
       'spread',
-      'of node:net',
-      'of gRPC-js',
+      ...baselines.map((name) => `of ${name}`),
       ...(isRoundTrip ? ['p50 us', 'p99 us'] : ['MB/s']),
       'CPU s per million',
       'MiB RSS',
@@ -42,8 +44,7 @@ export function printComparison(comparison: Comparison): void {
       one.name,
       one.messagesPerSecond,
       percent(one.spread),
-      speedRatio(comparison, one.name, 'node:net'),
-      speedRatio(comparison, one.name, 'gRPC-js'),
+      ...baselines.map((name) => speedRatio(comparison, one.name, name)),
       ...(isRoundTrip ? [one.p50Us, one.p99Us] : [mega(one.bytesPerSecond)]),
       both(one.diallerSecondsPerMillion, one.listenerSecondsPerMillion),
       both(mebi(one.diallerResidentBytes), mebi(one.listenerResidentBytes)),

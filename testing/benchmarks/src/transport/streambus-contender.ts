@@ -1,4 +1,4 @@
-import type { TlsCredentials } from '@streambus/runtime';
+import type { SocketAddress, TlsCredentials } from '@streambus/runtime';
 import { createNodeNetwork, createNodeTls, nodeClock, nodeRandom } from '@streambus/runtime/node';
 import {
   bytesCodec,
@@ -28,10 +28,10 @@ const channel = defineChannel<Uint8Array>({
   maxQueuedBytes,
 });
 
-const diallingId = 1;
-const listeningId = 2;
+export const diallingId = 1;
+export const listeningId = 2;
 /** The node with the lower id dials, so this address is not used. */
-const nowhere = { host, port: 1 };
+export const nowhere: SocketAddress = { host, port: 1 };
 
 /** The transport. */
 export const streambusContender: Contender = {
