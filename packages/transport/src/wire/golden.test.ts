@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { listedNames, placeChannels } from '../api/channel-places.ts';
 import { peerDownReasons, refusalReasons } from '../api/reasons.ts';
+import { envelopeCodec } from '../messenger/envelope.ts';
 import { splitPrefix, withPrefix } from '../send/carried-message.ts';
 import { appendPart } from '../send/queued-message.ts';
 import { WriteBatch } from '../send/write-batch.ts';
@@ -121,6 +122,17 @@ it('the frames of the format page are read as documented', () => {
     ['pause', 'a', false],
   ]);
   expect(example('ping')).toHaveLength(5 + counterBytes);
+});
+
+it.each([
+  ['request', 'hi'],
+  ['response', 'ok'],
+  ['cancel', ''],
+  ['failure', ''],
+] as const)('the %s of a messenger', (kind, body) => {
+  const envelope = { kind, id: 7, chunks: [text(body)] };
+  expect(hex(envelopeCodec.encode(envelope))).toBe(hex(example(kind)));
+  expect(envelopeCodec.decode(example(kind))).toEqual(envelope);
 });
 
 it('the page has the codes of all reasons', () => {
