@@ -16,33 +16,38 @@ function usedHeapBytes(): number {
   return process.memoryUsage().heapUsed;
 }
 
-/** A turn is the time between two callbacks of `setImmediate`, so it includes garbage collection. */
+function threadCpuMs(): number {
+  const { user, system } = process.threadCpuUsage();
+  return (user + system) / 1000;
+}
+
+/**
+ * A turn is the time between two callbacks of `setImmediate`, so it includes garbage collection. Its CPU time leaves
+ * out the time that other processes took from it.
+ */
 async function measure<Result>(name: string, work: () => Promise<Result>): Promise<Result> {
-  const turnsMs: number[] = [];
-  const startMs = performance.now();
-  let lastMs = startMs;
-  const pausesMs: number[] = [];
-  const collections = new PerformanceObserver((list) =>
-    pausesMs.push(...list.getEntries().map(({ duration }) => duration)),
-  );
+  const longestMs = { wall: 0, cpu: 0, collection: 0 };
+  const collections = new PerformanceObserver((list) => {
+    for (const { duration } of list.getEntries()) longestMs.collection = Math.max(longestMs.collection, duration);
+  });
   collections.observe({ entryTypes: ['gc'] });
+  const startMs = performance.now();
+  let lastMs = { wall: startMs, cpu: threadCpuMs() };
   const onTurn = (): void => {
-    const nowMs = performance.now();
-    turnsMs.push(nowMs - lastMs);
+    const nowMs = { wall: performance.now(), cpu: threadCpuMs() };
+    longestMs.wall = Math.max(longestMs.wall, nowMs.wall - lastMs.wall);
+    longestMs.cpu = Math.max(longestMs.cpu, nowMs.cpu - lastMs.cpu);
     lastMs = nowMs;
     next = setImmediate(onTurn);
   };
   let next = setImmediate(onTurn);
   const result = await work();
+  onTurn();
   clearImmediate(next);
-  turnsMs.push(performance.now() - lastMs);
-  const totalMs = performance.now() - startMs;
   collections.disconnect();
-  const longestMs = turnsMs.reduce((one, other) => Math.max(one, other));
-  const long = turnsMs.filter((ms) => ms >= 10).length;
-  console.log(
-    `${name}: ${totalMs.toFixed(0)} ms, longest turn ${longestMs.toFixed(1)} ms, ${long} of 10 ms or more, longest garbage collection ${Math.max(0, ...pausesMs).toFixed(1)} ms`,
-  );
+  const [wall, cpu, collection] = Object.values(longestMs).map((ms) => `${ms.toFixed(1)} ms`);
+  const longest = `longest turn ${wall}, in CPU time ${cpu}; longest garbage collection ${collection}`;
+  console.log(`${name}: ${(lastMs.wall - startMs).toFixed(0)} ms; ${longest}`);
   return result;
 }
 

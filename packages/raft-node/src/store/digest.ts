@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { createHash, type Hash, hash } from 'node:crypto';
 import { FieldWriter } from './fields.ts';
 import type { Reads, Rows } from './rows.ts';
 
@@ -15,11 +15,12 @@ const pieceBytes = 64 * 1024;
  */
 export function digestOf({ keys, ranges }: Reads, rows: Rows): string {
   if (keys.length === 0 && ranges.length === 0) return '';
-  const hash = createHash('sha256');
+  // Most reads fit into one piece, for which a single call is several times faster.
+  let stream: Hash | undefined;
   const fields = new FieldWriter();
   const hashIfFull = (): void => {
     if (fields.length < pieceBytes) return;
-    hash.update(fields.bytes);
+    stream = (stream ?? createHash('sha256')).update(fields.bytes);
     fields.clear();
   };
   for (const { table, key } of keys) {
@@ -34,5 +35,6 @@ export function digestOf({ keys, ranges }: Reads, rows: Rows): string {
     }
     fields.value(undefined);
   }
-  return hash.update(fields.bytes).digest().toString('latin1', 0, digestBytes);
+  const digest = stream?.update(fields.bytes).digest('binary') ?? hash('sha256', fields.bytes, 'binary');
+  return digest.slice(0, digestBytes);
 }

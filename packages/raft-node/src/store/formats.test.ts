@@ -1,5 +1,7 @@
+import { hash } from 'node:crypto';
 import { logIndex, term } from '@streambus/raft';
 import { expect, it } from 'vitest';
+import { digestOf } from './digest.ts';
 import { decodeEntry, encodeEntry } from './entry.ts';
 import { noTables, rowsOf, withWrites } from './rows.ts';
 import { SnapshotDecoder, snapshotPieces } from './snapshot.ts';
@@ -64,6 +66,14 @@ it.each([
   const machine = restored();
   apply(machine, encodeEntry({ origin: 1, id: 1, reads: { keys: [], ranges: [] }, digest: '', writes: [write] }));
   expect(isCommitted(apply(machine, entry))).toBe(commits);
+});
+
+it('hashes reads of several pieces as one sequence', () => {
+  const value = 'x'.repeat(99_999);
+  const rows = rowsOf(withWrites(noTables, [{ table: 't', key: 'a', value }]));
+  const keys = ['a', 'z'].map((key) => ({ table: 't', key }));
+  const expected = hash('sha256', Buffer.concat([hex('a08d06'), Buffer.from(value), hex('00')]), 'binary');
+  expect(digestOf({ keys, ranges: [] }, rows)).toBe(expected.slice(0, 16));
 });
 
 it('refuses later formats and incomplete entries', () => {

@@ -1,3 +1,4 @@
+import { checkArgument, is } from '@streambus/runtime';
 import type { AnyChannel } from '@streambus/transport';
 import type { RaftNodeWithMessenger, StartRaftNodeDependencies } from '../api/start-options.ts';
 import { readStartDependencies, readStoreOptions } from '../start/options.ts';
@@ -20,6 +21,7 @@ export function startStore(
  */
 export function startStore(options: StartStoreOptions, dependencies?: StartRaftNodeDependencies): Promise<Store>;
 export async function startStore(options: StartStoreOptions, dependencies?: StartRaftNodeDependencies): Promise<Store> {
+  checkArgument('options', options, is.object);
   const settings = readStoreOptions(options);
   const environment = readStartDependencies(dependencies);
   const stateMachine = new StoreMachine();

@@ -86,7 +86,7 @@ export function rowId({ table, key }: RowKey): string {
 
 /** Refuses an `async` function or a generator before any of it runs. */
 export function checkSynchronous(call: string, run: unknown): void {
-  checkArgument(`the function of ${call}`, run, is.function);
+  checkArgument('run', run, is.function);
   const kind: unknown = Reflect.get(run as object, Symbol.toStringTag);
   if (kind === 'AsyncFunction') throw notSynchronous(call, 'is async');
   if (kind === 'GeneratorFunction' || kind === 'AsyncGeneratorFunction') throw notSynchronous(call, 'is a generator');
@@ -105,7 +105,7 @@ function refusePromise(call: string, result: unknown): void {
 
 function notSynchronous(call: string, problem: string): RaftNodeError {
   const remedy = 'do asynchronous work before or after the call';
-  return invalidTransaction(`the function of ${call} ${problem}; it must be synchronous: ${remedy}`);
+  return invalidTransaction(`run, the function of ${call}, ${problem}; it must be synchronous: ${remedy}`);
 }
 
 function usedLate(call: string): RaftNodeError {

@@ -17,7 +17,7 @@ export interface TestStoreCluster extends TestCluster<StateMachine> {
 export async function startTestStores(options: TestClusterOptions = {}): Promise<TestStoreCluster> {
   checkArgument('options', options, is.object);
   const { size, seed, messageDelayMs, storage, logger, ...nodeOptions } = options;
-  const settings = resolveOptions({ clusterId: 'test', ...nodeOptions, nodeId: 1, members: [1], storage: 'memory' });
+  const settings = resolveOptions({ ...nodeOptions, clusterId: 'test', nodeId: 1, members: [1], storage: 'memory' });
   const cluster = await startTestCluster(() => new StoreMachine(), options);
   const stores = new WeakMap<RaftNode, Store<RaftNode>>();
   const store = (id: number): Store<RaftNode> => {

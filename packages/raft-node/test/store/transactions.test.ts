@@ -255,8 +255,8 @@ describe('bad input fails at the call, names the cause and changes nothing', () 
   it('an async function is not even started', async () => {
     await using alone = await startAlone();
     let runs = 0;
-    await expect(alone.store.transact(async () => runs++)).rejects.toThrow('the function of transact is async');
-    await expect(alone.store.read(async () => runs++)).rejects.toThrow('the function of read is async');
+    await expect(alone.store.transact(async () => runs++)).rejects.toThrow('the function of transact, is async');
+    await expect(alone.store.read(async () => runs++)).rejects.toThrow('the function of read, is async');
     expect(runs).toBe(0);
   });
 

@@ -1,9 +1,13 @@
 import {
   createRaftChannels,
   createRaftNode,
+  defineTable,
   foundCluster,
   type RaftNode,
   type StateMachine,
+  type Store,
+  startStore,
+  type Transaction,
 } from '@streambus/raft-node';
 import type { TestNode } from '@streambus/raft-node/testing';
 import { delay } from '@streambus/runtime';
@@ -68,8 +72,22 @@ async function dialAsStranger(_: unknown, t: Trial): Promise<void> {
   await delay(t.clock, 10);
 }
 
+const table = defineTable<number>({ name: 'numbers' });
+const increment = (tx: Transaction): void => tx.set(table, 'a', (tx.get(table, 'a') ?? 0) + 1);
+const storeOptions = (t: Trial) => ({
+  ...identity,
+  directory: `${t.directory()}/store`,
+  peers: { 1: ownAddress },
+  logger: t.logger,
+});
+
+async function exported(t: Trial): Promise<Uint8Array> {
+  await using store = await startStore(storeOptions(t), ports(t));
+  return await store.export();
+}
+
 await misuse('@streambus/raft-node', {
-  opaque: ['RaftChannels', 'Pick', 'RaftTransport', 'DiscoveryTransport', 'TlsCredentials'],
+  opaque: ['Table', 'RaftChannels', 'Pick', 'RaftTransport', 'DiscoveryTransport', 'TlsCredentials'],
   examples: {
     startRaftNode: {
       async args(t) {
@@ -108,6 +126,22 @@ await misuse('@streambus/raft-node', {
       use: (_: unknown, _t, node: RaftNode) => write(node),
     },
     whileLeader: async (t) => [(await running(t))[0], () => {}, { signal: abortsSoon(t) }],
+    startStore: {
+      args: (t) => [storeOptions(t), ports(t)],
+      use: (store: Store) => store.transact(increment).then(() => store.node.takeSnapshot()),
+    },
+    'startStore().transact': () => [increment, signal()],
+    'startStore().read': () => [() => 1, signal()],
+    'startStore().watch': () => [table, signal()],
+    'startStore().export': () => [signal()],
+    'startStore().local.get': () => [table, 'a'],
+    'startStore().local.list': () => [table, { prefix: 'a' }],
+    defineTable: () => [{ name: 'numbers' }],
+    foundStore: async (t) => [
+      { ...identity, directory: `${t.directory()}/copy`, state: await exported(t) },
+      environment(t),
+    ],
+    'testing:startTestStores': (t) => [{ size: 1, storage: 'memory', logger: t.logger }],
     createRaftChannels: () => ['shard'],
     connectMembers: {
       args: async (t) => [...(await running(t)), { peers, logger: t.logger }],
@@ -169,8 +203,9 @@ await misuse('@streambus/raft-node', {
   },
   exempt: {
     [reasons.errorClass]: 'RaftNodeError',
+    'it exists only as a type': 'defineTable().types',
     [reasons.testTool]:
-      'testing:startTestNode() testing:startTestCluster() testing:lookInside testing:createMortalDisk',
+      'testing:startTestNode() testing:startTestCluster() testing:startTestStores() testing:lookInside testing:createMortalDisk',
   },
 });
 
