@@ -65,6 +65,8 @@ const withTls = `mkdir tls; (cd tls; streambus certs create --brokers 1)
 const healthCheck = { replace: { '/etc/streambus': 'tls/streambus-certs/broker-1', '10.0.0.1': 'localhost' } };
 const withDecorators = (file: string): string =>
   `tsc --strict --skipLibCheck --module nodenext --experimentalDecorators --emitDecoratorMetadata ${file}; node ${file.replace(/ts$/, 'js')}`;
+const compiled = (file: string): string =>
+  `tsc --strict --skipLibCheck --module nodenext --target es2022 --lib esnext ${file}; node ${file.replace(/ts$/, 'js')}`;
 const parcel = { until: '2 coffee for customer-7', before: 'stop; broker' };
 
 export const plans: Readonly<Record<string, PagePlan>> = {
@@ -162,7 +164,57 @@ export const plans: Readonly<Record<string, PagePlan>> = {
   'docs/guides/from-pg-boss.md': {
     steps: { createQueue: { within: client('EXCERPT\nawait new Promise(() => {});'), until: 'mail to ann' } },
   },
-  'docs/guides/jobs-during-outages.md': { setUp: '', steps: { AbortSignal: { ...withMails, until: 'not added' } } },
+  'docs/guides/jobs-during-outages.md': {
+    setUp: '',
+    steps: {
+      AbortSignal: { ...withMails, until: 'not added' },
+      'groups alter': { before: 'broker; streambus queues create mails' },
+    },
+  },
+  'docs/guides/job-status.md': {
+    steps: {
+      createServer: {
+        within: `EXCERPT
+          const { id } = await (await fetch('http://localhost:3000/', { method: 'POST' })).json();
+          await reports.result(id);
+          console.log(await (await fetch('http://localhost:3000/' + id)).text());`,
+        until: 'completed',
+      },
+      'the report is at': {
+        within: client(
+          "const reports = cluster.queue('reports', { keepMs: 60_000 });\nreports.work(() => ({ url: '/' }));\nEXCERPT",
+        ),
+      },
+      'type Export': { run: compiled },
+    },
+  },
+  'docs/guides/job-keys.md': {
+    steps: {
+      'z.csv': { until: 'acme imports c.csv' },
+      thumbnails: { within: client('EXCERPT') },
+      newsletter: { within: client('EXCERPT') },
+    },
+  },
+  'docs/guides/rate-limited-apis.md': {
+    steps: {
+      'crm.example.com': {
+        within: `let calls = 0;
+          const refusal = new Response('', { status: 429, headers: { 'retry-after': '1' } });
+          globalThis.fetch = async () => (++calls === 1 ? refusal : (console.log('accepted'), new Response('')));
+          EXCERPT
+          await contacts.add({});`,
+        until: 'accepted',
+      },
+      pushes: {
+        within: client(`const { RetryAfter } = await import('@streambus/client');
+          let calls = 0;
+          const push = () => (++calls === 1 ? 10 : console.log('pushed'));
+          EXCERPT
+          await new Promise(() => {});`),
+        until: 'pushed',
+      },
+    },
+  },
   'docs/guides/fail-back.md': ofInventory,
   'docs/guides/fail-over.md': ofInventory,
   'docs/guides/set-up-a-standby.md': ofInventory,
@@ -170,7 +222,7 @@ export const plans: Readonly<Record<string, PagePlan>> = {
     steps: {
       exportPage: {
         within: client(
-          "const exportPage = (_, page) => page < 3 || console.log('exported');\nEXCERPT\nawait new Promise(() => {});",
+          "const exportPage = (_, page) => page < 2 || console.log('exported');\nEXCERPT\nawait new Promise(() => {});",
         ),
         until: 'exported',
       },
@@ -209,6 +261,7 @@ export const plans: Readonly<Record<string, PagePlan>> = {
     steps: {
       'welcome-ann': { until: 'mail to ann@example.com' },
       'tips-ann': withMails,
+      'receipt-ann': withMails,
       onCompleted: {
         within: mails("const sendMail = () => {};\nawait mails.add({}, { id: 'a' });\nEXCERPT\nawait worker.done;"),
         until: 'a took',
