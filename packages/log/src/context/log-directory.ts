@@ -1,5 +1,6 @@
 import { type Disk, makeDurableDirectory } from '@streambus/runtime';
 import { LogError } from './errors.ts';
+import type { JournalClaim } from './journal-claim.ts';
 import { parseSegmentFileName } from './segment-name.ts';
 import { syncName } from './sync-name.ts';
 
@@ -7,6 +8,7 @@ import { syncName } from './sync-name.ts';
 export class LogDirectory {
   readonly #disk: Disk;
   readonly #path: string;
+  readonly #claim: JournalClaim | undefined;
   #isThere = false;
   #wasMade = false;
   /** Set if an earlier process may have been killed between a change of the directory and its sync. */
@@ -21,7 +23,8 @@ export class LogDirectory {
   /** Until this is set, a segment in the directory is not the log's: a disk may have been mounted there. */
   hasHadSegments = false;
 
-  constructor(disk: Disk, path: string) {
+  constructor(disk: Disk, path: string, claim?: JournalClaim) {
+    this.#claim = claim;
     this.#disk = disk;
     this.#path = path;
   }
@@ -59,6 +62,7 @@ export class LogDirectory {
     if (!this.hasHadSegments && found.some(({ name }) => parseSegmentFileName(name) !== undefined)) {
       throw new LogError('LOG_DISK', `files appeared in ${this.#path} after its log was opened; open it again`);
     }
+    await this.#claim?.take();
     this.#wasMade ||= !this.#isThere;
     this.#isThere = true;
   }

@@ -80,8 +80,8 @@ export interface LogOptions extends LogSettings {
   readonly isNew?: boolean;
   /**
    * Locks the directory, so that another process can open the log only with `readOnly` and otherwise gets
-   * `LOG_LOCKED`. Default true; false with shared {@link LogDependencies.resources}, because an owner of many logs
-   * locks one directory above them.
+   * `LOG_LOCKED`. Default true; false with shared {@link LogDependencies.resources}, because each lock costs a file
+   * descriptor. Those refuse a directory that is open with them, and their journal's lock protects it from other processes.
    */
   readonly lock?: boolean;
   /**

@@ -117,6 +117,11 @@ export class LogJournal implements Journal {
     return this.#options;
   }
 
+  /** Undefined if the owner holds a lock above the journal instead. */
+  get lockPath(): string | undefined {
+    return this.#dependencies.lock && `${this.#options.directory}.lock`;
+  }
+
   get kept(): KeptEntries {
     return this.#dependencies.missing;
   }

@@ -11,6 +11,7 @@ import {
 import { nodeClock } from '@streambus/runtime/node';
 import { defaultDisk } from '../context/default-disk.ts';
 import { toLogError } from '../context/errors.ts';
+import { claimOf, JournalClaim, refuseClaimed } from '../context/journal-claim.ts';
 import type { LogContext } from '../context/log-context.ts';
 import { createCounters } from '../context/log-counters.ts';
 import { LogDirectory } from '../context/log-directory.ts';
@@ -22,6 +23,7 @@ import { restoreClosedLog } from '../recovery/restore-journal.ts';
 import { type LogResources, SharedResources } from '../resources/log-resources.ts';
 import { createLogResources, isLogResources } from './create-resources.ts';
 import type { DiskLog, LogDependencies, OpenedLog } from './log.ts';
+import { useDirectory } from './open-directories.ts';
 import { readOnlyDisk } from './read-only-disk.ts';
 import { openReadOnly } from './read-only-log.ts';
 import { SegmentedLog } from './segmented-log.ts';
@@ -83,10 +85,21 @@ async function openToWrite(
   dependencies: LogDependencies,
   disk: Disk,
 ): Promise<OpenedLog<DiskLog>> {
-  const directoryState = new LogDirectory(disk, options.directory);
-  const lock = options.lock ? await lockDirectory(directoryState, disk, options.directory) : undefined;
+  const { directory } = options;
+  const shared = dependencies.resources instanceof SharedResources ? dependencies.resources : undefined;
+  const journalLock = shared?.journal?.lockPath;
+  const claim = journalLock === undefined || options.lock ? undefined : new JournalClaim(disk, directory, journalLock);
+  const directoryState = new LogDirectory(disk, directory, claim);
+  const use = shared && (await useDirectory(shared, directory));
+  let lock: DiskLock | undefined;
   try {
-    const context = createContext(options, dependencies, { disk, directoryState, lock });
+    if (options.lock) {
+      lock = await lockDirectory(directoryState, disk, directory);
+      await refuseClaimed(disk, directory, journalLock && claimOf(directory, journalLock));
+    }
+    // A missing directory is claimed when it is created.
+    if (claim !== undefined && !options.isNew && (await directoryState.find())) await claim.take();
+    const context = createContext(options, dependencies, { disk, directoryState, lock, claim, use });
     const { journal } = context.resources;
     await journal?.kept.restore(options.directory, disk);
     // After a failed sync the system may have dropped the pages.
@@ -97,6 +110,8 @@ async function openToWrite(
     await log.settleRecovery(recovered);
     return { log, recovery: recovered.report };
   } catch (thrown) {
+    await claim?.release();
+    use?.end();
     await lock?.release();
     throw thrown;
   }
@@ -123,7 +138,7 @@ function openToRead(options: ResolvedOptions, { clock }: LogDependencies, writab
 function createContext(
   options: ResolvedOptions,
   dependencies: LogDependencies,
-  own: Pick<LogContext, 'disk' | 'directoryState' | 'lock'>,
+  own: Pick<LogContext, 'disk' | 'directoryState' | 'lock' | 'claim' | 'use'>,
 ): LogContext {
   const { directory, format, offsets, settings } = options;
   const { clock = nodeClock, logger = silentLogger } = dependencies;

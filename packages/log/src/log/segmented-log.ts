@@ -333,6 +333,7 @@ export class SegmentedLog implements DiskLog {
 
   close(): Promise<void> {
     this.#closed ??= this.#close();
+    if (this.#context.use !== undefined) this.#context.use.closed = this.#closed;
     return this.#closed;
   }
 
@@ -396,6 +397,8 @@ export class SegmentedLog implements DiskLog {
       await this.#checkpoints.idle();
       this.#rejectWaiters();
       await this.#release();
+      await this.#context.claim?.release();
+      this.#context.use?.end();
       const lock = this.#lock;
       this.#lock = undefined;
       await lock?.release();
@@ -536,6 +539,9 @@ export class SegmentedLog implements DiskLog {
   #onFailed(error: LogError): void {
     if (this.#state.failure !== undefined) return;
     this.#state.failure = error;
+    // It writes nothing more, so it may be opened again before it is closed.
+    this.#context.use?.end();
+    this.#context.claim?.leave();
     this.#context.logger.error({ folder: this.directory, err: error }, 'the log rejects writes until it is reopened');
     if (this.#state.endOffset > this.#state.durableEndOffset) this.#noteLoss(error);
     this.#state.dropWaiting(error);
