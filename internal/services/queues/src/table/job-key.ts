@@ -21,6 +21,8 @@ export class JobKey {
   active = 0;
   /** The number of jobs that hold this key. */
   holds = 0;
+  /** The number of its delayed jobs that are reserved. They may fall due unnoticed, and must not be overtaken then. */
+  reservedDelayed = 0;
   /** Its place in the round; undefined while it cannot start a job. */
   turn: number | undefined;
   readonly #rows: JobRows;
@@ -46,7 +48,8 @@ export class JobKey {
   /** The first waiting row, if it may start. No later row may overtake it. */
   get startable(): number | undefined {
     const row = this.#next;
-    if (row === undefined || this.holds > 0 || this.active > this.#rows.get(row, 'maxSiblings')) return undefined;
+    if (row === undefined || this.holds > 0 || this.reservedDelayed > 0) return undefined;
+    if (this.active > 0 && this.active > this.#rows.get(row, 'maxSiblings')) return undefined;
     return this.#rows.has(row, rowFlags.reserved | rowFlags.blocked) ? undefined : row;
   }
 

@@ -210,7 +210,7 @@ export class JobTable {
     const state = this.rows.stateOf(row);
     this.#heaps[state]?.remove(row);
     this.mark(row, rowFlags.reserved);
-    if (state === rowStates.waiting) this.order.suspend(row);
+    if (state === rowStates.waiting || state === rowStates.delayed) this.order.suspend(row);
   }
 
   /** Makes up to `limit` delayed jobs wait that are due. @returns their number */

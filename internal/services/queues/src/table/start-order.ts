@@ -42,6 +42,8 @@ export class StartOrder {
   readonly #activeKeys = new Set<JobKey>();
   /** One of `jobHolds`, by the row that has asked for it. */
   readonly #holds = new Map<number, number>();
+  /** The rows that count in {@link JobKey.reservedDelayed}. */
+  readonly #reservedDelayed = new Set<number>();
   #queueHolds = 0;
   #waitingKeys = 0;
   #keyBytes = 0;
@@ -125,11 +127,19 @@ export class StartOrder {
     if (after === rowStates.waiting) this.#laneOf(row).add(row, this.#placeWithoutKey(row));
   }
 
-  /** Follows the flag `reserved` or `blocked` of a waiting row. Its key waits with it, so that its order is preserved. */
+  /** Follows the flag `reserved` or `blocked` of a waiting or delayed row. Its key waits with it, so that its order is preserved. */
   suspend(row: number): void {
     const key = this.#rows.keyOf(row);
-    if (key === undefined) this.#laneOf(row).remove(row);
-    else this.#requeue(key);
+    const isWaiting = this.#rows.stateOf(row) === rowStates.waiting;
+    if (key === undefined) {
+      if (isWaiting) this.#laneOf(row).remove(row);
+      return;
+    }
+    if (!isWaiting && !this.#reservedDelayed.has(row)) {
+      this.#reservedDelayed.add(row);
+      key.reservedDelayed++;
+    }
+    this.#requeue(key);
   }
 
   /** @param holds - one of `jobHolds`. A row without a key cannot hold one */
@@ -175,6 +185,7 @@ export class StartOrder {
     this.#leaveLane(key);
     this.#keyBytes -= key.memoryBytes;
     if (key.waiting > 0) this.#waitingKeys--;
+    if (before === rowStates.delayed && this.#reservedDelayed.delete(row)) key.reservedDelayed--;
     if (before === rowStates.waiting) key.removeWaiting(row);
     if (after === rowStates.waiting) key.addWaiting(row);
     if (before === rowStates.active && --key.active === 0) this.#activeKeys.delete(key);

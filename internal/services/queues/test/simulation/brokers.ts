@@ -27,6 +27,8 @@ const served = [
 /** The broker's end of a connection. */
 export interface Peer {
   readonly name: string;
+  /** The port from which the connection seems to come. */
+  readonly port: number;
   readonly closed: AbortController;
   respond(chunks: readonly Uint8Array[]): void;
 }
@@ -132,6 +134,7 @@ export class Brokers {
     const context = {
       signal: peer.closed.signal,
       clientId: peer.name,
+      remoteAddress: { host, port: peer.port },
       onSent() {},
       onHurry: (listener: () => void) => (hurry.aborted ? listener() : hurry.addEventListener('abort', listener)),
       answerMemory: { reserve: (bytes: number) => bytes, release() {} },

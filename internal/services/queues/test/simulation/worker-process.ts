@@ -21,6 +21,8 @@ export class WorkerProcess {
   /** How late each response arrives. */
   latencyMs = 1;
   isCutOff = false;
+  /** Whether the brokers see its connections come from another port than their own. */
+  isBehindProxy = false;
   maxCrashes: number | undefined;
   readonly #world: World;
   readonly #brokers: Brokers;
@@ -124,7 +126,8 @@ export class WorkerProcess {
       const bytes = Buffer.concat(chunks);
       if (!this.isCutOff && !closed.signal.aborted) deliver(() => events?.onData(bytes));
     };
-    const request = this.isCutOff ? undefined : this.#brokers.accept(port, { name: this.name, closed, respond });
+    const peer = { name: this.name, port: this.isBehindProxy ? port + 1000 : port, closed, respond };
+    const request = this.isCutOff ? undefined : this.#brokers.accept(port, peer);
     if (request === undefined) throw new NetworkError('NETWORK_REFUSED', `nothing listens on port ${port}`);
     this.#connections.push(closed);
     const end = (): void => {
