@@ -1,4 +1,5 @@
 import { apis, errorCodes } from '@streambus/kafka';
+import { backoffMs, delay, fallbackTo } from '@streambus/runtime';
 import type { ClusterLink, Target } from '../../cluster/cluster-link.ts';
 import type { Outage } from '../../cluster/outage.ts';
 import { byTopic } from '../../records/by-topic.ts';
@@ -16,6 +17,8 @@ const implicitLevel = 2;
 const lastClientVersion = 3;
 /** Later versions of EndTxn change the epoch. */
 const lastExplicitEnd = 4;
+/** Markers take one write to disk, unless a partition is electing a leader. */
+const markerWait = { minMs: 2, maxMs: 100, timeoutMs: 10_000 };
 
 /** The requests of a transactional producer to its coordinator. Each is retried until it gets a response. */
 export class TransactionCoordinator {
@@ -118,6 +121,21 @@ export class TransactionCoordinator {
       throw thrown instanceof ClientError && (mayBeCommitted || (committed && thrown.outcome === 'unknown'))
         ? new UnknownCommitError(thrown, this.transactionalId)
         : thrown;
+    }
+  }
+
+  /** Waits a while until the partitions of a committed transaction have its markers. It never rejects. */
+  async awaitMarkers(): Promise<void> {
+    const { clock } = this.#link.ports;
+    const endMs = clock.monotonicMs() + markerWait.timeoutMs;
+    const request = { transactionalIds: [this.transactionalId] };
+    for (let polls = 1; clock.monotonicMs() < endMs; polls++) {
+      // The commit is durable, so no error here concerns the application.
+      const response = await this.#link
+        .call(this.#target, apis.describeTransactions, request)
+        .catch(fallbackTo(undefined));
+      if (response?.transactionStates[0]?.transactionState !== 'PrepareCommit') return;
+      await delay(clock, backoffMs(polls, markerWait));
     }
   }
 

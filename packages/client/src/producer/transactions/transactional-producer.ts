@@ -179,7 +179,7 @@ export class TransactionalProducer {
     let failure: unknown;
     let isOpen = true;
     let lastCommit = Promise.resolve();
-    let lastJob: Promise<unknown> = Promise.resolve();
+    let lastJob: Promise<unknown> | undefined;
     /** Tracks calls that the application may not await. A failure of one aborts the transaction. */
     const track = <R>(begin: () => Promise<R>): Promise<R> => {
       if (!isOpen) return Promise.reject(new ClientError('CLIENT_ABORTED', 'the transaction is over'));
@@ -240,6 +240,8 @@ export class TransactionalProducer {
       throw await this.#abort(thrown);
     }
     await this.#commit();
+    // A queue learns of the commit from its marker. Until then, `get` and `result` would not find the jobs.
+    if (lastJob !== undefined) await this.#coordinator.awaitMarkers();
     return result;
   }
 

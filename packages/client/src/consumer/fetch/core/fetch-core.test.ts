@@ -21,6 +21,7 @@ function describeTopic(view: ClusterView, leaderEpoch: number, topicId: string):
         topicId,
         isInternal: false,
         isQueue: false,
+        hasJobFeatures: false,
         topicAuthorizedOperations: 0,
         partitions: [0, 1].map((partitionIndex) => ({
           errorCode: 0,

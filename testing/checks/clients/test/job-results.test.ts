@@ -1,0 +1,134 @@
+import { JobResultError } from '@streambus/client';
+import { expect, it } from 'vitest';
+import { collect, createHeldHandler, drain, hourMs, noJobs, quiet, startJobBroker } from './support/job-queues.ts';
+
+it('keeps a completed job and its result for keepMs, outside the counts', async () => {
+  const { broker, cluster, connect } = await startJobBroker();
+  const reports = cluster.queue<number, number, { url: string }>('reports', { keepMs: hourMs });
+  const { id } = await reports.add(7);
+  const result = connect().queue('reports', { keepMs: 0 }).result(id);
+  await Promise.all([reports.add(8, { id: 'longer', keepMs: 3 * hourMs }), reports.add(9, { id: 'gone', keepMs: 0 })]);
+  reports.work(({ data }) => ({ url: `/${data}` }));
+  expect(await result).toEqual({ url: '/7' });
+  await drain(broker, reports);
+  expect(await reports.get(id)).toMatchObject({
+    state: 'completed',
+    data: 7,
+    result: { url: '/7' },
+    completedAt: expect.any(Date),
+    error: undefined,
+  });
+  expect([await reports.get('gone'), await reports.counts()]).toEqual([undefined, noJobs]);
+  await broker.advanceTime(2 * hourMs);
+  expect((await collect(reports.jobs('completed'))).map((job) => job.id)).toEqual(['longer']);
+  expect(await reports.get(id)).toBeUndefined();
+  expect([await reports.clear('completed'), await reports.get('longer')]).toEqual([1, undefined]);
+});
+
+it('frees the id of a completed job, and gives the result of the next job with it', async () => {
+  const { cluster } = await startJobBroker();
+  const reports = cluster.queue<number>('reports', { keepMs: hourMs });
+  reports.work(({ data }) => 2 * data);
+  for (const data of [1, 2]) {
+    // The calls for one id keep their order.
+    const [{ added }, result] = await Promise.all([reports.add(data, { id: 'a' }), reports.result('a')]);
+    expect([added, result]).toEqual([true, 2 * data]);
+  }
+  expect(await collect(reports.jobs('completed'))).toHaveLength(1);
+});
+
+it('removes the completed jobs nearest expiry at the limit, and never refuses a job for them', async () => {
+  const { broker, cluster } = await startJobBroker();
+  const config = { 'streambus.queue.max.jobs': 1, 'streambus.queue.completed.max.jobs': 2 };
+  const reports = cluster.queue('reports', { config });
+  reports.work(() => {});
+  for (const hours of [3, 1, 4, 2]) {
+    await reports.add(hours, { keepMs: hours * hourMs });
+    await drain(broker, reports);
+  }
+  await expect.poll(async () => (await collect(reports.jobs('completed'))).map(({ data }) => data)).toEqual([3, 4]);
+});
+
+it('returns every JSON value, up to 64 KiB', async () => {
+  const { cluster } = await startJobBroker();
+  const largest = 'x'.repeat(65_534);
+  const values = [undefined, null, 0, false, '', {}, [Promise.resolve(1), 2], new Date(0), ...Array(40).fill(largest)];
+  const reports = cluster.queue<number>('reports', { keepMs: hourMs });
+  const jobs = await Promise.all(values.map((_, index) => reports.add(index)));
+  reports.work({ concurrency: values.length }, ({ data }) => values[data]);
+  expect(await Promise.all(jobs.map(({ id }) => reports.result(id)))).toEqual(
+    values.with(6, [1, 2]).with(7, '1970-01-01T00:00:00.000Z'),
+  );
+});
+
+it('completes a job whose result cannot be kept, runs it once, and says why', async () => {
+  const { cluster } = await startJobBroker();
+  const cases: [unknown, string][] = [
+    ['x'.repeat(65_535), 'has 65537 bytes of JSON; the limit is 65536'],
+    [1n, 'BigInt'],
+    [() => {}, 'its type is function'],
+    [{ totals: new Map([['a', 1]]) }, 'a Map or a Set'],
+    [{ url: Promise.resolve('/') }, 'a promise'],
+  ];
+  const reports = cluster.queue<number>('reports', { keepMs: hourMs });
+  const [runs, errors]: [number[], unknown[]] = [[], []];
+  await reports.add(1, { keepMs: 0 });
+  reports.work({ onError: (error) => errors.push(error) }, ({ data }) => {
+    runs.push(data);
+    return cases[data]?.[0];
+  });
+  const expected = cases.map(([, why]) => ({ code: 'JOB_RESULT_INVALID', message: expect.stringContaining(why) }));
+  for (const [index, error] of expected.entries()) {
+    const { id } = await reports.add(index);
+    await expect(reports.result(id)).rejects.toMatchObject({ ...error, job: { state: 'completed' } });
+  }
+  expect(errors).toMatchObject(expected);
+  expect([runs, await reports.counts()]).toEqual([[1, 0, 1, 2, 3, 4], noJobs]);
+});
+
+it('rejects result when the job fails, is cancelled, or is not kept', async () => {
+  const { cluster } = await startJobBroker();
+  const reports = cluster.queue<string>('reports', { keepMs: hourMs, attempts: 2, backoff: { initialMs: 0 } });
+  await reports.add('fails', { id: 'fails' });
+  await reports.add('', { id: 'plain', keepMs: 0 });
+  await reports.add('', { id: 'cancelled', delayMs: hourMs });
+  const outcomes = Promise.allSettled(['fails', 'plain', 'cancelled', 'unknown'].map((id) => reports.result(id)));
+  reports.work(quiet, ({ data }) => data === 'fails' && Promise.reject(new Error('HTTP 503')));
+  await reports.cancel('cancelled');
+  const missing = { reason: { code: 'JOB_NOT_FOUND', message: expect.stringContaining('keepMs') } };
+  const failed = { code: 'JOB_FAILED', message: expect.stringContaining('HTTP 503'), job: { failedAttempts: 2 } };
+  expect(await outcomes).toMatchObject([{ reason: failed }, missing, missing, missing]);
+  await expect(reports.result('fails')).rejects.toBeInstanceOf(JobResultError);
+  await expect(reports.result('fails', { timeoutMs: 1 } as never)).rejects.toThrow('result has no option timeoutMs');
+});
+
+it('shows the success of an id that has failed before', async () => {
+  const { broker, cluster } = await startJobBroker();
+  const reports = cluster.queue<string>('reports', { keepMs: hourMs, attempts: 1 });
+  reports.work(quiet, ({ data }) => (data === 'old' ? Promise.reject(new Error('down')) : data));
+  for (const data of ['old', 'new']) {
+    await reports.add(data, { id: 'a' });
+    await drain(broker, reports);
+  }
+  expect([await reports.result('a'), await reports.retryFailed()]).toEqual(['new', 0]);
+});
+
+it('keeps the result although the connection closes before or after its acknowledgement', async () => {
+  const { broker, cluster } = await startJobBroker();
+  const reports = cluster.queue('reports', { keepMs: hourMs });
+  const { handler, started, finish } = createHeldHandler();
+  reports.work((job) => handler(job).then(() => job.id));
+  const faults = {
+    before: () => broker.disconnectClients(),
+    after: () => Promise.all([broker.loseResponses('ShareAcknowledge'), broker.loseResponses('ShareFetch')]),
+  };
+  for (const [id, inject] of Object.entries(faults)) {
+    await reports.add(1, { id });
+    const result = reports.result(id);
+    await expect.poll(() => started).toContain(id);
+    await inject();
+    finish(id);
+    expect(await result).toBe(id);
+  }
+  expect(started).toEqual(['before', 'after']);
+});
