@@ -30,4 +30,4 @@ createServer(async (request, response) => {
   else if (request.url === '/metrics')
     response.setHeader('content-type', registry.contentType).end(await registry.metrics());
   else response.writeHead(404).end();
-}).listen(Number(httpPort), '127.0.0.1', () => console.log(`http://127.0.0.1:${httpPort}/metrics`));
+}).listen(Number(httpPort), '127.0.0.1', () => process.stdout.write(`http://127.0.0.1:${httpPort}/metrics\n`));

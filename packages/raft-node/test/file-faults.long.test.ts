@@ -13,9 +13,10 @@ const places: readonly Omit<FileFault, 'harm'>[] = [
   { victim: 'receiver', path: '/raft/snapshot.incoming', isBusy: false },
 ];
 
-/** The log cannot be written again. Altered bytes in a large file are found only when it is read. */
+/** The log cannot be written again. Damage that changes no size of a segment or snapshot is found when it is read. */
 function possibleFates({ path, harm }: FileFault): readonly Fate[] {
   if (path.endsWith('.log')) return harm === 'deleted' ? ['stopped'] : ['stopped', 'refused'];
+  if (path.endsWith('log-checkpoint') && harm !== 'deleted') return ['healed', 'refused'];
   return path === '/raft/snapshot' && harm === 'altered' ? ['healed', 'refused'] : ['healed'];
 }
 

@@ -16,6 +16,7 @@ import type { PeerFailure } from '@streambus/transport';
 import { DiskWatch } from '../election/disk-watch.ts';
 import { EagerElection } from '../election/eager-election.ts';
 import { RaftNodeError } from '../errors/errors.ts';
+import type { ReportProblem } from '../errors/report-problem.ts';
 import { ConditionWaiters } from '../membership/condition-waiters.ts';
 import { FoundingGuard, initialIndex } from '../membership/founding-guard.ts';
 import { RemovalWatch } from '../membership/removal-watch.ts';
@@ -31,7 +32,6 @@ import { type SnapshotThresholds, Snapshotter } from '../snapshots/snapshotter.t
 import { AppliedState, type AppliedStateDependencies } from './applied-state.ts';
 import { CommitNotices } from './commit-notices.ts';
 import { ReadBarriers } from './read-barriers.ts';
-import type { ReportProblem } from './report-problem.ts';
 
 /** The components that the loop drives, and its callbacks. */
 export interface CoreLoopDependencies extends AppliedStateDependencies {

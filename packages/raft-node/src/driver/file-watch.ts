@@ -1,7 +1,7 @@
 import { type Clock, reportIfProgrammingError } from '@streambus/runtime';
 import type { RaftNodeError } from '../errors/errors.ts';
+import type { ReportProblem } from '../errors/report-problem.ts';
 import type { ReplicaStorage } from '../storage/replica-storage.ts';
-import type { ReportProblem } from './report-problem.ts';
 
 const intervalMs = 5000;
 

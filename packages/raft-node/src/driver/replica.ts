@@ -33,6 +33,7 @@ import type { OpenSessionOptions, Session, SessionId, SessionProposal, SessionSt
 import type { RaftNodePhase, RaftNodeStatus } from '../api/status.ts';
 import { Slab } from '../bytes/slab.ts';
 import { RaftNodeError, type RaftNodeErrorCode } from '../errors/errors.ts';
+import { createProblemReport, type ReportProblem } from '../errors/report-problem.ts';
 import { catchUp } from '../membership/catch-up.ts';
 import { howToCorrect, initialIndex } from '../membership/founding-guard.ts';
 import { chooseHeir, leavingVoters, misnamedChange, toConfChange } from '../membership/membership-changes.ts';
@@ -53,7 +54,6 @@ import { isolated, isolateObserver } from './callbacks.ts';
 import { CoreLoop } from './core-loop.ts';
 import type { ReplicaDependencies } from './dependencies.ts';
 import { FileWatch } from './file-watch.ts';
-import { createProblemReport, type ReportProblem } from './report-problem.ts';
 import { serializable } from './serializable-status.ts';
 import type { RaftNodeSettings } from './settings.ts';
 import { type StopTicker, startTicker } from './ticker.ts';

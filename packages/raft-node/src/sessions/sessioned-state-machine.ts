@@ -4,7 +4,6 @@ import { synchronous } from '../api/call-options.ts';
 import type { AppliedEntry, StateMachine, StateMachineRestore, StateMachineSnapshot } from '../api/state-machine.ts';
 import { joined } from '../bytes/joined.ts';
 import { RaftNodeError } from '../errors/errors.ts';
-import { maxPieceBytes } from '../storage/snapshot-frames.ts';
 import { decodeEnvelope } from './envelope.ts';
 import { type SessionRefusal, SessionTable } from './session-table.ts';
 
@@ -14,6 +13,9 @@ export interface SessionedSnapshot {
 }
 
 const emptyResult: Uint8Array = new Uint8Array(0);
+
+/** A larger piece of a snapshot is stored and restored in parts of this size. */
+export const maxPieceBytes: number = 1024 * 1024;
 
 /** How much of a snapshot is copied at once without `hasImmutableSnapshots`: a few milliseconds of work. */
 const maxEagerBytes = 1024 * 1024;

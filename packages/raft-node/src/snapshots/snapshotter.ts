@@ -9,7 +9,7 @@ import {
   toError,
 } from '@streambus/runtime';
 import type { RaftNodeObserver } from '../api/observer.ts';
-import type { ReportProblem } from '../driver/report-problem.ts';
+import type { ReportProblem } from '../errors/report-problem.ts';
 import type { SessionedSnapshot } from '../sessions/sessioned-state-machine.ts';
 import type { LogKeep, ReplicaStorage } from '../storage/replica-storage.ts';
 

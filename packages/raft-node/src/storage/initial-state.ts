@@ -1,7 +1,7 @@
 import { type Disk, reportIfProgrammingError, StreamBusError } from '@streambus/runtime';
 import { crc32c } from '@streambus/runtime/crc32c';
-import type { ReportProblem } from '../driver/report-problem.ts';
 import { RaftNodeError } from '../errors/errors.ts';
+import type { ReportProblem } from '../errors/report-problem.ts';
 import type { SessionedStateMachine } from '../sessions/sessioned-state-machine.ts';
 import { readChecksummedLine, writeChecksummedLine } from './checksummed-line.ts';
 import { toStorageError } from './storage-errors.ts';
@@ -107,7 +107,7 @@ export class InitialState {
         'set isPersistent of the state machine to true if its state outlives the process, or else to false';
       report(
         'warn',
-        `the state machine is not in its initial state, and the whole log is applied to it: ${remedy}`,
+        `the state machine was not in its initial state at the start, so a crash may cause entries to be applied twice: ${remedy}`,
         {},
       );
     }

@@ -4,7 +4,7 @@ import { isUint8Array, requireBytes } from '@streambus/runtime';
 import { crc32c } from '@streambus/runtime/crc32c';
 import type { StateMachineSnapshot } from '../api/state-machine.ts';
 import { joined } from '../bytes/joined.ts';
-import type { SessionedSnapshot } from '../sessions/sessioned-state-machine.ts';
+import { maxPieceBytes, type SessionedSnapshot } from '../sessions/sessioned-state-machine.ts';
 import { decodeSnapshotMetadata, encodeSnapshotMetadata } from '../wire/messages.ts';
 import { WireError } from '../wire/protobuf.ts';
 import type { SnapshotIdentity } from './snapshot-store.ts';
@@ -13,7 +13,6 @@ import type { SnapshotIdentity } from './snapshot-store.ts';
  * The format of a snapshot, on disk and between nodes: checksummed frames as in the log, numbered from 0. They hold the
  * metadata, the sessions and the state in pieces. An empty frame marks the end.
  */
-export const maxPieceBytes: number = 1024 * 1024;
 const maxMetadataBytes = 1024 * 1024;
 const firstStateFrame = 2;
 const empty = new Uint8Array(0);

@@ -87,8 +87,10 @@ class FileScenario {
     ok(wasHarmed(), `${path} has never existed`);
     const fate = await this.#cutPower();
     if (this.#world.running.length === 0) {
-      if (fate === 'refused') return fate;
-      await this.#recoverFromSnapshot();
+      if (fate === 'stopped') await this.#recoverFromSnapshot();
+      else if (path.endsWith('log-checkpoint')) await this.#recoverWithout(path);
+      // The damage has hit the only copy, which takes a backup.
+      else return fate;
     }
     for (const { id } of this.#world.running) ok(await this.#write(id, 1), `node ${id} commits no write`);
     await this.#requireAllWrites();
@@ -138,6 +140,11 @@ class FileScenario {
     const state = await this.#until(readSnapshotFile('/raft/snapshot', { disk }));
     await disk.remove('/raft');
     await this.#until(foundCluster({ clusterId: 'test', nodeId: 1, directory: '/raft', state }, { disk, clock }));
+    await this.#start(1);
+  }
+
+  async #recoverWithout(path: string): Promise<void> {
+    await this.#world.diskOf(1).remove(path);
     await this.#start(1);
   }
 

@@ -154,6 +154,7 @@ await misuse('@streambus/raft-node', {
     },
     'discoverPeers().setMembers': () => [peers],
     foundCluster: (t) => [{ ...identity, directory: `${t.directory()}/raft`, state: [bytes] }, environment(t)],
+    readSnapshotFile: async (t) => [`${await founded(t)}/snapshot`, { disk: t.disk }],
     'testing:startTestNode': {
       args: (t) => [machine(), { logger: t.logger }],
       use: ({ node, clock }: TestNode) => clock.until(write(node)),
