@@ -388,9 +388,7 @@ export class ClusterQueue implements QueueWithResults {
 
   async clear(state: Exclude<JobStatus['state'], 'active'>, ...extra: unknown[]): Promise<number> {
     if (!clearableStates.includes(state))
-      throw invalid(
-        `the state to clear is ${showValue(state)}; it must be waiting, delayed or failed, or else completed`,
-      );
+      throw invalid(`the state to clear is ${showValue(state)}; it must be one of ${clearableStates.join(', ')}`);
     checkClearArguments(this.#dependencies.link.settings, state, extra);
     return await this.#call('clear', (transport) => {
       if (state === 'failed') return deleteFailedJobs(transport, this.name);

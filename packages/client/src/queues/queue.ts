@@ -378,8 +378,8 @@ export interface Queue<Input = unknown, Output = Input, Result = unknown, Progre
   jobs(state: JobState | 'completed', options?: QueueCallOptions): AsyncIterable<JobStatus<Input, Result, Progress>>;
   failed(options?: QueueCallOptions): AsyncIterable<FailedJob<Input, Progress>>;
   /**
-   * Retries the failed jobs whose id is free. Of several with one id it retries the one that failed last; the others
-   * stay failed, and a later call retries the next. @returns the number of retried jobs
+   * Retries the failed jobs, except those whose id a later job has used. Below metadata level 16, it retries the last
+   * failure of each free id. @returns the number of retried jobs
    */
   retryFailed(): Promise<number>;
   /** Removes all jobs in a state. It refuses a further argument that may select only some. @returns their number */

@@ -68,3 +68,34 @@ it('keeps the leases and results of a queue for the next session, and starts no 
   expect([delivery.signal.aborted, delivery.isLocked, partition.heldOffsets]).toEqual([false, false, [0, 1]]);
   expect([confirm(), delivery.isLocked]).toEqual([[accept, renew], true]);
 });
+
+it('rejects progress once the lease is lost, and then does not take a return for a completion', async () => {
+  const { clock, partition, receive, confirm } = open(true);
+  const [refused, expired] = [receive(0).delivery, receive(1).delivery];
+  const output = Buffer.from('1');
+  const first = refused.saveProgress(output);
+  const outgoing = partition.take() as Outgoing;
+  expect(outgoing.acknowledgements).toMatchObject([{ type: renew, output, attempt: 1 }]);
+  const outcomes = Promise.allSettled([first, expired.saveProgress(output)]);
+  partition.confirm(outgoing, [0]);
+  await clock.advance(1000);
+  expect(await outcomes).toMatchObject(Array(2).fill({ reason: { code: 'SHARE_LOCK_LOST' } }));
+  expired.complete();
+  expect(confirm()).toEqual([release]);
+});
+
+it('accepts the redelivery of a finished job with the result of its run', () => {
+  const { partition, receive } = open(true);
+  const { delivery } = receive(0);
+  delivery.acceptance = { output: Buffer.from('42') };
+  delivery.complete();
+  partition.confirm(partition.take() as Outgoing, [0]);
+  expect(receive(0).runs).toBe(false);
+  expect(partition.take()?.acknowledgements).toMatchObject([{ type: accept, output: Buffer.from('42') }]);
+});
+
+it('spreads large results over several requests', () => {
+  const { receive, confirm } = open(true);
+  for (let offset = 0; offset < 40; offset++) receive(offset).delivery.settle(accept, { output: Buffer.alloc(65_536) });
+  expect([confirm().length, confirm().length, confirm().length]).toEqual([16, 16, 8]);
+});
