@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import {
   createConfState,
   createInitialSnapshot,
-  createRaft,
+  type createRaft,
   logIndex,
-  MemoryStorage,
+  type MemoryStorage,
   type Message,
   nodeId,
   type Raft,
@@ -13,6 +13,12 @@ import { createSeededRandom } from '@streambus/runtime/testing';
 
 const keptEntries = 1000;
 const compactEntries = 20_000;
+
+/** What differs between the versions of `@streambus/raft` that are measured. */
+export interface Core {
+  readonly createRaft: typeof createRaft;
+  readonly MemoryStorage: typeof MemoryStorage;
+}
 
 interface Replica {
   readonly raft: Raft;
@@ -27,14 +33,14 @@ export class BenchCluster {
   readonly #replicas: readonly Replica[];
   #inFlight: Message[] = [];
 
-  constructor(size: number) {
+  constructor(core: Core, size: number) {
     const members = Array.from({ length: size }, (_, at) => nodeId(at + 1));
     const initial = createInitialSnapshot(createConfState(members));
     this.#replicas = members.map((id) => {
-      const storage = new MemoryStorage(initial);
+      const storage = new core.MemoryStorage(initial);
       const applied = initial.metadata.index;
       const options = { id, applied, electionTimeoutTicks: 10, heartbeatTimeoutTicks: 1 };
-      return { raft: createRaft(options, { storage, random: createSeededRandom(id) }), storage, applied };
+      return { raft: core.createRaft(options, { storage, random: createSeededRandom(id) }), storage, applied };
     });
     this.#leader.raft.campaign();
     this.#settle();

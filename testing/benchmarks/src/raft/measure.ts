@@ -1,7 +1,19 @@
 import { memoryUsage } from 'node:process';
 import { decodeMessage, encodeMessage } from '@streambus/codec';
-import { createMessage, EntryType, logIndex, type Message, MessageType, nodeId, term } from '@streambus/raft';
-import { BenchCluster } from './cluster.ts';
+import {
+  createMessage,
+  EntryType,
+  type LogIndex,
+  logIndex,
+  type Message,
+  MessageType,
+  nodeId,
+  type Term,
+  term,
+} from '@streambus/raft';
+import { createSeededRandom } from '@streambus/runtime/testing';
+import { median } from '../statistics.ts';
+import { BenchCluster, type Core } from './cluster.ts';
 
 /** One size of cluster and batch. Times are CPU time of the whole process, collecting garbage included. */
 export interface ClusterRow {
@@ -21,22 +33,69 @@ export interface CodecRow {
 
 const payload = new Uint8Array(128);
 
-export function measureCluster(nodes: number, batch: number, milliseconds: number): ClusterRow {
-  const cluster = new BenchCluster(nodes);
-  const proposals = new Array<Uint8Array>(batch).fill(payload);
-  const propose = (): void => cluster.propose(proposals);
-  spend(milliseconds / 2, propose);
-  const applied = cluster.applied;
-  const steps = cluster.steps;
-  const spentNs = spend(milliseconds, propose);
-  const entries = cluster.applied - applied;
-  return {
-    nodes,
-    batch,
-    entriesPerSecond: (entries / spentNs) * 1e9,
-    nsPerStep: spentNs / (cluster.steps - steps),
-    allocatedBytesPerEntry: allocatedPerCall(propose) / batch,
-  };
+/** A cluster of one contender, which is measured in windows so that contenders can take turns. */
+export class ClusterMeasurement {
+  readonly #entriesPerSecond: number[] = [];
+  readonly #nsPerStep: number[] = [];
+  readonly #size: Pick<ClusterRow, 'nodes' | 'batch'>;
+  readonly #cluster: BenchCluster;
+  readonly #propose: () => void;
+
+  constructor(core: Core, nodes: number, batch: number) {
+    const cluster = new BenchCluster(core, nodes);
+    const proposals = new Array<Uint8Array>(batch).fill(payload);
+    this.#size = { nodes, batch };
+    this.#cluster = cluster;
+    this.#propose = () => cluster.propose(proposals);
+  }
+
+  warmUp(milliseconds: number): void {
+    spend(milliseconds, this.#propose);
+  }
+
+  /** Returns the entries per second of this window. */
+  measureWindow(milliseconds: number): number {
+    const { applied, steps } = this.#cluster;
+    const spentNs = spend(milliseconds, this.#propose);
+    const entriesPerSecond = ((this.#cluster.applied - applied) / spentNs) * 1e9;
+    this.#entriesPerSecond.push(entriesPerSecond);
+    this.#nsPerStep.push(spentNs / (this.#cluster.steps - steps));
+    return entriesPerSecond;
+  }
+
+  /** The medians of the windows. */
+  finish(): ClusterRow {
+    return {
+      ...this.#size,
+      entriesPerSecond: median(this.#entriesPerSecond),
+      nsPerStep: median(this.#nsPerStep),
+      allocatedBytesPerEntry: allocatedPerCall(this.#propose) / this.#size.batch,
+    };
+  }
+}
+
+/** The first start of a node on a long log with terms of equal length, and the terms that it reads from the storage. */
+export function measureStart(core: Core, entries: number, terms: number): { ms: number; termReads: number } {
+  let termReads = 0;
+  const storage = new (class extends core.MemoryStorage {
+    override term(index: LogIndex): Term {
+      termReads += 1;
+      return super.term(index);
+    }
+  })();
+  storage.append(
+    Array.from({ length: entries }, (_, at) => ({
+      term: term(1 + Math.floor((at * terms) / entries)),
+      index: logIndex(at + 1),
+      type: EntryType.normal,
+      data: payload,
+    })),
+  );
+  const options = { id: nodeId(1), electionTimeoutTicks: 10, heartbeatTimeoutTicks: 1 };
+  const random = createSeededRandom(1);
+  const before = performance.now();
+  kept.result = core.createRaft(options, { storage, random });
+  return { ms: performance.now() - before, termReads };
 }
 
 export function measureCodec(name: string, message: Message, milliseconds: number): CodecRow {
