@@ -1,7 +1,7 @@
 import type { ErrorName } from '@streambus/kafka';
 import { assert } from '@streambus/runtime';
 import { onGroupDeleted } from '../groups/delete-group.ts';
-import { onReplacementStored } from '../groups/join.ts';
+import { onSuccessionFailed, onSuccessionStored } from '../groups/succession.ts';
 import { onAssignmentsFailed, onAssignmentsStored } from '../groups/sync.ts';
 import { onChangeFailed, onChangeStored } from '../managed/changes.ts';
 import { commitError, onCommitStored } from '../offsets/committed-offsets.ts';
@@ -47,7 +47,7 @@ export function onAppendFailed(turn: Turn, appendId: AppendId, error: AppendFail
     continuation.group.assignmentInFlight = -1;
     onAssignmentsFailed(turn, continuation, error);
   }
-  if (continuation.kind === 'staticMember') onReplacementStored(turn, continuation, error);
+  if (continuation.kind === 'staticMember') onSuccessionFailed(turn, continuation, error);
   respondFailed(turn, pending, error);
   settleForgetTopics(turn, continuation);
   if (continuation.group !== undefined) dropUnused(state, continuation.group.groupId);
@@ -93,7 +93,7 @@ function applyStored(turn: Turn, continuation: Continuation): void {
       return;
     case 'staticMember':
       onMetadataStored(state, continuation);
-      onReplacementStored(turn, continuation, 'NONE');
+      onSuccessionStored(turn, continuation);
       return;
     case 'emptied':
       onMetadataStored(state, continuation);

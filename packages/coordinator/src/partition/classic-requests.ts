@@ -1,14 +1,14 @@
 import type { HeartbeatRequest, JoinGroupRequest, LeaveGroupRequest, SyncGroupRequest } from '../api/requests.ts';
 import { handleHeartbeat } from '../groups/heartbeat.ts';
-import { handleJoin } from '../groups/join.ts';
-import { handleLeave } from '../groups/leave.ts';
+import { handleJoin } from '../groups/join-group.ts';
+import { handleLeave } from '../groups/leave-group.ts';
 import { handleSync } from '../groups/sync.ts';
 import { joinClassicMember } from '../managed/consumer/classic-join.ts';
 import {
   heartbeatOfClassicMember,
   leaveConsumerGroup,
   syncClassicMember,
-} from '../managed/consumer/classic-requests.ts';
+} from '../managed/consumer/classic-members.ts';
 import { ConsumerGroup } from '../managed/consumer/consumer-group.ts';
 import { returnToClassic } from '../managed/consumer/downgrade.ts';
 import { endStreamsProtocol } from '../managed/streams/leave.ts';

@@ -22,9 +22,9 @@ import type {
 import type { CommittedOffset } from '../api/statistics.ts';
 import { handleDeleteGroup } from '../groups/delete-group.ts';
 import { onSessionDeadline } from '../groups/heartbeat.ts';
-import { removePendingMember } from '../groups/join.ts';
 import { committedOffsets, describeGroup, listGroups } from '../groups/queries.ts';
 import { onJoinDeadline, onSyncDeadline } from '../groups/rebalance.ts';
+import { releaseId } from '../groups/reservations.ts';
 import { appendChange } from '../managed/changes.ts';
 import { continueAssignment } from '../managed/target-assignment.ts';
 import { fetchOffsets, handleCommit } from '../offsets/committed-offsets.ts';
@@ -282,7 +282,7 @@ function onDeadline(turn: Turn, event: DeadlineEvent): void {
       onSessionDeadline(turn, event.group, event.member);
       return;
     case 'pendingMember':
-      removePendingMember(turn, event.group, event.memberId);
+      releaseId(turn, event.group, event.memberId);
       dropUnused(turn.state, event.group.groupId);
       return;
     case 'join':

@@ -36,6 +36,21 @@ export interface ManagedContinuation {
   readonly failedBefore: number;
 }
 
+/** The generation of a `Stable` group, stored again because a static member has a new member id. */
+export interface Succession {
+  readonly kind: 'staticMember';
+  readonly group: Group;
+  readonly metadata: Uint8Array;
+  readonly generationId: number;
+  readonly predecessor: Member;
+  readonly successor: Member;
+  /** How the response keeps a successor that leads from computing another assignment (KIP-814). */
+  readonly restraint:
+    | { readonly kind: 'skipAssignment' }
+    /** An older client is told the leader's id from before the succession, which cannot be its own. */
+    | { readonly kind: 'formerLeader'; readonly leaderId: string };
+}
+
 /** The action to take when an append completes. */
 export type Continuation =
   | PendingCommit
@@ -48,17 +63,7 @@ export type Continuation =
       readonly assignments: ReadonlyMap<string, Uint8Array>;
       readonly metadata: Uint8Array;
     }
-  /** A static member rejoined a `Stable` group under a new member id, without a rebalance. */
-  | {
-      readonly kind: 'staticMember';
-      readonly group: Group;
-      readonly generationId: number;
-      readonly oldMember: Member;
-      readonly member: Member;
-      readonly oldLeaderId: string | null;
-      readonly maySkipAssignment: boolean;
-      readonly metadata: Uint8Array;
-    }
+  | Succession
   /** The group became `Empty`. */
   | { readonly kind: 'emptied'; readonly group: Group; readonly metadata: Uint8Array }
   /** Some of the group's offsets are deleted. */

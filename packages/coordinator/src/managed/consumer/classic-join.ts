@@ -12,8 +12,8 @@ import { createMember } from './create-member.ts';
 import { downgradeGroup } from './downgrade.ts';
 import { replaceMember } from './join.ts';
 import type { ConsumerMember } from './member.ts';
-import { reconcileMember } from './reconcile-member.ts';
 import { memberRecord } from './records.ts';
+import { takeStep } from './take-step.ts';
 import { updateTarget } from './target-assignment.ts';
 
 /** From this version on, a new dynamic member must rejoin with the member id that it is assigned (KIP-394). */
@@ -142,7 +142,7 @@ function continueMember(
   records.push(memberRecord(consumers, member));
   if (hasNewSubscription || consumers.haveTopicsChanged()) nextEpoch(change);
   updateTarget(change);
-  reconcileMember(change, member, owned, hasNewSubscription);
+  takeStep(change, member, { reported: owned, hasNewSubscription });
   deadlines.set(member.session, turn.moment.monotonicMs + sessionTimeoutMs);
   // The member must send SyncGroup within this time.
   deadlines.set(member.revocation, turn.moment.monotonicMs + rebalanceTimeoutMs);

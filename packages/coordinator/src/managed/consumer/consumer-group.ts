@@ -7,9 +7,9 @@ import type { Deadline } from '../../state/deadlines.ts';
 import type { DeadlineEvent } from '../../state/group.ts';
 import type { CommittedTopic, ManagedGroup, OffsetsCaller } from '../../state/managed-group.ts';
 import type { TopicPattern } from '../assignors/topic-pattern.ts';
+import { checkCommit, checkFetch, type PartitionOwners } from '../offset-access.ts';
 import type { ConsumerState } from './consumer-state.ts';
 import type { ConsumerMember, CurrentAssignment, MemberDetails } from './member.ts';
-import { checkCommit, checkFetch } from './offset-checks.ts';
 import { countPartitions, type OwnedPartitions } from './owned-partitions.ts';
 import { groupRecords } from './records.ts';
 import { Subscriptions } from './subscriptions.ts';
@@ -33,7 +33,7 @@ const partitionBytes = 50;
  * 2. `assignmentEpoch` is at most `epoch`.
  * 3. `staticMembers` maps each instance id to the member that has it.
  */
-export class ConsumerGroup implements ConsumerState, ManagedGroup {
+export class ConsumerGroup implements ConsumerState, ManagedGroup, PartitionOwners<ConsumerMember> {
   readonly type = 'consumer';
   readonly groupId: string;
   readonly topics: GroupTopics;
@@ -88,6 +88,16 @@ export class ConsumerGroup implements ConsumerState, ManagedGroup {
 
   checkFetch(caller: OffsetsCaller): GroupErrorName {
     return checkFetch(this, caller);
+  }
+
+  usesClassicProtocol({ details }: ConsumerMember): boolean {
+    return details.classic !== null;
+  }
+
+  grantEpochOf({ current }: ConsumerMember, topicName: string, partition: number): number | undefined {
+    const topicId = this.topics.byName(topicName)?.topicId;
+    if (topicId === undefined) return undefined;
+    return current.assigned.get(topicId)?.get(partition) ?? current.revoking.get(topicId)?.get(partition);
   }
 
   subscribesTo(topic: string): boolean {

@@ -1,16 +1,16 @@
 import type { ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse } from '../../api/consumer-groups.ts';
 import type { GroupErrorName } from '../../api/errors.ts';
 import type { CallToken } from '../../state/effects.ts';
-import { isStorable } from '../../state/member-checks.ts';
 import { mayWait, type Turn } from '../../state/partition-state.ts';
-import { invalidRequest, Refusal } from '../refusal.ts';
+import { Refusal } from '../refusal.ts';
 import { findManaged, knownMember } from '../take-over.ts';
 import { waitForAssignment } from '../target-assignment.ts';
 import { type Change, type ChangeWithResponse, nextEpoch, storeChange } from './change.ts';
 import type { ConsumerGroup } from './consumer-group.ts';
+import { checkHeartbeat } from './heartbeat-faults.ts';
 import { joinGroup } from './join.ts';
 import { leaveGroup } from './leave.ts';
-import { awayEpoch, type ConsumerMember } from './member.ts';
+import type { ConsumerMember } from './member.ts';
 import {
   areListed,
   listPartitions,
@@ -20,8 +20,8 @@ import {
   samePartitions,
   withoutPartitions,
 } from './owned-partitions.ts';
-import { reconcileMember } from './reconcile-member.ts';
 import { refreshRegexes } from './regexes.ts';
+import { takeStep } from './take-step.ts';
 import { updateTarget } from './target-assignment.ts';
 import { checkSubscription, updateMember } from './update-member.ts';
 
@@ -125,7 +125,7 @@ function continueMember(
   const times = turn.state.surroundings.settingsOf(group.groupId).consumer;
   if (request.memberEpoch === 0) member.reports.clear();
   const reported = member.reports.read(request.topicPartitions ?? undefined, monotonicMs) ?? null;
-  reconcileMember(change, member, reported, update.hasNewSubscription);
+  takeStep(change, member, { reported, hasNewSubscription: update.hasNewSubscription });
   if (member.current.state !== 'unrevoked') member.reports.forget();
   turn.state.deadlines.set(member.session, monotonicMs + times.sessionTimeoutMs);
   const { assigned, memberEpoch } = member.current;
@@ -163,41 +163,4 @@ function isComplete(request: ConsumerGroupHeartbeatRequest): boolean {
   const { rebalanceTimeoutMs, subscribedTopicNames, subscribedTopicRegex, topicPartitions } = request;
   const hasSubscription = subscribedTopicNames !== null || subscribedTopicRegex !== null;
   return rebalanceTimeoutMs >= 0 && hasSubscription && topicPartitions !== null;
-}
-
-/** The refusal of a request that is invalid in every group. */
-function checkHeartbeat(request: ConsumerGroupHeartbeatRequest, assignors: readonly string[]): Refusal | undefined {
-  const { groupId, memberId, memberEpoch, instanceId, rackId, serverAssignor, apiVersion } = request;
-  const mayHaveNoId = apiVersion === 0 && memberEpoch === 0;
-  if (memberId === '' && !mayHaveNoId) return invalidRequest('the member id is empty');
-  if (groupId === '') return invalidRequest('the group id is empty');
-  if (instanceId === '') return invalidRequest('the instance id is empty');
-  if (rackId === '') return invalidRequest('the rack id is empty');
-  for (const [name, text] of Object.entries({ groupId, memberId, regex: request.subscribedTopicRegex ?? '' })) {
-    if (!isStorable(text)) return invalidRequest(`${name} has more than 32767 bytes`);
-  }
-  if (memberEpoch === 0) return checkJoin(request) ?? checkAssignor(serverAssignor, assignors);
-  if (memberEpoch === awayEpoch && instanceId === null)
-    return invalidRequest(`epoch ${awayEpoch} is for members with an instance id`);
-  if (memberEpoch < awayEpoch)
-    return invalidRequest(`the member epoch is ${memberEpoch}; it must be at least ${awayEpoch}`);
-  return checkAssignor(serverAssignor, assignors);
-}
-
-function checkJoin(request: ConsumerGroupHeartbeatRequest): Refusal | undefined {
-  const { rebalanceTimeoutMs, topicPartitions, subscribedTopicNames, subscribedTopicRegex } = request;
-  if (rebalanceTimeoutMs < 0) return invalidRequest('a member that joins must have a rebalance timeout');
-  if (topicPartitions === null || topicPartitions.length > 0)
-    return invalidRequest('a member that joins must have an empty list of partitions');
-  if (subscribedTopicNames === null && subscribedTopicRegex === null)
-    return invalidRequest('a member that joins must have a subscription');
-  return undefined;
-}
-
-function checkAssignor(name: string | null, assignors: readonly string[]): Refusal | undefined {
-  if (name === null || assignors.includes(name)) return undefined;
-  return new Refusal(
-    'UNSUPPORTED_ASSIGNOR',
-    `there is no assignor ${JSON.stringify(name)}; it must be one of ${assignors.join(', ')}`,
-  );
 }

@@ -6,9 +6,9 @@ import type { StreamsTopologyDescription } from '../../api/streams-groups.ts';
 import type { Deadline } from '../../state/deadlines.ts';
 import type { DeadlineEvent } from '../../state/group.ts';
 import type { CommittedTopic, ManagedGroup, OffsetsCaller } from '../../state/managed-group.ts';
+import { checkCommit, checkFetch, type PartitionOwners } from '../offset-access.ts';
 import { topicsHash } from '../topics-hash.ts';
 import type { CurrentTasks, MemberDetails, StreamsMember, TaskOffsets } from './member.ts';
-import { checkCommit, checkFetch } from './offset-checks.ts';
 import { groupRecords } from './records.ts';
 import type { StreamsState } from './streams-state.ts';
 import { countTasks, eachTask, type TaskRole, type TasksByRole, taskRoles } from './tasks/tasks.ts';
@@ -42,7 +42,7 @@ const unvalidated = -1;
  * 3. `assignmentEpoch` is at most `epoch`.
  * 4. `staticMembers` maps each instance id to the member that has it.
  */
-export class StreamsGroup implements ManagedGroup, StreamsState {
+export class StreamsGroup implements ManagedGroup, StreamsState, PartitionOwners<StreamsMember> {
   readonly type = 'streams';
   readonly groupId: string;
   readonly topics: GroupTopics;
@@ -129,6 +129,17 @@ export class StreamsGroup implements ManagedGroup, StreamsState {
 
   checkFetch(caller: OffsetsCaller): GroupErrorName {
     return checkFetch(this, caller);
+  }
+
+  usesClassicProtocol(): boolean {
+    return false;
+  }
+
+  /** A partition belongs to the active task that reads it. */
+  grantEpochOf({ current }: StreamsMember, topicName: string, partition: number): number | undefined {
+    const id = this.subtopologyOf(topicName);
+    if (id === undefined) return undefined;
+    return current.assigned.active.get(id)?.get(partition) ?? current.revoking.active.get(id)?.get(partition);
   }
 
   subscribesTo(topic: string): boolean {
