@@ -3,12 +3,14 @@ import { quorumIndex, type Voters } from '../src/membership/quorums.ts';
 import type { RandomScheduleOptions } from '../src/testing/index.ts';
 import type { Entry } from '../src/types/entry.ts';
 import { noNode } from '../src/types/identifiers.ts';
+import { largeCases, smallCases } from './exhaustive/cases.ts';
 import { scheduleOfSeed } from './schedules/schedule-of-seed.ts';
 
 /**
  * Each test replaces one module of the core by one with a bug, and expects the random schedules to find it within a
  * number of seeds; without the bug the schedules pass (`random-schedule.test.ts`). The seeds are fixed: these
- * tests measure the checker, and fresh seeds could miss a bug by chance.
+ * tests measure the checker, and fresh seeds could miss a bug by chance. The exhaustive search has to find the same
+ * bugs, except that of the lease: it makes no reads.
  */
 
 const stackTraceLimit = Error.stackTraceLimit;
@@ -56,26 +58,65 @@ async function findWithin(
   return undefined;
 }
 
+function forgetVotes(): void {
+  plant<typeof import('../src/log/memory-storage.ts')>('../src/log/memory-storage.ts', ({ MemoryStorage }) => ({
+    MemoryStorage: class extends MemoryStorage {
+      override setHardState(state: Parameters<typeof MemoryStorage.prototype.setHardState>[0]): void {
+        super.setHardState({ ...state, vote: noNode });
+      }
+    },
+  }));
+}
+
+function commitOlderTerms(): void {
+  plant<typeof import('../src/rules/commitment.ts')>('../src/rules/commitment.ts', () => ({
+    advanceCommit({ log, membership }, leader) {
+      const before = log.commit;
+      log.raiseCommit(quorumIndex(membership, leader.replicas.matchOf));
+      return log.commit > before;
+    },
+  }));
+}
+
+function truncateAtLateAppends(): void {
+  plant<typeof import('../src/log/log-window.ts')>('../src/log/log-window.ts', ({ LogWindow }) => ({
+    LogWindow: class extends LogWindow {
+      override merge(entries: readonly Entry[]): void {
+        const [first] = entries;
+        if (first !== undefined && first.index + entries.length <= this.lastIndex) this.truncateFor(first);
+        super.merge(entries);
+      }
+    },
+  }));
+}
+
+function ignoreOutgoingVoters(): void {
+  const incoming = ({ voters }: Voters): Voters => ({ voters, votersOutgoing: [] });
+  plant<typeof import('../src/membership/quorums.ts')>('../src/membership/quorums.ts', (original) => ({
+    isQuorum: (voters, agrees) => original.isQuorum(incoming(voters), agrees),
+    outcomeOf: (voters, ballot) => original.outcomeOf(incoming(voters), ballot),
+    quorumIndex: (voters, reachedBy) => original.quorumIndex(incoming(voters), reachedBy),
+  }));
+}
+
+function holdLeaseForever(): void {
+  plant<typeof import('../src/leader-state/lease.ts')>('../src/leader-state/lease.ts', ({ Lease }) => ({
+    Lease: class extends Lease {
+      override isValid(): boolean {
+        return true;
+      }
+    },
+  }));
+}
+
 describe('random schedules find', () => {
   it('a vote that is not stored, within 200 seeds', async () => {
-    plant<typeof import('../src/log/memory-storage.ts')>('../src/log/memory-storage.ts', ({ MemoryStorage }) => ({
-      MemoryStorage: class extends MemoryStorage {
-        override setHardState(state: Parameters<typeof MemoryStorage.prototype.setHardState>[0]): void {
-          super.setHardState({ ...state, vote: noNode });
-        }
-      },
-    }));
+    forgetVotes();
     expect(await findWithin(200)).toMatch(/Election Safety/);
   });
 
   it('an entry of an older term that is committed by counting, within 1,000 seeds of plain Raft', async () => {
-    plant<typeof import('../src/rules/commitment.ts')>('../src/rules/commitment.ts', () => ({
-      advanceCommit({ log, membership }, leader) {
-        const before = log.commit;
-        log.raiseCommit(quorumIndex(membership, leader.replicas.matchOf));
-        return log.commit > before;
-      },
-    }));
+    commitOlderTerms();
     const found = await findWithin(1000, ({ raft, membershipChanges }) => {
       return membershipChanges !== true && raft?.preVote === false && raft.checkQuorum === false;
     });
@@ -83,38 +124,47 @@ describe('random schedules find', () => {
   });
 
   it('a late append that cuts off entries which do not conflict, within 200 seeds', async () => {
-    plant<typeof import('../src/log/log-window.ts')>('../src/log/log-window.ts', ({ LogWindow }) => ({
-      LogWindow: class extends LogWindow {
-        override merge(entries: readonly Entry[]): void {
-          const [first] = entries;
-          if (first !== undefined && first.index + entries.length <= this.lastIndex) this.truncateFor(first);
-          super.merge(entries);
-        }
-      },
-    }));
+    truncateAtLateAppends();
     expect(await findWithin(200)).toBeDefined();
   });
 
   it('a joint configuration that only one half decides in, within 1,000 seeds of changing members', async () => {
-    const incoming = ({ voters }: Voters): Voters => ({ voters, votersOutgoing: [] });
-    plant<typeof import('../src/membership/quorums.ts')>('../src/membership/quorums.ts', (original) => ({
-      isQuorum: (voters, agrees) => original.isQuorum(incoming(voters), agrees),
-      outcomeOf: (voters, ballot) => original.outcomeOf(incoming(voters), ballot),
-      quorumIndex: (voters, reachedBy) => original.quorumIndex(incoming(voters), reachedBy),
-    }));
+    ignoreOutgoingVoters();
     const found = await findWithin(1000, ({ membershipChanges }) => membershipChanges === true);
     expect(found).toMatch(/Election Safety|Leader Completeness|State Machine Safety|a read at/);
   });
 
   it('a lease that is held without a heartbeat response, within 200 seeds of lease reads', async () => {
-    plant<typeof import('../src/leader-state/lease.ts')>('../src/leader-state/lease.ts', ({ Lease }) => ({
-      Lease: class extends Lease {
-        override isValid(): boolean {
-          return true;
-        }
-      },
-    }));
+    holdLeaseForever();
     const found = await findWithin(200, ({ raft }) => raft?.readOnlyMode === 'leaseBased');
     expect(found).toMatch(/a read at \d+ misses what was committed/);
+  });
+});
+
+describe('the exhaustive search finds', () => {
+  it.each([
+    ['a vote that is not stored', forgetVotes, smallCases['one election'], /^Election Safety/],
+    [
+      'an older term that is committed by counting',
+      commitOlderTerms,
+      largeCases['diverged logs'],
+      /^Leader Completeness/,
+    ],
+    [
+      'a late append that cuts off entries',
+      truncateAtLateAppends,
+      largeCases['diverged logs'],
+      /^Leader Completeness|would replace a committed/,
+    ],
+    [
+      'a joint configuration that only one half decides in',
+      ignoreOutgoingVoters,
+      largeCases['a joint change that is not left'],
+      /^Election Safety/,
+    ],
+  ])('%s', async (_name, plantBug, bounds, violation) => {
+    plantBug();
+    const { search } = await import('./exhaustive/search.ts');
+    expect(() => search(bounds)).toThrow(violation);
   });
 });
