@@ -117,7 +117,7 @@ describe.each(['sockets', 'memory'] as const)('a messenger on a transport of %s'
     [{ a: { b: Number.NaN } }, 'value.a.b is NaN'],
     [[undefined], 'value[0] is undefined'],
     [{ id: 1n }, 'value.id is a bigint'],
-    [{ toJSON: () => 1 }, 'value.toJSON is a function'],
+    [{ toJSON: (): number => 1 }, 'value.toJSON is a function'],
     [Buffer.of(1), 'value is an instance of Buffer'],
     [-0, 'value is -0'],
     [/a/.exec('a'), 'value is an array with named properties'],
