@@ -229,7 +229,17 @@ export const plans: Readonly<Record<string, PagePlan>> = {
     },
   },
   'docs/guides/migrate-schemas.md': { setUp: `${oldRegistry}; broker` },
-  'docs/guides/nestjs.md': { steps: { '@nestjs': { run: withDecorators, until: 'mail to ann@example.com' } } },
+  'docs/guides/nestjs.md': {
+    steps: {
+      '@nestjs': {
+        within: `EXCERPT
+          const request = { method: 'POST', headers: { 'content-type': 'application/json' }, body: '{"to":"ann@example.com"}' };
+          setInterval(() => fetch('http://localhost:3000/mails', request).catch(() => {}), 200);`,
+        run: withDecorators,
+        until: 'mail to ann@example.com',
+      },
+    },
+  },
   'docs/guides/transactions-in-other-clients.md': {
     setUp: `broker; ${orders}; streambus topics create bills`,
     steps: {
