@@ -33,16 +33,19 @@ async function measure<Result>(name: string, work: () => Promise<Result>): Promi
   collections.observe({ entryTypes: ['gc'] });
   const startMs = performance.now();
   let lastMs = { wall: startMs, cpu: threadCpuMs() };
-  const onTurn = (): void => {
+  const endTurn = (): void => {
     const nowMs = { wall: performance.now(), cpu: threadCpuMs() };
     longestMs.wall = Math.max(longestMs.wall, nowMs.wall - lastMs.wall);
     longestMs.cpu = Math.max(longestMs.cpu, nowMs.cpu - lastMs.cpu);
     lastMs = nowMs;
+  };
+  const onTurn = (): void => {
+    endTurn();
     next = setImmediate(onTurn);
   };
   let next = setImmediate(onTurn);
   const result = await work();
-  onTurn();
+  endTurn();
   clearImmediate(next);
   collections.disconnect();
   const [wall, cpu, collection] = Object.values(longestMs).map((ms) => `${ms.toFixed(1)} ms`);

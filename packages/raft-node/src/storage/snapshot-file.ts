@@ -6,8 +6,8 @@ import { damagedSnapshot } from './snapshot-damage.ts';
 import { SnapshotFrameChecker, snapshotFrames } from './snapshot-frames.ts';
 import { isSameSnapshot, type SnapshotIdentity } from './snapshot-store.ts';
 
-/** Longest time that a snapshot blocks the event loop. */
-const turnMs = 5;
+/** Time after which a snapshot yields. It leaves room in a turn of 10 ms for one more piece and a garbage collection. */
+const turnMs = 3;
 
 /** Data is synced in steps of this size. One large sync at the end would delay the log's syncs on the same disk. */
 const syncBytes = 8 * 1024 * 1024;
