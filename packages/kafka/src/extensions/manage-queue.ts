@@ -51,14 +51,17 @@ export const manageQueue = {
      * that is stored at `fromOffset`.
      */
     id: { type: 'string', versions: '0+', nullable: '0+', default: null },
-    /** The index in {@link storedJobStates}. `search` examines failed jobs, unless this is `completed`. */
+    /** The index in {@link storedJobStates}. `search` examines failed jobs, unless this is `completed` or `delayed`. */
     state: { type: 'int8', versions: '0+', default: 0 },
     fromOffset: { type: 'int64', versions: '0+', default: 0 },
     /** The maximum number of jobs, keys or holds to list. */
     limit: { type: 'int32', versions: '0+', default: 0 },
     /** For `search`: must occur in a job's id, data or error, in any case. */
     text: { type: 'string', versions: '1+', default: '' },
-    /** For `search`: selects jobs that failed before this time, or at it with an origin below `fromOffset`. */
+    /**
+     * For `search`: selects jobs that ended before this time, or at it with an origin below `fromOffset`. Delayed jobs
+     * are listed soonest first, so it selects those after that position.
+     */
     beforeMs: { type: 'int64', versions: '1+', default: 0 },
   },
   response: {

@@ -25,7 +25,7 @@ testInBrowser('a job is found by its id, and followed to its result', desktop, a
   await page.getByLabel('Job id').press('Enter');
   expect(await page.getByRole('region', { name: 'Progress' }).textContent()).toContain(`"step": "${markup}"`);
   await page.getByRole('heading', { name: 'export/7 active high priority' }).waitFor();
-  expect([await fact('Key'), await fact('Crashes')]).toEqual([`${markup} 1 at a time`, '0']);
+  expect([await fact('Key'), await fact('Crashes')]).toEqual([`${markup} (1 at a time)`, '0']);
   expect(await fact('Worker')).toMatch(new RegExp(`^exporter .+:${process.pid}$`));
   release();
   expect(await page.getByRole('region', { name: 'Result' }).textContent()).toContain(`"url": "${markup}"`);

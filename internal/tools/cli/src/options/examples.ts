@@ -40,7 +40,7 @@ const examples: Readonly<Record<string, readonly string[]>> = {
   'queues add': [
     `queues add mails '{"to":"ann"}'`,
     `queues add mails '{"to":"ann"}' --id tips-ann --delay 3d`,
-    `queues add reports '{"month":7}' --key tenant-3 --priority low --keep 1d`,
+    `queues add reports '{"month":7}' --key ann --priority low --keep 1d`,
   ],
   'queues list': ['queues list', 'queues list --json'],
   'queues describe': ['queues describe mails'],

@@ -20,7 +20,7 @@ const worker: Column<JobSummary> = {
 };
 const key: Column<JobSummary> = {
   title: 'Key',
-  cell: (job) => (job.key === null ? '–' : <Text value={job.key} length={60} />),
+  cell: (job) => <span class="job-key">{job.key === null ? '–' : <Text value={job.key} length={60} />}</span>,
 };
 const progress: Column<JobSummary> = { title: 'Progress', cell: (job) => <Preview bytes={job.progress} /> };
 const crashes: Column<JobSummary> = { title: 'Crashes', isNumber: true, cell: (job) => job.crashes };

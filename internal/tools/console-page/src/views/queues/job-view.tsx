@@ -86,7 +86,7 @@ function Details({ job }: { readonly job: JobDescription }) {
           <div>
             <dt>Key</dt>
             <dd>
-              <Text value={job.key} /> <span class="faint">{job.keyConcurrency} at a time</span>
+              <Text value={job.key} /> <span class="faint">({job.keyConcurrency} at a time)</span>
             </dd>
           </div>
         )}
