@@ -70,7 +70,7 @@ describe.each(disruptions)('after %s', (_name, disrupt) => {
     expect([await runAll(), described]).toMatchObject(['', { heldJobs: 1, heldUntilMs: untilMs }]);
     expect(described.oldestWaitingMs).toBeGreaterThan(minute - 200);
     const { holds = [] } = await request('holds');
-    expect(holds.map((hold) => ({ ...hold, id: Buffer.from(hold.id).toString() }))).toEqual([
+    expect(holds.map((hold) => ({ ...hold, id: Buffer.from(hold.id ?? []).toString() }))).toEqual([
       { key: null, origin: 0, id: 'limited', untilMs, waiting: 1 },
     ]);
     await world.clock.advance(100);
