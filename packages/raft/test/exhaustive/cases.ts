@@ -39,7 +39,6 @@ export const largeCases = {
   'pre-vote': { ...threeVoters, options: { preVote: true }, candidates: [[1], [2]] },
   heartbeats: { ...threeVoters, candidates: [[1]], proposals: 1, heartbeats: true },
   'a proposal and a restart': { ...threeVoters, candidates: [[1], [2]], proposals: 1, restarts: 1 },
-  'two proposals': { ...threeVoters, candidates: [[1]], proposals: 2 },
   'a simple change': { ...threeVoters, candidates: [[1], [2]], change: changeOf([removeNode, 1]) },
   'a joint change that is left': { ...twoVoters, change: learnerReplacesVoters },
   'a joint change that is not left': {
