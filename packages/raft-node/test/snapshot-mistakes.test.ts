@@ -5,6 +5,11 @@ import { describe, expect, it } from 'vitest';
 import { createJournal, encode } from './journal.ts';
 import { recordWarnings } from './warnings.ts';
 
+/** Reads its input as late as `Iterator.prototype.map` does. */
+function* encodeLazily(counts: Iterable<number>, pieceBytes: number): Iterable<Uint8Array> {
+  for (const count of counts) yield new Uint8Array(pieceBytes).fill(count);
+}
+
 describe('a snapshot that iterates over the live state', () => {
   /** Counts in the last of its pieces. */
   async function countAcrossRestart(pieceBytes: number, declared: Partial<StateMachine>) {
@@ -13,7 +18,7 @@ describe('a snapshot that iterates over the live state', () => {
       const machine: StateMachine = {
         ...declared,
         apply: () => Uint8Array.of(counts.set(2, (counts.get(2) ?? 0) + 1).size),
-        snapshot: () => counts.values().map((count) => new Uint8Array(pieceBytes).fill(count)),
+        snapshot: () => encodeLazily(counts.values(), pieceBytes),
         restore: (bytes) => void counts.set(2, bytes.at(-1) ?? 0),
       };
       return { machine, count: () => counts.get(2) };

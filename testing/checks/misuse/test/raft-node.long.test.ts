@@ -125,7 +125,12 @@ await misuse('@streambus/raft-node', {
       args: () => [() => {}],
       use: (_: unknown, _t, node: RaftNode) => write(node),
     },
-    whileLeader: async (t) => [(await running(t))[0], () => {}, { signal: abortsSoon(t) }],
+    async whileLeader(t) {
+      const [node] = await running(t);
+      // The call lasts as long as its node.
+      t.clock.setTimer(1000, () => void node.stop());
+      return [node, () => {}, signal()];
+    },
     startStore: {
       args: (t) => [storeOptions(t), ports(t)],
       use: (store: Store) => store.transact(increment).then(() => store.node.takeSnapshot()),
