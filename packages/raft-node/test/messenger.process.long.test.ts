@@ -54,4 +54,4 @@ it('of 2,000 concurrent calls per node none hangs through kills and full queues,
   await start(leader);
   await node(leader).call('release');
   expect(await node(follower).call('results')).toEqual([lost, 'responded', 'written']);
-}, 180_000);
+});
