@@ -125,6 +125,13 @@ export const isChannel: Rule = [
   'a channel from defineChannel',
 ];
 
+/** A request from `defineRequest` is a channel with further fields, which are not misspelled options. */
+export function channelFieldsOf(channel: AnyChannel): AnyChannel {
+  if (!('maxOpenRequests' in channel)) return channel;
+  const { name, codec, priority, maxQueuedMessages, maxQueuedBytes, whenFull, whilePeerIsDown, reusesMemory } = channel;
+  return { name, codec, priority, maxQueuedMessages, maxQueuedBytes, whenFull, whilePeerIsDown, reusesMemory };
+}
+
 /**
  * Defines a channel.
  *

@@ -10,8 +10,7 @@ import {
   type WithDefaults,
 } from '@streambus/runtime';
 import * as z from 'zod/mini';
-import { channelFieldsOf } from '../messenger/define-request.ts';
-import { type AnyChannel, isChannel, readChannelOptions } from './channel.ts';
+import { type AnyChannel, channelFieldsOf, isChannel, readChannelOptions } from './channel.ts';
 import { isCarrier } from './channel-places.ts';
 import { TransportError } from './errors.ts';
 import {

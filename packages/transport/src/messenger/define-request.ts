@@ -102,13 +102,6 @@ export function isRequest(channel: AnyChannel): channel is AnyRequest {
   return 'maxOpenRequests' in channel;
 }
 
-/** The fields that make it a channel, without those of a request. */
-export function channelFieldsOf(channel: AnyChannel): AnyChannel {
-  if (!isRequest(channel)) return channel;
-  const { request, response, maxOpenRequests, maxOpenBytes, failFast, exposesErrors, ...fields } = channel;
-  return fields;
-}
-
 export const requestRule: Rule = [
   (value) => is.object[0](value) && isRequest(value as AnyChannel),
   'a request from defineRequest',
