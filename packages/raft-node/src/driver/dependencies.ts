@@ -14,6 +14,7 @@ export interface ReplicaDependencies extends Environment {
 }
 
 const [isOptionalFunction] = is.optional(is.function);
+const [isOptionalBoolean] = is.optional(is.boolean);
 const field = (value: unknown, name: string): unknown => Reflect.get(Object(value), name);
 
 /** `restore` is never called beside `beginRestore`, so either is enough. */
@@ -23,8 +24,9 @@ export const stateMachineRule: Rule = [
   (value) =>
     is.withMethods('', 'apply', 'snapshot')[0](value) &&
     restoreMethods.every((name) => isOptionalFunction(field(value, name))) &&
+    ['isPersistent', 'hasImmutableSnapshots'].every((name) => isOptionalBoolean(field(value, name))) &&
     restoreMethods.some((name) => field(value, name) !== undefined),
-  'a StateMachine with the methods apply, snapshot and restore',
+  'a StateMachine with the methods apply, snapshot and restore, whose isPersistent and hasImmutableSnapshots are booleans or missing',
 ];
 
 export const observerRule: Rule = [

@@ -44,7 +44,7 @@ export class SessionedStateMachine {
   }
 
   get isPersistent(): boolean | undefined {
-    return declared(this.#stateMachine.isPersistent);
+    return this.#stateMachine.isPersistent;
   }
 
   /** Applies an entry of type normal with data. */
@@ -151,7 +151,7 @@ function capture(machine: StateMachine): StateMachineSnapshot {
   if (ArrayBuffer.isView(state)) return new Uint8Array(state as Uint8Array);
   const pieces = guardedPieces(state);
   const isGenerator = Reflect.get(machine.snapshot, Symbol.toStringTag) === 'GeneratorFunction';
-  const isImmutable = declared(machine.hasImmutableSnapshots);
+  const isImmutable = machine.hasImmutableSnapshots;
   if (isGenerator || isImmutable === false) return Array.from(pieces, (piece) => new Uint8Array(piece));
   const head: Uint8Array[] = [];
   let headBytes = 0;
@@ -173,13 +173,6 @@ function capture(machine: StateMachine): StateMachineSnapshot {
 function* concatenated(head: readonly Uint8Array[], rest: Iterable<Uint8Array>): Iterable<Uint8Array> {
   yield* head;
   yield* rest;
-}
-
-/** A machine that was written for an earlier version may have an unrelated member of the same name. */
-function declared(flag: unknown): boolean | undefined {
-  if (flag === undefined || typeof flag === 'boolean') return flag;
-  warnOnce('isPersistent and hasImmutableSnapshots of a state machine must be true or false; another value is ignored');
-  return undefined;
 }
 
 /** The pieces are read while a file is written, where their errors would pass for those of the disk. */
