@@ -117,7 +117,7 @@ export class Shape {
         const shape = this.#of(this.#checker.getParameterType(signature, index));
         return { name: parameter.name, shape, isRest, isOptional: isRest || isOptionalParameter(parameter) };
       });
-      const result = this.#of(this.#checker.getReturnTypeOfSignature(signature));
+      const result = this.#of(chosenInterface(this.#checker.getReturnTypeOfSignature(signature)));
       return {
         id: `${declaration?.path}:${declaration?.index}`,
         file: declaration?.path ?? '',
@@ -155,6 +155,12 @@ export class Shape {
   #of(type: Type | undefined): Shape {
     return new Shape(type, this.#checker);
   }
+}
+
+/** Of the two interfaces between which `cluster.queue` chooses by its type arguments, the second has all members. */
+function chosenInterface(type: Type | undefined): Type | undefined {
+  const second = type?.isConditionalType() ? type.getFalseType() : undefined;
+  return (second?.getSymbol()?.flags ?? 0) & SymbolFlags.Interface ? second : type;
 }
 
 function isForeign({ path }: { readonly path: string }): boolean {

@@ -147,12 +147,22 @@ await misuse('@streambus/client', {
     },
     'connect().queue': { args: () => ['mails'], isShared: true },
     'connect().queue().add': () => [{}, { id: 'welcome', backoff: {} }],
-    'connect().queue().cancel': () => ['tips'],
-    'connect().queue().promote': () => ['tips'],
-    'connect().queue().get': () => ['tips'],
-    'connect().queue().schedule': () => ['report', { cron: '0 3 1 1 *' }, {}],
+    'connect().queue().cancel': () => ['tips', {}],
+    'connect().queue().promote': () => ['tips', {}],
+    'connect().queue().get': () => ['tips', {}],
+    'connect().queue().result': async (t, queue: Queue) => {
+      const { id } = await queue.add({}, { id: t.unique(), keepMs: 3_600_000, priority: 'high' });
+      await using _worker = own.queue(queue.name).work(() => {});
+      await queue.result(id);
+      return [id, {}];
+    },
+    'connect().queue().counts': () => [{}],
+    'connect().queue().status': () => [{}],
+    'connect().queue().schedules': () => [{}],
+    'connect().queue().failed': { args: () => [{}], complete: firstOf },
+    'connect().queue().schedule': () => ['report', { cron: '0 3 1 1 *' }, {}, {}],
     'connect().queue().unschedule': () => ['report'],
-    'connect().queue().jobs': { args: () => ['waiting'], complete: firstOf },
+    'connect().queue().jobs': { args: () => ['waiting', {}], complete: firstOf },
     'connect().queue().clear': () => ['failed'],
     'connect().queue().setRateLimit': () => [{ max: 1000, perMs: 1000 }],
     'connect().admin.createTopic': (t) => [t.unique(), { partitions: 1, config: { 'retention.ms': 86_400_000 } }],
@@ -238,7 +248,7 @@ await misuse('@streambus/client', {
     'a string is an address, as for connect': ['ShareConsumer(options.brokers: a string)'],
   },
   exempt: {
-    [reasons.errorClass]: 'ShareError CloseError ClientError',
+    [reasons.errorClass]: 'ShareError CloseError ClientError JobResultError',
     [reasons.pure]: 'bytes.encode bytes.decode createCluster().table().get createCluster().table().has',
     'functions of the application, which the client returns':
       'topic().choosePartition connect().queue().schema.~standard.validate',
