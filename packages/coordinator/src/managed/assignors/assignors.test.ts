@@ -180,6 +180,13 @@ function bestLoads({ topics, after }: Case): readonly number[] {
 }
 
 describe('range', () => {
+  it('takes one step for each range that is not empty', () => {
+    const member = { instanceId: null, rackId: null, topicIds: ['a', 'b'], assigned: new Map() };
+    const members = new Map(['x', 'y', 'z'].map((memberId) => [memberId, { ...member, memberId }]));
+    const topics = new Map(Object.entries({ a: 10, b: 2 }));
+    expect([...consumerAssignors.range(members, topics)]).toEqual([4, 4, 4, 1, 1]);
+  });
+
   it('gives every subscriber a range, and the same one in topics of equal size', () => {
     const topics = new Map([
       ['a', 5],
