@@ -48,10 +48,10 @@ testInBrowser('a backlog behind a hold is shown and released on a phone', phone,
   hooks.work(() => isLimited && Promise.reject(new RetryAfter(hourMs, { hold: 'key' })));
 
   await open('queues/hooks?state=waiting');
-  const row = (table: string, name: string) => page.getByRole('table', { name: table }).getByRole('row', { name });
-  await row('Holds', `key ${markup} first`).waitFor();
-  await row('Keys with a backlog', `${markup} held 2 0`).waitFor();
-  await row('Waiting jobs', 'second held').waitFor();
+  const cells = (name: string) => () => page.getByRole('table', { name }).locator('tbody tr > *').allTextContents();
+  await expect.poll(cells('Holds')).toEqual([`key ${markup}`, 'first', expect.any(String), '2', 'End hold…']);
+  await expect.poll(cells('Keys with a backlog')).toEqual([`${markup} held`, '2', '0', expect.any(String)]);
+  await expect.poll(cells('Waiting jobs')).toContain('second held');
   expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(phone.width);
   isLimited = false;
   await page.getByRole('button', { name: 'End hold first' }).click();
