@@ -245,13 +245,13 @@ importers:
       '@streambus/raft-node':
         specifier: workspace:^
         version: link:../../packages/raft-node
+      '@streambus/runtime':
+        specifier: workspace:^
+        version: link:../../packages/runtime
     devDependencies:
       '@streambus-testing/processes':
         specifier: workspace:*
         version: link:../../testing/libraries/processes
-      '@streambus/runtime':
-        specifier: workspace:^
-        version: link:../../packages/runtime
 
   internal/kernel/admin-listener:
     dependencies:

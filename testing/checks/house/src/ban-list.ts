@@ -109,6 +109,11 @@ export const allowances: readonly Allowance[] = [
   },
   { path: 'examples/client/', what: '*', why: 'they are programs as users of the client write them' },
   {
+    path: 'examples/replicated-store/src/main.ts',
+    what: '*',
+    why: 'it is a whole program as users of raft-node write it',
+  },
+  {
     path: 'examples/',
     what: 'AbortSignal.timeout',
     why: 'an example is a program of its own, and shows what its readers would write in theirs',
