@@ -1,3 +1,4 @@
+import type { CompletedLimits } from './delivery/queue-settings.ts';
 import type { QueueLog } from './log/queue-log.ts';
 import { changeTypes } from './log/state-batch.ts';
 import { rowStates } from './table/job-rows.ts';
@@ -5,12 +6,6 @@ import type { JobTable } from './table/job-table.ts';
 import type { RowHeap } from './table/row-heap.ts';
 
 const maxJobsPerWrite = 5000;
-
-/** How many completed jobs a partition may keep. */
-export interface CompletedLimits {
-  readonly jobs: number;
-  readonly bytes: number;
-}
 
 /** Deletes the jobs that failed at or before a time. @throws PartitionError */
 export function expireFailedJobs(log: QueueLog, untilMs: number): Promise<void> {

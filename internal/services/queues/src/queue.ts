@@ -6,15 +6,9 @@ import { type Clock, fallbackTo, type Logger, type Random, reportIfProgrammingEr
 import type { CacheBudget } from './delivery/cache-budget.ts';
 import { Dispatcher } from './delivery/dispatcher.ts';
 import { JobCache } from './delivery/job-cache.ts';
-import type { QueueSettings } from './delivery/queue-settings.ts';
+import type { CompletedLimits, QueueSettings } from './delivery/queue-settings.ts';
 import { RateLimiter } from './delivery/rate-limiter.ts';
-import {
-  type CompletedLimits,
-  evictCompletedJobs,
-  exceedsLimits,
-  expireCompletedJobs,
-  expireFailedJobs,
-} from './expire-jobs.ts';
+import { evictCompletedJobs, exceedsLimits, expireCompletedJobs, expireFailedJobs } from './expire-jobs.ts';
 import { type JobChange, notLeader, QueueLog } from './log/queue-log.ts';
 import { isCompletion } from './log/state-batch.ts';
 import { moveOldJobs, moveSparseJobs } from './move-jobs.ts';

@@ -1,7 +1,12 @@
 import { queueSettings } from '@streambus/kafka';
 import { effectiveTopicConfig, type MetadataState, type Topic } from '@streambus/metadata';
-import type { CompletedLimits } from '../expire-jobs.ts';
 import type { RateLimit } from './rate-limiter.ts';
+
+/** How many completed jobs a partition may keep. */
+export interface CompletedLimits {
+  readonly jobs: number;
+  readonly bytes: number;
+}
 
 /** Limits that are off are infinite. */
 export interface QueueSettings {

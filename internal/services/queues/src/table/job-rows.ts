@@ -1,5 +1,4 @@
 import { assert } from '@streambus/runtime';
-import type { JobKey } from './job-key.ts';
 
 export const pageRows = 256;
 /** The columns of a page, with the objects of their arrays. */
@@ -55,7 +54,7 @@ export type Column =
   | 'maxAttempts';
 
 /** The columns of consecutive rows. {@link slotOf} gives the index of a row. */
-export class Page {
+export class Page<Key> {
   readonly offset: Float64Array = new Float64Array(pageRows);
   /** The offset minus the base offset of its batch. */
   readonly offsetDelta: Uint32Array = new Uint32Array(pageRows);
@@ -86,7 +85,7 @@ export class Page {
   /** How many other jobs of its key may be active when the job starts: its `keyConcurrency` minus 1. */
   maxSiblings: Float64Array | undefined;
   /** A completed job has none. */
-  keys: (JobKey | undefined)[] | undefined;
+  keys: (Key | undefined)[] | undefined;
   /** The number of rows that are not gone. */
   live = 0;
   readonly #idEnds = new Uint32Array(pageRows + 1);
@@ -98,7 +97,7 @@ export class Page {
     return pageBytes + this.#ids.length + columns * pageRows * Float64Array.BYTES_PER_ELEMENT;
   }
 
-  storeKey(slot: number, key: JobKey | undefined): void {
+  storeKey(slot: number, key: Key | undefined): void {
     this.keys ??= new Array(pageRows).fill(undefined);
     this.keys[slot] = key;
   }
@@ -138,8 +137,8 @@ export function slotOf(row: number): number {
  * One row for each job, numbered in the order of their offsets. The rows are columns of typed arrays, so that a million
  * jobs cost the garbage collector nothing. A page is freed with its last job.
  */
-export class JobRows {
-  readonly #pages: (Page | undefined)[] = [];
+export class JobRows<Key = unknown> {
+  readonly #pages: (Page<Key> | undefined)[] = [];
   readonly #firstOffsets: number[] = [];
   /** The number of the first entry of `#pages`. */
   #firstPage = 0;
@@ -174,7 +173,7 @@ export class JobRows {
   }
 
   /** The page of a row that is not gone. */
-  page(row: number): Page {
+  page(row: number): Page<Key> {
     const page = this.#pages[this.#indexOf(row)];
     assert(page !== undefined, 'the row of a job has a page');
     return page;
@@ -198,7 +197,7 @@ export class JobRows {
     return this.page(row).idAt(slotOf(row));
   }
 
-  keyOf(row: number): JobKey | undefined {
+  keyOf(row: number): Key | undefined {
     return this.page(row).keys?.[slotOf(row)];
   }
 

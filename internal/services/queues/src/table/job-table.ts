@@ -1,4 +1,5 @@
 import { IdIndex } from './id-index.ts';
+import type { JobKey } from './job-key.ts';
 import { type Column, JobRows, type RowState, rowFlags, rowStates, slotOf } from './job-rows.ts';
 import { RowHeap } from './row-heap.ts';
 import { hashNumber, RowIndex } from './row-index.ts';
@@ -32,7 +33,7 @@ export interface RowFeatures {
  * 2. A replaced row is active. It is removed when its lease ends.
  */
 export class JobTable {
-  readonly rows: JobRows = new JobRows();
+  readonly rows: JobRows<JobKey> = new JobRows();
   readonly order: StartOrder = new StartOrder(this.rows);
   readonly ids: IdIndex;
   readonly delayed: RowHeap = new RowHeap(this.rows);

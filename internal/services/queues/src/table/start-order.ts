@@ -35,7 +35,7 @@ export interface Horizon extends HeapPlace {
  * 3. A hold belongs to a delayed row, or to an active one whose release is being written. Any change of state ends it.
  */
 export class StartOrder {
-  readonly #rows: JobRows;
+  readonly #rows: JobRows<JobKey>;
   /** By priority plus 1. */
   readonly #lanes: (RowHeap | undefined)[] = [undefined, undefined, undefined];
   readonly #keys = new Map<string, JobKey>();
@@ -50,7 +50,7 @@ export class StartOrder {
   #lastTurn = 0;
   #isByDueTime = true;
 
-  constructor(rows: JobRows) {
+  constructor(rows: JobRows<JobKey>) {
     this.#rows = rows;
   }
 
