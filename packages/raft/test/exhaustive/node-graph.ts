@@ -106,7 +106,12 @@ export class NodeGraph {
     const { log, applied } = host;
     const vertex = this.#vertices.get(key) ?? {
       number: this.#vertices.size,
-      ...{ id, term, leads: role === 'leader', log, applied, path },
+      id,
+      term,
+      leads: role === 'leader',
+      log,
+      applied,
+      path,
       edges: new Map(),
     };
     this.#vertices.set(key, vertex);
