@@ -8,11 +8,12 @@ import {
 } from '@streambus/raft-node';
 import { startTestCluster, type TestCluster } from '@streambus/raft-node/testing';
 import { createSeededRandom, type SeededRandom } from '@streambus/runtime/testing';
-import { decodeEntry, encodeEntry, type StoreEntry } from '../../src/store/entry.ts';
+import { decodeEntry, encodeEntry } from '../../src/store/entry.ts';
 import { createStore } from '../../src/store/store.ts';
 import { isCommitted, StoreMachine } from '../../src/store/store-machine.ts';
 import type { Tally } from '../simulation/scenario.ts';
 import { checkHistory, listOf } from './history.ts';
+import type { PlantedBug } from './planted-bugs.ts';
 import { items, lastRun, Workload } from './workload.ts';
 
 /** Fewer ticks make a simulated second cheaper. Frequent snapshots make restarted nodes restore and receive them. */
@@ -20,9 +21,6 @@ const timing = { tickIntervalMs: 250, electionTimeoutTicks: 4, snapshotAfterEntr
 const steps = 6;
 const callsPerStep = 12;
 const limit = { limitMs: 60_000 };
-
-/** Changes what the conflict check of every replica sees. */
-export type PlantedBug = (entry: StoreEntry) => StoreEntry;
 
 /** What the replicas have applied, by log index. */
 class Witness {

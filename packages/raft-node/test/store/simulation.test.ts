@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { StoreEntry } from '../../src/store/entry.ts';
 import type { Tally } from '../simulation/scenario.ts';
-import { type PlantedBug, runStoreScenario } from './scenario.ts';
+import { plantedBugs } from './planted-bugs.ts';
+import { runStoreScenario } from './scenario.ts';
 
 const seeds = Number(process.env['RAFT_NODE_SEEDS'] ?? 4);
 const first = Number(process.env['TEST_SEED'] ?? 1);
@@ -16,18 +16,7 @@ for (let from = first; from < first + seeds; from += seedsPerTest) {
   });
 }
 
-const unchecked = (entry: StoreEntry): StoreEntry => ({ ...entry, reads: { keys: [], ranges: [] }, digest: '' });
-const bugs: Record<string, PlantedBug> = {
-  'skips transactions that read only ranges': (entry) => (entry.reads.keys.length === 0 ? unchecked(entry) : entry),
-  'skips transactions that read only keys': (entry) => (entry.reads.ranges.length === 0 ? unchecked(entry) : entry),
-  'allows write skew': (entry) => {
-    const { reads, writes } = entry;
-    const readsOnlyOtherKeys = reads.keys.every((read) => writes.every(({ key }) => key !== read.key));
-    return reads.ranges.length === 0 && readsOnlyOtherKeys ? unchecked(entry) : entry;
-  },
-};
-
-it.each(Object.entries(bugs))('finds a conflict check that %s', async (_, bug) => {
+it.each(Object.entries(plantedBugs))('finds a conflict check that %s', async (_, bug) => {
   const search = async (): Promise<void> => {
     for (let seed = first; seed < first + 20; seed++) await runStoreScenario(seed, {}, bug);
   };
