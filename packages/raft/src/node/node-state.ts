@@ -53,7 +53,7 @@ export class NodeState {
     assert(
       Math.max(hardState.commit, settings.applied) <= log.lastIndex,
       () =>
-        `stored commit is ${hardState.commit}, applied ${settings.applied}, the last entry ${log.lastIndex}: was the log lost?`,
+        `the storage ends at entry ${log.lastIndex}, but its commit index is ${hardState.commit} and ${settings.applied} is applied`,
     );
     // The commit index is stored without a sync, so it may lag behind what was applied.
     const applied = maxIndex(settings.applied, asIndex(log.firstIndex - 1));
