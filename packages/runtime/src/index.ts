@@ -110,6 +110,7 @@ export { ByteRate } from './tools/byte-rate.ts';
 export { Closers } from './tools/closers.ts';
 export { createConnectionPair } from './tools/connection-pair.ts';
 export { formatExactly, mayBeRounded, parseExactly, rawJson } from './tools/exact-json.ts';
+export { assertJsonValue } from './tools/json-value.ts';
 export { createLimiter, type Limiter } from './tools/limiter.ts';
 export { Listeners } from './tools/listeners.ts';
 export { countedPartitions, nameSome, partitionKey } from './tools/names.ts';

@@ -119,7 +119,6 @@ describe.each(['sockets', 'memory'] as const)('a messenger on a transport of %s'
     [{ id: 1n }, 'value.id is a bigint'],
     [{ toJSON: (): number => 1 }, 'value.toJSON is a function'],
     [Buffer.of(1), 'value is an instance of Buffer'],
-    [-0, 'value is -0'],
     [/a/.exec('a'), 'value is an array with named properties'],
     [{ [Symbol('s')]: 1 }, 'value[Symbol(s)] is a property with a symbol key'],
   ])('refuses a value that JSON would alter, and sends nothing: %o', async (value, cause) => {

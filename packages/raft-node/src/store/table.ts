@@ -1,4 +1,5 @@
 import {
+  assertJsonValue,
   checkArgument,
   checkResult,
   defineOptions,
@@ -10,7 +11,6 @@ import {
 } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import { invalidOptions, RaftNodeError } from '../errors/errors.ts';
-import { toExactJson } from './exact-json.ts';
 import { asBuffer } from './fields.ts';
 import type { Stored } from './rows.ts';
 
@@ -84,7 +84,8 @@ const readOptions: OptionsReader<TableOptions<unknown>> = defineOptions(
 
 /**
  * Describes a table. Nothing has to be created or registered: a table exists while it has rows. Without a codec its
- * values are JSON, and a value that JSON would alter, such as a Date, NaN or undefined, is refused.
+ * values are JSON, and a value that JSON would alter, such as a Date, a Map or NaN, is refused. As in any JSON, a
+ * property that is `undefined` is omitted, and -0 becomes 0.
  *
  * @throws RaftNodeError `RAFT_NODE_OPTIONS_INVALID`
  */
@@ -162,7 +163,8 @@ const nonAscii = /[\u0080-\uffff]/;
 function jsonFormat(schema: TableSchema<unknown> | undefined): ValueFormat {
   return {
     encode(value) {
-      const json = toExactJson(value);
+      assertJsonValue(value);
+      const json = JSON.stringify(value);
       if (schema !== undefined) validated(schema, JSON.parse(json));
       return nonAscii.test(json) ? Buffer.from(json).toString('latin1') : json;
     },

@@ -155,7 +155,7 @@ describe('list', () => {
 describe('values', () => {
   it('come back equal, as copies', async () => {
     await using alone = await startAlone();
-    const value = () => ({ text: 'é😀\ud800"', zero: -0, list: [null, 1e21, { ['__proto__']: true }] });
+    const value = () => ({ text: 'é😀\ud800"', list: [null, 1e21, { ['__proto__']: true }] });
     const given = value();
     await alone.transact((tx) => {
       tx.set(anything, 'key', given);
@@ -163,6 +163,12 @@ describe('values', () => {
     });
     (alone.store.local.get(anything, 'key') as typeof given).list.pop();
     expect(alone.store.local.get(anything, 'key')).toStrictEqual(value());
+  });
+
+  it('lose undefined properties and the sign of zero, as in any JSON', async () => {
+    await using alone = await startAlone();
+    await alone.transact((tx) => tx.set(anything, 'key', { zero: -0, optional: undefined }));
+    expect(alone.store.local.get(anything, 'key')).toStrictEqual({ zero: 0 });
   });
 
   it('can have a codec, whose bytes may be empty', async () => {
@@ -202,10 +208,9 @@ describe('bad input fails at the call, names the cause and changes nothing', () 
   const cases: Record<string, Case[]> = {
     RAFT_NODE_VALUE_INVALID: [
       ['value is undefined', setting(undefined)],
-      ['value.a is undefined', setting({ a: undefined })],
       ['value.a[1] is NaN', setting({ a: [1, Number.NaN] })],
       ['value is Infinity', setting(Number.POSITIVE_INFINITY)],
-      ['value is 1n', setting(1n)],
+      ['value is a bigint', setting(1n)],
       ['value.at is an instance of Date', setting({ at: new Date(0) })],
       ['value is an instance of Map', setting(new Map())],
       ['value is an instance of Buffer', setting(Buffer.of(1))],
@@ -213,7 +218,7 @@ describe('bad input fails at the call, names the cause and changes nothing', () 
       ['value.toJSON is a function', setting({ toJSON: () => 1 })],
       ['value[0] is undefined', setting(new Array(1))],
       ['value is an array with named properties', setting(/a/.exec('a'))],
-      ['value has a symbol as a key', setting({ [Symbol.iterator]: 1 })],
+      ['is a property with a symbol key', setting({ [Symbol.iterator]: 1 })],
       ['value.self is a circular reference', setting(circular)],
       ['it must return its result synchronously', (tx) => tx.set(asyncSchema, 'key', 1)],
       ['codec.encode returned "text"', (tx) => tx.set(textCodec, 'key', 1)],

@@ -1,6 +1,5 @@
-import { defineOptions, is, type OptionsReader, type Rule } from '@streambus/runtime';
+import { assertJsonValue, defineOptions, is, type OptionsReader, type Rule } from '@streambus/runtime';
 import * as z from 'zod/mini';
-import { assertJsonValue } from './json-value.ts';
 import { integer, invalidOption, isName } from './option-schemas.ts';
 
 /**

@@ -78,7 +78,7 @@ await misuse('@streambus/runtime', {
     [reasons.pure]: `assert assertNever assertSafeCount requireBytes checkArgument checkFields checkResult directoryOf showValue
       is.integer is.limit is.number is.oneOf is.arrayOf is.withMethods is.optional is.boolean.0 toError isDate isError isPromise isUint8Array manualPage fallbackTo fallbackTo()
       isProgrammingError declareMetric advancedTimeMs inMemory isFileRange formatAddress isAbsolutePath parentDirectory randomUuid
-      backoffMs formatExactly mayBeRounded parseExactly rawJson countedPartitions nameSome partitionKey tableCrc32c uvarintBytes
+      assertJsonValue backoffMs formatExactly mayBeRounded parseExactly rawJson countedPartitions nameSome partitionKey tableCrc32c uvarintBytes
       writeUvarint isJsonObject isObject joinBytes lowerBound crc32c:nativeCrc32c silentLogger sortedMapFloor sortedMapOf sortedMapRange emptySortedMap()`,
     [reasons.brokerPart]: `defineOptions omitNulls warnOnce callSafely callListener inputError onProgrammingError reportIfProgrammingError
       rethrowProgrammingError createCounter() createHistogram createMeters advancedClock CallTracker ReadOnlyFile openToVerify
