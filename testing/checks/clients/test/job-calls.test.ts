@@ -140,7 +140,8 @@ describe('closing a client', () => {
     const mails = cluster.queue('mails');
     await mails.add(1);
     const closed = Promise.withResolvers<string>();
-    const onCompleted = () => cluster.close().then(() => closed.resolve(worker.status().state), closed.reject);
+    const onCompleted = (): Promise<void> =>
+      cluster.close().then(() => closed.resolve(worker.status().state), closed.reject);
     const worker = mails.work({ onCompleted }, () => {});
     expect(await closed.promise).toBe('closed');
   });

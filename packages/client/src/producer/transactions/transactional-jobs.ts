@@ -1,6 +1,6 @@
 import { showValue } from '@streambus/runtime';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
-import type { AddOptions } from '../../queues/queue.ts';
+import type { AddOptions } from '../../records/job-options.ts';
 import type { OutgoingRecord, SentRecord } from '../../records/outgoing-record.ts';
 import { invalid } from '../../support/errors/client-error.ts';
 

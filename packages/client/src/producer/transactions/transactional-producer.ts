@@ -1,7 +1,7 @@
 import { SerialQueue, type Timer, untilAborted } from '@streambus/runtime';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import type { Outage } from '../../cluster/outage.ts';
-import type { AddOptions, Queue } from '../../queues/queue.ts';
+import type { AddOptions } from '../../records/job-options.ts';
 import type { SentRecord } from '../../records/outgoing-record.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
 import type { AnyCodec } from '../../records/topics/codec.ts';
@@ -50,7 +50,7 @@ export interface JobTransaction extends Transaction {
    * @param queue - a queue of the same client
    */
   add<Input>(
-    queue: Pick<Queue<Input>, 'name' | 'add'>,
+    queue: { readonly name: string; add(data: Input): unknown },
     data: NoInfer<Input>,
     options?: Omit<AddOptions, 'signal'>,
   ): Promise<{ readonly id: string }>;
