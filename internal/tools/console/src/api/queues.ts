@@ -28,7 +28,6 @@ import { ConsoleError, failAs, requireAll } from '../http/console-error.ts';
 import type { ConsoleApp } from '../http/environment.ts';
 import { defineRoute, serve } from '../http/route.ts';
 import { maxRetriedMatches, retryMatching } from '../operations/retry-matching.ts';
-import { toJobSummary } from '../operations/show-job.ts';
 import { sortedPage } from '../operations/sorted-page.ts';
 import { contentOf } from '../records/content.ts';
 import {
@@ -47,6 +46,7 @@ import {
   retriedMatches,
 } from '../schemas/queues.ts';
 import { pageQuery } from '../schemas/topics.ts';
+import { toJobSummary } from './job-summary.ts';
 import { addKeyRoutes, keyRoutes } from './queue-keys.ts';
 
 export const queueRoutes = {

@@ -1,14 +1,18 @@
 import { connect } from '@streambus/client';
-import { runCommand } from '@streambus-testing/broker';
-import { makeTemporaryDirectory, startBrokerProcesses } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, ownBinary, runProgram, startBrokerProcesses } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
-import { waitOptions } from './wait-options.ts';
+
+const waitOptions = { timeout: 120_000, interval: 500 };
 
 it('warns of a queue with one replica until it has more, and changes no status', async () => {
   await using directory = await makeTemporaryDirectory();
   await using brokers = await startBrokerProcesses({ dataDir: directory.path });
   await using cluster = connect(brokers.bootstrap);
-  const run = (...args: string[]) => runCommand(['cluster', ...args, '--bootstrap', brokers.of(1).bootstrap]);
+  // It rejects unless the exit code is 0.
+  const run = async (...args: string[]): Promise<string> => {
+    const line = [ownBinary, 'cluster', ...args, '--bootstrap', brokers.of(1).bootstrap];
+    return String((await runProgram(process.execPath, line)).stdout);
+  };
   const health = async () => {
     const response = await fetch(`${brokers.of(1).adminUrl}/health/cluster`);
     return [response.status, await response.json()];
@@ -18,10 +22,10 @@ it('warns of a queue with one replica until it has more, and changes no status',
 
   const risks = [expect.stringMatching(/one replica.*\(mails-0\).*reassign --replicas 3/)];
   await expect.poll(health, waitOptions).toEqual([200, { status: 'healthy', problems: [], risks }]);
-  expect(await run('status')).toMatchObject({ code: 0, stdout: expect.stringMatching(/one replica.*: mails\n/) });
-  expect(JSON.parse((await run('status', '--json')).stdout).singleReplicaTopics).toEqual(['mails']);
+  expect(await run('status')).toMatch(/one replica.*: mails\n/);
+  expect(JSON.parse(await run('status', '--json')).singleReplicaTopics).toEqual(['mails']);
 
-  expect(await run('reassign', '--replicas', '3', '--wait')).toMatchObject({ code: 0 });
+  await run('reassign', '--replicas', '3', '--wait');
   await expect.poll(health, waitOptions).toEqual([200, { status: 'healthy', problems: [] }]);
-  expect((await run('status')).stdout).not.toContain('one replica');
+  expect(await run('status')).not.toContain('one replica');
 });
