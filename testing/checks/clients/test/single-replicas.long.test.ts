@@ -8,10 +8,11 @@ it('warns of a queue with one replica until it has more, and changes no status',
   await using directory = await makeTemporaryDirectory();
   await using brokers = await startBrokerProcesses({ dataDir: directory.path });
   await using cluster = connect(brokers.bootstrap);
-  // It rejects unless the exit code is 0.
   const run = async (...args: string[]): Promise<string> => {
     const line = [ownBinary, 'cluster', ...args, '--bootstrap', brokers.of(1).bootstrap];
-    return String((await runProgram(process.execPath, line)).stdout);
+    const { code, stdout, stderr } = await runProgram(process.execPath, line);
+    expect(code, String(stderr)).toBe(0);
+    return String(stdout);
   };
   const health = async () => {
     const response = await fetch(`${brokers.of(1).adminUrl}/health/cluster`);
