@@ -149,7 +149,7 @@ export class CheckedRaft implements Raft {
 
   resign(): void {
     const { role } = this.#node;
-    if (role.kind === 'leader') resign(this.#node, role);
+    if (role.kind === 'leader') resign(this.#node, role, 'requested');
   }
 
   reportUnreachable(id: NodeId): void {
@@ -167,8 +167,7 @@ export class CheckedRaft implements Raft {
 
   applyConfChange(change: ConfChange | ConfChangeV2): ConfState {
     checkArgument('change', change, rules.confChange);
-    reconfigure(this.#node, toConfChangeV2(change));
-    return toConfState(this.#node.membership);
+    return toConfState(reconfigure(this.#node, toConfChangeV2(change)));
   }
 
   hasReady(): boolean {

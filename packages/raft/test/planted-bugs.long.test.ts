@@ -10,7 +10,7 @@ import { scheduleOfSeed } from './schedules/schedule-of-seed.ts';
  * Each test replaces one module of the core by one with a bug, and expects the random schedules to find it within a
  * number of seeds; without the bug the schedules pass (`random-schedule.test.ts`). The seeds are fixed: these
  * tests measure the checker, and fresh seeds could miss a bug by chance. The exhaustive search has to find the same
- * bugs, except that of the lease: it makes no reads.
+ * bugs, except those that need reads, snapshots or a crash during a write.
  */
 
 const stackTraceLimit = Error.stackTraceLimit;
@@ -27,6 +27,8 @@ afterEach(() => {
   vi.doUnmock('../src/log/log-window.ts');
   vi.doUnmock('../src/membership/quorums.ts');
   vi.doUnmock('../src/leader-state/lease.ts');
+  vi.doUnmock('../src/rules/reconfiguration.ts');
+  vi.doUnmock('../src/rules/pending-changes.ts');
   vi.resetModules();
 });
 
@@ -109,7 +111,36 @@ function holdLeaseForever(): void {
   }));
 }
 
+function changeMembershipOfSnapshots(): void {
+  plant<typeof import('../src/rules/reconfiguration.ts')>('../src/rules/reconfiguration.ts', (original) => ({
+    reconfigure(node, change) {
+      if (!node.log.hasPendingSnapshot) return original.reconfigure(node, change);
+      node.supersededMembership = node.membership;
+      node.adoptMembership(original.reconfigure(node, change));
+      return node.membership;
+    },
+  }));
+}
+
+function trustStoredCommit(): void {
+  plant<typeof import('../src/rules/pending-changes.ts')>('../src/rules/pending-changes.ts', () => ({
+    recoverCommit() {},
+  }));
+}
+
 describe('random schedules find', () => {
+  it('an old change that alters the membership of a snapshot, within 200 seeds of changing members', async () => {
+    changeMembershipOfSnapshots();
+    const found = await findWithin(200, ({ membershipChanges }) => membershipChanges === true);
+    expect(found).toMatch(/Membership: node \d has/);
+  });
+
+  it('a campaign with a commit index that a crash has lost, within 200 seeds of changing members', async () => {
+    trustStoredCommit();
+    const found = await findWithin(200, ({ membershipChanges }) => membershipChanges === true);
+    expect(found).toMatch(/campaigns \d changes behind its log/);
+  });
+
   it('a vote that is not stored, within 200 seeds', async () => {
     forgetVotes();
     expect(await findWithin(200)).toMatch(/Election Safety/);

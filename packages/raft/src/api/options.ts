@@ -23,7 +23,9 @@ export interface RaftOptions {
   /** Ticks between two heartbeats of a leader, from 1. */
   readonly heartbeatTimeoutTicks: number;
   /**
-   * Last index that the state machine has applied. The core returns entries after it. Default 0: after the snapshot.
+   * Last index that the state machine has applied. The core returns entries after it. Default: the index of the snapshot
+   * ({@link InitialState.snapshotIndex}). 0 means the same, unless the log begins at index 1. An index before the start
+   * of the log causes a warning, and is refused if the snapshot does not cover the missing entries either.
    */
   readonly applied?: LogIndex;
   /**
@@ -80,7 +82,8 @@ export interface RaftOptions {
   readonly disableProposalForwarding?: boolean;
   /**
    * Makes the leader accept a membership change while another one is pending. Only for recovery tools that check this
-   * themselves. Default false.
+   * themselves. A node that restarts without it takes a stored change as proof that the one before is committed, so
+   * keep it on until all such changes are committed. Default false.
    */
   readonly disableConfChangeValidation?: boolean;
   /** Makes a leader step down after it has committed its own removal or demotion (section 4.2.2). Default true. */

@@ -70,6 +70,7 @@ export interface Raft {
   propose(data: readonly Uint8Array[]): void;
   /**
    * Proposes a membership change. While another one is pending, the leader appends an empty normal entry in its place.
+   * In the asynchronous mode it does the same with a change that adds the id of a local thread.
    *
    * @throws RaftError when the proposal is dropped: {@link isProposalDropped}
    */
@@ -115,7 +116,10 @@ export interface Raft {
    *
    * All nodes refuse the same changes, so the caller skips a change that is refused.
    *
-   * @returns the new membership, to be persisted with the applied index
+   * A received snapshot sets the node's membership at once. An older change that is applied before the snapshot is
+   * installed does not alter it.
+   *
+   * @returns the membership as of this entry, to be persisted with the applied index
    * @throws RaftError `RAFT_CONF_CHANGE_INVALID` when the change does not fit the current membership
    */
   applyConfChange(change: ConfChange | ConfChangeV2): ConfState;

@@ -26,6 +26,7 @@ export interface ReadState {
  *
  * In the synchronous mode, do this in order: persist `snapshot`, `entries` and `hardState` (one write, synced if
  * `mustSync`); send `messages`; install `snapshot` and apply `committedEntries`; call {@link Raft.advance}.
+ * If the write is not atomic, a crash must not keep a later one of its three parts without the earlier ones.
  *
  * With {@link RaftOptions.asyncStorageWrites} there is no `advance`. Deliver all `messages` to their recipients.
  * Messages for {@link localAppendThread} and {@link localApplyThread} contain the same work (see {@link Raft}), and the

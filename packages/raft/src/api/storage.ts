@@ -9,6 +9,11 @@ export interface InitialState {
   readonly hardState: HardState;
   /** The membership as of {@link RaftOptions.applied}. In a new cluster it is that of {@link createInitialSnapshot}. */
   readonly confState: ConfState;
+  /**
+   * The index of the stored snapshot, which is the default of {@link RaftOptions.applied}. Report it if the log keeps
+   * entries that the snapshot covers. Default: `firstIndex() - 1`.
+   */
+  readonly snapshotIndex?: LogIndex;
 }
 
 /**

@@ -26,6 +26,8 @@ export class Replica {
   readonly id: NodeId;
   /** Whether the member has responded since the last quorum check. */
   recentActive = false;
+  /** The last snapshot that was too old to name the member, so that each is logged once. */
+  withheldSnapshot: LogIndex = zeroIndex;
   readonly #limits: FlowLimits;
   #flow: Flow;
   #match: LogIndex = zeroIndex;

@@ -29,7 +29,8 @@ export class MemoryStorage implements Storage {
   }
 
   initialState(): InitialState {
-    return { hardState: this.#hardState, confState: this.#snapshot.metadata.confState };
+    const { confState, index } = this.#snapshot.metadata;
+    return { hardState: this.#hardState, confState, snapshotIndex: index };
   }
 
   entries(low: LogIndex, high: LogIndex, maxBytes: number): readonly Entry[] {
@@ -111,7 +112,8 @@ export class MemoryStorage implements Storage {
   }
 
   /**
-   * Drops the entries up to `index`, which must be applied.
+   * Drops the entries up to `index`, which must be applied. Call {@link createSnapshot} first: without a snapshot that
+   * covers them, no follower can catch up, and a restart needs a state machine that has kept its state.
    *
    * @throws RaftError `RAFT_COMPACTED` when they were dropped before; `RAFT_UNAVAILABLE` when the log ends before
    * `index`

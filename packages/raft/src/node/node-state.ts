@@ -3,12 +3,14 @@ import type { RaftDependencies } from '../api/raft.ts';
 import type { Storage } from '../api/storage.ts';
 import { ApplyFeed } from '../log/apply-feed.ts';
 import { LogWindow } from '../log/log-window.ts';
-import { type Membership, toConfState, toMembership } from '../membership/membership.ts';
-import { asIndex, maxIndex, type NodeId, noNode, type Term, zeroTerm } from '../types/identifiers.ts';
+import type { Position } from '../log/position.ts';
+import { allMembers, type Membership, toConfState, toMembership } from '../membership/membership.ts';
+import { maxIndex, type NodeId, noNode, type Term, zeroTerm } from '../types/identifiers.ts';
 import { createMessage, type MessageFields } from '../types/message.ts';
 import { Effects } from './effects.ts';
 import type { ElectionTimer, Follower, RoleState } from './roles.ts';
-import type { Settings } from './settings.ts';
+import { type Settings, warnOfThreadId } from './settings.ts';
+import { appliedAtStart } from './start.ts';
 
 /**
  * The state that a node has in every role (figure 3.1). The rules of the protocol are functions over it; those that
@@ -25,6 +27,10 @@ export class NodeState {
   readonly log: LogWindow;
   readonly feed: ApplyFeed;
   readonly effects: Effects;
+  /** Where the stored log ended when the node started. */
+  readonly lastAtStart: Position;
+  /** While a snapshot is pending: the membership as of the last entry that the state machine has applied. */
+  supersededMembership: Membership;
   /** Ticks for which this node will not help to elect a leader, because a lease may depend on it. */
   votePromiseTicks = 0;
   /** The last term whose leader was found to lack a committed entry. */
@@ -46,19 +52,22 @@ export class NodeState {
     this.#random = random;
 
     const log = new LogWindow(storage);
-    const { hardState, confState } = storage.initialState();
+    const { hardState, confState, snapshotIndex } = storage.initialState();
     this.#term = hardState.term;
     this.#vote = hardState.vote;
     this.#membership = toMembership(confState);
+    this.supersededMembership = this.#membership;
+    warnOfThreadMembers(this.#membership);
+    const applied = appliedAtStart(storage, settings.applied, snapshotIndex);
     assert(
-      Math.max(hardState.commit, settings.applied) <= log.lastIndex,
+      Math.max(hardState.commit, applied) <= log.lastIndex,
       () =>
-        `the storage ends at entry ${log.lastIndex}, but its commit index is ${hardState.commit} and ${settings.applied} is applied`,
+        `the storage ends at entry ${log.lastIndex}, but its commit index is ${hardState.commit} and ${applied} is applied`,
     );
     // The commit index is stored without a sync, so it may lag behind what was applied.
-    const applied = maxIndex(settings.applied, asIndex(log.firstIndex - 1));
     log.raiseCommit(maxIndex(hardState.commit, applied));
     this.log = log;
+    this.lastAtStart = log.lastPosition;
     this.feed = new ApplyFeed(log, applied, settings);
 
     this.#role = { kind: 'follower', timer: this.drawTimer(), leader: noNode };
@@ -133,6 +142,7 @@ export class NodeState {
 
   adoptMembership(membership: Membership): void {
     this.#membership = membership;
+    warnOfThreadMembers(membership);
     this.logger.info({ ...toConfState(membership) }, 'raft membership changed');
   }
 
@@ -146,4 +156,9 @@ export class NodeState {
   send(fields: MessageFields): void {
     this.effects.send(createMessage({ term: this.#term, ...fields }, this.id));
   }
+}
+
+/** Such a member cannot be refused here: all nodes must reach the same membership, whatever their storage mode. */
+function warnOfThreadMembers(membership: Membership): void {
+  for (const id of allMembers(membership)) warnOfThreadId("a Raft member's id", id);
 }

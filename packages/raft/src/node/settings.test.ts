@@ -10,7 +10,7 @@ describe('settings', () => {
   it('have the documented defaults', () => {
     expect(toSettings(required)).toEqual({
       ...required,
-      applied: 0,
+      applied: undefined,
       maxMessageBytes: mebibyte,
       maxCommittedBytesPerReady: mebibyte,
       maxUncommittedBytes: 64 * mebibyte,

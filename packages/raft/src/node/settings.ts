@@ -1,10 +1,10 @@
 import { checkFields, is, type Logger, type Rule, warnOnce } from '@streambus/runtime';
 import type { RaftOptions } from '../api/options.ts';
 import { RaftError } from '../types/errors.ts';
-import { isLocalThread, localApplyThread, zeroIndex } from '../types/identifiers.ts';
+import { isLocalThread, type LogIndex, localApplyThread, type NodeId } from '../types/identifiers.ts';
 
-/** The options of a node: checked, and with every default filled in. */
-export type Settings = Required<RaftOptions>;
+/** The options of a node: checked, and with every default filled in but that of `applied`, which the storage has. */
+export type Settings = Required<Omit<RaftOptions, 'applied'>> & { readonly applied: LogIndex | undefined };
 
 const mebibyte = 1024 * 1024;
 
@@ -54,7 +54,7 @@ export function toSettings(options: RaftOptions, logger?: Logger): Settings {
   const settings = withDefaults(options);
   for (const [name, minimum] of minimums) {
     const value = settings[name];
-    if (Number.isSafeInteger(value) && value >= minimum) continue;
+    if (value === undefined || (Number.isSafeInteger(value) && value >= minimum)) continue;
     throw invalid(`${name} is ${value}; it must be an integer from ${minimum} to 2^53-1`);
   }
 
@@ -69,13 +69,16 @@ export function toSettings(options: RaftOptions, logger?: Logger): Settings {
   if (settings.readOnlyMode === 'leaseBased' && !settings.checkQuorum) {
     throw invalid('readOnlyMode is leaseBased; a lease needs checkQuorum, which is off');
   }
-  if (isLocalThread(settings.id)) {
-    warnOnce(
-      `createRaft: id is ${settings.id}, which names a local thread; it should be below ${localApplyThread}. ` +
-        'With asyncStorageWrites, messages to this node cannot be told from work for that thread',
-    );
-  }
+  warnOfThreadId('createRaft: id', settings.id);
   return settings;
+}
+
+export function warnOfThreadId(subject: string, id: NodeId): void {
+  if (!isLocalThread(id)) return;
+  warnOnce(
+    `${subject} is ${id}, which names a local thread; it should be below ${localApplyThread}. ` +
+      'With asyncStorageWrites, messages to this node cannot be told from work for that thread',
+  );
 }
 
 function withDefaults(options: RaftOptions): Settings {
@@ -84,7 +87,7 @@ function withDefaults(options: RaftOptions): Settings {
     id: options.id,
     electionTimeoutTicks: options.electionTimeoutTicks,
     heartbeatTimeoutTicks: options.heartbeatTimeoutTicks,
-    applied: options.applied ?? zeroIndex,
+    applied: options.applied,
     maxMessageBytes,
     maxCommittedBytesPerReady: options.maxCommittedBytesPerReady ?? Math.max(maxMessageBytes, 1),
     maxUncommittedBytes: options.maxUncommittedBytes ?? 64 * mebibyte,

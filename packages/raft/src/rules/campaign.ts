@@ -2,11 +2,12 @@ import { allVoters, isVoter } from '../membership/membership.ts';
 import { outcomeOf } from '../membership/quorums.ts';
 import type { NodeState } from '../node/node-state.ts';
 import type { Campaigner, ElectionTimer } from '../node/roles.ts';
-import { EntryType, emptyBytes } from '../types/entry.ts';
-import { asIndex, nextTerm, type Term } from '../types/identifiers.ts';
+import { emptyBytes } from '../types/entry.ts';
+import { nextTerm, type Term } from '../types/identifiers.ts';
 import { type Message, MessageType } from '../types/message.ts';
 import { heedObjection } from './objections.ts';
 import { takeOffice } from './office.ts';
+import { hasUnappliedChange, recoverCommit } from './pending-changes.ts';
 import { responseTypeOf, transferContext, type VoteRequestType } from './voting.ts';
 
 /*
@@ -37,7 +38,10 @@ export function campaign(node: NodeState, cause: 'timeout' | 'transfer'): void {
   if (role.kind === 'leader') return;
   if (!isEligible(node)) {
     logger.warn({ id: node.id }, 'raft cannot start an election: this node is not a voter, or is restoring a snapshot');
-  } else if (mayHaveOutdatedMembership(node)) {
+    return;
+  }
+  recoverCommit(node);
+  if (hasUnappliedChange(node)) {
     logger.warn({ term: node.term }, 'raft cannot start an election: a committed membership change is not applied yet');
   } else if (cause === 'transfer') {
     startElection(node, transferContext());
@@ -71,17 +75,6 @@ export function countVote(node: NodeState, response: Message): void {
 
 function isEligible(node: NodeState): boolean {
   return isVoter(node.membership, node.id) && !node.log.hasPendingSnapshot;
-}
-
-/** Whether a committed change is not applied here. The node would then count votes by a membership that is gone. */
-function mayHaveOutdatedMembership({ log, feed, settings }: NodeState): boolean {
-  // The caller compacts only what it has applied, and may do so before it reports that.
-  for (let next = Math.max(feed.applied + 1, log.firstIndex); next <= log.commit; ) {
-    const page = log.page(asIndex(next), log.commit, settings.maxCommittedBytesPerReady);
-    if (page.some(({ type }) => type !== EntryType.normal)) return true;
-    next += page.length;
-  }
-  return false;
 }
 
 function startElection(node: NodeState, context: Uint8Array): void {

@@ -3,7 +3,7 @@ import type { NodeState } from '../node/node-state.ts';
 import { payloadBytes } from '../types/entry.ts';
 import type { Message } from '../types/message.ts';
 import type { Snapshot } from '../types/snapshot.ts';
-import { leaveJointIfDue } from './reconfiguration.ts';
+import { leaveJointIfDue } from './proposals.ts';
 
 /* What happens when the caller reports that it has stored or applied something. */
 

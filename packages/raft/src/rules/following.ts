@@ -65,6 +65,7 @@ function takeSnapshot(node: NodeState, snapshot: Snapshot): void {
     // The log has all that the snapshot has, and perhaps later entries that were acknowledged. They must stay.
     log.raiseCommit(index);
   } else {
+    if (!log.hasPendingSnapshot) node.supersededMembership = node.membership;
     node.adoptMembership(toMembership(confState));
     log.replaceWith(snapshot);
     logger.info({ index, term }, 'raft restores a snapshot');

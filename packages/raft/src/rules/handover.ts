@@ -4,6 +4,7 @@ import type { NodeState } from '../node/node-state.ts';
 import type { Leader } from '../node/roles.ts';
 import type { NodeId } from '../types/identifiers.ts';
 import { MessageType } from '../types/message.ts';
+import { leaveJointIfDue } from './proposals.ts';
 import { update } from './sending.ts';
 
 /*
@@ -14,13 +15,20 @@ import { update } from './sending.ts';
 export function handleTransferRequest(node: NodeState, leader: Leader, target: NodeId): void {
   if (!isVoter(node.membership, target) || target === leader.transferTarget) return;
   if (target === node.id) {
-    leader.transferTarget = undefined;
+    cancelTransfer(node, leader);
     return;
   }
   leader.transferTarget = target;
   leader.checkAt = leader.clock + node.settings.electionTimeoutTicks;
   const replica = leader.replicas.of(target);
   if (!handOverIfCaughtUp(node, leader, replica)) update(node, leader, replica);
+}
+
+/** Ends a transfer in progress, and makes up for the one proposal that no client would retry. */
+export function cancelTransfer(node: NodeState, leader: Leader): void {
+  if (leader.transferTarget === undefined) return;
+  leader.transferTarget = undefined;
+  leaveJointIfDue(node, leader);
 }
 
 /** @returns whether this is the transfer target and it was told to campaign */
@@ -31,13 +39,15 @@ export function handOverIfCaughtUp(node: NodeState, leader: Leader, replica: Rep
 }
 
 /** Steps down, and names the active voter with the most complete log as successor. */
-export function resign(node: NodeState, leader: Leader): void {
+export function resign(node: NodeState, leader: Leader, cause: 'requested' | 'removed'): void {
   let successor: Replica | undefined;
   for (const peer of leader.replicas.peers) {
     if (!peer.recentActive || !node.membership.voters.includes(peer.id)) continue;
     if (successor === undefined || peer.match > successor.match) successor = peer;
   }
-  node.logger.warn({ term: node.term, heir: successor?.id }, 'raft leader steps down: it cannot append entries');
+  const fields = { term: node.term, heir: successor?.id };
+  if (cause === 'removed') node.logger.info(fields, 'raft leader steps down: it is no longer a voter');
+  else node.logger.warn(fields, 'raft leader steps down: it cannot append entries');
   if (successor !== undefined) tellToCampaign(node, leader, successor.id);
   node.stepDown();
 }

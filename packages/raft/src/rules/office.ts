@@ -8,6 +8,7 @@ import type { NodeState } from '../node/node-state.ts';
 import type { Leader } from '../node/roles.ts';
 import { namesMember } from '../types/conf-state.ts';
 import { emptyBytes } from '../types/entry.ts';
+import { cancelTransfer } from './handover.ts';
 import { acceptData } from './proposals.ts';
 import { openRound } from './reads.ts';
 import { sendHeartbeats } from './sending.ts';
@@ -49,9 +50,9 @@ export function tickLeader(node: NodeState, leader: Leader): void {
   leader.clock += 1;
   if (leader.clock >= leader.checkAt) {
     leader.checkAt = leader.clock + settings.electionTimeoutTicks;
-    // A transfer that takes an election timeout has failed (section 3.10).
-    leader.transferTarget = undefined;
     if (settings.checkQuorum) checkQuorum(node, leader);
+    // A transfer that takes an election timeout has failed (section 3.10).
+    if (node.role === leader) cancelTransfer(node, leader);
   }
   if (node.role === leader && leader.clock >= leader.heartbeatAt) {
     leader.heartbeatAt = leader.clock + settings.heartbeatTimeoutTicks;

@@ -2,10 +2,16 @@ import { decodeConfChange } from '../membership/conf-change-codec.ts';
 import { isJoint } from '../membership/membership.ts';
 import type { NodeState } from '../node/node-state.ts';
 import type { Leader } from '../node/roles.ts';
-import { type ConfChange, type ConfChangeV2, toConfChangeV2 } from '../types/conf-change.ts';
+import {
+  type ConfChange,
+  type ConfChangeSingle,
+  ConfChangeType,
+  type ConfChangeV2,
+  toConfChangeV2,
+} from '../types/conf-change.ts';
 import { type Entry, EntryType, emptyBytes, payloadBytes } from '../types/entry.ts';
 import { RaftError, type RaftErrorCode } from '../types/errors.ts';
-import { asIndex, type LogIndex } from '../types/identifiers.ts';
+import { asIndex, isLocalThread, type LogIndex } from '../types/identifiers.ts';
 import { acknowledgement } from './messages.ts';
 import { broadcast } from './sending.ts';
 
@@ -43,8 +49,19 @@ export function acceptProposal(
   leader.changeBarrier = barrier;
 }
 
+/**
+ * Proposes the end of a joint membership that ends automatically, once the entry that began it is applied. A transfer
+ * postpones that: either the next leader does it, or this one when the transfer has failed.
+ */
+export function leaveJointIfDue(node: NodeState, leader: Leader): void {
+  if (!node.membership.autoLeave || node.feed.applied < leader.changeBarrier) return;
+  if (!isAcceptingProposals(node, leader)) return;
+  acceptProposal(node, leader, [{ type: EntryType.confChangeV2, data: emptyBytes }]);
+  node.logger.info({ term: node.term }, 'raft leaves the joint configuration');
+}
+
 /** A removed leader takes no proposals, and neither does one that waits for its transfer target to catch up. */
-export function isAcceptingProposals(node: NodeState, leader: Leader): boolean {
+function isAcceptingProposals(node: NodeState, leader: Leader): boolean {
   return leader.transferTarget === undefined && leader.replicas.find(node.id) !== undefined;
 }
 
@@ -88,5 +105,12 @@ function reasonToRefuse(node: NodeState, { changes }: ConfChangeV2, barrier: Log
   const { applied } = node.feed;
   if (barrier > applied) return `a change may be pending up to index ${barrier}; applied is ${applied}`;
   if (isJoint(node.membership)) return changes.length > 0 ? 'the joint configuration must be left first' : undefined;
-  return changes.length === 0 ? 'there is no joint configuration to leave' : undefined;
+  if (changes.length === 0) return 'there is no joint configuration to leave';
+  // The caller would take messages to such a member for local work, and store or apply them.
+  const thread = node.settings.asyncStorageWrites ? changes.find(addsLocalThread) : undefined;
+  return thread === undefined ? undefined : `node ${thread.nodeId} names a local thread`;
+}
+
+function addsLocalThread({ type, nodeId }: ConfChangeSingle): boolean {
+  return isLocalThread(nodeId) && (type === ConfChangeType.addNode || type === ConfChangeType.addLearnerNode);
 }

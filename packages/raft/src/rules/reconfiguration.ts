@@ -1,6 +1,7 @@
 import { Replica } from '../leader-state/replica.ts';
 import {
   isVoter,
+  type Membership,
   type MembershipStep,
   membershipAfter,
   refusals,
@@ -10,25 +11,34 @@ import {
 import type { NodeState } from '../node/node-state.ts';
 import type { Leader } from '../node/roles.ts';
 import type { ConfChangeV2 } from '../types/conf-change.ts';
-import { EntryType, emptyBytes } from '../types/entry.ts';
 import { RaftError } from '../types/errors.ts';
 import { advanceCommit } from './commitment.ts';
 import { resign } from './handover.ts';
-import { acceptProposal, isAcceptingProposals } from './proposals.ts';
 import { broadcast, topUp } from './sending.ts';
 
 /**
  * Puts a committed change into effect. The dissertation does that when the entry is appended (section 4.1). Waiting
  * until it is applied means that a membership never has to be rolled back.
+ *
+ * @returns the membership as of the change's entry
  */
-export function reconfigure(node: NodeState, change: ConfChangeV2): void {
+export function reconfigure(node: NodeState, change: ConfChangeV2): Membership {
   const step = stepOf(change);
-  const after = membershipAfter(node.membership, step);
-  if (typeof after === 'string') {
-    throw new RaftError('RAFT_CONF_CHANGE_INVALID', `membership change cannot be made: ${refusals[after]}`);
+  if (node.log.hasPendingSnapshot) {
+    // Nothing is released behind a pending snapshot, so this change is older, and the snapshot's membership includes
+    // it. Applying it there again could undo a later change.
+    node.supersededMembership = takeStep(node.supersededMembership, step);
+    return node.supersededMembership;
   }
-  node.adoptMembership(after);
+  node.adoptMembership(takeStep(node.membership, step));
   if (node.role.kind === 'leader') adjustLeadership(node, node.role, step);
+  return node.membership;
+}
+
+function takeStep(before: Membership, step: MembershipStep): Membership {
+  const after = membershipAfter(before, step);
+  if (typeof after !== 'string') return after;
+  throw new RaftError('RAFT_CONF_CHANGE_INVALID', `membership change cannot be made: ${refusals[after]}`);
 }
 
 function adjustLeadership(node: NodeState, leader: Leader, step: MembershipStep): void {
@@ -48,17 +58,6 @@ function adjustLeadership(node: NodeState, leader: Leader, step: MembershipStep)
   } else if (settings.stepDownOnRemoval) {
     // Until the others learn that the change is committed, they need this node's vote (section 4.2.2).
     broadcast(node, leader);
-    resign(node, leader);
+    resign(node, leader, 'removed');
   }
-}
-
-/**
- * Proposes the end of a joint membership that ends automatically, once the entry that began it is applied. If the
- * leader takes no proposals now, the next applied entry brings it here again.
- */
-export function leaveJointIfDue(node: NodeState, leader: Leader): void {
-  if (!node.membership.autoLeave || node.feed.applied < leader.changeBarrier) return;
-  if (!isAcceptingProposals(node, leader)) return;
-  acceptProposal(node, leader, [{ type: EntryType.confChangeV2, data: emptyBytes }]);
-  node.logger.info({ term: node.term }, 'raft leaves the joint configuration');
 }

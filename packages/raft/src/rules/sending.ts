@@ -83,13 +83,19 @@ function sendAppend(node: NodeState, leader: Leader, peer: Replica, payload: 'en
 function offerSnapshot(node: NodeState, peer: Replica): void {
   // Snapshots are large, and asking for one may make the storage create it.
   const snapshot = peer.recentActive ? availableSnapshot(node.storage) : undefined;
-  // A peer ignores a snapshot that was taken before it joined, and would need another at once.
-  if (snapshot === undefined || !namesMember(snapshot.metadata.confState, peer.id)) return;
+  if (snapshot === undefined) return;
 
-  const { index, term } = snapshot.metadata;
-  node.logger.debug({ to: peer.id, index, term, next: peer.next }, 'raft sends a snapshot');
-  peer.sentSnapshot(index);
-  node.send({ type: MessageType.snapshot, to: peer.id, snapshot });
+  const { index, term, confState } = snapshot.metadata;
+  const to = peer.id;
+  // A peer ignores a snapshot that was taken before it joined, and would need another at once.
+  if (namesMember(confState, to)) {
+    node.logger.debug({ to, index, term, next: peer.next }, 'raft sends a snapshot');
+    peer.sentSnapshot(index);
+    node.send({ type: MessageType.snapshot, to, snapshot });
+  } else if (peer.withheldSnapshot !== index) {
+    peer.withheldSnapshot = index;
+    node.logger.info({ to, index }, 'raft needs a newer snapshot: the stored one does not include the follower');
+  }
 }
 
 function availableSnapshot(storage: Storage): Snapshot | undefined {

@@ -150,6 +150,14 @@ export class MemoryNode {
     this.#inbox = [];
   }
 
+  /** Crashes in the next write, after its snapshot and entries are stored and before its hard state is. */
+  crashDuringWrite(): void {
+    if (!this.#running) return;
+    const { snapshot, entries } = this.#takeRequest(localAppendThread) ?? this.#raft.ready();
+    this.#persist(undefined, snapshot, entries);
+    this.crash();
+  }
+
   /** Restarts from the storage. The state machine starts at the newest snapshot. */
   restart(): void {
     this.crash();
@@ -233,9 +241,9 @@ export class MemoryNode {
   }
 
   #persist(hardState: HardState | undefined, snapshot: Snapshot | undefined, entries: readonly Entry[]): void {
-    if (hardState !== undefined && !isEmptyHardState(hardState)) this.storage.setHardState(hardState);
     if (snapshot !== undefined && !isEmptySnapshot(snapshot)) this.#install(snapshot);
     this.storage.append(entries);
+    if (hardState !== undefined && !isEmptyHardState(hardState)) this.storage.setHardState(hardState);
   }
 
   #install(snapshot: Snapshot): void {

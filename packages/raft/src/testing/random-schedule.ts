@@ -6,6 +6,7 @@ import { isProposalDropped } from '../types/errors.ts';
 import { type LogIndex, type NodeId, nodeId } from '../types/identifiers.ts';
 import { type Message, MessageType } from '../types/message.ts';
 import { hasConverged, hasUnheardVoter, isStuck } from './convergence.ts';
+import { MembershipCheck } from './membership-check.ts';
 import { createMemoryCluster, type MemoryCluster } from './memory-cluster.ts';
 import type { MemoryNode } from './memory-node.ts';
 import {
@@ -20,6 +21,9 @@ import { SafetyCheck } from './safety-check.ts';
  * Breaks a cluster at random (messages delayed, reordered, duplicated and lost; nodes stopped and restarted; links cut;
  * logs compacted; leadership transferred), then heals it and requires that it converges. The safety properties and the
  * freshness of reads are checked after every step.
+ *
+ * With `membershipChanges`, nodes also miss several changes, and catch up with a slow apply thread or a crash in the
+ * middle of a write.
  *
  * Nodes tick independently, except with `leaseBased` reads, because leases require synchronized clock rates.
  *
@@ -57,6 +61,7 @@ class Schedule {
   readonly #random: Random;
   readonly #cluster: MemoryCluster;
   readonly #safety: SafetyCheck;
+  readonly #memberships: MembershipCheck | undefined;
   readonly #actions: readonly Action[];
   readonly #totalWeight: number;
   readonly #faults: Record<FaultKind, number> = noFaults();
@@ -88,6 +93,8 @@ class Schedule {
       },
     });
     this.#safety = new SafetyCheck(this.#cluster);
+    const validatesChanges = options.raft?.disableConfChangeValidation !== true;
+    this.#memberships = options.membershipChanges === true ? new MembershipCheck(validatesChanges) : undefined;
     this.#actions = this.#chooseActions();
     this.#totalWeight = this.#actions.reduce((sum, { weight }) => sum + weight, 0);
     this.#maxBurst = this.#pick([1, 3, 8]);
@@ -138,6 +145,8 @@ class Schedule {
       this.#passTime(),
       { weight: 15, run: (node) => this.#propose(this.#leaderOr(node)) },
       { weight: membership, run: (node) => this.#changeMembers(this.#leaderOr(node)) },
+      { weight: membership / 8, run: (node) => this.#applyBehindSnapshot(node) },
+      { weight: membership / 8, run: (node) => this.#crashBehindChanges(node) },
       { weight: 8, run: (node) => this.#read(this.#leaderOr(node)) },
       { weight: 4, run: () => this.#heal() },
       { weight: 4, run: ({ id, running }) => running || cluster.restart(id) },
@@ -210,16 +219,24 @@ class Schedule {
   /** Lets some nodes communicate as if the others' network were slow, so that the others miss what these agree on. */
   #flow(): void {
     const group = this.#cluster.nodes.filter(({ id }) => !this.#delayed.has(id) && this.#random.below(3) > 0);
-    for (let rounds = 1 + this.#random.below(3); rounds > 0; rounds -= 1) {
+    this.#exchange(group, 1 + this.#random.below(3));
+  }
+
+  #exchange(group: readonly MemoryNode[], rounds: number): void {
+    for (let round = 0; round < rounds; round += 1) {
       for (const node of group) this.#workAll(node);
-      let position = 0;
-      for (let left = this.#cluster.inFlight.length; left > 0; left -= 1) {
-        const to = this.#cluster.inFlight[position]?.to;
-        if (group.some(({ id }) => id === to)) this.#cluster.deliver(position);
-        else position += 1;
-      }
+      this.#deliverTo(group);
     }
     for (const node of group) this.#look(node, 0);
+  }
+
+  #deliverTo(group: readonly MemoryNode[]): void {
+    let position = 0;
+    for (let left = this.#cluster.inFlight.length; left > 0; left -= 1) {
+      const to = this.#cluster.inFlight[position]?.to;
+      if (group.some(({ id }) => id === to)) this.#cluster.deliver(position);
+      else position += 1;
+    }
   }
 
   /** Starts an election against a leader that has been silent for a while and may not notice. */
@@ -263,6 +280,66 @@ class Schedule {
     this.#workAll(node);
   }
 
+  /** A node's apply thread still holds a change when a snapshot with later changes arrives. */
+  #applyBehindSnapshot(slow: MemoryNode): void {
+    const cluster = this.#cluster;
+    const leader = cluster.leader();
+    if (leader === undefined || leader === slow || !slow.running) return;
+    const others = cluster.nodes.filter((node) => node !== slow);
+    const exchangeWithoutApplying = (): void => {
+      this.#deliverTo([slow]);
+      cluster.process(slow.id);
+      while (slow.pendingAppends > 0) cluster.processAppend(slow.id);
+      this.#exchange(others, 1);
+    };
+    this.#toggleSpare(leader);
+    for (let rounds = 0; rounds < 5; rounds += 1) exchangeWithoutApplying();
+    this.#inject('partition', () => cluster.partition([others.map(({ id }) => id)]));
+    this.#changeMembersTwice(leader, others);
+    this.#deliverTo([slow]);
+    this.#inject('compact', () => leader.compact());
+    cluster.heal();
+    for (let rounds = 0; rounds < 6 && slow.firstIndex <= slow.appliedIndex + 1; rounds += 1) {
+      cluster.tick(leader.id);
+      exchangeWithoutApplying();
+      this.#deliverTo([slow]);
+    }
+    while (slow.pendingApplies > 0) cluster.processApply(slow.id);
+  }
+
+  /** A node receives two changes in one batch, stores the entries without the hard state, restarts and campaigns. */
+  #crashBehindChanges(late: MemoryNode): void {
+    const leader = this.#cluster.leader();
+    if (leader === undefined || leader === late) return;
+    const others = this.#cluster.nodes.filter((node) => node !== late);
+    this.#changeMembersTwice(leader, others);
+    this.#deliverTo([late]);
+    this.#look(late, 0);
+    this.#inject('crash', () => late.crashDuringWrite());
+    this.#inject('restart', () => this.#cluster.restart(late.id));
+    this.#workAll(late);
+    this.#campaign(late);
+  }
+
+  #changeMembersTwice(leader: MemoryNode, group: readonly MemoryNode[]): void {
+    for (let changes = 0; changes < 2; changes += 1) {
+      this.#toggleSpare(leader);
+      this.#exchange(group, 4);
+    }
+  }
+
+  /** Adds a spare node as a learner, or removes it. Most random changes would be refused, or depose the leader. */
+  #toggleSpare(leader: MemoryNode): void {
+    const { voters, votersOutgoing, learners } = leader.confState;
+    const { id } = this.#pick(this.#cluster.nodes.slice(this.#options.voters));
+    const type =
+      learners.includes(id) || voters.includes(id) ? ConfChangeType.removeNode : ConfChangeType.addLearnerNode;
+    // A joint membership has to be left first.
+    const changes = votersOutgoing.length > 0 ? [] : [{ type, nodeId: id }];
+    const change = { transition: ConfChangeTransition.auto, changes, context: emptyBytes };
+    this.#try(leader, () => leader.raft.proposeConfChange(change));
+  }
+
   #campaign(node: MemoryNode): void {
     if (node.running) this.#inject('campaign', () => node.raft.campaign());
   }
@@ -291,6 +368,7 @@ class Schedule {
     }
     this.#checkReads(node);
     this.#safety.check([node]);
+    this.#memberships?.check(node);
   }
 
   /** Half of the time, picks a node that believes it is the leader, because other nodes can only forward. */

@@ -51,7 +51,10 @@ export const MessageType = {
   storageApply: 21,
   /** Local, from {@link localApplyThread}. */
   storageApplyResponse: 22,
-  /** Local: forget the leader, so that pre-votes are granted at once. */
+  /**
+   * Forget the leader, so that pre-votes are granted at once. The core never sends it, but it is not a local type:
+   * {@link Raft.step} accepts it from any sender, such as a failure detector.
+   */
   forgetLeader: 23,
 } as const;
 

@@ -1,12 +1,16 @@
 import {
   EntryType,
   isRaftError,
+  type LogIndex,
+  logIndex,
   type Message,
   MessageType,
+  noLimit,
   noNode,
   type RaftOptions,
   type Ready,
   type Status,
+  type Storage,
 } from '../../src/index.ts';
 
 /*
@@ -29,6 +33,19 @@ import {
  * The schedules do not reach this one, because they compact only entries that were reported as applied:
  *
  * 6. A node campaigns although the caller has compacted entries that it has not yet reported as applied. 0.2.0 throws.
+ *
+ * These have their tests in `recovery.test.ts`. The comparison of a node ends at them:
+ *
+ * 7. A change that is applied behind a pending snapshot leaves the snapshot's membership alone. 0.2.0 alters it.
+ * 8. A node that started with two changes above its commit index commits the first instead of campaigning. 0.2.0
+ *    campaigns with the membership before both.
+ * 9. A leader proposes to leave a joint membership when a transfer fails. 0.2.0 waits for another applied entry.
+ *
+ * The schedules do not reach these, because they start nodes at the right index and use small ids:
+ *
+ * 10. `applied` defaults to the snapshot's index. 0.2.0 returns the entries again that the log has kept before it.
+ * 11. An `applied` before entries that neither the log nor the snapshot has is refused. 0.2.0 skips them.
+ * 12. An asynchronous leader does not add a member with the id of a local thread. 0.2.0 sends that thread its appends.
  */
 
 export function isReadRequest(method: string, [message]: readonly unknown[]): boolean {
@@ -64,4 +81,28 @@ export function withOpenWindow(options: RaftOptions): RaftOptions {
   return options.maxInflightBytes === 0 && options.maxMessageBytes === 0
     ? { ...options, maxInflightBytes: 1 }
     : options;
+}
+
+/** Difference 7. Only a pending snapshot takes the log past the entries that the caller has applied and stored. */
+export function changesBehindSnapshot(method: string, { firstIndex }: Status, storage: Storage): boolean {
+  return method === 'applyConfChange' && firstIndex > storage.firstIndex();
+}
+
+/** Difference 8: the commit index that the stored log proves, if it is above the stored one. */
+export function provenCommit(options: RaftOptions, storage: Storage, { hardState }: Status): LogIndex | undefined {
+  if (options.disableConfChangeValidation === true) return undefined;
+  const uncommitted = storage.entries(logIndex(hardState.commit + 1), logIndex(storage.lastIndex() + 1), noLimit);
+  return uncommitted.filter(({ type }) => type !== EntryType.normal).at(-2)?.index;
+}
+
+/** Difference 8. */
+export function mayCampaign(method: string, [message]: readonly unknown[]): boolean {
+  if (method === 'step') return (message as Message).type === MessageType.timeoutNow;
+  return method === 'tick' || method === 'campaign';
+}
+
+/** Difference 9, with the status of the released core before and after the call. */
+export function endsTransferWhileJoint(method: string, before: Status, after: Status): boolean {
+  const hasEnded = before.leadTransferee !== noNode && after.leadTransferee === noNode;
+  return hasEnded && method !== 'applyConfChange' && after.softState.role === 'leader' && after.confState.autoLeave;
 }

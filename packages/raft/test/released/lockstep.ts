@@ -5,6 +5,7 @@ import {
   type ConfChangeV2,
   type ConfState,
   isRaftError,
+  type LogIndex,
   logIndex,
   noLimit,
   type Raft,
@@ -19,10 +20,14 @@ import { type Call, Difference, describeDifference } from './difference.ts';
 import { type Equality, sameConfState, sameReady, sameStatus } from './equality.ts';
 import type { Features } from './features.ts';
 import {
+  changesBehindSnapshot,
   dropsMembershipChange,
+  endsTransferWhileJoint,
   forwardsTransferToNoNode,
   isReadRequest,
   leadsAnotherSoleVoter,
+  mayCampaign,
+  provenCommit,
   withOpenWindow,
   withSyncedSnapshot,
 } from './known-differences.ts';
@@ -135,6 +140,7 @@ export class Lockstep {
   readonly #currentRandom: RecordingRandom;
   readonly #released: Raft;
   readonly #current: Raft;
+  readonly #provenCommit: LogIndex | undefined;
   #status: Status;
   #hasReady = false;
   #wasAskedToRead = false;
@@ -157,6 +163,7 @@ export class Lockstep {
     this.#released = released as Raft;
     this.#current = current as Raft;
     this.#status = this.#compareState();
+    this.#provenCommit = provenCommit(options, storage, this.#status);
   }
 
   /** As of the last call. */
@@ -201,6 +208,7 @@ export class Lockstep {
   }
 
   #both<T>(method: Method, args: readonly unknown[], same: Equality<T>): T | undefined {
+    if (changesBehindSnapshot(method, this.#status, this.#storage)) this.#haltAt('change behind a snapshot');
     const call = this.#record(method, args);
     const released = invoke(this.#released, method, args);
     const current = invoke(this.#current, method, args);
@@ -210,6 +218,8 @@ export class Lockstep {
     if (!refused && !same(released as T, current as T)) this.#differ(`the result of ${method}`, released, current);
     if (!refused && this.#mayServeReadDifferently(method, args)) this.#haltAt('read on a removed leader');
     if (forwardsTransferToNoNode(method, args, this.#status)) this.#haltAt('transfer to node 0');
+    if (this.#hasRecoveredCommit(method, args)) this.#haltAt('commit index recovered');
+    if (this.#hasProposedLeave(method)) this.#haltAt('joint membership left after a transfer');
     const before = this.#status;
     this.#status = this.#compareState();
     this.#run.comparison.features.countChange(method, before, this.#status);
@@ -223,6 +233,16 @@ export class Lockstep {
     this.#wasAskedToRead ||= isRead;
     const mayServeRead = isRead || (this.#wasAskedToRead && this.#released.commit > this.#status.hardState.commit);
     return mayServeRead && leadsAnotherSoleVoter(this.#released.status());
+  }
+
+  #hasRecoveredCommit(method: Method, args: readonly unknown[]): boolean {
+    const { commit } = this.#current;
+    return commit === this.#provenCommit && commit > this.#released.commit && mayCampaign(method, args);
+  }
+
+  #hasProposedLeave(method: Method): boolean {
+    if (this.#current.lastIndex !== this.#released.lastIndex + 1) return false;
+    return endsTransferWhileJoint(method, this.#status, this.#released.status());
   }
 
   #haltAt(knownDifference: string): never {
