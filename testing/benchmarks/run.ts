@@ -18,6 +18,7 @@ const benchmarks: Readonly<Record<string, () => Promise<unknown>>> = {
   scale: () => import('./scale/bench.ts'),
   schemas: () => import('./schemas/bench.ts'),
   'small-requests': () => import('./small-requests/bench.ts'),
+  store: () => import('./store/bench.ts'),
   sustained: () => import('./sustained/bench.ts'),
   transactions: () => import('./transactions/bench.ts'),
   transport: () => import('./transport/bench.ts'),

@@ -3,8 +3,14 @@ import { freePort, makeTemporaryDirectory, startLineProcess } from '@streambus-t
 import { connectEtcd, type EtcdClient, putRequest } from './etcd-client.ts';
 import { type Contender, inFlightCounts, runLoad, writeBytes } from './load.ts';
 
-/** Three members with etcd's defaults, which sync every put. The load comes from this process, over gRPC. */
-export async function startEtcd(): Promise<Contender> {
+export interface EtcdCluster extends AsyncDisposable {
+  /** The members' addresses for clients, as `host:port`. */
+  readonly endpoints: readonly string[];
+  findLeader(): Promise<EtcdClient>;
+}
+
+/** Three members with etcd's defaults, which sync every write. */
+export async function startEtcdCluster(): Promise<EtcdCluster> {
   await using stack = new AsyncDisposableStack();
   const directory = stack.use(await makeTemporaryDirectory());
   const members = [];
@@ -27,17 +33,27 @@ export async function startEtcd(): Promise<Contender> {
     stack.use(startLineProcess('etcd', flags));
     clients.push(stack.adopt(connectEtcd(clientPort), (client) => client.close()));
   }
+  const started = stack.move();
+  return {
+    endpoints: members.map(({ clientPort }) => `127.0.0.1:${clientPort}`),
+    findLeader: () => findLeader(clients),
+    [Symbol.asyncDispose]: () => started.disposeAsync(),
+  };
+}
+
+/** The load comes from this process, over gRPC. */
+export async function startEtcd(): Promise<Contender> {
+  const cluster = await startEtcdCluster();
   const requests = Array.from({ length: Math.max(...inFlightCounts) }, (_, key) =>
     putRequest(`key-${key}`, writeBytes),
   );
-  const started = stack.move();
   return {
     name: 'etcd',
     async measure(load) {
-      const leader = await findLeader(clients);
+      const leader = await cluster.findLeader();
       return runLoad(load, (writer) => leader.put(requests[writer] as Uint8Array));
     },
-    [Symbol.asyncDispose]: () => started.disposeAsync(),
+    [Symbol.asyncDispose]: () => cluster[Symbol.asyncDispose](),
   };
 }
 

@@ -1,0 +1,54 @@
+import { Latencies } from '../statistics.ts';
+
+/** A closed loop on each of three nodes: a caller increments a counter again when it has the response. */
+export interface Load {
+  /** Of all keys. No earlier load has used it. */
+  readonly prefix: string;
+  readonly callersPerNode: number;
+  /** Whether all callers increment one counter. Otherwise each has its own. */
+  readonly isHot: boolean;
+  readonly warmUpMs: number;
+  readonly windowMs: number;
+}
+
+export interface NodeResult {
+  /** Of the transactions that ended in the window, including their retries. */
+  readonly latenciesMs: readonly number[];
+  /** All transactions, including those outside the window. */
+  readonly acknowledged: number;
+}
+
+export interface Result {
+  readonly nodes: readonly NodeResult[];
+  /** Of the counters, afterwards. */
+  readonly sum: number;
+}
+
+export interface Contender extends AsyncDisposable {
+  readonly name: string;
+  run(load: Load): Promise<Result>;
+}
+
+export interface Figures {
+  readonly perSecond: number;
+  readonly p99Ms: number;
+  /** The share of the transactions that the slowest node has committed. */
+  readonly leastShare: number;
+}
+
+/** @throws Error if an increment was lost or doubled */
+export async function measure(contender: Contender, load: Load): Promise<Figures> {
+  const { nodes, sum } = await contender.run(load);
+  const acknowledged = nodes.reduce((total, node) => total + node.acknowledged, 0);
+  if (sum !== acknowledged) {
+    throw new Error(`${contender.name} has acknowledged ${acknowledged} increments, and its counters add up to ${sum}`);
+  }
+  const all = nodes.flatMap(({ latenciesMs }) => latenciesMs);
+  const latencies = new Latencies(all.length);
+  for (const ms of all) latencies.add(ms);
+  return {
+    perSecond: all.length / (load.windowMs / 1000),
+    p99Ms: latencies.summary().p99Ms,
+    leastShare: Math.min(...nodes.map(({ latenciesMs }) => latenciesMs.length)) / all.length,
+  };
+}
