@@ -4,7 +4,7 @@ import type { RaftNodeWithMessenger, StartRaftNodeDependencies } from '../api/st
 import { readStartDependencies, readStoreOptions } from '../start/options.ts';
 import { startNode } from '../start/start-raft-node.ts';
 import type { StartStoreOptions, Store } from './api.ts';
-import { createStore } from './store.ts';
+import { createStore, withStoreDefaults } from './store.ts';
 import { StoreMachine } from './store-machine.ts';
 
 /** Starts a replica whose `node.messenger` carries the application's `channels` on the node's own connections. */
@@ -25,6 +25,6 @@ export async function startStore(options: StartStoreOptions, dependencies?: Star
   const settings = readStoreOptions(options);
   const environment = readStartDependencies(dependencies);
   const stateMachine = new StoreMachine();
-  const node = await startNode('startStore', { ...settings, stateMachine }, environment);
+  const node = await startNode('startStore', { ...withStoreDefaults(settings), stateMachine }, environment);
   return createStore(node, stateMachine, settings, environment.clock);
 }

@@ -12,6 +12,13 @@ import { Transactor, type TransactorSettings } from './transactor.ts';
 import { createView } from './view.ts';
 import { watchTable } from './watch.ts';
 
+/** Transactions retry a proposal that outlasts its leader, so the node must not warn that one has failed. */
+export function withStoreDefaults<Options extends { readonly waitsForOutcome?: boolean | undefined }>(
+  options: Options,
+): Options & { readonly waitsForOutcome: boolean } {
+  return { ...options, waitsForOutcome: options.waitsForOutcome ?? false };
+}
+
 /** @param node - runs `machine` */
 export function createStore<Node extends RaftNode>(
   node: Node,

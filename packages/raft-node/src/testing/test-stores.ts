@@ -3,7 +3,7 @@ import type { RaftNode } from '../api/raft-node.ts';
 import type { StateMachine } from '../api/state-machine.ts';
 import { resolveOptions } from '../driver/settings.ts';
 import type { Store } from '../store/api.ts';
-import { createStore } from '../store/store.ts';
+import { createStore, withStoreDefaults } from '../store/store.ts';
 import { StoreMachine } from '../store/store-machine.ts';
 import { startTestCluster, type TestCluster, type TestClusterOptions } from './test-cluster.ts';
 
@@ -18,7 +18,7 @@ export async function startTestStores(options: TestClusterOptions = {}): Promise
   checkArgument('options', options, is.object);
   const { size, seed, messageDelayMs, storage, logger, ...nodeOptions } = options;
   const settings = resolveOptions({ ...nodeOptions, clusterId: 'test', nodeId: 1, members: [1], storage: 'memory' });
-  const cluster = await startTestCluster(() => new StoreMachine(), options);
+  const cluster = await startTestCluster(() => new StoreMachine(), withStoreDefaults(options));
   const stores = new WeakMap<RaftNode, Store<RaftNode>>();
   const store = (id: number): Store<RaftNode> => {
     const { node, machine } = cluster.member(id);
