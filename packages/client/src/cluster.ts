@@ -17,6 +17,7 @@ import type { OpenedKeepingQueue, OpenedQueue, QueueOptions } from './queues/que
 import { Queues } from './queues/queues.ts';
 import type { Abandoned } from './support/closing/close-error.ts';
 import type { CloseOptions, Deadline } from './support/closing/deadline.ts';
+import type { Passed } from './support/lenient-types.ts';
 import { readOptions } from './support/options/check-options.ts';
 import type { ConnectOptions } from './support/options/connect-options.ts';
 import { parseBrokers } from './support/options/parse-brokers.ts';
@@ -65,9 +66,9 @@ export interface Cluster extends Consuming, Sending, AsyncDisposable {
    * the id of the one that it replaces, whose open transaction is aborted
    * @throws ClientError `CLIENT_FENCED` when another process has taken over the id; the error of `work`
    */
-  transaction<T>(
+  transaction<T, Use extends string = 'call'>(
     id: string,
-    work: (transaction: ProcessingTransaction & JobTransaction) => Promise<T>,
+    work: (transaction: Passed<Use, ProcessingTransaction, ProcessingTransaction & JobTransaction>) => Promise<T>,
     options?: TransactionOptions,
   ): Promise<T>;
   /**

@@ -1,6 +1,8 @@
 import { expectTypeOf, it } from 'vitest';
 import type {
+  Attempt,
   Cluster,
+  ConsumerHandle,
   Job,
   JobCounts,
   JobHandler,
@@ -8,8 +10,11 @@ import type {
   ProcessingTransaction,
   Queue,
   QueuedJob,
+  QueueWorkOptions,
   StandardSchema,
+  StartedJob,
   Transaction,
+  WorkHandle,
 } from '../src/index.ts';
 
 // The type check of the tests verifies these, not their run.
@@ -51,6 +56,26 @@ it('accepts test doubles and handlers with only the members of 0.2.0', () => {
     cluster.runInTransactions('id', 'orders', { group: 'g' }, forward),
   ];
   expectTypeOf([clusterOf, transact, run]).toBeArray();
+});
+
+it('lets a test double call handlers with the transactions and attempts of 0.2.0', () => {
+  const clusterOf = (fake: ProcessingTransaction): Pick<Cluster, 'transaction'> => ({
+    transaction: (_id, work) => work(fake),
+  });
+  type OldHandler = (job: StartedJob<Mail>, attempt: Attempt) => unknown;
+  type OldWork = {
+    (options: QueueWorkOptions<Mail>, handler: OldHandler): WorkHandle;
+    (handler: OldHandler): WorkHandle;
+  };
+  const queueOf = (work: OldWork): Pick<Queue<Mail>, 'work'> => ({ work });
+  type OldRun = (
+    id: string,
+    topics: unknown,
+    options: unknown,
+    handler: (record: never, transaction: Transaction, attempt: Attempt) => unknown,
+  ) => ConsumerHandle;
+  const consumerOf = (runInTransactions: OldRun): Pick<Cluster, 'runInTransactions'> => ({ runInTransactions });
+  expectTypeOf([clusterOf, queueOf, consumerOf]).toBeArray();
 });
 
 it('types results, progress and the jobs of transactions', () => {

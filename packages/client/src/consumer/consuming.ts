@@ -1,10 +1,11 @@
 import type { Attempt } from '../handlers/attempt.ts';
 import type { ConsumerHandle, WorkHandle } from '../handlers/consumer-handle.ts';
-import type { JobTransaction } from '../producer/transactions/transactional-producer.ts';
+import type { JobTransaction, Transaction } from '../producer/transactions/transactional-producer.ts';
 import type { AnyCodec, OutputOf } from '../records/topics/codec.ts';
 import type { raw } from '../records/topics/codecs.ts';
 import type { TopicSelector } from '../records/topics/subscription.ts';
 import type { RawValue, Topic } from '../records/topics/topic.ts';
+import type { Passed } from '../support/lenient-types.ts';
 import type { GroupReadOptions } from './group/group-options.ts';
 import type { BatchOptions, RunOptions, TransactionalRunOptions } from './group/run-options.ts';
 import type { ReadOptions } from './read/read-options.ts';
@@ -100,17 +101,25 @@ export interface Consuming {
    *
    * @param id - the transactional id, as for `transaction`
    */
-  runInTransactions<Key extends AnyCodec, Value extends AnyCodec>(
+  runInTransactions<Key extends AnyCodec, Value extends AnyCodec, Use extends string = 'call'>(
     id: string,
     topic: Topic<Key, Value>,
     options: TransactionalRunOptions,
-    handler: (record: RecordOf<Key, Value>, transaction: JobTransaction, attempt: Attempt) => unknown,
+    handler: (
+      record: RecordOf<Key, Value>,
+      transaction: Passed<Use, Transaction, JobTransaction>,
+      attempt: Attempt,
+    ) => unknown,
   ): ConsumerHandle;
-  runInTransactions<Selector extends TopicSelector>(
+  runInTransactions<Selector extends TopicSelector, Use extends string = 'call'>(
     id: string,
     topics: Selector | readonly Selector[],
     options: TransactionalRunOptions,
-    handler: (record: RecordFrom<Selector>, transaction: JobTransaction, attempt: Attempt) => unknown,
+    handler: (
+      record: RecordFrom<Selector>,
+      transaction: Passed<Use, Transaction, JobTransaction>,
+      attempt: Attempt,
+    ) => unknown,
   ): ConsumerHandle;
   /**
    * Like {@link run}, in a share group (KIP-932): each record is given to one worker, whatever its partition, and in no

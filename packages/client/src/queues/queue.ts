@@ -3,7 +3,7 @@ import type { WorkHandle } from '../handlers/consumer-handle.ts';
 import type { HandlerOptions } from '../handlers/handler-options.ts';
 import type { AddOptions, BackoffOptions, JobOptions, JobPriority, JobRetryOptions } from '../records/job-options.ts';
 import type { StandardSchema } from '../records/topics/standard-schema.ts';
-import type { AlwaysPresent } from '../support/lenient-types.ts';
+import type { AlwaysPresent, Passed } from '../support/lenient-types.ts';
 
 export type { AddOptions, BackoffOptions, JobOptions, JobPriority, JobRetryOptions };
 
@@ -129,9 +129,9 @@ export interface QueueWorkOptions<Data = unknown, Result = unknown> extends Pick
 export type JobHandler<Data> = (job: Job<Data>, attempt: Attempt) => unknown;
 
 /** A {@link JobHandler} with all that a worker passes to it. If the job has `keepMs`, what it returns is the result. */
-export type StartedJobHandler<Data = unknown, Result = unknown, Progress = unknown> = (
+export type StartedJobHandler<Data = unknown, Result = unknown, Progress = unknown, Use extends string = 'call'> = (
   job: StartedJob<Data, Progress>,
-  attempt: JobAttempt<Progress>,
+  attempt: Passed<Use, Attempt, JobAttempt<Progress>>,
 ) => Result | PromiseLike<Result>;
 
 /** The states that `counts` reports. A job with `keepMs` can also be `completed`; see {@link JobStatus}. */
@@ -285,8 +285,11 @@ export interface Queue<Input = unknown, Output = Input, Result = unknown, Progre
    * Starts a worker, which runs jobs until it or the client is closed. `await queue.work(…).ready` waits for its start;
    * awaiting the handle itself waits for its end.
    */
-  work(options: QueueWorkOptions<Output, Result>, handler: StartedJobHandler<Output, Result, Progress>): WorkHandle;
-  work(handler: StartedJobHandler<Output, Result, Progress>): WorkHandle;
+  work<Use extends string = 'call'>(
+    options: QueueWorkOptions<Output, Result>,
+    handler: StartedJobHandler<Output, Result, Progress, Use>,
+  ): WorkHandle;
+  work<Use extends string = 'call'>(handler: StartedJobHandler<Output, Result, Progress, Use>): WorkHandle;
   /**
    * Creates or updates a schedule that adds a job. Safe to call at every start, from any number of processes. A
    * paused schedule stays paused. Its name in the cluster is `QUEUE/NAME`; replacing another topic's schedule of that

@@ -22,3 +22,10 @@ export interface LenientPromise<Value> extends Promise<any> {
   ): LenientPromise<Value | Rejected>;
   finally(onFinally?: (() => void) | null): LenientPromise<Value>;
 }
+
+/**
+ * What a method passes to its callback: `Now` where a program calls the method, and only `Before` where a test double
+ * implements it. The method declares `Use extends string = 'call'`, which nobody sets: a call gets that default, and a
+ * double is checked for any string.
+ */
+export type Passed<Use extends string, Before, Now extends Before> = { [use: string]: Before; call: Now }[Use];

@@ -45,7 +45,7 @@ export const metadata = {
         /** A StreamBus extension: the topic is a job queue. */
         isQueue: { type: 'boolean', versions: '9+', tag: 10_000, tagged: '9+', default: false },
         /** A StreamBus extension: the queue supports completed jobs, progress, keys, priorities and holds. */
-        hasJobFeatures: { type: 'boolean', versions: '9+', tag: 10_001, tagged: '9+', default: false },
+        hasJobFeatures: { type: 'boolean', versions: '9+', tag: 10_001, tagged: '9+', default: false, optional: true },
         partitions: {
           type: 'array',
           versions: '0+',

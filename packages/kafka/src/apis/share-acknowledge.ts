@@ -34,9 +34,17 @@ export const shareAcknowledge = {
                 /** A StreamBus extension for queues: the attempt that has failed. Any other attempt is left alone. */
                 attempt: { type: 'int16', versions: '0+', tag: 10_011, tagged: '0+', default: 0 },
                 /** A StreamBus extension for queues: the result of one accepted job, or the progress of a renewed one. */
-                output: { type: 'bytes', versions: '0+', nullable: '0+', tag: 10_012, tagged: '0+', default: null },
+                output: {
+                  type: 'bytes',
+                  versions: '0+',
+                  nullable: '0+',
+                  tag: 10_012,
+                  tagged: '0+',
+                  default: null,
+                  optional: true,
+                },
                 /** A StreamBus extension for queues: what the released jobs hold during their delay; see `jobHolds`. */
-                holds: { type: 'int8', versions: '0+', tag: 10_013, tagged: '0+', default: 0 },
+                holds: { type: 'int8', versions: '0+', tag: 10_013, tagged: '0+', default: 0, optional: true },
                 /**
                  * A StreamBus extension: how long released records wait until they are available. Other brokers ignore
                  * it.

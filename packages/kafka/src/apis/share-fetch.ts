@@ -41,8 +41,16 @@ export const shareFetch = {
                 longReleaseDelayMs: { type: 'int64', versions: '0+', tag: 10_002, tagged: '0+', default: 0 },
                 failure: { type: 'string', versions: '0+', tag: 10_010, tagged: '0+', default: '' },
                 attempt: { type: 'int16', versions: '0+', tag: 10_011, tagged: '0+', default: 0 },
-                output: { type: 'bytes', versions: '0+', nullable: '0+', tag: 10_012, tagged: '0+', default: null },
-                holds: { type: 'int8', versions: '0+', tag: 10_013, tagged: '0+', default: 0 },
+                output: {
+                  type: 'bytes',
+                  versions: '0+',
+                  nullable: '0+',
+                  tag: 10_012,
+                  tagged: '0+',
+                  default: null,
+                  optional: true,
+                },
+                holds: { type: 'int8', versions: '0+', tag: 10_013, tagged: '0+', default: 0, optional: true },
               },
             },
             /**
@@ -77,9 +85,9 @@ export const shareFetch = {
      * A StreamBus extension for queues: the port of the member's own socket; 0 if it is unknown. If the broker sees
      * another one, a proxy is in between, and a closed connection does not mean that the member has ended.
      */
-    clientPort: { type: 'int32', versions: '0+', tag: 10_013, tagged: '0+', default: 0 },
+    clientPort: { type: 'int32', versions: '0+', tag: 10_013, tagged: '0+', default: 0, optional: true },
     /** A StreamBus extension for queues: `HOST:PID` of the member. Its jobs show it in brackets after the client id. */
-    processName: { type: 'string', versions: '0+', tag: 10_014, tagged: '0+', default: '' },
+    processName: { type: 'string', versions: '0+', tag: 10_014, tagged: '0+', default: '', optional: true },
   },
   response: {
     throttleTimeMs: { type: 'int32', versions: '0+' },
@@ -121,7 +129,14 @@ export const shareFetch = {
                 /** A StreamBus extension: the number of leases of these records that have ended without a result. */
                 crashes: { type: 'int8', versions: '0+', tag: 10_001, tagged: '0+', default: 0 },
                 /** A StreamBus extension for queues: these jobs have saved progress, which ManageQueue returns. */
-                hasProgress: { type: 'boolean', versions: '0+', tag: 10_002, tagged: '0+', default: false },
+                hasProgress: {
+                  type: 'boolean',
+                  versions: '0+',
+                  tag: 10_002,
+                  tagged: '0+',
+                  default: false,
+                  optional: true,
+                },
               },
             },
             /** A StreamBus extension: the number of records that were deleted before the group finished them. */
@@ -156,7 +171,7 @@ export const shareFetch = {
     /** A StreamBus extension: confirms `maxCrashes`. The broker supports `claimsLeases` and `isClosing` too. */
     hasLeases: { type: 'boolean', versions: '0+', tag: 10_003, tagged: '0+', default: false },
     /** A StreamBus extension, sent with `hasLeases`: queues support `output` and `holds` in acknowledgements. */
-    hasJobFeatures: { type: 'boolean', versions: '0+', tag: 10_004, tagged: '0+', default: false },
+    hasJobFeatures: { type: 'boolean', versions: '0+', tag: 10_004, tagged: '0+', default: false, optional: true },
   },
 } as const;
 

@@ -41,8 +41,15 @@ type ReadField<F extends Field> =
           ? ReadValues[P]
           : never);
 
+type OptionalNames<F extends Fields> = {
+  [Name in keyof F]: F[Name] extends { readonly optional: true } ? Name : never;
+}[keyof F];
+
 /** A decoded message. All fields are present; those that its version lacks have their default value. */
-export type Message<F extends Fields> = { readonly [Name in keyof F]: ReadField<F[Name]> };
+export type Message<F extends Fields> = {
+  // One mapped type, and no intersection of two, so that generic code can pass a decoded message to an encoder.
+  readonly [Name in keyof (Partial<F> & Omit<F, OptionalNames<F>>)]: ReadField<F[Name & keyof F]>;
+};
 
 type WrittenItem<I> = I extends PrimitiveType ? WrittenValues[I] : I extends Fields ? MessageInput<I> : never;
 

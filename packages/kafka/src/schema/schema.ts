@@ -37,6 +37,11 @@ export interface FieldBase {
   readonly tag?: number;
   /** The versions in which the field is tagged. Required with `tag`. */
   readonly tagged?: VersionRange;
+  /**
+   * Makes the field optional in the type of a decoded message, although decoders set it. A field that is added to a
+   * released message needs this, so that programs that build such a message by hand still compile.
+   */
+  readonly optional?: true;
 }
 
 /** A field with a single value. */

@@ -67,7 +67,8 @@ async function fetch(
   const { groupId } = session;
   const hasLeases = request.maxCrashes > 0;
   session.readsLostOffsets = hasLeases;
-  session.isBehindProxy = request.clientPort > 0 && request.clientPort !== context.remoteAddress.port;
+  const { clientPort = 0 } = request;
+  session.isBehindProxy = clientPort > 0 && clientPort !== context.remoteAddress.port;
   const acknowledged = acknowledgeAll(services, { ...session, renews: request.isRenewAck }, request.topics, context);
   const fetchesNothing = isFinal || request.isRenewAck;
   const acquired = fetchesNothing ? [] : await acquireForMember(services, session, request, context);

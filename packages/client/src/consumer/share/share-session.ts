@@ -347,7 +347,7 @@ export class ShareSession {
   /** @returns whether the response has new records */
   async #onFetched(response: ShareFetchResponse, sentAtMs: number): Promise<boolean> {
     const { taker, clock, connection } = this.#options;
-    const { acquisitionLockTimeoutMs, attemptLimit, maxReleaseDelayMs, hasLeases, hasJobFeatures } = response;
+    const { acquisitionLockTimeoutMs, attemptLimit, maxReleaseDelayMs, hasLeases, hasJobFeatures = false } = response;
     const leaseMs = acquisitionLockTimeoutMs || 30_000;
     const durationMs = clock.monotonicMs() - sentAtMs;
     this.#takesBack = attemptLimit > 0;
