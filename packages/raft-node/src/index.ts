@@ -50,11 +50,14 @@ export {
 } from './storage/found-cluster.ts';
 export { type ReadSnapshotFileDependencies, readSnapshotFile } from './storage/read-snapshot-file.ts';
 export type {
+  ExportOptions,
   ListOptions,
   Row,
   StartStoreOptions,
   Store,
   StoreCallOptions,
+  StoreSize,
+  StoreStatus,
   StoreView,
   Transaction,
 } from './store/api.ts';

@@ -35,6 +35,20 @@ describe('forceNewCluster', () => {
     await cluster.clock.until(cluster.member(2).node.propose(encode('goes on')));
   });
 
+  it.each(['dryrun', 'dry_run', 'dry', 'isDryRun', 'dyrRun', 'newClusterID', 'newCluster'])(
+    'refuses the misspelled safeguard %s, and changes nothing',
+    async (key) => {
+      await using cluster = await startWithoutQuorum();
+      await cluster.kill(1);
+      const { clock } = cluster;
+      const options = { clusterId: 'test', nodeId: 1, directory: '/raft', lostMembers: [2, 3], [key]: true };
+      const call = clock.until(forceNewCluster(options, { disk: cluster.member(1).disk, clock }));
+      await expect(call).rejects.toThrow(`has no option ${key}; did you mean`);
+      // After a real run, the node would have no other members.
+      await force(cluster, [2, 3]);
+    },
+  );
+
   it('a dry run shows that a shorter log is the newer one, and changes nothing', async () => {
     await using cluster = await startTestCluster(createJournal);
     const { clock } = cluster;

@@ -68,6 +68,12 @@ describe.each(['sockets', 'memory'] as const)('a messenger on a transport of %s'
     return { ...world, one, two };
   }
 
+  it('responds although the error of a handler cannot be converted to a string', async () => {
+    const { one, two, failure } = await startPair();
+    two.messenger.handle(any, () => Promise.reject(Object.assign(new Error(), { message: Object.create(null) })));
+    expect(await failure(one.messenger.request(2, any, 1))).toMatchObject({ code: 'MESSENGER_HANDLER_FAILED' });
+  });
+
   it('matches responses in any order, from a peer and from itself, without a warning', async () => {
     const warn = vi.spyOn(process, 'emitWarning');
     onTestFinished(() => warn.mockRestore());

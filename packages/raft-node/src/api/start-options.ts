@@ -32,6 +32,9 @@ export interface StartRaftNodeOptions extends Omit<RaftNodeOptions, 'storage' | 
    * Whether a node that is not a member may connect, and so propose entries and membership changes. Default: any node
    * with the `clusterId` and, with TLS, a valid certificate. Return false if the CA also certifies other nodes; a node
    * that has missed the addition of all running members then needs one of them in `peers`.
+   *
+   * Nodes in `peers`, and nodes that a peer has admitted, connect without it, so set it on all nodes. A removed member
+   * that it refuses cannot call the messenger or refer other nodes, and is disconnected unless it is in `peers`.
    */
   readonly admitsUnknown?: (node: UnknownNode) => boolean;
   /** Where connections without TLS are allowed. Default `loopback-only`. */

@@ -66,4 +66,6 @@ export interface RaftNodeStatus {
   readonly transfers: readonly SnapshotTransfer[];
   /** Open sessions in the cluster. */
   readonly sessions: number;
+  /** Present once the node knows that it was removed from the cluster, until it is added again. */
+  readonly isRemoved?: true;
 }

@@ -35,6 +35,7 @@ import { ReadBarriers } from './read-barriers.ts';
 
 /** The components that the loop drives, and its callbacks. */
 export interface CoreLoopDependencies extends AppliedStateDependencies {
+  readonly clusterId: string;
   /** The connection to the peers; undefined for a node without a transport. */
   readonly network: PeerNetwork | undefined;
   /** The storage was empty when this process started, so votes and acknowledgements of an earlier run would be lost. */
@@ -129,6 +130,7 @@ export class CoreLoop {
       ...parts,
       awaited: () => this.#founding.awaited,
       correction: () => this.#founding.correction,
+      refusalOf: (sender) => this.#refusalOf(sender),
     });
     this.#diskWatch = new DiskWatch(parts);
     this.#notices = new CommitNotices({
@@ -294,10 +296,10 @@ export class CoreLoop {
     await Promise.all([this.snapshots.idle(), this.exchange.stop(), this.#state.idle()]);
   }
 
-  /** Writes the applied state to the snapshot file. Call it after {@link end} and {@link idle}. @throws RaftNodeError */
-  async saveLastSnapshot(): Promise<void> {
+  /** Saves the applied state, and returns the file's path. Call it after {@link end} and {@link idle}. */
+  async saveLastSnapshot(): Promise<string | undefined> {
     const { metadata, snapshot } = this.#state.capture();
-    await this.#parts.storage.snapshots.save(metadata, snapshot);
+    return await this.#parts.storage.saveLastSnapshot?.(metadata, snapshot);
   }
 
   /** Gives input to the core, and handles the output once for all input of the same turn. */
@@ -394,6 +396,24 @@ export class CoreLoop {
     this.#election.consider();
     // Proposals may be waiting for a connection to the leader.
     this.scheduleTurn();
+  }
+
+  /** Whether this node has applied a removal of that one, in any run, and has not seen it added again. */
+  wasRemoved(id: NodeId): boolean {
+    return this.#parts.identity.knownPeers.marks.forgottenAt(id) !== undefined && !this.#isMember(id);
+  }
+
+  /** A removed node needs an election timeout to be sure of its removal, and must not write meanwhile. */
+  #refusalOf(sender: NodeId): RaftNodeError | undefined {
+    if (!this.wasRemoved(sender)) return undefined;
+    const { raft } = this.#parts;
+    if (raft.role === 'leader' && this.#state.position.term === raft.term)
+      return new RaftNodeError(
+        'RAFT_NODE_REMOVED',
+        `node ${sender} was removed from cluster "${this.#parts.clusterId}"`,
+      );
+    // An entry that is not applied yet may add it again.
+    return new RaftNodeError('RAFT_NODE_NOT_LEADER', `it does not know yet whether node ${sender} is a member`);
   }
 
   /** After a restart, the applied entries may not include a removal yet that this node has applied before. */

@@ -32,7 +32,7 @@ import type { ProposeOptions, RaftNode } from '../api/raft-node.ts';
 import type { OpenSessionOptions, Session, SessionId, SessionProposal, SessionStamp } from '../api/session.ts';
 import type { RaftNodePhase, RaftNodeStatus } from '../api/status.ts';
 import { Slab } from '../bytes/slab.ts';
-import { RaftNodeError, type RaftNodeErrorCode } from '../errors/errors.ts';
+import { RaftNodeError, type RaftNodeErrorCode, removedError } from '../errors/errors.ts';
 import { createProblemReport, type ReportProblem } from '../errors/report-problem.ts';
 import { catchUp } from '../membership/catch-up.ts';
 import { howToCorrect, initialIndex } from '../membership/founding-guard.ts';
@@ -216,7 +216,7 @@ export class Replica implements RaftNode {
     await this.#refuseMisnamed(changes, signal);
     for (const { type, id } of changes) {
       if (type !== 'remove' || namesMember(loop.members, nodeId(id))) continue;
-      this.#logger.warn({ id, members: loop.members }, `removing node ${id}, which is not known as a member`);
+      this.#report('warn', `removing node ${id}, which is not known as a member`, { id, members: loop.members });
     }
     const { progress } = raft.status();
     const isReachable = (id: NodeId): boolean => id === raft.id || this.#network?.isConnected(id) === true;
@@ -319,6 +319,7 @@ export class Replica implements RaftNode {
       logBytes: running?.storage.logBytes ?? 0,
       transfers: running?.loop.exchange.transfers ?? [],
       sessions: this.#machine.sessionCount,
+      ...(running?.loop.removal.isRemoved && { isRemoved: true }),
     });
   }
 
@@ -390,9 +391,7 @@ export class Replica implements RaftNode {
   }
 
   #removedError(): RaftNodeError {
-    const { nodeId: self, clusterId } = this.#settings;
-    const remedy = "stop it; to add it again, start it on an empty directory with whenEmpty 'join'";
-    return new RaftNodeError('RAFT_NODE_REMOVED', `node ${self} was removed from cluster "${clusterId}": ${remedy}`);
+    return removedError(this.#settings.nodeId, this.#settings.clusterId);
   }
 
   #onRemoved(index: LogIndex): void {
@@ -509,6 +508,7 @@ export class Replica implements RaftNode {
       { storage: storage.view, random, logger: this.#logger },
     );
     const loop = new CoreLoop({
+      clusterId: settings.clusterId,
       raft,
       storage,
       machine: this.#machine,
@@ -541,6 +541,7 @@ export class Replica implements RaftNode {
     });
     const exchange = addressExchangeOf(this);
     exchange.wasLost = (id) => (knownPeers.marks.forgottenAt(id) ?? Number.POSITIVE_INFINITY) <= forcedAt;
+    exchange.wasRemoved = (id) => loop.wasRemoved(nodeId(id));
     exchange.isLost = (id) =>
       exchange.wasLost(id) && (loop.applied <= forcedAt || !namesMember(loop.members, nodeId(id)));
     const files = new FileWatch({
@@ -554,6 +555,7 @@ export class Replica implements RaftNode {
     const stopTicker = startTicker(clock, settings.tickIntervalMs, () => {
       loop.tick();
       files.onTick();
+      exchange.onTick?.();
     });
     const running = { raft, storage, loop, files, stopTicker };
     return running;
@@ -573,7 +575,7 @@ export class Replica implements RaftNode {
     this.#endWaits(running, 'RAFT_NODE_STOPPED', stopped);
     await running.loop.idle();
     await this.#saveWhatIsLost(running);
-    await this.#initialState?.close(running.storage.snapshots.current !== undefined);
+    await this.#initialState?.close(running.storage.snapshots.current !== undefined, running.storage.disk);
     await running.storage.close();
   }
 
@@ -600,7 +602,7 @@ export class Replica implements RaftNode {
     stopTicker();
     await loop.idle();
     const outcome = await loop.saveLastSnapshot().then(
-      () => `its applied state is in ${directoryOf(this.#settings)}/snapshot`,
+      (path) => `its applied state is in ${path}`,
       (thrown: unknown) => {
         reportIfProgrammingError(thrown);
         return `its state could not be saved: ${toError(thrown).message}`;

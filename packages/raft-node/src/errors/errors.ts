@@ -106,3 +106,8 @@ export class RaftNodeError extends StreamBusError<RaftNodeErrorCode> {
 export function invalidOptions(message: string): RaftNodeError {
   return new RaftNodeError('RAFT_NODE_OPTIONS_INVALID', message);
 }
+
+export function removedError(nodeId: number, clusterId: string): RaftNodeError {
+  const remedy = "stop it; to add it again, start it on an empty directory with whenEmpty 'join'";
+  return new RaftNodeError('RAFT_NODE_REMOVED', `node ${nodeId} was removed from cluster "${clusterId}": ${remedy}`);
+}

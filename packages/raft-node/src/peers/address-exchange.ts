@@ -9,11 +9,16 @@ export class AddressExchange {
   wasLost: (id: number) => boolean = () => false;
   /** Whether it was lost, and its id has not been added again. */
   isLost: (id: number) => boolean = () => false;
+  /** Whether this node was removed from the cluster, and has not been added again. */
+  wasRemoved: (id: number) => boolean = () => false;
+  /** Whether it was removed, and may not stay as a non-member either. Its connection only serves to tell it so. */
+  isExcluded: (id: number) => boolean = () => false;
+  onTick: (() => void) | undefined;
   onTold: ((peers: readonly Peer[]) => void) | undefined;
 
   /** @param told - from a peer's JSON */
-  receive(told: unknown): void {
-    if (Array.isArray(told)) this.onTold?.(told.filter(isPeer));
+  receive(from: number, told: unknown): void {
+    if (Array.isArray(told) && !this.isExcluded(from)) this.onTold?.(told.filter(isPeer));
   }
 }
 

@@ -35,6 +35,7 @@ export interface ConnectMembersOptions {
   readonly peers?: readonly PeerAddress[];
   /**
    * Whether a node may connect that is not a member, is not in `peers`, and is not connected with one of those. It
+   * is also asked about removed members. A node
    * still needs the transport's `clusterId`, and with TLS a valid certificate. A connected node can propose entries
    * and membership changes. Default: no, unless this node knows no other node yet.
    */
@@ -44,6 +45,9 @@ export interface ConnectMembersOptions {
   /** Gets an error when an address cannot be used. Default: silent. */
   readonly logger?: Logger;
 }
+
+/** Time for a removed node to learn of its removal, and to get the result of a change that it has proposed. */
+const noticeTicks = 30;
 
 const readOptions: OptionsReader<
   ConnectMembersOptions,
@@ -66,6 +70,7 @@ const readOptions: OptionsReader<
  * with, so that a node which is new or lags behind reaches members that it does not know yet.
  *
  * A removed member stays among the peers for as long as this process lives, so that it can learn that it was removed.
+ * If `admitsUnknown` refuses it, it is disconnected after 30 ticks instead, unless it is in `peers`.
  * Members that `forceNewCluster` has removed are not dialed: a copy of a directory would displace the connections of its
  * original.
  *
@@ -80,7 +85,8 @@ export function connectMembers(
 ): () => void {
   checkArgument('node', node, is.withMethods('a RaftNode', 'status', 'subscribe'));
   const { peers: configured, admitsUnknown, parse, logger } = readOptions(options);
-  const { wasLost, isLost } = addressExchangeOf(node);
+  const exchange = addressExchangeOf(node);
+  const { wasLost, isLost } = exchange;
   const peers = configured.filter(({ id }) => !wasLost(id));
   /** The configured addresses of lost members. They may be the originals', so a recorded address replaces them. */
   const withheld = configured.filter(({ id }) => wasLost(id));
@@ -117,13 +123,36 @@ export function connectMembers(
     else logger.warn({ peer: unknown.id }, message);
     return false;
   };
+  exchange.isExcluded = (id) => exchange.wasRemoved(id) && !admitsRemoved(admitsUnknown, id);
   const members = record(node.status().members);
   const discovery = discoverPeers(node, transport, { peers, members, admitsUnknown: admits, logger });
   const unsubscribe = node.subscribe((event) => {
     if (event.type === 'membership') discovery.setMembers(record(event.members));
   });
+  const excludedTicks = new Map<number, number>();
+  exchange.onTick = () => {
+    if (admitsUnknown === undefined) return;
+    for (const id of [...recorded.keys()]) {
+      const ticks = exchange.isExcluded(id) ? (excludedTicks.get(id) ?? 0) + 1 : 0;
+      excludedTicks.set(id, ticks);
+      if (ticks !== noticeTicks) continue;
+      excludedTicks.delete(id);
+      recorded.delete(id);
+      discovery.setMembers(record(node.status().members));
+    }
+  };
   return () => {
+    exchange.onTick = undefined;
     unsubscribe();
     discovery.stop();
   };
+}
+
+/** A callback that fails admits no node. The discovery logs its error when that node dials. */
+function admitsRemoved(admitsUnknown: ConnectMembersOptions['admitsUnknown'], id: number): boolean {
+  try {
+    return checkResult('admitsUnknown', admitsUnknown?.({ id, isReferred: false }) ?? false, is.boolean);
+  } catch {
+    return false;
+  }
 }

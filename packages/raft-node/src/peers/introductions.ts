@@ -165,9 +165,10 @@ export class Introductions {
   #introduce(to: NodeId, hasAccepted: boolean, kind: { readonly isAnswer?: true } = {}): void {
     const firstVoters = this.#firstVoters.length > 0 && { firstVoters: this.#firstVoters };
     const { storageId, knownPeers, isNew, addresses } = this.#parts;
+    const referred = addresses.connected.filter(({ id }) => !addresses.isExcluded(id));
     const state = {
       ...(isNew() && { isNew: true }),
-      ...(addresses.connected.length > 0 && { addresses: addresses.connected }),
+      ...(referred.length > 0 && { addresses: referred }),
     };
     const { own: marks } = knownPeers.marks;
     this.#parts.send(to, { type: 'introduce', storageId, hasAccepted, marks, ...firstVoters, ...state, ...kind });
@@ -253,7 +254,7 @@ export class Introductions {
     this.#accept(from);
     if (!hasAccepted) this.#introduce(from, true);
     this.#accepted(from, acquaintance, { acceptedHere: true });
-    this.#parts.addresses.receive(introduction.addresses);
+    this.#parts.addresses.receive(from, introduction.addresses);
   }
 
   #refuse(to: NodeId, acquaintance: Acquaintance, reason: Pick<Refusal, 'knownStorageId' | 'isOlderCopy'>): void {

@@ -26,6 +26,8 @@ export interface ProposalRouterDependencies {
   readonly correction: () => string;
   /** The error for new proposals; undefined while this node accepts them. */
   readonly refusal: () => RaftNodeError | undefined;
+  /** The error for what this node has forwarded; undefined if it may write. */
+  readonly refusalOf: (sender: NodeId) => RaftNodeError | undefined;
 }
 
 /** Routes proposals to the leader: appends them if this node leads, otherwise forwards them. */
@@ -51,7 +53,7 @@ export class ProposalRouter {
       self: raft.id,
       appends: this.#appends,
       send: (to, message) => network?.forward(to, message),
-      refusal,
+      refusal: (sender) => parts.refusalOf(sender) ?? refusal(),
     });
   }
 
@@ -178,7 +180,7 @@ interface ForwardReceiverDependencies {
   readonly appends: LeaderAppender;
   readonly send: (to: NodeId, message: ForwardMessage) => void;
   /** The error for new proposals; undefined while this node accepts them. */
-  readonly refusal: () => RaftNodeError | undefined;
+  readonly refusal: (sender: NodeId) => RaftNodeError | undefined;
 }
 
 /** The leader's side of forwarding: appends proposals of other nodes and responds with the indexes of their entries. */
@@ -193,7 +195,7 @@ class ForwardReceiver {
     const { appends, refusal, send, self } = this.#parts;
     const { batch } = request;
     const appended =
-      refusal() ?? (request.type === 'change' ? appends.change(request.change) : appends.propose(request.data));
+      refusal(from) ?? (request.type === 'change' ? appends.change(request.change) : appends.propose(request.data));
     if (appended instanceof RaftNodeError) {
       send(from, { type: 'refused', batch, code: appended.code, message: `node ${self}: ${appended.message}` });
     } else {

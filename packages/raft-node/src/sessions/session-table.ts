@@ -93,16 +93,13 @@ export class SessionTable {
   }
 }
 
+/** The client will not repeat a proposal below `firstOutstanding`, so those results are no longer needed. */
 function forgetBelow(session: SessionState, firstOutstanding: number): void {
-  if (firstOutstanding <= session.firstOutstanding) return;
-  const { responses, firstOutstanding: before } = session;
-  session.firstOutstanding = firstOutstanding;
-  // Usually only the next number is dropped, so do not search all results.
-  if (firstOutstanding - before <= responses.size) {
-    for (let sequence = before; sequence < firstOutstanding; sequence++) responses.delete(sequence);
-    return;
+  // Stopping at the last result keeps a stamp that jumps far ahead cheap.
+  while (session.firstOutstanding < firstOutstanding && session.responses.size > 0) {
+    session.responses.delete(session.firstOutstanding++);
   }
-  for (const sequence of responses.keys()) if (sequence < firstOutstanding) responses.delete(sequence);
+  session.firstOutstanding = Math.max(session.firstOutstanding, firstOutstanding);
 }
 
 function readSession(reader: VarintReader): [SessionId, SessionState] {

@@ -107,8 +107,9 @@ export async function startNode(
     { clock, random, logger, ...(network !== undefined && { network }), ...(secure !== undefined && { tls: secure }) },
   );
   const parts = { clock, random, disk, logger, stateMachine, observer, network: { transport, channels } };
-  const messenger = ownChannels && createMessenger(transport, ownChannels, { clock, logger });
-  const node = new NodeWithTransport(settings, parts, transport, messenger);
+  const admits = (from: number): boolean => !addressExchangeOf(node).isExcluded(from);
+  const messenger = ownChannels && createMessenger(transport, ownChannels, { clock, logger, admits });
+  const node: NodeWithTransport = new NodeWithTransport(settings, parts, transport, messenger);
   try {
     // The directory's lock comes first: a second process must not disturb the peers of the first.
     await node.start();

@@ -57,12 +57,20 @@ export class AcknowledgedEnd {
   ): Promise<AcknowledgedEnd> {
     const found = await readAcknowledgedEnd(disk, path);
     const opened = new AcknowledgedEnd(await disk.open(path, 'write'), clock, logger);
-    if (found === endOffset) return opened;
+    if (found === endOffset) {
+      opened.#writtenEndOffset = endOffset;
+      return opened;
+    }
     opened.#endOffset = endOffset;
     await opened.#write();
     await opened.#sync();
     if (found === undefined) await disk.syncDirectory(parentDirectory(path));
     return opened;
+  }
+
+  /** The file has at least this value. */
+  get writtenEndOffset(): number {
+    return this.#writtenEndOffset;
   }
 
   /** Whether the acknowledgement of a durable record is waiting for a write of this file. */

@@ -25,6 +25,7 @@ import type { FileSnapshotStore, StagedSnapshot } from './file-snapshot-store.ts
 import type { LogExtent } from './log-extent.ts';
 import { encodeLogRecord } from './log-record.ts';
 import { findLostSegment } from './lost-segment.ts';
+import type { OwnDirectory } from './own-directory.ts';
 import type { LogKeep, ReplicaStorage, StorageBatch, StorageObserver } from './replica-storage.ts';
 import { toStorageError } from './storage-errors.ts';
 
@@ -75,6 +76,7 @@ export interface DurableStorageDependencies {
   /** The lock of the directory, released by `close`. */
   readonly lock: DiskLock;
   readonly disk: Disk;
+  readonly ownDirectory: OwnDirectory;
   /** Writes the small files of the directory again if they are missing or damaged. */
   readonly repairSmallFiles: (onRewritten: (file: string) => void) => Promise<void>;
 }
@@ -121,6 +123,10 @@ export class DurableStorage implements ReplicaStorage {
     this.#durableIndex = parts.view.lastIndex();
   }
 
+  get disk(): Disk {
+    return this.#parts.disk;
+  }
+
   get logBytes(): number {
     return this.#parts.extent.uncoveredBytes;
   }
@@ -164,13 +170,20 @@ export class DurableStorage implements ReplicaStorage {
   }
 
   async checkFiles(onRewritten: (file: string) => void): Promise<RaftNodeError | undefined> {
-    const { log, disk, repairSmallFiles } = this.#parts;
-    // The log comes first: without it this may be another directory, in which nothing must be written.
-    const lost = await findLostSegment(log, disk);
+    const { log, disk, ownDirectory, repairSmallFiles } = this.#parts;
+    const lost = (await ownDirectory.findLoss()) ?? (await findLostSegment(log, disk));
     if (lost !== undefined) return lost;
     await this.snapshots.checkSize();
     await repairSmallFiles(onRewritten);
     return undefined;
+  }
+
+  async saveLastSnapshot(metadata: SnapshotMetadata, snapshot: SessionedSnapshot): Promise<string> {
+    const { ownDirectory, clock } = this.#parts;
+    if ((await ownDirectory.findLoss()) !== undefined) return await ownDirectory.rescue(metadata, snapshot, clock);
+    await this.snapshots.checkSize();
+    await this.snapshots.save(metadata, snapshot);
+    return this.snapshots.path;
   }
 
   async close(): Promise<void> {
@@ -181,8 +194,7 @@ export class DurableStorage implements ReplicaStorage {
     try {
       await acknowledgedEnd.close();
       await this.snapshots.close();
-      await log.close();
-      await lock.release();
+      await log.close().finally(() => lock.release());
     } catch (thrown) {
       // No acknowledged data is lost: the next start recovers it.
       const err = toStorageError(thrown, 'close the log');

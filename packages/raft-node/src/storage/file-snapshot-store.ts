@@ -76,7 +76,7 @@ export class FileSnapshotStore implements SnapshotStore {
   static async open(disk: Disk, directory: string, clock: Clock): Promise<FileSnapshotStore> {
     const store = new FileSnapshotStore(disk, directory, clock);
     await store.#restoreReplaced();
-    store.#current = await identifySnapshotFile(disk, store.#path);
+    store.#current = await identifySnapshotFile(disk, store.path);
     store.#newestIndex = store.#current?.metadata.index ?? 0;
     await store.#tidy();
     return store;
@@ -97,7 +97,7 @@ export class FileSnapshotStore implements SnapshotStore {
   async open(): Promise<SnapshotReader | undefined> {
     return this.#alone('open a snapshot', async () => {
       if (this.#current === undefined) return undefined;
-      return new SnapshotFileReader(this.#current, await this.#disk.open(this.#path, 'read'));
+      return new SnapshotFileReader(this.#current, await this.#disk.open(this.path, 'read'));
     });
   }
 
@@ -105,7 +105,7 @@ export class FileSnapshotStore implements SnapshotStore {
   checkSize(): Promise<void> {
     return this.#alone('check the snapshot', async () => {
       if (this.#current === undefined) return;
-      this.#isLost ||= (await this.#disk.stat(this.#path))?.sizeBytes !== this.#current.sizeBytes;
+      this.#isLost ||= (await this.#disk.stat(this.path))?.sizeBytes !== this.#current.sizeBytes;
     });
   }
 
@@ -113,7 +113,7 @@ export class FileSnapshotStore implements SnapshotStore {
     return this.#alone('verify the snapshot', async () => {
       if (this.#current === undefined || this.#isLost) return;
       try {
-        await verifySnapshotFile(this.#disk, this.#path, this.#current);
+        await verifySnapshotFile(this.#disk, this.path, this.#current);
       } catch (thrown) {
         // Anything but a lack of file descriptors is a property of this file, which a new one may not have.
         if (!(thrown instanceof StreamBusError) || thrown.retriable) throw thrown;
@@ -123,7 +123,7 @@ export class FileSnapshotStore implements SnapshotStore {
   }
 
   async save(metadata: SnapshotMetadata, snapshot: SessionedSnapshot): Promise<SnapshotIdentity | undefined> {
-    const temporary = `${this.#path}.tmp`;
+    const temporary = `${this.path}.tmp`;
     const isNewest = (): boolean =>
       metadata.index > this.#newestIndex || (this.#isLost && metadata.index === this.#newestIndex);
     try {
@@ -193,7 +193,7 @@ export class FileSnapshotStore implements SnapshotStore {
     await this.#incoming?.close();
   }
 
-  get #path(): string {
+  get path(): string {
     return `${this.#directory}/snapshot`;
   }
 
@@ -217,15 +217,15 @@ export class FileSnapshotStore implements SnapshotStore {
   /** Windows cannot replace a snapshot that is being read, but it can move it aside, where its readers keep it. */
   async #moveIntoPlace(from: string): Promise<void> {
     try {
-      await this.#disk.rename(from, this.#path);
+      await this.#disk.rename(from, this.path);
     } catch (thrown) {
       if (!(thrown instanceof DiskError && thrown.code === 'DISK_DENIED') || this.#current === undefined) throw thrown;
       const aside = `${this.#directory}/${replacedPrefix}${this.#current.metadata.index}`;
-      await this.#disk.rename(this.#path, aside);
+      await this.#disk.rename(this.path, aside);
       try {
-        await this.#disk.rename(from, this.#path);
+        await this.#disk.rename(from, this.path);
       } catch (again) {
-        await this.#disk.rename(aside, this.#path);
+        await this.#disk.rename(aside, this.path);
         throw again;
       }
       this.#replacedPath = aside;
@@ -240,7 +240,7 @@ export class FileSnapshotStore implements SnapshotStore {
     );
     if (indexes.length === 0) return;
     if (!names.includes('snapshot'))
-      await this.#disk.rename(`${this.#directory}/${replacedPrefix}${Math.max(...indexes)}`, this.#path);
+      await this.#disk.rename(`${this.#directory}/${replacedPrefix}${Math.max(...indexes)}`, this.path);
     await this.#disk.syncDirectory(this.#directory);
   }
 

@@ -22,6 +22,7 @@ import {
   type Disk,
   defineOptions,
   directoryOf,
+  isJsonObject,
   type Logger,
   type OptionsReader,
   type Random,
@@ -89,6 +90,7 @@ const readOptions: OptionsReader<ForceNewClusterOptions, Settings> = defineOptio
     }),
   invalidOptions,
 );
+const safeguards = { dryRun: /^(is)?dry|^d.{1,3}run$/i, newClusterId: /^new.?cl|^n.{1,3}cluster.?id$/i };
 const readDependencies = defineEnvironment('forceNewCluster');
 
 /**
@@ -100,7 +102,8 @@ const readDependencies = defineEnvironment('forceNewCluster');
  * highest `lastTerm`, and among those the highest `lastIndex`; `dryRun` returns both. Proposals that were never
  * acknowledged may be applied.
  *
- * @throws RaftNodeError `RAFT_NODE_OPTIONS_INVALID` when `lostMembers` are not the other members, with nothing changed;
+ * @throws RaftNodeError `RAFT_NODE_OPTIONS_INVALID` when `lostMembers` are not the other members, or `dryRun` or
+ * `newClusterId` is misspelled, with nothing changed;
  * `RAFT_NODE_STORAGE_LOCKED` while the node
  *   runs; and as {@link RaftNode.start}
  */
@@ -109,6 +112,7 @@ export async function forceNewCluster(
   dependencies?: ForceNewClusterDependencies,
 ): Promise<ForceNewClusterResult> {
   const environment = readDependencies(dependencies);
+  refuseMisspelledSafeguards(options);
   const settings = readOptions(options, dependencies?.logger);
   const directory = directoryOf('forceNewCluster', settings, invalidOptions);
   const { disk } = environment;
@@ -127,6 +131,17 @@ export async function forceNewCluster(
     }
   } catch (thrown) {
     throw toStorageError(thrown, `force a new cluster in ${directory}`);
+  }
+}
+
+/** Other unknown options only cause a warning. Ignoring one of these would split a cluster for good. */
+function refuseMisspelledSafeguards(options: unknown): void {
+  if (!isJsonObject(options)) return;
+  const known = readOptions.describe().map(({ name }) => name);
+  for (const key of Object.keys(options)) {
+    if (known.includes(key) || options[key] === undefined) continue;
+    const [meant] = Object.entries(safeguards).find(([, spellings]) => spellings.test(key)) ?? [];
+    if (meant !== undefined) throw invalidOptions(`forceNewCluster has no option ${key}; did you mean ${meant}?`);
   }
 }
 

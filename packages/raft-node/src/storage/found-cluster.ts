@@ -14,7 +14,7 @@ import {
 } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import type { StateMachineSnapshot } from '../api/state-machine.ts';
-import { invalidOptions } from '../errors/errors.ts';
+import { invalidOptions, RaftNodeError } from '../errors/errors.ts';
 import { SessionTable } from '../sessions/session-table.ts';
 import { snapshotRule } from '../sessions/sessioned-state-machine.ts';
 import { directoryFields } from './directory-option.ts';
@@ -22,7 +22,7 @@ import { defineEnvironment } from './environment.ts';
 import { FileSnapshotStore } from './file-snapshot-store.ts';
 import { writeIdentity } from './identity.ts';
 import { toStorageError } from './storage-errors.ts';
-import { appendRecord, openRecords, wiped } from './stored-log.ts';
+import { appendRecord, openRecords } from './stored-log.ts';
 import { syncAncestors } from './sync-ancestors.ts';
 
 export interface FoundClusterOptions {
@@ -87,7 +87,7 @@ export async function foundCluster(
     const lock = await disk.lock(`${directory}/lock`);
     try {
       const files = await Promise.all(['identity', 'snapshot', 'log'].map((name) => disk.stat(`${directory}/${name}`)));
-      if (files.some((found) => found !== undefined)) throw wiped(directory, 'is not empty');
+      if (files.some((found) => found !== undefined)) throw notEmpty(directory);
       const snapshots = await FileSnapshotStore.open(disk, directory, clock);
       const metadata = { index: stateIndex, term: stateTerm, confState: createConfState([nodeId(self)]) };
       await snapshots.save(metadata, { sessions: new SessionTable().encode(), state });
@@ -109,4 +109,10 @@ export async function foundCluster(
   } catch (thrown) {
     throw toStorageError(thrown, `found a cluster in ${directory}`);
   }
+}
+
+function notEmpty(directory: string): RaftNodeError {
+  const found = 'has files of a node, or of a restore that was interrupted';
+  const message = `${directory} is not empty: it ${found}; use an empty directory`;
+  return new RaftNodeError('RAFT_NODE_IDENTITY_MISSING', message, { file: `${directory}/identity` });
 }

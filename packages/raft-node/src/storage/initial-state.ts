@@ -59,9 +59,9 @@ export class InitialState {
     }
   }
 
-  /** Call this after the last entry was applied. */
-  async close(hasSnapshot: boolean): Promise<void> {
-    const { disk, machine } = this.#parts;
+  /** Call this after the last entry was applied. @param disk - that of the open storage, which guards the directory */
+  async close(hasSnapshot: boolean, disk: Disk = this.#parts.disk): Promise<void> {
+    const { machine } = this.#parts;
     if (this.#content === undefined) return;
     try {
       if (hasSnapshot) return await disk.remove(this.#path);

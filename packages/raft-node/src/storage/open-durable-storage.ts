@@ -16,6 +16,7 @@ import { FileSnapshotStore } from './file-snapshot-store.ts';
 import { assertSameIdentity, clusterVoters, type Identity, readIdentity, writeIdentity } from './identity.ts';
 import { openKnownPeers } from './known-peers.ts';
 import { encodeLogRecord } from './log-record.ts';
+import { OwnDirectory } from './own-directory.ts';
 import type { OpenedStorage, StorageObserver } from './replica-storage.ts';
 import { toStorageError } from './storage-errors.ts';
 import { assertComplete, openRecords, readView, wiped } from './stored-log.ts';
@@ -75,10 +76,12 @@ async function open(options: DurableStorageOptions, dependencies: DurableStorage
 
 async function openLocked(
   options: DurableStorageOptions,
-  dependencies: DurableStorageDependencies,
+  given: DurableStorageDependencies,
   lock: DiskLock,
 ): Promise<OpenedStorage> {
   const { directory } = options;
+  const ownDirectory = new OwnDirectory(given.disk, directory);
+  const dependencies = { ...given, disk: ownDirectory.disk };
   const { disk, clock, logger } = dependencies;
   const watch = new Stopwatch(clock);
   const identityPath = `${directory}/identity`;
@@ -104,6 +107,7 @@ async function openLocked(
     const { view, extent, entryCount } = await readView(log, identity, snapshots.current?.metadata);
     const knownPeers = await openKnownPeers(disk, `${directory}/peers`);
     const acknowledgedEnd = await AcknowledgedEnd.open(endPath, log.endOffset, dependencies);
+    ownDirectory.claim({ storageId: identity.storageId, acknowledgedEnd });
     const repairSmallFiles = async (onRewritten: (file: string) => void): Promise<void> => {
       await knownPeers.repair(onRewritten);
       if (!(await isLineLost(disk, identityPath))) return;
@@ -118,6 +122,7 @@ async function openLocked(
       acknowledgedEnd,
       snapshots,
       lock,
+      ownDirectory,
       repairSmallFiles,
     });
     const { logBytes } = storage;

@@ -1,4 +1,5 @@
 import type { Entry, HardState, SnapshotMetadata, Storage } from '@streambus/raft';
+import type { Disk } from '@streambus/runtime';
 import type { RaftNodeError } from '../errors/errors.ts';
 import type { SessionedSnapshot } from '../sessions/sessioned-state-machine.ts';
 import type { KnownPeers } from './known-peers.ts';
@@ -44,6 +45,8 @@ export interface ReplicaStorage {
   /** The log as the core reads it. */
   readonly view: Storage;
   readonly snapshots: SnapshotStore;
+  /** For other files in the directory. It changes nothing once that is replaced. Absent for storage in memory. */
+  readonly disk?: Disk;
   /** Bytes of appends that no snapshot covers. */
   readonly logBytes: number;
   /** The last entry in the durable snapshot. Without a snapshot: the index after which the cluster began. */
@@ -64,10 +67,16 @@ export interface ReplicaStorage {
   /**
    * Checks that the files still exist. Writes the small ones again if necessary, and sets `snapshots.isLost`.
    *
-   * @returns an error if a part of the log is gone
+   * @returns an error if the directory or a part of the log is gone
    * @throws DiskError, RaftNodeError if the check itself fails
    */
   checkFiles(onRewritten: (file: string) => void): Promise<RaftNodeError | undefined>;
+  /**
+   * Saves the state of a node that is ending, elsewhere if its directory is gone. Absent for storage in memory.
+   *
+   * @returns the path of the file
+   */
+  saveLastSnapshot?(metadata: SnapshotMetadata, snapshot: SessionedSnapshot): Promise<string>;
   /** Writes what has been accepted, as far as the disk allows, and closes all files. */
   close(): Promise<void>;
 }

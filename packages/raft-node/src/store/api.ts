@@ -10,14 +10,43 @@ export interface StoreCallOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
+export interface ExportOptions extends StoreCallOptions {
+  /**
+   * Exports {@link Store.local}, which may lack acknowledged transactions. It needs no other node, and also works
+   * after this one has failed or stopped. Default false.
+   */
+  readonly local?: boolean | undefined;
+}
+
+/** The amount of data in a store or an export. */
+export interface StoreSize {
+  readonly rows: number;
+  /** The length of all keys and values, plus about two for each row. */
+  readonly bytes: number;
+  /** The tables that have rows, by name. */
+  readonly tables: readonly { readonly name: string; readonly rows: number; readonly bytes: number }[];
+}
+
+/** One replica at the time of the call. `store.node.status()` has the state of Raft, and the waiting reads. */
+export interface StoreStatus extends StoreSize {
+  /** The `bytes` at which the node warns: a quarter of this process's heap limit. */
+  readonly warningBytes: number;
+  /** Calls of `transact` in progress, at most 1,024. */
+  readonly runningTransactions: number;
+  /** Calls that wait behind those. Only their signals limit them. */
+  readonly waitingTransactions: number;
+  /** Entries since the start that were not transactions, because a node runs another state machine. */
+  readonly skippedEntries: number;
+}
+
 /** Selects rows by key. All given conditions apply. Keys compare as with `<`, by UTF-16 code unit. */
 export interface ListOptions {
   readonly prefix?: string | undefined;
   /** The lowest key, inclusive. */
   readonly from?: string | undefined;
-  /** Only keys above this one. Pass the last key of a page to get the next page. */
+  /** Only keys above this one. Without `reverse`, pass the last key of a page to get the next page. */
   readonly after?: string | undefined;
-  /** Only keys below this one. */
+  /** Only keys below this one. With `reverse`, pass the last key of a page to get the next page. */
   readonly before?: string | undefined;
   /** The maximum number of rows. Default: all. */
   readonly limit?: number | undefined;
@@ -80,7 +109,7 @@ export interface Store<Node extends RaftNode = StartedRaftNode> extends AsyncDis
    * step before, in key order; a deleted row has the value `undefined`. A step covers whole transactions, and as many
    * as were applied meanwhile, so a slow consumer builds no queue. It ends when the store stops or the signal aborts.
    *
-   * @throws RaftNodeError the failure of the node
+   * @throws RaftNodeError `RAFT_NODE_REMOVED`, or the failure of the node
    */
   watch<Value>(
     table: Table<Value, never>,
@@ -92,7 +121,8 @@ export interface Store<Node extends RaftNode = StartedRaftNode> extends AsyncDis
    *
    * @throws RaftNodeError as {@link RaftNode.readBarrier}
    */
-  export(options?: StoreCallOptions): Promise<Uint8Array>;
+  export(options?: ExportOptions): Promise<Uint8Array>;
+  status(): StoreStatus;
   /** Stops the node. Pending calls fail with `RAFT_NODE_STOPPED`. */
   stop(): Promise<void>;
 }

@@ -11,13 +11,17 @@ interface Claim {
   readonly reads: Reads;
 }
 
+/** The longest claim lasts four election timeouts, and a cluster whose round trip exceeds one has no stable leader. */
+const maxDoublings = 3;
+
 /**
  * Keeps any node from starving on a hot key. Without it the leader, which learns of each commit first, always wins.
  *
  * A transaction that conflicts claims what it has read, until an entry of it commits. Every node sees this in the log,
  * and delays its own writes to those rows. Nodes take turns in the order of their oldest claims, so waits form no
- * cycle. Claims expire, because their node may have died. They only decide when a node proposes, never what is
- * committed, so they are not part of the replicated state.
+ * cycle. Claims expire, because their node may have died, and each further conflict doubles the lifetime, until it
+ * suffices for the network. They only decide when a node proposes, never what is committed, so they are not part of
+ * the replicated state.
  */
 export class Claims {
   readonly #self: number;
@@ -38,13 +42,14 @@ export class Claims {
     return this.#newest;
   }
 
-  onApplied({ origin, id, reads }: StoreEntry, isCommitted: boolean): void {
+  onApplied({ origin, id, conflicts, reads }: StoreEntry, isCommitted: boolean): void {
     if (isCommitted) {
       this.#nodes.get(origin)?.remove(id);
     } else {
       const claims = this.#nodes.get(origin) ?? new NodeClaims();
       this.#nodes.set(origin, claims);
-      claims.add({ id, reads, number: ++this.#newest, expiresMs: this.#clock.monotonicMs() + this.#lifetimeMs });
+      const lifetimeMs = this.#lifetimeMs * 2 ** Math.min(conflicts, maxDoublings);
+      claims.add({ id, reads, number: ++this.#newest, expiresMs: this.#clock.monotonicMs() + lifetimeMs });
     }
     this.#removeExpired();
   }
@@ -86,11 +91,11 @@ class NodeClaims {
     return this.#byId.values().next().value;
   }
 
-  /** A transaction that conflicts again keeps its place and its expiry. */
+  /** A transaction that conflicts again keeps its place. */
   add(added: Claim): void {
     const earlier = this.#byId.get(added.id);
     if (earlier !== undefined) this.#unindex(earlier);
-    const claim = { ...(earlier ?? added), reads: added.reads };
+    const claim = { ...added, number: (earlier ?? added).number };
     this.#byId.set(claim.id, claim);
     for (const row of claim.reads.keys.map(rowId)) this.#byRow.set(row, (this.#byRow.get(row) ?? new Set()).add(claim));
     if (claim.reads.ranges.length > 0) this.#withRanges.add(claim);

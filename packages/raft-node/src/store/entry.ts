@@ -7,6 +7,8 @@ export interface StoreEntry {
   readonly origin: number;
   /** The origin's number for the transaction, the same in all attempts. It serves fairness only, never safety. */
   readonly id: number;
+  /** How many earlier attempts have conflicted. It serves fairness only, too. */
+  readonly conflicts: number;
   readonly reads: Reads;
   /** The writes are applied if the reads still have this digest. */
   readonly digest: string;
@@ -17,9 +19,9 @@ export interface StoreEntry {
 const marker = 0xb5;
 const version = 1;
 
-export function encodeEntry({ origin, id, reads, digest, writes }: StoreEntry): Uint8Array {
+export function encodeEntry({ origin, id, conflicts, reads, digest, writes }: StoreEntry): Uint8Array {
   const fields = new FieldWriter();
-  for (const number of [marker, version, origin, id]) fields.varint(number);
+  for (const number of [marker, version, origin, id, conflicts]) fields.varint(number);
   fields.varint(reads.keys.length);
   for (const { table, key } of reads.keys) {
     fields.text(table);
@@ -43,6 +45,11 @@ export function encodeEntry({ origin, id, reads, digest, writes }: StoreEntry): 
   return fields.bytes;
 }
 
+/** Whether a store of any version has written the entry. */
+export function isTransaction(bytes: Uint8Array): boolean {
+  return new FieldReader(bytes).varint() === marker;
+}
+
 /** @throws Error for any other format. A replica that skipped the entry would diverge, so this stops the node */
 export function decodeEntry(bytes: Uint8Array): StoreEntry {
   const fields = new FieldReader(bytes);
@@ -55,12 +62,13 @@ export function decodeEntry(bytes: Uint8Array): StoreEntry {
   }
   const origin = fields.varint();
   const id = fields.varint();
+  const conflicts = fields.varint();
   const keys = fields.array(() => ({ table: fields.text(), key: fields.text() }));
   const ranges = fields.array(() => readRange(fields));
   const digest = fields.value() ?? '';
   const writes = fields.array(() => ({ table: fields.text(), key: fields.text(), value: fields.value() }));
   if (fields.broken || !fields.atEnd) throw new Error(`the transaction of ${bytes.length} bytes is malformed`);
-  return { origin, id, reads: { keys, ranges }, digest, writes };
+  return { origin, id, conflicts, reads: { keys, ranges }, digest, writes };
 }
 
 function readRange(fields: FieldReader): KeyRange {

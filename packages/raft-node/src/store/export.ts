@@ -1,4 +1,4 @@
-import { type Clock, createTurns, runInTurns, toError } from '@streambus/runtime';
+import { type Clock, checkArgument, createTurns, is, runInTurns, toError } from '@streambus/runtime';
 import { RaftNodeError } from '../errors/errors.ts';
 import { throwIfAborted, type Wait } from './calls.ts';
 import type { Tables } from './rows.ts';
@@ -27,14 +27,20 @@ function* exportSteps(tables: Tables): Generator<void, Uint8Array> {
   return bytes;
 }
 
-/** @throws RaftNodeError `RAFT_NODE_EXPORT_INVALID` */
-export async function importTables(bytes: Uint8Array, clock: Clock): Promise<Tables> {
+type ExportPieces = Iterable<Uint8Array> | AsyncIterable<Uint8Array>;
+
+/** @throws RaftNodeError `RAFT_NODE_EXPORT_INVALID`, also if the pieces cannot be read */
+export async function importTables(pieces: ExportPieces, clock: Clock): Promise<Tables> {
   const decoder = new SnapshotDecoder();
   const turns = createTurns(clock, turnMs, 1);
   try {
-    for (let at = 0; at < bytes.length; at += blockBytes) {
-      decoder.add(bytes.subarray(at, at + blockBytes));
-      if (turns.isOver()) await turns.next();
+    for await (const piece of pieces) {
+      checkArgument('a piece of state', piece, is.bytes);
+      for (let at = 0; at < piece.length; at += blockBytes) {
+        // A copy, because the decoder keeps an incomplete block, and the source may reuse its buffer.
+        decoder.add(Buffer.from(piece.subarray(at, at + blockBytes)));
+        if (turns.isOver()) await turns.next();
+      }
     }
     return decoder.finish();
   } catch (cause) {

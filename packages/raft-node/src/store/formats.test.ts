@@ -19,7 +19,7 @@ const snapshot = hex(
 );
 
 const entry = hex(
-  'b501 01 02 07', // marker, format, node 2, transaction 7
+  'b501 01 02 07 03', // marker, format, node 2, transaction 7, after 3 conflicts
   '02 0174 0161 0174 017a', // has read the keys a and z of t
   '02 0174 00 0162 01 0163', // has read the range from b to c of t,
   '0176 0170 00 00', // and the prefix p of v
@@ -64,7 +64,10 @@ it.each([
   ['a row written with the same value', { table: 't', key: 'a', value: '1' }, true],
 ])('checks the sample after %s', (_, write, commits) => {
   const machine = restored();
-  apply(machine, encodeEntry({ origin: 1, id: 1, reads: { keys: [], ranges: [] }, digest: '', writes: [write] }));
+  apply(
+    machine,
+    encodeEntry({ origin: 1, id: 1, conflicts: 0, reads: { keys: [], ranges: [] }, digest: '', writes: [write] }),
+  );
   expect(isCommitted(apply(machine, entry))).toBe(commits);
 });
 

@@ -1,10 +1,12 @@
-import { defineOptions, is, type OptionsReader } from '@streambus/runtime';
+import { defineOptions, is, isObject, type OptionsReader, type Rule } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import { commonFields } from '../driver/settings.ts';
 import { invalidOptions } from '../errors/errors.ts';
 import { defineEnvironment } from '../storage/environment.ts';
 import { type FoundClusterDependencies, foundCluster } from '../storage/found-cluster.ts';
+import type { StoreSize } from './api.ts';
 import { importTables } from './export.ts';
+import { sizeOf } from './size.ts';
 import { snapshotPieces } from './snapshot.ts';
 
 export interface FoundStoreOptions {
@@ -13,16 +15,25 @@ export interface FoundStoreOptions {
   readonly nodeId: number;
   /** An empty directory, or one that does not exist. */
   readonly directory: string;
-  /** The result of `store.export()`. */
-  readonly state: Uint8Array;
+  /** The result of `store.export()`, whole or in pieces such as a stream; or of `readSnapshotFile`. */
+  readonly state: Uint8Array | Iterable<Uint8Array> | AsyncIterable<Uint8Array>;
 }
+
+const stateRule: Rule = [
+  (value) =>
+    Array.isArray(value)
+      ? value.every(is.bytes[0])
+      : is.bytes[0](value) ||
+        (isObject(value) && !ArrayBuffer.isView(value) && (Symbol.iterator in value || Symbol.asyncIterator in value)),
+  'a Uint8Array, or an iterable or stream of them',
+];
 
 const readOptions: OptionsReader<FoundStoreOptions> = defineOptions(
   'foundStore',
   () => {
     const { clusterId, nodeId } = commonFields();
     const directory = z.string().check(z.minLength(1));
-    return z.strictObject({ clusterId, nodeId, directory, state: z.custom<Uint8Array>(...is.bytes) });
+    return z.strictObject({ clusterId, nodeId, directory, state: z.custom<FoundStoreOptions['state']>(...stateRule) });
   },
   invalidOptions,
 );
@@ -32,11 +43,16 @@ const readDependencies = defineEnvironment('foundStore');
  * Writes the directory of the first node of a new cluster, with the tables of an export. The whole export is verified
  * before anything is written. Start the node with `startStore`, and then add the other nodes.
  *
+ * @returns what the export contains. Check it: the export of an empty store is valid too
  * @throws RaftNodeError `RAFT_NODE_EXPORT_INVALID`, and as {@link foundCluster}
  */
-export async function foundStore(options: FoundStoreOptions, dependencies?: FoundClusterDependencies): Promise<void> {
+export async function foundStore(
+  options: FoundStoreOptions,
+  dependencies?: FoundClusterDependencies,
+): Promise<StoreSize> {
   const environment = readDependencies(dependencies);
   const { state, ...node } = readOptions(options);
-  const tables = await importTables(state, environment.clock);
+  const tables = await importTables(ArrayBuffer.isView(state) ? [state as Uint8Array] : state, environment.clock);
   await foundCluster({ ...node, state: snapshotPieces(tables) }, environment);
+  return sizeOf(tables);
 }

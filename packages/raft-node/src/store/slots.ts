@@ -10,6 +10,14 @@ export class Slots {
     this.#free = count;
   }
 
+  get free(): number {
+    return this.#free;
+  }
+
+  get waiting(): number {
+    return this.#waiting.size;
+  }
+
   /** Takes a slot if one is free, which spares the caller a promise. */
   tryTake(): boolean {
     if (this.#free === 0) return false;

@@ -1,6 +1,7 @@
 import { checkArgument, is } from '@streambus/runtime';
 import type { AnyChannel } from '@streambus/transport';
 import type { RaftNodeWithMessenger, StartRaftNodeDependencies } from '../api/start-options.ts';
+import { createProblemReport } from '../errors/report-problem.ts';
 import { readStartDependencies, readStoreOptions } from '../start/options.ts';
 import { startNode } from '../start/start-raft-node.ts';
 import type { StartStoreOptions, Store } from './api.ts';
@@ -24,7 +25,7 @@ export async function startStore(options: StartStoreOptions, dependencies?: Star
   checkArgument('options', options, is.object);
   const settings = readStoreOptions(options);
   const environment = readStartDependencies(dependencies);
-  const stateMachine = new StoreMachine();
+  const stateMachine = new StoreMachine(createProblemReport(settings.logger, settings.nodeId, settings.clusterId));
   const node = await startNode('startStore', { ...withStoreDefaults(settings), stateMachine }, environment);
   return createStore(node, stateMachine, settings, environment.clock);
 }

@@ -1,7 +1,10 @@
+import { getHeapStatistics } from 'node:v8';
 import type { AppliedEntry, StateMachine, StateMachineRestore } from '../api/state-machine.ts';
+import type { ReportProblem } from '../errors/report-problem.ts';
 import { digestOf } from './digest.ts';
-import { decodeEntry, type StoreEntry } from './entry.ts';
+import { decodeEntry, isTransaction, type StoreEntry } from './entry.ts';
 import { noTables, rowsOf, type Tables, withWrites } from './rows.ts';
+import { SizeWarning } from './size.ts';
 import { SnapshotDecoder, snapshotPieces } from './snapshot.ts';
 
 const committed = new Uint8Array(0);
@@ -18,6 +21,25 @@ export class StoreMachine implements StateMachine {
   readonly hasImmutableSnapshots = true;
   #tables: Tables = noTables;
   #onApplied: ((entry: StoreEntry, isCommitted: boolean) => void) | undefined;
+  readonly #listeners = new Map<string, Set<() => void>>();
+  readonly #report: ReportProblem;
+  readonly #sizeWarning: SizeWarning;
+  /** Whether a transaction or a snapshot has shown that the cluster runs a store. */
+  #isStoreCluster = false;
+  #skippedEntries = 0;
+
+  constructor(report: ReportProblem = () => {}, heapLimitBytes: number = getHeapStatistics().heap_size_limit) {
+    this.#report = report;
+    this.#sizeWarning = new SizeWarning(heapLimitBytes, report);
+  }
+
+  get warningBytes(): number {
+    return this.#sizeWarning.thresholdBytes;
+  }
+
+  get skippedEntries(): number {
+    return this.#skippedEntries;
+  }
 
   get tables(): Tables {
     return this.#tables;
@@ -28,10 +50,26 @@ export class StoreMachine implements StateMachine {
     this.#onApplied = onApplied;
   }
 
-  apply({ data }: AppliedEntry): Uint8Array {
+  /** Calls the listener when the table may have changed. @returns a function that removes it */
+  onChange(table: string, listener: () => void): () => void {
+    const listeners = this.#listeners.get(table) ?? new Set();
+    this.#listeners.set(table, listeners.add(listener));
+    return () => {
+      if (listeners.delete(listener) && listeners.size === 0) this.#listeners.delete(table);
+    };
+  }
+
+  apply({ data, index }: AppliedEntry): Uint8Array {
+    // A log that begins with foreign entries is another application's data, which the next snapshot would delete.
+    if (this.#isStoreCluster && !isTransaction(data)) return this.#skip(index);
     const entry = decodeEntry(data);
+    this.#isStoreCluster = true;
     const isCurrent = digestOf(entry.reads, rowsOf(this.#tables)) === entry.digest;
-    if (isCurrent) this.#tables = withWrites(this.#tables, entry.writes);
+    if (isCurrent) {
+      this.#tables = withWrites(this.#tables, entry.writes);
+      this.#sizeWarning.onChanged(this.#tables, data.length);
+      for (const { table } of entry.writes) this.#notify(table);
+    }
     this.#onApplied?.(entry, isCurrent);
     return isCurrent ? committed : conflicted;
   }
@@ -52,7 +90,25 @@ export class StoreMachine implements StateMachine {
       add: (piece) => decoder.add(piece),
       finish: () => {
         this.#tables = decoder.finish();
+        this.#isStoreCluster = true;
+        this.#sizeWarning.onChanged(this.#tables, Number.POSITIVE_INFINITY);
+        for (const table of this.#listeners.keys()) this.#notify(table);
       },
     };
+  }
+
+  #notify(table: string): void {
+    for (const listener of this.#listeners.get(table) ?? []) listener();
+  }
+
+  /** No version of the store applies such an entry, so the replicas stay equal. */
+  #skip(index: number): Uint8Array {
+    if (this.#skippedEntries++ === 0) {
+      const why = 'a node with this clusterId runs another state machine';
+      this.#report('error', `entry ${index} is not a transaction, and is skipped like all such entries: ${why}`, {
+        index,
+      });
+    }
+    return conflicted;
   }
 }

@@ -1,10 +1,11 @@
-import type { Clock } from '@streambus/runtime';
-import { signalOf } from '../api/call-options.ts';
+import { type Clock, checkFields, is } from '@streambus/runtime';
+import { optionalSignal, signalOf } from '../api/call-options.ts';
 import type { RaftNode } from '../api/raft-node.ts';
 import type { Store, StoreCallOptions, StoreView, Transaction } from './api.ts';
 import { beforeWriting, type Wait } from './calls.ts';
 import { exportTables } from './export.ts';
 import { rowsOf } from './rows.ts';
+import { sizeOf } from './size.ts';
 import type { StoreMachine } from './store-machine.ts';
 import { definitionOf } from './table.ts';
 import { checkSynchronous, invalidTransaction, runRead } from './transaction.ts';
@@ -70,10 +71,18 @@ export function createStore<Node extends RaftNode>(
     },
     watch: (table, options) => watchTable(node, machine, definitionOf(table), waitOf('watch', options)),
     async export(options) {
-      const wait = waitOf('export', options);
-      await beforeWriting(node.readBarrier(wait));
+      if (options !== undefined)
+        checkFields('export', options, { signal: optionalSignal, local: is.optional(is.boolean) });
+      const wait = options?.signal === undefined ? {} : { signal: options.signal };
+      if (options?.local !== true) await beforeWriting(node.readBarrier(wait));
       return exportTables(machine.tables, clock, wait);
     },
+    status: () => ({
+      ...sizeOf(machine.tables),
+      warningBytes: machine.warningBytes,
+      ...transactor.calls,
+      skippedEntries: machine.skippedEntries,
+    }),
     stop: () => node.stop(),
     [Symbol.asyncDispose]: () => node.stop(),
   };
@@ -86,7 +95,7 @@ function waitOf(call: string, options: StoreCallOptions | undefined): Wait {
 
 const proposingMethods = new Set<PropertyKey>(['propose', 'proposeOnce', 'prepare', 'openSession']);
 
-/** An entry that is not a transaction would stop every replica, and again after each restart. */
+/** An entry that is not a transaction would be skipped, or stop every replica if it is the first. */
 function withoutProposals<Node extends RaftNode>(node: Node): Node {
   return new Proxy(node, {
     get(target, name) {

@@ -12,11 +12,16 @@ import { isOverfull, type Page, type PageRow, pageWith, paginate, rowsOfPage, va
  * Where pages end depends on the history of the table, so it must never show in a digest or a snapshot.
  */
 export class TableRows {
-  static readonly empty: TableRows = new TableRows(emptySortedMap());
+  static readonly empty: TableRows = new TableRows(emptySortedMap(), 0, 0);
+  readonly count: number;
+  /** The length of all pages: keys, values and their lengths. */
+  readonly bytes: number;
   readonly #pages: SortedMap<string, Page>;
 
-  private constructor(pages: SortedMap<string, Page>) {
+  private constructor(pages: SortedMap<string, Page>, count: number, bytes: number) {
     this.#pages = pages;
+    this.count = count;
+    this.bytes = bytes;
   }
 
   get isEmpty(): boolean {
@@ -32,14 +37,19 @@ export class TableRows {
     const [bound, before] = this.#pageOf(key);
     const page = pageWith(before, key, value);
     if (page === before) return this;
-    if (page === '') return new TableRows(this.#pages.delete(bound));
-    if (!isOverfull(page)) return new TableRows(this.#pages.set(bound, page));
-    return new TableRows(this.#pages.delete(bound).setAll(paginate(rowsOfPage(page))));
+    const isAdded = page.length > before.length && valueInPage(before, key) === undefined;
+    const count = this.count + (value === undefined ? -1 : Number(isAdded));
+    const bytes = this.bytes + page.length - before.length;
+    if (page === '') return new TableRows(this.#pages.delete(bound), count, bytes);
+    if (!isOverfull(page)) return new TableRows(this.#pages.set(bound, page), count, bytes);
+    return new TableRows(this.#pages.delete(bound).setAll(paginate(rowsOfPage(page))), count, bytes);
   }
 
   /** @param rows - at least one, in key order, and above all present keys */
   withAppended(rows: readonly PageRow[]): TableRows {
-    return new TableRows(this.#pages.setAll(paginate(rows)));
+    const pages = paginate(rows);
+    const bytes = pages.reduce((sum, [, page]) => sum + page.length, this.bytes);
+    return new TableRows(this.#pages.setAll(pages), this.count + rows.length, bytes);
   }
 
   *scan({ from = '', before, reverse = false }: SortedRange<string> = {}): Generator<PageRow, void, void> {

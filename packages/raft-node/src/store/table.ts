@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import {
   assertJsonValue,
   checkArgument,
@@ -43,7 +44,7 @@ export interface TableOptions<Value, Input = Value> {
   readonly name: string;
   /**
    * Checks JSON values when they are written and when they are read. Reads return its output, so that a default fills
-   * in a field that older rows lack.
+   * in a field that older rows lack. Writes store its output too, unless the schema would transform that again.
    */
   readonly schema?: TableSchema<Value, Input> | undefined;
   /** Replaces JSON, for values such as bytes, dates and bigints. A table has a schema or a codec, not both. */
@@ -164,8 +165,7 @@ function jsonFormat(schema: TableSchema<unknown> | undefined): ValueFormat {
   return {
     encode(value) {
       assertJsonValue(value);
-      const json = JSON.stringify(value);
-      if (schema !== undefined) validated(schema, JSON.parse(json));
+      const json = schema === undefined ? JSON.stringify(value) : jsonToStore(schema, JSON.stringify(value));
       return nonAscii.test(json) ? Buffer.from(json).toString('latin1') : json;
     },
     decode(stored) {
@@ -173,6 +173,31 @@ function jsonFormat(schema: TableSchema<unknown> | undefined): ValueFormat {
       return schema === undefined ? value : validated(schema, value);
     },
   };
+}
+
+/**
+ * The schema's output is stored if it reads back as itself. That fixes defaults such as a random id, and drops the
+ * fields that the schema strips. The output of a one-way transformation does not, so its input is stored.
+ */
+function jsonToStore(schema: TableSchema<unknown>, input: string): string {
+  const read = (json: string): unknown => validated(schema, JSON.parse(json));
+  const output = read(input);
+  const json = attempt(() => JSON.stringify(output));
+  if (json === undefined || json === input) return input;
+  if (attempt(() => isDeepStrictEqual(read(json), output))) return json;
+  if (JSON.stringify(read(input)) === json) return input;
+  throw new TypeError(
+    'the schema returns another value each time, and its output cannot be stored; pass the generated fields to set',
+  );
+}
+
+function attempt<Result>(run: () => Result): Result | undefined {
+  try {
+    return run();
+  } catch {
+    // The output is not JSON, or the schema does not accept it as input.
+    return undefined;
+  }
 }
 
 const validationRule: Rule = [isObject, 'its result synchronously'];

@@ -27,6 +27,7 @@ interface Call<Result> {
   readonly wait: Wait;
   /** Whether this node has applied everything that was committed before the call. */
   isCaughtUp: boolean;
+  conflicts: number;
   /** Whether other nodes see a claim of it. */
   hasClaim: boolean;
   /** The newest claim that it waits for before its next proposal. */
@@ -54,16 +55,28 @@ export class Transactor {
     this.#node = node;
     this.#machine = machine;
     this.#settings = settings;
-    // Enough for several round trips on any network that suits the election timeout.
+    // Enough for several round trips on most networks that suit the election timeout.
     const claimLifetimeMs = (settings.electionTimeoutTicks * settings.tickIntervalMs) / 2;
     this.#claims = new Claims(settings.nodeId, clock, claimLifetimeMs);
     machine.observe((entry, hasCommitted) => this.#claims.onApplied(entry, hasCommitted));
   }
 
+  get calls(): { readonly runningTransactions: number; readonly waitingTransactions: number } {
+    return { runningTransactions: maxOutstanding - this.#slots.free, waitingTransactions: this.#slots.waiting };
+  }
+
   async transact<Result>(run: (tx: Transaction) => Result, wait: Wait): Promise<Result> {
     if (!this.#slots.tryTake()) await this.#slots.take(wait);
     const id = ++this.#lastId;
-    const call: Call<Result> = { id, run, wait, isCaughtUp: false, hasClaim: false, yieldsUpTo: undefined };
+    const call: Call<Result> = {
+      id,
+      run,
+      wait,
+      isCaughtUp: false,
+      conflicts: 0,
+      hasClaim: false,
+      yieldsUpTo: undefined,
+    };
     try {
       for (;;) {
         throwIfAborted(wait);
@@ -93,7 +106,14 @@ export class Transactor {
   /** @returns the draft that ends the call; undefined if the function must run again */
   async #commit<Result>(call: Call<Result>, attempt: Attempt<Result>): Promise<Draft<Result> | undefined> {
     const { reads, digest, writes, sources } = attempt;
-    const entry = encodeEntry({ origin: this.#settings.nodeId, id: call.id, reads, digest, writes });
+    const entry = encodeEntry({
+      origin: this.#settings.nodeId,
+      id: call.id,
+      conflicts: call.conflicts,
+      reads,
+      digest,
+      writes,
+    });
     if (entry.length > this.#settings.maxProposalBytes) {
       return this.#confirm(call, { ...attempt, writes: [], ending: { thrown: this.#tooLarge(attempt, entry.length) } });
     }
@@ -112,6 +132,7 @@ export class Transactor {
     // The entry was appended after the call began, so applying it has the effect of a read barrier.
     call.isCaughtUp = true;
     call.hasClaim = !hasCommitted;
+    if (!hasCommitted) call.conflicts++;
     call.yieldsUpTo = undefined;
     return hasCommitted ? attempt : undefined;
   }
@@ -145,7 +166,14 @@ export class Transactor {
 
   /** An empty transaction always commits. If it is lost, the claim expires. */
   #releaseClaim(id: number): void {
-    const entry = { origin: this.#settings.nodeId, id, reads: { keys: [], ranges: [] }, digest: '', writes: [] };
+    const entry = {
+      origin: this.#settings.nodeId,
+      id,
+      conflicts: 0,
+      reads: { keys: [], ranges: [] },
+      digest: '',
+      writes: [],
+    };
     this.#node.proposeOnce(encodeEntry(entry)).catch(fallbackTo(undefined));
   }
 

@@ -1,4 +1,9 @@
-import { type StartedRaftNode, type StartRaftNodeOptions, startRaftNode } from '@streambus/raft-node';
+import {
+  type RaftNodeWithMessenger,
+  type StartedRaftNode,
+  type StartRaftNodeOptions,
+  startRaftNode,
+} from '@streambus/raft-node';
 import { type Connection, delay, type Listener, type Network, NetworkError } from '@streambus/runtime';
 import {
   createManualClock,
@@ -75,6 +80,8 @@ export class World implements AsyncDisposable {
     return disk;
   }
 
+  start(id: number, options: NodeOptions & Pick<Required<NodeOptions>, 'channels'>): Promise<RaftNodeWithMessenger>;
+  start(id: number, options: NodeOptions): Promise<StartedRaftNode>;
   async start(id: number, options: NodeOptions): Promise<StartedRaftNode> {
     const { clock } = this;
     // The start time is the transport's incarnation.

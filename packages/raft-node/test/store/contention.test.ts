@@ -32,6 +32,17 @@ it.each([1, 16])('gives every node at least a tenth of a hot key, with %i caller
   expect(Math.min(...shares) / results.length).toBeGreaterThan(0.1);
 });
 
+it.each([120, 250])('gives every node a share of a hot key when messages take %i ms', async (messageDelayMs) => {
+  await using cluster = await startTestStores({ messageDelayMs, storage: 'memory' });
+  let total = 0;
+  const shares = [1, 2, 3].map(async (id) => {
+    let commits = 0;
+    for (; total < 40; commits++) total = Math.max(total, await increment(cluster, id));
+    return commits;
+  });
+  expect(Math.min(...(await cluster.clock.until(Promise.all(shares), { limitMs: 120_000 })))).toBeGreaterThan(4);
+});
+
 it('pipelines the transactions of one node, without a conflict', async () => {
   await using cluster = await startTestStores({ messageDelayMs: 1, storage: 'memory' });
   const follower = ((await cluster.leader()) % 3) + 1;

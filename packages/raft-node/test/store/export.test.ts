@@ -50,6 +50,36 @@ it('founds a cluster from an export, whose added node exports the same bytes', a
   await clock.until(Promise.all([one.stop(), two.stop()]));
 });
 
+it('takes an export in pieces, and returns its size', async () => {
+  const whole = await exportOf('x');
+  const { clock, ports, identity } = createWorld();
+  async function* state() {
+    const reused = new Uint8Array(1);
+    for (const byte of whole) yield reused.fill(byte);
+  }
+  expect(await clock.until(foundStore({ ...identity(1), state: state() }, ports))).toMatchObject({
+    rows: 4,
+    tables: [
+      { name: 'texts', rows: 1 },
+      { name: unknown.name, rows: 3 },
+    ],
+  });
+  await expect(clock.until(foundStore({ ...identity(1), state: whole }, ports))).rejects.toThrow(
+    'use an empty directory',
+  );
+});
+
+it('exports the local state without a majority, and after the stop', async () => {
+  await using cluster = await startTestStores();
+  const store = cluster.store(1);
+  await cluster.clock.until(store.transact((tx) => tx.set(texts, 'a', 'kept')));
+  const state = await cluster.clock.until(store.export());
+  for (const id of [2, 3]) await cluster.kill(id);
+  expect(await cluster.clock.until(store.export({ local: true }))).toEqual(state);
+  await cluster.clock.until(store.stop());
+  expect(await cluster.clock.until(store.export({ local: true }))).toEqual(state);
+});
+
 it('refuses an export that is cut off or has a changed byte anywhere, and writes nothing', async () => {
   const state = await exportOf('x');
   const { clock, disk, ports, identity } = createWorld();

@@ -198,6 +198,49 @@ describe('values', () => {
   });
 });
 
+describe('a schema', () => {
+  let issued = 0;
+  const token = z.number().default(() => ++issued);
+
+  it.each<[string, z.ZodType, unknown, unknown, unknown]>([
+    ['strips', z.object({ name: z.string() }), { name: 'ann', password: 'x' }, { name: 'ann' }, { name: 'ann' }],
+    ['coerces', z.coerce.date(), 0, '1970-01-01T00:00:00.000Z', new Date(0)],
+    ['transforms again', z.number().transform((n) => n + 1), 1, 1, 2],
+    ['does not return JSON', z.string().transform(BigInt), '7', '7', 7n],
+  ])('that %s stores what reads back as its output', async (_, schema, given, stored, read) => {
+    await using alone = await startAlone();
+    const table = defineTable({ name: 'anything', schema });
+    await alone.transact((tx) => tx.set(table, 'key', given));
+    expect([alone.store.local.get(anything, 'key'), alone.store.local.get(table, 'key')]).toEqual([stored, read]);
+  });
+
+  it('generates a default once, or the write is refused', async () => {
+    await using alone = await startAlone();
+    const users = defineTable({ name: 'users', schema: z.object({ token }) });
+    const written = await alone.transact((tx) => {
+      tx.set(users, 'ann', {});
+      return tx.get(users, 'ann');
+    });
+    expect(alone.store.local.get(users, 'ann')).toEqual(written);
+    const unstable = defineTable({ name: 'users', schema: z.object({ token }).transform((user) => [user.token]) });
+    await expect(alone.transact((tx) => tx.set(unstable, 'bob', {}))).rejects.toThrow('another value each time');
+  });
+});
+
+it.each([false, true])('pages cover all rows once (reverse: %s)', async (reverse) => {
+  await using alone = await startAlone();
+  const keys = [...'012345678'];
+  await alone.transact((tx) => {
+    for (const key of keys) tx.set(accounts, key, 1);
+  });
+  const seen: string[] = [];
+  for (let page = 0; page < 4; page++) {
+    const options = { reverse, limit: 3, [reverse ? 'before' : 'after']: seen.at(-1) };
+    seen.push(...alone.store.local.list(accounts, options).map(({ key }) => key));
+  }
+  expect(seen).toEqual(reverse ? keys.toReversed() : keys);
+});
+
 describe('bad input fails at the call, names the cause and changes nothing', () => {
   const circular: Record<string, unknown> = {};
   circular['self'] = circular;
@@ -312,6 +355,41 @@ it('watch gives all rows, then what has changed, and ends with the store', async
   const last = steps.next();
   await alone.clock.until(alone.store.stop());
   expect((await last).done).toBe(true);
+});
+
+it('a pending step of watch ends with return and with the signal, and ignores other tables', async () => {
+  await using alone = await startAlone();
+  const controller = new AbortController();
+  const [closed, aborted] = [alone.store.watch(accounts), alone.store.watch(accounts, { signal: controller.signal })];
+  await Promise.all([closed.next(), aborted.next()]);
+  const pending = Promise.all([closed.next(), aborted.next()]);
+  await alone.transact((tx) => tx.set(anything, 'key', 1));
+  controller.abort();
+  await closed.return?.();
+  expect(await pending).toMatchObject([{ done: true }, { done: true }]);
+});
+
+it('watch fails on a removed node, whether it began before or after the removal', async () => {
+  await using cluster = await startTestStores();
+  const follow = async (): Promise<void> => {
+    for await (const step of cluster.store(3).watch(accounts)) expect([...step]).toEqual([]);
+  };
+  const removed = { code: 'RAFT_NODE_REMOVED' };
+  const early = expect(follow()).rejects.toMatchObject(removed);
+  await cluster.clock.until(cluster.store(1).node.changeMembership([{ type: 'remove', id: 3 }]));
+  await cluster.clock.until(early);
+  await expect(cluster.clock.until(follow())).rejects.toMatchObject(removed);
+});
+
+it('status counts rows, bytes and callers', async () => {
+  await using alone = await startAlone();
+  const { store, clock } = alone;
+  const calls = Array.from({ length: 1030 }, (_, key) => store.transact((tx) => tx.set(accounts, `${key % 2}`, 7)));
+  expect(store.status()).toMatchObject({ rows: 0, runningTransactions: 1024, waitingTransactions: 6 });
+  await clock.until(Promise.all(calls));
+  const size = { rows: 2, bytes: 8 };
+  const idle = { runningTransactions: 0, waitingTransactions: 0 };
+  expect(store.status()).toMatchObject({ ...size, ...idle, tables: [{ name: 'accounts', ...size }] });
 });
 
 it('the node of a store works with whileLeader', async () => {

@@ -1,4 +1,13 @@
-import { checkArgument, checkFields, is, type Rule, silentLogger, toError } from '@streambus/runtime';
+import {
+  checkArgument,
+  checkFields,
+  checkResult,
+  is,
+  type Logger,
+  type Rule,
+  silentLogger,
+  toError,
+} from '@streambus/runtime';
 import { nodeClock } from '@streambus/runtime/node';
 import { type AnyChannel, type Channel, type Codec, isChannel } from '../api/channel.ts';
 import { checkNodeId } from '../api/check-calls.ts';
@@ -50,7 +59,11 @@ export function createMessenger(
 ): Messenger {
   checkArgument('transport', transport, transportRule);
   checkArgument('requests', requests, requestsRule);
-  checkFields('createMessenger', dependencies, { clock: is.optional(is.clock), logger: is.optional(is.logger) });
+  checkFields('createMessenger', dependencies, {
+    clock: is.optional(is.clock),
+    logger: is.optional(is.logger),
+    admits: is.optional(is.function),
+  });
   return new TransportMessenger(transport, new Set(requests.filter(isRequest)), dependencies);
 }
 
@@ -63,13 +76,14 @@ class TransportMessenger implements Messenger {
   #isStopped = false;
 
   constructor(transport: MessengerTransport, requests: ReadonlySet<AnyRequest>, dependencies: MessengerDependencies) {
-    const { clock = nodeClock, logger = silentLogger } = dependencies;
+    const { clock = nodeClock, logger = silentLogger, admits } = dependencies;
     this.#transport = transport;
     this.#requests = requests;
     this.#peerDependencies = {
       deadlines: new Deadlines(clock),
       logger,
       handlers: this.#handlers,
+      admits: (from) => from === transport.nodeId || admits === undefined || isAdmitted(admits, from, logger),
       isStopped: () => this.#isStopped,
       trySend: (to, channel, message, chunks) => this.#trySend(to, channel, message, chunks),
     };
@@ -135,7 +149,10 @@ class TransportMessenger implements Messenger {
 
   receive<Message>(channel: Channel<Message>, handler: MessageHandler<Message>): () => void {
     checkArgument('channel', channel, oneWayChannelRule);
-    const remove: unknown = this.#transport.receive(channel, handler);
+    checkArgument('handler', handler, is.function);
+    const remove: unknown = this.#transport.receive(channel, (from, message) =>
+      this.#peerDependencies.admits(from) ? handler(from, message) : undefined,
+    );
     return () => void (typeof remove === 'function' && remove());
   }
 
@@ -231,6 +248,15 @@ class TransportMessenger implements Messenger {
     const peer = this.#peers.get(id);
     this.#peers.delete(id);
     peer?.close(sendFailures['unknown-peer']);
+  }
+}
+
+function isAdmitted(admits: (from: NodeId) => boolean, from: NodeId, logger: Logger): boolean {
+  try {
+    return checkResult('admits', admits(from), is.boolean);
+  } catch (thrown) {
+    logger.error({ peer: from, err: toError(thrown) }, 'admits failed: the peer is not admitted');
+    return false;
   }
 }
 

@@ -48,6 +48,7 @@ export interface Rejection {
   readonly type:
     | 'handler-failed'
     | 'no-handler'
+    | 'not-admitted'
     | 'busy'
     | 'stopping'
     | 'interrupted'

@@ -32,6 +32,8 @@ export function remoteFailure(rejection: Rejection | undefined): Failure {
   switch (rejection.type) {
     case 'no-handler':
       return { code: 'MESSENGER_NO_HANDLER', reason: 'it has no handler for this request', outcome: 'rejected' };
+    case 'not-admitted':
+      return { code: 'MESSENGER_NO_HANDLER', reason: 'it does not admit calls of this node', outcome: 'rejected' };
     case 'busy':
       return { code: 'MESSENGER_BUSY', reason: message, outcome: 'rejected' };
     case 'stopping':

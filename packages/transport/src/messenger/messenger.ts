@@ -89,6 +89,11 @@ export type MessengerTransport = Pick<
 export interface MessengerDependencies {
   /** For timeouts. Default: Node's. */
   readonly clock?: Clock;
-  /** Gets the errors of handlers. Default: silent. */
+  /** Gets the errors of handlers. Default: silent, except for a process warning if the caller does not get the error. */
   readonly logger?: Logger;
+  /**
+   * Whether a peer may call this node at this moment. Otherwise its requests fail with `MESSENGER_NO_HANDLER`, and its
+   * messages do not reach the handlers of {@link Messenger.receive}. Default: every peer.
+   */
+  readonly admits?: (from: NodeId) => boolean;
 }

@@ -18,6 +18,7 @@ export interface PeerRoutesDependencies {
   readonly logger: Logger;
   readonly handlers: ReadonlyMap<AnyRequest, MessengerHandler<unknown, unknown>>;
   isStopped(): boolean;
+  admits(from: NodeId): boolean;
   trySend(to: NodeId, channel: AnyChannel, message: unknown, chunks: readonly Uint8Array[]): SendResult;
 }
 
@@ -50,11 +51,16 @@ export class PeerRoutes {
   exchange(definition: AnyRequest): Exchange {
     const known = this.#exchanges.get(definition);
     if (known !== undefined) return known;
-    const { logger, handlers, isStopped } = this.#dependencies;
+    const { logger, handlers, isStopped, admits } = this.#dependencies;
     const route = this.#createRoute<Envelope>(definition);
     const exchange = {
       requester: new Requester(route, definition, subjectOf('request', definition, this.#id)),
-      responder: new Responder(route, definition, { logger, isStopped, handler: () => handlers.get(definition) }),
+      responder: new Responder(route, definition, {
+        logger,
+        isStopped,
+        isAdmitted: () => admits(this.#id),
+        handler: () => handlers.get(definition),
+      }),
     };
     this.#exchanges.set(definition, exchange);
     return exchange;

@@ -1,4 +1,4 @@
-import { type Logger, toError } from '@streambus/runtime';
+import { type Logger, silentLogger, toError, warnOnce } from '@streambus/runtime';
 import { decodeMessage } from '../connection/receivers.ts';
 import { LinkedList, type ListEntry } from '../tools/linked-list.ts';
 import { Budget } from './budget.ts';
@@ -41,6 +41,7 @@ export interface ResponderDependencies {
   readonly logger: Logger;
   handler(): MessengerHandler<unknown, unknown> | undefined;
   isStopped(): boolean;
+  isAdmitted(): boolean;
 }
 
 /**
@@ -137,6 +138,7 @@ export class Responder {
     body: Uint8Array,
     signal: AbortSignal,
   ): Promise<{ readonly response: unknown } | { readonly type: Rejection['type']; readonly thrown: unknown }> {
+    if (!this.#dependencies.isAdmitted()) return { type: 'not-admitted', thrown: undefined };
     const handler = this.#dependencies.handler();
     if (handler === undefined) return { type: 'no-handler', thrown: undefined };
     let value: unknown;
@@ -166,14 +168,20 @@ export class Responder {
   /** Logs an error, and sends it to the caller. */
   #fail(request: OpenRequest, type: Rejection['type'], thrown: unknown): void {
     // A node that is still starting has no handler, which is not an error.
-    if (type === 'no-handler') {
+    if (type === 'no-handler' || type === 'not-admitted') {
       this.#reject(request, { type, message: '' });
       return;
     }
     const err = toError(thrown);
     const fields = { peer: this.#route.peer, request: this.#definition.name, err };
-    this.#dependencies.logger.warn(fields, 'cannot handle a request of another node');
-    this.#reject(request, { type, message: `${err.message}`, name: `${err.name}`, code: errorCodeOf(err) });
+    const { logger } = this.#dependencies;
+    const description = describe(err);
+    logger.warn(fields, 'cannot handle a request of another node');
+    if (logger === silentLogger && !this.#definition.exposesErrors)
+      warnOnce(
+        `request '${this.#definition.name}' has failed: ${description.message}; pass a logger to see every error`,
+      );
+    this.#reject(request, { type, ...description });
   }
 
   #reject(request: OpenRequest, rejection: Rejection): void {
@@ -220,5 +228,14 @@ export class Responder {
     if (state.name === 'waiting') this.#waiting.remove(state.entry);
     else if (state.name === 'running') state.controller.abort();
     else if (state.name === 'responding' && state.entry !== undefined) this.#route.queue.withdraw(state.entry);
+  }
+}
+
+/** The fields of an error can be anything, including getters that throw. */
+function describe(error: Error): Omit<Rejection, 'type'> {
+  try {
+    return { message: `${error.message}`, name: `${error.name}`, code: errorCodeOf(error) };
+  } catch {
+    return { message: 'an error that cannot be converted to a string' };
   }
 }
