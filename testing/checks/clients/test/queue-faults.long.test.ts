@@ -1,5 +1,6 @@
 /**
- * Jobs on three brokers, while workers are deployed and killed, and brokers are restarted and killed. At full size:
+ * Jobs with and without results, progress, keys, priorities, holds and transactions on three brokers, while workers are
+ * deployed and killed, and brokers are restarted and killed. At full size:
  * TEST_JOBS=100000 TEST_SECONDS=600 TEST_WORKERS=5
  *
  * A failed run keeps its timeline, the events of all handlers and the brokers' data, and prints their directory.
@@ -8,13 +9,13 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { ClientError, connect, type Queue } from '@streambus/client';
+import { type AddOptions, ClientError, type Cluster, connect, type Queue } from '@streambus/client';
 import { type RunningCluster, startCluster } from 'streambus';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { runScript, type ScriptProcess } from '../src/index.ts';
 import { type JobPlan, queueOptions } from '../src/job-plan.ts';
 import { createSeededRandom, type SeededRandom, seedOfThisRun } from '../src/seeded-random.ts';
-import { eventsByJob, type SentJob, violationsOf } from './support/job-history.ts';
+import { eventsByJob, type SentJob, violationsOf, violationsOfOrder } from './support/job-history.ts';
 
 const jobCount = Number(process.env['TEST_JOBS'] ?? 1000);
 const durationMs = Number(process.env['TEST_SECONDS'] ?? 5) * 1000;
@@ -23,6 +24,9 @@ const partitions = Number(process.env['TEST_PARTITIONS'] ?? 1);
 const name = 'jobs';
 const jobsPerPoison = 20_000;
 const tickMs = 50;
+const keyCount = Math.ceil(Math.sqrt(jobCount));
+const priorities = ['high', 'normal', 'low'] as const;
+const keepMs = 86_400_000;
 /** A broker or a worker can take long to start on a busy machine. */
 const startTimeoutMs = 240_000;
 const compileCache = join(tmpdir(), 'streambus-queue-faults-cache');
@@ -75,10 +79,12 @@ class Workers implements AsyncDisposable {
 /** Adds jobs at an even rate, and cancels some of them. */
 class Load {
   readonly jobs = new Map<string, SentJob>();
+  readonly #cluster: Cluster;
   readonly #queue: Queue<JobPlan>;
   readonly #random: SeededRandom;
 
-  constructor(queue: Queue<JobPlan>, random: SeededRandom) {
+  constructor(cluster: Cluster, queue: Queue<JobPlan>, random: SeededRandom) {
+    this.#cluster = cluster;
     this.#queue = queue;
     this.#random = random;
   }
@@ -101,12 +107,17 @@ class Load {
     const id = `job-${index}`;
     const isPoison = index % jobsPerPoison === Math.min(jobCount, jobsPerPoison) >>> 1;
     const failures = random.below(10) === 0 ? random.between(1, queueOptions.attempts) : 0;
-    const plan = { workMs: random.below(200) === 0 ? 500 : random.below(10), failures, isPoison };
+    const plan = { workMs: random.below(200) === 0 ? 500 : random.below(10), failures, isPoison, ...this.#pickSteps() };
     const delayMs = random.below(4) === 0 ? random.below(3000) : 0;
     const cancelAfterMs = !isPoison && random.below(10) === 0 ? random.below(delayMs + 300) : undefined;
-    const job: SentJob = { plan, dueMs: Date.now() + delayMs };
+    const options = { id, delayMs, ...this.#pickOptions() };
+    const isTransactional = !isPoison && random.below(200) === 0;
+    const isInOrder = options.keyConcurrency === 1 && delayMs === 0 && !isTransactional;
+    const sequence = isInOrder ? `${options.key} ${options.priority}` : undefined;
+    const job: SentJob = { plan, dueMs: Date.now() + delayMs, isKept: options.keepMs > 0, sequence };
     this.jobs.set(id, job);
-    await this.#queue.add(plan, { id, delayMs });
+    if (isTransactional) return await this.#addInTransaction(job, options);
+    await this.#queue.add(plan, options);
     job.addedMs = Date.now();
     if (cancelAfterMs === undefined) return;
     await sleep(cancelAfterMs);
@@ -116,6 +127,38 @@ class Load {
       throw thrown;
     });
     job.cancel = { result, sentMs, returnedMs: Date.now() };
+  }
+
+  #pickSteps(): Pick<JobPlan, 'savesProgress' | 'hold'> {
+    const choice = this.#random.below(1000);
+    if (choice < 20) return { savesProgress: true, hold: choice === 0 ? 'queue' : 'key' };
+    return { savesProgress: choice < 200 };
+  }
+
+  #pickOptions() {
+    const random = this.#random;
+    const key = partitions === 1 && random.below(2) === 0 ? random.below(keyCount) : undefined;
+    return {
+      keepMs: random.below(2) * keepMs,
+      priority: priorities[random.below(priorities.length)],
+      key: key === undefined ? undefined : `tenant-${key}`,
+      keyConcurrency: key === undefined ? undefined : key % 4 === 0 ? 3 : 1,
+    };
+  }
+
+  /** The job of an aborted transaction counts as cancelled from the start. */
+  async #addInTransaction(job: SentJob, options: AddOptions): Promise<void> {
+    const rollback = this.#random.below(4) === 0 ? new Error('rollback') : undefined;
+    try {
+      await this.#cluster.transaction('checkout', async (tx) => {
+        await tx.add(this.#queue, job.plan, options);
+        if (rollback !== undefined) throw rollback;
+      });
+    } catch (thrown) {
+      if (thrown !== rollback && !(thrown instanceof ClientError)) throw thrown;
+      const isUnknown = rollback === undefined && (thrown as ClientError).outcome === 'unknown';
+      job.cancel = { result: isUnknown ? 'unknown' : 'cancelled', sentMs: 0, returnedMs: 0 };
+    }
   }
 }
 
@@ -155,7 +198,7 @@ function collectEvidence(seed: number) {
   return { directory, files, log: (line: string) => void timeline.push(`${Date.now()} ${line}`) };
 }
 
-it('loses no job, fails no innocent one, and runs none early or after its cancellation', async () => {
+it('loses no job, result or progress, fails no innocent job, and runs none early, out of order or cancelled', async () => {
   const seed = seedOfThisRun();
   const random = createSeededRandom(seed);
   const { directory, log, files } = collectEvidence(seed);
@@ -174,7 +217,7 @@ it('loses no job, fails no innocent one, and runs none early or after its cancel
     workers.running.map((worker) => worker.until('its start', (lines) => lines.length > 0, startTimeoutMs)),
   );
 
-  const load = new Load(queue, random);
+  const load = new Load(client, queue, random);
   files.set('jobs.jsonl', () => [...load.jobs].map((entry) => JSON.stringify(entry)));
   const round = Object.entries(faultsOf(cluster, workers, random));
   const beganMs = Date.now();
@@ -195,6 +238,13 @@ it('loses no job, fails no innocent one, and runs none early or after its cancel
   await expect.poll(() => queue.counts(), drain).toMatchObject({ waiting: 0, active: 0, delayed: 0 });
   const failed = new Map<string, string>();
   for await (const { id, error } of queue.failed()) failed.set(id, error.message);
+  let kept = 0;
+  for await (const { id, result, completedAt } of queue.jobs('completed')) {
+    const job = load.jobs.get(id);
+    expect(job, id).toMatchObject({ isKept: true });
+    if (job !== undefined) job.completion = { result, atMs: Number(completedAt) };
+    kept++;
+  }
   await workers[Symbol.asyncDispose]();
 
   const events = eventsByJob(workers.all.flatMap(({ lines }) => lines));
@@ -203,6 +253,7 @@ it('loses no job, fails no innocent one, and runs none early or after its cancel
       (what) => `${id} ${what}: ${JSON.stringify([job, events.get(id), failed.get(id)])}`,
     ),
   );
+  violations.push(...violationsOfOrder(load.jobs, events));
   files.set('violations.log', () => violations);
   const jobs = [...load.jobs.values()];
   const cancelled = jobs.filter(({ cancel }) => cancel?.result === 'cancelled').length;
@@ -215,9 +266,9 @@ it('loses no job, fails no innocent one, and runs none early or after its cancel
     (all) => all.filter(({ kind }) => kind === 'succeeded').length > 1,
   ).length;
   console.info(
-    `TEST_SEED=${seed}: ${jobs.length} jobs, ${faults} faults, ${workers.all.length} worker processes, ${failed.size} failed, ${cancelled} cancelled, ${unknown} perhaps cancelled, longest wait ${longestWaitMs} ms, ${repeated} succeeded more than once, ${violations.length} violations`,
+    `TEST_SEED=${seed}: ${jobs.length} jobs, ${faults} faults, ${workers.all.length} worker processes, ${kept} kept, ${failed.size} failed, ${cancelled} cancelled, ${unknown} perhaps cancelled, longest wait ${longestWaitMs} ms, ${repeated} succeeded more than once, ${violations.length} violations`,
   );
   expect(violations.slice(0, 10)).toEqual([]);
   expect(workers.errors).toEqual([]);
-  expect(Math.min(failed.size, cancelled)).toBeGreaterThan(0);
+  expect(Math.min(failed.size, cancelled, kept)).toBeGreaterThan(0);
 });
