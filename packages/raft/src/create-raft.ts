@@ -1,4 +1,4 @@
-import { assert, checkArgument, checkFields, is } from '@streambus/runtime';
+import { assert, checkArgument, checkFields, is, warnOnce } from '@streambus/runtime';
 import type { RaftOptions } from './api/options.ts';
 import type { Raft, RaftDependencies, SnapshotStatus } from './api/raft.ts';
 import type { Ready, Role } from './api/ready.ts';
@@ -108,7 +108,8 @@ export class CheckedRaft implements Raft {
   step(message: Message): void {
     checkArgument('message', message, rules.message);
     if (!isLocalThread(message.from)) checkPeerMessage(this.#node, message);
-    receive(this.#node, message);
+    if (message.to === this.#node.id || message.to === noNode) receive(this.#node, message);
+    else reportMisrouted(this.#node, message);
   }
 
   propose(data: readonly Uint8Array[]): void {
@@ -201,6 +202,15 @@ function checkPeerMessage(node: NodeState, { type, from }: Message): void {
     const text = `message ${messageTypeName(type)} came from node ${from}, which is not a member`;
     throw new RaftError('RAFT_PEER_UNKNOWN', text);
   }
+}
+
+/**
+ * A message for another node is ignored. A heartbeat's commit index, for example, holds only for its recipient's log.
+ * It is no error, because networks do this when an address is reused, and Raft tolerates the loss.
+ */
+function reportMisrouted({ id, logger }: NodeState, { from, to, type }: Message): void {
+  logger.debug({ from, to, type }, 'raft ignored a message for another node');
+  warnOnce(`Raft node ${id} ignores messages for other nodes, and has received one. Check the addresses of its peers`);
 }
 
 /** An entry that no leader has given a position yet. */

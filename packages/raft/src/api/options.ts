@@ -1,3 +1,4 @@
+import type { ConfState } from '../types/conf-state.ts';
 import type { LogIndex, NodeId } from '../types/identifiers.ts';
 
 /** How a linearizable read is confirmed (dissertation, section 6.4). */
@@ -11,9 +12,9 @@ export type ReadOnlyMode =
    */
   | 'leaseBased';
 
-/** Options of a node. All nodes of a cluster should have the same values, except `id` and `applied`. */
+/** Options of a node. All nodes of a cluster should have the same values, except `id`, `applied` and `confState`. */
 export interface RaftOptions {
-  /** Id of this node, from 1 to 2^53-3. The two ids above that name the local threads, and cause a warning. */
+  /** Id of this node, from 1 to 2^53-1. Avoid the highest two: they name the local threads, and cause a warning. */
   readonly id: NodeId;
   /**
    * Ticks without a leader after which a follower starts an election. Each wait is random, from this value to twice
@@ -28,6 +29,16 @@ export interface RaftOptions {
    * of the log causes a warning, and is refused if the snapshot does not cover the missing entries either.
    */
   readonly applied?: LogIndex;
+  /**
+   * The membership as of `applied`, for a state machine that stores the results of {@link Raft.applyConfChange} with
+   * its own state. Default: {@link InitialState.confState}.
+   */
+  readonly confState?: ConfState;
+  /**
+   * Refuses a start that would skip entries or membership changes, instead of warning. `applied: 0` then means that
+   * nothing is applied. Recommended. Default false.
+   */
+  readonly strict?: boolean;
   /**
    * Makes storage writes and applying independent of {@link Raft.ready}: they are messages to local threads, which
    * respond later. Default false.

@@ -26,8 +26,8 @@ export class Replica {
   readonly id: NodeId;
   /** Whether the member has responded since the last quorum check. */
   recentActive = false;
-  /** The last snapshot that was too old to name the member, so that each is logged once. */
-  withheldSnapshot: LogIndex = zeroIndex;
+  /** The last snapshot that was too old to name the member, and when it is due for a warning. */
+  withheldSnapshot: { readonly index: LogIndex; warnAt: number } | undefined;
   readonly #limits: FlowLimits;
   #flow: Flow;
   #match: LogIndex = zeroIndex;

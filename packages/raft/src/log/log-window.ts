@@ -1,10 +1,13 @@
-import { assert, InvariantError } from '@streambus/runtime';
+import { assert, checkResult, InvariantError, type Rule } from '@streambus/runtime';
 import type { Storage } from '../api/storage.ts';
-import { type Entry, entriesBytes, limitEntries } from '../types/entry.ts';
+import { type Entry, EntryType, entriesBytes, limitEntries } from '../types/entry.ts';
 import { asIndex, type LogIndex, maxIndex, minIndex, type Term, zeroIndex, zeroTerm } from '../types/identifiers.ts';
 import type { Snapshot } from '../types/snapshot.ts';
 import type { Position } from './position.ts';
+import { readEntries, readTerm } from './storage-reads.ts';
 import { TermTable } from './term-table.ts';
+
+const synchronous: Rule = [() => true, 'an index, because the methods of a Storage are synchronous'];
 
 /**
  * The log as the node sees it: a window over the storage that also shows what the caller has yet to store.
@@ -38,7 +41,8 @@ export class LogWindow {
   #commit: LogIndex;
 
   constructor(storage: Storage) {
-    const first = storage.firstIndex();
+    // The first read also finds a storage whose methods are asynchronous.
+    const first = checkResult('storage.firstIndex', storage.firstIndex(), synchronous);
     const last = storage.lastIndex();
     assert(first <= last + 1, () => `storage begins at ${first} and ends at ${last}`);
     this.#storage = storage;
@@ -85,7 +89,7 @@ export class LogWindow {
   /** The term at `index`; undefined if the entry was compacted or does not exist yet. */
   termAt(index: LogIndex): Term | undefined {
     if (index > this.lastIndex || index < this.#firstKnownTerm) return undefined;
-    return this.#terms.termAt(index) ?? this.#storage.term(index);
+    return this.#terms.termAt(index) ?? readTerm(this.#storage, index);
   }
 
   contains(index: LogIndex, term: Term): boolean {
@@ -121,10 +125,22 @@ export class LogWindow {
     const durable = this.#durable;
     if (from > durable) return limitEntries(this.#unconfirmed.slice(from - durable - 1, to - durable), maxBytes);
 
-    const stored = this.#storage.entries(from, asIndex(minIndex(to, durable) + 1), maxBytes);
+    const stored = readEntries(this.#storage, from, minIndex(to, durable), maxBytes);
     const continuesInMemory = to > durable && from + stored.length > durable && entriesBytes(stored) < maxBytes;
     if (!continuesInMemory) return stored;
     return limitEntries(stored.concat(this.#unconfirmed.slice(0, to - durable)), maxBytes);
+  }
+
+  /** The membership changes among the entries `from` to `to`, inclusive, which are read in pages of `pageBytes`. */
+  changesIn(from: LogIndex, to: LogIndex, pageBytes: number): Entry[] {
+    const found: Entry[] = [];
+    for (let next = from; next <= to; ) {
+      const page = this.page(next, to, pageBytes);
+      assert(page.length > 0, () => `the storage returned no entry from ${next} on`);
+      for (const entry of page) if (entry.type !== EntryType.normal) found.push(entry);
+      next = asIndex(next + page.length);
+    }
+    return found;
   }
 
   /** Adds consecutive entries at the end. */
@@ -199,7 +215,9 @@ export class LogWindow {
     if (index <= this.#commit) return;
     assert(
       index <= this.lastIndex,
-      () => `entry ${index} is committed, but the log ends at ${this.lastIndex}: the rest of the log was lost`,
+      () =>
+        `entry ${index} is committed, but the log ends at ${this.lastIndex}: the rest of the log was lost. ` +
+        'Remove this node from the cluster, and add it again with an empty storage',
     );
     this.#commit = index;
   }

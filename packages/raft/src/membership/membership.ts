@@ -75,6 +75,10 @@ export function toConfState(state: ConfState): ConfState {
   };
 }
 
+export function isSameMembership(one: ConfState, other: ConfState): boolean {
+  return JSON.stringify(toConfState(one)) === JSON.stringify(toConfState(other));
+}
+
 export function isJoint(membership: ConfState): boolean {
   return membership.votersOutgoing.length > 0;
 }

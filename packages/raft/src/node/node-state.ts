@@ -4,13 +4,13 @@ import type { Storage } from '../api/storage.ts';
 import { ApplyFeed } from '../log/apply-feed.ts';
 import { LogWindow } from '../log/log-window.ts';
 import type { Position } from '../log/position.ts';
-import { allMembers, type Membership, toConfState, toMembership } from '../membership/membership.ts';
+import { allMembers, type Membership, toConfState } from '../membership/membership.ts';
 import { maxIndex, type NodeId, noNode, type Term, zeroTerm } from '../types/identifiers.ts';
 import { createMessage, type MessageFields } from '../types/message.ts';
 import { Effects } from './effects.ts';
 import type { ElectionTimer, Follower, RoleState } from './roles.ts';
 import { type Settings, warnOfThreadId } from './settings.ts';
-import { appliedAtStart } from './start.ts';
+import { appliedAtStart, membershipAtStart } from './start.ts';
 
 /**
  * The state that a node has in every role (figure 3.1). The rules of the protocol are functions over it; those that
@@ -52,18 +52,19 @@ export class NodeState {
     this.#random = random;
 
     const log = new LogWindow(storage);
-    const { hardState, confState, snapshotIndex } = storage.initialState();
+    const initial = storage.initialState();
+    const { hardState } = initial;
     this.#term = hardState.term;
     this.#vote = hardState.vote;
-    this.#membership = toMembership(confState);
-    this.supersededMembership = this.#membership;
-    warnOfThreadMembers(this.#membership);
-    const applied = appliedAtStart(storage, settings.applied, snapshotIndex);
+    const applied = appliedAtStart(storage, settings, initial);
     assert(
       Math.max(hardState.commit, applied) <= log.lastIndex,
       () =>
         `the storage ends at entry ${log.lastIndex}, but its commit index is ${hardState.commit} and ${applied} is applied`,
     );
+    this.#membership = membershipAtStart(storage, settings, initial, log, applied);
+    this.supersededMembership = this.#membership;
+    warnOfThreadMembers(this.#membership);
     // The commit index is stored without a sync, so it may lag behind what was applied.
     log.raiseCommit(maxIndex(hardState.commit, applied));
     this.log = log;

@@ -11,6 +11,8 @@ describe('settings', () => {
     expect(toSettings(required)).toEqual({
       ...required,
       applied: undefined,
+      confState: undefined,
+      strict: false,
       maxMessageBytes: mebibyte,
       maxCommittedBytesPerReady: mebibyte,
       maxUncommittedBytes: 64 * mebibyte,

@@ -1,10 +1,15 @@
 import { checkFields, is, type Logger, type Rule, warnOnce } from '@streambus/runtime';
 import type { RaftOptions } from '../api/options.ts';
+import * as rules from '../types/argument-rules.ts';
+import type { ConfState } from '../types/conf-state.ts';
 import { RaftError } from '../types/errors.ts';
 import { isLocalThread, type LogIndex, localApplyThread, type NodeId } from '../types/identifiers.ts';
 
-/** The options of a node: checked, and with every default filled in but that of `applied`, which the storage has. */
-export type Settings = Required<Omit<RaftOptions, 'applied'>> & { readonly applied: LogIndex | undefined };
+/** The options of a node: checked, and with every default filled in but those that the storage has. */
+export type Settings = Required<Omit<RaftOptions, 'applied' | 'confState'>> & {
+  readonly applied: LogIndex | undefined;
+  readonly confState: ConfState | undefined;
+};
 
 const mebibyte = 1024 * 1024;
 
@@ -18,6 +23,8 @@ const optionTypes = {
   electionTimeoutTicks: numeric,
   heartbeatTimeoutTicks: numeric,
   applied: optionalNumber,
+  confState: is.optional(rules.confState),
+  strict: optionalFlag,
   maxMessageBytes: optionalNumber,
   maxCommittedBytesPerReady: optionalNumber,
   maxUncommittedBytes: optionalNumber,
@@ -88,6 +95,8 @@ function withDefaults(options: RaftOptions): Settings {
     electionTimeoutTicks: options.electionTimeoutTicks,
     heartbeatTimeoutTicks: options.heartbeatTimeoutTicks,
     applied: options.applied,
+    confState: options.confState,
+    strict: options.strict ?? false,
     maxMessageBytes,
     maxCommittedBytesPerReady: options.maxCommittedBytesPerReady ?? Math.max(maxMessageBytes, 1),
     maxUncommittedBytes: options.maxUncommittedBytes ?? 64 * mebibyte,

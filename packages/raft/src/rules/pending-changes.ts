@@ -1,6 +1,5 @@
 import type { NodeState } from '../node/node-state.ts';
-import { EntryType } from '../types/entry.ts';
-import { asIndex, type LogIndex } from '../types/identifiers.ts';
+import { asIndex, maxIndex } from '../types/identifiers.ts';
 
 /*
  * A candidate counts votes by the membership that it has applied. Only the quorums of consecutive memberships overlap
@@ -9,9 +8,10 @@ import { asIndex, type LogIndex } from '../types/identifiers.ts';
 
 /** Whether a committed change is not applied here. The node would then count votes by a membership that is gone. */
 export function hasUnappliedChange(node: NodeState): boolean {
-  const { log, feed } = node;
+  const { log, feed, settings } = node;
   // The caller compacts only what it has applied, and may do so before it reports that.
-  return changesIn(node, Math.max(feed.applied + 1, log.firstIndex), log.commit).length > 0;
+  const from = maxIndex(asIndex(feed.applied + 1), log.firstIndex);
+  return log.changesIn(from, log.commit, settings.maxCommittedBytesPerReady).length > 0;
 }
 
 /**
@@ -29,17 +29,6 @@ export function hasUnappliedChange(node: NodeState): boolean {
 export function recoverCommit(node: NodeState): void {
   const { log, lastAtStart, settings } = node;
   if (settings.disableConfChangeValidation || !log.contains(lastAtStart.index, lastAtStart.term)) return;
-  const proven = changesIn(node, log.commit + 1, lastAtStart.index).at(-2);
-  if (proven !== undefined) log.raiseCommit(proven);
-}
-
-/** The indexes of the membership changes among the entries `from` to `to`, inclusive. */
-function changesIn({ log, settings }: NodeState, from: number, to: LogIndex): LogIndex[] {
-  const found: LogIndex[] = [];
-  for (let next = from; next <= to; ) {
-    const page = log.page(asIndex(next), to, settings.maxCommittedBytesPerReady);
-    for (const { type, index } of page) if (type !== EntryType.normal) found.push(index);
-    next += page.length;
-  }
-  return found;
+  const proven = log.changesIn(asIndex(log.commit + 1), lastAtStart.index, settings.maxCommittedBytesPerReady).at(-2);
+  if (proven !== undefined) log.raiseCommit(proven.index);
 }

@@ -6,7 +6,7 @@ import type { NodeState } from '../node/node-state.ts';
 import type { Leader } from '../node/roles.ts';
 import { namesMember } from '../types/conf-state.ts';
 import { isRaftError } from '../types/errors.ts';
-import { asIndex, minIndex } from '../types/identifiers.ts';
+import { asIndex, type LogIndex, minIndex } from '../types/identifiers.ts';
 import { MessageType } from '../types/message.ts';
 import { isEmptySnapshot, type Snapshot } from '../types/snapshot.ts';
 import { appendMessage } from './messages.ts';
@@ -40,7 +40,7 @@ export function fillWindow(node: NodeState, leader: Leader, peer: Replica): void
     sendAppend(node, leader, peer, payload);
     payload = payloadFor(node, peer);
   }
-  if (payload === 'snapshot') offerSnapshot(node, peer);
+  if (payload === 'snapshot') offerSnapshot(node, leader, peer);
 }
 
 /** Heartbeats bypass flow control, so that a follower with a full pipeline still hears its leader. */
@@ -65,7 +65,7 @@ function payloadFor({ log }: NodeState, { allowance, next }: Replica): Payload {
 }
 
 function deliver(node: NodeState, leader: Leader, peer: Replica, payload: Payload): void {
-  if (payload === 'snapshot') offerSnapshot(node, peer);
+  if (payload === 'snapshot') offerSnapshot(node, leader, peer);
   else if (payload !== 'nothing') sendAppend(node, leader, peer, payload);
 }
 
@@ -80,7 +80,7 @@ function sendAppend(node: NodeState, leader: Leader, peer: Replica, payload: 'en
 }
 
 /** Sends the storage's snapshot (section 5.1), unless that would be wasted. The next update or top-up tries again. */
-function offerSnapshot(node: NodeState, peer: Replica): void {
+function offerSnapshot(node: NodeState, leader: Leader, peer: Replica): void {
   // Snapshots are large, and asking for one may make the storage create it.
   const snapshot = peer.recentActive ? availableSnapshot(node.storage) : undefined;
   if (snapshot === undefined) return;
@@ -89,12 +89,24 @@ function offerSnapshot(node: NodeState, peer: Replica): void {
   const to = peer.id;
   // A peer ignores a snapshot that was taken before it joined, and would need another at once.
   if (namesMember(confState, to)) {
+    assert(index >= peer.match, () => `the log was compacted beyond its snapshot, which is at ${index}`);
     node.logger.debug({ to, index, term, next: peer.next }, 'raft sends a snapshot');
     peer.sentSnapshot(index);
     node.send({ type: MessageType.snapshot, to, snapshot });
-  } else if (peer.withheldSnapshot !== index) {
-    peer.withheldSnapshot = index;
-    node.logger.info({ to, index }, 'raft needs a newer snapshot: the stored one does not include the follower');
+  } else {
+    reportWithheld(node, leader, peer, index);
+  }
+}
+
+/** The caller may be taking a newer snapshot already, so the warning waits for an election timeout. */
+function reportWithheld({ logger, settings }: NodeState, { clock }: Leader, peer: Replica, index: LogIndex): void {
+  const fields = { to: peer.id, index };
+  if (peer.withheldSnapshot?.index !== index) {
+    peer.withheldSnapshot = { index, warnAt: clock + settings.electionTimeoutTicks };
+    logger.info(fields, 'raft needs a newer snapshot: the stored one does not include the follower');
+  } else if (clock >= peer.withheldSnapshot.warnAt) {
+    peer.withheldSnapshot.warnAt = Number.POSITIVE_INFINITY;
+    logger.warn(fields, 'raft cannot bring a new member up to date: take a snapshot that includes it');
   }
 }
 

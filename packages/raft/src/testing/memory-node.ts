@@ -24,7 +24,7 @@ import type { Message } from '../types/message.ts';
 import { isEmptySnapshot, type Snapshot } from '../types/snapshot.ts';
 
 /** The options that all nodes of a cluster share. */
-export type SharedOptions = Omit<RaftOptions, 'id' | 'applied'>;
+export type SharedOptions = Omit<RaftOptions, 'id' | 'applied' | 'confState'>;
 
 /** A storage that takes a fresh snapshot whenever one is requested. */
 class SnapshotOnDemandStorage extends MemoryStorage {

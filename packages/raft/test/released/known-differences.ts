@@ -46,6 +46,11 @@ import {
  * 10. `applied` defaults to the snapshot's index. 0.2.0 returns the entries again that the log has kept before it.
  * 11. An `applied` before entries that neither the log nor the snapshot has is refused. 0.2.0 skips them.
  * 12. An asynchronous leader does not add a member with the id of a local thread. 0.2.0 sends that thread its appends.
+ *
+ * Nor do they reach these, which have their tests in `caller-mistakes.test.ts`:
+ *
+ * 13. A node whose storage has only its snapshot's membership starts with the changes up to `applied`. 0.2.0 omits them.
+ * 14. A message for another node is ignored. 0.2.0 acts on it.
  */
 
 export function isReadRequest(method: string, [message]: readonly unknown[]): boolean {

@@ -19,7 +19,7 @@ import {
 } from '../../src/index.ts';
 import { oneIn, pick, somePayload } from './choices.ts';
 
-export type SharedOptions = Omit<RaftOptions, 'id' | 'applied'>;
+export type SharedOptions = Omit<RaftOptions, 'id' | 'applied' | 'confState' | 'strict'>;
 
 /** The content of a node's storage. A snapshot at index 0 holds only the membership. */
 export interface Stored {
