@@ -1,32 +1,30 @@
 import { createServer } from 'node:http';
-import { startRaftNode } from '@streambus/raft-node';
+import { defineTable, startStore } from '@streambus/raft-node';
 import { Registry } from 'prom-client';
-import { exportStatus, observeLatencies } from './raft-metrics.ts';
+import { exportStatus, exportStore, observeLatencies } from './raft-metrics.ts';
 
 const [directory = './data', raftPort = '7001', httpPort = '9464'] = process.argv.slice(2);
 const registry = new Registry();
 
-let starts = 0;
-const node = await startRaftNode({
+const store = await startStore({
   clusterId: 'metrics',
   nodeId: 1,
   directory,
   peers: { 1: `127.0.0.1:${raftPort}` },
   observer: observeLatencies(registry),
-  stateMachine: {
-    apply: () => Buffer.from(`${++starts}`),
-    snapshot: () => Buffer.from(`${starts}`),
-    restore(bytes) {
-      starts = Number(Buffer.from(bytes).toString());
-    },
-  },
 });
+const { node } = store;
 exportStatus(registry, node);
-await node.proposeOnce(Buffer.from('started'));
+exportStore(registry, store);
+
+const counters = defineTable<number>({ name: 'counters' });
+await store.transact((tx) => tx.set(counters, 'starts', (tx.get(counters, 'starts') ?? 0) + 1));
 
 createServer(async (request, response) => {
   if (request.url === '/status')
-    response.setHeader('content-type', 'application/json').end(JSON.stringify(node.status()));
+    response
+      .setHeader('content-type', 'application/json')
+      .end(JSON.stringify({ node: node.status(), store: store.status() }));
   else if (request.url === '/metrics')
     response.setHeader('content-type', registry.contentType).end(await registry.metrics());
   else response.writeHead(404).end();

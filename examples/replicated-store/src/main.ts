@@ -1,6 +1,6 @@
 import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';
-import { defineTable, startStore, type Transaction } from '@streambus/raft-node';
+import { defineTable, RaftNodeError, startStore, type Transaction } from '@streambus/raft-node';
 
 const nodeId = Number(process.argv[2]);
 const peers = { 1: '127.0.0.1:7001', 2: '127.0.0.1:7002', 3: '127.0.0.1:7003' };
@@ -33,9 +33,10 @@ createServer(async (request, response) => {
     const [, kind, ...path] = `${request.url}`.split('/');
     const body = await text(request);
     const run = (tx: Transaction) => handle(tx, `${request.method} ${kind}`, path.join('/'), body);
-    const [status, result] = await store.transact(run, { signal: AbortSignal.timeout(5000) });
+    const [status, result] = await store.transact(run, { timeoutMs: 5000 });
     response.writeHead(status).end(result);
   } catch (error) {
-    response.writeHead(503).end(`${error}`);
+    const isTooLarge = error instanceof RaftNodeError && error.code === 'RAFT_NODE_TOO_LARGE';
+    response.writeHead(isTooLarge ? 413 : 503).end(`${error}`);
   }
 }).listen(8000 + nodeId, '127.0.0.1', () => console.log(`node ${nodeId} is listening`));

@@ -1,4 +1,11 @@
-import { defineTable, type RaftNode, type Store, type Transaction, whileLeader } from '@streambus/raft-node';
+import {
+  defineTable,
+  type Leadership,
+  type RaftNode,
+  type Store,
+  type Transaction,
+  whileLeader,
+} from '@streambus/raft-node';
 import { type Clock, delay } from '@streambus/runtime';
 import { nodeClock } from '@streambus/runtime/node';
 
@@ -10,6 +17,8 @@ export interface Schedule {
   readonly everyMs: number;
   /** Its writes commit with the record of the run. To act outside the store, write a row that a worker picks up. */
   run(tx: Transaction, dueMs: number): void;
+  /** Gets the errors of `run`, which is tried again after a second. Default: `console.error`. */
+  readonly onError?: (error: unknown) => void;
 }
 
 /**
@@ -17,8 +26,8 @@ export interface Schedule {
  * Periods that have passed without a leader are skipped.
  */
 export function runSchedule(store: Store<RaftNode>, schedule: Schedule, clock: Clock = nodeClock): Promise<void> {
-  const { name, everyMs } = schedule;
-  return whileLeader(store.node, async ({ signal }) => {
+  const { name, everyMs, onError = console.error } = schedule;
+  const task = async ({ signal }: Leadership): Promise<void> => {
     for (;;) {
       const dueMs = Math.floor(clock.wallTimeMs() / everyMs) * everyMs;
       const runIfDue = (tx: Transaction): void => {
@@ -30,5 +39,6 @@ export function runSchedule(store: Store<RaftNode>, schedule: Schedule, clock: C
       await store.transact(runIfDue, { signal });
       await delay(clock, Math.max(0, dueMs + everyMs - clock.wallTimeMs()), signal);
     }
-  });
+  };
+  return whileLeader(store.node, task, { onError }, { clock });
 }

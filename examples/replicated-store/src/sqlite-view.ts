@@ -8,6 +8,8 @@ export const orders = defineTable<{ customer: string; cents: number }>({ name: '
  * start, so a file that a crash has left behind or ahead of the store does no harm. Resolves when the store stops.
  */
 export async function maintainView(store: Store<RaftNode>, database: DatabaseSync): Promise<void> {
+  // After a start, the local tables are incomplete until the node has applied its log.
+  await store.node.readBarrier();
   database.exec(`
     DROP TABLE IF EXISTS orders;
     CREATE TABLE orders (id TEXT PRIMARY KEY, customer TEXT NOT NULL, cents INTEGER NOT NULL);

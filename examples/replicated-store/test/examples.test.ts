@@ -39,6 +39,21 @@ it('a schedule runs once in each period, also when the leader is cut off', async
   await clock.until(Promise.all([...running, ...[1, 2, 3].map((id) => cluster.store(id).stop())]));
 });
 
+it('a schedule continues after an exception', async () => {
+  await using cluster = await startTestStores({ size: 1 });
+  const [store, errors] = [cluster.store(1), [] as unknown[]];
+  const runs = defineTable<boolean>({ name: 'runs' });
+  const run = (tx: Transaction, dueMs: number): void => {
+    if (errors.length === 0) throw new Error('the first run fails');
+    tx.set(runs, `${dueMs}`, true);
+  };
+  const onError = (error: unknown) => errors.push(error);
+  const running = runSchedule(store, { name: 'flaky', everyMs: 2000, run, onError }, cluster.clock);
+  await cluster.clock.until(store.node.waitFor(() => store.local.list(runs).length === 2));
+  expect(errors).toHaveLength(1);
+  await cluster.clock.until(Promise.all([store.stop(), running]));
+});
+
 it('the SQLite view follows the store, and is right after a restart on the same database', async () => {
   await using cluster = await startTestStores({ snapshotAfterEntries: 2 });
   const { clock } = cluster;

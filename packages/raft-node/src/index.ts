@@ -25,7 +25,13 @@ export {
   type RaftNodeErrorOptions,
   raftNodeErrorCodes,
 } from './errors/errors.ts';
-export { type Leadership, type LeadershipSource, whileLeader } from './leadership/while-leader.ts';
+export {
+  type Leadership,
+  type LeadershipSource,
+  type WhileLeaderDependencies,
+  type WhileLeaderOptions,
+  whileLeader,
+} from './leadership/while-leader.ts';
 export type { RaftTransport } from './messages/raft-channels.ts';
 export { createRaftChannels, type RaftChannels } from './messages/raft-channels.ts';
 export { type ConnectMembersOptions, connectMembers } from './peers/connect-members.ts';

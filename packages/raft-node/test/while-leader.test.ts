@@ -98,6 +98,23 @@ describe('whileLeader', () => {
     await expect(test.clock.until(Promise.all([late, test.node.stop()]))).rejects.toThrow('cleanup');
   });
 
+  it('with onError runs a failed task again after a delay, until it succeeds or the node stops', async () => {
+    await using test = await startTestNode(createJournal());
+    const { node, clock } = test;
+    const errors: unknown[] = [];
+    const options = { onError: (error: unknown) => errors.push(error), retryDelayMs: 500 };
+    const starts: number[] = [];
+    const failTwice = () => (starts.push(clock.monotonicMs()) < 3 ? Promise.reject(starts.length) : undefined);
+    const calls = [
+      whileLeader(node, failTwice, options, { clock }),
+      whileLeader(node, () => Promise.reject(new Error('always')), { onError() {} }, { clock }),
+    ];
+    await clock.advance(5000);
+    expect(errors).toEqual([1, 2]);
+    expect(starts.map((ms) => ms - (starts[0] ?? 0))).toEqual([0, 500, 1000]);
+    await clock.until(Promise.all([node.stop(), ...calls]));
+  });
+
   it('aborts the task and rejects when the node fails', async () => {
     const apply = (): never => {
       throw new Error('bug');

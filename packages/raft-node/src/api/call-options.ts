@@ -1,4 +1,4 @@
-import { checkFields, checkResult, is, type Rule } from '@streambus/runtime';
+import { checkFields, checkResult, is, type Rule, warnOnce } from '@streambus/runtime';
 
 export const optionalSignal: Rule = is.optional(is.signal);
 
@@ -7,8 +7,12 @@ export function signalOf(
   what: string,
   options: { readonly signal?: AbortSignal } | undefined,
 ): AbortSignal | undefined {
-  if (options !== undefined) checkFields(what, options, { signal: optionalSignal });
-  return options?.signal;
+  if (options === undefined) return undefined;
+  checkFields(what, options, { signal: optionalSignal });
+  // The store and the messenger take `timeoutMs`. Here it would leave the call without a limit.
+  if (options.signal === undefined && (is.signal[0](options) || Reflect.get(options, 'timeoutMs') !== undefined))
+    warnOnce(`${what} ignores its options, and waits without a limit; pass { signal: AbortSignal.timeout(ms) }`);
+  return options.signal;
 }
 
 const anything: Rule = [() => true, 'synchronously'];

@@ -383,7 +383,10 @@ export class CoreLoop {
     // Otherwise, or if this node was added with this storage, it is a valid member and the peer has not caught up yet.
     if (!mayBeKnownBefore || this.#wasAdded) logger.error({ by, knownStorageId }, message);
     else
-      throw new RaftNodeError('RAFT_NODE_IDENTITY_MISSING', `${message}: its votes and acknowledged entries are lost`);
+      throw new RaftNodeError(
+        'RAFT_NODE_IDENTITY_MISSING',
+        `${message}: its votes and acknowledged entries are lost; remove this node from the cluster, and add it again on an empty directory`,
+      );
     // The peer would learn from the log that this node was added again, but it does not accept the log from this node.
     if (namesMember(this.members, by)) {
       this.#resign(`node ${by} does not know yet that this node was added again, and refuses to follow it`);
@@ -552,6 +555,7 @@ function guardFounding(parts: CoreLoopDependencies): FoundingGuard {
     term: () => raft.term,
     failures,
     logger,
+    report: parts.report,
   });
 }
 

@@ -1,6 +1,7 @@
 import type { Term } from '@streambus/raft';
-import { checkArgument, type Deferred, defer, is, isError } from '@streambus/runtime';
-import { signalOf } from '../api/call-options.ts';
+import { type Clock, checkArgument, checkFields, type Deferred, defer, delay, is, isError } from '@streambus/runtime';
+import { nodeClock } from '@streambus/runtime/node';
+import { optionalSignal } from '../api/call-options.ts';
 import type { RaftNode } from '../api/raft-node.ts';
 import { RaftNodeError } from '../errors/errors.ts';
 
@@ -11,6 +12,26 @@ export interface Leadership {
   /** Each later leader has a higher term, so it can serve as a fencing token. */
   readonly term: Term;
 }
+
+export interface WhileLeaderOptions {
+  /** Ends the call, and aborts the task's signal. */
+  readonly signal?: AbortSignal | undefined;
+  /** Gets each error of the task, which then runs again if the node still leads. Default: an error ends the call. */
+  readonly onError?: ((error: unknown) => unknown) | undefined;
+  /** The time from `onError` to the next run. Default 1,000. */
+  readonly retryDelayMs?: number | undefined;
+}
+
+export interface WhileLeaderDependencies {
+  /** Default: Node's. */
+  readonly clock?: Clock | undefined;
+}
+
+const optionRules = {
+  signal: optionalSignal,
+  onError: is.optional(is.function),
+  retryDelayMs: is.optional(is.integer(1)),
+};
 
 /** The methods of a node that {@link whileLeader} calls. */
 export type LeadershipSource = Pick<RaftNode, 'status' | 'subscribe' | 'readBarrier' | 'waitFor'>;
@@ -25,21 +46,41 @@ export type LeadershipSource = Pick<RaftNode, 'status' | 'subscribe' | 'readBarr
  * @param task - should end soon after its signal aborts. It may then reject with the error that the abort caused
  * @returns resolves when the node has stopped or `options.signal` has aborted, and the task has settled
  * @throws RaftNodeError the failure of the node
- * @throws the error of the task, which is not run again
+ * @throws the error of `onError`; without that option, the error of the task. The node then stays leader, so no node
+ *   runs the task
  */
 export async function whileLeader(
   node: LeadershipSource,
   task: (leadership: Leadership) => unknown,
-  options?: { readonly signal?: AbortSignal },
+  options: WhileLeaderOptions = {},
+  dependencies: WhileLeaderDependencies = {},
 ): Promise<void> {
   checkArgument('node', node, is.withMethods('a Raft node', 'status', 'subscribe', 'readBarrier', 'waitFor'));
   checkArgument('task', task, is.function);
-  const terms = new LeaderTerms(node, signalOf('whileLeader', options));
+  checkFields('whileLeader', options, optionRules);
+  checkFields('whileLeader', dependencies, { clock: is.optional(is.clock) });
+  const { signal, onError, retryDelayMs = 1000 } = options;
+  const { clock = nodeClock } = dependencies;
+
+  async function runUntilItSucceeds(leadership: Leadership): Promise<void> {
+    while (!leadership.signal.aborted) {
+      try {
+        await task(leadership);
+        return;
+      } catch (thrown) {
+        if (onError === undefined || isCausedByAbort(thrown, leadership.signal)) throw thrown;
+        await onError(thrown);
+      }
+      await delay(clock, retryDelayMs, leadership.signal);
+    }
+  }
+
+  const terms = new LeaderTerms(node, signal);
   try {
     for (let next = await terms.next(); next !== undefined; next = await terms.next()) {
       try {
         await catchUp(node, next.signal);
-        if (!next.signal.aborted) await task(next);
+        await runUntilItSucceeds(next);
       } catch (thrown) {
         if (!isCausedByAbort(thrown, next.signal)) throw thrown;
       }

@@ -2,6 +2,7 @@ import { type ConfState, type NodeId, nodeId } from '@streambus/raft';
 import type { Logger } from '@streambus/runtime';
 import type { ConnectFailure, PeerFailure } from '@streambus/transport';
 import { RaftNodeError } from '../errors/errors.ts';
+import type { ReportProblem } from '../errors/report-problem.ts';
 import { showClusterVoters } from '../storage/identity.ts';
 
 export interface FoundingGuardDependencies {
@@ -25,6 +26,7 @@ export interface FoundingGuardDependencies {
   /** The peers that could not be connected yet. */
   readonly failures: () => ReadonlyMap<NodeId, PeerFailure>;
   readonly logger: Logger;
+  readonly report: ReportProblem;
 }
 
 const remedy = "a node is added to a cluster by starting it on an empty directory with whenEmpty 'join'";
@@ -98,12 +100,12 @@ export class FoundingGuard {
    * A peer belongs to a cluster that started with different voters. @throws RaftNodeError `RAFT_NODE_IDENTITY_MISMATCH`
    */
   onForeign(peer: NodeId, itsFirstVoters: readonly number[], ownFirstVoters: readonly number[]): void {
-    const { self, logger } = this.#parts;
+    const { self, report } = this.#parts;
     const [its, own] = [itsFirstVoters, ownFirstVoters].map(showClusterVoters);
     const message = `node ${peer} belongs to a cluster that began with the voters ${its}, and node ${self} to one that began with ${own}`;
     const isFounding = this.isUndecided || this.awaited.length > 0;
     if (isFounding) throw mismatch(`${message}: ${remedy}; ${alternative}${this.correction}`);
-    logger.error({ peer }, `${message}; they ignore each other: ${remedy}`);
+    report('error', `${message}; they ignore each other: ${remedy}`, { peer });
   }
 
   /**

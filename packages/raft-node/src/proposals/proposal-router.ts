@@ -105,9 +105,12 @@ export class ProposalRouter {
     const { leader } = this.#parts.raft;
     const state = leader === noNode ? 'no leader is known' : `the leader, node ${leader}, cannot be reached`;
     const awaited = this.#parts.awaited().join(', ');
+    const failures = Array.from(this.#parts.network?.failures ?? [], ([id, { failure, detail }]) => {
+      return `; cannot connect to node ${id} (${failure}: ${detail})`;
+    }).join('');
     const why =
       awaited &&
-      `; a new cluster starts when all its nodes run and are new, and waits for node ${awaited}${this.#parts.correction()}`;
+      `; a new cluster starts when all its nodes run and are new, and waits for node ${awaited}${failures}${this.#parts.correction()}`;
     return `${state}${waited}${why}`;
   }
 

@@ -16,8 +16,7 @@ import type {
 } from '../api/start-options.ts';
 import type { ReplicaDependencies } from '../driver/dependencies.ts';
 import { Replica } from '../driver/replica.ts';
-import { maxNodeId, type RaftNodeSettings, toSettings } from '../driver/settings.ts';
-import { invalidOptions } from '../errors/errors.ts';
+import { type RaftNodeSettings, toSettings } from '../driver/settings.ts';
 import { checkChanges } from '../membership/membership-changes.ts';
 import { createRaftChannels } from '../messages/raft-channels.ts';
 import { addressExchangeOf } from '../peers/address-exchange.ts';
@@ -30,6 +29,7 @@ import {
   type StartEnvironment,
   type StartSettings,
 } from './options.ts';
+import { readPeers } from './read-peers.ts';
 import { recordAddress } from './record-address.ts';
 
 /** Holds the largest proposal of any node, whatever its `maxProposalBytes`. */
@@ -83,12 +83,7 @@ export async function startNode(
   } = given;
   const { clock, random, disk, network, tls: secure } = environment;
   const { clusterId, nodeId } = common;
-  const members = Object.entries(addresses).map(([id, address]) => ({ id: parseId(what, id), address }));
-  const ownAddress = addresses[nodeId];
-  if (ownAddress === undefined) {
-    const ids = members.map(({ id }) => id).join(', ');
-    throw invalidOptions(`peers of ${what} has the ids [${ids}]; it must include nodeId, which is ${nodeId}`);
-  }
+  const { members, ownAddress } = readPeers(what, addresses, nodeId);
   const settings = toSettings({ ...common, members, storage: { directory, whenEmpty }, bootstrapQuorum: 'all' });
   const peers = members.map(({ id, address }) => ({ id, address: parseAddress(address) }));
   const channels = createRaftChannels();
@@ -159,10 +154,4 @@ class NodeWithTransport extends Replica implements StartedRaftNode {
       .finally(() => this.transport.stop());
     return this.#stopping;
   }
-}
-
-function parseId(what: string, key: string): number {
-  const id = Number(key);
-  if (/^[1-9][0-9]*$/.test(key) && id <= maxNodeId) return id;
-  throw invalidOptions(`peers of ${what} has the key "${key}"; each must be a node id, an integer from 1`);
 }

@@ -13,14 +13,16 @@ import {
   type WithDefaults,
 } from '@streambus/runtime';
 import * as z from 'zod/mini';
+import type { RaftMember } from '../api/membership.ts';
 import type { StateMachineSnapshot } from '../api/state-machine.ts';
 import { invalidOptions, RaftNodeError } from '../errors/errors.ts';
+import { addressesOf } from '../membership/member-addresses.ts';
 import { SessionTable } from '../sessions/session-table.ts';
 import { snapshotRule } from '../sessions/sessioned-state-machine.ts';
 import { directoryFields } from './directory-option.ts';
-import { defineEnvironment } from './environment.ts';
+import { defineEnvironment, type Environment } from './environment.ts';
 import { FileSnapshotStore } from './file-snapshot-store.ts';
-import { writeIdentity } from './identity.ts';
+import { minRestoredMark, writeIdentity } from './identity.ts';
 import { toStorageError } from './storage-errors.ts';
 import { appendRecord, openRecords } from './stored-log.ts';
 import { syncAncestors } from './sync-ancestors.ts';
@@ -78,10 +80,25 @@ export async function foundCluster(
   options: FoundClusterOptions,
   dependencies?: FoundClusterDependencies,
 ): Promise<void> {
-  const { disk, clock, random, logger } = readDependencies(dependencies);
+  const environment = readDependencies(dependencies);
   const settings = readOptions(options, dependencies?.logger);
-  const { clusterId, nodeId: self, state } = settings;
-  const directory = directoryOf('foundCluster', settings, invalidOptions);
+  await writeFounder({ ...settings, directory: directoryOf('foundCluster', settings, invalidOptions) }, environment);
+}
+
+interface Founder extends Pick<FoundClusterOptions, 'clusterId' | 'nodeId' | 'state'> {
+  readonly directory: string;
+  /** All first voters, each of which is founded from the same state. Default: this node alone. */
+  readonly members?: readonly RaftMember[];
+}
+
+/** @throws RaftNodeError as {@link foundCluster} */
+export async function writeFounder(
+  { clusterId, nodeId: self, state, directory, members }: Founder,
+  { disk, clock, random, logger }: Environment,
+): Promise<void> {
+  const firstVoters = members?.map(({ id }) => id) ?? [self];
+  const addresses = members && addressesOf(members);
+  const confState = { ...createConfState(firstVoters.map(nodeId)), ...(addresses && { addresses }) };
   try {
     await makeDurableDirectory(disk, directory);
     const lock = await disk.lock(`${directory}/lock`);
@@ -89,8 +106,8 @@ export async function foundCluster(
       const files = await Promise.all(['identity', 'snapshot', 'log'].map((name) => disk.stat(`${directory}/${name}`)));
       if (files.some((found) => found !== undefined)) throw notEmpty(directory);
       const snapshots = await FileSnapshotStore.open(disk, directory, clock);
-      const metadata = { index: stateIndex, term: stateTerm, confState: createConfState([nodeId(self)]) };
-      await snapshots.save(metadata, { sessions: new SessionTable().encode(), state });
+      const metadata = { index: stateIndex, term: stateTerm, confState };
+      const saved = await snapshots.save(metadata, { sessions: new SessionTable().encode(), state });
       await snapshots.close();
       const log = await openRecords(directory, { disk, clock, logger });
       try {
@@ -101,7 +118,8 @@ export async function foundCluster(
       }
       await syncAncestors(disk, directory, logger);
       // The identity is written last, because a directory without one is never opened.
-      const identity = { clusterId, nodeId: self, firstVoters: [self], storageId: randomUuid(random) };
+      const forcedMark = members && saved && minRestoredMark + (saved.checksum >>> 0);
+      const identity = { clusterId, nodeId: self, firstVoters, forcedMark, storageId: randomUuid(random) };
       await writeIdentity(disk, `${directory}/identity`, identity);
     } finally {
       await lock.release();

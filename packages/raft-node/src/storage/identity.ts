@@ -13,7 +13,7 @@ export interface Identity {
   readonly firstAddresses?: MemberAddresses | undefined;
   /**
    * Set by {@link forceNewCluster}. It distinguishes the new cluster from the old one, whose other members may come
-   * back.
+   * back. `foundStore` derives it from the state, so that founders with different states refuse each other.
    */
   readonly forcedMark?: number | undefined;
   /** The last entry that {@link forceNewCluster} has appended. Members removed up to it are not dialed. */
@@ -83,9 +83,14 @@ export function clusterVoters({ firstVoters, forcedMark }: Identity): readonly n
 /** Marks of forced clusters are from this number to 2^31 above it. */
 export const minForcedMark: number = 2 ** 40;
 
+/** Marks of restored clusters are this number plus the checksum of their first snapshot. */
+export const minRestoredMark: number = 2 ** 41;
+
 /** Formats the result of {@link clusterVoters} for a message. */
 export function showClusterVoters(ids: readonly number[]): string {
   const last = ids.at(-1) ?? 0;
+  if (last >= minRestoredMark && last < minRestoredMark + 2 ** 32)
+    return `${ids.slice(0, -1).join(', ')} (from foundStore, whose state and peers had the checksum ${last - minRestoredMark})`;
   const isForced = last >= minForcedMark && last < minForcedMark + 2 ** 31;
   return isForced ? `${ids.slice(0, -1).join(', ')} (since replaced by forceNewCluster)` : ids.join(', ');
 }

@@ -6,8 +6,10 @@ import type { Table } from './table.ts';
 export interface StartStoreOptions extends Omit<StartRaftNodeOptions, 'stateMachine'> {}
 
 export interface StoreCallOptions {
-  /** Ends the wait. Without it, a call waits until a majority of the nodes is reachable. */
+  /** Ends the wait. Without it or `timeoutMs`, a call waits until a majority of the nodes is reachable. */
   readonly signal?: AbortSignal | undefined;
+  /** Ends the wait after this time, with `RAFT_NODE_ABORTED` like the signal. */
+  readonly timeoutMs?: number | undefined;
 }
 
 export interface ExportOptions extends StoreCallOptions {
@@ -33,7 +35,7 @@ export interface StoreStatus extends StoreSize {
   readonly warningBytes: number;
   /** Calls of `transact` in progress, at most 1,024. */
   readonly runningTransactions: number;
-  /** Calls that wait behind those. Only their signals limit them. */
+  /** Calls that wait behind those. Only their signals and timeouts limit them. */
   readonly waitingTransactions: number;
   /** Entries since the start that were not transactions, because a node runs another state machine. */
   readonly skippedEntries: number;
@@ -113,7 +115,7 @@ export interface Store<Node extends RaftNode = StartedRaftNode> extends AsyncDis
    */
   watch<Value>(
     table: Table<Value, never>,
-    options?: StoreCallOptions,
+    options?: Pick<StoreCallOptions, 'signal'>,
   ): AsyncIterableIterator<Iterable<Row<Value | undefined>>>;
   /**
    * A backup of all tables, with every transaction acknowledged before the call. Transactions continue while it is

@@ -2,8 +2,10 @@ import { defineOptions, is, isObject, type OptionsReader, type Rule } from '@str
 import * as z from 'zod/mini';
 import { commonFields } from '../driver/settings.ts';
 import { invalidOptions } from '../errors/errors.ts';
+import { addressRule } from '../start/options.ts';
+import { readPeers } from '../start/read-peers.ts';
 import { defineEnvironment } from '../storage/environment.ts';
-import { type FoundClusterDependencies, foundCluster } from '../storage/found-cluster.ts';
+import { type FoundClusterDependencies, writeFounder } from '../storage/found-cluster.ts';
 import type { StoreSize } from './api.ts';
 import { importTables } from './export.ts';
 import { sizeOf } from './size.ts';
@@ -15,6 +17,8 @@ export interface FoundStoreOptions {
   readonly nodeId: number;
   /** An empty directory, or one that does not exist. */
   readonly directory: string;
+  /** The addresses of all voters of the new cluster by id, as for `startStore`. Every node gets the same ones. */
+  readonly peers: Readonly<Record<number, string>>;
   /** The result of `store.export()`, whole or in pieces such as a stream; or of `readSnapshotFile`. */
   readonly state: Uint8Array | Iterable<Uint8Array> | AsyncIterable<Uint8Array>;
 }
@@ -33,26 +37,35 @@ const readOptions: OptionsReader<FoundStoreOptions> = defineOptions(
   () => {
     const { clusterId, nodeId } = commonFields();
     const directory = z.string().check(z.minLength(1));
-    return z.strictObject({ clusterId, nodeId, directory, state: z.custom<FoundStoreOptions['state']>(...stateRule) });
+    const peers = z.record(z.string(), z.custom<string>(...addressRule), 'an object of addresses by node id');
+    return z.strictObject({
+      clusterId,
+      nodeId,
+      directory,
+      peers,
+      state: z.custom<FoundStoreOptions['state']>(...stateRule),
+    });
   },
   invalidOptions,
 );
 const readDependencies = defineEnvironment('foundStore');
 
 /**
- * Writes the directory of the first node of a new cluster, with the tables of an export. The whole export is verified
- * before anything is written. Start the node with `startStore`, and then add the other nodes.
+ * Writes the directory of one node of a new cluster, with the tables of an export. Call it for every node in `peers`,
+ * and start them with `startStore`. Nodes that got different exports or `peers` refuse each other. The whole export is
+ * verified before anything is written.
  *
  * @returns what the export contains. Check it: the export of an empty store is valid too
- * @throws RaftNodeError `RAFT_NODE_EXPORT_INVALID`, and as {@link foundCluster}
+ * @throws RaftNodeError `RAFT_NODE_EXPORT_INVALID`, and as `foundCluster`
  */
 export async function foundStore(
   options: FoundStoreOptions,
   dependencies?: FoundClusterDependencies,
 ): Promise<StoreSize> {
   const environment = readDependencies(dependencies);
-  const { state, ...node } = readOptions(options);
+  const { state, peers, ...node } = readOptions(options);
+  const { members } = readPeers('foundStore', peers, node.nodeId);
   const tables = await importTables(ArrayBuffer.isView(state) ? [state as Uint8Array] : state, environment.clock);
-  await foundCluster({ ...node, state: snapshotPieces(tables) }, environment);
+  await writeFounder({ ...node, members, state: snapshotPieces(tables) }, environment);
   return sizeOf(tables);
 }

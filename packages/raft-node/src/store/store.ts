@@ -1,8 +1,8 @@
-import { type Clock, checkFields, is } from '@streambus/runtime';
-import { optionalSignal, signalOf } from '../api/call-options.ts';
+import type { Clock } from '@streambus/runtime';
 import type { RaftNode } from '../api/raft-node.ts';
 import type { Store, StoreCallOptions, StoreView, Transaction } from './api.ts';
-import { beforeWriting, type Wait } from './calls.ts';
+import { callRules, checkOptions, exportRules, watchRules, withDeadline } from './call-options.ts';
+import { beforeWriting } from './calls.ts';
 import { exportTables } from './export.ts';
 import { rowsOf } from './rows.ts';
 import { sizeOf } from './size.ts';
@@ -45,12 +45,14 @@ export function createStore<Node extends RaftNode>(
         isInTransaction = false;
       }
     };
-    return transactor.transact(guarded, waitOf('transact', options));
+    checkOptions('transact', options, callRules);
+    return withDeadline(clock, options, (wait) => transactor.transact(guarded, wait));
   }
 
   async function read<Result>(run: (view: StoreView) => Result, options?: StoreCallOptions): Promise<Result> {
     checkSynchronous('read', run);
-    await beforeWriting(node.readBarrier(waitOf('read', options)));
+    checkOptions('read', options, callRules);
+    await withDeadline(clock, options, (wait) => beforeWriting(node.readBarrier(wait)));
     return runRead(run, rowsOf(machine.tables));
   }
 
@@ -69,13 +71,16 @@ export function createStore<Node extends RaftNode>(
       refuseInTransaction('read');
       return read(run, options);
     },
-    watch: (table, options) => watchTable(node, machine, definitionOf(table), waitOf('watch', options)),
+    watch(table, options) {
+      checkOptions('watch', options, watchRules);
+      return watchTable(node, machine, definitionOf(table), options?.signal);
+    },
     async export(options) {
-      if (options !== undefined)
-        checkFields('export', options, { signal: optionalSignal, local: is.optional(is.boolean) });
-      const wait = options?.signal === undefined ? {} : { signal: options.signal };
-      if (options?.local !== true) await beforeWriting(node.readBarrier(wait));
-      return exportTables(machine.tables, clock, wait);
+      checkOptions('export', options, exportRules);
+      return withDeadline(clock, options, async (wait) => {
+        if (options?.local !== true) await beforeWriting(node.readBarrier(wait));
+        return exportTables(machine.tables, clock, wait);
+      });
     },
     status: () => ({
       ...sizeOf(machine.tables),
@@ -86,11 +91,6 @@ export function createStore<Node extends RaftNode>(
     stop: () => node.stop(),
     [Symbol.asyncDispose]: () => node.stop(),
   };
-}
-
-function waitOf(call: string, options: StoreCallOptions | undefined): Wait {
-  const signal = signalOf(call, options as Wait | undefined);
-  return signal === undefined ? {} : { signal };
 }
 
 const proposingMethods = new Set<PropertyKey>(['propose', 'proposeOnce', 'prepare', 'openSession']);

@@ -43,8 +43,9 @@ export interface TableOptions<Value, Input = Value> {
   /** Identifies the table's rows in the store. Definitions with the same name share them. */
   readonly name: string;
   /**
-   * Checks JSON values when they are written and when they are read. Reads return its output, so that a default fills
-   * in a field that older rows lack. Writes store its output too, unless the schema would transform that again.
+   * Checks values when they are written and when they are read. `set` stores its output as JSON, and reads return its
+   * output for that, so a default also fills in a field that older rows lack. A value is refused if the two outputs
+   * differ, as after a transformation that can be applied only once.
    */
   readonly schema?: TableSchema<Value, Input> | undefined;
   /** Replaces JSON, for values such as bytes, dates and bigints. A table has a schema or a codec, not both. */
@@ -164,8 +165,7 @@ const nonAscii = /[\u0080-\uffff]/;
 function jsonFormat(schema: TableSchema<unknown> | undefined): ValueFormat {
   return {
     encode(value) {
-      assertJsonValue(value);
-      const json = schema === undefined ? JSON.stringify(value) : jsonToStore(schema, JSON.stringify(value));
+      const json = schema === undefined ? toJson(value) : outputToJson(schema, value);
       return nonAscii.test(json) ? Buffer.from(json).toString('latin1') : json;
     },
     decode(stored) {
@@ -175,29 +175,39 @@ function jsonFormat(schema: TableSchema<unknown> | undefined): ValueFormat {
   };
 }
 
-/**
- * The schema's output is stored if it reads back as itself. That fixes defaults such as a random id, and drops the
- * fields that the schema strips. The output of a one-way transformation does not, so its input is stored.
- */
-function jsonToStore(schema: TableSchema<unknown>, input: string): string {
-  const read = (json: string): unknown => validated(schema, JSON.parse(json));
-  const output = read(input);
-  const json = attempt(() => JSON.stringify(output));
-  if (json === undefined || json === input) return input;
-  if (attempt(() => isDeepStrictEqual(read(json), output))) return json;
-  if (JSON.stringify(read(input)) === json) return input;
-  throw new TypeError(
-    'the schema returns another value each time, and its output cannot be stored; pass the generated fields to set',
-  );
+function toJson(value: unknown): string {
+  assertJsonValue(value);
+  return JSON.stringify(value);
 }
 
-function attempt<Result>(run: () => Result): Result | undefined {
+/**
+ * The schema's output is stored, which fixes defaults such as a random id, and drops the fields that it strips. Reads
+ * apply the schema again, so it must leave its own output unchanged.
+ */
+function outputToJson(schema: TableSchema<unknown>, value: unknown): string {
+  const output = validated(schema, value);
+  let cause: unknown;
   try {
-    return run();
-  } catch {
-    // The output is not JSON, or the schema does not accept it as input.
-    return undefined;
+    const json = JSON.stringify(output);
+    if (isSameValue(validated(schema, JSON.parse(json)), output)) return json;
+  } catch (thrown) {
+    cause = thrown;
   }
+  assertJsonValue(output);
+  throw new TypeError('the schema changes or refuses its own output; convert values with a codec instead', { cause });
+}
+
+/** Deep equality, except for what any JSON loses: undefined properties and the sign of zero. */
+function isSameValue(one: unknown, other: unknown): boolean {
+  if (one === other) return true;
+  if (Array.isArray(one) && Array.isArray(other))
+    return one.length === other.length && one.every((item, at) => isSameValue(item, other[at]));
+  if (!isPlain(one) || !isPlain(other)) return isDeepStrictEqual(one, other);
+  return Reflect.ownKeys({ ...one, ...other }).every((key) => isSameValue(one[key], other[key]));
+}
+
+function isPlain(value: unknown): value is Readonly<Record<PropertyKey, unknown>> {
+  return isObject(value) && [null, Object.prototype].includes(Object.getPrototypeOf(value));
 }
 
 const validationRule: Rule = [isObject, 'its result synchronously'];

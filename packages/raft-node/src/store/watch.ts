@@ -2,7 +2,6 @@ import { defer } from '@streambus/runtime';
 import type { RaftNode } from '../api/raft-node.ts';
 import { removedError } from '../errors/errors.ts';
 import type { Row } from './api.ts';
-import type { Wait } from './calls.ts';
 import type { StoreMachine } from './store-machine.ts';
 import type { DefinedTable } from './table.ts';
 import { TableRows } from './table-rows.ts';
@@ -14,7 +13,7 @@ export function watchTable<Value>(
   node: RaftNode,
   machine: StoreMachine,
   table: DefinedTable,
-  { signal }: Wait,
+  signal: AbortSignal | undefined,
 ): AsyncIterableIterator<Step<Value>> {
   const current = (): TableRows => machine.tables.get(table.name) ?? TableRows.empty;
   let isClosed = false;

@@ -6,7 +6,8 @@ import {
   createMemoryNetwork,
   createSeededRandom,
 } from '@streambus/runtime/testing';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import { recordWarnings } from '../warnings.ts';
 
 const texts = defineTable<string>({ name: 'texts' });
 const unknown = defineTable<number>({ name: 'unknown to the new cluster' });
@@ -20,7 +21,7 @@ function createWorld() {
     network: createMemoryNetwork({ clock }),
   };
   const peers = { 1: '127.0.0.1:7001', 2: '127.0.0.1:7002' };
-  const identity = (nodeId: number) => ({ clusterId: 'copy', nodeId, directory: `/${nodeId}` });
+  const identity = (nodeId: number) => ({ clusterId: 'copy', nodeId, directory: `/${nodeId}`, peers });
   return { ...ports, ports, peers, identity };
 }
 
@@ -39,7 +40,7 @@ it('founds a cluster from an export, whose added node exports the same bytes', a
   const large = 'x'.repeat(1_100_000);
   const state = await exportOf(large);
   const { clock, ports, peers, identity } = createWorld();
-  await clock.until(foundStore({ ...identity(1), state }, ports));
+  await clock.until(foundStore({ ...identity(1), peers: { 1: peers[1] }, state }, ports));
   const start = (id: number) => clock.until(startStore({ ...identity(id), peers, whenEmpty: 'join' }, ports));
   const [one, two] = [await start(1), await start(2)];
   expect(one.local.get(texts, 'large') === large).toBe(true);
@@ -48,6 +49,41 @@ it('founds a cluster from an export, whose added node exports the same bytes', a
   await clock.until(two.transact((tx) => tx.set(texts, 'large', 'small')));
   expect(await clock.until(one.read((view) => view.get(texts, 'large')))).toBe('small');
   await clock.until(Promise.all([one.stop(), two.stop()]));
+});
+
+describe('foundStore on every node', () => {
+  async function foundBoth(states: readonly Uint8Array[]) {
+    const { clock, ports, identity } = createWorld();
+    const found = async (id: number) => {
+      await foundStore({ ...identity(id), state: states[id - 1] as Uint8Array }, ports);
+      return startStore(identity(id), ports);
+    };
+    const [one, two] = [await clock.until(found(1)), await clock.until(found(2))];
+    return {
+      clock,
+      one,
+      two,
+      [Symbol.asyncDispose]: async () => void (await clock.until(Promise.all([one.stop(), two.stop()]))),
+    };
+  }
+
+  it('founds one cluster', async () => {
+    const state = await exportOf('x');
+    await using both = await foundBoth([state, state]);
+    const { clock, one, two } = both;
+    await clock.until(one.transact((tx) => tx.set(texts, 'large', `${tx.get(texts, 'large')}y`)));
+    expect(await clock.until(two.read((view) => view.get(texts, 'large')))).toBe('xy');
+    expect(two.node.status().members.voters).toEqual([1, 2]);
+  });
+
+  it('elects no leader among nodes with different exports, and says why without a logger', async () => {
+    const states = [await exportOf('x'), await exportOf('y')];
+    using warnings = recordWarnings();
+    await using both = await foundBoth(states);
+    await both.clock.advance(5000);
+    expect([both.one, both.two].map(({ node }) => node.status().leader)).toEqual([0, 0]);
+    expect(warnings.all).toContainEqual(expect.stringMatching(/from foundStore.*they ignore each other/));
+  });
 });
 
 it('takes an export in pieces, and returns its size', async () => {

@@ -205,8 +205,8 @@ describe('a schema', () => {
   it.each<[string, z.ZodType, unknown, unknown, unknown]>([
     ['strips', z.object({ name: z.string() }), { name: 'ann', password: 'x' }, { name: 'ann' }, { name: 'ann' }],
     ['coerces', z.coerce.date(), 0, '1970-01-01T00:00:00.000Z', new Date(0)],
-    ['transforms again', z.number().transform((n) => n + 1), 1, 1, 2],
-    ['does not return JSON', z.string().transform(BigInt), '7', '7', 7n],
+    ['gets a date', z.coerce.date(), new Date(0), '1970-01-01T00:00:00.000Z', new Date(0)],
+    ['allows undefined', z.object({ a: z.number().optional() }), { a: undefined }, {}, {}],
   ])('that %s stores what reads back as its output', async (_, schema, given, stored, read) => {
     await using alone = await startAlone();
     const table = defineTable({ name: 'anything', schema });
@@ -214,7 +214,18 @@ describe('a schema', () => {
     expect([alone.store.local.get(anything, 'key'), alone.store.local.get(table, 'key')]).toEqual([stored, read]);
   });
 
-  it('generates a default once, or the write is refused', async () => {
+  it.each<[z.ZodType, unknown, string]>([
+    [z.number().transform((n) => n * 100), 1, 'changes or refuses its own output'],
+    [z.string().transform((text) => text.split(',')), 'a,b', 'changes or refuses its own output'],
+    [z.object({ at: z.date() }), { at: new Date(0) }, 'value.at is an instance of Date'],
+    [z.any(), { a: Number.NaN }, 'value.a is NaN'],
+  ])('refuses a value that would not read back as it was written: %#', async (schema, given, message) => {
+    await using alone = await startAlone();
+    const table = defineTable({ name: 'anything', schema });
+    await expect(alone.transact((tx) => tx.set(table, 'key', given))).rejects.toThrow(message);
+  });
+
+  it('generates a default once', async () => {
     await using alone = await startAlone();
     const users = defineTable({ name: 'users', schema: z.object({ token }) });
     const written = await alone.transact((tx) => {
@@ -222,8 +233,6 @@ describe('a schema', () => {
       return tx.get(users, 'ann');
     });
     expect(alone.store.local.get(users, 'ann')).toEqual(written);
-    const unstable = defineTable({ name: 'users', schema: z.object({ token }).transform((user) => [user.token]) });
-    await expect(alone.transact((tx) => tx.set(unstable, 'bob', {}))).rejects.toThrow('another value each time');
   });
 });
 
@@ -379,6 +388,26 @@ it('watch fails on a removed node, whether it began before or after the removal'
   await cluster.clock.until(cluster.store(1).node.changeMembership([{ type: 'remove', id: 3 }]));
   await cluster.clock.until(early);
   await expect(cluster.clock.until(follow())).rejects.toMatchObject(removed);
+});
+
+it('calls end after timeoutMs, and refuse options that they would ignore', async () => {
+  await using cluster = await startTestStores({ storage: 'memory' });
+  const store = cluster.store(1);
+  for (const id of [2, 3]) cluster.hub.cut(1, id);
+  const calls = (options: never) =>
+    Promise.allSettled([
+      store.transact((tx) => tx.set(accounts, 'a', 1), options),
+      store.read(() => 1, options),
+      store.export(options),
+    ]);
+  const cases = [
+    [{ timeoutMs: 200 }, { code: 'RAFT_NODE_ABORTED', cause: { name: 'TimeoutError' } }],
+    [{ timeout: 200 }, { message: expect.stringContaining('has no option timeout;') }],
+    [new AbortController().signal, { message: expect.stringContaining('pass { signal }') }],
+  ];
+  for (const [options, reason] of cases)
+    expect(await cluster.clock.until(calls(options as never))).toMatchObject([{ reason }, { reason }, { reason }]);
+  expect(() => store.watch(accounts, { prefix: 'a' } as never)).toThrow('watch has no option prefix');
 });
 
 it('status counts rows, bytes and callers', async () => {

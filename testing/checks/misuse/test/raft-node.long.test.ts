@@ -129,7 +129,7 @@ await misuse('@streambus/raft-node', {
       const [node] = await running(t);
       // The call lasts as long as its node.
       t.clock.setTimer(1000, () => void node.stop());
-      return [node, () => {}, signal()];
+      return [node, () => {}, signal(), { clock: t.clock }];
     },
     startStore: {
       args: (t) => [storeOptions(t), ports(t)],
@@ -143,7 +143,7 @@ await misuse('@streambus/raft-node', {
     'startStore().local.list': () => [table, { prefix: 'a' }],
     defineTable: () => [{ name: 'numbers' }],
     foundStore: async (t) => [
-      { ...identity, directory: `${t.directory()}/copy`, state: await exported(t) },
+      { ...identity, directory: `${t.directory()}/copy`, peers: { 1: ownAddress }, state: await exported(t) },
       environment(t),
     ],
     'testing:startTestStores': (t) => [{ size: 1, storage: 'memory', logger: t.logger }],

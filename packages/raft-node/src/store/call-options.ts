@@ -1,0 +1,40 @@
+import { type Clock, checkArgument, is, type Rule } from '@streambus/runtime';
+import { optionalSignal } from '../api/call-options.ts';
+import type { StoreCallOptions } from './api.ts';
+import type { Wait } from './calls.ts';
+
+export const watchRules: Readonly<Record<string, Rule>> = { signal: optionalSignal };
+export const callRules: Readonly<Record<string, Rule>> = { ...watchRules, timeoutMs: is.optional(is.number(0)) };
+export const exportRules: Readonly<Record<string, Rule>> = { ...callRules, local: is.optional(is.boolean) };
+
+/** An ignored option could leave a call waiting forever, so unknown ones are refused. @throws TypeError */
+export function checkOptions(call: string, options: unknown, rules: Readonly<Record<string, Rule>>): void {
+  if (options === undefined) return;
+  if (is.signal[0](options)) throw new TypeError(`the options of ${call} are an AbortSignal; pass { signal }`);
+  checkArgument(`options of ${call}`, options, is.object);
+  for (const [name, rule] of Object.entries(rules))
+    checkArgument(`${name} of ${call}`, Reflect.get(options as object, name), rule);
+  for (const [name, value] of Object.entries(options as object)) {
+    if (value === undefined || Object.hasOwn(rules, name)) continue;
+    throw new TypeError(`${call} has no option ${name}; its options are ${Object.keys(rules).join(', ')}`);
+  }
+}
+
+/** Runs a call with one signal that stands for both options. */
+export function withDeadline<Result>(
+  clock: Clock,
+  { signal, timeoutMs = Number.POSITIVE_INFINITY }: StoreCallOptions = {},
+  run: (wait: Wait) => Promise<Result>,
+): Promise<Result> {
+  if (timeoutMs === Number.POSITIVE_INFINITY || signal?.aborted) return run(signal === undefined ? {} : { signal });
+  const controller = new AbortController();
+  const timer = clock.setTimer(timeoutMs, () =>
+    controller.abort(new DOMException(`${timeoutMs} ms (timeoutMs) have passed`, 'TimeoutError')),
+  );
+  const onAbort = (): void => controller.abort(signal?.reason);
+  signal?.addEventListener('abort', onAbort);
+  return run({ signal: controller.signal }).finally(() => {
+    timer.cancel();
+    signal?.removeEventListener('abort', onAbort);
+  });
+}
