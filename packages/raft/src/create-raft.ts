@@ -106,14 +106,14 @@ export class CheckedRaft implements Raft {
   }
 
   step(message: Message): void {
-    checkArgument('message', message, rules.message);
+    rules.checkShape('message', message, rules.message);
     if (!isLocalThread(message.from)) checkPeerMessage(this.#node, message);
     if (message.to === this.#node.id || message.to === noNode) receive(this.#node, message);
     else reportMisrouted(this.#node, message);
   }
 
   propose(data: readonly Uint8Array[]): void {
-    checkArgument('data', data, rules.proposals);
+    rules.checkShape('data', data, rules.proposals);
     if (data.length === 0) return;
     const node = this.#node;
     if (node.role.kind === 'leader') acceptData(node, node.role, data);
@@ -121,7 +121,7 @@ export class CheckedRaft implements Raft {
   }
 
   proposeConfChange(change: ConfChange | ConfChangeV2): void {
-    checkArgument('change', change, rules.confChange);
+    rules.checkShape('change', change, rules.confChange);
     const { type, data } = encodeConfChange(change);
     this.#propose([unplacedEntry(type, data)]);
   }
@@ -167,7 +167,7 @@ export class CheckedRaft implements Raft {
   }
 
   applyConfChange(change: ConfChange | ConfChangeV2): ConfState {
-    checkArgument('change', change, rules.confChange);
+    rules.checkShape('change', change, rules.confChange);
     return toConfState(reconfigure(this.#node, toConfChangeV2(change)));
   }
 

@@ -245,3 +245,12 @@ it('a frozen leader that is given its missed ticks first serves no read from its
   };
   expect([readsAfter(0), readsAfter(9)]).toEqual([1, 0]);
 });
+
+it.each<[string, (raft: Raft) => unknown]>([
+  ['data[1] is "hi"', (raft) => raft.propose([emptyBytes, 'hi' as never])],
+  ['change.changes[0].type is missing', (raft) => raft.proposeConfChange(change(undefined as never, 2))],
+  ['message.context is an object', (raft) => raft.step(JSON.parse(JSON.stringify(createMessage({ type: 3 }))))],
+  ['initial.metadata.confState.voters[0] is "1"', () => storageOf([], createConfState(['1' as never]))],
+])('the error for a wrong argument says: %s', (cause, call) => {
+  expect(() => call(start(storageOf([])))).toThrow(cause);
+});

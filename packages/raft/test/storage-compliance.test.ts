@@ -1,4 +1,12 @@
-import { type Entry, type LogIndex, MemoryStorage, type Snapshot } from '@streambus/raft';
+import {
+  type ConfState,
+  type Entry,
+  emptyConfState,
+  type HardState,
+  type LogIndex,
+  MemoryStorage,
+  type Snapshot,
+} from '@streambus/raft';
 import { type StorageSubject, storageCompliance } from '@streambus/raft/testing';
 import { describe, expect, it } from 'vitest';
 
@@ -21,6 +29,28 @@ describe('MemoryStorage as Storage', () => {
   it.each(storageCompliance)('$name', ({ run }) => run(subjectOf(new MemoryStorage())));
 });
 
+function losing(field: keyof ConfState, where: 'snapshot' | 'initialState'): MemoryStorage {
+  const strip = (state: ConfState): ConfState => ({ ...state, [field]: emptyConfState[field] });
+  return new (class extends MemoryStorage {
+    override initialState() {
+      const state = super.initialState();
+      return where === 'initialState' ? { ...state, confState: strip(state.confState) } : state;
+    }
+
+    override snapshot(): Snapshot {
+      const { data, metadata } = super.snapshot();
+      return {
+        data,
+        metadata: where === 'snapshot' ? { ...metadata, confState: strip(metadata.confState) } : metadata,
+      };
+    }
+  })();
+}
+
+const lostFields = (['learners', 'votersOutgoing', 'learnersNext', 'autoLeave'] as const).flatMap((field) =>
+  (['snapshot', 'initialState'] as const).map((where) => [`loses ${field} in ${where}`, () => losing(field, where)]),
+);
+
 /** Mistakes that are easily made in a storage. */
 const mistakes: Readonly<Record<string, () => MemoryStorage>> = {
   'keeps entries behind replaced ones': () =>
@@ -33,6 +63,19 @@ const mistakes: Readonly<Record<string, () => MemoryStorage>> = {
 
       #from(index: number): readonly Entry[] {
         return this.entries(index as LogIndex, (this.lastIndex() + 1) as LogIndex, Number.MAX_SAFE_INTEGER);
+      }
+    })(),
+  ...Object.fromEntries(lostFields),
+  'keeps the old vote in a new term': () =>
+    new (class extends MemoryStorage {
+      override setHardState(state: HardState): void {
+        super.setHardState({ ...state, vote: state.vote || this.initialState().hardState.vote });
+      }
+    })(),
+  'sorts indexes as strings': () =>
+    new (class extends MemoryStorage {
+      override entries(low: LogIndex, high: LogIndex, maxBytes: number): readonly Entry[] {
+        return [...super.entries(low, high, maxBytes)].sort((a, b) => (`${a.index}` < `${b.index}` ? -1 : 1));
       }
     })(),
   'ignores maxBytes': () =>

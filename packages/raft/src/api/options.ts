@@ -7,8 +7,11 @@ export type ReadOnlyMode =
   | 'safe'
   /**
    * Uses the leader's lease (section 6.4.1): no round is needed while a quorum has acknowledged heartbeats that were
-   * sent less than an election timeout minus one tick ago. It is correct only while no two clocks drift apart by more
-   * than one tick per election timeout. Requires `checkQuorum`.
+   * sent less than an election timeout minus one tick ago. Requires `checkQuorum`, and this mode on every member.
+   *
+   * The core knows time only as ticks, so the ticks of two nodes must not drift apart by more than one per election
+   * timeout. `setInterval` alone does not ensure that, because it drops the ticks of a frozen process or a blocked event
+   * loop. Before every `step` and `readIndex`, deliver all ticks that are due by a monotonic clock.
    */
   | 'leaseBased';
 
@@ -24,9 +27,13 @@ export interface RaftOptions {
   /** Ticks between two heartbeats of a leader, from 1. */
   readonly heartbeatTimeoutTicks: number;
   /**
-   * Last index that the state machine has applied. The core returns entries after it. Default: the index of the snapshot
-   * ({@link InitialState.snapshotIndex}). 0 means the same, unless the log begins at index 1. An index before the start
-   * of the log causes a warning, and is refused if the snapshot does not cover the missing entries either.
+   * Last index that the state machine has applied. The core returns the entries after it. Omit it if the state machine
+   * starts from the stored snapshot ({@link InitialState.snapshotIndex}). 0 is the same as omitting it, unless the log
+   * begins at index 1 or `strict` is set.
+   *
+   * The core does not return the stored snapshot. If that is newer than the state machine, as after a crash between
+   * storing and installing it, install it first. An index before the start of the log causes a warning. It is refused
+   * with `strict`, or if the snapshot does not cover the missing entries either.
    */
   readonly applied?: LogIndex;
   /**
@@ -67,10 +74,10 @@ export interface RaftOptions {
    */
   readonly maxInflightBytes?: number;
   /**
-   * How long the leader waits for a follower's response to probing entries, before it sends them again with the
-   * next heartbeat response. Default 0: it does not wait, which is right for networks that lose messages silently.
-   * With a transport that keeps messages or reports losses ({@link Raft.reportUnreachable}), use an election
-   * timeout: otherwise the same entries queue up on a slow connection.
+   * Ticks before a leader repeats the append with which it probes where a follower's log matches. **Over TCP, set it to
+   * `electionTimeoutTicks`**, and call {@link Raft.reportUnreachable} when a connection fails. Otherwise copies of the
+   * same entries queue up on a slow connection. Default 0, which repeats the probe at every heartbeat response, and
+   * suits a network that loses messages silently.
    */
   readonly probeTimeoutTicks?: number;
   /** Maximum number of unconfirmed reads on a leader. Further reads are dropped and must be retried. Default 4096. */

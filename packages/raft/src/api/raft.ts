@@ -28,15 +28,18 @@ export interface RaftDependencies {
  *
  * **Asynchronous mode** ({@link RaftOptions.asyncStorageWrites}): after every call, while {@link hasReady}: take
  * {@link ready} and deliver its messages at once, in order.
- * - For a message to {@link localAppendThread}, persist `snapshot`, `entries`, and the hard state `term`, `vote`,
- *   `commit` unless all three are 0. Process these messages in order. Then deliver the `responses`: those to this node
- *   with {@link step}, the others over the network.
+ * - Process the messages to {@link localAppendThread} one after another:
+ *   1. Persist `snapshot`, if there is one, and `entries`.
+ *   2. Persist the message's `term`, `vote` and `commit` as the hard state. If all three are 0, it has not changed.
+ *   3. Sync, and install the snapshot in the state machine.
+ *   4. Deliver the `responses`: those to this node with {@link step}, the others over the network.
  * - For a message to {@link localApplyThread}, apply `entries` and deliver the `responses` in the same way. Skip
  *   entries up to a snapshot that was installed in the meantime.
  * - {@link advance} is not used.
  *
  * A call throws {@link RaftError} when it refuses a request, and nothing has changed then. It throws `InvariantError`
- * when the core or its storage is broken: stop the node.
+ * when the core is broken or its storage has lost entries: stop the node. An error that the storage throws is passed
+ * on, possibly after the call has taken effect.
  */
 export interface Raft {
   readonly id: NodeId;
@@ -55,7 +58,8 @@ export interface Raft {
   /** Advances time by one tick. */
   tick(): void;
   /**
-   * Processes a message from a peer or, in the asynchronous mode, from a local thread.
+   * Processes a message from a peer or, in the asynchronous mode, from a local thread. A message whose `to` is another
+   * node is ignored, with a warning.
    *
    * @throws RaftError `RAFT_LOCAL_MESSAGE`, `RAFT_PEER_UNKNOWN`; and as {@link propose} for a forwarded proposal that
    * is dropped
@@ -63,7 +67,7 @@ export interface Raft {
   step(message: Message): void;
   /**
    * Proposes one entry per element, all or none. A follower forwards them to its leader, where they may be lost without
-   * an error.
+   * an error. The bytes are not copied, so do not change them afterwards.
    *
    * @throws RaftError when the proposals are dropped: {@link isProposalDropped}
    */
@@ -119,7 +123,7 @@ export interface Raft {
    * A received snapshot sets the node's membership at once. An older change that is applied before the snapshot is
    * installed does not alter it.
    *
-   * @returns the membership as of this entry, to be persisted with the applied index
+   * @returns the membership as of this entry, without `addresses`, to be persisted with the applied index
    * @throws RaftError `RAFT_CONF_CHANGE_INVALID` when the change does not fit the current membership
    */
   applyConfChange(change: ConfChange | ConfChangeV2): ConfState;

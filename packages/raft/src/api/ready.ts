@@ -41,7 +41,7 @@ export interface Ready {
   readonly readStates: readonly ReadState[];
   /** To persist. They replace all entries of the storage from the first one's index on. */
   readonly entries: readonly Entry[];
-  /** To persist and install before the rest of this batch. The log then starts after it. */
+  /** To persist before `entries`, and to install before `committedEntries`. The log then starts after it. */
   readonly snapshot: Snapshot | undefined;
   /** To apply, in order. They are persisted, or in `entries` of this batch. */
   readonly committedEntries: readonly Entry[];

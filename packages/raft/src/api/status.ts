@@ -48,7 +48,7 @@ export interface Status {
   readonly leadTransferee: NodeId;
   /** Bytes of uncommitted proposals, counted by the leader. */
   readonly uncommittedBytes: number;
-  /** Ordered by id; empty unless this node is the leader. */
+  /** Ordered by id; empty unless this node is the leader. It is a `Map`: use `Object.fromEntries` for JSON. */
   readonly progress: ProgressByNode;
 }
 

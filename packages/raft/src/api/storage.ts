@@ -7,7 +7,12 @@ import type { Snapshot } from '../types/snapshot.ts';
 /** Content of a storage when a node starts. */
 export interface InitialState {
   readonly hardState: HardState;
-  /** The membership as of {@link RaftOptions.applied}. In a new cluster it is that of {@link createInitialSnapshot}. */
+  /**
+   * The membership as of {@link RaftOptions.applied}. In a new cluster it is that of {@link createInitialSnapshot}.
+   *
+   * A storage that has a membership only in its snapshot returns that very object, `snapshot().metadata.confState`. The
+   * core then adds the changes in the log up to `applied`.
+   */
   readonly confState: ConfState;
   /**
    * The index of the stored snapshot, which is the default of {@link RaftOptions.applied}. Report it if the log keeps
@@ -51,8 +56,9 @@ export interface Storage {
   /**
    * Returns a snapshot for a follower that needs entries before {@link firstIndex}.
    *
-   * The follower must be in the snapshot's membership. An older snapshot is not sent, and the core asks again after the
-   * next heartbeat, so take a new one.
+   * A snapshot that was taken before the follower was added is not sent, because the follower would ignore it. So take
+   * one after each change that adds a member. Until then the core asks again after each heartbeat, and logs a warning
+   * after an election timeout.
    *
    * @throws RaftError `RAFT_SNAPSHOT_UNAVAILABLE` when there is none yet: the core asks again after the next heartbeat
    */

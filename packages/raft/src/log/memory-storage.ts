@@ -24,8 +24,9 @@ export class MemoryStorage implements Storage {
 
   /** @param initial - the first snapshot of a new cluster; omit it on a node that will be added to a cluster */
   constructor(initial?: Snapshot) {
-    checkArgument('initial', initial, is.optional(rules.snapshot));
-    if (initial !== undefined) this.applySnapshot(initial);
+    if (initial === undefined) return;
+    rules.checkShape('initial', initial, rules.snapshot);
+    this.applySnapshot(initial);
   }
 
   initialState(): InitialState {
@@ -68,7 +69,7 @@ export class MemoryStorage implements Storage {
 
   /** Stores {@link Ready.entries}. They replace all entries from the first one's index on. */
   append(entries: readonly Entry[]): void {
-    checkArgument('entries', entries, rules.entryList);
+    rules.checkShape('entries', entries, rules.entryList);
     const first = entries[0];
     if (first === undefined) return;
     assert(
@@ -88,7 +89,7 @@ export class MemoryStorage implements Storage {
    * @throws RaftError `RAFT_SNAPSHOT_OUT_OF_DATE` when the present snapshot is at least as new
    */
   applySnapshot(snapshot: Snapshot): void {
-    checkArgument('snapshot', snapshot, rules.snapshot);
+    rules.checkShape('snapshot', snapshot, rules.snapshot);
     this.#refuseOlder(snapshot.metadata.index);
     this.#snapshot = snapshot;
     this.#compactedIndex = snapshot.metadata.index;
@@ -104,7 +105,7 @@ export class MemoryStorage implements Storage {
    */
   createSnapshot(index: LogIndex, confState: ConfState, data: Uint8Array): Snapshot {
     checkArgument('index', index, rules.count);
-    checkArgument('confState', confState, rules.confState);
+    rules.checkShape('confState', confState, rules.confState);
     checkArgument('data', data, is.bytes);
     this.#refuseOlder(index);
     this.#snapshot = { data, metadata: { index, term: this.term(index), confState } };

@@ -7,11 +7,12 @@ import {
 } from '@streambus/runtime/testing';
 import type { Storage } from '../api/storage.ts';
 import { MemoryStorage } from '../log/memory-storage.ts';
+import { toConfState } from '../membership/membership.ts';
 import { type ConfState, createConfState } from '../types/conf-state.ts';
 import { type Entry, EntryType, entryBytes } from '../types/entry.ts';
 import type { RaftErrorCode } from '../types/errors.ts';
 import type { HardState } from '../types/hard-state.ts';
-import { type LogIndex, logIndex, nodeId, noLimit, term } from '../types/identifiers.ts';
+import { type LogIndex, logIndex, nodeId, noLimit, noNode, term } from '../types/identifiers.ts';
 import { createInitialSnapshot, type Snapshot } from '../types/snapshot.ts';
 
 /** An empty storage under test, and the functions that write to it. Writes may return promises. */
@@ -30,6 +31,14 @@ export interface StorageSubject {
 }
 
 const members = createConfState([nodeId(1), nodeId(2), nodeId(3)]);
+
+/** Every field differs from its default, and the ids have more than one digit. */
+const jointMembers: ConfState = {
+  ...createConfState([1, 9, 10].map(nodeId), [nodeId(11)]),
+  votersOutgoing: [1, 2, 3].map(nodeId),
+  learnersNext: [nodeId(2)],
+  autoLeave: true,
+};
 
 function entryOf(index: number, entryTerm = 1, dataBytes = 3): Entry {
   const data = Uint8Array.from({ length: dataBytes }, (_, at) => index + at);
@@ -64,6 +73,21 @@ function contentOf(storage: Storage): unknown {
 
 function fieldsOf({ index, term: entryTerm, type, data }: Entry): readonly unknown[] {
   return [index, entryTerm, type, data];
+}
+
+/** The core sorts the lists, so their order is free. */
+function requireMembership(actual: ConfState, expected: ConfState): void {
+  requireEqual(JSON.stringify(toConfState(actual)), JSON.stringify(toConfState(expected)));
+}
+
+/** Checks what a follower would be sent, and what the node would start with. */
+async function requireStoredMembership(subject: StorageSubject, expected: ConfState): Promise<StorageSubject> {
+  requireMembership(subject.storage.snapshot().metadata.confState, expected);
+  if (subject.reopen === undefined) return subject;
+  const again = await subject.reopen();
+  requireMembership(again.storage.snapshot().metadata.confState, expected);
+  requireMembership(again.storage.initialState().confState, expected);
+  return again;
 }
 
 /** The compliance suite for {@link Storage}. Each case needs an empty storage. */
@@ -178,6 +202,53 @@ export const storageCompliance: readonly ComplianceCase<StorageSubject>[] = [
     const { hardState, confState } = storage.initialState();
     requireEqual([hardState.term, hardState.vote, hardState.commit, confState.voters], [4, 2, 5, [1, 2, 3]]);
     requireEqual([storage.snapshot().metadata.index, storage.snapshot().data], [3, Uint8Array.of(3)]);
+  }),
+
+  storageCase('Membership: every field of a received snapshot is kept, and replaced by the next', async (first) => {
+    let subject = first;
+    for (const [at, confState] of [jointMembers, members].entries()) {
+      const metadata = { index: logIndex(9 + at), term: term(2), confState };
+      await subject.applySnapshot({ data: Uint8Array.of(1), metadata });
+      subject = await requireStoredMembership(subject, confState);
+    }
+  }),
+
+  storageCase('Membership: every field is kept by a compaction, and replaced by the next', async (first) => {
+    let subject = first;
+    await begin(subject, 12);
+    for (const [at, confState] of [jointMembers, members].entries()) {
+      await subject.compact(logIndex(9 + at), confState, Uint8Array.of(1));
+      subject = await requireStoredMembership(subject, confState);
+    }
+  }),
+
+  storageCase('Hard state: a new term clears the vote, and a later vote in that term is stored', async (first) => {
+    if (first.reopen === undefined) return;
+    let subject = first;
+    await begin(subject, 6);
+    for (const state of [
+      { term: term(2), vote: nodeId(3), commit: logIndex(2) },
+      { term: term(3), vote: noNode, commit: logIndex(2) },
+      { term: term(3), vote: nodeId(1), commit: logIndex(2) },
+    ]) {
+      await subject.setHardState(state);
+      subject = await reopened(subject);
+      const stored = subject.storage.initialState().hardState;
+      requireEqual([stored.term, stored.vote], [state.term, state.vote]);
+    }
+  }),
+
+  storageCase('Entries: stay in order across 10, 100 and 256, with any type and bytes', async (subject) => {
+    await begin(subject, 2);
+    const types = Object.values(EntryType);
+    const entries = entriesOf(3, 260).map((entry, at) => ({ ...entry, type: types[at % types.length] ?? entry.type }));
+    await subject.append(entries);
+    const requireEntries = ({ storage }: StorageSubject): void => {
+      requireEqual(storage.lastIndex(), 260);
+      requireEqual(storage.entries(logIndex(3), logIndex(261), noLimit).map(fieldsOf), entries.map(fieldsOf));
+    };
+    requireEntries(subject);
+    requireEntries(await reopened(subject));
   }),
 
   storageCase('Any order of writes: reads are those of MemoryStorage', async (subject) => {

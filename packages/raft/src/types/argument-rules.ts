@@ -1,4 +1,4 @@
-import { is, isObject, isUint8Array, type Rule } from '@streambus/runtime';
+import { is, isObject, isUint8Array, type Rule, showValue } from '@streambus/runtime';
 
 /*
  * The shapes of arguments. They are checked on every call, so each test is a few comparisons. Whether the values fit
@@ -89,3 +89,57 @@ export const confChange: Rule = [
   isConfChange,
   '{ transition, changes: [{ type, nodeId }], context } or { id, type, nodeId, context }, with context as a Uint8Array',
 ];
+
+/* The parts of those shapes. They are examined only after a check has failed, to name the part that is wrong. */
+
+const entry: Rule = [(value) => isEntryList([value]), '{ term, index, type, data }'];
+const metadata: Rule = [isMetadata, '{ index, term, confState }'];
+const ids: Rule = [(value) => isListOf(value, isCount), 'an array of node ids'];
+const singleChange: Rule = [isSingleChange, '{ type, nodeId }'];
+const changes: Rule = [
+  (value) => value === undefined || isListOf(value, isSingleChange),
+  'an array of { type, nodeId }',
+];
+
+const elementRules = new Map<Rule, Rule>([
+  [proposals, is.bytes],
+  [entryList, entry],
+  [ids, count],
+  [changes, singleChange],
+]);
+const fieldRules = new Map<Rule, Readonly<Record<string, Rule>>>([
+  [entry, { term: count, index: count, type: count, data: is.bytes }],
+  [message, { type: count, to: count, from: count, term: count, entries: entryList, context: is.bytes }],
+  [snapshot, { data: is.bytes, metadata }],
+  [metadata, { index: count, term: count, confState }],
+  [confState, { voters: ids, learners: ids, votersOutgoing: ids, learnersNext: ids }],
+  [confChange, { changes, context: is.bytes }],
+  [singleChange, { type: count, nodeId: count }],
+]);
+
+/** As `checkArgument`, but the error also names the element or field that breaks the rule. */
+export function checkShape(name: string, value: unknown, rule: Rule): void {
+  if (rule[0](value)) return;
+  const cause = faultInParts(name, value, rule);
+  throw new TypeError(`${describeFault(name, value, rule)}${cause === undefined ? '' : `. ${cause}`}`);
+}
+
+function faultInParts(name: string, value: unknown, rule: Rule): string | undefined {
+  for (const [partName, part, partRule] of partsOf(name, value, rule)) {
+    if (!partRule[0](part)) return faultInParts(partName, part, partRule) ?? describeFault(partName, part, partRule);
+  }
+  return undefined;
+}
+
+function partsOf(name: string, value: unknown, rule: Rule): (readonly [string, unknown, Rule])[] {
+  const elementRule = elementRules.get(rule);
+  if (Array.isArray(value))
+    return elementRule ? Array.from(value, (item, at) => [`${name}[${at}]`, item, elementRule]) : [];
+  if (!isObject(value) || isUint8Array(value)) return [];
+  const fields = Object.entries(fieldRules.get(rule) ?? {});
+  return fields.map(([key, fieldRule]) => [`${name}.${key}`, (value as Fields)[key], fieldRule]);
+}
+
+function describeFault(name: string, value: unknown, rule: Rule): string {
+  return `${name} is ${showValue(value, name)}; it must be ${rule[1]}`;
+}

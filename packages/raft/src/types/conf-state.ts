@@ -21,8 +21,8 @@ export interface ConfState {
   /** Whether the leader leaves the joint configuration automatically. */
   readonly autoLeave: boolean;
   /**
-   * How members are reached, by id; absent where no member has an address. The core stores them with snapshots and does
-   * not read them.
+   * How members are reached, by id; absent where no member has an address. The caller adds them to the membership of a
+   * snapshot, which carries them to followers. The core does not read them, and no membership that it returns has them.
    */
   readonly addresses?: MemberAddresses;
 }

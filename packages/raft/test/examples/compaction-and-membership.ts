@@ -8,6 +8,8 @@ import {
   createInitialSnapshot,
   createRaft,
   decodeConfChange,
+  type Entry,
+  isRaftError,
   type LogIndex,
   MemoryStorage,
   type Message,
@@ -32,7 +34,13 @@ class Replica {
     this.storage = storage;
     const { index, confState } = storage.snapshot().metadata;
     [this.#applied, this.#members] = [index, confState];
-    const options = { id: nodeId(id), applied: index, electionTimeoutTicks: 10, heartbeatTimeoutTicks: 1 };
+    const options = {
+      id: nodeId(id),
+      applied: index,
+      strict: true,
+      electionTimeoutTicks: 10,
+      heartbeatTimeoutTicks: 1,
+    };
     this.raft = createRaft(options, { storage, random: createSeededRandom(id) });
   }
 
@@ -48,14 +56,21 @@ class Replica {
       storage.append(entries);
       if (hardState !== undefined) storage.setHardState(hardState);
       network.push(...messages);
-      for (const entry of committedEntries) {
-        const change = decodeConfChange(entry);
-        if (change !== undefined) this.#members = raft.applyConfChange(change);
-        else if (entry.data.length > 0) this.state.push(decode(entry.data));
-        this.#applied = entry.index;
-      }
+      for (const entry of committedEntries) this.#apply(entry);
       raft.advance();
     }
+  }
+
+  #apply(entry: Entry): void {
+    try {
+      const change = decodeConfChange(entry);
+      if (change !== undefined) this.#members = this.raft.applyConfChange(change);
+      else if (entry.data.length > 0) this.state.push(decode(entry.data));
+    } catch (error) {
+      // Every node skips the same changes, such as the removal of the last voter.
+      if (!isRaftError(error, 'RAFT_CONF_CHANGE_INVALID')) throw error;
+    }
+    this.#applied = entry.index;
   }
 
   /** Replaces the log up to the last applied entry by the state and the membership at that entry. */
@@ -88,11 +103,17 @@ exchange(one);
 one.raft.propose(['a', 'b'].map(encode));
 exchange(one);
 
+// This change is committed, and then skipped.
+const removal = [{ type: ConfChangeType.removeNode, nodeId: nodeId(1) }];
+one.raft.proposeConfChange({ transition: ConfChangeTransition.auto, changes: removal, context: new Uint8Array() });
+exchange(one);
+assert.deepEqual(one.raft.status().confState.voters, [1]);
+
 // Node 2 starts empty. As a learner it receives the log, and does not vote.
 const two = new Replica(2, new MemoryStorage());
 one.raft.proposeConfChange(changeNode2(ConfChangeType.addLearnerNode));
 exchange(one, two);
-one.compact(); // the snapshot names node 2, which needs it: the entries are gone
+one.compact(); // A new member needs a snapshot that was taken after it was added.
 one.raft.tick();
 exchange(one, two);
 assert.deepEqual(two.state, ['a', 'b']);
