@@ -51,6 +51,14 @@ describe('the session table', () => {
     );
   });
 
+  it.each([4, 2 ** 50])('keeps no result below a firstOutstanding of %i', (next) => {
+    const [used, fresh] = [tableWith(1), tableWith(1)];
+    for (const sequence of [3, 1]) used.applyOnce(2, { id: first, sequence, firstOutstanding: 1 }, makeResponse('old'));
+    for (const table of [used, fresh])
+      table.applyOnce(4, { id: first, sequence: next, firstOutstanding: next }, makeResponse('new'));
+    expect(used.encode()).toEqual(fresh.encode());
+  });
+
   it('refuses sessions that are closed or never were', () => {
     const table = tableWith(1);
     table.close(first);

@@ -95,7 +95,7 @@ export class SessionTable {
 
 /** The client will not repeat a proposal below `firstOutstanding`, so those results are no longer needed. */
 function forgetBelow(session: SessionState, firstOutstanding: number): void {
-  // Stopping at the last result keeps a stamp that jumps far ahead cheap.
+  // Results lie within a window of 1,024, so even a stamp that jumps far ahead takes no more steps than that.
   while (session.firstOutstanding < firstOutstanding && session.responses.size > 0) {
     session.responses.delete(session.firstOutstanding++);
   }

@@ -77,7 +77,8 @@ export interface ChannelOptions<Message> {
 
 /**
  * A named stream of messages between peers. Messages of a channel arrive in order and at most once. Messages in flight
- * are lost when a connection is lost; there are no other gaps.
+ * are lost when a connection is lost. The receiver drops and counts those that it cannot decode, or that arrive while
+ * the channel has no handler.
  */
 export interface Channel<Message>
   extends Required<Omit<ChannelOptions<Message>, 'backpressure'>>,
