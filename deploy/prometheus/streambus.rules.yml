@@ -169,6 +169,32 @@ groups:
           summary: A job of the queue {{ $labels.queue }} has waited for a worker for {{ $value }} seconds.
           action: Check that workers run. Add workers, raise the rate limit, or choose a threshold that suits the queue.
 
+      - alert: StreamBusJobHoldsUpRetention
+        expr: streambus_jobs_pinned_bytes > 256 * 1024 * 1024 and streambus_jobs_oldest_active_seconds > 3600
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: A long job of the queue {{ $labels.queue }} keeps {{ $value }} bytes of finished jobs on disk.
+          action: The broker's log names the job and its worker. Restart that worker if the handler hangs, and set handlerTimeoutMs.
+
+      - alert: StreamBusJobIndexNearlyFull
+        expr: sum without (queue) (streambus_job_index_bytes) / streambus_job_index_limit_bytes > 0.7
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: The jobs of {{ $labels.instance }} take {{ $value | humanizePercentage }} of job.index.bytes. When it is full, all its queues refuse jobs.
+          action: Find the largest queue in streambus_job_index_bytes. Add workers, remove failed jobs, or raise job.index.bytes.
+
+      - alert: StreamBusJobResultsEvicted
+        expr: sum by (queue) (increase(streambus_jobs_evicted_total[15m])) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: The job queue {{ $labels.queue }} deletes completed jobs and their results before their keepMs ends.
+          action: Lower keepMs, or raise streambus.queue.completed.max.jobs, streambus.queue.completed.max.bytes or job.index.bytes.
+
       - alert: StreamBusQueueNearlyFull
         expr: streambus_queue_depth / streambus_queue_limit > 0.9
         for: 5m

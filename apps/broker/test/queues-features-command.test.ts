@@ -117,3 +117,23 @@ it('refuses a key for a queue with several partitions', async () => {
   ])
     expect(await run(...args, '--key', 'k')).toMatchObject({ code: 1, stderr: expect.stringContaining('partition') });
 });
+
+it('warns before an id retries or discards a superseded failure, and names its ref', async () => {
+  const { name, mails } = await openQueue();
+  await mails.add('old', { id: 'a' });
+  const worker = mails.work({ onError() {} }, () => Promise.reject(new Error('bounced')));
+  await expect.poll(() => mails.counts()).toMatchObject({ failed: 1 });
+  await worker.close();
+  await mails.add('new', { id: 'a' });
+  await mails.cancel('a');
+  expect(await run('retry', name, '--all')).toMatchObject({
+    code: 0,
+    stderr: expect.stringContaining('skipped 1 job'),
+  });
+  const [{ ref }] = JSON.parse((await run('jobs', name, '--state', 'failed', '--json')).stdout);
+  const stderr = expect.stringMatching(`superseded.* its ref ${ref}`);
+  for (const verb of ['retry', 'discard'])
+    expect(await run(verb, name, 'a', '--strict')).toMatchObject({ code: 2, stdout: '', stderr });
+  expect(await run('retry', name, 'a')).toMatchObject({ code: 0, stdout: 'retried job a\n', stderr });
+  expect(await mails.get('a')).toMatchObject({ state: 'waiting', data: 'old' });
+});

@@ -241,7 +241,11 @@ export class ScheduleRequests {
     const { topicId, partition, cron, timeZone, sendsMissed, isPaused, nextMs } = schedule;
     const topic = this.#dependencies.store.state.topicNamesById.get(topicId);
     // The permission to read a deleted topic cannot be checked.
-    const { key = null, value = null, headers = [] } = topic === undefined || !withRecord ? {} : contentOf(schedule);
+    const { key = null, value = null, headers = [] } = topic === undefined ? {} : contentOf(schedule);
+    // A listing without the records, which can be large, still has the options of their jobs.
+    const record = withRecord
+      ? { key, value, headers }
+      : { key: null, value: null, headers: headers.filter(isJobOption) };
     return {
       name,
       partition,
@@ -251,11 +255,13 @@ export class ScheduleRequests {
       isPaused,
       nextTimes: isPaused ? [] : [nextMs],
       topic: topic ?? '',
-      key,
-      value,
-      headers,
+      ...record,
     };
   }
+}
+
+function isJobOption({ key }: { readonly key: string }): boolean {
+  return key.startsWith('streambus.job.');
 }
 
 /** The partition that stores a schedule, or without a name, all partitions that a broker leads. */

@@ -5,6 +5,7 @@ import type { Partition, RecordError, RefusedBatch } from '@streambus/replicatio
 import { type Clock, createTurns } from '@streambus/runtime';
 import type { QueueSettings } from './delivery/queue-settings.ts';
 import { type JobOptions, readJobOptions } from './log/job-options.ts';
+import { memoryOf } from './table/job-memory.ts';
 import type { JobTable } from './table/job-table.ts';
 
 const recordsPerClockRead = 256;
@@ -133,7 +134,7 @@ function explainFull(
   if (isNewJob && table.size + added.jobs >= maxJobs)
     return describeFull(name, `${table.size + added.jobs}`, queueSettings.maxJobs, maxJobs);
   if (isNewJob && added.jobs >= brokerRoom)
-    return `the queue ${name} is full: the unfinished and failed jobs of all queues of its broker take ${Math.floor(brokerBytes)} bytes of memory, which is their part of memory.max.bytes or job.index.bytes; raise job.index.bytes, or remove jobs`;
+    return `the queue ${name} is full: the unfinished and failed jobs of all queues of its broker take ${Math.floor(brokerBytes)} bytes of memory, which is their part of memory.max.bytes or job.index.bytes; raise job.index.bytes, or remove jobs. This partition takes ${Math.round(memoryOf(table).bytes)} bytes; the broker's log and the metric streambus_job_index_bytes name the largest queue`;
   return describeFull(name, `${table.bytes + added.bytes} bytes of`, queueSettings.maxBytes, maxBytes);
 }
 

@@ -118,20 +118,24 @@ async function change(
   const found = id === null ? firstRows(table, state, fromOffset, maxChangedJobs + 1) : rowsWith(queue, id, request);
   const next = found[maxChangedJobs];
   const rows = found.slice(0, maxChangedJobs).filter((row) => changeable[action].includes(table.rows.stateOf(row)));
-  if (rows.some((row) => table.has(row, rowFlags.reserved))) {
+  if ([...rows, ...displacedBy(table, action, rows)].some((row) => table.has(row, rowFlags.reserved))) {
     await log.whenWritten();
     return change(queue, action, state, request);
   }
   const nextOffset = next === undefined ? -1 : table.offsetOf(next);
   const named = action === 'retry' && id === null ? rows.filter((row) => isCurrentFailure(table, row)) : rows;
   const allowed = withoutConflicts(queue, action, named);
+  const outdated = request.isExact ? allowed.find((row) => table.has(row, rowFlags.superseded)) : undefined;
+  if (outdated !== undefined) return { changed: 0, skipped: 0, supersededOrigin: table.originOf(outdated) };
   const retriedIds = action === 'retry' ? allowed.map((row) => idTextOf(table, row)) : [];
   for (const each of retriedIds) queue.retriedIds.add(each);
   const jobChange = changeOf(action, queue.clock.wallTimeMs());
-  for (const row of allowed) {
+  const write = (row: number, each: JobChange): void => {
     table.reserve(row);
-    log.change(table.offsetOf(row), jobChange);
-  }
+    log.change(table.offsetOf(row), each);
+  };
+  for (const row of allowed) write(row, jobChange);
+  for (const row of displacedBy(table, action, allowed)) write(row, { type: changeTypes.finished });
   // Without a change, the write proves that no later leader has accepted the job.
   log.checkpoint();
   try {
@@ -149,6 +153,11 @@ async function change(
 function changeOf(action: ChangeAction, nowMs: number): JobChange {
   if (action === 'retry') return { type: changeTypes.waiting, timeMs: nowMs, attempts: 0, crashes: 0 };
   return action === 'promote' ? { type: changeTypes.waiting, timeMs: nowMs } : { type: changeTypes.finished };
+}
+
+/** Like a new job, a retried one removes the completed job with its id, whose result would otherwise pass for its own. */
+function displacedBy(table: JobTable, action: ChangeAction, rows: readonly number[]): number[] {
+  return action === 'retry' ? rows.flatMap((row) => table.ids.completedWith(table.idOf(row))) : [];
 }
 
 function withoutConflicts(queue: LoadedQueue, action: ChangeAction, rows: number[]): number[] {
@@ -185,19 +194,30 @@ function firstRows(table: JobTable, state: StoredJobState, fromOffset: number, c
 function rowsToGet(queue: LoadedQueue, request: Request): number[] {
   const { table } = queue.log.state;
   const { id, fromOffset } = request;
-  if (id !== null && parseJobRef(id) !== undefined) return rowsWith(queue, id, request);
-  return visibleRows(queue, request, [id === null ? table.rows.at(fromOffset) : table.newestWith(Buffer.from(id))]);
+  if (id === null) return visibleRows(queue, request, [table.rows.at(fromOffset)]);
+  const rows = rowsWith(queue, id, request).slice(0, 1);
+  return parseJobRef(id) === undefined ? rows.filter((row) => !table.has(row, rowFlags.superseded)) : rows;
 }
 
-/** The jobs with an id or a ref; unfinished ones come first. Of the failed ones, an id names the last. */
+/**
+ * The jobs with an id or a ref. An id names its completed job alone, unless it has unfinished ones. Otherwise it names
+ * those, and after them the one that failed last.
+ */
 function rowsWith(queue: LoadedQueue, id: string, request: Request): number[] {
   const { table } = queue.log.state;
   const ref = parseJobRef(id);
-  if (ref !== undefined)
-    return ref.partition === request.partition ? visibleRows(queue, request, [table.addedAt(ref.offset)]) : [];
+  if (ref !== undefined) {
+    const rows = ref.partition === request.partition ? visibleRows(queue, request, [table.addedAt(ref.offset)]) : [];
+    // Positions can be guessed, which would defeat random ids.
+    return request.isExact ? rows.filter((row) => table.idOf(row).length === 0) : rows;
+  }
   const bytes = Buffer.from(id);
-  const rows = [...table.unfinishedWith(bytes), table.ids.failedWith(bytes), ...table.ids.completedWith(bytes)];
-  return visibleRows(queue, request, rows);
+  const newestFirst = (rows: readonly number[]): number[] =>
+    visibleRows(queue, request, rows).sort((one, other) => table.originOf(other) - table.originOf(one));
+  const unfinished = newestFirst(table.unfinishedWith(bytes));
+  const [completed] = newestFirst(table.ids.completedWith(bytes));
+  if (unfinished.length === 0 && completed !== undefined) return [completed];
+  return [...unfinished, ...visibleRows(queue, request, [table.ids.failedWith(bytes)])];
 }
 
 /** An expired job is hidden before its deletion is written. */

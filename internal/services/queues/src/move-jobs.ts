@@ -1,6 +1,7 @@
 import type { Partition } from '@streambus/replication';
 import { maxJobBytesOf } from './check-jobs.ts';
 import type { QueueLog } from './log/queue-log.ts';
+import type { QueueState } from './log/queue-state.ts';
 import type { MovedJob } from './log/state-batch.ts';
 import { factsOf, type ReadJob, readJobs } from './read-jobs.ts';
 import { pageRows, rowFlags, rowStates } from './table/job-rows.ts';
@@ -27,15 +28,26 @@ const maxSparseJobs = 20_000;
  * @throws PartitionError, KafkaError
  */
 export async function moveOldJobs(log: QueueLog, partition: Partition): Promise<void> {
-  const { segmentBytes = Number.POSITIVE_INFINITY } = partition.settings.log;
   const { state } = log;
   const { table } = state;
   const pinsLog = (row: number | undefined): boolean =>
-    state.logBytesFrom(row) > 2 * (table.bytes + table.completedBytes) + Math.min(segmentBytes, maxSlackBytes);
+    state.logBytesFrom(row) > 2 * (table.bytes + table.completedBytes) + slackBytesOf(partition);
   while (pinsLog(table.oldest)) {
     const rows = oldestMovable(table, partition);
     if (!pinsLog(rows[0]) || (await moveFirst(log, rows)).moved === 0) return;
   }
+}
+
+export function slackBytesOf({ settings }: Partition): number {
+  return Math.min(settings.log.segmentBytes ?? Number.POSITIVE_INFINITY, maxSlackBytes);
+}
+
+/** The size of the finished jobs that stay in the log because the oldest job is active, and so cannot be moved. */
+export function bytesPinnedByActiveJob(state: QueueState): number {
+  const { table } = state;
+  const { oldest } = table;
+  if (oldest === undefined || table.rows.stateOf(oldest) !== rowStates.active) return 0;
+  return Math.max(0, state.logBytesFrom(oldest) - table.bytes - table.completedBytes);
 }
 
 /**
@@ -108,7 +120,12 @@ function isUnchanged(table: JobTable, { facts }: ReadJob): boolean {
 function toMoved({ facts, record, ...outcome }: ReadJob): MovedJob {
   const { state, origin, attempts, timeMs, crashes, adder, isSuperseded, holds } = facts;
   const { offset: fromOffset, timestamp: addedMs, key, value, headers } = record;
-  const states = { isFailed: state === rowStates.failed, isCompleted: state === rowStates.completed, isSuperseded };
+  const states = {
+    isFailed: state === rowStates.failed,
+    isCompleted: state === rowStates.completed,
+    isWaiting: state === rowStates.waiting,
+    isSuperseded,
+  };
   const counts = { attempts, crashes, hasCrashed: crashes > 0 };
   return { fromOffset, origin, ...states, ...counts, ...outcome, holds, timeMs, adder, addedMs, key, value, headers };
 }

@@ -13,10 +13,11 @@ import { executeRequest } from './job-requests.ts';
 import { adderOf } from './log/adders.ts';
 import type { JobChange } from './log/queue-log.ts';
 import { changeTypes, isCompletion } from './log/state-batch.ts';
+import { bytesPinnedByActiveJob } from './move-jobs.ts';
 import { type LoadedQueue, Queue } from './queue.ts';
 import type { QueueResult } from './show-jobs.ts';
 import { countHeldJobs } from './table/backlogs.ts';
-import { JobMemory } from './table/job-memory.ts';
+import { JobMemory, memoryOf } from './table/job-memory.ts';
 import { rowStates } from './table/job-rows.ts';
 
 const tickMs = 1000;
@@ -26,6 +27,8 @@ const maxWaitMs = 5000;
 const maxFetchWaitMs = 500;
 /** The time until a queue whose log has failed is loaded again. */
 const reloadAfterMs = 2000;
+/** The log warns when the jobs take this fraction of their memory, and again once they have been below `from`. */
+const memoryWarning = { at: 0.75, from: 0.5 } as const;
 
 const tooFast: RefusedBatch = {
   kind: 'refused',
@@ -38,6 +41,9 @@ export interface QueueFigures {
   readonly name: string;
   readonly counts: { waiting: number; active: number; delayed: number; failed: number };
   oldestWaitingMs: number;
+  oldestActiveMs: number;
+  /** The size of the finished jobs that retention cannot remove, because an active job precedes them. */
+  pinnedBytes: number;
   /** The number of completed jobs that are kept. */
   kept: number;
   /** The number of waiting jobs behind a hold. */
@@ -70,6 +76,7 @@ export class QueueService {
   readonly #evicted = new Map<string, number>();
   #isStopped = false;
   #hasWarnedOfWaiting = false;
+  #hasWarnedOfMemory = false;
 
   constructor(context: ServiceContext) {
     this.#context = context;
@@ -238,7 +245,7 @@ export class QueueService {
       const counts = { waiting: 0, active: 0, delayed: 0, failed: 0 };
       const { isPaused } = settings;
       const totals = { outcomes: this.#outcomesOf(name), evicted: this.#evicted.get(name) ?? 0 };
-      const sums = { counts, oldestWaitingMs: 0, kept: 0, held: 0, waitingKeys: 0 };
+      const sums = { counts, oldestWaitingMs: 0, oldestActiveMs: 0, pinnedBytes: 0, kept: 0, held: 0, waitingKeys: 0 };
       const figures = all.get(name) ?? { name, isPaused, ...sums, ...totals };
       const { table } = loaded.log.state;
       all.set(name, figures);
@@ -248,8 +255,35 @@ export class QueueService {
       figures.held += countHeldJobs(table);
       figures.waitingKeys += table.order.waitingKeys;
       figures.oldestWaitingMs = Math.max(figures.oldestWaitingMs, loaded.oldestWaitingMs());
+      figures.oldestActiveMs = Math.max(figures.oldestActiveMs, loaded.dispatcher.oldestLeaseMs);
+      figures.pinnedBytes += bytesPinnedByActiveJob(loaded.log.state);
     }
     return [...all.values()];
+  }
+
+  /** The budget for jobs, and what the unfinished and failed ones of each queue take of it. Mirrored queues count too. */
+  memory(): { readonly maxBytes: number; readonly byQueue: ReadonlyMap<string, number> } {
+    const byQueue = new Map<string, number>();
+    for (const { partition, loaded } of this.#queues.values()) {
+      if (loaded === undefined) continue;
+      byQueue.set(
+        partition.topic,
+        (byQueue.get(partition.topic) ?? 0) + Math.round(memoryOf(loaded.log.state.table).bytes),
+      );
+    }
+    return { maxBytes: this.#memory.maxBytes, byQueue };
+  }
+
+  /** A producer may lack the permission to know other queues, so only the log and the metrics name the largest. */
+  #warnOfMemory(): void {
+    const { usedShare, maxBytes } = this.#memory;
+    if (usedShare < memoryWarning.from) this.#hasWarnedOfMemory = false;
+    if (usedShare < memoryWarning.at || this.#hasWarnedOfMemory) return;
+    this.#hasWarnedOfMemory = true;
+    const [[queue, queueBytes] = []] = [...this.memory().byQueue].sort(([, one], [, other]) => other - one);
+    const message =
+      'jobs take three quarters of job.index.bytes, and all queues of this broker refuse jobs when it is full; reduce the backlog of the largest queue, lower its streambus.queue.max.jobs, or raise job.index.bytes';
+    this.#context.logger.warn({ queue, queueBytes, maxBytes }, message);
   }
 
   /** Returns the queue of a partition that this broker leads, and begins to load it if necessary. */
@@ -330,10 +364,11 @@ export class QueueService {
       this.#queues.delete(partition);
     }
     this.#memory.measure([...this.#queues.values()].flatMap(({ loaded }) => loaded?.log.state.table ?? []));
+    this.#warnOfMemory();
     for (const name of this.#names) {
       for (const index of store.state.topics.get(name)?.partitions.keys() ?? []) {
         const partition = leading(name, index);
-        if (partition !== undefined) this.#queueOf(partition)?.tick(this.#memory.pressure);
+        if (partition !== undefined) this.#queueOf(partition)?.tick(this.#memory);
       }
     }
   }

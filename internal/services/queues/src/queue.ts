@@ -1,5 +1,5 @@
 import type { DeliverySettings } from '@streambus/coordinator';
-import { type ErrorName, KafkaError, type RecordProcessor } from '@streambus/kafka';
+import { type ErrorName, jobRef, KafkaError, type RecordProcessor } from '@streambus/kafka';
 import { partitionErrorName } from '@streambus/partitions';
 import { type Partition, PartitionError } from '@streambus/replication';
 import { type Clock, fallbackTo, type Logger, type Random, reportIfProgrammingError } from '@streambus/runtime';
@@ -11,11 +11,13 @@ import { RateLimiter } from './delivery/rate-limiter.ts';
 import { evictCompletedJobs, exceedsLimits, expireCompletedJobs, expireFailedJobs } from './expire-jobs.ts';
 import { type JobChange, notLeader, QueueLog } from './log/queue-log.ts';
 import { isCompletion } from './log/state-batch.ts';
-import { moveOldJobs, moveSparseJobs } from './move-jobs.ts';
-import type { MemoryPressure } from './table/job-memory.ts';
+import { bytesPinnedByActiveJob, moveOldJobs, moveSparseJobs, slackBytesOf } from './move-jobs.ts';
+import type { JobMemory, MemoryPressure } from './table/job-memory.ts';
 import { rowStates } from './table/job-rows.ts';
 
 const logEveryMs = 60_000;
+/** For how long a job may hold up retention before the log names it. */
+const pinnedWarningMs = 3_600_000;
 
 export interface QueueDependencies {
   readonly partition: Partition;
@@ -62,6 +64,8 @@ export class Queue {
   #failedAtMs: number | undefined;
   #loggedAtMs = Number.NEGATIVE_INFINITY;
   #isTidying = false;
+  /** The offset of the last job that the log has named for holding up retention. */
+  #warnedOffset = -1;
 
   constructor(settings: QueueSettings, dependencies: QueueDependencies) {
     this.#dependencies = dependencies;
@@ -100,7 +104,7 @@ export class Queue {
   }
 
   /** Called every second. It also notices a clock that has jumped. */
-  tick(pressure: MemoryPressure): void {
+  tick(memory: Pick<JobMemory, 'pressureOn'>): void {
     const { loaded } = this;
     if (loaded === undefined) return;
     // A mirror may have truncated the log.
@@ -109,7 +113,8 @@ export class Queue {
     loaded.cache.tick();
     if (this.#isTidying || this.#settings.isMirrored || this.isOver) return;
     this.#isTidying = true;
-    void this.#tidy(loaded.log, pressure)
+    this.#warnOfPinnedLog(loaded);
+    void this.#tidy(loaded.log, memory.pressureOn(loaded.log.state.table))
       .catch((thrown: unknown) => this.errorOf(thrown))
       .finally(() => {
         this.#isTidying = false;
@@ -185,6 +190,29 @@ export class Queue {
       completedJobs: () => completedJobs,
     };
     return this.#loaded;
+  }
+
+  /** A job cannot be moved while a worker knows it by its offset, and a worker renews the lease of a handler that hangs. */
+  #warnOfPinnedLog({ log: { state }, dispatcher, clock }: LoadedQueue): void {
+    const { table } = state;
+    const pinnedBytes = bytesPinnedByActiveJob(state);
+    const row = pinnedBytes > slackBytesOf(this.partition) ? table.oldest : undefined;
+    if (row === undefined) return;
+    const offset = table.offsetOf(row);
+    const holder = dispatcher.holderOf(offset);
+    if (
+      holder === undefined ||
+      offset === this.#warnedOffset ||
+      clock.wallTimeMs() - holder.startedMs < pinnedWarningMs
+    )
+      return;
+    this.#warnedOffset = offset;
+    const { topic: queue, partition } = this.partition;
+    const job = Buffer.from(table.idOf(row)).toString() || jobRef(partition, table.originOf(row));
+    this.#dependencies.logger.warn(
+      { queue, partition, job, worker: holder.clientId, pinnedBytes },
+      'a job has been active for an hour, and retention removes no later job until it ends; restart its worker if the handler hangs, and set handlerTimeoutMs of work',
+    );
   }
 
   async #tidy(log: QueueLog, pressure: MemoryPressure): Promise<void> {

@@ -39,7 +39,10 @@ export const queues: ServiceDefinition<QueueService> = {
     return running?.neededOffset(partition) ?? 0;
   },
   catchUp: (service, timeMs) => service.catchUp(timeMs),
-  metrics: (service) => queueMetrics(service?.figures() ?? [], service?.cacheBudget.usedBytes ?? 0),
+  metrics: (service) => [
+    ...queueMetrics(service?.figures() ?? [], service?.cacheBudget.usedBytes ?? 0),
+    ...memoryMetrics(service?.memory()),
+  ],
 };
 
 function queueMetrics(queues: readonly QueueFigures[], cacheBytes: number): readonly MetricFamily[] {
@@ -61,6 +64,20 @@ function queueMetrics(queues: readonly QueueFigures[], cacheBytes: number): read
       help: 'For how long the oldest waiting job of a queue has been due.',
       labels: ['queue'],
       source: () => queues.map(({ name, oldestWaitingMs }) => ({ labels: [name], value: oldestWaitingMs / 1000 })),
+    }),
+    declareMetric({
+      type: 'gauge',
+      name: 'streambus_jobs_oldest_active_seconds',
+      help: 'For how long a worker has had the oldest active job of a queue.',
+      labels: ['queue'],
+      source: byQueue(({ oldestActiveMs }) => oldestActiveMs / 1000),
+    }),
+    declareMetric({
+      type: 'gauge',
+      name: 'streambus_jobs_pinned_bytes',
+      help: 'Size without compression of the finished jobs that retention cannot remove until an earlier active job ends.',
+      labels: ['queue'],
+      source: byQueue(({ pinnedBytes }) => pinnedBytes),
     }),
     declareMetric({
       type: 'gauge',
@@ -109,6 +126,24 @@ function queueMetrics(queues: readonly QueueFigures[], cacheBytes: number): read
       help: 'Attempts of jobs, by outcome: completed, retried, or failed for good.',
       labels: ['queue', 'outcome'],
       source: byKey(({ outcomes }) => outcomes),
+    }),
+  ];
+}
+
+function memoryMetrics(memory: ReturnType<QueueService['memory']> | undefined): readonly MetricFamily[] {
+  return [
+    declareMetric({
+      type: 'gauge',
+      name: 'streambus_job_index_bytes',
+      help: 'Memory that the unfinished and failed jobs of a queue take of job.index.bytes.',
+      labels: ['queue'],
+      source: () => Array.from(memory?.byQueue ?? [], ([name, value]) => ({ labels: [name], value })),
+    }),
+    declareMetric({
+      type: 'gauge',
+      name: 'streambus_job_index_limit_bytes',
+      help: 'The value of job.index.bytes, at which all queues of this broker refuse jobs; 0 until the cluster has a queue.',
+      source: () => memory?.maxBytes ?? 0,
     }),
   ];
 }

@@ -80,6 +80,24 @@ describe.each(disruptions)('after %s', (_name, disrupt) => {
     expect(await runAll()).toBe('old b');
   });
 
+  it('every action by id takes the job that get shows', async () => {
+    await using world = await createWorld(1);
+    const { add, fetchOne, acknowledge, get, show, request, runAll } = stepsOf(world);
+    await add({ value: 'old', id: 'a', key: 'tenant' });
+    await acknowledge(await fetchOne(), reject);
+    await complete(world, { value: 'new', id: 'a', keepMs: day }, '1');
+    await disrupt(world);
+    expect(await request('retry', { id: 'a' })).toMatchObject({ changed: 0 });
+    expect(await request('delete', { id: 'a' })).toMatchObject({ changed: 1 });
+    expect([await get('a'), await show('list', { state: 'failed' })]).toMatchObject([undefined, [{ value: 'old' }]]);
+
+    await complete(world, { value: 'newer', id: 'a', keepMs: day }, '2');
+    expect(await request('retry', { id: '@0-0' })).toMatchObject({ changed: 1 });
+    await disrupt(world);
+    expect(await get('a')).toMatchObject({ value: 'old', state: 'waiting' });
+    expect([await runAll(), await get('a')]).toEqual(['old', undefined]);
+  });
+
   it('every later attempt gets the last progress, and a replacement none', async () => {
     await using world = await createWorld(1);
     const { add, fetchOne, acknowledge, get, show, request } = stepsOf(world);

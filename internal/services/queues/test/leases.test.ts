@@ -1,6 +1,7 @@
 import { jobHeaders, jobLeaseHeader } from '@streambus/kafka';
 import { expect, it } from 'vitest';
-import { accept, createWorld, lockMs, renew, type World } from './world.ts';
+import { day, keyed, stepsOf } from './steps.ts';
+import { accept, createWorld, lockMs, release, renew, type World } from './world.ts';
 
 async function statesOf(world: World): Promise<string[]> {
   return (await world.clock.until(world.list())).map(({ state }) => state);
@@ -153,3 +154,75 @@ it.each([
     expect(await clock.until(world.list())).toMatchObject([{ value: 'bad', state: 'failed', error }]);
   },
 );
+
+it.each([0, day])(
+  'confirms a late result only to the worker that has completed the job, with keepMs %i',
+  async (keepMs) => {
+    await using world = await createWorld(1);
+    const { add, fetch, fetchOne, request, acknowledge: send } = stepsOf(world);
+    await add(...['cancelled', 'done elsewhere', 'done here'].map((id) => ({ value: id, id, keepMs })));
+    const late = await fetch(3);
+    await world.clock.advance(lockMs + 10_000);
+    await request('cancel', { id: 'cancelled' });
+    const again = await fetch(2, 'other');
+    const byValue = (value: string) => again.filter((job) => job.value === value);
+    for (const job of byValue('done elsewhere')) await send(job, accept);
+    for (const job of byValue('done here')) await send(job, release, { isUnused: true });
+    await send(await fetchOne(), accept);
+    const errors = [];
+    for (const job of late) errors.push(await send(job, accept));
+    expect(errors).toEqual(['INVALID_RECORD_STATE', 'INVALID_RECORD_STATE', undefined]);
+  },
+);
+
+it.each([
+  ['hands it back', 0, false, 10],
+  ['is killed', 0, false, 10],
+  ['hands it back', 80_000, false, undefined],
+  ['hands it back', 0, true, undefined],
+  ['has only prefetched it', 0, false, undefined],
+] as const)(
+  'a closing worker that %s after %i ms, with progress %s, fails a job in run %s',
+  async (end, runMs, saves, last) => {
+    await using world = await createWorld(1);
+    const { add, get, acknowledge: send } = stepsOf(world);
+    await add(...keyed('a1 a2'));
+    const errors: (string | undefined)[] = [];
+    while (errors.length < 12) {
+      const [job] = await world.clock.until(world.fetch('worker', 1, { maxCrashes: 1 }));
+      if (job?.value !== 'a1') break;
+      for (let ms = 0; ms < runMs; ms += 20_000) {
+        await world.clock.advance(20_000);
+        await send(job, renew);
+      }
+      await send(job, renew, { isClosing: true, ...(saves && { output: Buffer.from('1') }) });
+      if (end === 'is killed') await world.clock.advance(lockMs + 100);
+      else await send(job, release, { isUnused: true, attempt: end === 'hands it back' ? 1 : 0 });
+      errors.push((await get('a1'))?.error?.split(' workers in a row')[0]);
+    }
+    const counted = [undefined, undefined, '3', '4', '5', '6', '7', '8', '9', '10'];
+    expect(errors).toEqual(last === undefined ? Array(12).fill(undefined) : counted);
+    expect(await get('a1')).toMatchObject({ state: last === undefined ? 'waiting' : 'failed', attempts: 0 });
+    expect(await get('a2')).toMatchObject({ state: last === undefined ? 'waiting' : 'active' });
+  },
+);
+
+it('measures the log behind a job that hangs, and names the job once', async () => {
+  await using world = await createWorld(1);
+  const { add, fetchOne, runAll, acknowledge: send } = stepsOf(world);
+  await add({ value: '', id: 'hangs' });
+  const job = await fetchOne();
+  await add(...Array.from({ length: 10 }, () => ({ value: 'x'.repeat(1000) })));
+  await runAll();
+  for (let ms = 0; ms < 3_700_000; ms += 25_000) {
+    await world.clock.advance(25_000);
+    await send(job, renew);
+  }
+  const [{ pinnedBytes, oldestActiveMs } = {}] = world.figures();
+  expect(pinnedBytes).toBeGreaterThan(10_000);
+  expect(oldestActiveMs).toBeGreaterThan(3_700_000);
+  const warnings = world.logger.lines.filter(({ level }) => level === 'warn');
+  expect(warnings).toMatchObject([{ message: expect.stringContaining('handlerTimeoutMs'), fields: { job: 'hangs' } }]);
+  await send(job, accept);
+  expect(world.figures()).toMatchObject([{ pinnedBytes: 0, oldestActiveMs: 0 }]);
+});

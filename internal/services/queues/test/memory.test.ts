@@ -81,3 +81,35 @@ it('keys count against the budget, and plain jobs allocate nothing for them', ()
   expect(roomBeside(() => undefined)).toBe(12_266);
   expect(roomBeside((offset) => Buffer.from(`${offset}`))).toBeLessThan(11_700);
 });
+
+it('takes completed jobs from the queue with the most, and leaves small ones theirs beside any backlog', () => {
+  const tableOf = (count: number, state: 'waiting' | 'completed'): JobTable => {
+    const table = new JobTable(7);
+    for (let offset = 0; offset < count; offset++) {
+      const place = { offset, batchOffset: offset, origin: offset, logBytes: 0, sizeBytes: 2 };
+      table.setState(table.add({ ...place, id: undefined, timeMs: 0, maxAttempts: 0 }), rowStates[state]);
+    }
+    return table;
+  };
+  const memory = new JobMemory(2 ** 20);
+  const kept = [tableOf(1, 'completed'), tableOf(5000, 'completed')];
+  const sharesBeside = (backlog: number): number[] => {
+    memory.measure([...kept, tableOf(backlog, 'waiting')]);
+    return kept.map((table) => Math.round(100 * memory.pressureOn(table).keptShare));
+  };
+  expect([0, 8000, 14_000].map(sharesBeside)).toEqual([
+    [100, 100],
+    [100, 48],
+    [100, 14],
+  ]);
+});
+
+it('warns of a budget that fills before it refuses a job, and names the largest queue', async () => {
+  await using world = await createWorld(1, {}, { segmentBytes, jobBytes: 400_000 });
+  for (let second = 0; second < 9; second++) {
+    await stepsOf(world).add(...Array.from({ length: 500 }, () => ({ value: '' })));
+    await world.clock.advance(2000);
+  }
+  const warnings = world.logger.lines.filter(({ level }) => level === 'warn');
+  expect(warnings).toMatchObject([{ fields: { queue: 'jobs', maxBytes: 400_000 } }]);
+});

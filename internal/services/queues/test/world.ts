@@ -182,6 +182,7 @@ export async function createWorld(
       text,
       beforeMs: Number.MAX_SAFE_INTEGER,
       showsCompleted,
+      isExact: false,
     };
     const codes = { action: queueActions.indexOf(action), state: storedJobStates.indexOf(state) };
     const result = await service.execute(partition, action, state, { ...fields, ...codes }, target.writeOnly);
@@ -197,6 +198,8 @@ export async function createWorld(
     partition,
     controller,
     request,
+    execute: (...parameters: Parameters<QueueService['execute']>) => service.execute(...parameters),
+    level,
     share,
     cacheBytes: () => service.cacheBudget.usedBytes,
     find: () => service.share(partition),

@@ -23,11 +23,14 @@ it('does not report a job as not found that an attempt without a response may ha
   expect(await cancelAfter('rejected', 'not-found')).toBe('not-found');
 });
 
-it('lists a job once although the broker copies it to the end of the log meanwhile', async () => {
-  const job = (id: string) => ({ id, ref: `@${id}`, state: 'failed', value: null, headers: [] });
-  const pages = [{ jobs: [job('a'), job('b')], cursor: 'next' }, { jobs: [job('a'), job('c')] }];
-  const queue = new ClusterQueue('mails', {}, { link: { retry: async () => pages.shift() }, ensure() {} } as never);
-  const ids = [];
-  for await (const { id } of queue.failed()) ids.push(id);
-  expect(ids).toEqual(['a', 'b', 'c']);
-});
+it.each(['waiting', 'delayed', 'failed', 'completed'] as const)(
+  'lists a %s job once although the broker moves it meanwhile',
+  async (state) => {
+    const job = (id: string) => ({ id, ref: `@${id}`, state, value: null, headers: [] });
+    const pages = [{ jobs: [job('a'), job('b')], cursor: 'next' }, { jobs: [job('a'), job('c')] }];
+    const queue = new ClusterQueue('mails', {}, { link: { retry: async () => pages.shift() }, ensure() {} } as never);
+    const ids = [];
+    for await (const { id } of queue.jobs(state)) ids.push(id);
+    expect(ids).toEqual(['a', 'b', 'c']);
+  },
+);

@@ -1,19 +1,19 @@
 import { backoffMs, delay, fallbackTo, is, isObject, showValue, untilAborted } from '@streambus/runtime';
 import {
-  cancelJob,
   cancelJobs,
+  cancelNamedJob,
   deleteCompletedJobs,
   deleteFailedJob,
   deleteFailedJobs,
-  getJob,
   getJobAt,
+  getNamedJob,
   listJobs,
-  promoteJob,
+  promoteNamedJob,
   retryFailedJobs,
   retryJob,
   type StoredJob,
 } from '../admin/operations/jobs.ts';
-import { describeQueue, setQueuePaused, setQueueRateLimit } from '../admin/operations/queues.ts';
+import { describeQueue, findQueue, setQueuePaused, setQueueRateLimit } from '../admin/operations/queues.ts';
 import { deleteSchedule, listSchedules, upsertSchedule } from '../admin/operations/schedules.ts';
 import type { AdminTransport } from '../admin/operations/transport.ts';
 import { withRetries } from '../admin/with-retries.ts';
@@ -33,7 +33,7 @@ import { abortable, checkClearArguments, reportExtra, signalIn } from './call-op
 import type { CallKind, CallOrder } from './call-order.ts';
 import { JobData, parseLeniently } from './job-data.ts';
 import { checkJobFeature, checkJobFeatures, type QueueLookup } from './job-features.ts';
-import { headersOf, type QueueRetryOptions } from './job-headers.ts';
+import { headersOf, type QueueRetryOptions, scheduleOptionsOf } from './job-headers.ts';
 import { JobProcessor, jobIdOf } from './job-processor.ts';
 import type { JobSender } from './job-sender.ts';
 import { hasResult, statusOf } from './job-status.ts';
@@ -191,12 +191,12 @@ export class ClusterQueue implements QueueWithResults {
 
   async cancel(id: string, ...rest: unknown[]): Promise<'cancelled' | 'active' | 'not-found'> {
     const signal = this.#signalIn('cancel', rest);
-    return await this.#callInOrder(id, 'cancel', (transport) => cancelJob(transport, this.name, id), signal);
+    return await this.#callInOrder(id, 'cancel', cancelNamedJob, signal);
   }
 
   async promote(id: string, ...rest: unknown[]): Promise<'promoted' | 'not-found'> {
     const signal = this.#signalIn('promote', rest);
-    return await this.#callInOrder(id, 'promote', (transport) => promoteJob(transport, this.name, id), signal);
+    return await this.#callInOrder(id, 'promote', promoteNamedJob, signal);
   }
 
   get(id: string, options?: QueueCallOptions): Promise<JobStatus | undefined>;
@@ -206,7 +206,7 @@ export class ClusterQueue implements QueueWithResults {
   }
 
   async #get(id: string, signal: AbortSignal | undefined): Promise<JobStatus | undefined> {
-    const stored = await this.#callInOrder(id, 'get', (transport) => getJob(transport, this.name, id), signal);
+    const stored = await this.#callInOrder(id, 'get', getNamedJob, signal);
     return stored && this.#toJob(stored);
   }
 
@@ -325,18 +325,22 @@ export class ClusterQueue implements QueueWithResults {
   }
 
   async schedules(...rest: unknown[]): Promise<QueueSchedule[]> {
-    const list = (transport: AdminTransport) => listSchedules(transport, { topic: this.name, withRecords: false });
+    const list = async (transport: AdminTransport) => {
+      const { hasJobFeatures } = await findQueue(transport, this.name);
+      return await listSchedules(transport, { topic: this.name, withRecords: false, withHeaders: hasJobFeatures });
+    };
     const all = await this.#read('list the schedules of', list, this.#signalIn('schedules', rest));
     const prefix = this.#scheduleName('');
     return all
       .filter(({ name }) => name.startsWith(prefix))
-      .map(({ name, cron, timeZone, everyMs, nextMs, isPaused }) => ({
+      .map(({ name, cron, timeZone, everyMs, nextMs, isPaused, headers = [] }) => ({
         name: name.slice(prefix.length),
         cron,
         timeZone: cron === undefined ? undefined : timeZone,
         everyMs,
         nextRunAt: nextMs === undefined ? undefined : new Date(nextMs),
         isPaused,
+        ...scheduleOptionsOf({ headers }),
       }));
   }
 
@@ -367,7 +371,7 @@ export class ClusterQueue implements QueueWithResults {
   async *#list(method: string, state: JobStatus['state'], rest: unknown[]): AsyncGenerator<JobStatus, void, void> {
     const signal = this.#signalIn(method, rest);
     // The broker copies old jobs of the other states to the end of the log, where a slow listing would meet them forever.
-    const listed = state === 'waiting' || state === 'active' ? undefined : new Set<string>();
+    const listed = state === 'active' ? undefined : new Set<string>();
     let cursor: string | undefined;
     do {
       const options = { state, cursor };
@@ -456,10 +460,13 @@ export class ClusterQueue implements QueueWithResults {
   #callInOrder<Result>(
     id: string,
     kind: CallKind,
-    operation: (transport: AdminTransport) => Promise<Result>,
+    operation: (...target: Parameters<typeof getNamedJob>) => Promise<Result>,
     signal: AbortSignal | undefined,
   ): Promise<Result> {
-    const call = () => this.#callForJob(`${kind} a job of`, operation, signal);
+    // Applications pass on the ids that their users send, so a guessed position must not reach a job with a random id.
+    const job = { id, isExact: true };
+    const call = () =>
+      this.#callForJob(`${kind} a job of`, (transport) => operation(transport, this.name, job), signal);
     // Later calls for the id still wait for a request that has been sent.
     return abortable(signal, `${kind} of the queue ${this.name}`, kind === 'get' ? 'rejected' : 'unknown', () =>
       this.#dependencies.order.run(id, kind, call, signal),

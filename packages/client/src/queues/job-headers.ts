@@ -1,7 +1,7 @@
-import { jobHeaders, type RecordHeader } from '@streambus/kafka';
+import { jobHeaders, jobPriorities, type RecordHeader } from '@streambus/kafka';
 import { backoffMs, type Random } from '@streambus/runtime';
 import type { ShareRecord } from '../consumer/share/share-record.ts';
-import type { AddOptions, JobOptions, JobRetryOptions, JobTimes, QueueOptions } from './queue.ts';
+import type { AddOptions, JobOptions, JobRetryOptions, JobTimes, QueueOptions, ScheduleOptions } from './queue.ts';
 import { attemptsLimit, jobOptionsOf, latestUnixMs, longestBackoffMs } from './queue-options.ts';
 
 /** The headers with which a job overrides the backoff of its worker. */
@@ -98,6 +98,18 @@ function backoffBoundsOf(record: ShareRecord, worker: QueueRetryOptions): Record
   const minMs = chosen?.initialMs ?? defaultBackoff.initialMs;
   const maxMs = chosen?.maxMs ?? Math.max(minMs, defaultBackoff.maxMs);
   return { minMs, maxMs, jitter: chosen?.jitter ?? 0 };
+}
+
+/** The inverse of {@link headersOf} for a schedule. Options without a header are left out. */
+export function scheduleOptionsOf(schedule: WithHeaders): ScheduleOptions {
+  const options = {
+    id: lastHeader(schedule, jobHeaders.id),
+    keepMs: numberIn(schedule, jobHeaders.keepMs, Number.MAX_SAFE_INTEGER),
+    key: lastHeader(schedule, jobHeaders.key),
+    keyConcurrency: numberIn(schedule, jobHeaders.keyConcurrency, Number.MAX_SAFE_INTEGER),
+    priority: jobPriorities.find((each) => each === lastHeader(schedule, jobHeaders.priority)),
+  };
+  return Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));
 }
 
 /** Whether the job is kept after it has completed. */

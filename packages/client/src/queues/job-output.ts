@@ -25,14 +25,21 @@ export function encodeOutput(kind: OutputKind, job: Pick<Job, 'id' | 'queue'>, v
 function stringify(value: unknown): string {
   const text = JSON.stringify(value);
   if (text === undefined) throw new TypeError(`its type is ${typeof value}`);
-  // A replacer is slow, and everything that it refuses is written as an empty object.
-  if (text.includes('{}')) JSON.stringify(value, refuseOpaque);
+  // A replacer is slow, and everything that it refuses is written as an empty object or as null.
+  if (text.includes('{}') || text.includes('null')) JSON.stringify(value, refuseOpaque);
   return text;
 }
 
 function refuseOpaque(_name: string, value: unknown): unknown {
+  if (typeof value === 'number' && !Number.isFinite(value))
+    throw new TypeError(`it contains ${value}, which would become null`);
   if (isThenable(value)) throw new TypeError('it contains a promise; await that first');
   if (types.isMap(value) || types.isSet(value))
     throw new TypeError('it contains a Map or a Set; convert that to an object or an array');
+  if (typeof value !== 'object' || value === null || Array.isArray(value) || Object.keys(value).length > 0)
+    return value;
+  // Errors, responses and other built-in objects have their content in internal slots.
+  const kind = Object.prototype.toString.call(value).slice('[object '.length, -1);
+  if (kind !== 'Object') throw new TypeError(`it contains an object of the type ${kind}, which would become {}`);
   return value;
 }

@@ -112,7 +112,7 @@ export interface QueueWorkOptions<Data = unknown, Result = unknown> extends Pick
    */
   readonly onError?: ((error: unknown, job: Job<Data | undefined>) => unknown) | undefined;
   /**
-   * Receives each job, and what its handler returned, once the broker has confirmed that it is done. Only `close` waits for it,
+   * Receives each job, and what its handler returned, once the broker has confirmed that this worker has completed it. Only `close` waits for it,
    * for up to 5 seconds. A crash or a lost response can skip it: use it for logs and metrics.
    */
   readonly onCompleted?: ((job: Job<Data>, result: Result) => unknown) | undefined;
@@ -213,13 +213,14 @@ export type ScheduleTiming = (
     }
 ) & {
   /**
-   * After an outage, drops the runs that are over a minute late, but never the latest one. Default: false for `cron`,
-   * true for `everyMs`.
+   * After an outage, drops the runs that are over a minute late, but never the latest one. Default: false for `cron`
+   * without an `id`, otherwise true.
    */
   readonly skipMissed?: boolean | undefined;
 };
 
-export interface QueueSchedule {
+/** A stored schedule. It has the options of its jobs that are not defaults, if the user may read the queue. */
+export interface QueueSchedule extends ScheduleOptions {
   readonly name: string;
   readonly cron: string | undefined;
   readonly timeZone: string | undefined;
@@ -247,6 +248,8 @@ export interface QueueStatus {
  * `CLIENT_UNSUPPORTED` if the cluster is Apache Kafka or below metadata level 14. If the response to a change of one job
  * is lost and the job has then left its state, the error has the `outcome` `unknown`. After a lost response, `clear` and
  * `retryFailed` finish their work but can return too low a count.
+ *
+ * A position such as `@0-42` is the id of a job that was added without one, and names no other job.
  *
  * The calls of one client for the same id or schedule take effect in their order, even if they are not awaited.
  *

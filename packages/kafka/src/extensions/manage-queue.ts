@@ -63,6 +63,8 @@ export const manageQueue = {
      * are listed soonest first, so it selects those after that position.
      */
     beforeMs: { type: 'int64', versions: '1+', default: 0 },
+    /** `id` names only the job that applications know by it: a position none that has an id, and an id no superseded failure. */
+    isExact: { type: 'boolean', versions: '2+', default: false },
   },
   response: {
     errorCode: { type: 'int16', versions: '0+' },
@@ -71,6 +73,8 @@ export const manageQueue = {
     changed: { type: 'int32', versions: '0+', default: 0 },
     /** The number of jobs that were left alone: active ones for `cancel`, those whose id is taken for `retry`. */
     skipped: { type: 'int32', versions: '0+', default: 0 },
+    /** The origin of the superseded failure that was left alone because of `isExact`; otherwise -1. */
+    supersededOrigin: { type: 'int64', versions: '2+', default: -1 },
     /** The `fromOffset` for the remaining jobs; -1 if there are none. */
     nextOffset: { type: 'int64', versions: '0+', default: -1 },
     /** For `search`: the `beforeMs` for the remaining jobs. */

@@ -147,6 +147,19 @@ describe('a schedule', () => {
     expect(await queue.result('sync')).toBe(2);
   });
 
+  it('is listed with the options that store it again', async () => {
+    const { cluster } = await startSchedules();
+    const queue = cluster.queue('syncs', { keepMs: hourMs });
+    const options = { id: 'sync', key: 'acme', keyConcurrency: 2, priority: 'low' } as const;
+    await queue.schedule('all', hourly, null, options);
+    await queue.schedule('none', hourly, null, { keepMs: 0 });
+    const common = { ...hourly, timeZone: 'UTC', nextRunAt: expect.any(Date), isPaused: false };
+    expect(await queue.schedules()).toEqual([
+      { name: 'all', ...common, ...options, keepMs: hourMs },
+      { name: 'none', ...common },
+    ]);
+  });
+
   it('with a key lets its runs wait for each other', async () => {
     const { broker, cluster, handler, started, finish } = await startSchedules();
     const queue = cluster.queue('syncs');

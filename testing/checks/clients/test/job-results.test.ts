@@ -69,6 +69,9 @@ it('completes a job whose result cannot be kept, runs it once, and says why', as
     [() => {}, 'its type is function'],
     [{ totals: new Map([['a', 1]]) }, 'a Map or a Set'],
     [{ url: Promise.resolve('/') }, 'a promise'],
+    [new Response('text'), 'the type Response'],
+    [{ cause: new Error('lost') }, 'the type Error'],
+    [{ mean: Number.NaN }, 'NaN'],
   ];
   const reports = cluster.queue<number>('reports', { keepMs: hourMs });
   const [runs, errors]: [number[], unknown[]] = [[], []];
@@ -83,7 +86,7 @@ it('completes a job whose result cannot be kept, runs it once, and says why', as
     await expect(reports.result(id)).rejects.toMatchObject({ ...error, job: { state: 'completed' } });
   }
   expect(errors).toMatchObject(expected);
-  expect([runs, await reports.counts()]).toEqual([[1, 0, 1, 2, 3, 4], noJobs]);
+  expect([runs, await reports.counts()]).toEqual([[1, ...cases.keys()], noJobs]);
 });
 
 it('rejects result when the job fails, is cancelled, or is not kept', async () => {
@@ -131,4 +134,36 @@ it('keeps the result although the connection closes before or after its acknowle
     expect(await result).toBe(id);
   }
   expect(started).toEqual(['before', 'after']);
+});
+
+it('reaches a job that has an id by no position', async () => {
+  const { cluster } = await startJobBroker();
+  const reports = cluster.queue('reports', { keepMs: hourMs });
+  await reports.add('secret', { id: 'random', delayMs: hourMs });
+  const guess = '@0-0';
+  const outcomes = [await reports.get(guess), await reports.promote(guess), await reports.cancel(guess)];
+  expect(outcomes).toEqual([undefined, 'not-found', 'not-found']);
+  await expect(reports.result(guess)).rejects.toMatchObject({ code: 'JOB_NOT_FOUND' });
+  const { id } = await reports.add('plain', { delayMs: hourMs });
+  expect([(await reports.get(id))?.data, await reports.promote(id), await reports.cancel(id)]).toEqual([
+    'plain',
+    'promoted',
+    'cancelled',
+  ]);
+  expect(await reports.get('random')).toMatchObject({ state: 'delayed' });
+});
+
+it('shows that one worker after another has closed while a job ran', async () => {
+  const { cluster, connect } = await startJobBroker();
+  const reports = cluster.queue('reports');
+  await reports.add(null, { id: 'poison' });
+  for (let runs = 0; runs < 3; runs++) {
+    const { handler, started } = createHeldHandler();
+    const worker = connect();
+    worker.queue('reports').work(quiet, handler);
+    await expect.poll(() => started).toEqual(['poison']);
+    await expect(worker.close({ timeoutMs: 500 })).rejects.toThrow();
+  }
+  const shown = { state: 'waiting', failedAttempts: 0, crashes: 0, error: { name: 'WorkerClosed' } };
+  await expect.poll(() => reports.get('poison')).toMatchObject(shown);
 });

@@ -177,6 +177,7 @@ export const plans: Readonly<Record<string, PagePlan>> = {
         within: `EXCERPT
           const { id } = await (await fetch('http://localhost:3000/', { method: 'POST' })).json();
           await reports.result(id);
+          if ((await fetch('http://localhost:3000/@0-0')).status !== 404) throw new Error('a position finds the job');
           console.log(await (await fetch('http://localhost:3000/' + id)).text());`,
         until: 'completed',
       },

@@ -85,6 +85,10 @@ export class Dispatcher implements SharedPartition {
     return this.#waiting.size > 0;
   }
 
+  get oldestLeaseMs(): number {
+    return this.#leases.oldestMs;
+  }
+
   holderOf(offset: number): Holder | undefined {
     return this.#leases.holderOf(offset);
   }

@@ -4,18 +4,23 @@ import { changeTypes, type Holder, isCompletion } from '../log/state-batch.ts';
 import { rowFlags, rowStates } from '../table/job-rows.ts';
 import type { JobTable } from '../table/job-table.ts';
 import { readFailure } from './failures.ts';
+import { LeaseHistory } from './lease-history.ts';
 import { type Attempt, columnOf, maxIdLength, Outcomes, type OutcomesDependencies, waiting } from './outcomes.ts';
 
 /** How long a lease outlasts a direct connection of its worker. The client's `ShareSession` knows this too. */
 const reconnectMs = 5000;
 /** A leader checks its leases every second. After a longer gap than this, its process did not run. */
 const frozenMs = 3000;
+/** A job may have caused the shutdown of a worker that begins to close within this time of getting it. */
+const earlyCloseMs = 60_000;
 
 interface Lease extends Attempt {
   /** On the monotonic clock. */
   untilMs: number;
   /** False if its worker has begun to close, or cannot claim it from this leader. Its expiry is no crash then. */
   expectsResult: boolean;
+  /** Whether its worker began to close within {@link earlyCloseMs}; undefined until it does. */
+  closesEarly?: boolean;
 }
 
 export interface LeasesDependencies extends OutcomesDependencies {
@@ -35,6 +40,7 @@ export class Leases {
   readonly #table: JobTable;
   readonly #outcomes: Outcomes;
   readonly #leases = new Map<number, Lease>();
+  readonly #history = new LeaseHistory();
   #nextExpiryMs = Number.POSITIVE_INFINITY;
   #checkedAtMs = Number.POSITIVE_INFINITY;
 
@@ -51,6 +57,14 @@ export class Leases {
   /** No lease ends earlier. */
   get nextExpiryMs(): number {
     return this.#nextExpiryMs;
+  }
+
+  /** The age of the oldest lease; 0 if there is none. */
+  get oldestMs(): number {
+    const nowMs = this.#dependencies.clock.wallTimeMs();
+    let startedMs = nowMs;
+    for (const { holder } of this.#leases.values()) startedMs = Math.min(startedMs, holder.startedMs);
+    return nowMs - startedMs;
   }
 
   holderOf(offset: number): Holder | undefined {
@@ -90,7 +104,7 @@ export class Leases {
         // A worker repeats a failure whose response it has missed, and may have the next attempt by then.
         if (!this.#isOfAttempt(source, lease)) continue;
         if (type === acknowledgeTypes.renew) this.#renew(offset, lease, nowMs, source);
-        else this.#end(offset, lease, this.#outcomes.ofAcknowledgement(lease, type, source, failure));
+        else this.#end(offset, lease, this.#ofResult(offset, lease, type, source, failure));
       }
     }
     return undefined;
@@ -138,8 +152,51 @@ export class Leases {
     this.#nextExpiryMs = Number.POSITIVE_INFINITY;
     for (const [offset, lease] of this.#leases) {
       if (lease.untilMs > nowMs) this.#nextExpiryMs = Math.min(this.#nextExpiryMs, lease.untilMs);
-      else this.#end(offset, lease, lease.expectsResult ? this.#outcomes.ofCrash(offset, lease) : waiting);
+      else {
+        this.#history.noteLost(offset);
+        this.#end(offset, lease, this.#ofExpiry(offset, lease));
+      }
     }
+  }
+
+  #ofResult(
+    offset: number,
+    lease: Lease,
+    type: number | undefined,
+    source: Acknowledgement,
+    failure?: string,
+  ): JobChange {
+    if (type === acknowledgeTypes.accept) this.#history.noteCompleted(offset, lease.holder.memberId);
+    if (!source.isUnused || source.releaseDelayMs) this.#forgetInterruptions(lease);
+    const change = this.#outcomes.ofAcknowledgement(lease, type, source, failure);
+    // Of the jobs that a worker hands back, only one that it has begun names its attempt.
+    return source.isUnused && source.attempt && change === waiting ? this.#ofInterruption(offset, lease) : change;
+  }
+
+  #ofExpiry(offset: number, lease: Lease): JobChange {
+    if (lease.expectsResult) return this.#outcomes.ofCrash(offset, lease);
+    return lease.closesEarly === undefined ? waiting : this.#ofInterruption(offset, lease);
+  }
+
+  /** A worker has closed while the job ran. */
+  #ofInterruption(offset: number, lease: Lease): JobChange {
+    if (!(lease.closesEarly ?? this.#isRecent(lease)) || this.#table.rows.stateOf(lease.row) === rowStates.gone) {
+      this.#forgetInterruptions(lease);
+      return waiting;
+    }
+    const origin = this.#table.originOf(lease.row);
+    const change = this.#outcomes.ofInterruption(offset, lease, this.#history.countInterruption(origin));
+    if (change.type === changeTypes.failed) this.#forgetInterruptions(lease);
+    return change;
+  }
+
+  #isRecent({ holder }: Lease): boolean {
+    return this.#dependencies.clock.wallTimeMs() - holder.startedMs < earlyCloseMs;
+  }
+
+  #forgetInterruptions({ row }: Lease): void {
+    if (this.#history.hasInterruptions && this.#table.rows.stateOf(row) !== rowStates.gone)
+      this.#history.forgetInterruptions(this.#table.originOf(row));
   }
 
   #isValid(memberId: string, source: Acknowledgement): boolean {
@@ -153,7 +210,8 @@ export class Leases {
         continue;
       }
       // A worker repeats a result whose response it has missed. Only single ones, so that a huge range costs nothing.
-      return firstOffset === lastOffset && types[0] === acknowledgeTypes.accept && this.#isFinished(offset);
+      const isAccept = firstOffset === lastOffset && types[0] === acknowledgeTypes.accept;
+      return isAccept && this.#isFinished(offset) && this.#history.mayHaveCompleted(offset, memberId);
     }
     return true;
   }
@@ -175,6 +233,8 @@ export class Leases {
     const { log } = this.#dependencies;
     lease.untilMs = this.#expiryFrom(nowMs);
     lease.expectsResult = !isClosing;
+    if (isClosing) lease.closesEarly ??= this.#isRecent(lease);
+    if (output) this.#forgetInterruptions(lease);
     if (endsIsolation) lease.isolation = 'ended';
     else if (runsAlone) lease.isolation ??= 'alone';
     // The write proves that no later leader has given the job to another worker.

@@ -14,6 +14,9 @@ export const maxIdLength = 200;
 /** Keeps due times within safe integers. */
 const maxBackoffMs = 100 * 365 * 24 * 60 * 60 * 1000;
 
+/** Of the runs in a row that a closing worker has interrupted early: from which on they are shown, and count as crashes. */
+const interruptionRule = { shownFrom: 3, crashesFrom: 10 } as const;
+
 export const waiting: JobChange = { type: changeTypes.waiting };
 const finished: JobChange = { type: changeTypes.finished };
 const rejected = failureOf('JobRejected', 'the worker rejected the job');
@@ -112,6 +115,23 @@ export class Outcomes {
     }
     const message = `the job's lease ended without a result in ${crashes} of its runs, last in the worker ${clientId}; maxCrashes is ${limit}`;
     return { type: changeTypes.failed, crashes, timeMs: nowMs, failure: failureOf('WorkerLost', message) };
+  }
+
+  /**
+   * A deployment costs a job nothing. But a job can also make every worker close, as through a handler of
+   * `uncaughtException`, and would then be first in line forever.
+   *
+   * @param count - the number of such runs in a row, without progress
+   */
+  ofInterruption(offset: number, attempt: Attempt, count: number): JobChange {
+    const { shownFrom, crashesFrom } = interruptionRule;
+    if (count < shownFrom) return waiting;
+    const message = `${count} workers in a row have closed soon after they started the job, last ${attempt.holder.clientId}; from ${crashesFrom} on, that counts as a crash`;
+    const change = count < crashesFrom ? waiting : this.ofCrash(offset, attempt);
+    return {
+      ...change,
+      failure: failureOf(change.type === changeTypes.failed ? 'WorkerLost' : 'WorkerClosed', message),
+    };
   }
 
   /** A result that cannot be stored must not undo the work, so the job completes without it. */

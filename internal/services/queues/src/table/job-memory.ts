@@ -8,8 +8,10 @@ const entryBytes = 16;
 const newJobBytes = { plain: 80, withId: 80 + 255 } as const;
 /** From this fraction of the budget on, queues free what they can. */
 const pressureFrom = 0.75;
+/** Completed jobs may always take this fraction in addition, so that one queue's backlog leaves the results of small ones. */
+const completedReserve = 1 / 16;
 
-/** What the queues of a broker have to do, so that no job is refused for memory that they can free. */
+/** What a queue has to do, so that no job of its broker is refused for memory that it can free. */
 export interface MemoryPressure {
   readonly isHigh: boolean;
   /** The fraction of the completed jobs that may stay. */
@@ -26,29 +28,33 @@ export class JobMemory {
   #measuredBytes = 0;
   #admittedBytes = 0;
   #earlierAdmittedBytes = 0;
-  #pressure: MemoryPressure = { isHigh: false, keptShare: 1 };
+  #isHigh = false;
+  /** The most that the completed jobs of one table may take. */
+  #completedCapBytes = Number.POSITIVE_INFINITY;
 
   constructor(maxBytes: number) {
     this.maxBytes = maxBytes;
   }
 
-  get pressure(): MemoryPressure {
-    return this.#pressure;
+  /** The fraction of the budget that unfinished and failed jobs take. */
+  get usedShare(): number {
+    return this.#measuredBytes / this.maxBytes;
+  }
+
+  /** The tables whose completed jobs take the most memory give them up first. */
+  pressureOn(table: JobTable): MemoryPressure {
+    const { completedBytes } = memoryOf(table);
+    const keptShare = completedBytes > this.#completedCapBytes ? this.#completedCapBytes / completedBytes : 1;
+    return { isHigh: this.#isHigh, keptShare };
   }
 
   measure(tables: Iterable<JobTable>): void {
-    this.#measuredBytes = 0;
-    let completedBytes = 0;
-    for (const table of tables) {
-      const completed = table.count(rowStates.completed);
-      const rowBytes = table.rows.memoryBytes + (table.size + completed) * entryBytes;
-      const share = completed === 0 ? 0 : completed / (table.size + completed);
-      completedBytes += share * rowBytes;
-      this.#measuredBytes += (1 - share) * rowBytes + table.order.memoryBytes;
-    }
+    const all = Array.from(tables, memoryOf);
+    const completed = all.map(({ completedBytes }) => completedBytes);
+    this.#measuredBytes = all.reduce((sum, { bytes }) => sum + bytes, 0);
     const spareBytes = pressureFrom * this.maxBytes - this.#measuredBytes;
-    const isHigh = completedBytes > spareBytes;
-    this.#pressure = { isHigh, keptShare: isHigh ? Math.max(0, spareBytes) / Math.max(1, completedBytes) : 1 };
+    this.#isHigh = completed.reduce((sum, bytes) => sum + bytes, 0) > spareBytes;
+    this.#completedCapBytes = fairShare(completed, Math.max(spareBytes, completedReserve * this.maxBytes));
     this.#earlierAdmittedBytes = this.#admittedBytes;
     this.#admittedBytes = 0;
   }
@@ -66,6 +72,25 @@ export class JobMemory {
     this.#admittedBytes += bytes;
     return true;
   }
+}
+
+/** The memory of a table: `bytes` for its unfinished and failed jobs and its keys, and that of its completed jobs. */
+export function memoryOf(table: JobTable): { readonly bytes: number; readonly completedBytes: number } {
+  const completed = table.count(rowStates.completed);
+  const rowBytes = table.rows.memoryBytes + (table.size + completed) * entryBytes;
+  const share = completed === 0 ? 0 : completed / (table.size + completed);
+  return { bytes: (1 - share) * rowBytes + table.order.memoryBytes, completedBytes: share * rowBytes };
+}
+
+/** The highest cap for each demand with which all fit into a total (max-min fairness); infinite if they fit without one. */
+function fairShare(demands: readonly number[], total: number): number {
+  let rest = total;
+  for (const [index, demand] of demands.toSorted((one, other) => one - other).entries()) {
+    const share = rest / (demands.length - index);
+    if (demand > share) return share;
+    rest -= demand;
+  }
+  return Number.POSITIVE_INFINITY;
 }
 
 function bytesOfJob(hasIds: boolean, hasKeys: boolean): number {

@@ -228,15 +228,6 @@ export class JobTable {
     return rows.length < 2 ? rows : rows.toSorted((one, other) => +this.isReplaced(one) - +this.isReplaced(other));
   }
 
-  /** The row with an id that was added last, unless it is a superseded failure. */
-  newestWith(id: Uint8Array): number | undefined {
-    const { ids } = this;
-    let newest: number | undefined;
-    for (const row of [...ids.unfinishedWith(id), ...ids.completedWith(id), ...ids.currentFailuresOf(id)])
-      if (newest === undefined || this.originOf(row) > this.originOf(newest)) newest = row;
-    return newest;
-  }
-
   /** The row of the job that was added at an offset. */
   addedAt(origin: number): number | undefined {
     const row = this.rows.at(origin);

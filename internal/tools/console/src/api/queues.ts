@@ -174,7 +174,7 @@ export function addQueueRoutes(app: ConsoleApp, logger: Logger, clock: Clock): v
     jobs: await promoteDelayedJobs(context.var.cluster, name('queue')).catch(failFor(name('queue'), 'Write and Read')),
   }));
   addJobList(app, logger);
-  addJobRoutes(app);
+  addJobRoutes(app, logger);
   addKeyRoutes(app);
 }
 
@@ -217,7 +217,14 @@ function addJobList(app: ConsoleApp, logger: Logger): void {
   });
 }
 
-function addJobRoutes(app: ConsoleApp): void {
+interface JobChange {
+  readonly route: (typeof queueRoutes)['cancel' | 'retry' | 'promote' | 'deleteFailed'];
+  change(...call: Parameters<typeof retryJob>): Promise<string>;
+  readonly permission: string;
+  readonly states: string;
+}
+
+function addJobRoutes(app: ConsoleApp, logger: Logger): void {
   serve(app, queueRoutes.job, async ({ context, name }) => {
     const [queue, id] = [name('queue'), name('id')];
     const job = await getJob(context.var.cluster, queue, id).catch(failFor(queue, 'Read'));
@@ -225,7 +232,7 @@ function addJobRoutes(app: ConsoleApp): void {
     const headers = job.headers.map(({ key, value }) => ({ name: key, value: contentOf(value, previewBytes) }));
     return { ...toJobSummary(job, Number.POSITIVE_INFINITY), stack: job.error?.stack ?? '', headers };
   });
-  const changes = [
+  const changes: readonly JobChange[] = [
     { route: queueRoutes.cancel, change: cancelJob, permission: 'Write', states: 'waiting or delayed' },
     { route: queueRoutes.retry, change: retryJob, permission: 'Write', states: 'failed' },
     { route: queueRoutes.promote, change: promoteJob, permission: 'Write', states: 'delayed' },
@@ -235,7 +242,8 @@ function addJobRoutes(app: ConsoleApp): void {
     serve(app, route, async ({ context, name }) => {
       const [queue, id] = [name('queue'), name('id')];
       const needed = permission === 'Write' && id.startsWith('@') ? 'Write and Read' : permission;
-      const result = await change(context.var.cluster, queue, id).catch(failFor(queue, needed));
+      const onProblem = ({ message }: Error): void => logger.warn({ path: context.req.path }, message);
+      const result = await change(context.var.cluster, queue, id, { onProblem }).catch(failFor(queue, needed));
       if (result === 'not-found') throw noJob(queue, states, id);
       if (result === 'active')
         throw new ConsoleError(409, 'JOB_ACTIVE', `cannot cancel the job ${id}: a worker has it`);

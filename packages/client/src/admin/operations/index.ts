@@ -20,7 +20,28 @@ export * from './group-offsets.ts';
 export { deleteGroup, findCoordinators, type GroupRef, type ListedGroup, listGroups } from './groups.ts';
 export * from './job-details.ts';
 export * from './job-keys.ts';
-export * from './jobs.ts';
+export {
+  type ChangeFailedJobOptions,
+  cancelJob,
+  cancelJobs,
+  deleteCompletedJobs,
+  deleteFailedJob,
+  deleteFailedJobs,
+  getJob,
+  getJobAt,
+  type JobFailure,
+  type JobPage,
+  type ListJobsOptions,
+  listJobs,
+  promoteDelayedJobs,
+  promoteJob,
+  requirePageLimit,
+  retryFailedJobs,
+  retryJob,
+  type StoredJob,
+  textOf,
+  toJob,
+} from './jobs.ts';
 export * from './metadata.ts';
 export * from './offsets.ts';
 export * from './partitions.ts';

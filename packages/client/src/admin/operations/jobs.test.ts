@@ -1,6 +1,7 @@
-import { errorCodes, manageQueue } from '@streambus/kafka';
+import { errorCodes, jobHeaders, manageQueue } from '@streambus/kafka';
 import { expect, it } from 'vitest';
 import { cancelJob, cancelJobs, deleteFailedJob, getJob, promoteJob, retryJob } from './jobs.ts';
+import { upsertSchedule } from './schedules.ts';
 import { searchFailedJobs } from './search-jobs.ts';
 import type { AdminTransport } from './transport.ts';
 
@@ -61,4 +62,22 @@ it('sends version 1 to no leader that would close the connection on it', async (
   expect(await searchFailedJobs(transport, 'mails')).toEqual({ jobs: [], cursor: '@0-5' });
   await expect(searchFailedJobs(transport, 'mails', { text: 'a' })).rejects.toThrow('until its brokers are upgraded');
   expect([...versions]).toEqual([0]);
+});
+
+it('lets a cron schedule with a job id send only the latest missed run', async () => {
+  const call = async (_target: unknown, _api: unknown, request: object) => ({
+    errorCode: 0,
+    schedules: [{ ...request, nextTimes: [] }],
+  });
+  const sendsMissed = async (key: string) => {
+    const schedule = {
+      name: 'n',
+      topic: 'mails',
+      cron: '0 3 * * *',
+      value: null,
+      headers: [{ key, value: Buffer.from('a') }],
+    };
+    return (await upsertSchedule({ call } as unknown as AdminTransport, schedule)).sendsMissed;
+  };
+  expect([await sendsMissed(jobHeaders.id), await sendsMissed(jobHeaders.key)]).toEqual([false, true]);
 });

@@ -10,6 +10,7 @@ import {
   type StoredJobState,
   storedJobStates,
 } from '@streambus/kafka';
+import { warnOnce } from '@streambus/runtime';
 import { ClientError, invalid } from '../../support/errors/client-error.ts';
 import type { TopicMetadata } from './metadata.ts';
 import { callQueue, findQueue, type QueuePartition, type QueueResponse, requireJobFeatures } from './queues.ts';
@@ -77,6 +78,19 @@ export interface JobPage {
   readonly cursor: string | undefined;
 }
 
+/** Options of `retryJob` and `deleteFailedJob`. */
+export interface ChangeFailedJobOptions {
+  /** Called before the change if the id names only a superseded failure. It may throw to refuse that. Default: a warning. */
+  readonly onProblem?: ((problem: ClientError) => void) | undefined;
+}
+
+/** The fields of a request that name one job. */
+interface JobName {
+  readonly id: string;
+  /** Whether a position names only a job that has no other id. A ref always names its job. */
+  readonly isExact?: boolean;
+}
+
 const maxPageJobs = 1000;
 
 export function requirePageLimit(limit: number): void {
@@ -109,12 +123,20 @@ export async function listJobs(
 }
 
 /** Returns the latest job with an id. */
-export async function getJob(transport: AdminTransport, name: string, id: string): Promise<StoredJob | undefined> {
-  const { queue, partitions, idOrPosition } = await locate(transport, name, id);
+export function getJob(transport: AdminTransport, name: string, id: string): Promise<StoredJob | undefined> {
+  return getNamedJob(transport, name, { id });
+}
+
+export async function getNamedJob(
+  transport: AdminTransport,
+  name: string,
+  job: JobName,
+): Promise<StoredJob | undefined> {
+  const { queue, partitions, fields } = await locate(transport, name, job);
   const found = await Promise.all(
     partitions.map(async (led) => {
-      const { jobs } = await callQueue(transport, led, 'get', { id: idOrPosition });
-      return jobs.map((job) => toJob(queue, led.partition, job));
+      const { jobs } = await callQueue(transport, led, 'get', fields);
+      return jobs.map((each) => toJob(queue, led.partition, each));
     }),
   );
   const jobs = found.flat();
@@ -137,12 +159,20 @@ export async function getJobAt(
 }
 
 /** Removes a waiting or delayed job. `cancelled` means that no worker will start it; `active` that a worker holds it. */
-export async function cancelJob(
+export function cancelJob(
   transport: AdminTransport,
   name: string,
   id: string,
 ): Promise<'cancelled' | 'active' | 'not-found'> {
-  const { changed, skipped } = await changeOne(transport, name, 'cancel', id);
+  return cancelNamedJob(transport, name, { id });
+}
+
+export async function cancelNamedJob(
+  transport: AdminTransport,
+  name: string,
+  job: JobName,
+): ReturnType<typeof cancelJob> {
+  const { changed, skipped } = await changeOne(transport, name, 'cancel', job);
   return skipped ? 'active' : changed ? 'cancelled' : 'not-found';
 }
 
@@ -151,30 +181,36 @@ export async function retryJob(
   transport: AdminTransport,
   name: string,
   id: string,
+  options?: ChangeFailedJobOptions,
 ): Promise<'retried' | 'id-taken' | 'not-found'> {
-  const { changed, skipped } = await changeOne(transport, name, 'retry', id);
+  const { changed, skipped } = await changeFailed(transport, name, 'retry', id, options);
   return changed ? 'retried' : skipped ? 'id-taken' : 'not-found';
 }
 
-/** Deletes a failed or completed job. */
+/** Deletes the completed job with an id, or else the one that failed last. */
 export async function deleteFailedJob(
   transport: AdminTransport,
   name: string,
   id: string,
+  options?: ChangeFailedJobOptions,
 ): Promise<'deleted' | 'not-found'> {
-  return (await changeOne(transport, name, 'delete', id)).changed ? 'deleted' : 'not-found';
+  return (await changeFailed(transport, name, 'delete', id, options)).changed ? 'deleted' : 'not-found';
 }
 
 /** Makes a delayed job due now. */
-export async function promoteJob(
-  transport: AdminTransport,
-  name: string,
-  id: string,
-): Promise<'promoted' | 'not-found'> {
-  return (await changeOne(transport, name, 'promote', id)).changed ? 'promoted' : 'not-found';
+export function promoteJob(transport: AdminTransport, name: string, id: string): Promise<'promoted' | 'not-found'> {
+  return promoteNamedJob(transport, name, { id });
 }
 
-/** Retries the failed jobs whose id is free; of several with one id, the one that failed last. @returns their number */
+export async function promoteNamedJob(
+  transport: AdminTransport,
+  name: string,
+  job: JobName,
+): ReturnType<typeof promoteJob> {
+  return (await changeOne(transport, name, 'promote', job)).changed ? 'promoted' : 'not-found';
+}
+
+/** Retries the failed jobs whose id is free, except superseded ones; of several with one id, the last. @returns their number */
 export function retryFailedJobs(transport: AdminTransport, name: string): Promise<number> {
   return changeAll(transport, name, 'retry', 'failed');
 }
@@ -199,22 +235,46 @@ export function cancelJobs(transport: AdminTransport, name: string, state: 'wait
   return changeAll(transport, name, 'cancel', state);
 }
 
-async function changeOne(
+interface Change {
+  readonly changed: boolean;
+  readonly skipped: boolean;
+  /** The ref of the superseded failure that an exact name has left alone. */
+  readonly superseded: string | undefined;
+}
+
+/** An id still reaches a superseded failure, which `getJob` does not show, but only after a report. */
+async function changeFailed(
   transport: AdminTransport,
   name: string,
-  action: QueueAction,
+  action: 'retry' | 'delete',
   id: string,
-): Promise<{ readonly changed: boolean; readonly skipped: boolean }> {
-  const { partitions, idOrPosition } = await locate(transport, name, id);
+  options: ChangeFailedJobOptions | undefined,
+): Promise<Change> {
+  const change = await changeOne(transport, name, action, { id, isExact: !String(id).startsWith('@') });
+  if (change.changed || change.superseded === undefined) return change;
+  const message = `a later job has superseded the failed job ${JSON.stringify(id)} of ${name}, so its data may be outdated; to ${action} it anyway, name it by its ref ${change.superseded}`;
+  if (options?.onProblem) options.onProblem(invalid(message));
+  else warnOnce(`an id has named a superseded failure of the queue ${name}; name such a job by its ref`);
+  return await changeOne(transport, name, action, { id });
+}
+
+async function changeOne(transport: AdminTransport, name: string, action: QueueAction, job: JobName): Promise<Change> {
+  const { queue, partitions, fields } = await locate(transport, name, job);
   // A broker finishes the request even after a timeout. Another attempt would not find the job, or would change the next
   // failed job with the same id.
   const results = await Promise.allSettled(
-    partitions.map((led) => callQueue(transport, led, action, { id: idOrPosition }, { isRepeatable: false })),
+    partitions.map((led) => callQueue(transport, led, action, fields, { isRepeatable: false })),
   );
   const responses = results.flatMap((result) => (result.status === 'fulfilled' ? result.value : []));
   const errors: unknown[] = results.flatMap((result) => (result.status === 'rejected' ? result.reason : []));
   const changed = responses.some((response) => response.changed > 0);
-  if (errors.length === 0) return { changed, skipped: responses.some(({ skipped }) => skipped > 0) };
+  if (errors.length === 0) {
+    const [superseded] = partitions.flatMap(({ partition }, index) => {
+      const origin = responses[index]?.supersededOrigin ?? -1;
+      return origin < 0 ? [] : refOf(queue, partition, origin);
+    });
+    return { changed, skipped: responses.some(({ skipped }) => skipped > 0), superseded };
+  }
   // The error of one partition must not hide that another one has changed the job, or may have.
   const cause = errors.find((error) => !(error instanceof ClientError) || error.outcome === 'unknown') ?? errors[0];
   if (!changed || !(cause instanceof ClientError)) throw cause;
@@ -247,11 +307,11 @@ interface JobLocation {
   readonly queue: TopicMetadata;
   /** The partitions that may have the job. */
   readonly partitions: readonly QueuePartition[];
-  readonly idOrPosition: string;
+  readonly fields: JobName;
 }
 
 /** An id may be in any partition, because producers choose it. */
-async function locate(transport: AdminTransport, name: string, id: string): Promise<JobLocation> {
+async function locate(transport: AdminTransport, name: string, { id, isExact = false }: JobName): Promise<JobLocation> {
   if (typeof id !== 'string') throw invalid(`the id of the job is ${String(id)}; it must be a string`);
   const queue = await findQueue(transport, name);
   const [, idOrPosition = id, mark = markOf(queue)] = /^(@\d+-\d+)-([^-]{8})$/.exec(id) ?? [];
@@ -259,7 +319,12 @@ async function locate(transport: AdminTransport, name: string, id: string): Prom
   // In UTF-8, a lone surrogate would become U+FFFD, and could name another job.
   const mayHaveJob = ({ partition }: QueuePartition): boolean =>
     id.isWellFormed() && mark === markOf(queue) && partition === (position?.partition ?? partition);
-  return { queue, partitions: queue.partitions.filter(mayHaveJob), idOrPosition };
+  const fields = { id: idOrPosition, isExact: isExact && idOrPosition === id };
+  return { queue, partitions: queue.partitions.filter(mayHaveJob), fields };
+}
+
+function refOf(queue: TopicMetadata, partition: number, origin: number): string {
+  return `${jobRef(partition, origin)}-${markOf(queue)}`;
 }
 
 /** Ends a ref. Positions start over in a queue that is deleted and created again, but it has another topic id. */
@@ -278,7 +343,7 @@ export function toJob(queue: TopicMetadata, partition: number, job: QueueRespons
   const [, worker, workerProcess] = /^(.*?)(?: \(([^()]*:\d+)\))?$/s.exec(job.worker || holder) ?? [];
   return {
     id: id ? textOf(id) : position,
-    ref: `${position}-${markOf(queue)}`,
+    ref: refOf(queue, partition, job.origin),
     state,
     partition,
     key,

@@ -1,4 +1,5 @@
 import {
+  jobHeaders,
   manageSchedules,
   type RecordHeader,
   type RequestInputOf,
@@ -26,7 +27,7 @@ export interface NewSchedule {
   readonly value: Uint8Array | null;
   /** Such as the options of a job. Any header needs metadata level 16; older brokers close the connection. */
   readonly headers?: readonly RecordHeader[] | undefined;
-  /** Whether all runs of an outage are sent later, or only the latest. Default: true for `cron`, false for `everyMs`. */
+  /** Whether all runs of an outage are sent later, or only the latest. Default: true for `cron` without a job id, otherwise false. */
   readonly sendsMissed?: boolean | undefined;
 }
 
@@ -53,7 +54,9 @@ export async function upsertSchedule(transport: AdminTransport, schedule: NewSch
   const { name, topic, cron, everyMs, timeZone = 'UTC', key = null, value, headers = [] } = schedule;
   if ((cron === undefined) === (everyMs === undefined))
     throw new ClientError('CLIENT_INVALID', `the schedule ${name} needs either cron or everyMs`);
-  const sendsMissed = schedule.sendsMissed ?? cron !== undefined;
+  // Of several runs with one job id, the oldest would be the only job.
+  const hasJobId = headers.some((header) => header.key === jobHeaders.id);
+  const sendsMissed = schedule.sendsMissed ?? (cron !== undefined && !hasJobId);
   const request = { name, topic, cron: cron ?? `@every ${everyMs}ms`, timeZone, key, value, sendsMissed };
   const [stored] = await call(transport, 'replace', { ...request, headers }, headers.length > 0);
   if (stored === undefined) throw omittedError(`cannot store the schedule ${name}`);
@@ -63,7 +66,7 @@ export async function upsertSchedule(transport: AdminTransport, schedule: NewSch
 export interface ListSchedulesOptions {
   /** Default: all that the user may describe. */
   readonly topic?: string | undefined;
-  /** With false, the broker omits the keys, values and headers. Default true. */
+  /** With false, the broker omits the keys, the values, and all headers but the options of jobs. Default true. */
   readonly withRecords?: boolean;
   /** Needs metadata level 16. Default false. */
   readonly withHeaders?: boolean | undefined;

@@ -18,7 +18,7 @@ export interface ReleaseOptions {
   readonly endsIsolation?: boolean;
   /** For a queue: the error of the job, as JSON. Default: none. */
   readonly failure?: string;
-  /** For a queue: the attempt that has failed. Default: the current one. */
+  /** For a queue: the attempt that has failed or, with `isUnused`, was interrupted. Default: the current one. */
   readonly attempt?: number;
   /** For a queue: the result of an accepted job, or the progress of a renewed one. Default: none. */
   readonly output?: Uint8Array | null;

@@ -197,6 +197,11 @@ export class Delivery implements ShareRecord {
     this.settle(acknowledgeTypes.release, { isUnused: true, releaseDelayMs: delayMs, holds });
   }
 
+  /** Like {@link handBack}, for a job that still runs when its worker closes. The broker limits how often that is free. */
+  interrupt(): void {
+    this.settle(acknowledgeTypes.release, { isUnused: true, attempt: this.deliveryCount });
+  }
+
   /** What renewals carry until the broker has confirmed it. */
   get unsavedProgress(): Uint8Array | undefined {
     return this.#progress?.output;

@@ -237,7 +237,7 @@ export class ShareWorker {
       this.unfinished.add(record.from);
       this.#onAbandoned?.(record, error);
       // The handler has timed out, which counts as an attempt. But a deployment must never make a job fail.
-      if (this.#isQueue) record.handBack();
+      if (this.#isQueue) record.interrupt();
       else void record.release();
       record.lose(error);
     }

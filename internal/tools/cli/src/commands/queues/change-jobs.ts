@@ -18,6 +18,7 @@ import { CliError } from '../../base/errors.ts';
 import { addCommonOptions, type CommonOptions } from '../../client/common-options.ts';
 import { withQueue } from '../../client/queues.ts';
 import { onlyOneChoice } from '../../options/options.ts';
+import { type StrictOption, warnOrRefuse } from '../../options/strict.ts';
 import { type ConfirmOption, confirm } from '../../output/confirm.ts';
 import { printResult } from '../../output/result.ts';
 import { toCell } from '../../output/table.ts';
@@ -29,7 +30,7 @@ interface JobChange {
   readonly operation: Operation;
   /** The result of a successful change. */
   readonly done: string;
-  one(transport: AdminTransport, queue: string, id: string): Promise<string>;
+  one(...call: Parameters<typeof retryJob>): Promise<string>;
   all?(transport: AdminTransport, queue: string): Promise<number>;
 }
 
@@ -71,6 +72,10 @@ const reasons: Readonly<Record<string, string>> = {
   'id-taken': 'an unfinished job has its id',
 };
 
+interface ChangeOptions extends CommonOptions, StrictOption {
+  readonly all?: true;
+}
+
 export function defineChange(command: Command, context: CliContext, verb: keyof typeof changes): void {
   const { description, states, operation, done, one, all } = changes[verb];
   command
@@ -79,18 +84,23 @@ export function defineChange(command: Command, context: CliContext, verb: keyof 
     .argument(all === undefined ? '<ID...>' : '[ID...]', 'ids of the jobs');
   if (all !== undefined) command.option('--all', `${verb} all ${states} jobs`);
   addCommonOptions(command);
-  command.action(async (queue: string, ids: readonly string[], options: CommonOptions & { readonly all?: true }) => {
+  command.action(async (queue: string, ids: readonly string[], options: ChangeOptions) => {
     if ((options.all === true) === ids.length > 0)
       throw new CliError('CLI_USAGE', 'give either the ids of jobs or --all');
     const call = { queue, what: `cannot ${verb} jobs of ${queue}`, operation };
     if (options.all === true && all !== undefined) {
-      const jobs = await withQueue(options, context, call, (transport) => all(transport, queue));
+      const jobs = await withQueue(options, context, call, async (transport) => {
+        const changed = await all(transport, queue);
+        if (changed === 0 && verb === 'retry') await explainSkipped(context, transport, queue);
+        return changed;
+      });
       return printResult(context, options, { jobs }, `${done} ${countJobs(jobs)}\n`);
     }
     const results: { readonly id: string; readonly result: string }[] = [];
+    const onProblem = ({ message }: Error): void => warnOrRefuse(context, options, message);
     try {
       await withQueue(options, context, call, async (transport) => {
-        for (const id of new Set(ids)) results.push({ id, result: await one(transport, queue, id) });
+        for (const id of new Set(ids)) results.push({ id, result: await one(transport, queue, id, { onProblem }) });
       });
     } finally {
       // The jobs before an error have been changed.
@@ -105,6 +115,14 @@ export function defineChange(command: Command, context: CliContext, verb: keyof 
       );
     if (problems.length > 0) throw new CliError('CLI_FAILED', problems.join('\n'));
   });
+}
+
+async function explainSkipped({ stderr }: CliContext, transport: AdminTransport, queue: string): Promise<void> {
+  const { failed } = (await describeQueue(transport, queue)).counts;
+  if (failed > 0)
+    stderr.write(
+      `streambus: warning: skipped ${countJobs(failed)} whose id a later job has used; retry or discard such a job by its ref\n`,
+    );
 }
 
 /** Delayed jobs come first, because they become waiting ones. */
