@@ -6,13 +6,15 @@ import {
   buildRelease,
   lastRelease,
   makeTemporaryDirectory,
+  runProgram,
   skipMissing,
+  startBrokerProcess,
   startBrokerProcesses,
 } from '@streambus-testing/harness';
 import { expect, it, vi } from 'vitest';
 import { runScript } from '../src/index.ts';
 import type { JobPlan } from '../src/job-plan.ts';
-import { collect, hourMs, noJobs, startJobBroker } from './support/job-queues.ts';
+import { collect, hourMs, noJobs, quiet, startJobBroker } from './support/job-queues.ts';
 
 const unsupported = { code: 'CLIENT_UNSUPPORTED', message: expect.stringContaining('metadata level 16') };
 
@@ -50,6 +52,13 @@ it('refuses the features until all brokers have them, and then survives a failov
     await brokers.of(id).stop();
     await brokers.start(id);
     await queue.counts();
+    if (id !== 2) continue;
+    // These brokers know the features, but the cluster is still below their level.
+    for (const each of upgraded) {
+      await using beforeLevel = connect(brokers.of(each).bootstrap);
+      await expect(beforeLevel.queue(queue.name).add(1, { key: 'a' })).rejects.toMatchObject(unsupported);
+    }
+    for (const call of refused) await expect(call()).rejects.toMatchObject(unsupported);
   }
   await vi.waitFor(() => queue.add(2, { id: 'b', keepMs: hourMs }), { timeout: 120_000, interval: 200 });
   const result = queue.result('b');
@@ -67,7 +76,7 @@ it('refuses the features until all brokers have them, and then survives a failov
   }
 });
 
-it('lets an old worker obey keys and priorities, and complete jobs without results', async (context) => {
+it('lets an old worker obey keys and priorities, and complete jobs without results, which old clients never see', async (context) => {
   const previous = await buildRelease(lastRelease).catch((thrown: unknown) => skipMissing(context, thrown));
   const oldClient = pathToFileURL(join(previous, '../../../../packages/client/src/index.ts')).href;
   const { broker, cluster } = await startJobBroker();
@@ -84,4 +93,53 @@ it('lets an old worker obey keys and priorities, and complete jobs without resul
   expect(await queue.result('third')).toBeUndefined();
   const succeeded = () => worker.lines.filter((line) => line.startsWith('succeeded')).map((line) => line.split(' ')[1]);
   await expect.poll(succeeded).toEqual(['first', 'second', 'third']);
+  const steps = worker.lines.slice(1).map((line) => line.split(' ', 1)[0]);
+  expect(steps, 'one job at a time').toEqual(Array.from({ length: 3 }, () => ['began', 'succeeded']).flat());
+
+  await queue.add({ workMs: 0, failures: 0, isPoison: false }, { id: 'later', delayMs: hourMs });
+  const reader = runScript(new URL('../src/job-reader.ts', import.meta.url), [
+    broker.bootstrap,
+    queue.name,
+    'third',
+    oldClient,
+  ]);
+  expect(await reader.ended, reader.stderr).toBe(0);
+  expect(reader.lines.map((line) => JSON.parse(line))).toEqual([
+    { state: 'missing', listed: ['later'], counts: { ...noJobs, delayed: 1 }, cancel: 'not-found' },
+  ]);
+  expect(await queue.get('third')).toMatchObject({ state: 'completed' });
+});
+
+it('an old standby refuses a queue with completed jobs, serves a plain one, and has both after its upgrade', async (context) => {
+  const binary = await buildRelease(lastRelease).catch((thrown: unknown) => skipMissing(context, thrown));
+  const { broker: source, cluster } = await startJobBroker();
+  for (const queue of [cluster.queue('reports', { keepMs: hourMs }), cluster.queue('mails')]) {
+    const worker = queue.work(() => 'sent');
+    await queue.add(1, { id: 'done' });
+    await expect.poll(() => queue.counts()).toEqual(noJobs);
+    await worker.close();
+    await queue.add(2, { id: 'next' });
+  }
+  await using directory = await makeTemporaryDirectory();
+  await using old = await startBrokerProcess({ dataDir: directory.path, binary });
+  const mirror = (...parameters: string[]) =>
+    runProgram(process.execPath, [binary, 'mirror', ...parameters, '--bootstrap-server', old.bootstrap]);
+  expect(await mirror('create', 'spare', '--from', source.bootstrap, '--all')).toMatchObject({ code: 0 });
+  await expect.poll(() => mirror('stop', 'spare'), { interval: 1000, timeout: 300_000 }).toMatchObject({ code: 0 });
+  {
+    await using standby = connect(old.bootstrap);
+    const ran: string[] = [];
+    for (const name of ['reports', 'mails']) standby.queue(name).work(quiet, ({ id }) => ran.push(`${name} ${id}`));
+    await expect.poll(() => standby.queue('mails').counts()).toEqual(noJobs);
+    await expect.poll(() => old.stderr()).toContain('the state of a queue has version 1; expected 0');
+    await using withDeadline = connect(old.bootstrap, { timeoutMs: 5000 });
+    await expect(withDeadline.queue('reports').counts()).rejects.toThrow();
+    expect(ran).toEqual(['mails next']);
+  }
+  await old.stop();
+  await using upgraded = await startBrokerProcess({ dataDir: directory.path });
+  await using standby = connect(upgraded.bootstrap);
+  const reports = standby.queue('reports');
+  expect(await vi.waitFor(() => reports.result('done'), { timeout: 120_000, interval: 200 })).toBe('sent');
+  expect(await reports.counts()).toEqual({ ...noJobs, waiting: 1 });
 });
