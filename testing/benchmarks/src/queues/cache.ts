@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@streambus/client';
-import { makeTemporaryDirectory, startBrokerProcess } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, startMeasuredBroker } from '@streambus-testing/harness';
 import { cpuTimeMs, readBytes, residentBytes } from '../broker/process-usage.ts';
 
 const data = { text: '.'.repeat(1000) };
@@ -55,16 +55,6 @@ export interface MemoryFigures {
   readonly resident: number;
 }
 
-/** Makes a broker print its live bytes at SIGUSR2. Buffers are freed after the collection that finds them unused. */
-const reportMemory = `process.on('SIGUSR2', () => {
-  gc();
-  setTimeout(() => {
-    gc();
-    const { heapUsed, external } = process.memoryUsage();
-    console.error('live bytes: ' + (heapUsed + external));
-  }, 500);
-});`;
-
 /**
  * Runs a megabyte of jobs through each of many queues of a new broker, and leaves their workers idle.
  *
@@ -72,20 +62,10 @@ const reportMemory = `process.on('SIGUSR2', () => {
  */
 export async function measureIdleQueues(queues: number): Promise<readonly [MemoryFigures, MemoryFigures]> {
   await using directory = await makeTemporaryDirectory();
-  let report = Promise.withResolvers<number>();
-  await using broker = await startBrokerProcess({
-    dataDir: directory.path,
-    nodeOptions: ['--expose-gc', '--import', `data:text/javascript,${encodeURIComponent(reportMemory)}`],
-    onStderr(text) {
-      const bytes = /live bytes: (\d+)/.exec(text)?.[1];
-      if (bytes !== undefined) report.resolve(Number(bytes));
-    },
-  });
+  await using broker = await startMeasuredBroker({ dataDir: directory.path });
   async function measure(): Promise<MemoryFigures> {
     const resident = residentBytes(broker.pid) / mebibyte;
-    report = Promise.withResolvers();
-    process.kill(broker.pid, 'SIGUSR2');
-    return { resident, live: (await report.promise) / mebibyte };
+    return { resident, live: (await broker.liveBytes()) / mebibyte };
   }
   await using cluster = connect(broker.bootstrap);
   const large = { text: '.'.repeat(50_000) };

@@ -29,6 +29,7 @@ export { cached } from './cache.ts';
 export { fetchBy, MissingError, runOrThrow, skipMissing } from './fetch.ts';
 export { connectKafka, type KafkaClient } from './kafka-client.ts';
 export { ignoreKafkajsTimerWarning } from './kafkajs-warning.ts';
+export { type MeasuredBroker, startMeasuredBroker } from './measured-broker.ts';
 export { type PlantedBug, plantBug } from './plant-bug.ts';
 export { hasPgBouncer, hasPostgres, type PostgresServer, startPgBouncer, startPostgres } from './postgres.ts';
 export { buildRelease, checkoutRelease, lastRelease, type Release, releases } from './releases.ts';
