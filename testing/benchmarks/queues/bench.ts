@@ -1,10 +1,14 @@
+import { createRequire } from 'node:module';
+import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { hasPostgres, hasProgram, makeTemporaryDirectory } from '@streambus-testing/harness';
+import { unpackClient } from '../src/clients/speed/unpack.ts';
 import { printMachine } from '../src/machine.ts';
-import { readNumber, readNumbers, readParts } from '../src/options.ts';
+import { OptionError, readNumber, readNumbers, readParts } from '../src/options.ts';
 import { startBullMq } from '../src/queues/bullmq.ts';
 import { type DueOrderFigures, measureDueOrder, measureIdleQueues } from '../src/queues/cache.ts';
 import type { Contender, WorkQueue } from '../src/queues/contender.ts';
+import { type Backlog, backlogs, measureFullQueue, measureOtherKeys } from '../src/queues/full-queue.ts';
 import {
   type Load,
   measureBacklog,
@@ -15,17 +19,21 @@ import {
 } from '../src/queues/measure.ts';
 import { startPgBoss } from '../src/queues/pg-boss.ts';
 import { openShareGroup, partitions } from '../src/queues/share-group.ts';
-import { startStreamBus } from '../src/queues/streambus.ts';
-import { median } from '../src/statistics.ts';
+import { type Baseline, startStreamBus } from '../src/queues/streambus.ts';
+import { median, medianRatio } from '../src/statistics.ts';
 import { printTable } from '../src/table.ts';
 
-/** Job queues: throughput, latency, a large backlog of delayed jobs, and share groups as work queues. */
+/** Job queues: throughput, latency, large backlogs, fairness between keys, and share groups as work queues. */
 const { values } = parseArgs({
   options: {
     only: { type: 'string' },
-    cells: { type: 'string', default: 'plain,ids,retry,latency' },
+    appendfsync: { type: 'string' },
+    'baseline-broker': { type: 'string' },
+    'baseline-client': { type: 'string' },
+    cells: { type: 'string', default: 'plain,ids,results,priorities,retry,latency' },
     seconds: { type: 'string', default: '5' },
     rounds: { type: 'string', default: '3' },
+    'warm-up-seconds': { type: 'string', default: '5' },
     callers: { type: 'string', default: '50' },
     concurrency: { type: 'string', default: '100' },
     'retry-seconds': { type: 'string', default: '1' },
@@ -35,17 +43,24 @@ const { values } = parseArgs({
     workers: { type: 'string', default: '1,10,100' },
     batch: { type: 'string', default: '1,100' },
     jobs: { type: 'string' },
+    backlogs: { type: 'string' },
+    keys: { type: 'string', default: '1000' },
     'delay-ms': { type: 'string' },
     'fail-once': { type: 'boolean', default: false },
   },
 });
 const products = readParts('only', values.only, ['streambus', 'bullmq', 'pg-boss']);
+const redisSyncs = readParts('appendfsync', values.appendfsync, ['always', 'everysec']);
 const cells = readParts('cells', values.cells, [
   'plain',
   'ids',
+  'results',
+  'priorities',
   'retry',
   'latency',
   'backlog',
+  'full',
+  'fairness',
   'scattered',
   'idle',
   'share-groups',
@@ -65,18 +80,47 @@ const directory = stack.use(await makeTemporaryDirectory()).path;
 const contenders: Contender[] = [];
 const streamBus = products.includes('streambus') ? stack.use(await startStreamBus(directory)) : undefined;
 if (streamBus !== undefined) contenders.push(streamBus);
+const otherVersion = await loadBaseline();
+const baseline = otherVersion && stack.use(await startStreamBus(directory, otherVersion));
+if (baseline !== undefined) contenders.push(baseline);
 if (products.includes('bullmq')) {
   if (!hasProgram('redis-server')) console.log('BullMQ is skipped: redis-server is not installed');
-  else
-    for (const sync of ['always', 'everysec'] as const) contenders.push(stack.use(await startBullMq(directory, sync)));
+  else for (const sync of redisSyncs) contenders.push(stack.use(await startBullMq(directory, sync)));
 }
 if (products.includes('pg-boss')) {
   if (!hasPostgres()) console.log('pg-boss is skipped: the PostgreSQL server is not installed');
   else contenders.push(stack.use(await startPgBoss(plan.callers)));
 }
 
+async function loadBaseline(): Promise<Baseline | undefined> {
+  const { 'baseline-broker': binary, 'baseline-client': tarball } = values;
+  if (binary === undefined && tarball === undefined) return undefined;
+  if (binary === undefined || tarball === undefined)
+    throw new OptionError('--baseline-broker and --baseline-client must be given together');
+  const entry = await unpackClient(resolve(tarball), directory);
+  const { connect }: Pick<Baseline, 'connect'> = createRequire(import.meta.url)(entry);
+  return { binary: resolve(binary), connect };
+}
+
 /**
- * Prints the medians of each contender's figures. The contenders take turns, so that a disturbance affects them all.
+ * Measures each subject once in a round, so that a disturbance affects them all. Every other round runs in reverse.
+ *
+ * @returns for each subject, the rounds' values of each figure
+ */
+async function alternate<Subject>(
+  subjects: readonly Subject[],
+  measure: (subject: Subject) => Promise<readonly number[]>,
+): Promise<{ readonly subject: Subject; readonly columns: readonly number[][] }[]> {
+  const measured = subjects.map((subject) => ({ subject, columns: [] as number[][] }));
+  for (let round = 0; round < rounds; round++)
+    for (const { subject, columns } of round % 2 === 0 ? measured : measured.toReversed())
+      for (const [index, figure] of (await measure(subject)).entries())
+        columns[index] = [...(columns[index] ?? []), figure];
+  return measured;
+}
+
+/**
+ * Prints the medians of each contender's figures.
  *
  * @param best - picks the best of the first figures, to which all are compared
  */
@@ -86,14 +130,9 @@ async function compare(
   best: (...figures: number[]) => number,
   measure: (contender: Contender) => Promise<readonly number[]>,
 ): Promise<void> {
-  const measured = contenders.map((contender) => ({ contender, results: [] as (readonly number[])[] }));
-  for (let round = 0; round < rounds; round++)
-    for (const { contender, results } of measured) results.push(await measure(contender));
-  const rows = measured.map(({ contender, results }) => ({
-    contender,
-    figures: headings.map((_, column) => median(results.map((result) => result[column] ?? Number.NaN))),
-  }));
-  const peers = rows.filter(({ contender }) => contender.isDurable && contender.name !== 'StreamBus');
+  const measured = await alternate(contenders, measure);
+  const rows = measured.map(({ subject, columns }) => ({ contender: subject, figures: columns.map(median) }));
+  const peers = rows.filter(({ contender }) => contender.isDurable && !contender.name.startsWith('StreamBus'));
   const bar = peers.length === 0 ? Number.NaN : best(...peers.map(({ figures }) => figures[0] ?? Number.NaN));
   const advantage = ([figure = Number.NaN]: number[]): number => (best === Math.max ? figure / bar : bar / figure);
   printTable(
@@ -154,18 +193,65 @@ async function compareDueOrders(): Promise<void> {
   );
 }
 
+const cpuHeadings = ['server CPU, µs/job', 'client CPU, µs/job'];
+
+/** Compares backlogs that use results, priorities or keys with a plain one. */
+async function compareFullQueues(): Promise<void> {
+  if (streamBus === undefined) return;
+  const jobs = readNumber('jobs', values.jobs ?? 200_000);
+  const fullPlan = { jobs, keys: readNumber('keys', values.keys), concurrency: plan.concurrency };
+  const kinds = new Set<Backlog>([
+    'plain',
+    ...readParts('backlogs', values.backlogs, Object.keys(backlogs) as Backlog[]),
+  ]);
+  const subjects = Array.from(kinds, (kind) => ({ name: String(kind), broker: streamBus, kind }));
+  if (baseline !== undefined) subjects.push({ name: 'plain, baseline', broker: baseline, kind: 'plain' });
+  for (const { broker, kind } of subjects)
+    await measureFullQueue(broker, { ...fullPlan, jobs: Math.ceil(jobs / 5) }, kind);
+  const measured = await alternate(subjects, async ({ broker, kind }) => {
+    const { jobsPerSecond, serverUsPerJob, clientUsPerJob } = await measureFullQueue(broker, fullPlan, kind);
+    return [jobsPerSecond, serverUsPerJob, clientUsPerJob];
+  });
+  const plainRates = measured[0]?.columns[0] ?? [];
+  printTable(
+    `One worker empties a queue of ${jobs.toLocaleString('en')} jobs`,
+    ['backlog', 'jobs/s', ...cpuHeadings, 'times the plain rate'],
+    measured.map(({ subject, columns }) => [
+      subject.name,
+      ...columns.map(median),
+      medianRatio(columns[0] ?? [], plainRates),
+    ]),
+  );
+}
+
+async function printFairness(): Promise<void> {
+  if (streamBus === undefined) return;
+  const jobs = readNumber('jobs', values.jobs ?? 1_000_000);
+  const { p50Ms, p99Ms, maxMs } = await measureOtherKeys(streamBus, { jobs, keys: 200, concurrency: plan.concurrency });
+  printTable(
+    `From add to handler, behind ${jobs.toLocaleString('en')} jobs of another key`,
+    ['p50, ms', 'p99, ms', 'worst, ms'],
+    [[p50Ms, p99Ms, maxMs]],
+  );
+}
+
 const titles: Readonly<Record<Load, string>> = {
   plain: 'Jobs without ids',
   ids: 'Jobs with ids',
+  results: 'Jobs whose results are kept',
+  priorities: 'Jobs with three priorities',
   retry: 'Jobs that fail once',
 };
 
 printMachine();
-for (const contender of contenders)
-  await measureThroughput(contender, { ...plan, seconds: Math.min(plan.seconds, 1) }, 'plain');
+// A Node process needs several seconds of load until its hot code is optimized.
+const warmUp = { ...plan, seconds: readNumber('warm-up-seconds', values['warm-up-seconds'], 0) };
+for (const contender of contenders) await measureThroughput(contender, warmUp, 'plain');
 for (const cell of cells) {
   if (cell === 'share-groups') await compareShareGroups();
   else if (cell === 'scattered') await compareDueOrders();
+  else if (cell === 'full') await compareFullQueues();
+  else if (cell === 'fairness') await printFairness();
   else if (cell === 'idle') {
     const queues = readNumber('queues', values.queues);
     const [one, all] = await measureIdleQueues(queues);
@@ -193,9 +279,10 @@ for (const cell of cells) {
       },
     );
   } else {
-    await compare(`${titles[cell]}, ${plan.callers} callers`, ['jobs/s', 'adds/s'], Math.max, async (contender) => {
-      const { jobsPerSecond, addsPerSecond } = await measureThroughput(contender, plan, cell);
-      return [jobsPerSecond, addsPerSecond];
+    const headings = ['jobs/s', 'adds/s', ...cpuHeadings];
+    await compare(`${titles[cell]}, ${plan.callers} callers`, headings, Math.max, async (contender) => {
+      const figures = await measureThroughput(contender, plan, cell);
+      return [figures.jobsPerSecond, figures.addsPerSecond, figures.serverUsPerJob, figures.clientUsPerJob];
     });
   }
 }

@@ -2,6 +2,9 @@ import { Queue, Worker } from 'bullmq';
 import { type RedisSync, startRedis } from '../redis.ts';
 import type { Contender, JobData } from './contender.ts';
 
+/** BullMQ starts jobs without a priority first, and handles them faster than the others. */
+const priorities = { high: 0, normal: 1, low: 2 } as const;
+
 export async function startBullMq(directory: string, sync: RedisSync): Promise<Contender> {
   const server = await startRedis(directory, sync);
   const { connection } = server;
@@ -9,13 +12,15 @@ export async function startBullMq(directory: string, sync: RedisSync): Promise<C
     name: `BullMQ, appendfsync ${sync}`,
     isDurable: sync === 'always',
     pid: server.pid,
-    async openQueue(name, retrySeconds) {
+    async openQueue(name, retrySeconds, keepsResults = false) {
       const backoff = { type: 'fixed', delay: retrySeconds * 1000 };
-      const defaultJobOptions = { removeOnComplete: true, attempts: 2, backoff };
+      // A limit on the age or number of kept jobs would cost BullMQ a search at each completion.
+      const defaultJobOptions = { removeOnComplete: !keepsResults, attempts: 2, backoff };
       const queue = new Queue<JobData>(name, { connection, defaultJobOptions });
       await queue.waitUntilReady();
       return {
-        add: (data, { id, delayMs = 0 }) => queue.add('job', data, { delay: delayMs, ...(id && { jobId: id }) }),
+        add: (data, { id, delayMs = 0, priority = 'high' }) =>
+          queue.add('job', data, { delay: delayMs, priority: priorities[priority], ...(id && { jobId: id }) }),
         async work(concurrency, handler) {
           const worker = new Worker<JobData>(name, (job) => handler(job.data), { connection, concurrency });
           worker.on('error', (error) => console.error(error));
@@ -23,6 +28,7 @@ export async function startBullMq(directory: string, sync: RedisSync): Promise<C
           return () => worker.close();
         },
         cancel: async (id) => (await queue.remove(id)) === 1,
+        resultOf: async (id) => (await queue.getJob(id))?.returnvalue,
         countDelayed: async () => (await queue.getJobCounts())['delayed'] ?? Number.NaN,
         [Symbol.asyncDispose]: () => queue.close(),
       };

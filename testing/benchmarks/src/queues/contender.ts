@@ -1,3 +1,5 @@
+import type { AddOptions } from '@streambus/client';
+
 export interface JobData {
   /** Identifies the job within its queue, from 0. */
   readonly index: number;
@@ -12,18 +14,20 @@ export interface Contender extends AsyncDisposable {
   /** The server's process, if it has only one. */
   readonly pid: number | undefined;
   /** Creates a queue whose jobs have two attempts, with this backoff between them. */
-  openQueue(name: string, retrySeconds: number): Promise<JobQueue>;
+  openQueue(name: string, retrySeconds: number, keepsResults?: boolean): Promise<JobQueue>;
 }
 
 export interface WorkQueue extends AsyncDisposable {
-  add(data: JobData, options: { readonly id?: string; readonly delayMs?: number }): Promise<unknown>;
+  add(data: JobData, options: Pick<AddOptions, 'id' | 'delayMs' | 'priority'>): Promise<unknown>;
   /** Starts a worker. @returns a function that stops it, once the server has the results of its jobs */
-  work(concurrency: number, handler: (data: JobData) => Promise<void>): Promise<() => Promise<unknown>>;
+  work(concurrency: number, handler: (data: JobData) => Promise<unknown>): Promise<() => Promise<unknown>>;
 }
 
 export interface JobQueue extends WorkQueue {
   /** @returns whether the job was cancelled */
   cancel(id: string): Promise<boolean>;
+  /** Reads what the handler of a completed job has returned. */
+  resultOf(id: string): Promise<unknown>;
   /** Reads the counts of all states. @returns the number of delayed jobs */
   countDelayed(): Promise<number>;
 }

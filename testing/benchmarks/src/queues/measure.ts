@@ -1,6 +1,8 @@
+import { deepStrictEqual } from 'node:assert';
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { residentBytes } from '../broker/process-usage.ts';
+import { jobPriorities } from '@streambus/kafka';
+import { cpuTimeMs, residentBytes } from '../broker/process-usage.ts';
 import { Latencies, type LatencySummary } from '../statistics.ts';
 import type { Contender, JobData, JobQueue, WorkQueue } from './contender.ts';
 
@@ -13,28 +15,60 @@ export interface Plan {
   readonly rate: number;
 }
 
-export type Load = 'plain' | 'ids' | 'retry';
+export type Load = 'plain' | 'ids' | 'results' | 'priorities' | 'retry';
 
 /** Makes a job about 100 bytes of JSON. */
-const padding = '.'.repeat(75);
+export const padding = '.'.repeat(75);
 /** A run fails when jobs are outstanding and none has finished for this long. */
 const maxStallMs = 60_000;
 let queues = 0;
 
-function openQueue(contender: Contender, { retrySeconds }: Plan): Promise<JobQueue> {
-  return contender.openQueue(`queue-${++queues}`, retrySeconds);
+function openQueue(contender: Contender, { retrySeconds }: Plan, keepsResults = false): Promise<JobQueue> {
+  return contender.openQueue(`queue-${++queues}`, retrySeconds, keepsResults);
+}
+
+/** About 50 bytes of JSON, and different for each job. */
+export function resultFor(index: number): { readonly url: string } {
+  return { url: `https://example.com/reports/${index}.pdf` };
+}
+
+/** The three priorities take turns. */
+export function priorityFor(index: number): (typeof jobPriorities)[number] {
+  return jobPriorities[index % jobPriorities.length] ?? 'normal';
+}
+
+export interface RateFigures {
+  readonly jobsPerSecond: number;
+  readonly serverUsPerJob: number;
+  readonly clientUsPerJob: number;
+}
+
+/** Starts to measure time, and the CPU time of a server and of this process. @returns a function that reads them */
+export function startMeter(serverPid: number | undefined): (jobs: number) => RateFigures {
+  const serverMs = (): number => (serverPid === undefined ? Number.NaN : cpuTimeMs(serverPid));
+  const before = { ms: performance.now(), serverMs: serverMs(), client: process.cpuUsage() };
+  return (jobs) => {
+    const { user, system } = process.cpuUsage(before.client);
+    return {
+      jobsPerSecond: (1000 * jobs) / (performance.now() - before.ms),
+      serverUsPerJob: (1000 * (serverMs() - before.serverMs)) / jobs,
+      clientUsPerJob: (user + system) / jobs,
+    };
+  };
 }
 
 /** Runs a worker until it is stopped, and knows which jobs have succeeded. */
-async function startWorker(queue: JobQueue, concurrency: number, handler: (data: JobData) => void) {
+async function startWorker(queue: JobQueue, concurrency: number, handler: (data: JobData) => unknown) {
   const finished = new Set<number>();
   let isReady = false;
   const stop = await queue.work(concurrency, async (data) => {
-    if (data.index < 0) isReady = true;
-    else {
-      handler(data);
-      finished.add(data.index);
+    if (data.index < 0) {
+      isReady = true;
+      return undefined;
     }
+    const result = handler(data);
+    finished.add(data.index);
+    return result;
   });
   const waitFor = async (count: () => number, wanted: number): Promise<void> => {
     let last = { count: count(), ms: performance.now() };
@@ -60,25 +94,35 @@ export async function measureThroughput(
   contender: Contender,
   plan: Plan,
   load: Load,
-): Promise<{ readonly addsPerSecond: number; readonly jobsPerSecond: number }> {
-  await using queue = await openQueue(contender, plan);
+): Promise<RateFigures & { readonly addsPerSecond: number }> {
+  await using queue = await openQueue(contender, plan, load === 'results');
   const failedOnce = new Set<number>();
   const worker = await startWorker(queue, plan.concurrency, ({ index }) => {
-    if (load !== 'retry' || failedOnce.has(index)) return;
+    if (load === 'results') return resultFor(index);
+    if (load !== 'retry' || failedOnce.has(index)) return undefined;
     failedOnce.add(index);
     throw new Error('the first attempt fails');
   });
   let jobs = 0;
   const startMs = performance.now();
-  const perSecond = (): number => (jobs / (performance.now() - startMs)) * 1000;
+  const readMeter = startMeter(contender.pid);
+  const add = (index: number): Promise<unknown> => {
+    if (load === 'priorities') return queue.add({ index, padding }, { priority: priorityFor(index) });
+    return queue.add({ index, padding }, load === 'ids' ? { id: randomUUID() } : {});
+  };
   const call = async (): Promise<void> => {
-    do await queue.add({ index: jobs++, padding }, load === 'ids' ? { id: randomUUID() } : {});
+    do await add(jobs++);
     while (performance.now() - startMs < plan.seconds * 1000);
   };
   await Promise.all(Array.from({ length: plan.callers }, call));
-  const addsPerSecond = perSecond();
+  const addsPerSecond = readMeter(jobs).jobsPerSecond;
+  // Only a job with an id can be looked up in every product.
+  const id = randomUUID();
+  if (load === 'results') await queue.add({ index: jobs++, padding }, { id });
   await worker.stopAfter(jobs);
-  return { addsPerSecond, jobsPerSecond: perSecond() };
+  const figures = { ...readMeter(jobs), addsPerSecond };
+  if (load === 'results') deepStrictEqual(await queue.resultOf(id), resultFor(jobs - 1));
+  return figures;
 }
 
 /** The time from `add` to the handler. Jobs are added at a fixed rate, also while earlier calls are still pending. */

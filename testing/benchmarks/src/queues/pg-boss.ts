@@ -4,6 +4,7 @@ import type { Contender, JobData } from './contender.ts';
 
 /** Fetch loops of one worker, so that one fetches while another reports its results. */
 const fetchLoops = 2;
+const priorities = { high: 1, normal: 0, low: -1 } as const;
 
 /** @param callers - each gets a connection, so that PostgreSQL can sync their commits together */
 export async function startPgBoss(callers: number): Promise<Contender> {
@@ -23,12 +24,16 @@ export async function startPgBoss(callers: number): Promise<Contender> {
     async openQueue(name, retrySeconds) {
       await boss.createQueue(name, { notify: true, partition: true, retryLimit: 1, retryDelay: retrySeconds });
       return {
-        add: (data, { id, delayMs }) =>
-          boss.send(name, data, { ...(id && { id }), ...(delayMs && { startAfter: new Date(Date.now() + delayMs) }) }),
+        add: (data, { id, delayMs, priority = 'normal' }) =>
+          boss.send(name, data, {
+            priority: priorities[priority],
+            ...(id && { id }),
+            ...(delayMs && { startAfter: new Date(Date.now() + delayMs) }),
+          }),
         async work(concurrency, handler) {
           const run = ({ id, data }: Job<JobData>): Promise<JobResult> =>
             handler(data).then(
-              () => ({ id, status: 'completed' }),
+              (output) => ({ id, status: 'completed', output }),
               (output) => ({ id, status: 'failed', output }),
             );
           const options = {
@@ -44,6 +49,7 @@ export async function startPgBoss(callers: number): Promise<Contender> {
           return () => boss.offWork(name, { wait: true });
         },
         cancel: async (id) => (await boss.cancel(name, id)).affected === 1,
+        resultOf: async (id) => (await boss.findJobs(name, { id }))[0]?.output,
         countDelayed: async () => (await boss.getQueueStats(name, { force: true }))[0]?.deferredCount ?? Number.NaN,
         [Symbol.asyncDispose]: () => boss.deleteQueue(name),
       };
