@@ -202,3 +202,20 @@ it('the backlog of a key whose oldest job is active is moved, so that it does no
   await world.clock.until(world.applyRetention());
   expect([world.partition.earliestOffset > 3, await runAll()]).toEqual([true, 'a2 a3']);
 });
+
+it.each([false, true])(
+  'a job keeps its place if a leader whose clock is behind moves it (failover: %s)',
+  async (failsOver) => {
+    await using world = await createWorld(1);
+    const { add, request, runAll } = stepsOf(world);
+    await add(...keyed('a1'));
+    world.clock.setWallTime(world.clock.wallTimeMs() - minute);
+    await add({ value: 'x'.repeat(10_000), id: 'filler' });
+    await request('cancel', { id: 'filler' });
+    await world.clock.advance(3000);
+    expect((await request('get', { fromOffset: 0 })).jobs, 'the job at its first offset').toEqual([]);
+    if (failsOver) world.failOver();
+    await add(...keyed('a2'));
+    expect(await runAll()).toBe('a1 a2');
+  },
+);

@@ -380,8 +380,8 @@ export class QueueState {
 }
 
 /** A due job waits at once, so that no later job of its key can start before it. */
-function stateOfMoved({ isCompleted, isFailed, timeMs }: MovedJob, writtenMs: number): RowState {
+function stateOfMoved({ isCompleted, isFailed, isWaiting, timeMs }: MovedJob, writtenMs: number): RowState {
   if (isCompleted) return rowStates.completed;
   if (isFailed) return rowStates.failed;
-  return timeMs > writtenMs ? rowStates.delayed : rowStates.waiting;
+  return isWaiting || timeMs <= writtenMs ? rowStates.waiting : rowStates.delayed;
 }

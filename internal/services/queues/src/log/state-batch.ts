@@ -121,6 +121,8 @@ const movedJobSchema = {
     holds: { type: 'int8', versions: '1+', tag: 5, tagged: '1+', default: 0 },
     /** The client id of the worker that has completed the job. */
     worker: { type: 'string', versions: '1+', tag: 6, tagged: '1+', default: '' },
+    /** The job had fallen due. `timeMs` does not tell that if the writer's clock is behind an earlier one. */
+    isWaiting: { type: 'boolean', versions: '0+', tag: 7, tagged: '0+', default: false },
   },
 } as const;
 
