@@ -3,17 +3,21 @@ import { createMemoryShareStateStore } from '@streambus/coordinator/testing';
 import { createTopicMeters, shareFetchHandlers } from '@streambus/handlers';
 import {
   type Api,
-  apiByKey,
   apis,
   apiVersionsRows,
   decodeRequest,
   decodeRequestHeader,
   encodeResponse,
+  errorCode,
   errorCodes,
+  manageQueue,
+  queueActions,
+  type RequestOf,
   type ResponseInputOf,
   type ShareFetchResponseInput,
+  storedJobStates,
 } from '@streambus/kafka';
-import { latestMetadataLevel } from '@streambus/metadata';
+import { jobFeaturesFromLevel } from '@streambus/metadata';
 import { delay } from '@streambus/runtime';
 import type { World } from '../world.ts';
 
@@ -21,8 +25,33 @@ const topicId = '00000000-0000-4000-8000-000000000001';
 const host = '127.0.0.1';
 const served = [
   ...[apis.apiVersions, apis.metadata, apis.findCoordinator, apis.describeConfigs],
-  ...[apis.shareGroupHeartbeat, apis.shareFetch, apis.shareAcknowledge],
+  ...[apis.shareGroupHeartbeat, apis.shareFetch, apis.shareAcknowledge, manageQueue],
 ];
+
+/** The tagged fields that the client of 0.2.0 neither sends nor reads. */
+const newFields = new Set([
+  'isolates',
+  'clientPort',
+  'processName',
+  'output',
+  'holds',
+  'hasProgress',
+  'hasJobFeatures',
+]);
+
+function withoutNewFields<Message>(message: Message): Message {
+  if (Array.isArray(message)) return message.map((each) => withoutNewFields(each)) as Message;
+  if (typeof message !== 'object' || message === null || ArrayBuffer.isView(message)) return message;
+  const entries = Object.entries(message).map(([name, value]) => [
+    name,
+    newFields.has(name) ? defaultOf(value) : withoutNewFields(value),
+  ]);
+  return Object.fromEntries(entries);
+}
+
+function defaultOf(value: unknown): unknown {
+  return { boolean: false, number: 0, string: '' }[typeof value as string] ?? null;
+}
 
 /** The broker's end of a connection. */
 export interface Peer {
@@ -53,6 +82,10 @@ export class Brokers {
   leader = 1;
   /** The error of every heartbeat. */
   groupError = 0;
+  /** The names of the processes that speak the protocol of 0.2.0. */
+  readonly oldPeers = new Set<string>();
+  /** Decides whether a request that has been executed gets a closed connection instead of its response. */
+  losesResponse = (): boolean => false;
   readonly #world: World;
   readonly #store = createMemoryShareStateStore();
   readonly #running = new Map<number, Broker>();
@@ -69,7 +102,7 @@ export class Brokers {
     const state = {
       topics: new Map([['jobs', { partitions: [] }]]),
       brokers: new Map(),
-      featureLevels: new Map([['streambus.metadata', latestMetadataLevel]]),
+      featureLevels: new Map([['streambus.metadata', world.level]]),
       topicNamesById: new Map([[topicId, 'jobs']]),
     };
     const store = this.#store;
@@ -123,14 +156,14 @@ export class Brokers {
       hurry.abort();
       hurry = new AbortController();
       const { signal } = hurry;
-      last = last.then(() => (peer.closed.signal.aborted ? undefined : this.#serve(broker, peer, frame, signal)));
+      last = last.then(() => (peer.closed.signal.aborted ? undefined : this.#serve(id, broker, peer, frame, signal)));
     };
   }
 
-  async #serve({ handlers }: Broker, peer: Peer, frame: Uint8Array, hurry: AbortSignal): Promise<void> {
+  async #serve(id: number, { handlers }: Broker, peer: Peer, frame: Uint8Array, hurry: AbortSignal): Promise<void> {
     await new Promise<void>((resolve) => this.#world.whenRunning(resolve));
     const { apiKey, apiVersion, correlationId, bodyStart } = decodeRequestHeader(frame);
-    const api = apiByKey(apiKey) as Api;
+    const api = served.find(({ key }) => key === apiKey) as Api;
     const context = {
       signal: peer.closed.signal,
       clientId: peer.name,
@@ -140,13 +173,29 @@ export class Brokers {
       answerMemory: { reserve: (bytes: number) => bytes, release() {} },
     };
     const { leaderEpoch } = this.#world.partition;
-    const request = decodeRequest(api, apiVersion, frame, bodyStart);
+    const inProtocol = <Message>(message: Message) =>
+      this.oldPeers.has(peer.name) ? withoutNewFields(message) : message;
+    const request = inProtocol(decodeRequest(api, apiVersion, frame, bodyStart));
     const handler = handlers.find((each) => each.api === api);
-    const response = (await handler?.handle(request as never, context as never)) ?? this.#canned(api);
+    const response =
+      api === manageQueue
+        ? await this.#manage(id, request as RequestOf<typeof manageQueue>)
+        : ((await handler?.handle(request as never, context as never)) ?? this.#canned(api));
     if (api === apis.shareFetch) this.#noteOwner(peer.name, leaderEpoch, response as ShareFetchResponseInput);
     await delay(this.#world.clock, 0);
     const full = { throttleTimeMs: 0, errorCode: 0, ...response } as ResponseInputOf<Api>;
-    peer.respond(encodeResponse(api, apiVersion, correlationId, full));
+    if (this.losesResponse()) peer.closed.abort();
+    else peer.respond(encodeResponse(api, apiVersion, correlationId, inProtocol(full)));
+  }
+
+  async #manage(id: number, request: RequestOf<typeof manageQueue>): Promise<object> {
+    const { execute, partition } = this.#world;
+    const [action = 'describe', state = 'waiting'] = [queueActions[request.action], storedJobStates[request.state]];
+    const result =
+      this.leader === id
+        ? await execute(partition, action, state, { ...request, showsCompleted: true })
+        : 'NOT_LEADER_OR_FOLLOWER';
+    return { counts: [], jobs: [], ...(typeof result === 'string' ? { errorCode: errorCode(result) } : result) };
   }
 
   #noteOwner(name: string, leaderEpoch: number, { responses }: ShareFetchResponseInput): void {
@@ -172,7 +221,8 @@ export class Brokers {
     const replicas = { replicaNodes: [1, 2], isrNodes: [1, 2], offlineReplicas: [] };
     const { leaderEpoch } = this.#world.partition;
     const partitions = [{ errorCode: 0, partitionIndex: 0, leaderId, leaderEpoch, ...replicas }];
-    const topics = [{ errorCode: 0, name: 'jobs', topicId, isQueue: true, partitions }];
+    const hasJobFeatures = this.#world.level >= jobFeaturesFromLevel;
+    const topics = [{ errorCode: 0, name: 'jobs', topicId, isQueue: true, hasJobFeatures, partitions }];
     return { clusterId: 'simulated', controllerId: 1, brokers, topics };
   }
 }

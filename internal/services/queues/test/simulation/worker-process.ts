@@ -1,4 +1,4 @@
-import { type ClientPorts, createCluster, ShareConsumer } from '@streambus/client';
+import { type ClientPorts, type Cluster, createCluster, ShareConsumer } from '@streambus/client';
 import { createFrameCutter } from '@streambus/kafka';
 import { type Clock, type Connection, fallbackTo, NetworkError, silentLogger } from '@streambus/runtime';
 import type { World } from '../world.ts';
@@ -57,8 +57,7 @@ export class WorkerProcess {
 
   /** @returns a function that closes the worker gracefully */
   work(way: Way, concurrency: number, handle: Handle): () => Promise<void> {
-    const dial: ClientPorts['dial'] = async ({ port }) => this.#connect(port);
-    const ports = { clock: this.clock, random: this.#world.random, logger: silentLogger, dial };
+    const ports = this.#ports();
     const { addresses } = this.#brokers;
     const { maxCrashes } = this;
     const onError = (error: unknown): number => this.errors.push(error);
@@ -88,6 +87,11 @@ export class WorkerProcess {
     return () => cluster.close();
   }
 
+  /** A client in this process. */
+  connect(): Cluster {
+    return createCluster(this.#brokers.addresses, {}, this.#ports());
+  }
+
   freeze(): void {
     this.#frozen = [[], [], []];
   }
@@ -107,6 +111,11 @@ export class WorkerProcess {
 
   resetConnections(): void {
     for (const closed of this.#connections.splice(0)) closed.abort();
+  }
+
+  #ports(): ClientPorts {
+    const dial: ClientPorts['dial'] = async ({ port }) => this.#connect(port);
+    return { clock: this.clock, random: this.#world.random, logger: silentLogger, dial };
   }
 
   #run(queue: number, callback: () => void): void {

@@ -1,0 +1,122 @@
+import { jobHolds, jobPriorities } from '@streambus/kafka';
+import type { ModelJob } from './log-model.ts';
+
+/** A job without a key counts as its own key. */
+function keyOf({ plan }: ModelJob): string {
+  return plan.key ?? plan.name;
+}
+
+function rankOf({ plan }: ModelJob): number {
+  return jobPriorities.indexOf(plan.priority ?? 'normal');
+}
+
+function compare(one: ModelJob, other: ModelJob): number {
+  return rankOf(one) - rankOf(other) || one.origin - other.origin;
+}
+
+/**
+ * Checks each lease in the log against invariants 1 to 3.
+ *
+ * The log does not say when a lease was decided, only that it was after the previous checkpoint had been appended. So
+ * a job counts as overtaken only if it could have started during that whole window.
+ */
+export class StartRules {
+  readonly #jobs: readonly ModelJob[];
+  readonly #report: (invariant: number, what: string) => void;
+  /** The offset of the last batch that may have blocked a key, or taken its turn. */
+  readonly #touchedAt = new Map<string, number>();
+  /** For the first job of each startable key, the keys that have started a job since. */
+  #passedBy = new Map<ModelJob, Set<string>>();
+  #started: ModelJob[] = [];
+  /** The leader had applied the log below this offset when the window began. */
+  #knownOffset = 0;
+  #leaderEpoch = -1;
+  /** The lowest reading of the clock in the window, and the highest one ever. */
+  #earliestMs = Number.POSITIVE_INFINITY;
+  #latestMs = 0;
+
+  constructor(jobs: readonly ModelJob[], report: (invariant: number, what: string) => void) {
+    this.#jobs = jobs;
+    this.#report = report;
+  }
+
+  get latestMs(): number {
+    return this.#latestMs;
+  }
+
+  noteTimes(timesMs: readonly number[]): void {
+    this.#earliestMs = Math.min(this.#earliestMs, ...timesMs);
+    this.#latestMs = Math.max(this.#latestMs, ...timesMs);
+  }
+
+  mayBeDue({ timeMs }: ModelJob): boolean {
+    return timeMs <= this.#latestMs;
+  }
+
+  /** Notes a change of a job. It concerns the jobs with its id too, because they wait for its lease. */
+  touch(job: ModelJob, offset: number): void {
+    for (const each of this.#jobs) if (each.plan.id === job.plan.id) this.#touchedAt.set(keyOf(each), offset);
+  }
+
+  /** Call it before the job becomes active. */
+  start(job: ModelJob): void {
+    const { name, keyConcurrency = 1 } = job.plan;
+    const active = this.#jobs.filter((each) => each.state === 'active' && keyOf(each) === keyOf(job));
+    if (active.length >= keyConcurrency)
+      this.#report(1, `${name} starts beside ${active.map(({ plan }) => plan.name)}`);
+    const holder = this.#jobs.find((each) => this.#holds(each, job) && !this.mayBeDue(each));
+    if (holder !== undefined) this.#report(1, `${name} starts during the hold of ${holder.plan.name}`);
+    if (job.state === 'delayed' && !this.mayBeDue(job)) this.#report(2, `${name} starts before it is due`);
+    this.#started.push(job);
+  }
+
+  /** Checks the leases of a checkpoint together, because it lists those of one fetch by offset. */
+  endCheckpoint(appliedOffset: number, leaderEpoch: number, timeMs: number): void {
+    if (leaderEpoch !== this.#leaderEpoch) this.#passedBy.clear();
+    this.#leaderEpoch = leaderEpoch;
+    if (this.#started.length > 0) this.#checkOrder();
+    this.#started = [];
+    this.#knownOffset = appliedOffset;
+    this.#earliestMs = timeMs;
+    for (const job of this.#passedBy.keys()) if (!this.#isDue(job) || this.#isTouched(job)) this.#passedBy.delete(job);
+  }
+
+  #checkOrder(): void {
+    const due = this.#jobs.filter((job) => this.#isDue(job) && !this.#started.includes(job)).sort(compare);
+    const firsts = [...Map.groupBy(due, keyOf).values()].flatMap(([first]) => first ?? []);
+    const startable = firsts.filter((job) => this.#isStartable(job));
+    this.#passedBy = new Map(startable.map((job) => [job, this.#passedBy.get(job) ?? new Set()]));
+    for (const job of this.#started) {
+      const overtaken =
+        firsts.find((other) => keyOf(other) === keyOf(job) && compare(other, job) < 0) ??
+        startable.find((other) => rankOf(other) < rankOf(job));
+      if (overtaken !== undefined) this.#report(2, `${job.plan.name} overtakes ${overtaken.plan.name}`);
+      for (const [other, keys] of this.#passedBy) {
+        if (rankOf(other) !== rankOf(job)) continue;
+        if (keys.has(keyOf(job))) this.#report(3, `${other.plan.name} waits for a second turn of ${keyOf(job)}`);
+        keys.add(keyOf(job));
+      }
+    }
+  }
+
+  #isDue({ state, timeMs, readyAt }: ModelJob): boolean {
+    return readyAt < this.#knownOffset && (state === 'waiting' || (state === 'delayed' && timeMs <= this.#earliestMs));
+  }
+
+  #isTouched(job: ModelJob): boolean {
+    return (this.#touchedAt.get(keyOf(job)) ?? -1) >= this.#knownOffset;
+  }
+
+  #isStartable(job: ModelJob): boolean {
+    if (this.#isTouched(job)) return false;
+    const active = this.#jobs.filter(({ state }) => state === 'active');
+    const siblings = this.#jobs.filter((each) => each.state !== 'gone' && keyOf(each) === keyOf(job));
+    const waitsForId = (each: ModelJob) => active.some((other) => other !== each && other.plan.id === each.plan.id);
+    if (siblings.some((each) => waitsForId(each) || (this.#holds(each, job) && !this.#isDue(each)))) return false;
+    return siblings.filter(({ state }) => state === 'active').length < (job.plan.keyConcurrency ?? 1);
+  }
+
+  #holds(holder: ModelJob, job: ModelJob): boolean {
+    return holder.holds === jobHolds.queue || (holder.holds === jobHolds.key && keyOf(holder) === keyOf(job));
+  }
+}
