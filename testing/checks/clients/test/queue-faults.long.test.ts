@@ -170,7 +170,8 @@ function faultsOf(cluster: RunningCluster, workers: Workers, random: SeededRando
     },
     'killed broker': async () => {
       const id = random.between(1, 3);
-      await cluster.moveLeader(name, 0, id);
+      // On a busy machine, the broker may be fenced for a while.
+      await vi.waitFor(() => cluster.moveLeader(name, 0, id), { timeout: startTimeoutMs, interval: 1000 });
       await cluster.kill(id);
       await cluster.restart(id);
     },
