@@ -25,7 +25,13 @@ const optionalOptions = Object.keys({
   disableProposalForwarding: true,
   disableConfChangeValidation: true,
   stepDownOnRemoval: true,
-} satisfies Record<Exclude<keyof RaftOptions, 'id' | 'electionTimeoutTicks' | 'heartbeatTimeoutTicks'>, true>);
+} satisfies Record<
+  Exclude<keyof RaftOptions, 'id' | 'electionTimeoutTicks' | 'heartbeatTimeoutTicks' | NewOption>,
+  true
+>);
+
+/** 0.2.0 does not have these, so no schedule sets them. */
+type NewOption = 'confState' | 'strict';
 
 const commands: readonly Method[] = [
   'tick',
