@@ -121,11 +121,11 @@ it('refuses a key for a queue with several partitions', async () => {
 it('warns before an id retries or discards a superseded failure, and names its ref', async () => {
   const { name, mails } = await openQueue();
   await mails.add('old', { id: 'a' });
-  const worker = mails.work({ onError() {} }, () => Promise.reject(new Error('bounced')));
+  const worker = mails.work({ onError() {} }, ({ data }) => data === 'old' && Promise.reject(new Error('bounced')));
   await expect.poll(() => mails.counts()).toMatchObject({ failed: 1 });
-  await worker.close();
   await mails.add('new', { id: 'a' });
-  await mails.cancel('a');
+  await expect.poll(() => mails.get('a')).toBeUndefined();
+  await worker.close();
   expect(await run('retry', name, '--all')).toMatchObject({
     code: 0,
     stderr: expect.stringContaining('skipped 1 job'),
@@ -136,4 +136,11 @@ it('warns before an id retries or discards a superseded failure, and names its r
     expect(await run(verb, name, 'a', '--strict')).toMatchObject({ code: 2, stdout: '', stderr });
   expect(await run('retry', name, 'a')).toMatchObject({ code: 0, stdout: 'retried job a\n', stderr });
   expect(await mails.get('a')).toMatchObject({ state: 'waiting', data: 'old' });
+});
+
+it('says that a queue does not use the dead-letter topic of its group', async () => {
+  const { name } = await openQueue();
+  const args = ['groups', 'alter', name, '--config', 'errors.deadletterqueue.topic.name=dlq.mails'];
+  const ended = await runCommand(args, { environment: { STREAMBUS_BOOTSTRAP: test.broker.bootstrap } });
+  expect(ended).toMatchObject({ code: 0, stderr: expect.stringContaining('sends no dead letters') });
 });

@@ -84,6 +84,7 @@ export type {
   QueueWithResults,
   QueueWorkOptions,
   RateLimit,
+  ResultOptions,
   ScheduleOptions,
   ScheduleTiming,
   StartedJob,

@@ -80,6 +80,19 @@ describe.each(disruptions)('after %s', (_name, disrupt) => {
     expect(await runAll()).toBe('old b');
   });
 
+  it('a later job that is cancelled supersedes no failure', async () => {
+    await using world = await createWorld(1);
+    const { add, fetchOne, acknowledge, get, request } = stepsOf(world);
+    await add({ value: 'old', id: 'a' });
+    await acknowledge(await fetchOne(), reject);
+    await add({ value: 'new', id: 'a', delayMs: day });
+    await disrupt(world);
+    await request('cancel', { id: 'a' });
+    await disrupt(world);
+    expect(await get('a')).toMatchObject({ value: 'old', state: 'failed' });
+    expect(await request('retry', { state: 'failed' })).toMatchObject({ changed: 1 });
+  });
+
   it('every action by id takes the job that get shows', async () => {
     await using world = await createWorld(1);
     const { add, fetchOne, acknowledge, get, show, request, runAll } = stepsOf(world);

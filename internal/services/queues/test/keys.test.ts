@@ -170,15 +170,54 @@ describe('a key', () => {
   });
 });
 
-it.each(['promote', 'cancel', 'replace'] as const)('%s ends the hold of a job', async (action) => {
+it.each(['promote', 'cancel'] as const)('%s ends the hold of a job', async (action) => {
   await using world = await createWorld(1);
   const { add, fetchOne, acknowledge, runAll, request } = stepsOf(world);
   await add({ value: 'first', id: 'first' }, { value: 'second' });
   await acknowledge(await fetchOne(), release, { releaseDelayMs: day, holds: jobHolds.queue });
   expect(await runAll()).toBe('');
-  if (action === 'replace') await add({ value: 'first', id: 'first', replace: true });
-  else await request(action, { id: 'first' });
-  expect(await runAll()).toBe(action === 'cancel' ? 'second' : 'second first');
+  await request(action, { id: 'first' });
+  expect(await runAll()).toBe(action === 'cancel' ? 'second' : 'first second');
+});
+
+describe.each(['active', 'delayed'])('the replacement of a job that is %s', (state) => {
+  it.each([false, true])('inherits its hold of the queue; failover: %s', async (failsOver) => {
+    await using world = await createWorld(1);
+    const { add, fetchOne, acknowledge, runAll, get } = stepsOf(world);
+    await add({ value: 'old', id: 'a' }, { value: 'other' });
+    const job = await fetchOne();
+    const hold = () => acknowledge(job, release, { isUnused: true, releaseDelayMs: 10_000, holds: jobHolds.queue });
+    const debounced = (value: string) => ({ value, id: 'a', replace: true, delayMs: 1000 });
+    if (state === 'delayed') await hold();
+    await add(debounced('first'), debounced('second'));
+    await add(debounced('last'));
+    if (state === 'active') await hold();
+    await world.clock.advance(5000);
+    if (failsOver) world.failOver();
+    expect([await runAll(), await get('a')]).toMatchObject(['', { value: 'last', holds: jobHolds.queue }]);
+    await world.clock.advance(5000);
+    expect((await runAll()).split(' ').sort()).toEqual(['last', 'other']);
+  });
+});
+
+it('a job that has held the queue resumes before the backlog, also after a failover', async () => {
+  await using world = await createWorld(1);
+  const { add, fetchOne, acknowledge, runAll } = stepsOf(world);
+  for (const value of ['a', 'b', 'c', 'd']) await add({ value });
+  for (const job of [await fetchOne(), await fetchOne()])
+    await acknowledge(job, release, { isUnused: true, releaseDelayMs: 1000, holds: jobHolds.queue });
+  world.failOver();
+  await world.clock.advance(2000);
+  expect(await runAll()).toBe('a b c d');
+});
+
+it('limits the active jobs of all keys together, and follows a change of that limit', async () => {
+  await using world = await createWorld(1, { 'streambus.queue.max.active.jobs': '2' });
+  const { add, startAll } = stepsOf(world);
+  await add(...keyed('a1 b1 c1 d1'));
+  expect([await startAll(), await startAll()]).toEqual(['a1 b1', '']);
+  world.configure('streambus.queue.max.active.jobs', '3');
+  expect(await startAll()).toBe('c1');
 });
 
 it('a hold of the key delays only a job that has no key', async () => {

@@ -1,4 +1,4 @@
-import { warnOnce } from '@streambus/runtime';
+import { is, warnOnce } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import type { ConsumerProblem } from '../cluster/outage.ts';
 import type { PartitionSelector } from '../consumer/group/core/paused-partitions.ts';
@@ -6,8 +6,10 @@ import type { TopicPartition } from '../records/topic-partition.ts';
 import { type Abandoned, toCloseError } from '../support/closing/close-error.ts';
 import { isCalledByWork } from '../support/closing/current-work.ts';
 import { type CloseOptions, Deadline } from '../support/closing/deadline.ts';
+import { invalid } from '../support/errors/client-error.ts';
 import type { AlwaysPresent, LenientPromise } from '../support/lenient-types.ts';
 import { onAbort } from '../support/options/on-abort.ts';
+import { check } from '../support/options/schemas.ts';
 import type { Runner } from './runner.ts';
 import { warn } from './warn.ts';
 import { WatchedPromise } from './watched-promise.ts';
@@ -58,6 +60,12 @@ export interface RunningWorker extends AsyncDisposable {
   /** Takes no further records until {@link resume}. The consumer stays in its group. */
   pause(): void;
   resume(): void;
+  /**
+   * Changes `concurrency` of a worker of `work`. Handlers that are running finish.
+   *
+   * @throws ClientError `CLIENT_INVALID` unless it is a positive integer, and for a consumer of `run`
+   */
+  readonly setConcurrency?: AlwaysPresent<(concurrency: number) => void>;
   /**
    * Closes this consumer as `close` of the client does, and leaves the client open.
    *
@@ -125,6 +133,7 @@ export interface Consumption extends Closable {
   };
   setPaused(partitions: readonly PartitionSelector[] | undefined, isPaused: boolean): void;
   seek(partition: TopicPartition, target: SeekTarget): void;
+  setConcurrency?(concurrency: number): void;
 }
 
 /** Runs a consumer until it is closed or fails. @param onEnd - called when it has ended */
@@ -164,6 +173,12 @@ export function startConsumption(
     status: () => (failure === undefined ? statusOf(consumption) : failedStatus(failure.thrown)),
     pause: (partitions) => consumption.setPaused(partitions, true),
     resume: (partitions) => consumption.setPaused(partitions, false),
+    setConcurrency(concurrency: number) {
+      check('the argument of setConcurrency', concurrency, is.integer(1));
+      if (consumption.setConcurrency === undefined)
+        throw invalid('setConcurrency needs a worker of work; close this consumer, and start another');
+      consumption.setConcurrency(concurrency);
+    },
     seek: (partition, target) => consumption.seek(partition, target),
     close: (options) => closeWithin(runner.link, options, async (deadline) => [await consumption.close(deadline)]),
   });
@@ -194,7 +209,14 @@ export function failedHandle(thrown: unknown): ConsumerHandle {
   const fail = (): never => {
     throw thrown;
   };
-  const methods = { status: () => failedStatus(thrown), pause: fail, resume: fail, seek: fail, close: async () => {} };
+  const methods = {
+    status: () => failedStatus(thrown),
+    pause: fail,
+    resume: fail,
+    seek: fail,
+    setConcurrency: fail,
+    close: async () => {},
+  };
   return toHandle(Promise.reject(thrown), () => Promise.reject(thrown), methods);
 }
 
@@ -221,7 +243,7 @@ export async function closeWithin(
 function toHandle(
   done: Promise<void>,
   getReady: () => Promise<unknown>,
-  methods: Pick<RunningConsumer, 'status' | 'pause' | 'resume' | 'seek' | 'close'>,
+  methods: Pick<RunningConsumer, 'status' | 'pause' | 'resume' | 'seek' | 'setConcurrency' | 'close'>,
 ): ConsumerHandle {
   const running: RunningConsumer = { ...methods, done, [Symbol.asyncDispose]: () => methods.close() };
   let ready: Promise<RunningConsumer> | undefined;

@@ -19,6 +19,7 @@ export function signalIn(
     report(`the last argument of ${method} is not an object of options; it must be one such as { signal }`);
     return undefined;
   }
+  refuseKey(`${method} of a queue does not select by key`, options);
   const { signal, ...others } = options as { readonly signal?: unknown };
   for (const name of namesIn(others)) report(`${method} has no option ${name}; its only option is signal`);
   if (signal === undefined || is.signal[0](signal)) return signal as AbortSignal | undefined;
@@ -28,7 +29,20 @@ export function signalIn(
 
 /** Reports the arguments that a call ignores. @param rule - such as `pause takes no argument` */
 export function reportExtra(settings: Settings, extra: readonly unknown[], rule: string): void {
+  for (const each of extra) refuseKey(rule, each);
   if (extra.some((each) => each !== undefined)) warnOrRefuse(settings, invalid(rule));
+}
+
+/** A call that is meant for the jobs of one tenant must not affect or return those of all. */
+function refuseKey(rule: string, argument: unknown): void {
+  if (
+    !isObject(argument) ||
+    namesIn(argument)
+      .filter((name) => name !== 'signal')
+      .join() !== 'key'
+  )
+    return;
+  throw invalid(`${rule}, so it has done nothing for the argument ${showValue(argument)}`);
 }
 
 /** A further argument of `clear` probably selects some jobs, as in BullMQ's `clean`, and all would be deleted. */

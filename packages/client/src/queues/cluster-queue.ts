@@ -56,6 +56,7 @@ import type {
   QueueWithResults,
   QueueWorkOptions,
   RateLimit,
+  ResultOptions,
   ScheduleOptions,
   ScheduleTiming,
   StartedJobHandler,
@@ -210,15 +211,18 @@ export class ClusterQueue implements QueueWithResults {
     return stored && this.#toJob(stored);
   }
 
-  async result(id: string, options: QueueCallOptions = {}): Promise<unknown> {
+  async result(id: string, options: ResultOptions = {}): Promise<unknown> {
     check('the id of result', id, is.nonEmptyString);
-    const { signal } = readResultOptions(options);
+    const { signal, waitForJobMs = 0 } = readResultOptions(options);
+    const { clock } = this.#dependencies.link.ports;
+    let mayBeMissingUntilMs = clock.monotonicMs() + waitForJobMs;
     const poll = async (): Promise<unknown> => {
       await checkJobFeature(this.#dependencies, this.name, 'result');
       for (let polls = 1; ; polls++) {
         const job = await this.#get(id, signal);
-        if (hasResult(job, id, this.name)) return job?.result;
-        await delay(this.#dependencies.link.ports.clock, backoffMs(polls, resultPollBounds), signal);
+        if (job !== undefined) mayBeMissingUntilMs = Number.NEGATIVE_INFINITY;
+        if (clock.monotonicMs() >= mayBeMissingUntilMs && hasResult(job, id, this.name)) return job?.result;
+        await delay(clock, backoffMs(polls, resultPollBounds), signal);
       }
     };
     return await abortable(signal, `result of the queue ${this.name}`, 'rejected', poll);
@@ -354,8 +358,8 @@ export class ClusterQueue implements QueueWithResults {
 
   async #status(signal: AbortSignal | undefined): Promise<QueueStatus> {
     const describe = (transport: AdminTransport) => describeQueue(transport, this.name);
-    const { counts, isPaused, rateLimit } = await this.#read('describe', describe, signal);
-    return { counts, isPaused, rateLimit };
+    const { counts, isPaused, rateLimit, heldUntilMs } = await this.#read('describe', describe, signal);
+    return { counts, isPaused, rateLimit, ...(heldUntilMs ? { heldUntil: new Date(heldUntilMs) } : {}) };
   }
 
   jobs(state: JobState, options?: QueueCallOptions): AsyncGenerator<QueuedJob, void, void>;

@@ -43,7 +43,7 @@ export function statusOf(stored: StoredJob, queue: string): JobStatus {
 /** Whether a job has its result. @throws JobResultError if it will never have one */
 export function hasResult(job: JobStatus | undefined, id: string, queue: string): boolean {
   if (job === undefined) {
-    const message = `the queue ${queue} has no job ${id}; a completed job is kept only if it was added with keepMs, and only for that long, or until a limit on completed jobs evicts it`;
+    const message = `the queue ${queue} has no job ${id}; a completed job is kept only if it was added with keepMs, and only for that long, or until a limit on completed jobs evicts it. For a job that is still in the outbox or in a transaction, set waitForJobMs`;
     throw new JobResultError('JOB_NOT_FOUND', message);
   }
   if (job.state === 'failed')

@@ -12,10 +12,10 @@ import type {
   BackoffOptions,
   JobOptions,
   JobPriority,
-  QueueCallOptions,
   QueueOptions,
   QueueWorkOptions,
   RateLimit,
+  ResultOptions,
   ScheduleOptions,
   ScheduleTiming,
 } from './queue.ts';
@@ -114,8 +114,8 @@ const readAdd = define<AddOptions>('add', () =>
 export const readScheduleOptions: (options: ScheduleOptions) => ScheduleOptions = define('the job of schedule', () =>
   z.object({ id: optional<string>(addRules.id), ...keepingAndOrdering() }),
 );
-export const readResultOptions: (options: QueueCallOptions) => QueueCallOptions = define('result', () =>
-  z.object({ signal: optional<AbortSignal>(is.signal) }),
+export const readResultOptions: (options: ResultOptions) => ResultOptions = define('result', () =>
+  z.object({ signal: optional<AbortSignal>(is.signal), waitForJobMs: optional<number>(milliseconds(0, Infinity)) }),
 );
 const readBackoff = define<BackoffOptions>('backoff', () => {
   const duration = optional<number>(milliseconds(0, longestBackoffMs));

@@ -40,6 +40,12 @@ export interface QueueCallOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
+/** Options of `queue.result`. */
+export interface ResultOptions extends QueueCallOptions {
+  /** How long to wait for a job that does not exist yet, as one in the outbox or in an open transaction. Default 0. */
+  readonly waitForJobMs?: number | undefined;
+}
+
 export interface AddedJob {
   readonly id: string;
   /** False if another job has the id. */
@@ -104,7 +110,7 @@ export interface QueueWorkOptions<Data = unknown, Result = unknown> extends Pick
    * alone: 1 to 100. With 1, no job runs again after a crash. Default 3.
    */
   readonly maxCrashes?: number | undefined;
-  /** Fetches the jobs of the next 100 ms before a handler is free. They are active, so `pause` of the queue lets them start. Default true, except under a rate limit. */
+  /** Fetches the jobs of the next 100 ms, or 25 ms if they have keys, before a handler is free. They are active, so `pause` of the queue lets them start. Default true, except under a rate limit. */
   readonly prefetch?: boolean | undefined;
   /**
    * Receives the error of each attempt that fails in this worker, so not that of a crash, and a `JobResultError` for a
@@ -239,6 +245,8 @@ export interface QueueStatus {
   readonly counts: JobCounts;
   readonly isPaused: boolean;
   readonly rateLimit: RateLimit | undefined;
+  /** Set while a `RetryAfter` holds the queue, or one of its partitions. */
+  readonly heldUntil?: Date | undefined;
 }
 
 /**
@@ -317,7 +325,7 @@ export interface Queue<Input = unknown, Output = Input, Result = unknown, Progre
   jobs(state: JobState | 'completed', options?: QueueCallOptions): AsyncIterable<JobStatus<Input, Result, Progress>>;
   failed(options?: QueueCallOptions): AsyncIterable<FailedJob<Input, Progress>>;
   /**
-   * Retries the failed jobs, except those whose id a later job has used. Below metadata level 16, it retries the last
+   * Retries the failed jobs, except those whose id is taken, or was used by a later job that has run to its end. Below metadata level 16, it retries the last
    * failure of each free id. @returns the number of retried jobs
    */
   retryFailed(): Promise<number>;
@@ -347,7 +355,7 @@ export interface QueueWithResults<Input = unknown, Output = Input, Result = unkn
    *
    * @throws JobResultError if the job has failed or is missing, or its result could not be kept
    */
-  result(id: string, options?: QueueCallOptions): Promise<Result>;
+  result(id: string, options?: ResultOptions): Promise<Result>;
 }
 
 /** What `cluster.queue` returns. Without a type for results, a test double of a cluster needs only a {@link Queue}. */

@@ -54,6 +54,7 @@ export const queueSettings = {
   rateMs: 'streambus.queue.rate.ms',
   maxJobs: 'streambus.queue.max.jobs',
   maxBytes: 'streambus.queue.max.bytes',
+  maxActiveJobs: 'streambus.queue.max.active.jobs',
   failedRetentionMs: 'streambus.queue.failed.retention.ms',
   completedMaxJobs: 'streambus.queue.completed.max.jobs',
   completedMaxBytes: 'streambus.queue.completed.max.bytes',

@@ -132,7 +132,7 @@ export const manageQueue = {
         crashes: { type: 'int32', versions: '2+', default: 0 },
         /** The client id of the worker that has the job, or has completed it; otherwise empty. */
         worker: { type: 'string', versions: '2+', default: '' },
-        /** The job has failed, and a later job was added with its id. */
+        /** The job has failed, and a later job with its id has completed or failed. */
         isSuperseded: { type: 'boolean', versions: '2+', default: false },
         /** The job is waiting behind a hold of its key or its partition. */
         isHeld: { type: 'boolean', versions: '2+', default: false },

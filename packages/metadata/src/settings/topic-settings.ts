@@ -574,6 +574,16 @@ export const topicSettings = [
     isHidden: true,
   },
   {
+    name: 'streambus.queue.max.active.jobs',
+    type: 'long',
+    defaultValue: '-1',
+    minimum: '-1',
+    documentation:
+      'How many jobs of a partition of a queue can be active at a time, on all workers together; -1 for no limit. With a limit, workers prefetch nothing.',
+    synonyms: [],
+    isHidden: true,
+  },
+  {
     name: 'streambus.queue.max.bytes',
     type: 'long',
     defaultValue: '-1',

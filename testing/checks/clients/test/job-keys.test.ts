@@ -113,11 +113,12 @@ describe('holds', () => {
   it.each([
     ['promoted', (queue: Queue) => queue.promote('a1')],
     ['cancelled', (queue: Queue) => queue.cancel('a1')],
-    ['replaced', (queue: Queue) => queue.add(null, { id: 'a1', replace: true, delayMs: hourMs })],
+    ['replaced by a later one', (queue: Queue) => queue.add(null, { id: 'a1', replace: true, delayMs: 48 * hourMs })],
   ])('end when their job is %s', async (_, end) => {
     const { broker, queue, seen } = await startHeld('queue', {});
-    expect(await queue.get('a1')).toMatchObject({ hold: 'queue' });
+    expect(await queue.get('a1')).toMatchObject({ hold: 'queue', runAt: (await queue.status()).heldUntil });
     await end(queue);
+    expect(await queue.status()).not.toHaveProperty('heldUntil');
     await drain(broker, queue);
     expect(seen).toEqual(expect.arrayContaining(['a2', 'b1']));
   });
@@ -181,4 +182,34 @@ describe('a schedule', () => {
     await broker.advanceTime(2 * hourMs);
     expect(await queue.counts()).toEqual({ ...noJobs, waiting: 2 });
   });
+});
+
+it('refuses a key where a call would apply to all keys', async () => {
+  const { cluster } = await startJobBroker();
+  const queue = cluster.queue('imports');
+  for (const method of ['pause', 'resume', 'retryFailed', 'counts', 'status'] as const)
+    await expect(Reflect.apply(queue[method], queue, [{ key: 'acme' }])).rejects.toMatchObject({
+      code: 'CLIENT_INVALID',
+    });
+  expect(await queue.status()).toMatchObject({ isPaused: false });
+});
+
+it('follows setConcurrency up and down, and lets running jobs finish', async () => {
+  const { cluster } = await startJobBroker();
+  const queue = cluster.queue('imports');
+  const { handler, started, finish } = createHeldHandler();
+  const worker = queue.work(oneByOne, handler);
+  expect(() => worker.setConcurrency(0)).toThrow('setConcurrency');
+  for (const concurrency of [9, 1, 3]) worker.setConcurrency(concurrency);
+  await addKeyed(queue, 'a b c d e');
+  await expect.poll(() => started).toEqual(['a', 'b', 'c']);
+  expect(await queue.counts()).toEqual({ ...noJobs, active: 3, waiting: 2 });
+  worker.setConcurrency(1);
+  for (const id of ['a', 'b', 'c']) finish(id);
+  await expect.poll(() => queue.counts()).toEqual({ ...noJobs, active: 1, waiting: 1 });
+  await expect.poll(() => started).toEqual(['a', 'b', 'c', 'd']);
+  finish('d');
+  await expect.poll(() => started.at(-1)).toBe('e');
+  finish('e');
+  await worker.close();
 });

@@ -167,3 +167,13 @@ it('shows that one worker after another has closed while a job ran', async () =>
   const shown = { state: 'waiting', failedAttempts: 0, crashes: 0, error: { name: 'WorkerClosed' } };
   await expect.poll(() => reports.get('poison')).toMatchObject(shown);
 });
+
+it('waits for a job that does not exist yet, for waitForJobMs', async () => {
+  const { cluster } = await startJobBroker();
+  const reports = cluster.queue('reports', { keepMs: hourMs });
+  reports.work(() => 'done');
+  const result = reports.result('late', { waitForJobMs: hourMs });
+  await expect(reports.result('late', { waitForJobMs: 50 })).rejects.toMatchObject({ code: 'JOB_NOT_FOUND' });
+  await reports.add(null, { id: 'late' });
+  expect(await result).toBe('done');
+});

@@ -7,6 +7,7 @@ import type { JobChange, QueueLog } from '../log/queue-log.ts';
 import type { Holder } from '../log/state-batch.ts';
 import { rowStates } from '../table/job-rows.ts';
 import type { JobTable } from '../table/job-table.ts';
+import { InheritedHolds } from './inherited-holds.ts';
 import type { JobCache } from './job-cache.ts';
 import { Leases } from './leases.ts';
 import { attemptLimitOf, maxIdLength } from './outcomes.ts';
@@ -39,6 +40,7 @@ export class Dispatcher implements SharedPartition {
   readonly #dependencies: DispatcherDependencies;
   readonly #table: JobTable;
   readonly #leases: Leases;
+  readonly #inheritedHolds: InheritedHolds;
   /** Each fetch, with the number of changes that it has seen. The one that has waited longest is first. */
   readonly #waiting = new Map<WaitingFetch, number>();
   #changes = 0;
@@ -54,8 +56,12 @@ export class Dispatcher implements SharedPartition {
     this.#table = log.state.table;
     const leases = new Leases({ ...dependencies, onUnused: ({ startedMs }) => limiter.refund(startedMs) });
     const earlier = log.state.takeLeases();
-    // The leases of a mirrored queue are the source cluster's business.
-    if (!dependencies.settings().isMirrored) leases.restore(earlier, clock.monotonicMs());
+    this.#inheritedHolds = new InheritedHolds(log);
+    // The leases and holds of a mirrored queue are the source cluster's business.
+    if (!dependencies.settings().isMirrored) {
+      leases.restore(earlier, clock.monotonicMs());
+      log.state.onHolderReplaced = (id, untilMs) => this.#inheritedHolds.add(id, untilMs);
+    }
     this.#leases = leases;
     const nextOffset = (): number | undefined => {
       const row = this.#next();
@@ -77,8 +83,10 @@ export class Dispatcher implements SharedPartition {
     return this.#dependencies.log.isOver;
   }
 
+  /** Workers then prefetch nothing, which would use up what the limit leaves for others. */
   get isRateLimited(): boolean {
-    return this.#dependencies.settings().rateLimit.max > 0;
+    const { rateLimit, maxActiveJobs } = this.#dependencies.settings();
+    return rateLimit.max > 0 || Number.isFinite(maxActiveJobs);
   }
 
   get hasWaitingFetch(): boolean {
@@ -197,6 +205,7 @@ export class Dispatcher implements SharedPartition {
     const { clock } = this.#dependencies;
     if (this.isOver) return;
     this.#promoteDue(clock.wallTimeMs());
+    if (!this.#dependencies.log.state.isInBatch) this.#inheritedHolds.passOn(clock.wallTimeMs());
     this.#leases.expire(clock.monotonicMs());
     this.#changes++;
     this.wakeNext();
@@ -218,9 +227,10 @@ export class Dispatcher implements SharedPartition {
   /** The number of jobs that workers may get now. */
   #room(): number {
     const { settings, groupSettings, limiter, clock } = this.#dependencies;
-    const { isPaused, isMirrored } = settings();
+    const { isPaused, isMirrored, maxActiveJobs } = settings();
     if (isPaused || isMirrored || this.#isBehind || this.isOver) return 0;
-    return Math.min(groupSettings().partitionMaxRecordLocks - this.#leases.size, limiter.available(clock.wallTimeMs()));
+    const maxLeases = Math.min(groupSettings().partitionMaxRecordLocks, maxActiveJobs);
+    return Math.min(maxLeases - this.#leases.size, limiter.available(clock.wallTimeMs()));
   }
 
   #next(): number | undefined {

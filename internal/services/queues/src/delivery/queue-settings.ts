@@ -16,6 +16,7 @@ export interface QueueSettings {
   readonly rateLimit: RateLimit;
   readonly maxJobs: number;
   readonly maxBytes: number;
+  readonly maxActiveJobs: number;
   readonly maxDelayMs: number;
   readonly failedRetentionMs: number;
   readonly completedLimits: CompletedLimits;
@@ -34,6 +35,7 @@ export function readQueueSettings(state: MetadataState, { configs, partitions }:
     },
     maxJobs: limit(queueSettings.maxJobs),
     maxBytes: limit(queueSettings.maxBytes),
+    maxActiveJobs: limit(queueSettings.maxActiveJobs),
     maxDelayMs: limit('streambus.delay.max.ms'),
     failedRetentionMs: limit(queueSettings.failedRetentionMs),
     completedLimits: { jobs: limit(queueSettings.completedMaxJobs), bytes: limit(queueSettings.completedMaxBytes) },

@@ -9,6 +9,7 @@ import {
   createRecordCursor,
   decodeTransactionMarker,
   headersOf,
+  jobHolds,
 } from '@streambus/kafka';
 import { type RowState, rowFlags, rowStates } from '../table/job-rows.ts';
 import { JobTable } from '../table/job-table.ts';
@@ -20,6 +21,7 @@ import {
   changeTypes,
   decodeStateBatch,
   type Holder,
+  isCompletion,
   type MovedJob,
   sizeOfMoved,
 } from './state-batch.ts';
@@ -49,6 +51,8 @@ export class QueueState {
   readonly table: JobTable;
   /** Called for the jobs that the log shows as handed to workers. */
   onStarted: ((count: number, timeMs: number) => void) | undefined;
+  /** Called when a job that holds its partition, or has just asked to, is removed for its replacement. */
+  onHolderReplaced: ((id: Uint8Array, untilMs: number) => void) | undefined;
   /** The holders of active jobs by offset, until {@link takeLeases}. */
   #holders: Map<number, Holder> | undefined = new Map();
   readonly #replayOffset: number;
@@ -248,7 +252,6 @@ export class QueueState {
       }
       for (const holder of holders) this.#drop(holder, causeOffset, 'replaced');
       for (const completed of table.ids.completedWith(id)) this.#drop(completed, causeOffset, 'replaced');
-      for (const failed of table.ids.currentFailuresOf(id)) this.#drop(failed, causeOffset, 'superseded');
     }
     table.setState(row, table.get(row, 'timeMs') > nowMs ? rowStates.delayed : rowStates.waiting);
   }
@@ -257,6 +260,12 @@ export class QueueState {
     const offset = this.table.offsetOf(row);
     this.#drops.push({ causeOffset, offset, list });
     if (list === 'duplicates') this.rememberDuplicate(offset);
+    if (
+      list === 'replaced' &&
+      this.table.order.holds.get(row) === jobHolds.queue &&
+      this.table.rows.stateOf(row) === rowStates.delayed
+    )
+      this.onHolderReplaced?.(this.table.idOf(row), this.table.get(row, 'timeMs'));
     if (list === 'superseded') this.table.mark(row, rowFlags.superseded);
     else this.#removeUnlessLeased(row);
   }
@@ -331,6 +340,7 @@ export class QueueState {
   #change(row: number, change: Change, batchOffset: number): void {
     const { table } = this;
     const { type, attempts, timeMs, failure, crashes } = change;
+    this.#affectOthersWithId(row, change, batchOffset);
     if (type === changeTypes.started) {
       if (table.rows.stateOf(row) !== rowStates.active) table.setState(row, rowStates.active);
     } else if (type === changeTypes.progress) table.set(row, 'outputOffset', batchOffset);
@@ -347,6 +357,23 @@ export class QueueState {
       if (crashes >= 0) table.set(row, 'crashes', crashes);
       if (change.holds !== 0) table.order.setHold(row, change.holds);
     }
+  }
+
+  #affectOthersWithId(row: number, change: Change, batchOffset: number): void {
+    const { table } = this;
+    const hasEnded = change.type === changeTypes.failed ? !table.isReplaced(row) : isCompletion(change);
+    if (hasEnded) this.#supersedeFailures(row, batchOffset);
+    else if (change.holds === jobHolds.queue && table.isReplaced(row))
+      this.onHolderReplaced?.(table.idOf(row), change.timeMs);
+  }
+
+  /** A job that has run to its end makes the earlier failures of its id outdated. One that is cancelled leaves them current. */
+  #supersedeFailures(row: number, causeOffset: number): void {
+    const { table } = this;
+    if (table.count(rowStates.failed) === 0 || this.#resumeFrom !== undefined) return;
+    if (table.rows.stateOf(row) !== rowStates.active) return;
+    for (const failed of table.ids.currentFailuresOf(table.idOf(row)))
+      if (table.originOf(failed) < table.originOf(row)) this.#drop(failed, causeOffset, 'superseded');
   }
 
   #move(job: MovedJob, offset: number, batchOffset: number, writtenMs: number): void {

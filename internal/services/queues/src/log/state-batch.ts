@@ -85,7 +85,7 @@ const checkpointSchema = {
         adder: { type: 'int64', versions: '0+' },
       },
     },
-    /** The failed jobs whose id a record since the previous `appliedOffset` has taken. Earlier versions skip it. */
+    /** The failed jobs that a change since the previous `appliedOffset` has superseded. Earlier versions skip it. */
     superseded: { type: 'array', versions: '0+', tag: 1, tagged: '0+', items: 'int64' },
   },
 } as const;

@@ -25,7 +25,7 @@ export const rowFlags = {
   replaces: 2,
   /** The job is waiting, and an active job has its id. */
   blocked: 4,
-  /** The job has failed, and a later job was added with its id. */
+  /** The job has failed, and a later job with its id has completed or failed. */
   superseded: 8,
 } as const;
 

@@ -32,7 +32,7 @@ export interface Horizon extends HeapPlace {
  * Invariants:
  * 1. The only row of a key in a lane is {@link JobKey.startable}, and the key has a turn exactly if there is one.
  * 2. A key exists while a row that is neither gone nor completed has it.
- * 3. A hold belongs to a delayed row, or to an active one whose release is being written. Any change of state ends it.
+ * 3. A hold belongs to a delayed row, or to one whose delay is being written. Any change of state ends it.
  */
 export class StartOrder {
   readonly #rows: JobRows<JobKey>;
@@ -117,6 +117,8 @@ export class StartOrder {
 
   /** Follows a change of state. The row must be in no other heap. */
   change(row: number, before: RowState, after: RowState): void {
+    const hasHeldQueue =
+      this.#queueHolds > 0 && before === rowStates.delayed && this.#holds.get(row) === jobHolds.queue;
     if (this.#holds.size > 0) this.setHold(row, jobHolds.none);
     const key = this.#rows.keyOf(row);
     if (key !== undefined) {
@@ -124,7 +126,11 @@ export class StartOrder {
       return;
     }
     if (before === rowStates.waiting) this.#laneOf(row).remove(row);
-    if (after === rowStates.waiting) this.#laneOf(row).add(row, this.#placeWithoutKey(row));
+    if (after !== rowStates.waiting) return;
+    const lane = this.#laneOf(row);
+    const place = this.#placeWithoutKey(row);
+    // The others have waited for this job, which may be half done. Among equal places, the older row is first.
+    lane.add(row, hasHeldQueue ? Math.min(place, lane.firstTimeMs) : place);
   }
 
   /** Follows the flag `reserved` or `blocked` of a waiting or delayed row. Its key waits with it, so that its order is preserved. */

@@ -107,7 +107,7 @@ const job = z.object({
   resultError: z.string().nullable().describe('why the result of a completed job was not kept'),
   hold: z.enum(['key', 'queue']).nullable().describe('what this delayed job holds'),
   isHeld: z.boolean().describe('the job waits behind a hold'),
-  isSuperseded: z.boolean().describe('the job has failed, and a later job was added with its id'),
+  isSuperseded: z.boolean().describe('the job has failed, and a later job with its id has completed or failed'),
 });
 export type JobSummary = z.infer<typeof job>;
 

@@ -56,7 +56,7 @@ export interface StoredJob {
   readonly output?: Uint8Array | undefined;
   /** The number of leases that have ended without a result. */
   readonly crashes?: number | undefined;
-  /** The job has failed, and a later job was added with its id. */
+  /** The job has failed, and a later job with its id has completed or failed. */
   readonly isSuperseded?: boolean | undefined;
   /** The job is waiting behind a hold of its key or its partition. */
   readonly isHeld?: boolean | undefined;

@@ -1,8 +1,11 @@
+import { jobHeaders } from '@streambus/kafka';
 import type { Clock, Timer } from '@streambus/runtime';
 import type { Delivery } from './delivery.ts';
 
 /** Records are fetched this long before they are needed. */
-const leadMs = 100;
+const usualLeadMs = 100;
+/** Keys take turns only in the broker, so the job of a new key waits behind all that a worker has prefetched. */
+const keyedLeadMs = 25;
 const maxRecords = 1000;
 /** The weight of the latest record in the moving average. */
 const newestShare = 0.2;
@@ -64,7 +67,7 @@ export class RecordStore {
     return this.#isClosed || this.#isDraining || this.#isPaused;
   }
 
-  /** Returns the next record, or a promise of it; undefined after {@link close}. */
+  /** Returns the next record, or a promise of it; undefined after {@link close} or {@link wakeWorkers}. */
   take(): Delivery | undefined | Promise<Delivery | undefined> {
     const resumed = this.#resumed.pop();
     if (resumed !== undefined) {
@@ -88,7 +91,10 @@ export class RecordStore {
   /** Adds records. Those with the highest delivery count go first, because on Kafka a kill would cost them another. */
   add(deliveries: readonly Delivery[], isRateLimited = false): void {
     // A response without records omits its partitions.
-    if (deliveries.length > 0) this.#isRateLimited = isRateLimited;
+    if (deliveries.length > 0) {
+      this.#isRateLimited = isRateLimited;
+      this.#readAhead.leadMs = deliveries.some(hasJobKey) ? keyedLeadMs : usualLeadMs;
+    }
     const admitted = this.isSuspended ? handBack(deliveries) : deliveries;
     if (this.#isClosed) return;
     const byCount = (one: Delivery, other: Delivery): number => other.deliveryCount - one.deliveryCount;
@@ -170,8 +176,16 @@ export class RecordStore {
     this.#handBackStored();
     this.#records = [];
     this.#first = 0;
-    for (const worker of this.#workers) worker(undefined);
-    this.#workers = [];
+    this.wakeWorkers();
+  }
+
+  get isClosed(): boolean {
+    return this.#isClosed;
+  }
+
+  /** Ends the wait of the idle workers without a record. */
+  wakeWorkers(): void {
+    for (const worker of this.#workers.splice(0)) worker(undefined);
   }
 
   /** Holds back the records whose earlier run has lost its lease and has not ended. @returns the others */
@@ -221,6 +235,10 @@ export class RecordStore {
   }
 }
 
+function hasJobKey({ headers }: Delivery): boolean {
+  return headers.some(({ key }) => key === jobHeaders.key);
+}
+
 /** Hands back the records whose broker allows it. @returns the others */
 function handBack(deliveries: readonly Delivery[]): Delivery[] {
   for (const delivery of deliveries) if (delivery.canHandBack) delivery.handBack();
@@ -228,10 +246,11 @@ function handBack(deliveries: readonly Delivery[]): Delivery[] {
 }
 
 /**
- * Decides how many records to prefetch: as many as the workers will process in the next 100 ms at their recent speed.
+ * Decides how many records to prefetch: as many as the workers will process within `leadMs` at their recent speed.
  * Fast handlers thus never wait for the broker, and slow ones leave records available to other consumers.
  */
 class ReadAhead {
+  leadMs = usualLeadMs;
   /** Mean time that a worker needs for a record. Undefined until the first one is done. */
   #meanMs: number | undefined;
 
@@ -248,6 +267,6 @@ class ReadAhead {
   /** Returns the number of records to keep prefetched. */
   size(workers: number): number {
     if (this.#meanMs === undefined) return 0;
-    return Math.min(Math.floor((workers * leadMs) / Math.max(this.#meanMs, 0.001)), maxRecords);
+    return Math.min(Math.floor((workers * this.leadMs) / Math.max(this.#meanMs, 0.001)), maxRecords);
   }
 }

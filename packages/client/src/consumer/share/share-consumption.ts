@@ -133,6 +133,10 @@ export class ShareConsumption implements Consumption {
     this.#worker.isPaused = isPaused;
   }
 
+  setConcurrency(concurrency: number): void {
+    this.#worker.setConcurrency(concurrency);
+  }
+
   seek(): never {
     throw new ClientError('CLIENT_INVALID', 'a worker of a share group cannot seek');
   }

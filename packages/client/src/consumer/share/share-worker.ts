@@ -7,6 +7,7 @@ import { GroupReader, type GroupReaderOptions } from './group-reader.ts';
 import type { QueueMembership, StartSetting } from './group-settings.ts';
 import { Isolation, type IsolationMember } from './isolation.ts';
 import { LegacySuspects } from './legacy.ts';
+import { LoopPool } from './loop-pool.ts';
 import { RecordStore } from './record-store.ts';
 import { ShareError } from './share-error.ts';
 
@@ -56,6 +57,7 @@ export class ShareWorker {
   readonly #suspects = new LegacySuspects();
   readonly #abandoned = defer<void>();
   readonly #failed = defer<void>();
+  #pool: LoopPool | undefined;
   #failure: Error | undefined;
   #drained: Promise<void> | undefined;
 
@@ -142,11 +144,21 @@ export class ShareWorker {
 
   /** Processes records until the worker stops. `process` must call {@link finish}, and must not reject. */
   async runLoops(concurrency: number, process: (record: Delivery) => Promise<void>): Promise<void> {
-    const loop = async (): Promise<void> => {
-      for (let record = await this.next(); record !== undefined; record = await this.next()) await process(record);
-    };
-    for (let left = concurrency; left > 0; left--) this.track(loop());
+    const pool = new LoopPool(async () => {
+      const record = await this.next();
+      if (record !== undefined) await process(record);
+      return record !== undefined || !this.#store.isClosed;
+    });
+    this.#pool = pool;
+    this.track(pool.ended);
+    pool.resize(concurrency);
     await Promise.race([Promise.all(this.#loops), this.#abandoned.promise]);
+  }
+
+  /** Changes the concurrency of {@link runLoops}. Records in progress finish. */
+  setConcurrency(concurrency: number): void {
+    this.#pool?.resize(concurrency);
+    this.#store.wakeWorkers();
   }
 
   /** Makes {@link drain} wait for a loop that calls {@link next}. */
@@ -154,7 +166,7 @@ export class ShareWorker {
     this.#loops.add(loop);
   }
 
-  /** Resolves with the next record; undefined when the worker has stopped. */
+  /** Resolves with the next record; undefined when the worker has stopped, or its concurrency has changed. */
   async next(): Promise<Delivery | undefined> {
     for (;;) {
       const taken = this.#store.take();

@@ -11,7 +11,13 @@ import {
   jobHolds,
   type StoredJobState,
 } from '@streambus/kafka';
-import { type Change, changeTypes, decodeStateBatch, type MovedJob } from '../../../src/log/state-batch.ts';
+import {
+  type Change,
+  changeTypes,
+  decodeStateBatch,
+  isCompletion,
+  type MovedJob,
+} from '../../../src/log/state-batch.ts';
 import type { JobPlan, Output } from './job-plan.ts';
 import { StartRules } from './start-rules.ts';
 
@@ -141,8 +147,7 @@ export class LogModel {
       return;
     }
     for (const other of others) {
-      if (other.state === 'failed') other.isSuperseded = true;
-      else other.isReplaced = true;
+      if (other.state !== 'failed') other.isReplaced = true;
       if (other.state !== 'failed' && other.state !== 'active') this.#remove(other);
       this.#rules.touch(other, this.#at);
     }
@@ -153,6 +158,10 @@ export class LogModel {
 
   #change(job: ModelJob, change: Change): void {
     this.#rules.touch(job, this.#at);
+    const hasEnded = change.type === changeTypes.failed ? !job.isReplaced : isCompletion(change);
+    for (const other of hasEnded && job.state === 'active' ? this.stored : [])
+      if (other.state === 'failed' && other.plan.id === job.plan.id && other.origin < job.origin)
+        other.isSuperseded = true;
     if (change.type === changeTypes.started) this.#start(job, change);
     else if (change.type === changeTypes.progress) this.#saveProgress(job, change);
     // The job was replaced while an operator's change was being written.

@@ -72,7 +72,9 @@ export class StartRules {
 
   /** Checks the leases of a checkpoint together, because it lists those of one fetch by offset. */
   endCheckpoint(appliedOffset: number, leaderEpoch: number, timeMs: number): void {
-    if (leaderEpoch !== this.#leaderEpoch) this.#passedBy.clear();
+    // No key is startable during a hold of the queue.
+    const isHeld = this.#jobs.some(({ holds }) => holds === jobHolds.queue);
+    if (leaderEpoch !== this.#leaderEpoch || isHeld) this.#passedBy.clear();
     this.#leaderEpoch = leaderEpoch;
     if (this.#started.length > 0) this.#checkOrder();
     this.#started = [];

@@ -1,4 +1,5 @@
-import type { ListedGroup } from '@streambus/client/admin';
+import { type ListedGroup, listQueues } from '@streambus/client/admin';
+import { fallbackTo } from '@streambus/runtime';
 import type { Command } from 'commander';
 import type { CliContext } from '../../base/context.ts';
 import { CliError } from '../../base/errors.ts';
@@ -62,6 +63,13 @@ async function alter(names: readonly string[], options: AlterOptions, context: C
     if (unused.length === 0) continue;
     const which = `${toCell(JSON.stringify(group.group))} is a ${group.type} group`;
     context.stderr.write(`streambus: ${which}, which does not use ${unused.join(', ')}\n`);
+  }
+  if (changes.some(({ key, value }) => key === 'errors.deadletterqueue.topic.name' && value)) {
+    const queues = await listQueues(transport).catch(fallbackTo<readonly string[]>([]));
+    for (const name of names.filter((each) => queues.includes(each)))
+      context.stderr.write(
+        `streambus: ${toCell(name)} is a job queue, which keeps its failed jobs and sends no dead letters\n`,
+      );
   }
   if (options.dryRun === true) return printResult(context, options, plan, formatPlan('GROUP', plan));
   return printResult(context, options, names, names.map((name) => `changed ${toCell(name)}\n`).join(''));

@@ -66,7 +66,7 @@ function fieldsOf(job: ShownJob): readonly (readonly [name: string, value: strin
     ['state', job.state],
     ['held', job.isHeld ? 'waits behind a hold; see "streambus queues holds"' : null],
     ['holds', job.hold && `its ${job.hold}, until it is due`],
-    ['superseded', job.isSuperseded ? 'a later job was added with its id' : null],
+    ['superseded', job.isSuperseded ? 'a later job with its id has completed or failed' : null],
     ['key', job.key === null ? null : `${job.key} (${job.keyConcurrency} at a time)`],
     ['priority', job.priority === 'normal' ? null : job.priority],
     ['failed attempts', String(job.attempts)],

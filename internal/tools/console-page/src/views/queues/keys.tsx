@@ -66,7 +66,7 @@ export function Holds({ queue, onChange }: { readonly queue: string; readonly on
     confirmation: {
       action: 'End hold',
       preposition: 'of',
-      consequence: 'The job is due at once, and the jobs behind it can start.',
+      consequence: 'The job is due at once, and the jobs behind it can start unless another hold remains.',
     },
     perform: async () => {
       await send('POST', `${pathOfQueue(queue)}/jobs/${encodeURIComponent(id)}/promotion`);
