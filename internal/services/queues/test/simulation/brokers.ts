@@ -153,7 +153,8 @@ export class Brokers {
     let last = Promise.resolve();
     let hurry = new AbortController();
     return (frame) => {
-      hurry.abort();
+      // Without a reason, each abort would build a stack trace.
+      hurry.abort('the next request');
       hurry = new AbortController();
       const { signal } = hurry;
       last = last.then(() => (peer.closed.signal.aborted ? undefined : this.#serve(id, broker, peer, frame, signal)));

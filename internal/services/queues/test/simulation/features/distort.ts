@@ -4,7 +4,7 @@ type ArgumentsOf<Method> = Method extends (...parameters: infer All) => unknown 
 export function distort<Prototype, Name extends keyof Prototype>(
   prototype: Prototype,
   name: Name,
-  change: (...parameters: ArgumentsOf<Prototype[Name]>) => ArgumentsOf<Prototype[Name]>,
+  change: (...parameters: ArgumentsOf<Prototype[Name]>) => unknown[],
 ): Disposable {
   const original = prototype[name];
   prototype[name] = function (this: Prototype, ...parameters: ArgumentsOf<Prototype[Name]>): unknown {

@@ -15,12 +15,7 @@
  */
 import { jobFeaturesFromLevel } from '@streambus/metadata';
 import { beforeAll, expect, it, vi } from 'vitest';
-import { QueueLog } from '../../../src/log/queue-log.ts';
-import { changeTypes } from '../../../src/log/state-batch.ts';
-import { JobTable } from '../../../src/table/job-table.ts';
-import { RowHeap } from '../../../src/table/row-heap.ts';
-import { StartOrder } from '../../../src/table/start-order.ts';
-import { distort } from './distort.ts';
+import { bugs } from './planted-bugs.ts';
 import { simulate } from './simulate.ts';
 
 const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
@@ -52,55 +47,6 @@ it.each(seeds.filter((_, index) => index % 30 === 0))(
     expect(Buffer.concat(after.batches).equals(Buffer.concat(before.batches))).toBe(true);
   },
 );
-
-const [log, order] = [QueueLog.prototype, StartOrder.prototype];
-const bugs: readonly (readonly [invariant: number, bug: string, plant: () => Disposable])[] = [
-  [
-    1,
-    'a key admits one job too many',
-    () => distort(order, 'add', (row, priority, key, limit) => [row, priority, key, limit + 1]),
-  ],
-  [
-    1,
-    'a backoff does not hold the key',
-    () => distort(log, 'change', (offset, change) => [offset, { ...change, holds: 0 }]),
-  ],
-  [2, 'priorities are ignored', () => distort(order, 'add', (row, _, key, limit) => [row, 0, key, limit])],
-  [
-    2,
-    'a moved job goes to the end of its key',
-    () => distort(JobTable.prototype, 'add', (job, features) => [{ ...job, origin: job.offset }, features]),
-  ],
-  // Only turns are fractions.
-  [
-    3,
-    'the oldest job starts instead of the next key',
-    () => distort(RowHeap.prototype, 'add', (row, time) => [row, Number.isInteger(time) ? time : row]),
-  ],
-  [
-    4,
-    'a move loses the progress',
-    () => distort(log, 'move', (jobs) => [jobs.map((job) => (job.isCompleted ? job : { ...job, output: null }))]),
-  ],
-  [
-    5,
-    'a job gets the result of the previous one',
-    () => {
-      let last: Uint8Array | null | undefined;
-      return distort(log, 'change', (offset, change) => {
-        if (change.type !== changeTypes.completed || !change.output) return [offset, change];
-        const output = last ?? change.output;
-        last = change.output;
-        return [offset, { ...change, output }];
-      });
-    },
-  ],
-  [
-    7,
-    'a move loses the result',
-    () => distort(log, 'move', (jobs) => [jobs.map((job) => (job.isCompleted ? { ...job, output: null } : job))]),
-  ],
-];
 
 it.each(bugs)('invariant %i finds a planted bug: %s', async (invariant, _, plant) => {
   using _planted = plant();

@@ -1,0 +1,60 @@
+import { QueueLog } from '../../../src/log/queue-log.ts';
+import { changeTypes } from '../../../src/log/state-batch.ts';
+import { RowHeap } from '../../../src/table/row-heap.ts';
+import { StartOrder } from '../../../src/table/start-order.ts';
+import { distort } from './distort.ts';
+
+const [log, order] = [QueueLog.prototype, StartOrder.prototype];
+/** Each with the invariant that has to find it. */
+export const bugs: readonly (readonly [invariant: number, bug: string, plant: () => Disposable])[] = [
+  [
+    1,
+    'a key admits one job too many',
+    () => distort(order, 'add', (row, priority, key, limit) => [row, priority, key, limit + 1]),
+  ],
+  [
+    1,
+    'a backoff does not hold the key',
+    () => distort(log, 'change', (offset, change) => [offset, { ...change, holds: 0 }]),
+  ],
+  [2, 'priorities are ignored', () => distort(order, 'add', (row, _, key, limit) => [row, 0, key, limit])],
+  // Only the ranks in a backlog are small integers.
+  [
+    2,
+    'the newest job of a key starts first',
+    () =>
+      distort(RowHeap.prototype, 'add', (row, rank) => [
+        row,
+        Number.isInteger(rank) && Math.abs(rank) < 1e6 ? -rank : rank,
+      ]),
+  ],
+  // Only turns are fractions.
+  [
+    3,
+    'the oldest job starts instead of the next key',
+    () => distort(RowHeap.prototype, 'add', (row, time) => [row, Number.isInteger(time) ? time : row]),
+  ],
+  [
+    4,
+    'a move loses the progress',
+    () => distort(log, 'move', (jobs) => [jobs.map((job) => (job.isCompleted ? job : { ...job, output: null }))]),
+  ],
+  [
+    5,
+    'a job gets the result of the previous one',
+    () => {
+      let last: Uint8Array | null | undefined;
+      return distort(log, 'change', (offset, change) => {
+        if (change.type !== changeTypes.completed || !change.output) return [offset, change];
+        const output = last ?? change.output;
+        last = change.output;
+        return [offset, { ...change, output }];
+      });
+    },
+  ],
+  [
+    7,
+    'a move loses the result',
+    () => distort(log, 'move', (jobs) => [jobs.map((job) => (job.isCompleted ? { ...job, output: null } : job))]),
+  ],
+];
