@@ -1,3 +1,4 @@
+import { jobHeaders } from '@streambus/kafka';
 import type { Clock } from '@streambus/runtime';
 import { createManualClock } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
@@ -54,6 +55,23 @@ it('fetches ahead of quick workers, and not of slow ones', async () => {
   setTime(10_000);
   store.finish(slow);
   expect(store.reserve(1, true)?.count).toBe(1);
+});
+
+it('fetches only 25 ms ahead while jobs have keys', async () => {
+  const { store, setTime } = makeStore();
+  const headers = [{ key: jobHeaders.key, value: Buffer.from('tenant') }];
+  const record = { offset: 1, timestamp: 0, key: null, value: null, headers };
+  const keyed = new Delivery(from, record, { firstOffset: 1, lastOffset: 1, deliveryCount: 1 }, 0);
+  store.add([keyed]);
+  await store.take();
+  setTime(1);
+  store.finish(keyed);
+  void store.take();
+  // One for the waiting worker, which needs 1 ms for a job.
+  expect(store.reserve(1, true)?.count).toBe(26);
+  store.unreserve(26);
+  store.add([deliver(2)]);
+  expect(store.reserve(1, true)?.count).toBe(100);
 });
 
 it('gives the records with the most deliveries first, and the others in their order', async () => {
