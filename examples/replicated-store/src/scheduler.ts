@@ -17,8 +17,8 @@ export interface Schedule {
   readonly everyMs: number;
   /** Its writes commit with the record of the run. To act outside the store, write a row that a worker picks up. */
   run(tx: Transaction, dueMs: number): void;
-  /** Gets the errors of `run`, which is tried again after a second. Default: `console.error`. */
-  readonly onError?: (error: unknown) => void;
+  /** Gets the errors of `run`, which is tried again after a second. */
+  readonly onError: (error: unknown) => void;
 }
 
 /**
@@ -26,7 +26,7 @@ export interface Schedule {
  * Periods that have passed without a leader are skipped.
  */
 export function runSchedule(store: Store<RaftNode>, schedule: Schedule, clock: Clock = nodeClock): Promise<void> {
-  const { name, everyMs, onError = console.error } = schedule;
+  const { name, everyMs, onError } = schedule;
   const task = async ({ signal }: Leadership): Promise<void> => {
     for (;;) {
       const dueMs = Math.floor(clock.wallTimeMs() / everyMs) * everyMs;

@@ -25,7 +25,8 @@ it('a schedule runs once in each period, also when the leader is cut off', async
   const { clock } = cluster;
   const runs = defineTable<number>({ name: 'runs' });
   const run = (tx: Transaction, dueMs: number) => tx.set(runs, `${dueMs}`, (tx.get(runs, `${dueMs}`) ?? 0) + 1);
-  const running = [1, 2, 3].map((id) => runSchedule(cluster.store(id), { name: 'count', everyMs: 5000, run }, clock));
+  const schedule = { name: 'count', everyMs: 5000, run, onError: (error: unknown) => expect.unreachable(`${error}`) };
+  const running = [1, 2, 3].map((id) => runSchedule(cluster.store(id), schedule, clock));
   const untilRuns = (id: number, count: number) =>
     clock.until(cluster.store(id).node.waitFor(() => cluster.store(id).local.list(runs).length === count));
   const leader = await cluster.leader();

@@ -56,7 +56,9 @@ class Ordeal {
     this.#disk = createMemoryDisk({
       random: this.#random,
       syncsOnKill: false,
-      beforeOperation: async () => {
+      beforeOperation: async ({ kind, path }) => {
+        // The node reads these before each change by path. A crash there equals one just before that change.
+        if (/\/(identity|log-end)$/.test(path) && kind !== 'write' && kind !== 'sync') return;
         await this.#turns(2);
         if (this.#operationsLeft-- === 0) this.#crash();
       },

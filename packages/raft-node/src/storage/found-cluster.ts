@@ -1,4 +1,4 @@
-import { createConfState, emptyHardState, logIndex, nodeId, term } from '@streambus/raft';
+import { createConfState, emptyHardState, logIndex, type MemberAddresses, nodeId, term } from '@streambus/raft';
 import {
   type Clock,
   type Disk,
@@ -13,10 +13,8 @@ import {
   type WithDefaults,
 } from '@streambus/runtime';
 import * as z from 'zod/mini';
-import type { RaftMember } from '../api/membership.ts';
 import type { StateMachineSnapshot } from '../api/state-machine.ts';
 import { invalidOptions, RaftNodeError } from '../errors/errors.ts';
-import { addressesOf } from '../membership/member-addresses.ts';
 import { SessionTable } from '../sessions/session-table.ts';
 import { snapshotRule } from '../sessions/sessioned-state-machine.ts';
 import { directoryFields } from './directory-option.ts';
@@ -87,17 +85,16 @@ export async function foundCluster(
 
 interface Founder extends Pick<FoundClusterOptions, 'clusterId' | 'nodeId' | 'state'> {
   readonly directory: string;
-  /** All first voters, each of which is founded from the same state. Default: this node alone. */
-  readonly members?: readonly RaftMember[];
+  /** The addresses of all first voters, each of which is founded from the same state. Default: this node alone. */
+  readonly addresses?: MemberAddresses | undefined;
 }
 
 /** @throws RaftNodeError as {@link foundCluster} */
 export async function writeFounder(
-  { clusterId, nodeId: self, state, directory, members }: Founder,
+  { clusterId, nodeId: self, state, directory, addresses }: Founder,
   { disk, clock, random, logger }: Environment,
 ): Promise<void> {
-  const firstVoters = members?.map(({ id }) => id) ?? [self];
-  const addresses = members && addressesOf(members);
+  const firstVoters = addresses === undefined ? [self] : Object.keys(addresses).map(Number);
   const confState = { ...createConfState(firstVoters.map(nodeId)), ...(addresses && { addresses }) };
   try {
     await makeDurableDirectory(disk, directory);
@@ -118,7 +115,7 @@ export async function writeFounder(
       }
       await syncAncestors(disk, directory, logger);
       // The identity is written last, because a directory without one is never opened.
-      const forcedMark = members && saved && minRestoredMark + (saved.checksum >>> 0);
+      const forcedMark = addresses && saved && minRestoredMark + (saved.checksum >>> 0);
       const identity = { clusterId, nodeId: self, firstVoters, forcedMark, storageId: randomUuid(random) };
       await writeIdentity(disk, `${directory}/identity`, identity);
     } finally {

@@ -2,6 +2,7 @@ import { defineOptions, is, isObject, type OptionsReader, type Rule } from '@str
 import * as z from 'zod/mini';
 import { commonFields } from '../driver/settings.ts';
 import { invalidOptions } from '../errors/errors.ts';
+import { addressesOf } from '../membership/member-addresses.ts';
 import { addressRule } from '../start/options.ts';
 import { readPeers } from '../start/read-peers.ts';
 import { defineEnvironment } from '../storage/environment.ts';
@@ -66,6 +67,6 @@ export async function foundStore(
   const { state, peers, ...node } = readOptions(options);
   const { members } = readPeers('foundStore', peers, node.nodeId);
   const tables = await importTables(ArrayBuffer.isView(state) ? [state as Uint8Array] : state, environment.clock);
-  await writeFounder({ ...node, members, state: snapshotPieces(tables) }, environment);
+  await writeFounder({ ...node, addresses: addressesOf(members), state: snapshotPieces(tables) }, environment);
   return sizeOf(tables);
 }

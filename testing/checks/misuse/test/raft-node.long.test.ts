@@ -129,7 +129,9 @@ await misuse('@streambus/raft-node', {
       const [node] = await running(t);
       // The call lasts as long as its node.
       t.clock.setTimer(1000, () => void node.stop());
-      return [node, () => {}, signal(), { clock: t.clock }];
+      const fail = (): Promise<never> => Promise.reject(new Error('the task fails'));
+      const onError = (err: unknown): void => t.logger.warn({ err }, 'the task has failed');
+      return [node, fail, { ...signal(), onError }, { clock: t.clock }];
     },
     startStore: {
       args: (t) => [storeOptions(t), ports(t)],
@@ -194,6 +196,7 @@ await misuse('@streambus/raft-node', {
       'testing:startTestNode(stateMachine.restore: rejects)',
       'testing:startTestNode(stateMachine.beginRestore: re*)',
     ],
+    'the error names clusterId, nodeId and the other missing options': ['startRaftNode(options: undefined)'],
     'any value counts as true or false': ['nothing', 'a string', 'a number', 'an object'].map(
       (result) => `createRaftNode().waitFor(condition: returns ${result})`,
     ),

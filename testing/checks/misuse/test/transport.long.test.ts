@@ -118,7 +118,14 @@ await misuse('@streambus/transport', {
         await messenger.request(1, definition, valueFor(definition.request));
       },
     },
-    createMessenger: async (t) => [await startWithPeer(t), [echo], { clock: t.clock, logger: t.logger }],
+    createMessenger: {
+      args: async (t) => [await startWithPeer(t), [echo], { clock: t.clock, logger: t.logger }],
+      async use(messenger: Messenger, t) {
+        messenger.receive(notes, () => {});
+        peerOf.get(t)?.send(1, notes, bytes);
+        await delay(t.clock, 100);
+      },
+    },
     'createMessenger().handle': { args: () => [echo, () => bytes], use: callItself },
     'createMessenger().request': () => [2, echo, bytes, { timeoutMs: 1000 }],
     'createMessenger().write': () => [2, notes, bytes, { timeoutMs: 1000 }],
