@@ -1,4 +1,4 @@
-import type { StandardSchema } from '@streambus/client';
+import type { JobTransaction, StandardSchema } from '@streambus/client';
 import { expect, it } from 'vitest';
 import { collect, hourMs, noJobs, quiet, startJobBroker } from './support/job-queues.ts';
 
@@ -51,7 +51,7 @@ it('creates the queue, and keeps the order of calls that are not awaited', async
 it('adds no job of a transaction that throws, or has an add that fails', async () => {
   const { cluster, connect } = await startJobBroker();
   const mails = cluster.queue('mails', { schema: Slow });
-  const mistakes: [string, Parameters<typeof cluster.transaction>[1]][] = [
+  const mistakes: [string, (tx: JobTransaction) => Promise<unknown>][] = [
     ['declined', (tx) => Promise.race([tx.add(mails, 50), Promise.reject(new Error('declined'))])],
     ['negative', (tx) => tx.add(mails, -1).catch(() => {})],
     ['a result of cluster.queue', (tx) => tx.add('mails' as never, 1)],
