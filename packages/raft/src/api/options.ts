@@ -21,7 +21,8 @@ export interface RaftOptions {
   readonly id: NodeId;
   /**
    * Ticks without a leader after which a follower starts an election. Each wait is random, from this value to twice
-   * this value minus one (section 3.4). Must be greater than `heartbeatTimeoutTicks`; ten times that is a good value.
+   * this value minus one (section 3.4). `createRaft` refuses a value up to `heartbeatTimeoutTicks`. With 10 and 1, a
+   * follower tolerates about eight lost heartbeats in a row.
    */
   readonly electionTimeoutTicks: number;
   /** Ticks between two heartbeats of a leader, from 1. */

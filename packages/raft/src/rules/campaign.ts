@@ -46,7 +46,7 @@ export function campaign(node: NodeState, cause: 'timeout' | 'transfer'): void {
   } else if (cause === 'transfer') {
     startElection(node, transferContext());
   } else if (node.settings.preVote) {
-    // A pre-vote changes nothing but the role: term, vote and timer stay.
+    // The requests name the next term, which this node enters only after a quorum grants them.
     node.assumeRole({ kind: 'preCandidate', timer: role.timer, ballot: new Map() });
     canvass(node, MessageType.preVote, nextTerm(node.term), emptyBytes);
   } else {

@@ -102,10 +102,10 @@ function admits(node: NodeState, change: ConfChange | ConfChangeV2, barrier: Log
 }
 
 function reasonToRefuse(node: NodeState, { changes }: ConfChangeV2, barrier: LogIndex): string | undefined {
-  const { applied } = node.feed;
-  if (barrier > applied) return `a change may be pending up to index ${barrier}; applied is ${applied}`;
-  if (isJoint(node.membership)) return changes.length > 0 ? 'the joint configuration must be left first' : undefined;
-  if (changes.length === 0) return 'there is no joint configuration to leave';
+  if (barrier > node.feed.applied) return `membership changes are blocked until entry ${barrier} is applied`;
+  if (isJoint(node.membership))
+    return changes.length > 0 ? 'the membership is joint, so only an empty change is accepted' : undefined;
+  if (changes.length === 0) return 'an empty change needs a joint membership';
   // The caller would take messages to such a member for local work, and store or apply them.
   const thread = node.settings.asyncStorageWrites ? changes.find(addsLocalThread) : undefined;
   return thread === undefined ? undefined : `node ${thread.nodeId} names a local thread`;
