@@ -104,8 +104,7 @@ function enter(call: JoinCall, memberId: string): Result {
 
 /**
  * Whether the member has only missed the response that began the present generation. The leader of a `Stable` group
- * cannot have missed it, because it has assigned the partitions. It joins to assign them again, for example after a
- * topic has grown, which changes no member's metadata.
+ * has already sent this generation's assignment, so its JoinGroup is never a retry, and starts a rebalance.
  */
 function isRetry({ phase, leaderId }: Group, member: Member, { protocols }: JoinGroupRequest): boolean {
   const mayHaveMissed = phase.name === 'assigning' || (phase.name === 'working' && member.memberId !== leaderId);

@@ -1,3 +1,4 @@
+import { assert } from '@streambus/runtime';
 import type { Assignment } from './assignor.ts';
 import type { Steps } from './steps.ts';
 import { AssignmentBuilder, type Subscriptions, sortedTopicIds } from './subscriptions.ts';
@@ -77,17 +78,20 @@ class Balancer {
     }
   }
 
-  /** Gives each partition to a subscriber with the smallest load. */
+  /**
+   * Raises the smallest loads level by level, as water fills a basin. Five partitions on the loads 0, 0 and 1 take two
+   * places at level 0, and three at level 1.
+   */
   #fill(topic: number, free: readonly number[], subscribers: readonly number[]): void {
-    const order = [...subscribers].sort((one, other) => this.#load(one) - this.#load(other));
-    // The first `width` subscribers have the smallest load; the first `given` of them already got one more partition.
-    let width = 1;
-    let given = 0;
-    for (const partition of free) {
-      if (given === 0) while (width < order.length && this.#load(order[width]) === this.#load(order[0])) width++;
-      const member = order[given];
-      if (member !== undefined) this.#give(member, topic, partition);
-      given = (given + 1) % width;
+    assert(subscribers.length > 0, 'every topic has a subscriber');
+    const byLoad = subscribers.toSorted((one, other) => this.#load(one) - this.#load(other));
+    const remaining = free.toReversed();
+    for (let level = this.#load(byLoad[0]); remaining.length > 0; level++) {
+      for (const member of byLoad) {
+        const partition = this.#load(member) === level ? remaining.pop() : undefined;
+        if (partition === undefined) break;
+        this.#give(member, topic, partition);
+      }
     }
   }
 
