@@ -64,8 +64,7 @@ export interface CallLimits {
 /** An authenticated connection to one broker. It calls each API in the newest version that both sides support. */
 export class BrokerConnection {
   readonly address: string;
-  /** The port of this end of the connection. */
-  readonly localPort: number;
+  readonly #connection: Connection;
   readonly #client: ProtocolClient;
   readonly #settings: ConnectionSettings;
   readonly #ports: ClientPorts;
@@ -81,7 +80,7 @@ export class BrokerConnection {
 
   private constructor(address: string, connection: Connection, settings: ConnectionSettings, ports: ClientPorts) {
     this.address = address;
-    this.localPort = connection.localAddress.port;
+    this.#connection = connection;
     this.#throttle = new Throttle(ports.clock);
     this.#client = createProtocolClient(connection, {
       clientId: settings.clientId,
@@ -94,6 +93,11 @@ export class BrokerConnection {
     void this.#client.closed.then(() => this.#throttle.end());
     this.#settings = settings;
     this.#ports = ports;
+  }
+
+  /** The port of this end of the connection. */
+  get localPort(): number {
+    return this.#connection.localAddress.port;
   }
 
   /**
