@@ -117,11 +117,15 @@ describe('members of a share group', () => {
     const [first, second] = [await join(), await join()];
     const waiting = first.fetch();
     await produceValues(test.client, topic, ['a', 'b']);
-    expect(await waiting).toEqual([{ firstOffset: 0, lastOffset: 1, deliveryCount: 1, isSuspect: false, crashes: 0 }]);
+    expect(await waiting).toEqual([
+      { firstOffset: 0, lastOffset: 1, deliveryCount: 1, isSuspect: false, crashes: 0, hasProgress: false },
+    ]);
     expect(await first.acknowledge(0, [types.accept])).toBe('NONE');
     const later = second.fetch();
     await first.client[Symbol.asyncDispose]();
-    expect(await later).toEqual([{ firstOffset: 1, lastOffset: 1, deliveryCount: 2, isSuspect: false, crashes: 0 }]);
+    expect(await later).toEqual([
+      { firstOffset: 1, lastOffset: 1, deliveryCount: 2, isSuspect: false, crashes: 0, hasProgress: false },
+    ]);
     expect(await second.acknowledge(1, [types.accept])).toBe('NONE');
     expect(await second.fetch({ maxWaitMs: 0 })).toEqual([]);
   });
@@ -153,7 +157,7 @@ describe('the dead-letter queue of a share group', () => {
     await member.fetch();
     expect(await member.acknowledge(0, [types.accept, types.reject, types.release])).toBe('NONE');
     expect(await member.fetch()).toEqual([
-      { firstOffset: 2, lastOffset: 2, deliveryCount: 2, isSuspect: false, crashes: 0 },
+      { firstOffset: 2, lastOffset: 2, deliveryCount: 2, isSuspect: false, crashes: 0, hasProgress: false },
     ]);
     expect(await member.acknowledge(2, [types.release])).toBe('NONE');
 
