@@ -86,7 +86,7 @@ export class ScheduleRequests {
           `${JSON.stringify(request.cron)} needs metadata level ${queuesFromLevel}; finish the upgrade of the cluster first`,
         );
       // Below that level, requests are passed on in a version without headers.
-      if (metadataLevel(store.state) < jobFeaturesFromLevel && request.headers.length > 0)
+      if (metadataLevel(store.state) < jobFeaturesFromLevel && request.headers?.length)
         return failed(
           'UNSUPPORTED_VERSION',
           `a schedule with headers needs metadata level ${jobFeaturesFromLevel}; finish the upgrade of the cluster first`,
@@ -187,7 +187,7 @@ export class ScheduleRequests {
   }
 
   #problemOf(request: ScheduleRequest, action: ScheduleAction): ScheduleResponse | undefined {
-    const { name, topic, partition, cron, timeZone, key, value, headers } = request;
+    const { name, topic, partition, cron, timeZone, key, value, headers = [] } = request;
     try {
       checkNewCron(cron, timeZone, this.#dependencies.scheduleRules.maxCronLength);
     } catch (thrown) {
@@ -208,7 +208,7 @@ export class ScheduleRequests {
   }
 
   #preview(request: ScheduleRequest): ScheduleResponse {
-    const { name, topic, partition, cron, timeZone, key, value, headers, sendsMissed } = request;
+    const { name, topic, partition, cron, timeZone, key, value, headers = [], sendsMissed } = request;
     const nextTimes = timesAfter(parseCron(cron, timeZone), this.#dependencies.clock.wallTimeMs(), previewedTimes);
     const shown = {
       name,
@@ -227,7 +227,7 @@ export class ScheduleRequests {
   }
 
   #toStore(request: ScheduleRequest, owner: string): StoredSchedule | undefined {
-    const { topic, partition, cron, timeZone, key, value, headers, sendsMissed } = request;
+    const { topic, partition, cron, timeZone, key, value, headers = [], sendsMissed } = request;
     const { store, clock } = this.#dependencies;
     const topicId = store.state.topics.get(topic)?.topicId;
     if (topicId === undefined) return undefined;

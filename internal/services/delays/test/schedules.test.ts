@@ -27,7 +27,6 @@ function ask({ clock, delays }: World, action: (typeof scheduleActions)[number],
     timeZone: 'UTC',
     key: null,
     value: encoder.encode('report'),
-    headers: [],
     sendsMissed: true,
   };
   return clock.until(delays.schedules.respond({ ...request, ...changes }, signal, client));
@@ -252,7 +251,7 @@ describe('a schedule', () => {
     const world = await createWorld(1);
     await world.clock.advance(100);
     const times = { cron: '@daily', timeZone: 'UTC', sendsMissed: true };
-    const record = { topic: 'jobs', partition: -1, headers: [], key: null, value: null };
+    const record = { topic: 'jobs', partition: -1, key: null, value: null };
     const request = { action: scheduleActions.indexOf('replace'), name: 'report', ...times, ...record };
     const context = { authorizer: { isEnabled: false }, store: { state: { topics: new Map() } } };
     const call = { allows: () => true, client: { signal }, context, load: async () => world.delays };

@@ -46,6 +46,7 @@ export const manageSchedules = {
     headers: {
       type: 'array',
       versions: '1+',
+      optional: true,
       items: { key: { type: 'string', versions: '1+' }, value: { type: 'bytes', versions: '1+', nullable: '1+' } },
     },
   },
