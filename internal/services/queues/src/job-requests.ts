@@ -212,8 +212,11 @@ function rowsWith(queue: LoadedQueue, id: string, request: Request): number[] {
     return request.isExact ? rows.filter((row) => table.idOf(row).length === 0) : rows;
   }
   const bytes = Buffer.from(id);
+  // A transaction adds its jobs when it commits, so a replacement can have a lower offset than the job that it replaces.
   const newestFirst = (rows: readonly number[]): number[] =>
-    visibleRows(queue, request, rows).sort((one, other) => table.originOf(other) - table.originOf(one));
+    visibleRows(queue, request, rows).sort(
+      (one, other) => +table.isReplaced(one) - +table.isReplaced(other) || table.originOf(other) - table.originOf(one),
+    );
   const unfinished = newestFirst(table.unfinishedWith(bytes));
   const [completed] = newestFirst(table.ids.completedWith(bytes));
   if (unfinished.length === 0 && completed !== undefined) return [completed];

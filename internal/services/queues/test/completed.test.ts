@@ -132,6 +132,22 @@ describe.each(disruptions)('after %s', (_name, disrupt) => {
   });
 });
 
+it('get shows the replacement of an active job, also if its transaction has stored it before that job', async () => {
+  await using world = await createWorld(1);
+  const { add, fetchOne, get, request } = stepsOf(world);
+  const producer = { producerId: 1, producerEpoch: 0 };
+  const options = { ...producer, baseSequence: 0, isTransactional: true };
+  await world.clock.until(world.add([{ value: 'new', id: 'a', replace: true }], options));
+  await add({ value: 'old', id: 'a' });
+  await fetchOne();
+  world.partition.endTransaction({ ...producer, coordinatorEpoch: 0, committed: true });
+  await world.clock.advance(100);
+  expect(await request('describe')).toMatchObject({ counts: [1, 1, 0, 0, 0] });
+  expect(await get('a')).toMatchObject({ value: 'new', state: 'waiting' });
+  world.failOver();
+  expect(await get('a')).toMatchObject({ value: 'new', state: 'waiting' });
+});
+
 describe('progress', () => {
   it('of an attempt that has ended is refused', async () => {
     await using world = await createWorld(1);
