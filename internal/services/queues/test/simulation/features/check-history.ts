@@ -68,7 +68,8 @@ export async function checkStandby(run: FeatureRun, seed: number): Promise<strin
   setMirrored(standby, true);
   for (const part of [copied.slice(0, copied.length >>> 1), copied.slice(copied.length >>> 1)]) {
     for (const batch of part) model.apply(batch);
-    clock.setWallTime(model.latestMs);
+    // The comparison takes this clock for the highest reading so far, and the first step has advanced it.
+    clock.setWallTime(Math.max(clock.wallTimeMs(), model.latestMs));
     partition.copies.append(Buffer.concat(part));
     await clock.until(partition.whenAcknowledged(model.endOffset));
     found.push(
