@@ -227,6 +227,7 @@ await misuse('@streambus/client', {
       'connect().send(record.timestamp: -1)',
     ],
     'selects the overload with a group': ['connect().read(options.group: a string)'],
+    'selects the overload without keepMs': ['createCluster().queue(options: undefined)'],
     'the records of the example are missing, which then is an error': ['*(options.onMissing: undefined)'],
     "Kafka's value for no limit, the cluster's default, all records or no offset": [
       '*.retention.ms: -1)',

@@ -186,10 +186,6 @@ await misuse('@streambus/raft-node', {
       '*stateMachine.apply: returns a number)',
       '*stateMachine.apply: returns an object)',
     ],
-    'passed to connectMembers, whose example calls it': [
-      'startRaftNode(options.admitsUnknown: throws)',
-      'startRaftNode(options.admitsUnknown: re*)',
-    ],
     'a new node has no snapshot; the example of createRaftNode restores one': [
       'testing:startTestNode(stateMachine.restore: throws)',
       'testing:startTestNode(stateMachine.beginRestore: throws)',
