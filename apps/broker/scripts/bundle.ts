@@ -37,7 +37,7 @@ const awsModule = /[\\/]node_modules[\\/]@(?:aws|aws-sdk|smithy)[\\/]/;
 const wireModule = /[\\/]codec[\\/]src[\\/]generated[\\/]/;
 
 /** The field tables of Kafka's messages, which every start loads too. No stack trace leads there. */
-const apiModule = /[\\/]kafka[\\/]src[\\/]apis[\\/]/;
+const apiModule = /[\\/]kafka[\\/]src[\\/](?:apis[\\/]|extensions[\\/]manage-)/;
 
 /** The tables of the broker's settings, which every start loads too. */
 const settingsModule = /[\\/]kernel[\\/]settings[\\/]src[\\/]registry[\\/]/;

@@ -26,7 +26,7 @@ function generate(): Map<string, string> {
     const out = join(directory, 'wire.js');
     execFileSync(process.execPath, [pbjs, ...options, '--out', out, ...schemas], { stdio: 'inherit' });
     return new Map([
-      ['wire.js', withPlainFields(withNumberDefaults(withoutComments(readFileSync(out, 'utf8'))))],
+      ['wire.js', withPureNamespaces(withPlainFields(withNumberDefaults(withoutComments(readFileSync(out, 'utf8')))))],
       // With --force-number no field is a Long, and the package of that name is not installed.
       ['wire.d.ts', readFileSync(join(directory, 'wire.d.ts'), 'utf8').replace('import Long = require("long");\n', '')],
     ]);
@@ -59,6 +59,14 @@ function withPlainFields(code: string): string {
     .replace(/^ *let \$oneOfFields;\n+/gm, '')
     .replace(/^ *message\._\w+ = "\w+";\n/gm, '')
     .replace(/ && \$Object\.hasOwnProperty\.call\(message, "\w+"\)/g, '');
+}
+
+/** Lets a bundler drop a namespace that its program does not use, as the broker does not use Raft's. */
+function withPureNamespaces(code: string): string {
+  return code.replace(
+    /^export const (\w+) = \$root\.\1 = \(\(\) => \{\n+ *const \1 = \{\};/gm,
+    (_, name) => `export const ${name} = /* @__PURE__ */ (() => {\n\n    const ${name} = $root.${name} = {};`,
+  );
 }
 
 const isCheck = process.argv.includes('--check');

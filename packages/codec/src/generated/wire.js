@@ -8,9 +8,9 @@ const $Object = $util.global.Object, $undefined = $util.global.undefined, $Error
 // Exported root namespace
 const $root = $protobuf.roots["@streambus/codec"] || ($protobuf.roots["@streambus/codec"] = {});
 
-export const raft = $root.raft = (() => {
+export const raft = /* @__PURE__ */ (() => {
 
-    const raft = {};
+    const raft = $root.raft = {};
 
     raft.Entry = (function() {
 
@@ -1274,9 +1274,9 @@ export const raft = $root.raft = (() => {
     return raft;
 })();
 
-export const metadata = $root.metadata = (() => {
+export const metadata = /* @__PURE__ */ (() => {
 
-    const metadata = {};
+    const metadata = $root.metadata = {};
 
     metadata.Endpoint = (function() {
 
