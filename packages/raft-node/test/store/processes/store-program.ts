@@ -51,8 +51,10 @@ const commands = {
   async start(options: StartStoreOptions, bugName: string | undefined): Promise<void> {
     if (bugName !== undefined) plant(plantedBugs[bugName] as PlantedBug);
     store = await startStore(options);
-    // If the node fails, the rejection ends this process, and that fails the test.
-    void reportReceipts();
+    // If the node fails, the rejection ends this process, and that fails the test. A removal only ends the watch.
+    void reportReceipts().catch((error: unknown) => {
+      if (!store.node.status().isRemoved) throw error;
+    });
   },
   async run({ id, program, method, timeoutMs }: Request): Promise<Response> {
     const options = { signal: AbortSignal.timeout(timeoutMs) };
