@@ -121,7 +121,7 @@ const jobOptionHeaders: readonly string[] = [
  */
 async function checkScheduledRecord(
   { store, topicConfigs, checkBatch }: ServiceContext,
-  { name, topic: topicName, key, value, headers }: RequestOf<typeof manageSchedules>,
+  { name, topic: topicName, key, value, headers = [] }: RequestOf<typeof manageSchedules>,
 ): Promise<ScheduleRefusal | undefined> {
   if (isInternalTopic(topicName))
     return { error: 'INVALID_TOPIC_EXCEPTION', message: `${topicName} is an internal topic` };
