@@ -27,22 +27,19 @@ export type { PingOptions } from './cluster/ping.ts';
 export { type Cluster, createCluster } from './cluster.ts';
 export { connect } from './connect.ts';
 export type { ClientPorts } from './connection/ports.ts';
+export type { Attempt } from './consumer/attempt.ts';
 export type { MissingRecords } from './consumer/fetch/core/partition-fetch.ts';
 export type { Assign, AssignableMember } from './consumer/group/core/assignors.ts';
 export type { PartitionSelector } from './consumer/group/core/paused-partitions.ts';
 export type { GroupReadOptions } from './consumer/group/group-options.ts';
-export type { BatchOptions, RunOptions, TransactionalRunOptions } from './consumer/group/run-options.ts';
-export type { ProcessingTransaction } from './consumer/processing-transactions.ts';
 export type { MissingPart, ReadFrom, ReadLimits, ReadOptions } from './consumer/read/read-options.ts';
 export type { ReceivedHeaders, ReceivedRecord, RecordFrom, RecordOf } from './consumer/read/received-record.ts';
-export type { Reading } from './consumer/readings.ts';
-export { ShareConsumer, type ShareRunOptions } from './consumer/share/share-consumer.ts';
 export { ShareError, type ShareErrorCode, shareErrorCodes } from './consumer/share/share-error.ts';
 export type { ShareConsumerOptions, ShareLogin } from './consumer/share/share-options.ts';
 export type { RetryOptions, ShareRecord, ShareRecordHeader } from './consumer/share/share-record.ts';
-export type { WorkOptions } from './consumer/share/work-options.ts';
 export type { Table, TableChange, TableKey, TableOptions } from './consumer/table.ts';
-export type { Attempt } from './handlers/attempt.ts';
+export type { ProcessingTransaction } from './consuming/processing-transactions.ts';
+export type { Reading } from './consuming/readings.ts';
 export type {
   ConsumerHandle,
   ConsumerState,
@@ -53,7 +50,10 @@ export type {
   SeekTarget,
   WorkHandle,
 } from './handlers/consumer-handle.ts';
+export type { BatchOptions, RunOptions, TransactionalRunOptions } from './handlers/group/run-options.ts';
 export type { HandlerOptions, RetryPolicy } from './handlers/handler-options.ts';
+export { ShareConsumer, type ShareRunOptions } from './handlers/share/share-consumer.ts';
+export type { WorkOptions } from './handlers/share/work-options.ts';
 export type { SendOptions } from './producer/sending.ts';
 export type { GroupMember, GroupOffset } from './producer/transactions/commit-offsets.ts';
 export type { JobTransaction, Transaction } from './producer/transactions/transactional-producer.ts';

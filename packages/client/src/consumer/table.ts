@@ -1,11 +1,11 @@
 import { callSafely, defer, delay, isUint8Array, toError } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { closedError } from '../cluster/connections.ts';
-import { checkHandler } from '../handlers/handler-options.ts';
-import { retryBackoffMs } from '../handlers/retry-policy.ts';
-import { warn } from '../handlers/warn.ts';
 import type { AnyCodec } from '../records/topics/codec.ts';
 import type { Topic } from '../records/topics/topic.ts';
+import { checkHandler } from '../support/options/check-handler.ts';
+import { retryBackoffMs } from '../support/retry-backoff.ts';
+import { warn } from '../support/warn.ts';
 import { PartitionReading } from './read/partition-reading.ts';
 import type { MissingPart, ReadLimits } from './read/read-options.ts';
 import type { DecodedRecord, ReceivedRecord } from './read/received-record.ts';

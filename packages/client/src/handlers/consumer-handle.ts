@@ -3,6 +3,7 @@ import type { ClusterLink } from '../cluster/cluster-link.ts';
 import type { ConsumerProblem } from '../cluster/outage.ts';
 import type { PartitionSelector } from '../consumer/group/core/paused-partitions.ts';
 import type { TopicPartition } from '../records/topic-partition.ts';
+import type { Closable } from '../support/closing/closable.ts';
 import { type Abandoned, toCloseError } from '../support/closing/close-error.ts';
 import { isCalledByWork } from '../support/closing/current-work.ts';
 import { type CloseOptions, Deadline } from '../support/closing/deadline.ts';
@@ -10,8 +11,8 @@ import { invalid } from '../support/errors/client-error.ts';
 import type { AlwaysPresent, LenientPromise } from '../support/lenient-types.ts';
 import { onAbort } from '../support/options/on-abort.ts';
 import { check } from '../support/options/schemas.ts';
+import { warn } from '../support/warn.ts';
 import type { Runner } from './runner.ts';
-import { warn } from './warn.ts';
 import { WatchedPromise } from './watched-promise.ts';
 
 /**
@@ -107,19 +108,6 @@ export interface RunningConsumer extends RunningWorker {
 export interface ConsumerHandle extends RunningConsumer, Promise<void> {
   /** Resolves when the consumer has joined its group. Rejects if it ends before that. */
   readonly ready: LenientPromise<RunningConsumer>;
-}
-
-/** A consumer or reader that the client's `close` waits for. */
-export interface Closable {
-  /** Resolves after {@link close}, once all application callbacks have returned. */
-  readonly drained: Promise<void>;
-  /**
-   * Never rejects. If it is called several times, the earliest deadline applies.
-   *
-   * @param deadline - default: none if it is closing already, else the client's `timeoutMs`
-   * @param flushed - the last commit waits for it
-   */
-  close(deadline?: Deadline, flushed?: Promise<void>): Promise<Partial<Abandoned>>;
 }
 
 /** The consumer behind a handle. */

@@ -1,8 +1,5 @@
-import { is } from '@streambus/runtime';
 import type { AnyCodec } from '../records/topics/codec.ts';
 import type { Topic } from '../records/topics/topic.ts';
-import { ClientError } from '../support/errors/client-error.ts';
-import { check } from '../support/options/schemas.ts';
 
 /** What happens to a record whose handler threw. */
 export interface RetryPolicy {
@@ -32,12 +29,4 @@ export interface HandlerOptions extends RetryPolicy {
    * the signal may overlap later ones. Default: none, and `status()` reports a handler that has run for five minutes.
    */
   readonly handlerTimeoutMs?: number | undefined;
-}
-
-/** @param name - such as `the handler of run` @throws ClientError `CLIENT_INVALID` */
-export function checkHandler(name: string, handler: unknown): void {
-  check(name, handler, is.function);
-  // Calling a generator runs none of its code, so its records would be committed without being processed.
-  if (Object.prototype.toString.call(handler).endsWith('GeneratorFunction]'))
-    throw new ClientError('CLIENT_INVALID', `${name} is a generator; it must be a plain or async function`);
 }

@@ -1,10 +1,9 @@
-import { backoffMs, isError } from '@streambus/runtime';
+import { isError } from '@streambus/runtime';
 import { ClientError } from '../support/errors/client-error.ts';
 import { NonRetryableError, RetryAfter } from '../support/errors/handler-errors.ts';
-import { maxTimerMs } from '../support/max-timer.ts';
+import { retryBackoffMs } from '../support/retry-backoff.ts';
 import type { RetryPolicy } from './handler-options.ts';
 
-const maxRetryDelayMs = 5 * 60_000;
 export const defaultMaxAttempts = 5;
 
 /** Causes can form a cycle. */
@@ -54,10 +53,4 @@ export function isFinalFailure(policy: RetryPolicy, thrown: unknown, failures: n
   const { deadLetterTopic, maxAttempts = defaultMaxAttempts } = policy;
   if (thrown instanceof NonRetryableError) return true;
   return deadLetterTopic !== undefined && failures >= maxAttempts && !isCodecOutage(thrown);
-}
-
-/** The exponential backoff after a number of failures. */
-export function retryBackoffMs({ retryDelayMs: minMs = 1000 }: RetryPolicy, failures: number): number {
-  if (minMs === 0) return 0;
-  return Math.min(backoffMs(failures, { minMs, maxMs: Math.max(minMs, maxRetryDelayMs) }), maxTimerMs);
 }

@@ -1,6 +1,7 @@
 import { warnOnce } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import type { ConsumerProblem } from '../cluster/outage.ts';
+import type { Attempt } from '../consumer/attempt.ts';
 import type { DecodedRecord, RecordOf } from '../consumer/read/received-record.ts';
 import type { AnyCodec } from '../records/topics/codec.ts';
 import { CurrentWork, toInspectable } from '../support/closing/current-work.ts';
@@ -8,13 +9,12 @@ import { ClientError } from '../support/errors/client-error.ts';
 import { RetryAfter } from '../support/errors/handler-errors.ts';
 import { maxTimerMs } from '../support/max-timer.ts';
 import { awaitEach, isThenable, withinDeadline } from '../support/options/callbacks.ts';
-import type { Attempt } from './attempt.ts';
+import { warn } from '../support/warn.ts';
 import { type SendRecord, sendDeadLetter, toTarget } from './dead-letter.ts';
 import { requireDeadLetterTopic, warnOfDeadLetterTopic } from './dead-letter-topic.ts';
 import type { HandlerOptions } from './handler-options.ts';
 import { PendingCallbacks } from './pending-callbacks.ts';
 import { Slots } from './slots.ts';
-import { warn } from './warn.ts';
 
 /** Processes a record. If it throws, the record is retried. */
 export type Handler = (record: RecordOf<AnyCodec, AnyCodec>, attempt: Attempt) => unknown;

@@ -1,4 +1,4 @@
-import type { Attempt } from '../handlers/attempt.ts';
+import type { Attempt } from '../consumer/attempt.ts';
 import type { WorkHandle } from '../handlers/consumer-handle.ts';
 import type { HandlerOptions } from '../handlers/handler-options.ts';
 import type { AddOptions, BackoffOptions, JobOptions, JobPriority, JobRetryOptions } from '../records/job-options.ts';

@@ -34,6 +34,28 @@ export function checkLayers(repository: Repository, layers: readonly PackageLaye
   ];
 }
 
+/** Checks that imports between the listed directories point down. Unlike the rule on cycles, it covers subdirectories. */
+export function checkDirectoryLayers(repository: Repository, lists: readonly (readonly string[])[]): Violation[] {
+  const files = repository.packages.flatMap((pkg) => pkg.files);
+  return lists.flatMap((directories) =>
+    directories.flatMap((directory, layer) => {
+      const own = files.filter(({ path }) => path.startsWith(directory));
+      if (own.length === 0) return [violation('the table of layers', `${directory} is in the table and has no files`)];
+      return own.flatMap((file) => checkUpwardImports(file, directory, directories.slice(layer + 1)));
+    }),
+  );
+}
+
+function checkUpwardImports(file: SourceFile, directory: string, higher: readonly string[]): Violation[] {
+  const syntax = parse(file);
+  return syntax.imports.flatMap(({ specifier, offset }) => {
+    const target = posix.join(posix.dirname(file.path), specifier);
+    const above = higher.find((each) => target.startsWith(each));
+    if (above === undefined) return [];
+    return [violation(`${file.path}:${syntax.lineOf(offset)}`, `${directory} must not import from ${above}`)];
+  });
+}
+
 function checkEntry(entry: PackageLayer, byName: ReadonlyMap<string, PackageLayer>): Violation[] {
   return entry.uses.flatMap((used) => {
     const below = byName.get(used);

@@ -10,6 +10,12 @@ export const tiers: readonly string[] = [
   'apps/',
 ];
 
+/** Directories of one package, lowest first. A file never imports from a later directory of its list, or below one. */
+export const directoryLayers: readonly (readonly string[])[] = [
+  // Sources of records, then everything that calls a handler, then the client's methods that combine both.
+  ['packages/client/src/consumer/', 'packages/client/src/handlers/', 'packages/client/src/consuming/'],
+];
+
 /** A published package, its layer and the packages that it may depend on. */
 export interface PackageLayer {
   readonly name: string;

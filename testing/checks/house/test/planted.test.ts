@@ -3,7 +3,7 @@ import { bans } from '../src/ban-list.ts';
 import { checkBans } from '../src/ban-rules.ts';
 import { checkCycles } from '../src/cycle-rules.ts';
 import { checkHonesty } from '../src/honesty-rules.ts';
-import { checkLayers } from '../src/layer-rules.ts';
+import { checkDirectoryLayers, checkLayers } from '../src/layer-rules.ts';
 import type { PackageLayer } from '../src/layers.ts';
 import { checkLinks } from '../src/link-rules.ts';
 import { checkPackages } from '../src/package-rules.ts';
@@ -65,6 +65,18 @@ describe('layers, planted', () => {
     changes: Parameters<typeof smallRepository>[0],
     layers: readonly PackageLayer[] = smallLayers,
   ): string[] => describeViolations(checkLayers(smallRepository(changes), layers));
+
+  it('an import from a higher directory of the same package, between subdirectories', () => {
+    const files = {
+      'src/low/deep/a.ts': "import type { B } from '../../high/b.ts';",
+      'src/high/b.ts': "import type { C } from '../low/c.ts';",
+    };
+    const directories = ['low', 'high', 'gone'].map((name) => `packages/right/src/${name}/`);
+    expect(describeViolations(checkDirectoryLayers(smallRepository({ right: { files } }), [directories]))).toEqual([
+      expect.stringMatching(/low\/deep\/a.ts:1.*src\/low\/ must not import from .*src\/high\//),
+      expect.stringContaining('src/gone/ is in the table and has no files'),
+    ]);
+  });
 
   it('an import of a package of the same layer', () => {
     const files = { 'src/reach.ts': "\nimport { ground } from '@sample/left';\nground;" };

@@ -6,8 +6,8 @@ import { checkBans } from '../src/ban-rules.ts';
 import { checkChangesets } from '../src/changeset-rules.ts';
 import { checkCycles } from '../src/cycle-rules.ts';
 import { checkHonesty } from '../src/honesty-rules.ts';
-import { checkLayers } from '../src/layer-rules.ts';
-import { publishedLayers } from '../src/layers.ts';
+import { checkDirectoryLayers, checkLayers } from '../src/layer-rules.ts';
+import { directoryLayers, publishedLayers } from '../src/layers.ts';
 import { checkPackages } from '../src/package-rules.ts';
 import { readRepository } from '../src/read-repository.ts';
 import { describeViolations } from '../src/repository.ts';
@@ -32,6 +32,7 @@ describe('this repository', () => {
 
   it('keeps the layers: manifests, references, imports', () => {
     expect(describeViolations(checkLayers(repository, publishedLayers))).toEqual([]);
+    expect(describeViolations(checkDirectoryLayers(repository, directoryLayers))).toEqual([]);
   });
 
   it('has no import cycles between files or directories', () => {

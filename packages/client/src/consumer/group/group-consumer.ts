@@ -2,12 +2,12 @@ import { assert, defer, fallbackTo, type Timer, toError } from '@streambus/runti
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import { closedError } from '../../cluster/connections.ts';
 import type { ConsumerProblem, Outage } from '../../cluster/outage.ts';
-import type { Closable } from '../../handlers/consumer-handle.ts';
 import type { GroupMember } from '../../producer/transactions/commit-offsets.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
 import type { AnyCodec } from '../../records/topics/codec.ts';
 import { Subscription } from '../../records/topics/subscription.ts';
 import type { Topic } from '../../records/topics/topic.ts';
+import type { Closable } from '../../support/closing/closable.ts';
 import type { Abandoned } from '../../support/closing/close-error.ts';
 import { Deadline } from '../../support/closing/deadline.ts';
 import { ClientError } from '../../support/errors/client-error.ts';

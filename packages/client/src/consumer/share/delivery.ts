@@ -1,7 +1,7 @@
 import type { KafkaRecord } from '@streambus/kafka';
 import { type Deferred, defer } from '@streambus/runtime';
-import type { Attempt } from '../../handlers/attempt.ts';
 import { onAbort } from '../../support/options/on-abort.ts';
+import type { Attempt } from '../attempt.ts';
 import {
   type Acknowledgement,
   type AcknowledgeType,

@@ -1,25 +1,35 @@
 import { warnOnce } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { closedError } from '../cluster/connections.ts';
-import {
-  type Closable,
-  type ConsumerHandle,
-  type Consumption,
-  failedHandle,
-  startConsumption,
-} from '../handlers/consumer-handle.ts';
+import { GroupConsumer } from '../consumer/group/group-consumer.ts';
+import type { GroupConsumerOptions, GroupReadOptions } from '../consumer/group/group-options.ts';
+import { GroupReading } from '../consumer/group/group-reading.ts';
+import { PartitionReading } from '../consumer/read/partition-reading.ts';
+import type { ReadOptions } from '../consumer/read/read-options.ts';
+import type { RecordOf } from '../consumer/read/received-record.ts';
+import { RecordIterator, type RecordSource } from '../consumer/read/record-iterator.ts';
+import { type Table, type TableOptions, TopicTable } from '../consumer/table.ts';
+import { type ConsumerHandle, type Consumption, failedHandle, startConsumption } from '../handlers/consumer-handle.ts';
 import type { SendRecord } from '../handlers/dead-letter.ts';
-import { checkHandler } from '../handlers/handler-options.ts';
+import { BatchWorker } from '../handlers/group/batch-worker.ts';
+import { GroupConsumption, type GroupRun } from '../handlers/group/group-consumption.ts';
+import type { GroupHandler } from '../handlers/group/group-worker.ts';
+import { KeyedWorker } from '../handlers/group/keyed-worker.ts';
+import type { BatchOptions, RunOptions, TransactionalRunOptions } from '../handlers/group/run-options.ts';
 import { type Handler, Runner, type RunnerOptions } from '../handlers/runner.ts';
+import { consumeRecords } from '../handlers/share/record-processor.ts';
+import type { WorkOptions } from '../handlers/share/work-options.ts';
 import { type TransactionalHandler, TransactionalWorker } from '../handlers/transactions/transactional-worker.ts';
 import { checkTransactionalId, type Transactions } from '../producer/transactions/transactions.ts';
 import type { AnyCodec } from '../records/topics/codec.ts';
 import { Subscription, type TopicSelector, toTopic } from '../records/topics/subscription.ts';
 import type { Topic } from '../records/topics/topic.ts';
+import type { Closable } from '../support/closing/closable.ts';
 import type { Abandoned } from '../support/closing/close-error.ts';
 import { isCalledByWork } from '../support/closing/current-work.ts';
 import type { Deadline } from '../support/closing/deadline.ts';
 import { ClientError } from '../support/errors/client-error.ts';
+import { checkHandler } from '../support/options/check-handler.ts';
 import {
   readBatchOptions,
   readLoopOptions,
@@ -29,22 +39,7 @@ import {
   readTransactionalOptions,
   readWorkOptions,
 } from './consumer-options.ts';
-import { BatchWorker } from './group/batch-worker.ts';
-import { GroupConsumer } from './group/group-consumer.ts';
-import { GroupConsumption, type GroupRun } from './group/group-consumption.ts';
-import type { GroupConsumerOptions, GroupReadOptions } from './group/group-options.ts';
-import { GroupReading } from './group/group-reading.ts';
-import type { GroupHandler } from './group/group-worker.ts';
-import { KeyedWorker } from './group/keyed-worker.ts';
-import type { BatchOptions, RunOptions, TransactionalRunOptions } from './group/run-options.ts';
 import { ProcessingTransactions } from './processing-transactions.ts';
-import { PartitionReading } from './read/partition-reading.ts';
-import type { ReadOptions } from './read/read-options.ts';
-import type { RecordOf } from './read/received-record.ts';
-import { RecordIterator, type RecordSource } from './read/record-iterator.ts';
-import { consumeRecords } from './share/record-processor.ts';
-import type { WorkOptions } from './share/work-options.ts';
-import { type Table, type TableOptions, TopicTable } from './table.ts';
 
 /** Records to iterate over, once. */
 export interface Reading<Item> extends AsyncIterable<Item>, AsyncDisposable {

@@ -1,18 +1,18 @@
-import type { Attempt } from '../handlers/attempt.ts';
+import type { Attempt } from '../consumer/attempt.ts';
+import type { GroupReadOptions } from '../consumer/group/group-options.ts';
+import type { ReadOptions } from '../consumer/read/read-options.ts';
+import type { RecordFrom, RecordOf } from '../consumer/read/received-record.ts';
+import type { Table, TableOptions } from '../consumer/table.ts';
 import type { ConsumerHandle, WorkHandle } from '../handlers/consumer-handle.ts';
+import type { BatchOptions, RunOptions, TransactionalRunOptions } from '../handlers/group/run-options.ts';
+import type { WorkOptions } from '../handlers/share/work-options.ts';
 import type { JobTransaction, Transaction } from '../producer/transactions/transactional-producer.ts';
 import type { AnyCodec, OutputOf } from '../records/topics/codec.ts';
 import type { raw } from '../records/topics/codecs.ts';
 import type { TopicSelector } from '../records/topics/subscription.ts';
 import type { RawValue, Topic } from '../records/topics/topic.ts';
 import type { Passed } from '../support/lenient-types.ts';
-import type { GroupReadOptions } from './group/group-options.ts';
-import type { BatchOptions, RunOptions, TransactionalRunOptions } from './group/run-options.ts';
-import type { ReadOptions } from './read/read-options.ts';
-import type { RecordFrom, RecordOf } from './read/received-record.ts';
 import type { Reading, Readings } from './readings.ts';
-import type { WorkOptions } from './share/work-options.ts';
-import type { Table, TableOptions } from './table.ts';
 
 /** The methods of a client that read records. */
 export interface Consuming {

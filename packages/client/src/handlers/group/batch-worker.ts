@@ -1,11 +1,11 @@
 import type { Timer } from '@streambus/runtime';
-import type { Runner } from '../../handlers/runner.ts';
+import type { PartitionFetch } from '../../consumer/fetch/core/partition-fetch.ts';
+import type { GroupConsumer } from '../../consumer/group/group-consumer.ts';
+import type { HeldPartition } from '../../consumer/group/held-partition.ts';
+import type { DecodedRecord } from '../../consumer/read/received-record.ts';
 import { isCorruption } from '../../support/errors/corrupt-batch.ts';
-import type { PartitionFetch } from '../fetch/core/partition-fetch.ts';
-import type { DecodedRecord } from '../read/received-record.ts';
-import type { GroupConsumer } from './group-consumer.ts';
+import type { Runner } from '../runner.ts';
 import { type GroupHandler, GroupWorker, type Tasks } from './group-worker.ts';
-import type { HeldPartition } from './held-partition.ts';
 import type { BatchOptions } from './run-options.ts';
 import { Task } from './task.ts';
 

@@ -1,17 +1,17 @@
 import { defineOptions, is, isObject, type OptionsReader, type Rule, warnOnce } from '@streambus/runtime';
 import * as z from 'zod/mini';
+import type { Assign } from '../consumer/group/core/assignors.ts';
+import type { GroupReadOptions } from '../consumer/group/group-options.ts';
+import type { ReadFrom, ReadOptions } from '../consumer/read/read-options.ts';
+import type { TableOptions } from '../consumer/table.ts';
+import type { BatchOptions, RunOptions, TransactionalRunOptions } from '../handlers/group/run-options.ts';
 import type { RetryPolicy } from '../handlers/handler-options.ts';
+import type { WorkOptions } from '../handlers/share/work-options.ts';
 import { isTopic } from '../records/topics/subscription.ts';
 import { copyTopic } from '../records/topics/topic.ts';
 import { invalid } from '../support/errors/client-error.ts';
 import { maxTimerMs } from '../support/max-timer.ts';
 import { milliseconds, optional, required } from '../support/options/schemas.ts';
-import type { Assign } from './group/core/assignors.ts';
-import type { GroupReadOptions } from './group/group-options.ts';
-import type { BatchOptions, RunOptions, TransactionalRunOptions } from './group/run-options.ts';
-import type { ReadFrom, ReadOptions } from './read/read-options.ts';
-import type { WorkOptions } from './share/work-options.ts';
-import type { TableOptions } from './table.ts';
 
 const [isIndex] = is.integer();
 

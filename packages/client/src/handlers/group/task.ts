@@ -1,6 +1,6 @@
-import { Retries } from '../../handlers/retry-policy.ts';
-import type { DecodedRecord } from '../read/received-record.ts';
-import type { GroupWork } from './group-work.ts';
+import type { GroupWork } from '../../consumer/group/group-work.ts';
+import type { DecodedRecord } from '../../consumer/read/received-record.ts';
+import { Retries } from '../retry-policy.ts';
 
 /** Records of one partition that are retried and committed together: one for `run`, and several for `runBatches`. */
 export class Task extends Retries {

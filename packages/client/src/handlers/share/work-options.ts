@@ -1,5 +1,5 @@
-import type { HandlerOptions } from '../../handlers/handler-options.ts';
 import type { RunOptions } from '../group/run-options.ts';
+import type { HandlerOptions } from '../handler-options.ts';
 
 /**
  * Options of `work`. Each attempt is a delivery, and the group archives a record after `share.delivery.count.limit`

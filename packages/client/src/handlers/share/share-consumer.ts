@@ -3,22 +3,27 @@ import { ClusterLink } from '../../cluster/cluster-link.ts';
 import { nodePorts } from '../../connection/node-ports.ts';
 import type { ClientPorts } from '../../connection/ports.ts';
 import { portsRule } from '../../connection/ports.ts';
-import { checkHandler } from '../../handlers/handler-options.ts';
-import { retryBackoffMs } from '../../handlers/retry-policy.ts';
-import { warn } from '../../handlers/warn.ts';
+import type { Delivery } from '../../consumer/share/delivery.ts';
+import { ShareError } from '../../consumer/share/share-error.ts';
+import {
+  readRunOptions,
+  readShareOptions,
+  readStopOptions,
+  type ShareConsumerOptions,
+} from '../../consumer/share/share-options.ts';
+import type { ShareRecord } from '../../consumer/share/share-record.ts';
+import { ShareWorker } from '../../consumer/share/share-worker.ts';
 import { checkTopicName } from '../../records/topics/topic.ts';
 import { maxTimerMs } from '../../support/max-timer.ts';
 import { awaitEach } from '../../support/options/callbacks.ts';
+import { checkHandler } from '../../support/options/check-handler.ts';
 import { readOptions } from '../../support/options/check-options.ts';
 import type { ConnectOptions } from '../../support/options/connect-options.ts';
 import type { Signal } from '../../support/options/node-types.ts';
 import { parseBrokers } from '../../support/options/parse-brokers.ts';
 import { check } from '../../support/options/schemas.ts';
-import type { Delivery } from './delivery.ts';
-import { ShareError } from './share-error.ts';
-import { readRunOptions, readShareOptions, readStopOptions, type ShareConsumerOptions } from './share-options.ts';
-import type { ShareRecord } from './share-record.ts';
-import { ShareWorker } from './share-worker.ts';
+import { retryBackoffMs } from '../../support/retry-backoff.ts';
+import { warn } from '../../support/warn.ts';
 
 export interface ShareRunOptions {
   /** How many records are processed at the same time. Default 1. */

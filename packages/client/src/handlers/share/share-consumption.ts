@@ -1,14 +1,14 @@
 import { defer } from '@streambus/runtime';
 import { closedError } from '../../cluster/connections.ts';
-import type { Consumption } from '../../handlers/consumer-handle.ts';
-import type { Runner } from '../../handlers/runner.ts';
-import { warn } from '../../handlers/warn.ts';
+import type { Delivery, SharedPartition } from '../../consumer/share/delivery.ts';
+import { ShareError, type ShareErrorCode } from '../../consumer/share/share-error.ts';
+import { ShareWorker, type ShareWorkerOptions } from '../../consumer/share/share-worker.ts';
 import type { Abandoned, GroupPartition } from '../../support/closing/close-error.ts';
 import { Deadline } from '../../support/closing/deadline.ts';
 import { ClientError, type ClientErrorCode } from '../../support/errors/client-error.ts';
-import type { Delivery, SharedPartition } from './delivery.ts';
-import { ShareError, type ShareErrorCode } from './share-error.ts';
-import { ShareWorker, type ShareWorkerOptions } from './share-worker.ts';
+import { warn } from '../../support/warn.ts';
+import type { Consumption } from '../consumer-handle.ts';
+import type { Runner } from '../runner.ts';
 
 /** Runs the application's handler. */
 export interface Processor {

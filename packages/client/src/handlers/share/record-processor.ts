@@ -1,14 +1,15 @@
 import { delay, warnOnce } from '@streambus/runtime';
-import { isCodecOutage, isFinalFailure, retryBackoffMs } from '../../handlers/retry-policy.ts';
-import type { Handler, Runner } from '../../handlers/runner.ts';
+import { CallbackTimeouts } from '../../consumer/read/callback-timeouts.ts';
+import { DecodedRecord, type LimitCodec } from '../../consumer/read/received-record.ts';
+import { type Delivery, DeliveryAttempt, keyOf } from '../../consumer/share/delivery.ts';
 import type { Subscription } from '../../records/topics/subscription.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
 import { NonRetryableError, RetryAfter } from '../../support/errors/handler-errors.ts';
 import { messageOf } from '../../support/options/callbacks.ts';
 import { warnOrRefuse } from '../../support/options/strict.ts';
-import { CallbackTimeouts } from '../read/callback-timeouts.ts';
-import { DecodedRecord, type LimitCodec } from '../read/received-record.ts';
-import { type Delivery, DeliveryAttempt, keyOf } from './delivery.ts';
+import { retryBackoffMs } from '../../support/retry-backoff.ts';
+import { isCodecOutage, isFinalFailure } from '../retry-policy.ts';
+import type { Handler, Runner } from '../runner.ts';
 import { type Processor, type ProcessorHost, ShareConsumption } from './share-consumption.ts';
 import type { WorkOptions } from './work-options.ts';
 

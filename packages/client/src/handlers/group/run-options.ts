@@ -1,6 +1,6 @@
-import type { HandlerOptions } from '../../handlers/handler-options.ts';
-import type { ReceivedRecord } from '../read/received-record.ts';
-import type { GroupReadOptions } from './group-options.ts';
+import type { GroupReadOptions } from '../../consumer/group/group-options.ts';
+import type { ReceivedRecord } from '../../consumer/read/received-record.ts';
+import type { HandlerOptions } from '../handler-options.ts';
 
 /**
  * Options of `run`. Without `deadLetterTopic`, a record is retried until it succeeds, and later records with its key

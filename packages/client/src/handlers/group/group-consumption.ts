@@ -1,18 +1,18 @@
 import { inspect } from 'node:util';
 import { is, isObject, warnOnce } from '@streambus/runtime';
 import type { ConsumerProblem, Outage } from '../../cluster/outage.ts';
-import type { Consumption, PartitionStatus, SeekTarget } from '../../handlers/consumer-handle.ts';
-import type { Runner } from '../../handlers/runner.ts';
+import { edges, type StartAt } from '../../consumer/fetch/core/partition-fetch.ts';
+import type { NamedSelector, PartitionSelector } from '../../consumer/group/core/paused-partitions.ts';
+import type { GroupConsumer } from '../../consumer/group/group-consumer.ts';
+import type { HeldPartition } from '../../consumer/group/held-partition.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
 import { isTopicName } from '../../records/topics/topic.ts';
 import type { Abandoned } from '../../support/closing/close-error.ts';
 import type { Deadline } from '../../support/closing/deadline.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
 import { messageOf } from '../../support/options/callbacks.ts';
-import { edges, type StartAt } from '../fetch/core/partition-fetch.ts';
-import type { NamedSelector, PartitionSelector } from './core/paused-partitions.ts';
-import type { GroupConsumer } from './group-consumer.ts';
-import type { HeldPartition } from './held-partition.ts';
+import type { Consumption, PartitionStatus, SeekTarget } from '../consumer-handle.ts';
+import type { Runner } from '../runner.ts';
 
 /** The worker of a group consumer. */
 export interface GroupRun {

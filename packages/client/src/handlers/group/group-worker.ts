@@ -1,13 +1,13 @@
 import type { Timer } from '@streambus/runtime';
-import { type Attempt, abandonedError, CurrentAttempt } from '../../handlers/attempt.ts';
-import type { Runner } from '../../handlers/runner.ts';
-import { Slots } from '../../handlers/slots.ts';
+import { type Attempt, abandonedError, CurrentAttempt } from '../../consumer/attempt.ts';
+import type { GroupConsumer } from '../../consumer/group/group-consumer.ts';
+import type { DecodedRecord, LimitCodec } from '../../consumer/read/received-record.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
 import { isCorruption } from '../../support/errors/corrupt-batch.ts';
 import { RetryAfter } from '../../support/errors/handler-errors.ts';
 import { messageOf } from '../../support/options/callbacks.ts';
-import type { DecodedRecord, LimitCodec } from '../read/received-record.ts';
-import type { GroupConsumer } from './group-consumer.ts';
+import type { Runner } from '../runner.ts';
+import { Slots } from '../slots.ts';
 import type { BatchOptions, RunOptions } from './run-options.ts';
 import type { Task } from './task.ts';
 

@@ -1,7 +1,9 @@
 import { nextTurn } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { closedError } from '../cluster/connections.ts';
-import { checkHandler } from '../handlers/handler-options.ts';
+import { GroupConsumer } from '../consumer/group/group-consumer.ts';
+import type { GroupReadOptions } from '../consumer/group/group-options.ts';
+import type { RecordOf } from '../consumer/read/received-record.ts';
 import { TransactionInputs } from '../handlers/transactions/transaction-inputs.ts';
 import type { JobTransaction, Transaction } from '../producer/transactions/transactional-producer.ts';
 import type { TransactionOptions, Transactions } from '../producer/transactions/transactions.ts';
@@ -11,11 +13,9 @@ import { toTopic } from '../records/topics/subscription.ts';
 import type { RawValue, Topic } from '../records/topics/topic.ts';
 import { ClientError } from '../support/errors/client-error.ts';
 import { awaitEach } from '../support/options/callbacks.ts';
+import { checkHandler } from '../support/options/check-handler.ts';
 import { onAbort } from '../support/options/on-abort.ts';
 import { readProcessOptions } from './consumer-options.ts';
-import { GroupConsumer } from './group/group-consumer.ts';
-import type { GroupReadOptions } from './group/group-options.ts';
-import type { RecordOf } from './read/received-record.ts';
 
 /** A transaction that can also read. */
 export interface ProcessingTransaction extends Transaction {

@@ -1,4 +1,4 @@
-import type { DecodedRecord } from '../read/received-record.ts';
+import type { DecodedRecord } from '../../consumer/read/received-record.ts';
 import { GroupWorker, type Tasks } from './group-worker.ts';
 import type { RunOptions } from './run-options.ts';
 import { Task } from './task.ts';
