@@ -11,7 +11,7 @@ import { invalid } from '../support/errors/client-error.ts';
 import type { AlwaysPresent, LenientPromise } from '../support/lenient-types.ts';
 import { onAbort } from '../support/options/on-abort.ts';
 import { check } from '../support/options/schemas.ts';
-import { warn } from '../support/warn.ts';
+import { warn } from '../support/options/warn.ts';
 import type { Runner } from './runner.ts';
 import { WatchedPromise } from './watched-promise.ts';
 

@@ -9,7 +9,7 @@ import { ClientError } from '../support/errors/client-error.ts';
 import { RetryAfter } from '../support/errors/handler-errors.ts';
 import { maxTimerMs } from '../support/max-timer.ts';
 import { awaitEach, isThenable, withinDeadline } from '../support/options/callbacks.ts';
-import { warn } from '../support/warn.ts';
+import { warn } from '../support/options/warn.ts';
 import { type SendRecord, sendDeadLetter, toTarget } from './dead-letter.ts';
 import { requireDeadLetterTopic, warnOfDeadLetterTopic } from './dead-letter-topic.ts';
 import type { HandlerOptions } from './handler-options.ts';

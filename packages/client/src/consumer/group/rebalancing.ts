@@ -3,7 +3,7 @@ import type { TopicPartition } from '../../records/topic-partition.ts';
 import { callHandler } from '../../support/closing/current-work.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
 import { awaitEach, messageOf } from '../../support/options/callbacks.ts';
-import { warn } from '../../support/warn.ts';
+import { warn } from '../../support/options/warn.ts';
 import { CallbackTimeouts } from '../read/callback-timeouts.ts';
 import type { GroupContext } from './group-context.ts';
 import { defaultRebalanceTimeoutMs } from './group-options.ts';

@@ -22,8 +22,8 @@ import type { ConnectOptions } from '../../support/options/connect-options.ts';
 import type { Signal } from '../../support/options/node-types.ts';
 import { parseBrokers } from '../../support/options/parse-brokers.ts';
 import { check } from '../../support/options/schemas.ts';
+import { warn } from '../../support/options/warn.ts';
 import { retryBackoffMs } from '../../support/retry-backoff.ts';
-import { warn } from '../../support/warn.ts';
 
 export interface ShareRunOptions {
   /** How many records are processed at the same time. Default 1. */

@@ -6,7 +6,7 @@ import { ShareWorker, type ShareWorkerOptions } from '../../consumer/share/share
 import type { Abandoned, GroupPartition } from '../../support/closing/close-error.ts';
 import { Deadline } from '../../support/closing/deadline.ts';
 import { ClientError, type ClientErrorCode } from '../../support/errors/client-error.ts';
-import { warn } from '../../support/warn.ts';
+import { warn } from '../../support/options/warn.ts';
 import type { Consumption } from '../consumer-handle.ts';
 import type { Runner } from '../runner.ts';
 

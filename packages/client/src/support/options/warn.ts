@@ -1,4 +1,4 @@
-import { messageOf } from './options/callbacks.ts';
+import { messageOf } from './callbacks.ts';
 
 /** Emits a process warning, which Node.js prints. @param context - says where it happened; the stack is added then */
 export function warn(thrown: unknown, context?: string): void {
