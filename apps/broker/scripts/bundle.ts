@@ -15,6 +15,7 @@ import { minifySync } from 'rolldown/utils';
 import { dts } from 'rolldown-plugin-dts';
 import { build } from 'vite';
 import { type BundledChunk, collectNotices, noticesName } from '../../../scripts/third-party-notices.ts';
+import { removeSpaces } from './remove-spaces.ts';
 import { groupStartModules } from './start-chunks.ts';
 
 /**
@@ -166,7 +167,7 @@ function separateZodMini(): Plugin {
   };
 }
 
-/** Our own code keeps its lines, for stack traces, and loses only the indentation, which every start would read. */
+/** Our own code keeps its lines, for stack traces, and loses only the spaces, which every start would read. */
 function removeWhitespace({ fileName, code, moduleIds }: OutputChunk): string {
   const patterns = [awsModule, wireModule, apiModule, settingsModule, startLibrary, zodMiniModule];
   const isMinified = moduleIds.some((id) => patterns.some((pattern) => pattern.test(id)));
@@ -174,8 +175,11 @@ function removeWhitespace({ fileName, code, moduleIds }: OutputChunk): string {
   const mangle = isMinified && { toplevel: false, keepNames: { function: true, class: true } };
   const compact = minifySync(fileName, code, { mangle, compress: false }).code;
   if (isMinified) return compact;
-  // Indentation that remains in the compact form is the text of a template literal.
-  return compact.includes('\n\t') ? code : code.replaceAll(/^\t+/gm, '');
+  const lines = removeSpaces(code);
+  if (minifySync(fileName, lines, { mangle, compress: false }).code !== compact) {
+    throw new Error(`removing the spaces of ${fileName} has changed its meaning`);
+  }
+  return lines;
 }
 
 /** Escapes letters beyond ASCII, which are in text alone: a single one doubles the memory of a whole file, and the time to read it. */
