@@ -92,4 +92,15 @@ describe('logs that part (KIP-101, KIP-595)', () => {
     expect(decide({ reader, fetchOffset: 75, lastFetchedEpoch: -1 }, lagging)).toBe('OFFSET_NOT_AVAILABLE');
     expect(decide({ reader, fetchOffset: 9, lastFetchedEpoch: -1 }, lagging)).toBe('OFFSET_OUT_OF_RANGE');
   });
+
+  it("send a consumer without leader epochs from beyond a follower's end to the leader", () => {
+    const request = {
+      reader: { kind: 'consumer', readsFromFollowers: true },
+      currentLeaderEpoch: -1,
+      lastFetchedEpoch: -1,
+    } as const;
+    const truncated = { role: 'follower', readableEndOffset: 60, highWatermark: 60 } as const;
+    expect(decide({ ...request, fetchOffset: 110 }, truncated)).toBe('NOT_LEADER_OR_FOLLOWER');
+    expect(decide({ ...request, fetchOffset: 60 }, truncated)).toEqual({ kind: 'read', endOffset: 60 });
+  });
 });

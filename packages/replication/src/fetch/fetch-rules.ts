@@ -112,12 +112,16 @@ function divergence(replica: FetchedReplica, request: PartitionFetchRequest): Fe
   return { kind: 'diverging', epoch: end.epoch, endOffset: end.endOffset };
 }
 
-function endProblem(replica: FetchedReplica, { fetchOffset }: PartitionFetchRequest): FetchDecision | undefined {
+function endProblem(replica: FetchedReplica, request: PartitionFetchRequest): FetchDecision | undefined {
+  const { fetchOffset, currentLeaderEpoch } = request;
   const { name, role, readableEndOffset } = replica;
   if (fetchOffset <= readableEndOffset) return undefined;
   // Only the leader knows that an offset does not exist, because a follower may lag behind the reader (KIP-392).
   if (role !== 'follower') return outOfRange(replica, fetchOffset);
-  return refused('OFFSET_NOT_AVAILABLE', `${name} has not replicated offset ${fetchOffset} yet`);
+  // A client without leader epochs cannot notice a truncation, and would retry here until the log has grown past its
+  // offset. This error sends it to the leader.
+  const error = currentLeaderEpoch === -1 ? 'NOT_LEADER_OR_FOLLOWER' : 'OFFSET_NOT_AVAILABLE';
+  return refused(error, `${name} has not replicated offset ${fetchOffset} yet`);
 }
 
 function outOfRange({ name, logStartOffset, readableEndOffset }: FetchedReplica, offset: number): FetchDecision {
