@@ -1,4 +1,5 @@
+export { buildUnderTest, runCommand } from './build-under-test.ts';
 export { dashboardQueries } from './dashboard.ts';
 export { LocalContainers } from './local-containers.ts';
-export { startPrometheus } from './prometheus.ts';
 export { documentsOf, readRepositoryFile } from './repository-files.ts';
+export { type AlertWatch, watchAlerts } from './watch-alerts.ts';

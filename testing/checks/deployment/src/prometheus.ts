@@ -9,20 +9,27 @@ interface Sample {
   readonly value: readonly [number, string];
 }
 
+/** An alert that fires. */
+export interface Alert {
+  readonly labels: Readonly<Record<string, string>> & { readonly alertname: string };
+  readonly annotations: { readonly summary: string; readonly action: string };
+}
+
 /** A real Prometheus that scrapes brokers every second. */
 export interface Prometheus extends AsyncDisposable {
   query(expression: string): Promise<readonly Sample[]>;
+  firing(): Promise<readonly Alert[]>;
   /** Names of the alerts that fire. */
   alerts(): Promise<readonly string[]>;
 }
 
-/** Starts Prometheus on a directory. Alerts fire without the delay that `rules` give them. */
+/** Starts Prometheus on a directory. */
 export async function startPrometheus(
   directory: string,
   targets: readonly string[],
   rules: string,
 ): Promise<Prometheus> {
-  await writeFile(join(directory, 'rules.yml'), rules.replaceAll(/^( *for:) .*$/gm, '$1 0s'));
+  await writeFile(join(directory, 'rules.yml'), rules);
   const config = {
     global: { scrape_interval: '1s', scrape_timeout: '1s', evaluation_interval: '1s' },
     rule_files: ['rules.yml'],
@@ -46,18 +53,17 @@ export async function startPrometheus(
     if (status !== 'success') throw new Error(`${path}: ${error}`);
     return data;
   };
+  const firing = async (): Promise<readonly Alert[]> => {
+    const { alerts } = await ask<{ readonly alerts: readonly (Alert & { readonly state: string })[] }>('alerts');
+    return alerts.filter(({ state }) => state === 'firing');
+  };
   return {
     async query(expression) {
       const data = await ask<{ readonly result: readonly Sample[] }>(`query?query=${encodeURIComponent(expression)}`);
       return data.result;
     },
-    async alerts() {
-      const { alerts } = await ask<{
-        readonly alerts: readonly { readonly state: string; readonly labels: { readonly alertname: string } }[];
-      }>('alerts');
-      const firing = alerts.filter(({ state }) => state === 'firing').map(({ labels }) => labels.alertname);
-      return [...new Set(firing)].sort();
-    },
+    firing,
+    alerts: async () => [...new Set((await firing()).map(({ labels }) => labels.alertname))].sort(),
     [Symbol.asyncDispose]: async () => {
       child.kill('SIGKILL');
       await ended;

@@ -6,7 +6,7 @@ import {
   startBrokerProcesses,
 } from '@streambus-testing/harness';
 import { describe, expect, it } from 'vitest';
-import { dashboardQueries, readRepositoryFile, startPrometheus } from '../src/index.ts';
+import { dashboardQueries, watchAlerts } from '../src/index.ts';
 
 /** Panels that are empty as long as nothing goes wrong. */
 const emptyWhenWell = ['Errors, by API'];
@@ -27,12 +27,7 @@ describe.skipIf(!hasProgram('prometheus'))('with Prometheus, which is not on eve
     };
     await streambus('topics create orders --partitions 3 --config min.insync.replicas=3');
     await streambus('topics create alone --partitions 3 --replication-factor 1');
-    const targets = brokers.ids.map((id) => brokers.of(id).adminUrl.replace('http://', ''));
-    await using prometheus = await startPrometheus(
-      directory,
-      targets,
-      readRepositoryFile('deploy/prometheus/streambus.rules.yml'),
-    );
+    await using prometheus = await watchAlerts(brokers.ids.map(brokers.of));
 
     const fill = async (): Promise<readonly string[]> => {
       await streambus('produce orders', 'one\ntwo\nthree\n');
@@ -52,6 +47,7 @@ describe.skipIf(!hasProgram('prometheus'))('with Prometheus, which is not on eve
       .toEqual([
         'StreamBusBrokerDown',
         'StreamBusOfflinePartitions',
+        'StreamBusReplicaLag',
         'StreamBusUnderMinIsrPartitions',
         'StreamBusUnderReplicatedPartitions',
       ]);
