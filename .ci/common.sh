@@ -89,7 +89,8 @@ step() {
   return "$code"
 }
 
-# Repeats at the end of the long log what a reader needs. A skipped test is a failure unless a tool is missing.
+# Repeats at the end of the long log what a reader needs. A skipped test is a failure unless a tool is missing,
+# and with REQUIRE_ALL_TESTS=true, as for a release, also then.
 finish() {
   echo '== summary'
   cat "$scratch/times"
@@ -97,6 +98,10 @@ finish() {
   cat "$scratch/failures" "$scratch/skips"
   if [ "${#missing[@]}" -gt 0 ]; then
     echo "missing, and could not be installed: ${missing[*]}"
+    if [ "${REQUIRE_ALL_TESTS:-}" = true ]; then
+      echo 'failed: REQUIRE_ALL_TESTS allows no missing tool and no skipped test.'
+      failed=$((failed + ${#missing[@]} + skipped)) skipped=0
+    fi
   elif [ "$skipped" -gt 0 ]; then
     echo 'failed: tests were skipped although no tool is missing. Add what they need to the script in .ci.'
     failed=$((failed + skipped)) skipped=0

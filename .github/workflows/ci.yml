@@ -5,6 +5,10 @@ on:
     branches: [main]
   pull_request:
   workflow_call:
+    inputs:
+      require-all-tests:
+        description: Fail if a tool is missing, instead of skipping its tests
+        type: boolean
 
 permissions:
   contents: read
@@ -34,3 +38,5 @@ jobs:
           restore-keys: turbo-
       # As root, because tests cut networks and mount small disks.
       - run: sudo --preserve-env env "PATH=$PATH" .ci/run
+        env:
+          REQUIRE_ALL_TESTS: ${{ inputs.require-all-tests }}

@@ -8,6 +8,10 @@ on:
       seed:
         description: TEST_SEED of a run to repeat
   workflow_call:
+    inputs:
+      require-all-tests:
+        description: Fail if a tool is missing, instead of skipping its tests
+        type: boolean
 
 permissions:
   contents: read
@@ -47,6 +51,7 @@ jobs:
       - run: sudo --preserve-env env "PATH=$PATH" .ci/nightly ${{ matrix.shard }}
         env:
           TEST_SEED: ${{ inputs.seed }}
+          REQUIRE_ALL_TESTS: ${{ inputs.require-all-tests }}
 
   node:
     name: Node ${{ matrix.node }}

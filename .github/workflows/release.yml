@@ -27,10 +27,14 @@ jobs:
   test:
     needs: check
     uses: ./.github/workflows/ci.yml
+    with:
+      require-all-tests: true
 
   long:
     needs: check
     uses: ./.github/workflows/nightly.yml
+    with:
+      require-all-tests: true
 
   packages:
     needs: [test, long]
