@@ -1,4 +1,5 @@
 import { formatExactly } from '@streambus/runtime';
+import { hasText } from './text.ts';
 
 /** A value that a field is compared with. */
 export type Literal = string | number | bigint | boolean | null;
@@ -15,9 +16,9 @@ export const comparisons: ReadonlyMap<string, Compare> = new Map<string, Compare
     '>': (found, wanted) => order(found, wanted) > 0,
     '>=': (found, wanted) => order(found, wanted) >= 0,
     contains: (found, wanted) =>
-      Array.isArray(found) ? found.some((item) => isEqual(item, wanted)) : lower(found).includes(lower(wanted)),
-    startswith: (found, wanted) => lower(found).startsWith(lower(wanted)),
-    endswith: (found, wanted) => lower(found).endsWith(lower(wanted)),
+      Array.isArray(found) ? found.some((item) => isEqual(item, wanted)) : has(found, 'includes', wanted),
+    startswith: (found, wanted) => has(found, 'startsWith', wanted),
+    endswith: (found, wanted) => has(found, 'endsWith', wanted),
   }),
 );
 
@@ -57,6 +58,6 @@ function textOf(found: unknown): string {
   return typeof found === 'object' ? formatExactly(found) : String(found);
 }
 
-function lower(value: unknown): string {
-  return value === null || value === undefined ? '' : textOf(value).toLowerCase();
+function has(found: unknown, method: Parameters<typeof hasText>[1], wanted: Literal): boolean {
+  return hasText(textOf(found ?? ''), method, textOf(wanted ?? ''));
 }

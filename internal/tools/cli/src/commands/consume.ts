@@ -284,6 +284,7 @@ async function copy(
   onWritten: (records: number, bytes: number) => void,
 ): Promise<void> {
   let left = maxMessages;
+  if (filter?.advice !== undefined) context.stderr.write(`streambus: warning: --filter: ${filter.advice}\n`);
   let mayNeedDecoding = filter !== undefined && decoder === undefined;
   while (left > 0) {
     const next = source.next();

@@ -1,16 +1,22 @@
-import { compileFilter, type Filterable, FilterError } from '@streambus/filter';
+import { adviseOnFilter, compileFilter, type Filterable, FilterError } from '@streambus/filter';
 import { InvalidArgumentError } from 'commander';
 import { bytesOf, type ConsumedRecord } from './record.ts';
 
 /** Decides whether a record is printed. */
-export type RecordFilter = (record: ConsumedRecord) => boolean;
+export interface RecordFilter {
+  (record: ConsumedRecord): boolean;
+  /** Why it may match more than its author expects. */
+  readonly advice?: string | undefined;
+}
 
 /** Reads `--filter`: an expression of the console. Times without a zone are local, as those of `--since` are. */
 export function filterOption(expression: string): RecordFilter {
   try {
     const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
     const filter = compileFilter(expression, { timeZone });
-    return filter === undefined ? () => true : (record) => filter(toFilterable(record));
+    if (filter === undefined) return () => true;
+    const matches = (record: ConsumedRecord): boolean => filter(toFilterable(record));
+    return Object.assign(matches, { advice: adviseOnFilter(expression) });
   } catch (thrown) {
     if (thrown instanceof FilterError) throw new InvalidArgumentError(`${thrown.message}.`);
     throw thrown;

@@ -1,5 +1,5 @@
 import { logEnd, logStart, partitionName } from '@streambus/client/admin';
-import { compileFilter } from '@streambus/filter';
+import { adviseOnFilter, compileFilter } from '@streambus/filter';
 import { type Clock, mapLimited } from '@streambus/runtime';
 import type { z } from 'zod';
 import type { ClusterClient } from '../cluster/cluster-client.ts';
@@ -38,8 +38,10 @@ export async function searchRecords(
   const positionsAfter = (of: (scan: PartitionScan) => number): RecordCursor['positions'] =>
     Object.fromEntries(scans.map((scan) => [scan.partition.partition, of(scan)]));
   const next = { direction, positions: positionsAfter(({ position }) => position) };
+  const filterAdvice = adviseOnFilter(search.filter);
   return {
     ...page,
+    ...(filterAdvice !== undefined && { filterAdvice }),
     topicId: partitions[0]?.topicId ?? '',
     next,
     newer: direction === 'newer' ? next : { direction: 'newer', positions: positionsAfter(({ range }) => range.end) },

@@ -136,6 +136,7 @@ export const recordPage = z.object({
   newer: cursor.describe('the same for what is appended from now on'),
   isAtEnd: z.boolean().describe('whether there is nothing more to read'),
   scanned: z.number().describe('records that were compared with the filter'),
+  filterAdvice: z.string().optional().describe('why the filter may match more than expected'),
   partitions: z.array(
     z.object({
       partition: z.number(),

@@ -26,6 +26,7 @@ export class RecordFeed {
   readonly partitions: Signal<RecordPage['partitions']> = signal([]);
   /** How many records were compared with the filter. */
   readonly scanned = signal(0);
+  readonly filterAdvice: Signal<string | undefined> = signal(undefined);
   /** How much of the log was read, from 0 to 1. */
   readonly progress = signal(0);
   readonly isLive = signal(false);
@@ -192,7 +193,8 @@ export class RecordFeed {
     return this.partitions.peek().length === 0 ? countUnread(page) : page;
   }
 
-  #note({ partitions, scanned, next }: RecordPage): void {
+  #note({ partitions, scanned, next, filterAdvice }: RecordPage): void {
+    this.filterAdvice.value = filterAdvice;
     this.partitions.value = partitions;
     this.scanned.value += scanned;
     let done = 0;

@@ -81,7 +81,7 @@ export function RecordToolbar({
       <input
         type="search"
         aria-label="Filter"
-        placeholder="Text, or value.total > 100"
+        placeholder='Words, "exact text", or value.total > 100'
         title="Text in a key, value or header; or an expression such as value.total > 100 and headers.source == web"
         spellcheck={false}
         value={filter.value}

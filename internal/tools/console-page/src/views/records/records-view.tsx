@@ -112,6 +112,7 @@ function Records({
       )}
       <ErrorText error={error} />
       {query.filter !== '' && !isFilterRefused && <Progress feed={feed} />}
+      {feed.filterAdvice.value !== undefined && <p class="faint">{feed.filterAdvice.value}</p>}
       {feed.isSkipping.value && <p class="faint">Records arrive faster than they can be shown. Some are left out.</p>}
       <NewRecords feed={feed} />
       {records.length > 0 && (

@@ -1,0 +1,42 @@
+import { isField, isPath, startsLikePath } from './fields.ts';
+import { isSymbol, isWord, quotingAdvice, refuseFilter, type Token } from './tokens.ts';
+
+const allowed = 'allowed: == != < <= > >= contains startsWith endsWith in (A, B), and between conditions: and, or, not';
+
+/** Operators of other languages that do not follow `key` or `size` in a sentence, as `is` and `has` do. */
+const foreignOperator =
+  /^(?:[ir]?like|regexp?|eq|neq?|[gl](?:t|te|e)|(?:starts|begins|ends)_with|beginswith|[~^$*%]+)$/i;
+
+/**
+ * Refuses a word that is about to be searched as text, but is meant as an operator or a field. Such a search would
+ * find nothing, and say nothing.
+ *
+ * @param hasComparison - whether the expression compares any field
+ * @throws FilterError
+ */
+export function refuseForeignSyntax(tokens: readonly Token[], at: number, hasComparison: boolean): void {
+  const [word, next] = [tokens[at], tokens[at + 1]];
+  if (word?.kind !== 'word' || next === undefined) return;
+  const isAlone = next.kind === 'end' || isSymbol(next, ')') || isWord(next, 'and', 'or', '&&', '||');
+  if (startsLikePath(word.text) && !isPath(word.text)) refuseOperator(word);
+  if (isPath(word.text) && !isAlone) refuseOperator(next);
+  if (isField(word.text) && beginsComparison(tokens.slice(at + 1, at + 5))) refuseOperator(next);
+  if (hasComparison && /^(?:[-+*/%^~&|,;?:]+|xor|nor|nand|(?:&&|\|\|).*)$/i.test(word.text)) refuseOperator(word);
+}
+
+/** Whether these tokens after a field are a comparison in another language, such as `is not null`. */
+function beginsComparison(tokens: readonly Token[]): boolean {
+  const [first, second, third] = tokens.filter((token) => !isWord(token, 'not'));
+  if (first?.kind !== 'word' || second === undefined) return false;
+  if (foreignOperator.test(first.text)) return second.kind !== 'end';
+  if (isWord(first, 'is')) return isWord(second, 'null') || second.kind === 'text';
+  if (isWord(first, 'in')) return second.text.startsWith('[') || second.kind === 'text';
+  if (isWord(first, 'between')) return /^-?\d/.test(second.text) || second.kind === 'text';
+  if (isWord(first, 'starts', 'ends')) return isWord(second, 'with') && third?.kind !== 'end';
+  return isWord(first, 'matches', 'equals', 'includes') && (second.kind === 'text' || second.text.startsWith('/'));
+}
+
+/** @throws FilterError */
+export function refuseOperator({ text, at }: Token): never {
+  return refuseFilter(`${JSON.stringify(text)} is not an operator; ${allowed}; ${quotingAdvice}`, at);
+}
