@@ -1635,9 +1635,15 @@ importers:
       '@streambus/client':
         specifier: workspace:*
         version: link:../../../packages/client
+      '@streambus/console':
+        specifier: workspace:*
+        version: link:../../../internal/tools/console
       '@streambus/kafka':
         specifier: workspace:*
         version: link:../../../packages/kafka
+      '@streambus/runtime':
+        specifier: workspace:*
+        version: link:../../../packages/runtime
       axe-core:
         specifier: ^4.14.1
         version: 4.14.1
