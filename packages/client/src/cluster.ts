@@ -1,6 +1,7 @@
 import type { Admin } from './admin/admin.ts';
 import { createAdmin } from './admin/create-admin.ts';
 import { ClusterLink } from './cluster/cluster-link.ts';
+import { links } from './cluster/link-of.ts';
 import { ping } from './cluster/ping.ts';
 import type { ClientPorts } from './connection/ports.ts';
 import { portsRule } from './connection/ports.ts';
@@ -117,8 +118,10 @@ export function createCluster(
       hasClosed = true;
       return abandoned;
     });
+  const admin = createAdmin(link);
+  links.set(admin, link);
   return {
-    admin: createAdmin(link),
+    admin,
     send: sender.send.bind(sender),
     sendAll: sender.sendAll.bind(sender),
     // Queues are untyped internally. A schema guarantees the type of their data at run time.

@@ -40,6 +40,10 @@ export type { RetryOptions, ShareRecord, ShareRecordHeader } from './consumer/sh
 export type { Table, TableChange, TableKey, TableOptions } from './consumer/table.ts';
 export type { ProcessingTransaction } from './consuming/processing-transactions.ts';
 export type { Reading } from './consuming/readings.ts';
+export type { DeadLetter } from './dead-letters/dead-letter.ts';
+export { listDeadLetters } from './dead-letters/list.ts';
+export type { DeadLetterFilter, NamedTopic, ReplayOptions } from './dead-letters/options.ts';
+export { type ReplayResult, replayDeadLetters } from './dead-letters/replay.ts';
 export type {
   ConsumerHandle,
   ConsumerState,

@@ -19,7 +19,7 @@ export interface DeliveryOptions {
   readonly deduplicate?: string | { readonly id: string; readonly windowMs?: number | undefined } | undefined;
 }
 
-const deduplicateHeader = 'streambus.deduplicate';
+export const deduplicateHeader = 'streambus.deduplicate';
 const maxIdBytes = 255;
 
 export const delayRule: Rule = milliseconds(0, Number.MAX_SAFE_INTEGER);

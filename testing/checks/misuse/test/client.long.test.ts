@@ -112,6 +112,8 @@ await misuse('@streambus/client', {
     json: { args: () => [], use: roundTrip },
     nullable: { args: () => [text], use: roundTrip },
     RetryAfter: () => [100],
+    listDeadLetters: { args: () => [own, 'orders', { source: 'tips', since: new Date(0) }], complete: firstOf },
+    replayDeadLetters: () => [own, 'orders', { source: 'tips', since: new Date(0) }],
     'connect().ping': () => [],
     'connect().send': () => ['parcels', { ...record, headers: { source: 'web' } }],
     'connect().sendAll': () => ['parcels', [record]],

@@ -18,6 +18,11 @@ export function toTopic(given: string | Topic<AnyCodec, AnyCodec>): Topic<AnyCod
   return typeof given === 'object' && isTopic(given) ? copyTopic(given) : describeTopic(given as string);
 }
 
+/** The topic that lists which dead letters of this topic were replayed. */
+export function receiptTopicOf(deadLetterTopic: string): string {
+  return `${deadLetterTopic}.replayed`;
+}
+
 /** The topics that a consumer reads. */
 export class Subscription {
   readonly #named = new Map<string, Topic<AnyCodec, AnyCodec>>();
@@ -68,7 +73,8 @@ export class Subscription {
   match(existing: readonly string[]): readonly string[] {
     // Unlike `test`, `search` ignores the state of a global pattern.
     const matches = (name: string): boolean => this.#patterns.some((pattern) => name.search(pattern) >= 0);
-    return existing.filter((name) => name !== this.#excluded && !this.#named.has(name) && matches(name));
+    const excluded = this.#excluded === undefined ? [] : [this.#excluded, receiptTopicOf(this.#excluded)];
+    return existing.filter((name) => !excluded.includes(name) && !this.#named.has(name) && matches(name));
   }
 
   setMatched(names: readonly string[]): void {

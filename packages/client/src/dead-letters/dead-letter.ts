@@ -1,0 +1,39 @@
+import type { ReceivedRecord } from '../consumer/read/received-record.ts';
+import type { TopicPartition } from '../records/topic-partition.ts';
+
+/** A record of a `deadLetterTopic`, with what its headers say. A field is undefined if its header is missing. */
+export interface DeadLetter<Item = ReceivedRecord> {
+  /** The record as it stands in the dead-letter topic. */
+  readonly record: Item;
+  /** Where the record that failed is, or was. */
+  readonly source: (TopicPartition & { readonly offset: number }) | undefined;
+  /** The group in which it failed. */
+  readonly group: string | undefined;
+  readonly attempts: number | undefined;
+  /** The message of the last error. */
+  readonly message: string | undefined;
+  /** Whether `replayDeadLetters` has sent it. If it fails again, that makes a new dead letter. */
+  readonly isReplayed: boolean;
+}
+
+/** A record with any codecs. */
+export type AnyRecord = ReceivedRecord<unknown, unknown>;
+
+/** The headers of KIP-1191 begin with this. */
+export const headerPrefix = '__dlq.errors.';
+
+export function readDeadLetter(record: AnyRecord, isReplayed: boolean): DeadLetter<AnyRecord> {
+  const text = (name: string): string | undefined => record.header(`${headerPrefix}${name}`);
+  const number = (name: string): number | undefined =>
+    /^\d{1,15}$/.test(text(name) ?? '') ? Number(text(name)) : undefined;
+  const [topic, partition, offset] = [text('topic'), number('partition'), number('offset')];
+  const hasSource = topic !== undefined && partition !== undefined && offset !== undefined;
+  return {
+    record,
+    source: hasSource ? { topic, partition, offset } : undefined,
+    group: text('group'),
+    attempts: number('delivery.count'),
+    message: text('message'),
+    isReplayed,
+  };
+}

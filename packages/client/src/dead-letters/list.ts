@@ -1,0 +1,50 @@
+import { topicName } from '../admin/topic-name.ts';
+import type { Cluster } from '../cluster.ts';
+import type { RecordFrom } from '../consumer/read/received-record.ts';
+import { toTopic } from '../records/topics/subscription.ts';
+import { check, strictly } from '../support/options/schemas.ts';
+import { type AnyRecord, type DeadLetter, readDeadLetter } from './dead-letter.ts';
+import { clusterRule, type DeadLetterFilter, type NamedTopic, readListOptions, topicRule } from './options.ts';
+import { Receipts } from './receipts.ts';
+
+/**
+ * Lists the dead letters that have not been replayed, up to the current end of their topic, oldest first in each partition.
+ *
+ * ```ts
+ * for await (const { source, message } of listDeadLetters(cluster, 'orders-failed')) console.log(source, message);
+ * ```
+ *
+ * @param topic - a `deadLetterTopic`, or the dead-letter topic of a share group. With codecs, the records are decoded
+ * @throws ClientError `CLIENT_INVALID`; the loop throws other errors
+ */
+export function listDeadLetters<Letters extends NamedTopic>(
+  cluster: Cluster,
+  topic: Letters,
+  options?: DeadLetterFilter<RecordFrom<Letters>>,
+): AsyncIterable<DeadLetter<RecordFrom<Letters>>> {
+  check('the cluster of listDeadLetters', cluster, clusterRule);
+  check('the topic of listDeadLetters', topic, topicRule);
+  const filter = strictly('listDeadLetters', readListOptions)(options as DeadLetterFilter<AnyRecord>);
+  return selectDeadLetters(cluster, toTopic(topic), filter) as AsyncIterable<DeadLetter<RecordFrom<Letters>>>;
+}
+
+export async function* selectDeadLetters(
+  cluster: Cluster,
+  topic: ReturnType<typeof toTopic>,
+  { source, group, since, filter, includeReplayed, signal }: DeadLetterFilter<AnyRecord>,
+): AsyncGenerator<DeadLetter<AnyRecord>> {
+  const isReplayed = await new Receipts(cluster, topic.name).load(signal);
+  const sourceName = source === undefined ? undefined : topicName(source);
+  // Dead letters that expire meanwhile are gone, like those that expired before.
+  const records = cluster.read(topic, { from: since, until: 'end', onMissing() {}, signal });
+  for await (const record of records) {
+    const letter = readDeadLetter(record, isReplayed(record));
+    if (letter.isReplayed && includeReplayed !== true) continue;
+    if (sourceName !== undefined && letter.source?.topic !== sourceName) continue;
+    if (group !== undefined && letter.group !== group) continue;
+    if (since !== undefined && record.timestamp < since.getTime()) continue;
+    if (filter === undefined || (await filter(letter))) yield letter;
+  }
+  // An aborted read ends like a complete one.
+  signal?.throwIfAborted();
+}

@@ -1,0 +1,64 @@
+import type { Cluster } from '../cluster.ts';
+import { isTopicMissing } from '../support/errors/client-error.ts';
+import { type AnyRecord, type DeadLetter, headerPrefix } from './dead-letter.ts';
+
+type Letter = DeadLetter<AnyRecord>;
+
+/** Reading past this many records costs about as much as starting another read. */
+const maxGap = 2000;
+
+/**
+ * Whether a dead letter has all of its record. One without a value may stand for a tombstone, for a record that was too
+ * large, or for any record of a share group that copies only positions. Replaying it as it is could delete a key.
+ */
+export function isComplete({ record }: Letter): boolean {
+  return record.encoded.value !== null && record.header(`${headerPrefix}omitted`) === undefined;
+}
+
+/** Reads the failed records of these dead letters from `topic`. Those that are gone have no entry. */
+export async function findOriginals(
+  cluster: Cluster,
+  topic: string,
+  letters: readonly Letter[],
+): Promise<ReadonlyMap<Letter, AnyRecord>> {
+  const originals = new Map<Letter, AnyRecord>();
+  try {
+    const ends = letters.length === 0 ? [] : await cluster.admin.offsets(topic, 'end');
+    for (const { partition } of ends) {
+      const own = letters.filter(({ source }) => source?.partition === partition);
+      const found = await readOffsets(cluster, topic, partition, new Set(own.map(offsetOf)));
+      for (const letter of own) {
+        const original = found.get(offsetOf(letter));
+        // A record that is newer than its dead letter belongs to a recreated topic.
+        if (original !== undefined && original.timestamp <= letter.record.timestamp) originals.set(letter, original);
+      }
+    }
+  } catch (thrown) {
+    if (!isTopicMissing(thrown)) throw thrown;
+  }
+  return originals;
+}
+
+const offsetOf = ({ source }: Letter): number => source?.offset ?? -1;
+
+async function readOffsets(
+  cluster: Cluster,
+  topic: string,
+  partition: number,
+  offsets: ReadonlySet<number>,
+): Promise<ReadonlyMap<number, AnyRecord>> {
+  const found = new Map<number, AnyRecord>();
+  const pending = [...offsets].sort((one, other) => other - one);
+  for (let start = pending.at(-1); start !== undefined; start = pending.at(-1)) {
+    const options = { partitions: [partition], from: { [partition]: start }, maxAheadBytes: 1024 * 1024 };
+    let isAtEnd = true;
+    for await (const record of cluster.read(topic, { ...options, until: 'end', onMissing() {} })) {
+      if (offsets.has(record.offset)) found.set(record.offset, record);
+      while ((pending.at(-1) ?? Infinity) <= record.offset) pending.pop();
+      isAtEnd = (pending.at(-1) ?? Infinity) - record.offset <= maxGap;
+      if (!isAtEnd) break;
+    }
+    if (isAtEnd) break;
+  }
+  return found;
+}

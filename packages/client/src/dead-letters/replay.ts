@@ -1,0 +1,149 @@
+import { jobHeaders } from '@streambus/kafka';
+import { topicName } from '../admin/topic-name.ts';
+import type { Cluster } from '../cluster.ts';
+import type { RecordFrom } from '../consumer/read/received-record.ts';
+import { deduplicateHeader } from '../records/delivery-options.ts';
+import type { OutgoingRecord } from '../records/outgoing-record.ts';
+import { toTopic } from '../records/topics/subscription.ts';
+import { ClientError, invalid } from '../support/errors/client-error.ts';
+import { check, strictly } from '../support/options/schemas.ts';
+import { type AnyRecord, type DeadLetter, headerPrefix } from './dead-letter.ts';
+import { selectDeadLetters } from './list.ts';
+import { clusterRule, type NamedTopic, type ReplayOptions, readReplayOptions, topicRule } from './options.ts';
+import { findOriginals, isComplete } from './originals.ts';
+import { Receipts } from './receipts.ts';
+
+/** What `replayDeadLetters` has done. */
+export interface ReplayResult {
+  /** The number of records that were sent. */
+  readonly replayed: number;
+  /** Selected dead letters that were not sent, by their position in the dead-letter topic. They stay listed. */
+  readonly skipped: readonly { readonly partition: number; readonly offset: number; readonly reason: string }[];
+}
+
+type Letter = DeadLetter<AnyRecord>;
+
+/** A step ends with a receipt, so a crash repeats at most one step. */
+const maxStepRecords = 500;
+const maxStepBytes = 4 * 1024 * 1024;
+/** The size of a record that must first be read is unknown. */
+const assumedOriginalBytes = 64 * 1024;
+
+/**
+ * Sends dead letters back to the topic in which they failed: key, value and headers as they were, with a new timestamp.
+ * They arrive after any newer record of their key.
+ *
+ * ```ts
+ * const { replayed, skipped } = await replayDeadLetters(cluster, 'orders-failed', { source: orders, group: 'billing' });
+ * ```
+ *
+ * The topic `TOPIC.replayed` remembers what was sent, so a second call sends only the rest. After a crash up to 500
+ * records are sent twice, and so may any record if two calls overlap. A dead letter without a value is completed from
+ * the failed record, which needs the Read permission on `source`.
+ *
+ * @param topic - a `deadLetterTopic`, or the dead-letter topic of a share group. Its codecs serve only `filter`
+ * @throws ClientError `CLIENT_INVALID` for a compacted destination without `overwrite`; errors of `read` and `send`
+ */
+export async function replayDeadLetters<Letters extends NamedTopic>(
+  cluster: Cluster,
+  topic: Letters,
+  options: ReplayOptions<RecordFrom<Letters>>,
+): Promise<ReplayResult> {
+  check('the cluster of replayDeadLetters', cluster, clusterRule);
+  check('the topic of replayDeadLetters', topic, topicRule);
+  const checked = strictly('replayDeadLetters', readReplayOptions)(options as ReplayOptions<AnyRecord>);
+  const letters = toTopic(topic);
+  const replay = new Replay(cluster, letters.name, checked);
+  let [step, bytes]: [Letter[], number] = [[], 0];
+  for await (const letter of selectDeadLetters(cluster, letters, checked)) {
+    const { key, value } = letter.record.encoded;
+    step.push(letter);
+    bytes += isComplete(letter) ? (key?.length ?? 0) + (value?.length ?? 0) : assumedOriginalBytes;
+    if (step.length < maxStepRecords && bytes < maxStepBytes) continue;
+    await replay.send(step);
+    [step, bytes] = [[], 0];
+  }
+  if (step.length > 0) await replay.send(step);
+  return { replayed: replay.replayed, skipped: replay.skipped };
+}
+
+class Replay {
+  replayed = 0;
+  readonly skipped: ReplayResult['skipped'][number][] = [];
+  readonly #cluster: Cluster;
+  readonly #receipts: Receipts;
+  readonly #source: string;
+  readonly #destination: string;
+  readonly #mayOverwrite: boolean;
+  /** The number of the destination's partitions. Undefined before the first step. */
+  #partitions: number | undefined;
+
+  constructor(cluster: Cluster, topic: string, { source, to = source, overwrite }: ReplayOptions<AnyRecord>) {
+    this.#cluster = cluster;
+    this.#receipts = new Receipts(cluster, topic);
+    this.#source = topicName(source);
+    this.#destination = topicName(to);
+    this.#mayOverwrite = overwrite === true;
+    if (this.#destination === topic) throw invalid(`cannot replay ${topic} to itself; choose another destination`);
+  }
+
+  async send(letters: readonly Letter[]): Promise<void> {
+    this.#partitions ??= await this.#prepare();
+    const incomplete = letters.filter((letter) => !isComplete(letter));
+    const originals = await findOriginals(this.#cluster, this.#source, incomplete);
+    const sent: AnyRecord[] = [];
+    const outcomes = await Promise.allSettled(
+      letters.map(async (letter) => {
+        const { partition, offset } = letter.record;
+        const reason = await this.#sendOne(letter, isComplete(letter) ? letter.record : originals.get(letter));
+        if (reason === undefined) sent.push(letter.record);
+        else this.skipped.push({ partition, offset, reason });
+      }),
+    );
+    if (sent.length > 0) await this.#receipts.add(sent);
+    this.replayed += sent.length;
+    for (const outcome of outcomes) if (outcome.status === 'rejected') throw outcome.reason;
+  }
+
+  /** @returns the reason why this record can never be sent, if there is one */
+  async #sendOne({ source }: Letter, content: AnyRecord | undefined): Promise<string | undefined> {
+    if (content === undefined) return `it has no value, and ${this.#source} no longer has the record that failed`;
+    // The producer may have chosen the partition, or hashed the key differently.
+    const isSamePartition = this.#destination === this.#source && (source?.partition ?? 0) < (this.#partitions ?? 0);
+    try {
+      const record = { ...toReplayed(content), partition: isSamePartition ? source?.partition : undefined };
+      const { isDuplicate } = await this.#cluster.send(this.#destination, record);
+      return isDuplicate ? `the queue ${this.#destination} has a job with its id` : undefined;
+    } catch (thrown) {
+      if (thrown instanceof ClientError && isAboutRecord(thrown)) return thrown.message;
+      throw thrown;
+    }
+  }
+
+  async #prepare(): Promise<number> {
+    const { admin } = this.#cluster;
+    const topic = this.#destination;
+    const { length } = await admin.offsets(topic, 'end');
+    if (!this.#mayOverwrite) {
+      const policy = (await admin.config({ topic })).get('cleanup.policy')?.value;
+      if (policy !== 'delete')
+        throw invalid(
+          `${topic} has cleanup.policy=${policy}, so a replayed record would replace newer values of its key; allow that with overwrite, or choose another destination`,
+        );
+    }
+    await this.#receipts.prepare();
+    return length;
+  }
+}
+
+/** A broker would delay the record again, or drop it as a duplicate of the one that failed. */
+const deliveryHeaders: readonly string[] = [jobHeaders.delayMs, deduplicateHeader, `${deduplicateHeader}-ms`];
+
+function toReplayed({ encoded: { key, value }, headers }: AnyRecord): OutgoingRecord {
+  const isKept = (name: string): boolean => !name.startsWith(headerPrefix) && !deliveryHeaders.includes(name);
+  return { key, value, headers: Object.entries(headers).filter(([name]) => isKept(name)) };
+}
+
+function isAboutRecord({ code, kafkaError }: ClientError): boolean {
+  return code === 'CLIENT_TOO_LARGE' || kafkaError === 'INVALID_RECORD';
+}

@@ -1,0 +1,171 @@
+import { expect, it } from 'vitest';
+import {
+  type Cluster,
+  type DeadLetterFilter,
+  json,
+  listDeadLetters,
+  NonRetryableError,
+  type OutgoingRecord,
+  RetryAfter,
+  replayDeadLetters,
+  topic,
+} from '../../src/index.ts';
+import { collect, isExternal, unique, useRealCluster } from '../support/real-cluster.ts';
+
+const real = useRealCluster();
+
+/** Sends the records to a new topic, and lets a group give up on each. */
+async function fail(records: readonly OutgoingRecord[], config = {}, deadConfig = {}) {
+  const [source, dead] = [await real.topic(3, config), await real.topic(1, deadConfig, 'dead')];
+  const cluster = real.connect();
+  await cluster.sendAll(source, records);
+  const group = unique('billing');
+  const consumer = cluster.run(source, { group, deadLetterTopic: dead, concurrency: 50, onError() {} }, ({ key }) => {
+    throw new NonRetryableError(`cannot bill ${key}`);
+  });
+  await expect.poll(async () => (await real.values(dead)).length).toBe(records.length);
+  await consumer.close();
+  return { cluster, source, dead, group };
+}
+
+const all = (cluster: Cluster, name: string) => collect(cluster.read(name, { until: 'end' }));
+const keys = async (cluster: Cluster, dead: string, filter?: DeadLetterFilter) =>
+  (await collect(listDeadLetters(cluster, dead, filter))).map(({ record }) => String(record.key)).sort();
+const orders = ['ann', 'bob', 'cyd'].map((key, index) => ({ key, value: JSON.stringify({ total: index }) }));
+
+it('lists dead letters with their origin, and decodes them for the filter', async () => {
+  const { cluster, source, dead, group } = await fail(orders.map((order) => ({ ...order, partition: 2 })));
+  const typed = topic(dead, { value: json<{ total: number }>() });
+  const letters = await collect(
+    listDeadLetters(cluster, typed, { filter: async ({ record }) => record.value.total === 1 }),
+  );
+  expect(letters).toMatchObject([
+    {
+      source: { topic: source, partition: 2, offset: 1 },
+      group,
+      attempts: 1,
+      message: 'cannot bill bob',
+      isReplayed: false,
+    },
+  ]);
+  expect(await keys(cluster, dead, { source, group, since: new Date(0) })).toEqual(['ann', 'bob', 'cyd']);
+  for (const filter of [{ source: 'other' }, { group: 'other' }, { since: new Date(Date.now() + 60_000) }])
+    expect(await keys(cluster, dead, filter)).toEqual([]);
+});
+
+it('replays bytes, headers and tombstones to their partitions, in order', async () => {
+  const headers = { trace: ['a', null, Buffer.of(0xff)] };
+  const records = [
+    { key: 'ann', value: Buffer.of(0, 0xfe), headers, partition: 1 },
+    { key: 'ann', value: '', partition: 1 },
+    { key: 'ann', value: null, partition: 1 },
+    { value: 'no key', partition: 0 },
+  ];
+  const { cluster, source, dead } = await fail(records);
+  expect(await replayDeadLetters(cluster, dead, { source })).toEqual({ replayed: 4, skipped: [] });
+  const read = await all(cluster, source);
+  for (const [partition, count] of [
+    [0, 1],
+    [1, 3],
+  ]) {
+    const own = read
+      .filter((each) => each.partition === partition)
+      .map(({ key, value, headers }) => ({ key, value, headers }));
+    expect(own).toHaveLength(2 * count);
+    expect(own.slice(count)).toEqual(own.slice(0, count));
+  }
+});
+
+it('sends each dead letter once, whichever filters select it', async () => {
+  const { cluster, source, dead } = await fail(orders);
+  const to = await real.topic();
+  const onlyBob: DeadLetterFilter = { filter: ({ record }) => String(record.key) === 'bob' };
+  expect((await replayDeadLetters(cluster, dead, { ...onlyBob, source, to })).replayed).toBe(1);
+  expect(await keys(cluster, dead)).toEqual(['ann', 'cyd']);
+  expect((await replayDeadLetters(cluster, dead, { source, to })).replayed).toBe(2);
+  expect((await replayDeadLetters(cluster, dead, { source, to })).replayed).toBe(0);
+  expect(await real.values(to)).toHaveLength(3);
+  expect(await real.values(source)).toHaveLength(3);
+  expect((await replayDeadLetters(cluster, dead, { ...onlyBob, source, to, includeReplayed: true })).replayed).toBe(1);
+});
+
+it('keeps the receipts of finished steps when it is interrupted', async () => {
+  const { cluster, source, dead } = await fail(
+    Array.from({ length: 700 }, (_, index) => ({ key: `${index}`, value: 'x' })),
+  );
+  const to = await real.topic();
+  const stop = new AbortController();
+  const filter: DeadLetterFilter['filter'] = ({ record }) => {
+    if (record.offset === 600) stop.abort(new Error('enough'));
+    return true;
+  };
+  await expect(replayDeadLetters(cluster, dead, { source, to, filter, signal: stop.signal })).rejects.toThrow('enough');
+  expect((await replayDeadLetters(cluster, dead, { source, to })).replayed).toBe(200);
+  expect(new Set((await all(cluster, to)).map(({ key }) => String(key))).size).toBe(700);
+});
+
+it('does not take a dead letter of a recreated topic for a replayed one', async () => {
+  const { cluster, source, dead } = await fail(orders.slice(0, 1));
+  const [letter] = await all(cluster, dead);
+  await replayDeadLetters(cluster, dead, { source });
+  await cluster.admin.deleteTopic(dead);
+  await cluster.admin.createTopic(dead, { partitions: 1 });
+  await cluster.send(dead, { ...letter, timestamp: letter.timestamp + 1 });
+  expect(await keys(cluster, dead)).toEqual(['ann']);
+});
+
+it('completes a shortened dead letter from its source, and never sends it as a tombstone', async () => {
+  const large = (key: string) => ({
+    key,
+    value: Buffer.from(crypto.getRandomValues(new Uint8Array(5000))),
+    partition: 0,
+  });
+  const records = [large('ann'), large('bob')];
+  const { cluster, source, dead } = await fail(records, {}, { 'max.message.bytes': 2000 });
+  await cluster.admin.deleteRecords([{ topic: source, partition: 0, offset: 1 }]);
+  const { replayed, skipped } = await replayDeadLetters(cluster, dead, { source });
+  expect([replayed, skipped]).toEqual([
+    1,
+    [{ partition: 0, offset: expect.any(Number), reason: expect.stringContaining('no longer has') }],
+  ]);
+  expect((await all(cluster, source)).map(({ value }) => value)).toEqual([records[1].value, records[1].value]);
+  expect(await keys(cluster, dead)).toEqual(['ann']);
+});
+
+it('overwrites the values of a compacted topic only on request', async () => {
+  const { cluster, source, dead } = await fail(orders, { 'cleanup.policy': 'compact' });
+  await expect(replayDeadLetters(cluster, dead, { source })).rejects.toThrow(/cleanup.policy=compact.*overwrite/);
+  expect(await real.values(source)).toHaveLength(3);
+  expect((await replayDeadLetters(cluster, dead, { source, overwrite: true })).replayed).toBe(3);
+});
+
+it('writes to no topic but the one that the caller names', async () => {
+  const { cluster, source, dead } = await fail(orders.slice(0, 1));
+  const other = await real.topic();
+  const [letter] = await all(cluster, dead);
+  await cluster.send(dead, { value: 'forged', headers: { ...letter.headers, '__dlq.errors.topic': other } });
+  expect((await replayDeadLetters(cluster, dead, { source })).replayed).toBe(1);
+  expect(await real.values(other)).toEqual([]);
+});
+
+it.skipIf(isExternal)('is not dropped as a duplicate of the record that failed', async () => {
+  const { cluster, source, dead } = await fail([{ ...orders[0], deduplicate: 'order-1' }], {
+    'streambus.delay.enable': 'true',
+  });
+  await replayDeadLetters(cluster, dead, { source });
+  await expect.poll(async () => (await real.values(source)).length).toBe(2);
+});
+
+it('makes no dead letter while a handler waits out an outage', async () => {
+  const [source, dead] = [await real.topic(), await real.topic()];
+  const cluster = real.connect();
+  await cluster.sendAll(source, orders);
+  let refusals = 0;
+  const stored: string[] = [];
+  cluster.run(source, { group: unique('g'), deadLetterTopic: dead, maxAttempts: 1 }, ({ key }) => {
+    if (refusals++ < 20) throw new RetryAfter(1);
+    stored.push(String(key));
+  });
+  await expect.poll(() => stored.length).toBe(3);
+  expect(await real.values(dead)).toEqual([]);
+});
