@@ -30,6 +30,8 @@ const sections = {
 /** A command, as it stands in the help text. */
 export interface CommandEntry {
   readonly name: string;
+  /** Makes it a subcommand of the command with this name. */
+  readonly parent?: string;
   readonly summary: string;
   /** Default: `broker`. */
   readonly section?: keyof typeof sections;
@@ -61,6 +63,12 @@ const clientCommands: readonly CommandEntry[] = [
     section: 'records',
     summary: 'list, describe, change, reset and delete groups',
     load: () => import('./commands/groups.ts'),
+  },
+  {
+    name: 'dead-letters',
+    section: 'records',
+    summary: 'list records that consumers gave up on, and replay them',
+    load: () => import('./commands/dead-letters.ts'),
   },
   {
     name: 'records',
@@ -212,7 +220,8 @@ function buildProgram(context: CliContext, commands: readonly CommandEntry[]): C
     context.stdout.write(`${context.version()}\n`);
     throw new CommanderError(exitCodes.done, 'commander.version', 'version');
   });
-  for (const { name, summary, section = 'broker' } of commands) {
+  for (const { name, summary, section = 'broker', parent } of commands) {
+    if (parent !== undefined) continue;
     program.command(name).description(summary).helpGroup(sections[section]);
   }
   program.hook('preSubcommand', (_, command) => defineCommand(command, context, commands));
@@ -220,12 +229,15 @@ function buildProgram(context: CliContext, commands: readonly CommandEntry[]): C
 }
 
 async function defineCommand(command: Command, context: CliContext, commands: readonly CommandEntry[]): Promise<void> {
-  const entry = commands.find((candidate) => candidate.name === command.name());
+  const entry = commands.find((candidate) => candidate.parent === undefined && candidate.name === command.name());
   const load = async (other: Command): Promise<void> => {
     if (other !== command) await defineCommand(other, context, commands);
   };
   if (entry === undefined) return;
   (await entry.load()).define(command, context, load);
+  for (const child of commands.filter(({ parent }) => parent === entry.name)) {
+    (await child.load()).define(command.command(child.name).description(child.summary), context, load);
+  }
   addStrictOptions(command);
   addExamples(command);
 }

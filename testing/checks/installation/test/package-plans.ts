@@ -17,6 +17,22 @@ const handler = (name: string): string => `const ${name} = (value) => (console.l
 
 export const packagePlans: Readonly<Record<string, PagePlan>> = {
   'docs/guides/client-service.md': { steps: { 'bakery-orders': { until: 'health check on port' } } },
+  'docs/guides/dead-letters.md': {
+    setUp: 'broker; streambus topics create orders; streambus topics create orders-failed',
+    steps: {
+      isOutage: {
+        within: `
+          import { connect, json, text, topic } from '@streambus/client';
+          const cluster = connect('localhost:9092');
+          const orders = topic('orders', { key: text, value: json() });
+          await cluster.send(orders, { key: 'ann', value: { total: 12 } });
+          const db = { insert: () => console.log('stored') };
+          EXCERPT`,
+        until: 'stored',
+      },
+      replayDeadLetters: client(''),
+    },
+  },
   'docs/reference/client.md': {
     setUp: 'broker; streambus topics create mails --config streambus.delay.enable=true',
     steps: {

@@ -1,3 +1,4 @@
+import type { Cluster } from '@streambus/client';
 import type { ClusterLink, ConnectOptions, TlsOptions, TopicView } from '@streambus/client/tools';
 import { errorCodes } from '@streambus/kafka';
 import { delay } from '@streambus/runtime';
@@ -13,19 +14,33 @@ const newTopicMs = 500;
 
 /** Opens a cluster to send and read records. @param connection - from `requireBroker` */
 export async function openCluster(
-  { clientId, bootstrapBrokers, connectTimeout, requestTimeout, security = {} }: ClientConnection,
+  connection: ClientConnection,
   options: Pick<ConnectOptions, 'compression' | 'timeoutMs'> = {},
 ): Promise<ClusterLink> {
   // Other commands do not load the client.
   const { ClusterLink: Link, nodePorts, parseBrokers, readOptions } = await import('@streambus/client/tools');
-  const settings = readOptions({
-    clientId,
-    connectTimeoutMs: connectTimeout,
-    requestTimeoutMs: requestTimeout,
-    ...options,
-    sasl: saslOf(security),
-  });
-  return new Link(parseBrokers(bootstrapBrokers), settings, nodePorts(security.tls as TlsOptions | undefined));
+  const settings = readOptions({ ...connectOptionsOf(connection), ...options });
+  return new Link(parseBrokers(connection.bootstrapBrokers), settings, nodePorts(tlsOf(connection)));
+}
+
+/** Opens the client that applications use. @param connection - from `requireBroker` */
+export async function openClient(connection: ClientConnection): Promise<Cluster> {
+  const { createCluster } = await import('@streambus/client');
+  const { nodePorts } = await import('@streambus/client/tools');
+  return createCluster(connection.bootstrapBrokers, connectOptionsOf(connection), nodePorts(tlsOf(connection)));
+}
+
+function connectOptionsOf({
+  clientId,
+  connectTimeout,
+  requestTimeout,
+  security = {},
+}: ClientConnection): ConnectOptions {
+  return { clientId, connectTimeoutMs: connectTimeout, requestTimeoutMs: requestTimeout, sasl: saslOf(security) };
+}
+
+function tlsOf({ security }: ClientConnection): TlsOptions | undefined {
+  return security?.tls as TlsOptions | undefined;
 }
 
 export interface FindTopicOptions {

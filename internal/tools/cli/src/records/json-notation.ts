@@ -39,7 +39,7 @@ function toJson(bytes: Buffer | null): string | undefined {
 
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
-function toJsonText(bytes: Buffer | null): string | { readonly base64: string } | null {
+export function toJsonText(bytes: Buffer | null): string | { readonly base64: string } | null {
   if (bytes === null) return null;
   try {
     return decoder.decode(bytes);

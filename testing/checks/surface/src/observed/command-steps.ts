@@ -89,6 +89,7 @@ const delays: readonly Step[] = [
   { line: 'delayed list reminders --json', until: /"id": "(?<first>[^"]+)".*"id": "(?<second>[^"]+)"/s },
   ...json('delayed deliver reminders $first', 'delayed delete reminders $second'),
   ...plain('delayed delete reminders $second'),
+  ...json('dead-letters list payments-failed', 'dead-letters replay payments-failed --source payments'),
   ...json('schedules create report --topic orders --cron @yearly --dry-run'),
   ...json('schedules create report --topic orders --cron @yearly --key a --value b', 'schedules list'),
   ...['pause', 'resume', 'run', 'delete'].flatMap((action) => json(`schedules ${action} report`)),

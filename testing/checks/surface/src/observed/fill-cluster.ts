@@ -32,6 +32,13 @@ export async function fillCluster(bootstrap: string): Promise<AsyncDisposable> {
   const headers = { 'streambus.delay-ms': String(hourMs) };
   for (const value of ['one', 'two']) await cluster.send('reminders', { key: 'ann', value, headers });
 
+  for (const name of ['payments', 'payments-failed']) await cluster.admin.createTopic(name, { partitions: 1 });
+  await cluster.send('payments', { key: 'ann', value: '12' });
+  const failing = { group: 'bank', deadLetterTopic: 'payments-failed', maxAttempts: 1, onError: () => {} };
+  const payer = cluster.run('payments', failing, () => Promise.reject(new Error('the bank is closed')));
+  while ((await cluster.admin.offsets('payments-failed', 'end'))[0]?.offset !== 1) await sleep(50);
+  await payer.close();
+
   await cluster.admin.createTopic('events', { partitions: 1 });
   await cluster.send('events', { value: 'one' });
   await cluster.run('events', { group: 'live' }, () => {}).ready;
