@@ -5,12 +5,13 @@ import { createNodeNetwork } from '@streambus/runtime/node';
 import { expect, it } from 'vitest';
 import { withOptionsTables } from '../../../scripts/options-table.ts';
 import { runReadmeExample } from '../../../scripts/readme-example.ts';
+import { readRunOptions } from '../src/consuming/consumer-options.ts';
 import { readConnectOptions } from '../src/support/options/check-options.ts';
 import { FakeCluster } from './support/fake-cluster.ts';
 
 it('the table of options in the reference follows the schema', async () => {
   const page = fileURLToPath(new URL('../../../docs/reference/client-options.md', import.meta.url));
-  await expect(withOptionsTables(page, { connect: readConnectOptions })).toMatchFileSnapshot(page);
+  await expect(withOptionsTables(page, { connect: readConnectOptions, run: readRunOptions })).toMatchFileSnapshot(page);
 });
 
 it('the example of the README runs', async () => {
