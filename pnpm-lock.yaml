@@ -463,6 +463,9 @@ importers:
       '@streambus/admin-listener':
         specifier: ^0.0.0
         version: link:../admin-listener
+      '@streambus/broker-api':
+        specifier: ^0.0.0
+        version: link:../broker-api
       '@streambus/cluster':
         specifier: ^0.0.0
         version: link:../cluster
@@ -472,6 +475,9 @@ importers:
       '@streambus/handlers':
         specifier: ^0.0.0
         version: link:../handlers
+      '@streambus/kafka':
+        specifier: ^0.2.0
+        version: link:../../../packages/kafka
       '@streambus/metadata':
         specifier: ^0.2.0
         version: link:../../../packages/metadata

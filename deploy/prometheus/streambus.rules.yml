@@ -36,6 +36,14 @@ groups:
           summary: The certificate of the listener {{ $labels.listener }} of {{ $labels.instance }} expires within two weeks.
           action: Renew it with streambus certs renew, and copy the file to the broker.
 
+      - alert: StreamBusCaExpires
+        expr: min by (instance, listener) (streambus_ca_expiry_timestamp_seconds) - time() < 60 * 86400
+        labels:
+          severity: warning
+        annotations:
+          summary: A CA of the listener {{ $labels.listener }} of {{ $labels.instance }} expires within 60 days.
+          action: '"streambus doctor" names it. Renew it with "streambus certs renew --authority", or replace it, and give it to brokers and clients.'
+
       - alert: StreamBusBackupBehind
         expr: max by (instance) (streambus_backup_lag_seconds) > 600
         for: 5m
@@ -44,6 +52,60 @@ groups:
         annotations:
           summary: The newest records of {{ $labels.instance }} have not been in the backup for {{ $value | humanizeDuration }}.
           action: The broker's log has the object store's error.
+
+      - alert: StreamBusBackupFailing
+        expr: streambus_backup_failing > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: The broker {{ $labels.instance }} cannot write to the backup.
+          action: Run "streambus backup status", which has the object store's error.
+
+      - alert: StreamBusBrokerWithoutBackup
+        expr: (streambus_partitions{role="leader"} > 0 unless on (instance) streambus_backup_failing) and on (job) streambus_backup_failing
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: The broker {{ $labels.instance }} leads {{ $value }} partitions that are not backed up, although other brokers have a backup.
+          action: Give it their backup.location, and restart it.
+
+      - alert: StreamBusRemoteReadsFail
+        expr: increase(streambus_remote_fetch_errors_total[10m]) > 0
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: The broker {{ $labels.instance }} cannot read old records from the remote storage.
+          action: Its log has the object store's error. "streambus backup verify" finds missing objects.
+
+      - alert: StreamBusRemoteCopyBehind
+        expr: min_over_time(streambus_remote_copy_lag_bytes[30m]) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: The broker {{ $labels.instance }} keeps records beyond their local retention, because they are not in the remote storage yet.
+          action: Run "streambus backup status". The disk fills until the uploads catch up.
+
+      - alert: StreamBusMirrorBehind
+        expr: max by (mirror) (streambus_mirror_lag_seconds) > 300
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: A failover to the mirror {{ $labels.mirror }} may lose the records of the last {{ $value | humanizeDuration }}.
+          action: Run "streambus mirror status". The mirror may be paused, catching up, or cut off from a source broker.
+
+      - alert: StreamBusMirrorFailedPartitions
+        expr: sum by (mirror) (streambus_mirror_failed_partitions) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: The mirror {{ $labels.mirror }} cannot copy {{ $value }} partitions.
+          action: Run "streambus mirror status", which has the reasons.
 
       - alert: StreamBusOfflinePartitions
         expr: max(streambus_cluster_offline_partitions) > 0
@@ -186,6 +248,36 @@ groups:
         annotations:
           summary: The jobs of {{ $labels.instance }} take {{ $value | humanizePercentage }} of job.index.bytes. When it is full, all its queues refuse jobs.
           action: Find the largest queue in streambus_job_index_bytes. Add workers, remove failed jobs, or raise job.index.bytes.
+
+      # StreamBusJobIndexNearlyFull covers the jobs.
+      - alert: StreamBusBudgetNearlyFull
+        expr: streambus_budget_used{budget!="jobs"} / streambus_budget_limit > 0.7
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            The budget {{ $labels.budget }} of {{ $labels.instance }} is at {{ $value | humanizePercentage }} of its limit.{{ range printf "streambus_budget_largest_user{instance='%s',budget='%s'}" $labels.instance $labels.budget | query }} The largest user is {{ .Labels.user }}.{{ end }}
+          action: '"streambus cluster status" says how to free or raise it.'
+
+      - alert: StreamBusBudgetFull
+        expr: streambus_budget_used / streambus_budget_limit > 0.95
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: >-
+            The budget {{ $labels.budget }} of {{ $labels.instance }} is full, so clients are refused.{{ range printf "streambus_budget_largest_user{instance='%s',budget='%s'}" $labels.instance $labels.budget | query }} The largest user is {{ .Labels.user }}.{{ end }}
+          action: '"streambus cluster status" says how to free or raise it.'
+
+      - alert: StreamBusBudgetNotMeasured
+        expr: streambus_budget_limit unless streambus_budget_used
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: The broker {{ $labels.instance }} cannot tell how full its budget {{ $labels.budget }} is, because some of that state is not loaded.
+          action: Its log says what it cannot load.
 
       - alert: StreamBusJobResultsEvicted
         expr: sum by (queue) (increase(streambus_jobs_evicted_total[15m])) > 0

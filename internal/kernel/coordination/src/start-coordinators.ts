@@ -6,11 +6,13 @@ import type {
   ProducerIdAllocator,
   TransactionCoordinator,
 } from '@streambus/coordinator';
+import { budgetOf } from '@streambus/coordinator/internal';
 import { offsetsTopicName, transactionsTopicName } from '@streambus/kafka';
 import { type MetadataStore, metadataLevel, transactionsFromLevel } from '@streambus/metadata';
 import type { PartitionManager } from '@streambus/partitions';
 import { type Closers, fallbackTo } from '@streambus/runtime';
 import type { BrokerConfig, BrokerPorts } from '@streambus/settings';
+import { roomInBudget } from '@streambus/settings';
 import { GroupHandover } from './groups/group-handover.ts';
 import { createGroupSettings } from './groups/group-settings.ts';
 import { startCoordinator } from './groups/start-coordinator.ts';
@@ -27,6 +29,8 @@ export interface CoordinatorsDependencies extends BrokerPorts {
   readonly contact: ControllerContact;
   readonly peers: PeerRpc;
   readonly producerIds: ProducerIdAllocator;
+  /** Whether a producer id is from before a recovery, which may have lost its latest epochs. */
+  readonly mayLackEpochs: (producerId: number) => boolean;
   /** Called with the time from each request to commit until `read_committed` consumers can read the records. */
   readonly onCommitLatency: (latencyMs: number) => void;
 }
@@ -68,6 +72,7 @@ export async function startCoordinators(
   });
   closers.add(stopForgetting);
   const { transactions, partitionMarkers } = startTransactions(config, { ...dependencies, coordinator }, closers);
+  for (const each of [coordinator, transactions]) budgetOf(each).roomRule = roomInBudget;
   const shared = { ...dependencies, topics, nodeId };
   const groupHandover = new GroupHandover({ ...dependencies, nodeId, coordinator });
   closers.add(() => groupHandover.stop());

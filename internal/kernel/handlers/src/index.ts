@@ -18,7 +18,7 @@ export { requireRemoteSettings } from './configs/remote-storage.ts';
 export { createControllerHandlers, createHandlers, type HandlerExtensions } from './create-handlers.ts';
 export { deleteGroup } from './groups/delete-group.ts';
 export { type ReadPosition, readPositions } from './groups/read-positions.ts';
-export type { BrokerAppendHooks, ProduceHooks, Replacement } from './records/produce-hooks.ts';
+export type { BrokerAppendHooks, BudgetRefusal, ProduceHooks, Replacement } from './records/produce-hooks.ts';
 export { maxRecordErrors } from './records/request-budget.ts';
 export { clusterErrorName } from './responses/cluster-errors.ts';
 export { type DelegationTokens, TokenSecrets } from './services/delegation-tokens.ts';

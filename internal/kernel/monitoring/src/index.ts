@@ -3,6 +3,7 @@
  *
  * @packageDocumentation
  */
+export { budgets } from './budgets/budget-service.ts';
 export { type BrokerMetrics, createBrokerMetrics, type MetricsSources, metricsOf } from './metrics/index.ts';
 export { observeBroker, observeReplicas } from './observation.ts';
 export { watchProgrammingErrors } from './programming-errors.ts';

@@ -22,6 +22,7 @@ import type { Closers, Disk, Logger } from '@streambus/runtime';
 import type { ClientQuotas } from '@streambus/security';
 import type { RequestContext } from '@streambus/server';
 import { type BrokerLoggers, deduplicationLimitOf, type MemoryBudgets, memoryBudgetsOf } from '@streambus/settings';
+import type { Budget } from './budgets.ts';
 import type { TopicState } from './topic-state.ts';
 
 type SharedDependencies = Pick<
@@ -77,6 +78,8 @@ export interface OtherServices extends BrokerAppendHooks {
   checkBatch(topic: string, batch: Uint8Array): Promise<RefusedBatch | undefined>;
   /** Call it before truncating a read-only partition, until it returns true. */
   prepareTruncation(partition: Partition, fromOffset: number): Promise<boolean>;
+  /** The budgets of all services. */
+  allBudgets(): readonly Budget[];
   /** Starts the services that keep state of topics outside of them. */
   topicStates(): Promise<readonly TopicState[]>;
 }
@@ -91,6 +94,8 @@ export interface ServiceContext extends SharedDependencies, OtherServices {
   /** Adds a step to the service's shutdown. Steps run in reverse order. */
   onStop(stop: () => Promise<void> | void): void;
   isController(): boolean;
+  /** The controller as far as this broker knows. */
+  controllerId(): number | undefined;
   /** Runs a task whenever this broker is the controller. @param begin - starts the task and returns a function that stops it */
   whileController(begin: () => () => void): void;
   /** Makes the controller handle an API, whichever broker receives the request. */
@@ -126,6 +131,7 @@ export function createContext(
     deduplicationLimit: () => deduplicationLimitOf(shared.config, store.state.topics.has(schemasTopicName)),
     onStop: (stop) => closers.add(stop),
     isController: () => node.status().role === 'leader',
+    controllerId: () => node.status().leader,
     whileController: (begin) => closers.add(whileMetadataLeader(node, begin)),
     forwardToController(handler) {
       const forwarder = new RequestForwarder({ ...quorum, nodeId, peers, authorizer }, []);

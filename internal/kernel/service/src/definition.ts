@@ -1,5 +1,5 @@
 import type { PeerHandler } from '@streambus/broker-api';
-import type { ApiPermissions, AuditedApi, FoundPartition, Replacement } from '@streambus/handlers';
+import type { ApiPermissions, AuditedApi, BudgetRefusal, FoundPartition, Replacement } from '@streambus/handlers';
 import type { Api, ErrorName, RequestOf, ResponseInputOf } from '@streambus/kafka';
 import type { ConfigValues, MetadataDelta, MetadataState, Topic } from '@streambus/metadata';
 import type { CheckedBatch, Partition, RefusedBatch } from '@streambus/replication';
@@ -7,6 +7,7 @@ import type { MetricFamily } from '@streambus/runtime';
 import type { Operation, ResourceType } from '@streambus/security';
 import type { RequestContext } from '@streambus/server';
 import type { BrokerConfig, BrokerLoggers } from '@streambus/settings';
+import type { Budget } from './budgets.ts';
 import type { ServiceContext } from './context.ts';
 import type { TopicState } from './topic-state.ts';
 
@@ -46,6 +47,8 @@ export interface ServiceDefinition<Service extends object = object> {
   topicState?(service: Service): TopicState;
   /** Called for each scrape. @param service - undefined unless it runs */
   metrics?(service: Service | undefined): readonly MetricFamily[];
+  /** The service's budgets, also while it does not run. It is called every few seconds, so it must be cheap. */
+  budgets?(service: ServiceHandle<Service>): readonly Budget[];
   /** The state in words, for `/health/ready`. A service never makes a broker unready. */
   health?(service: Service): string;
   /**
@@ -121,7 +124,7 @@ export interface ProduceHook<Service> {
     partition: Partition,
     batch: CheckedBatch,
     writeOnly?: string,
-  ): Promise<RefusedBatch | Replacement | undefined>;
+  ): Promise<RefusedBatch | BudgetRefusal | Replacement | undefined>;
   /** Validates the uncompressed record of a new schedule, after {@link check}. No {@link replace} will see it. */
   checkScheduled?(service: Service, topic: string, batch: Uint8Array): Promise<RefusedBatch | undefined>;
   /** The only hook for a batch that a broker writes. Its records are acknowledged, so the sender retries any error. */

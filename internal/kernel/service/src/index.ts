@@ -3,6 +3,9 @@
  *
  * @packageDocumentation
  */
+export type { BudgetRefusal } from '@streambus/handlers';
+export { roomInBudget } from '@streambus/settings';
+export { type Budget, type BudgetUser, findLargestUser } from './budgets.ts';
 export type { ControllerApi, ServiceContext, ServiceKernel } from './context.ts';
 export {
   type ApiCall,

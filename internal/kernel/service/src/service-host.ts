@@ -38,6 +38,7 @@ export class ServiceHost implements HandlerExtensions {
     const others: OtherServices = {
       checkBatch: (topic, batch) => this.hooks.checkScheduled(topic, batch),
       admitFromBroker: (partition, batch) => this.hooks.admitFromBroker(partition, batch),
+      allBudgets: () => this.#services.flatMap((each) => each.definition.budgets?.(each) ?? []),
       topicStates: () =>
         Promise.all(
           this.#services.flatMap((each) => {

@@ -15,7 +15,7 @@ export { ConfigError, type ConfigErrorCode, type ConfigProblem, configErrorCodes
 export { tlsOfAdmin, tlsWithPeers } from './configuration/inner-tls.ts';
 export { assignmentsLayer, environmentLayer, supervisedVariable } from './configuration/layers.ts';
 export { type ClientListener, clientListenersOf, peerAdvertiseOf, peerListenOf } from './configuration/listeners.ts';
-export { deduplicationLimitOf, type MemoryBudgets, memoryBudgetsOf } from './configuration/memory.ts';
+export { deduplicationLimitOf, type MemoryBudgets, memoryBudgetsOf, roomInBudget } from './configuration/memory.ts';
 export { developerCommandPreset, developerPreset, type Preset } from './configuration/presets.ts';
 export {
   type ConfigEntry,

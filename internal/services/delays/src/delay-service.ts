@@ -7,7 +7,7 @@ import {
   metadataLevel,
   type Topic,
 } from '@streambus/metadata';
-import type { CheckedBatch, Partition } from '@streambus/replication';
+import type { CheckedBatch, Partition, RefusedBatch } from '@streambus/replication';
 import {
   Backoff,
   type Clock,
@@ -18,7 +18,7 @@ import {
   type Random,
   SerialQueue,
 } from '@streambus/runtime';
-import type { TopicState } from '@streambus/service';
+import type { BudgetRefusal, TopicState } from '@streambus/service';
 import { ClusterClock } from './clock/cluster-clock.ts';
 import { DelayedRecordRequests } from './delayed-record-requests.ts';
 import { maxWaitingBytes } from './headers/find-delayed.ts';
@@ -41,7 +41,7 @@ const warnEveryMs = 10 * 60 * 1000;
 
 const lookupRetry = { minMs: 20, maxMs: 1000 };
 
-const tooManyIds: HeldBack = {
+const tooManyIds: RefusedBatch = {
   kind: 'refused',
   code: 'POLICY_VIOLATION',
   message:
@@ -49,7 +49,12 @@ const tooManyIds: HeldBack = {
 };
 
 export interface DelaysDependencies
-  extends Pick<DelayQueuesDependencies, 'allocateProducerId' | 'chargeQuota' | 'maxIds' | 'scheduleRules'> {
+  extends Pick<
+    DelayQueuesDependencies,
+    'allocateProducerId' | 'chargeQuota' | 'maxIds' | 'nameForClient' | 'scheduleRules'
+  > {
+  /** The topic with the most deduplication ids on the broker that leads a partition of the internal topic. */
+  findLargestIdUser(queue: number): Promise<string | undefined>;
   readonly nodeId: number;
   readonly store: Pick<MetadataStore, 'read' | 'state' | 'subscribe'>;
   readonly peers: Pick<PeerRpc, 'call'>;
@@ -58,6 +63,8 @@ export interface DelaysDependencies
   readonly logger: Logger;
   /** Decompresses batches. */
   readonly compression?: Parameters<typeof createRecordProcessor>[0];
+  /** Default: unlimited */
+  readonly memoryMaxBytes?: number | undefined;
   /** Returns a partition if this broker leads it. */
   leading(topic: string, partition: number): Partition | undefined;
   /** Resolves when the replicas of a topic on this broker have their roles. */
@@ -147,7 +154,7 @@ export class DelayService {
    * @returns undefined if there are none
    * @throws KafkaError if the records cannot be read
    */
-  async holdBack(partition: Partition, batch: CheckedBatch): Promise<HeldBack | undefined> {
+  async holdBack(partition: Partition, batch: CheckedBatch): Promise<HeldBack | BudgetRefusal | undefined> {
     const { store, clock } = this.#dependencies;
     const topic = store.state.topics.get(partition.topic);
     const maxDelayMs = Number(topic?.configs.get(maxDelayKey) ?? defaultMaxDelayMs);
@@ -170,7 +177,8 @@ export class DelayService {
       this.#stopping.signal,
       held.idCount + collector.uncollectedIds,
     );
-    return error === 'POLICY_VIOLATION' && !partition.isRepeated(batch) ? tooManyIds : held;
+    if (error !== 'POLICY_VIOLATION' || partition.isRepeated(batch)) return held;
+    return { ...tooManyIds, largestTopic: await this.#dependencies.findLargestIdUser(this.forwarder.queueOf(source)) };
   }
 
   /** A batch from {@link holdBack} was appended. */

@@ -15,6 +15,7 @@ import {
   type ServiceContext,
   type ServiceDefinition,
 } from '@streambus/service';
+import { delayBudgets } from './budgets.ts';
 import type { DelayService } from './delay-service.ts';
 import { isDelaying } from './headers/is-delaying.ts';
 import { manageSchedulesApi } from './manage-schedules.ts';
@@ -96,6 +97,7 @@ export const delays: ServiceDefinition<DelayService> = {
     return (await handle.load()).requeueDelivered(partition, fromOffset);
   },
   catchUp: ({ queues }, timeMs) => queues.catchUp(timeMs),
+  budgets: delayBudgets,
   metrics: (service) => [
     declareMetric({
       type: 'gauge',

@@ -135,6 +135,8 @@ export async function createWorld(
       leading: (name) => (name === 'jobs' ? jobs : queue),
       mayWrite: (client) => !denied.has(client),
       maxIds: () => deduplicationIds,
+      findLargestIdUser: async () => undefined,
+      nameForClient: () => undefined,
       scheduleRules: { sendsLatestMissed: true, hasQuota: true, maxBytes: 8 * 2 ** 20, maxCronLength: 1000, ...rules },
       chargeQuota: (_client, bytes) => bytes * limits.throttleMsPerByte,
       settled: async () => {},

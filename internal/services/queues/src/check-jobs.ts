@@ -1,3 +1,4 @@
+import type { BudgetRefusal } from '@streambus/handlers';
 import { maxRecordErrors } from '@streambus/handlers';
 import { createRecordCursor, headersOf, jobHeaders, maxRejectedRecords, queueSettings } from '@streambus/kafka';
 import { jobFeaturesFromLevel } from '@streambus/metadata';
@@ -75,6 +76,8 @@ interface Limits extends Pick<QueueSettings, 'maxJobs' | 'maxBytes'> {
   readonly brokerRoom: number;
   /** The broker's memory for jobs. */
   readonly brokerBytes: number;
+  /** The queue that takes the most of it. */
+  largestQueue(): string | undefined;
 }
 
 /** Whether this many more jobs and bytes fit. Batches that are being replicated are not counted yet. */
@@ -96,11 +99,11 @@ export async function checkCapacity(
   table: JobTable,
   limits: Limits,
   clock: Clock,
-): Promise<RefusedBatch | number> {
+): Promise<RefusedBatch | BudgetRefusal | number> {
   const turns = createTurns(clock, undefined, recordsPerClockRead);
   const added = { jobs: 0, bytes: 0 };
   const recordErrors: RecordError[] = [];
-  let message: string | undefined;
+  let reason: Reason | undefined;
   const cursor = createRecordCursor(section);
   for (let index = 0; recordErrors.length < maxRecordErrors && cursor.next(); index++) {
     if (turns.isOver()) await turns.next();
@@ -111,11 +114,11 @@ export async function checkCapacity(
       added.jobs += jobs;
       added.bytes += bytes;
     } else {
-      message ??= explainFull(name, table, added, jobs > 0, limits);
+      reason ??= explainFull(name, table, added, jobs > 0, limits);
       recordErrors.push({ index, message: 'the queue is full' });
     }
   }
-  return message === undefined ? added.jobs : { kind: 'refused', code: 'POLICY_VIOLATION', message, recordErrors };
+  return reason === undefined ? added.jobs : { kind: 'refused', code: 'POLICY_VIOLATION', ...reason, recordErrors };
 }
 
 function growthBy({ id, replaces }: JobOptions, sizeBytes: number, table: JobTable): { jobs: number; bytes: number } {
@@ -124,22 +127,28 @@ function growthBy({ id, replaces }: JobOptions, sizeBytes: number, table: JobTab
   return { jobs: 0, bytes: replaces ? Math.max(0, sizeBytes - table.get(holder, 'sizeBytes')) : 0 };
 }
 
+type Reason = Pick<RefusedBatch, 'message'> | Pick<BudgetRefusal, 'message' | 'largestTopic'>;
+
 function explainFull(
   name: string,
   table: JobTable,
   added: { readonly jobs: number; readonly bytes: number },
   isNewJob: boolean,
-  { maxJobs, maxBytes, brokerRoom, brokerBytes }: Limits,
-): string {
+  { maxJobs, maxBytes, brokerRoom, brokerBytes, largestQueue }: Limits,
+): Reason {
   if (isNewJob && table.size + added.jobs >= maxJobs)
     return describeFull(name, `${table.size + added.jobs}`, queueSettings.maxJobs, maxJobs);
-  if (isNewJob && added.jobs >= brokerRoom)
-    return `the queue ${name} is full: the unfinished and failed jobs of all queues of its broker take ${Math.floor(brokerBytes)} bytes of memory, which is their part of memory.max.bytes or job.index.bytes; raise job.index.bytes, or remove jobs. This partition takes ${Math.round(memoryOf(table).bytes)} bytes; the broker's log and the metric streambus_job_index_bytes name the largest queue`;
+  if (isNewJob && added.jobs >= brokerRoom) {
+    const message = `the queue ${name} is full: the unfinished and failed jobs of all queues of its broker take ${Math.floor(brokerBytes)} bytes of memory, which is their part of memory.max.bytes or job.index.bytes; raise job.index.bytes, or remove jobs. This partition takes ${Math.round(memoryOf(table).bytes)} bytes`;
+    return { message, largestTopic: largestQueue() };
+  }
   return describeFull(name, `${table.bytes + added.bytes} bytes of`, queueSettings.maxBytes, maxBytes);
 }
 
-function describeFull(name: string, amount: string, setting: string, limit: number): string {
-  return `the queue ${name} is full: it has ${amount} unfinished and failed jobs, and ${setting} allows ${limit}`;
+function describeFull(name: string, amount: string, setting: string, limit: number): Reason {
+  return {
+    message: `the queue ${name} is full: it has ${amount} unfinished and failed jobs, and ${setting} allows ${limit}`,
+  };
 }
 
 /** The producer of such a job must not wait for room. */

@@ -3,7 +3,7 @@ import { batchHeaderBytes, createRecordProcessor, type ErrorName, type RecordPro
 import { isQueue, jobFeaturesFromLevel, type MetadataDelta, metadataLevel, type Topic } from '@streambus/metadata';
 import type { CheckedBatch, Partition, RefusedBatch } from '@streambus/replication';
 import { defer, fallbackTo } from '@streambus/runtime';
-import type { ServiceContext } from '@streambus/service';
+import { findLargestUser, type ServiceContext } from '@streambus/service';
 import { every } from '@streambus/service/tasks';
 import { checkCapacity, checkJobs, hasCapacity, maxJobBytesOf } from './check-jobs.ts';
 import { DeletedQueues } from './deleted-queues.ts';
@@ -27,8 +27,6 @@ const maxWaitMs = 5000;
 const maxFetchWaitMs = 500;
 /** The time until a queue whose log has failed is loaded again. */
 const reloadAfterMs = 2000;
-/** The log warns when the jobs take this fraction of their memory, and again once they have been below `from`. */
-const memoryWarning = { at: 0.75, from: 0.5 } as const;
 
 const tooFast: RefusedBatch = {
   kind: 'refused',
@@ -76,7 +74,8 @@ export class QueueService {
   readonly #evicted = new Map<string, number>();
   #isStopped = false;
   #hasWarnedOfWaiting = false;
-  #hasWarnedOfMemory = false;
+  /** What the jobs of each queue took at the last measurement. */
+  #bytesByQueue: ReadonlyMap<string, number> = new Map();
 
   constructor(context: ServiceContext) {
     this.#context = context;
@@ -133,7 +132,12 @@ export class QueueService {
     const jobs = hasCapacity(table, batch.recordCount, section.length, limits)
       ? batch.recordCount
       : await checkCapacity(partition.topic, section, table, limits, this.#context.clock);
-    const refusal = typeof jobs !== 'number' ? jobs : this.#memory.admit(jobs, hasIds, hasKeys) ? undefined : tooFast;
+    const refusal =
+      typeof jobs !== 'number'
+        ? jobs
+        : this.#memory.admit(jobs, hasIds, hasKeys, this.#bytesOf(queue))
+          ? undefined
+          : tooFast;
     // A producer that repeats a batch must learn that its jobs are stored.
     if (refusal !== undefined && !partition.isRepeated(batch)) return refusal;
     const duplicatesAt = (firstOffset: number): number[] => {
@@ -195,15 +199,23 @@ export class QueueService {
       this.#hasWarnedOfWaiting = true;
       return 'POLICY_VIOLATION';
     }
-    return this.#memory.admit(Math.min(batch.recordCount, limits.brokerRoom), false) ? undefined : tooFast.code;
+    const jobs = Math.min(batch.recordCount, limits.brokerRoom);
+    return this.#memory.admit(jobs, false, false, this.#bytesOf(queue)) ? undefined : tooFast.code;
   }
 
-  #limitsOf(
-    { settings: { maxJobs, maxBytes } }: Queue,
-    hasIds: boolean,
-    hasKeys = false,
-  ): Parameters<typeof hasCapacity>[3] {
-    return { maxJobs, maxBytes, brokerRoom: this.#memory.room(hasIds, hasKeys), brokerBytes: this.#memory.maxBytes };
+  #limitsOf(queue: Queue, hasIds: boolean, hasKeys = false): Parameters<typeof hasCapacity>[3] {
+    const { maxJobs, maxBytes } = queue.settings;
+    return {
+      maxJobs,
+      maxBytes,
+      brokerRoom: this.#memory.room(hasIds, hasKeys, this.#bytesOf(queue)),
+      brokerBytes: this.#memory.maxBytes,
+      largestQueue: () => findLargestUser(this.#bytesByQueue)?.name,
+    };
+  }
+
+  #bytesOf({ partition }: Queue): number {
+    return this.#bytesByQueue.get(partition.topic) ?? 0;
   }
 
   /** The jobs of a partition, for the members of its share group. */
@@ -274,16 +286,10 @@ export class QueueService {
     return { maxBytes: this.#memory.maxBytes, byQueue };
   }
 
-  /** A producer may lack the permission to know other queues, so only the log and the metrics name the largest. */
-  #warnOfMemory(): void {
-    const { usedShare, maxBytes } = this.#memory;
-    if (usedShare < memoryWarning.from) this.#hasWarnedOfMemory = false;
-    if (usedShare < memoryWarning.at || this.#hasWarnedOfMemory) return;
-    this.#hasWarnedOfMemory = true;
-    const [[queue, queueBytes] = []] = [...this.memory().byQueue].sort(([, one], [, other]) => other - one);
-    const message =
-      'jobs take three quarters of job.index.bytes, and all queues of this broker refuse jobs when it is full; reduce the backlog of the largest queue, lower its streambus.queue.max.jobs, or raise job.index.bytes';
-    this.#context.logger.warn({ queue, queueBytes, maxBytes }, message);
+  /** The memory of all unfinished and failed jobs; undefined while a queue is not loaded. */
+  get usedBytes(): number | undefined {
+    if ([...this.#queues.values()].some(({ loaded }) => loaded === undefined)) return undefined;
+    return [...this.memory().byQueue.values()].reduce((sum, bytes) => sum + bytes, 0);
   }
 
   /** Returns the queue of a partition that this broker leads, and begins to load it if necessary. */
@@ -364,7 +370,7 @@ export class QueueService {
       this.#queues.delete(partition);
     }
     this.#memory.measure([...this.#queues.values()].flatMap(({ loaded }) => loaded?.log.state.table ?? []));
-    this.#warnOfMemory();
+    this.#bytesByQueue = this.memory().byQueue;
     for (const name of this.#names) {
       for (const index of store.state.topics.get(name)?.partitions.keys() ?? []) {
         const partition = leading(name, index);

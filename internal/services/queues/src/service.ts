@@ -1,6 +1,6 @@
 import { isQueue } from '@streambus/metadata';
 import { advancedClock, declareMetric, type MetricFamily } from '@streambus/runtime';
-import type { ServiceContext, ServiceDefinition } from '@streambus/service';
+import { findLargestUser, type ServiceContext, type ServiceDefinition } from '@streambus/service';
 import { manageQueueApi } from './manage-queue.ts';
 import type { QueueFigures, QueueService } from './queue-service.ts';
 
@@ -39,6 +39,17 @@ export const queues: ServiceDefinition<QueueService> = {
     return running?.neededOffset(partition) ?? 0;
   },
   catchUp: (service, timeMs) => service.catchUp(timeMs),
+  budgets: ({ context, running }) => [
+    {
+      name: 'jobs',
+      unit: 'bytes',
+      limit: context.budgets.jobBytes,
+      used: running === undefined ? 0 : running.usedBytes,
+      remedy: 'add workers, delete failed or waiting jobs, or raise job.index.bytes',
+      userType: 'topic',
+      largestUser: () => findLargestUser(running?.memory().byQueue ?? []),
+    },
+  ],
   metrics: (service) => [
     ...queueMetrics(service?.figures() ?? [], service?.cacheBudget.usedBytes ?? 0),
     ...memoryMetrics(service?.memory()),

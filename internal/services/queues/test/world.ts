@@ -213,6 +213,7 @@ export async function createWorld(
       frozenUntilMs = clock.monotonicMs() + durationMs;
     },
     figures: () => service.figures(),
+    usedBytes: () => service.usedBytes,
     /** Appends a batch as the handler of Produce does. @returns for each job, whether it was added */
     async add(jobs: readonly NewJob[], options: RecordBatchOptions = {}, writeOnly?: string): Promise<boolean[]> {
       const batch = await partition.inspect(encodeRecordBatch(jobs.map(toRecord), options));

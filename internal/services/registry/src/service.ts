@@ -6,7 +6,8 @@ import type { HttpClient } from '@streambus/server';
 import { definePeerApi, type ServiceDefinition, type ServiceHandle } from '@streambus/service';
 import type { RegistryConnection } from './broker/registry-connection.ts';
 import type { RegistryService } from './broker/registry-service.ts';
-import { hasSchemaChecks } from './schema-checks/checked-parts.ts';
+import { schemaBudget } from './broker/schema-budget.ts';
+import { findIdleContentChecks, hasSchemaChecks } from './schema-checks/checked-parts.ts';
 import type { DecodedRecord, DecodeRequest } from './schemas/decode-messages.ts';
 
 export type RegistryHandle = ServiceHandle<RegistryService>;
@@ -15,6 +16,8 @@ export type RegistryHandle = ServiceHandle<RegistryService>;
 export const registry: ServiceDefinition<RegistryService> = {
   name: 'registry',
   logger: 'requests',
+  // The service warns about such topics.
+  isNeeded: (state, _config, delta) => findIdleContentChecks(state, delta).length > 0,
   async start(context) {
     const { RegistryService: Service } = await import('./broker/registry-service.ts');
     return new Service(context);
@@ -23,6 +26,7 @@ export const registry: ServiceDefinition<RegistryService> = {
     definePeerApi(answerRegistry, ({ forwardedHandler }) => forwardedHandler),
     definePeerApi(readSchemas, ({ readHandler }) => readHandler),
   ],
+  budgets: (handle) => [schemaBudget(handle)],
   produce: {
     appliesTo: (configs, config) => hasSchemaChecks(configs) && config.schemaRegistry,
     check: async ({ checks }, topic, batch, client) => (await checks.get()).check(topic, batch, client),

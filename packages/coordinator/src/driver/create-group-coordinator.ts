@@ -59,7 +59,7 @@ import { groupPartition } from '../records/group-partition.ts';
 import type { CallToken, Effect, Moment } from '../state/effects.ts';
 import type { MemoryBudget } from '../state/memory-budget.ts';
 import type { Turn } from '../state/partition-state.ts';
-import { createMemoryBudget } from './create-memory-budget.ts';
+import { CoordinatorBudget } from './coordinator-budget.ts';
 import { DeadlineTimer } from './deadline-timer.ts';
 import { assertPartition, LoadedPartitions } from './loaded-partitions.ts';
 import type { OpenCalls } from './open-calls.ts';
@@ -127,7 +127,9 @@ class DrivenGroupCoordinator implements GroupCoordinator {
     this.#dependencies = dependencies;
     this.#responses = new PendingResponses(dependencies.clock);
     this.#logger = dependencies.logger ?? silentLogger;
-    this.#budget = createMemoryBudget({
+    this.#budget = new CoordinatorBudget(this, {
+      // The rest lets existing groups rebalance and commit.
+      partForNew: 3 / 4,
       subject: 'groups and offsets',
       maxHeldBytes: options.maxHeldBytes,
       partitions: this.#partitions,

@@ -35,9 +35,10 @@ import type { AppendId, CallToken, Effect, Moment } from '../state/effects.ts';
 import type { DeadlineEvent, Group } from '../state/group.ts';
 import type { ManagedTimer, ManagedType } from '../state/managed-group.ts';
 import { memberSessions, resumeSessions } from '../state/member-sessions.ts';
-import type { MemoryBudget } from '../state/memory-budget.ts';
+import type { MemoryBudget, PrefixBytes } from '../state/memory-budget.ts';
 import {
   createPartitionState,
+  memoryAmountsOf,
   memoryBytesOf,
   type PartitionState,
   type Surroundings,
@@ -79,6 +80,14 @@ export class PartitionCore {
     budget?: MemoryBudget,
   ) {
     this.#state = createPartitionState(options, random, surroundings, budget);
+  }
+
+  get bytesByPrefix(): PrefixBytes {
+    return this.#state.bytesByPrefix;
+  }
+
+  memoryAmounts(): Iterable<readonly [groupId: string, bytes: number]> {
+    return memoryAmountsOf(this.#state);
   }
 
   get memoryBytes(): number {

@@ -9,7 +9,7 @@ import { Deadline, Deadlines } from './deadlines.ts';
 import type { AppendEffect, AppendId, CallToken, Effect, Moment, NoticeEffect, ResponseEffect } from './effects.ts';
 import type { DeadlineEvent, Group, Member } from './group.ts';
 import type { ManagedType } from './managed-group.ts';
-import { type MemoryBudget, unlimitedMemory } from './memory-budget.ts';
+import { type MemoryBudget, PrefixBytes, unlimitedMemory } from './memory-budget.ts';
 import type { Continuation, ForgetTopicsCall, PendingAppend } from './pending-append.ts';
 import { stateOfPhase } from './phase.ts';
 
@@ -45,6 +45,8 @@ export interface PartitionState {
   readonly groups: Map<string, Group>;
   /** Memory of the groups without their members and offsets. */
   groupBytes: number;
+  /** The same, by the prefix of their ids. */
+  readonly bytesByPrefix: PrefixBytes;
   /** The groups with offsets of an open transaction, by producer id. */
   readonly transactionGroups: Map<number, Set<Group>>;
   readonly deadlines: Deadlines<DeadlineEvent>;
@@ -89,6 +91,7 @@ export function createPartitionState(
     budget,
     groups: new Map(),
     groupBytes: 0,
+    bytesByPrefix: new PrefixBytes(),
     transactionGroups: new Map(),
     deadlines: new Deadlines(),
     retention: new Deadline({ type: 'retention' }),
@@ -158,20 +161,23 @@ export function createGroup(state: PartitionState, groupId: string): Group {
   const joinDeadline = new Deadline<DeadlineEvent>({ type: 'join', group });
   const syncDeadline = new Deadline<DeadlineEvent>({ type: 'sync', group });
   state.groups.set(groupId, group);
-  state.groupBytes += bytesOfGroup(groupId);
+  countGroupBytes(state, groupId, bytesOfGroup(groupId));
   return group;
 }
 
 export function removeGroup(state: PartitionState, groupId: string): void {
-  if (state.groups.delete(groupId)) state.groupBytes -= bytesOfGroup(groupId);
+  if (state.groups.delete(groupId)) countGroupBytes(state, groupId, -bytesOfGroup(groupId));
+}
+
+function countGroupBytes(state: PartitionState, groupId: string, bytes: number): void {
+  state.groupBytes += bytes;
+  state.bytesByPrefix.add(groupId, bytes);
 }
 
 const bytesOfGroup = (groupId: string): number => 2048 + 2 * groupId.length;
 /** What an offset and a member take beside their data. */
 const offsetOverhead = 128;
 const memberOverhead = 1024;
-/** The rest of the budget lets existing groups rebalance and commit. */
-const partForNewGroups = 3 / 4;
 
 /** The estimated memory of a partition's groups. */
 export function memoryBytesOf(state: PartitionState): number {
@@ -180,8 +186,17 @@ export function memoryBytesOf(state: PartitionState): number {
   return state.groupBytes + state.liveBytes + state.memberBytes + overhead;
 }
 
+/** The estimated memory of each group. Offsets are counted, not measured, because a partition may have millions. */
+export function* memoryAmountsOf({ groups }: PartitionState): Generator<readonly [groupId: string, bytes: number]> {
+  for (const { groupId, members, managedMembers, memberBytes, managedBytes, offsets } of groups.values()) {
+    let bytes = bytesOfGroup(groupId) + (members.size + managedMembers) * memberOverhead + memberBytes + managedBytes;
+    for (const [topic, { size }] of offsets) bytes += size * (offsetOverhead + groupId.length + topic.length);
+    yield [groupId, bytes];
+  }
+}
+
 export function mayCreateGroup({ groups, options, budget }: PartitionState, groupId: string): boolean {
-  return groups.size < options.maxGroupsPerPartition && budget.admits(bytesOfGroup(groupId), partForNewGroups);
+  return groups.size < options.maxGroupsPerPartition && budget.admitsNew(groupId, bytesOfGroup(groupId));
 }
 
 /** Whether another call may wait in this partition. */

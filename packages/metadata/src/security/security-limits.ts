@@ -42,6 +42,11 @@ export function requireKnownResources(
   );
 }
 
+/** How many ACLs, users, client quotas or delegation tokens a cluster can have, of each. */
+export function maxSecurityEntries(state: Pick<MetadataState, 'featureLevels'>): number {
+  return metadataLevel(state) >= moreUsersFromLevel ? maxEntries : formerMaxEntries;
+}
+
 export function requireChangeCount(count: number): void {
   if (count <= maxChanges) return;
   throw new MetadataError('INVALID_REQUEST', `a command has ${count} changes; it can have ${maxChanges}`);
@@ -58,7 +63,7 @@ export function requireCapacity(
   added: number,
   what: string,
 ): void {
-  const most = metadataLevel(state) >= moreUsersFromLevel ? maxEntries : formerMaxEntries;
+  const most = maxSecurityEntries(state);
   if (size <= most || added <= 0) return;
   throw new MetadataError(
     'LIMIT_REACHED',

@@ -139,13 +139,19 @@ async function intercept(
 ): Promise<Inspection> {
   const client = `${principal.name} ${remoteAddress.host} ${clientId}`;
   // A separate object is used, so that the audit log does not record these checks as denials of the request's client.
-  const may = (operation: 'read' | 'delete'): boolean =>
-    authorizer.allows({ principal, remoteAddress }, operation, 'topic', partition.topic);
+  const may = (operation: 'read' | 'delete' | 'describe', topic = partition.topic): boolean =>
+    authorizer.allows({ principal, remoteAddress }, operation, 'topic', topic);
   const writeOnly = may('read') || may('delete') ? undefined : `${principal.type}:${principal.name}`;
   const batch = await inspected;
   if (batch.kind !== 'checked') return ready(batch);
   return budget.schedule(async () => {
     const result = await hooks.intercept(partition, batch, client, writeOnly);
+    if (result !== undefined && 'largestTopic' in result) {
+      const { largestTopic, ...refusal } = result;
+      const isNamed = largestTopic !== undefined && may('describe', largestTopic);
+      const user = isNamed ? `The largest user is ${largestTopic}` : "The broker's log names the largest user";
+      return ready({ ...refusal, message: `${refusal.message}. ${user}` });
+    }
     if (result?.kind !== 'replaced') return ready(result ?? batch);
     const refusal = budget.reserveDuplicates(result);
     return refusal === undefined ? ({ ...ready(result.batch), replacement: result } as Inspection) : ready(refusal);

@@ -21,6 +21,12 @@ export interface Replacement {
   duplicatesAt?(firstOffset: number): readonly number[];
 }
 
+/** A refusal for a full budget that topics share. */
+export interface BudgetRefusal extends RefusedBatch {
+  /** The producer learns it only if it may describe that topic. */
+  readonly largestTopic: string | undefined;
+}
+
 /** Lets services hold back the batches that brokers write: delayed records, runs of schedules and dead letters. */
 export interface BrokerAppendHooks {
   /** @returns an error after which the sender tries again, or undefined to append the batch */
@@ -41,5 +47,5 @@ export interface ProduceHooks {
     batch: CheckedBatch,
     client: string,
     writeOnly?: string,
-  ): Promise<RefusedBatch | Replacement | undefined>;
+  ): Promise<RefusedBatch | BudgetRefusal | Replacement | undefined>;
 }

@@ -1,5 +1,6 @@
+import { getHeapStatistics } from 'node:v8';
 import { expect, it } from 'vitest';
-import { deduplicationLimitOf, memoryBudgetsOf, memoryShares } from './memory.ts';
+import { deduplicationLimitOf, memoryBudgetsOf, memoryShares, roomInBudget } from './memory.ts';
 import { resolveConfig } from './resolve.ts';
 
 const mebibyte = 2 ** 20;
@@ -67,4 +68,20 @@ it.each([
   [{ 'deduplication.max.ids': 5 }, gibibyte, false, 5],
 ])('limits deduplication ids with %j, %i bytes and schemas: %s', (values, bytes, hasSchemas, ids) => {
   expect(deduplicationLimitOf(resolve(values, bytes).config, hasSchemas)).toBe(ids);
+});
+
+it('keeps each budget of heap objects below the heap of a large machine', () => {
+  const { groupBytes, schemaBytes, transactionalIdBytes } = memoryBudgetsOf({ memoryMaxBytes: 1024 * gibibyte });
+  const half = Math.floor(getHeapStatistics().heap_size_limit / 2);
+  expect([groupBytes, schemaBytes, transactionalIdBytes]).toEqual([half, half, half]);
+});
+
+it('lets one user fill a budget, and leaves room for each further one within the reserve', () => {
+  let used = 0;
+  const taken = Array.from({ length: 5 }, () => {
+    let own = 0;
+    for (; roomInBudget(8000, used, own) >= 1; own++) used++;
+    return own;
+  });
+  expect(taken).toEqual([8000, 500, 250, 125, 62]);
 });

@@ -1,3 +1,4 @@
+import { getHeapStatistics } from 'node:v8';
 import type { BrokerConfig } from '../registry/broker-config.ts';
 import type { ConfigKey } from '../registry/config-key.ts';
 
@@ -19,6 +20,12 @@ export const memoryShares: Readonly<Record<BudgetKey | 'jobs' | 'schemaProcesses
 
 /** The most that the state which clients create may take. It is part of that rest. */
 const stateShares = { schemas: 1 / 16, groups: 1 / 16, transactionalIds: 1 / 32, deduplication: 1 / 8 } as const;
+
+/** V8's heap stops growing with the machine at 4 GiB. A budget of heap objects must be full before the heap is. */
+const maxHeapPartBytes = Math.floor(getHeapStatistics().heap_size_limit / 2);
+
+/** The reserve beyond a full budget, as a fraction of it; see {@link roomInBudget}. */
+const reserveShare = 1 / 8;
 
 /** A deduplication id of a usual length, with its entry in a map. */
 const bytesPerDeduplicationId = 256;
@@ -57,12 +64,14 @@ export function memoryBudgetsOf({
   jobIndexBytes,
 }: Pick<BrokerConfig, 'memoryMaxBytes'> & Partial<Pick<BrokerConfig, 'jobIndexBytes'>>): MemoryBudgets {
   const partOf = (share: number): number => Math.min(Number.MAX_SAFE_INTEGER, Math.floor(memoryMaxBytes * share));
+  const heapPartOf = (share: number): number =>
+    Number.isFinite(memoryMaxBytes) ? Math.min(maxHeapPartBytes, partOf(share)) : partOf(share);
   return {
     jobBytes: jobIndexBytes ?? memoryMaxBytes * memoryShares.jobs,
     schemaProcessBytes: memoryMaxBytes * memoryShares.schemaProcesses,
-    schemaBytes: partOf(stateShares.schemas),
-    groupBytes: partOf(stateShares.groups),
-    transactionalIdBytes: partOf(stateShares.transactionalIds),
+    schemaBytes: heapPartOf(stateShares.schemas),
+    groupBytes: heapPartOf(stateShares.groups),
+    transactionalIdBytes: heapPartOf(stateShares.transactionalIds),
     deduplicationIds: Math.min(maxDeduplicationIds, partOf(stateShares.deduplication / bytesPerDeduplicationId)),
     requestElements: Math.min(500_000, Math.floor(memoryMaxBytes / bytesPerElement)),
     fetchSessionPartitions: Math.min(500_000, Math.floor(memoryMaxBytes / bytesPerSessionPartition)),
@@ -79,6 +88,17 @@ export function deduplicationLimitOf(
 ): number {
   const own = memoryBudgetsOf(config).deduplicationIds;
   return config.deduplicationMaxIds ?? (hasSchemas ? own : Math.min(maxDeduplicationIds, 2 * own));
+}
+
+/**
+ * How much a user of a budget may add. Any user may fill the budget. Beyond it, a user may grow for as long as it has
+ * less than what is left of a reserve, so a few large users never lock out the small ones.
+ *
+ * @param used - by all users
+ * @param own - by this user
+ */
+export function roomInBudget(limit: number, used: number, own: number): number {
+  return Math.max(0, limit - used, (limit * (1 + reserveShare) - used - own) / 2);
 }
 
 /** The values that replace the declared defaults of `memory.max.bytes` and of the settings that follow it. */

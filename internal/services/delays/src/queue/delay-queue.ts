@@ -52,7 +52,7 @@ export interface Collected {
 
 export interface DelayQueueDependencies
   extends Omit<OutboxDependencies, 'log' | 'signal' | 'isHeld'>,
-    Pick<SchedulesDependencies, 'mayWrite' | 'chargeQuota' | 'scheduleRules'> {
+    Pick<SchedulesDependencies, 'mayWrite' | 'nameForClient' | 'chargeQuota' | 'scheduleRules'> {
   readonly log: QueueLog;
   readonly clock: Clock;
   readonly logger: Logger;
@@ -123,6 +123,10 @@ export class DelayQueue {
     return this.#seen.size;
   }
 
+  idCounts(): Iterable<readonly [topicId: string, count: number]> {
+    return this.#seen.counts();
+  }
+
   get log(): QueueLog {
     return this.#dependencies.log;
   }
@@ -138,6 +142,11 @@ export class DelayQueue {
   isHeld(topicId: string): boolean {
     if (this.#dependencies.isReadOnly(topicId)) this.#held.add(topicId);
     return this.#held.has(topicId);
+  }
+
+  /** Notes an id that a mirror is about to write, so that it is counted, and no sweep removes its successor. */
+  noteCopiedId(record: Parameters<SeenIds['load']>[0]): void {
+    this.#seen.load(record);
   }
 
   /** Whether a held topic is no longer read-only. */
@@ -240,6 +249,8 @@ export class DelayQueue {
       const due = { offset, dueMs: found.record.dueMs };
       if (!this.#waiting.remove(due)) return false;
       this.#takenOut.add(offset);
+      // A mirror has to compare the topic again.
+      this.passes.delete(topicId);
       const tombstone = waitingRecord(source, found.record, false);
       try {
         if (action === 'deliver') delivery = this.#outbox(source).addEarly(offset);

@@ -1,6 +1,7 @@
 import { crc32c, type ErrorName } from '@streambus/kafka';
 import type { Partition } from '@streambus/replication';
 import { Backoff, delay, reportIfProgrammingError } from '@streambus/runtime';
+import { roomInBudget } from '@streambus/service';
 import { keyOfPartition, type TargetPartition } from '../records/stored-records.ts';
 import type { Schedules } from '../schedules/schedules.ts';
 import { type Collected, type CollectedRecords, DelayQueue, type DelayQueueDependencies } from './delay-queue.ts';
@@ -52,6 +53,17 @@ export class DelayQueues {
   /** Number of deduplication ids in the queues of this broker. */
   get idCount(): number {
     return [...this.#led.values()].reduce((sum, { queue }) => sum + (queue?.idCount ?? 0), 0);
+  }
+
+  /** The numbers of deduplication ids by topic id. A topic may occur several times. */
+  *idCounts(): Generator<readonly [topicId: string, count: number]> {
+    for (const { queue } of this.#led.values()) yield* queue?.idCounts() ?? [];
+  }
+
+  /** The queues that this broker leads; undefined until all are loaded. */
+  get loaded(): readonly DelayQueue[] | undefined {
+    const queues = [...this.#led.keys()].flatMap((partition) => this.queueIn(partition) ?? []);
+    return queues.length === this.#led.size ? queues : undefined;
   }
 
   /** Number of schedules that are paused because their owner had no Write permission. */
@@ -122,13 +134,19 @@ export class DelayQueues {
     if (led.queue === undefined || !led.isLoaded) return refused('COORDINATOR_LOAD_IN_PROGRESS');
     if (!collected.idCount) return led.queue.collect(collected);
     return {
-      error: (await this.#hasRoomForIds(collected.idCount)) ? 'NONE' : 'POLICY_VIOLATION',
+      error: (await this.#hasRoomForIds(collected.topicId, collected.idCount)) ? 'NONE' : 'POLICY_VIOLATION',
       position: undefined,
     };
   }
 
-  async #hasRoomForIds(count: number): Promise<boolean> {
-    const hasRoom = (): boolean => this.idCount + count <= this.#dependencies.maxIds();
+  async #hasRoomForIds(topicId: string, count: number): Promise<boolean> {
+    const hasRoom = (): boolean => {
+      const [limit, used] = [this.#dependencies.maxIds(), this.idCount];
+      if (used + count <= limit) return true;
+      let own = 0;
+      for (const [other, ids] of this.idCounts()) if (other === topicId) own += ids;
+      return count <= roomInBudget(limit, used, own);
+    };
     if (hasRoom()) return true;
     await Promise.all(Array.from(this.#led.keys(), (partition) => this.queueIn(partition)?.sweep(urgentSweepMs)));
     return hasRoom();

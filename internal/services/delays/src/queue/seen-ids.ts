@@ -51,6 +51,11 @@ export class SeenIds {
     return size;
   }
 
+  /** The number of ids of each source partition, with its topic id. */
+  *counts(): Generator<readonly [topicId: string, count: number]> {
+    for (const { topicId, ids } of this.#sources.values()) yield [topicId, ids.size];
+  }
+
   /** Loads an id from the log. */
   load({ topicId, partition, id, seen }: Extract<StoredRecord, { readonly kind: 'seen' }>): void {
     const { ids } = this.#of({ topicId, partition });

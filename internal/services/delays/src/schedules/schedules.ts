@@ -25,7 +25,7 @@ import {
   type WaitingRecord,
   waitingRecord,
 } from '../records/stored-records.ts';
-import { findShortage } from './capacity.ts';
+import { findShortage, measureSchedules, type ScheduleUse } from './capacity.ts';
 import { type CronTimes, latestTime, parseCron } from './cron.ts';
 
 /**
@@ -74,6 +74,8 @@ export interface SchedulesDependencies {
   partitionCount(topicId: string): Promise<number | undefined>;
   /** Whether a client may write to a topic. False only if the newest metadata has the topic and denies it. */
   mayWrite(client: string, topicId: string): Promise<boolean>;
+  /** The name of a topic, if a client may describe it. */
+  nameForClient(client: string, topicId: string): string | undefined;
   /** Whether the schedules of a topic send nothing, because a mirror copies it. */
   isHeld(topicId: string): boolean;
   /** The ids of the topics that have not taken earlier records. Their schedules wait, as during an outage. */
@@ -122,6 +124,10 @@ export class Schedules {
   start(stored: Iterable<readonly [string, StoredSchedule]>): void {
     for (const [name, schedule] of stored) this.#keep(name, schedule);
     this.#arm();
+  }
+
+  measure(): ScheduleUse {
+    return measureSchedules(this.#running, this.#dependencies.scheduleRules.maxBytes);
   }
 
   list(): readonly NamedSchedule[] {
@@ -266,7 +272,10 @@ export class Schedules {
 
   async #admit(name: string, schedule: StoredSchedule): Promise<ScheduleChange> {
     const shortage = findShortage(this.#running, name, schedule, this.#dependencies.scheduleRules.maxBytes);
-    return shortage === undefined ? this.#replace(name, schedule) : refused('POLICY_VIOLATION', shortage);
+    if (shortage === undefined) return this.#replace(name, schedule);
+    const { message, largestTopicId } = shortage;
+    const largest = largestTopicId && this.#dependencies.nameForClient(schedule.owner, largestTopicId);
+    return refused('POLICY_VIOLATION', largest ? `${message}. The largest user is ${largest}` : message);
   }
 
   async #replace(name: string, schedule: StoredSchedule): Promise<ScheduleChange> {

@@ -38,7 +38,7 @@ export class Forwarder {
           error,
           position,
           duplicates = [],
-        } = await this.#dependencies.queues.collect(this.#queueOf(source), {
+        } = await this.#dependencies.queues.collect(this.queueOf(source), {
           ...source,
           leaderEpoch,
           from: fromOffset < 0 ? undefined : { offset: fromOffset, count: fromCount },
@@ -61,7 +61,7 @@ export class Forwarder {
   async forward(collected: CollectedRecords, signal: AbortSignal): Promise<Collected> {
     const { store, nodeId, peers, queues, clock, createTopic } = this.#dependencies;
     if (!store.state.topics.has(delaysTopicName)) await createTopic(delaysTopicName);
-    const queue = this.#queueOf(collected);
+    const queue = this.queueOf(collected);
     const leader = store.state.topics.get(delaysTopicName)?.partitions[queue]?.leader;
     if (leader === undefined) return { error: 'LEADER_NOT_AVAILABLE', position: undefined };
     if (leader === nodeId) return queues.collect(queue, collected);
@@ -96,7 +96,8 @@ export class Forwarder {
     }
   }
 
-  #queueOf(source: TargetPartition): number {
+  /** The partition of the internal topic that stores the records of a partition. */
+  queueOf(source: TargetPartition): number {
     return queueOf(source, this.#dependencies.store.state.topics.get(delaysTopicName)?.partitions.length ?? 1);
   }
 }

@@ -1,3 +1,4 @@
+import { roomInBudget } from '@streambus/service';
 import { maxNewKeyBytes } from './job-key.ts';
 import { rowStates } from './job-rows.ts';
 import type { JobTable } from './job-table.ts';
@@ -36,11 +37,6 @@ export class JobMemory {
     this.maxBytes = maxBytes;
   }
 
-  /** The fraction of the budget that unfinished and failed jobs take. */
-  get usedShare(): number {
-    return this.#measuredBytes / this.maxBytes;
-  }
-
   /** The tables whose completed jobs take the most memory give them up first. */
   pressureOn(table: JobTable): MemoryPressure {
     const { completedBytes } = memoryOf(table);
@@ -59,16 +55,20 @@ export class JobMemory {
     this.#admittedBytes = 0;
   }
 
-  /** How many more jobs fit beside the measured ones. */
-  room(hasIds: boolean, hasKeys = false): number {
-    return Math.max(0, Math.floor((this.maxBytes - this.#measuredBytes) / bytesOfJob(hasIds, hasKeys)));
+  /**
+   * How many more jobs of a queue fit beside the measured ones.
+   *
+   * @param ownBytes - what the queue takes. Default: too much for the reserve
+   */
+  room(hasIds: boolean, hasKeys = false, ownBytes: number = this.maxBytes): number {
+    return Math.floor(roomInBudget(this.maxBytes, this.#measuredBytes, ownBytes) / bytesOfJob(hasIds, hasKeys));
   }
 
   /** @returns false if recently admitted jobs may need the room; the next measurements show whether they do */
-  admit(jobs: number, hasIds: boolean, hasKeys = false): boolean {
+  admit(jobs: number, hasIds: boolean, hasKeys = false, ownBytes: number = this.maxBytes): boolean {
     const bytes = jobs * bytesOfJob(hasIds, hasKeys);
     const usedBytes = this.#measuredBytes + this.#earlierAdmittedBytes + this.#admittedBytes;
-    if (jobs > 0 && usedBytes + bytes > this.maxBytes) return false;
+    if (bytes > roomInBudget(this.maxBytes, usedBytes, ownBytes)) return false;
     this.#admittedBytes += bytes;
     return true;
   }

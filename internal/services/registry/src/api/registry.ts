@@ -9,6 +9,7 @@ import {
   toError,
 } from '@streambus/runtime';
 import { assertNoWriteTransforms, type VersionProblem } from '@streambus/schemas';
+import type { Budget, BudgetUser } from '@streambus/service';
 import { stringifyInTurns } from '../base/long-json.ts';
 import { longCharacters, yieldIfLong } from '../base/long-text.ts';
 import { errorCodes, RegistryError, type RegistryErrorCode, refuse } from '../base/registry-error.ts';
@@ -156,6 +157,15 @@ export class Registry implements Startable {
     if (known !== undefined) return known;
     await this.#reader.catchUp();
     return find();
+  }
+
+  /** The memory of the schemas and settings, and the subject that takes the most. */
+  measure(): Pick<Budget, 'used' | 'largestUser'> {
+    const largestUser = (): BudgetUser | undefined => {
+      const subject = this.#reader.state.largestSubject();
+      return subject && { name: subject.name, used: subject.heldBytes };
+    };
+    return { used: this.#reader.heldBytes, largestUser };
   }
 
   /** Waits for all registrations that were acknowledged before. @throws RegistryError if some may be missing */

@@ -75,6 +75,10 @@ export class RunningRegistry {
     return this.#registry.findSchema(id, context);
   }
 
+  measure(): ReturnType<Registry['measure']> {
+    return this.#registry.measure();
+  }
+
   catchUp(): Promise<void> {
     return this.#registry.catchUp();
   }

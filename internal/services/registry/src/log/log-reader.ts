@@ -9,9 +9,11 @@ import {
   SerialQueue,
   toError,
 } from '@streambus/runtime';
+import { roomInBudget } from '@streambus/settings';
 import { decodeJson } from '../base/long-json.ts';
 import { longCharacters } from '../base/long-text.ts';
 import { refuse } from '../base/registry-error.ts';
+import type { RegistryCaller } from '../ports/request.ts';
 import type { SchemaChunk, SchemaLog, SchemaRecord } from '../ports/schema-log.ts';
 import { SchemaLogError } from '../ports/schema-log-error.ts';
 import { RegistryState } from '../state/state.ts';
@@ -29,8 +31,15 @@ interface Waiting {
 export interface Commit<Result> {
   readonly records: readonly SchemaRecord[];
   readonly result: Result;
-  /** How much the state grows. Deletions have none, so that they succeed in a full registry. */
-  readonly addedBytes?: number;
+  /** Deletions have none, so that they succeed in a full registry. */
+  readonly growth?: Growth;
+}
+
+/** How much the state grows, for which subject, and at whose request. */
+interface Growth {
+  readonly bytes: number;
+  readonly subject: string;
+  readonly caller: RegistryCaller;
 }
 
 interface LogReaderOptions {
@@ -110,13 +119,9 @@ export class LogReader {
     return this.#writes.run(async () => {
       const endMs = this.#clock.monotonicMs() + this.#timeoutMs;
       for (;;) {
-        const { records, result, addedBytes = 0 } = compute();
+        const { records, result, growth } = compute();
         if (records.length === 0) return result;
-        if (addedBytes > 0 && this.state.heldBytes + addedBytes > this.#maxStateBytes)
-          refuse(
-            'NOT_PERMITTED',
-            `the registry is full: schemas and settings may take ${this.#maxStateBytes} bytes of memory; delete some permanently, or raise memory.max.bytes`,
-          );
+        if (growth !== undefined) this.#requireRoom(growth);
         try {
           if (await this.#append(records)) return result;
         } catch (error) {
@@ -127,6 +132,23 @@ export class LogReader {
         }
       }
     });
+  }
+
+  /** The memory of the state; undefined until the log has been read to its end. */
+  get heldBytes(): number | undefined {
+    return this.#isLoaded ? this.state.heldBytes : undefined;
+  }
+
+  #requireRoom({ bytes, subject, caller }: Growth): void {
+    const { state } = this;
+    if (bytes <= roomInBudget(this.#maxStateBytes, state.heldBytes, state.subjects.get(subject)?.heldBytes ?? 0))
+      return;
+    const largest = state.largestSubject()?.name;
+    const user = largest !== undefined && caller.allows('DESCRIBE', largest) ? `. The largest user is ${largest}` : '';
+    refuse(
+      'NOT_PERMITTED',
+      `the registry is full: schemas and settings may take ${this.#maxStateBytes} bytes of memory; delete some permanently, or raise memory.max.bytes${user}`,
+    );
   }
 
   /** Creates a record that skips a range of ids. */

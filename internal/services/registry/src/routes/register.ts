@@ -175,7 +175,7 @@ class Registrations {
       const skip = isImport && !state.skipsOver(schema.id) ? [reader.createSkipRecord()] : [];
       return {
         records: [...(schema.id === next.id ? next.records : []), ...skip, ...reservation, record],
-        addedBytes: state.bytesAddedBy(added),
+        growth: { bytes: state.bytesAddedBy(added), subject, caller: registration.caller },
         result: { ...added, timestampMs: 0, warnings: isImport ? [] : given.forms.warnings },
       };
     });

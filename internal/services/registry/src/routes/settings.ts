@@ -75,8 +75,12 @@ async function putConfig(services: Services, request: RouteRequest): Promise<obj
     checkWritable(services, place);
     const merged = { ...reader.state.configs.get(place), ...config };
     const kept = Object.fromEntries(Object.entries(merged).filter(([name]) => !removed.includes(name)));
-    const addedBytes = settingBytes(place, kept) - settingBytes(place, reader.state.configs.get(place));
-    return { records: [configRecord(place, kept)], result: undefined, addedBytes };
+    const bytes = settingBytes(place, kept) - settingBytes(place, reader.state.configs.get(place));
+    return {
+      records: [configRecord(place, kept)],
+      result: undefined,
+      growth: { bytes, subject: place, caller: request.caller },
+    };
   });
   const { compatibilityLevel, ...others } = config;
   const sent = request.body.text('compatibility') ?? compatibilityLevel;
@@ -131,8 +135,12 @@ async function putMode(services: Services, request: RouteRequest): Promise<objec
     const beginsImport = mode === 'IMPORT' && modeInScope(reader.state, place) !== 'IMPORT';
     if (beginsImport && !request.query.flag('force') && hasVersions(reader.state.subjects.values(), place))
       refuse('NOT_PERMITTED', 'there are schemas already, so mode IMPORT needs force=true');
-    const addedBytes = reader.state.modes.has(place) ? 0 : settingBytes(place, mode);
-    return { records: [modeRecord(place, mode)], result: { mode }, addedBytes };
+    const bytes = reader.state.modes.has(place) ? 0 : settingBytes(place, mode);
+    return {
+      records: [modeRecord(place, mode)],
+      result: { mode },
+      growth: { bytes, subject: place, caller: request.caller },
+    };
   });
 }
 

@@ -65,6 +65,12 @@ export class RegistryState {
     return versionBytes(version) + (isKnown ? 0 : schemaBytes(version.schema));
   }
 
+  largestSubject(): Subject | undefined {
+    let largest: Subject | undefined;
+    for (const subject of this.subjects.values()) if (subject.heldBytes > (largest?.heldBytes ?? 0)) largest = subject;
+    return largest;
+  }
+
   #openContext(name: string): Context {
     let context = this.#contexts.get(name);
     if (context === undefined) {
@@ -160,6 +166,7 @@ export class RegistryState {
       this.#countSubject(version.subject, 1);
     }
     const replaced = subject.set(version);
+    subject.heldBytes += ownBytes(version) - (replaced === undefined ? 0 : ownBytes(replaced));
     this.revision++;
     this.heldBytes += this.bytesAddedBy(version);
     context.add(version);
@@ -184,6 +191,7 @@ export class RegistryState {
     const subject = this.subjects.get(name);
     const version = subject?.remove(number);
     if (subject === undefined || version === undefined) return;
+    subject.heldBytes -= ownBytes(version);
     this.#forget(version);
     if (subject.versions.length > 0) return;
     this.subjects.delete(name);
@@ -212,6 +220,10 @@ export class RegistryState {
       if (users?.size === 0) this.#users.delete(place);
     }
   }
+}
+
+function ownBytes(version: Version): number {
+  return versionBytes(version) + schemaBytes(version.schema);
 }
 
 /** A referenced subject without a context is in the context of the referring schema. */

@@ -9,6 +9,8 @@ export class Subject {
   revision = 0;
   /** The version in the last record that soft-deleted the whole subject. */
   deletedUpTo = 0;
+  /** The estimated memory of the versions. A schema that subjects share counts for each of them. */
+  heldBytes = 0;
 
   constructor(name: string) {
     this.name = name;

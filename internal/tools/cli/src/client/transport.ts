@@ -128,6 +128,7 @@ function isLoading(response: object): boolean {
 const describing: ReadonlySet<string> = new Set([
   ...['DescribeAcls', 'DescribeBackup', 'DescribeBalance', 'DescribeKnownBrokers', 'DescribeLogDirs'],
   ...['DescribeQuorum', 'DescribeReplicas', 'DescribeUserScramCredentials', 'ListGroups'],
+  'DescribeBudgets',
   'ListPartitionReassignments',
 ]);
 const describingConfigs: ReadonlySet<string> = new Set(['DescribeClientQuotas', 'ListConfigResources']);

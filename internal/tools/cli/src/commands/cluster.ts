@@ -4,6 +4,7 @@ import { countedPartitions, manualPage } from '@streambus/runtime';
 import type { Command } from 'commander';
 import type { CliContext } from '../base/context.ts';
 import { CliError } from '../base/errors.ts';
+import { describeBudget, findTightBudgets } from '../client/budgets.ts';
 import { describeCluster } from '../client/cluster-description.ts';
 import { addCommonOptions, type CommonOptions } from '../client/common-options.ts';
 import { readConnection } from '../client/connection.ts';
@@ -62,7 +63,9 @@ function defineStatus(command: Command, context: CliContext): void {
     const listenerProblem = compareListeners(await readListeners(transport))?.message ?? null;
     const text =
       formatCluster(cluster) + formatSingleReplicas(cluster) + (listenerProblem === null ? '' : `${listenerProblem}\n`);
-    printResult(context, options, { ...cluster, listenerProblem }, text);
+    const budgets = await findTightBudgets(transport, cluster.brokers);
+    const warnings = budgets.map((budget) => `warning: ${describeBudget(budget)}\n`).join('');
+    printResult(context, options, { ...cluster, listenerProblem, budgets }, text + warnings);
     if (cluster.waitsFor !== null) throw new CliError('CLI_FAILED', describeMissingController(cluster.waitsFor));
   });
 }

@@ -29,6 +29,7 @@ const cluster: ClusterFacts = {
   brokers: [broker, { ...broker, id: 1 }],
   machines: 2,
   mirrors: [mirror],
+  budgets: [],
 };
 const healthy: Facts = {
   user: 'User:ann',
@@ -135,4 +136,13 @@ describe('the overview', () => {
     const { backup: saved } = assess({ ...healthy, ...withCluster({ partitions: { ...partitions, offline: 1 } }) });
     expect(saved).toEqual({ state: 'unknown', lagMs: null });
   });
+});
+
+it('shows a budget that is nearly full, full, or not measured', () => {
+  const budget = { broker: 1, name: 'jobs', limit: 100, largestUser: 'mails', remedy: 'add workers' };
+  const overviewAt = (used: number) => assess({ ...healthy, ...withCluster({ budgets: [{ ...budget, used }] }) });
+  expect([80, 99, -1].map((used) => overviewAt(used).status)).toEqual(['warning', 'critical', 'unknown']);
+  expect(overviewAt(80).problems).toMatchObject([
+    { summary: 'The budget jobs of broker 1 is 80% full', remedy: 'The largest user is mails. Add workers.' },
+  ]);
 });

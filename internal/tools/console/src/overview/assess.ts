@@ -7,6 +7,7 @@ import {
   assessPartitions,
   assessReplicas,
 } from './assess-cluster.ts';
+import { assessBudgets } from './budgets.ts';
 import { counted, Findings, minutes, named } from './findings.ts';
 import type { Facts } from './read-facts.ts';
 import { maxLagRecords, type Uncommitted } from './read-uncommitted.ts';
@@ -38,6 +39,7 @@ function assessCluster(findings: Findings, facts: Facts): Pick<Overview, 'broker
   assessPartitions(findings, cluster, topics);
   assessReplicas(findings, cluster, topics);
   assessDisks(findings, cluster.brokers);
+  assessBudgets(findings, cluster.budgets);
   const backup = assessBackup(findings, cluster);
   assessMirrors(findings, cluster.mirrors);
   return {

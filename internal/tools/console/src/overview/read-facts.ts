@@ -6,6 +6,7 @@ import { type AccessClient, clusterResource, formatPrincipal } from '@streambus/
 import type { ClusterClient } from '../cluster/cluster-client.ts';
 import { requireSuccess } from '../http/console-error.ts';
 import type { BrokerHealth, MirrorHealth } from '../schemas/overview.ts';
+import { readBudgets, type TightBudget } from './budgets.ts';
 import type { LocalBroker, PartitionCounts } from './local-broker.ts';
 import type { MirrorStatus } from './mirror-status.ts';
 import { type GroupStates, readGroupStates, readTopicStates, type TopicState } from './read-activity.ts';
@@ -36,6 +37,7 @@ export interface ClusterFacts {
   /** A machine has at most one replica of a partition, however many brokers it runs. */
   readonly machines: number;
   readonly mirrors: readonly MirrorHealth[] | undefined;
+  readonly budgets: readonly TightBudget[];
 }
 
 export interface FactSources {
@@ -104,10 +106,12 @@ async function readCluster({ cluster, local, mirrors }: FactSources): Promise<Cl
     const hasNoSize = disk !== null && disk.totalBytes <= 0;
     return { id, status, disk: hasNoSize ? null : disk, isInMemory: hasNoSize && local.isInMemory, backup };
   };
-  const [brokers, mirrored] = await Promise.all([
+  const running = known.brokers.filter(isRunning).map(({ brokerId }) => brokerId);
+  const [brokers, mirrored, budgets] = await Promise.all([
     Promise.all(known.brokers.toSorted((one, other) => one.brokerId - other.brokerId).map(readBroker)),
     // A request would load the mirror service.
     local.hasMirrors() ? mirrors.read(cluster).catch(fallbackTo(undefined)) : [],
+    readBudgets(cluster, running),
   ]);
   return {
     brokerId: cluster.brokerId,
@@ -119,6 +123,7 @@ async function readCluster({ cluster, local, mirrors }: FactSources): Promise<Cl
     brokers,
     machines: new Set(known.brokers.map(({ machine }) => machine)).size,
     mirrors: mirrored,
+    budgets,
   };
 }
 

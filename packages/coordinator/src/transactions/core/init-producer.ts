@@ -34,7 +34,7 @@ function register(turn: Turn, call: Call, { transactionalId, transactionTimeoutM
     respond(turn, call, failure('COORDINATOR_NOT_AVAILABLE'));
     return;
   }
-  if (!budget.admits(bytesOfId(transactionalId))) {
+  if (!budget.admitsNew(transactionalId, bytesOfId(transactionalId))) {
     respond(turn, call, failure('COORDINATOR_NOT_AVAILABLE'));
     return;
   }

@@ -1,7 +1,7 @@
 import type { StoredOffsetsRecord } from '../../api/offsets-log.ts';
 import type { AppendFailure } from '../../partition/appends.ts';
 import type { AppendId, CallToken, Moment } from '../../state/effects.ts';
-import type { MemoryBudget } from '../../state/memory-budget.ts';
+import type { MemoryBudget, PrefixBytes } from '../../state/memory-budget.ts';
 import type { ResolvedTransactionCoordinatorOptions } from '../api/options.ts';
 import type { DescribedTransaction } from '../api/requests.ts';
 import { decodeTransactionRecord } from '../records/transaction-records.ts';
@@ -66,6 +66,14 @@ export class TransactionCore {
 
   constructor(options: ResolvedTransactionCoordinatorOptions, coordinatorEpoch: number, budget?: MemoryBudget) {
     this.#state = createPartitionState(options, coordinatorEpoch, budget);
+  }
+
+  get bytesByPrefix(): PrefixBytes {
+    return this.#state.bytesByPrefix;
+  }
+
+  memoryAmounts(): Iterable<readonly [transactionalId: string, bytes: number]> {
+    return this.#state.bytesByPrefix.amounts();
   }
 
   get memoryBytes(): number {

@@ -1,7 +1,7 @@
 import { checkFields, createTurns, is, type Logger, PacedCalls, silentLogger } from '@streambus/runtime';
 import type { CallOptions } from '../../api/call-options.ts';
 import { CoordinatorError, cancelled } from '../../api/errors.ts';
-import { createMemoryBudget } from '../../driver/create-memory-budget.ts';
+import { CoordinatorBudget } from '../../driver/coordinator-budget.ts';
 import { DeadlineTimer } from '../../driver/deadline-timer.ts';
 import { assertPartition, LoadedPartitions } from '../../driver/loaded-partitions.ts';
 import { OpenCalls } from '../../driver/open-calls.ts';
@@ -78,7 +78,7 @@ class DrivenTransactionCoordinator implements TransactionCoordinator {
     this.#dependencies = dependencies;
     this.#logger = dependencies.logger ?? silentLogger;
     this.#calls = new OpenCalls(new PacedCalls(dependencies.clock, deliveredPerTurn));
-    this.#budget = createMemoryBudget({
+    this.#budget = new CoordinatorBudget(this, {
       subject: 'transactional ids',
       maxHeldBytes: options.maxHeldBytes,
       partitions: this.#partitions,

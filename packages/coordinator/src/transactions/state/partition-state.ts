@@ -1,6 +1,6 @@
 import { Deadline, Deadlines } from '../../state/deadlines.ts';
 import type { AppendId, CallToken, Moment } from '../../state/effects.ts';
-import { type MemoryBudget, unlimitedMemory } from '../../state/memory-budget.ts';
+import { type MemoryBudget, PrefixBytes, unlimitedMemory } from '../../state/memory-budget.ts';
 import type { ResolvedTransactionCoordinatorOptions } from '../api/options.ts';
 import type { TransactionEffect } from './effects.ts';
 import type { Call, DeadlineEvent, Transaction } from './transaction.ts';
@@ -28,6 +28,7 @@ export interface PartitionState {
   readonly transactions: Map<string, Transaction>;
   /** The estimated memory of `transactions`. */
   memoryBytes: number;
+  readonly bytesByPrefix: PrefixBytes;
   /** The transactions that are ongoing, or decided but still missing markers. */
   readonly open: Set<Transaction>;
   readonly calls: Map<CallToken, Call>;
@@ -70,6 +71,7 @@ export function createPartitionState(
     budget,
     transactions: new Map(),
     memoryBytes: 0,
+    bytesByPrefix: new PrefixBytes(),
     open: new Set(),
     calls: new Map(),
     waiting: new Map(),
@@ -92,9 +94,14 @@ export const bytesOfId = (transactionalId: string): number => 400 + 2 * transact
 
 export function addTransaction(state: PartitionState, transaction: Transaction): void {
   state.transactions.set(transaction.transactionalId, transaction);
-  state.memoryBytes += bytesOfId(transaction.transactionalId);
+  countBytes(state, transaction.transactionalId, bytesOfId(transaction.transactionalId));
 }
 
 export function removeTransaction(state: PartitionState, transactionalId: string): void {
-  if (state.transactions.delete(transactionalId)) state.memoryBytes -= bytesOfId(transactionalId);
+  if (state.transactions.delete(transactionalId)) countBytes(state, transactionalId, -bytesOfId(transactionalId));
+}
+
+function countBytes(state: PartitionState, transactionalId: string, bytes: number): void {
+  state.memoryBytes += bytes;
+  state.bytesByPrefix.add(transactionalId, bytes);
 }

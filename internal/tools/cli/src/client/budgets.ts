@@ -1,0 +1,41 @@
+import { describeBudgets } from '@streambus/broker-api';
+import { CliError } from '../base/errors.ts';
+import type { BrokerDescription } from './described-cluster.ts';
+import type { CommandTransport } from './transport.ts';
+
+/** A budget that is nearly full, or whose use is not known. */
+export interface BudgetDescription {
+  readonly broker: number;
+  readonly name: string;
+  /** Null while some of the state is not loaded. */
+  readonly used: number | null;
+  readonly limit: number;
+  /** Null if the client may not describe it. */
+  readonly largestUser: string | null;
+  readonly remedy: string;
+}
+
+/** Asks the running brokers for their budgets that need attention. Brokers of earlier versions report none. */
+export async function findTightBudgets(
+  transport: CommandTransport,
+  brokers: readonly Pick<BrokerDescription, 'id' | 'status'>[],
+): Promise<readonly BudgetDescription[]> {
+  const read = async (broker: number): Promise<readonly BudgetDescription[]> => {
+    try {
+      const { budgets } = await transport.call({ broker }, describeBudgets, { name: null });
+      return budgets.map((budget) => ({ broker, ...budget, used: budget.used < 0 ? null : budget.used }));
+    } catch (thrown) {
+      if (thrown instanceof CliError) return [];
+      throw thrown;
+    }
+  };
+  const running = brokers.filter(({ status }) => status === 'active' || status === 'draining');
+  return (await Promise.all(running.map(({ id }) => read(id)))).flat();
+}
+
+export function describeBudget({ broker, name, used, limit, largestUser, remedy }: BudgetDescription): string {
+  const budget = `the budget ${name} of broker ${broker}`;
+  if (used === null) return `the use of ${budget} is not known, because its state is being loaded`;
+  const user = largestUser === null ? '' : `, and the largest user is ${largestUser}`;
+  return `${budget} is at ${Math.round((100 * used) / limit)} % of its limit${user}: ${remedy}`;
+}

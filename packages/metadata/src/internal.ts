@@ -1,0 +1,2 @@
+/** What only the broker needs. These exports may change in any release. */
+export { maxSecurityEntries } from './security/security-limits.ts';
