@@ -23,6 +23,8 @@ export interface FollowedTopic {
 }
 
 export interface TopicStateSource {
+  /** The name of the mirror. */
+  readonly mirror: string;
   call<A extends Api>(api: A, request: RequestInputOf<A>): Promise<ResponseOf<A>>;
   /** The topics whose copy does not get, within a moment, all records that the source has now. */
   findBehind(topics: ReadonlySet<string>): Promise<ReadonlySet<string>>;

@@ -21,6 +21,8 @@ const secretsIntervalMs = 5000;
 export class MirrorService {
   readonly requests: MirrorRequests;
   readonly #dependencies: MirrorDependencies;
+  /** For each mirror that does not run here, the monotonic time from which its lag counts. */
+  #haltedSinceMs = new Map<string, number>();
   readonly #reports: PartitionReports;
   readonly #locks: MirrorLocks;
   readonly #mirrors = new Map<string, RunningMirror>();
@@ -65,16 +67,18 @@ export class MirrorService {
     };
   }
 
-  /** Metrics of the mirrors that this broker runs, or should run. */
+  /** Metrics of all mirrors, including those that are paused or cannot start. */
   get samples(): readonly MirrorSample[] {
-    const { nodeId } = this.#dependencies;
-    const blocked = Array.from(this.#problems.keys(), (mirror) => {
+    const { nodeId, clock } = this.#dependencies;
+    const halted = Array.from(this.#haltedSinceMs, ([mirror, sinceMs]) => {
       const led = this.topicsOf(mirror).flatMap(({ partitions }) =>
         partitions.filter(({ leader }) => leader === nodeId),
       );
-      return { mirror, lagRecords: 0, lagMs: 0, failedPartitions: led.length, copiedBytes: 0 };
+      const failedPartitions = this.#problems.has(mirror) ? led.length : 0;
+      if (led.length === 0) return { mirror, lagRecords: 0, lagMs: 0, failedPartitions, copiedBytes: 0 };
+      return { mirror, lagRecords: undefined, lagMs: clock.monotonicMs() - sinceMs, failedPartitions, copiedBytes: 0 };
     });
-    return [...Array.from(this.#mirrors.values(), (mirror) => mirror.sample), ...blocked];
+    return [...Array.from(this.#mirrors.values(), (mirror) => mirror.sample), ...halted];
   }
 
   topicsOf(mirror: string): readonly Topic[] {
@@ -150,9 +154,13 @@ export class MirrorService {
 
   #run(wanted: readonly MirrorDefinition[]): void {
     const definitions = new Map(wanted.map((definition) => [definition.name, definition]));
+    const { clock, store } = this.#dependencies;
+    const nowMs = clock.monotonicMs();
+    const sinceMs = new Map(this.#haltedSinceMs);
     for (const [name, mirror] of this.#mirrors) {
       const definition = definitions.get(name);
       if (definition !== undefined && isSameWork(definition, mirror.definition)) continue;
+      sinceMs.set(name, nowMs - mirror.sample.lagMs);
       mirror.close();
       this.#mirrors.delete(name);
     }
@@ -162,6 +170,8 @@ export class MirrorService {
       const isLate = running?.update(this.topicsOf(definition.name), definition.state) ?? false;
       isMissing ||= isLate;
     }
+    const halted = [...store.state.resourceConfigs.mirror.keys()].filter((name) => !this.#mirrors.has(name));
+    this.#haltedSinceMs = new Map(halted.map((name) => [name, sinceMs.get(name) ?? nowMs]));
     if (isMissing) this.#updateLater();
   }
 

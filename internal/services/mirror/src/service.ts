@@ -3,6 +3,7 @@ import { errorCode } from '@streambus/kafka';
 import { declareMetric, type MetricFamily, secondsPerMs } from '@streambus/runtime';
 import { clusterResource } from '@streambus/security';
 import { defineApi, definePeerApi, type ServiceApi, type ServiceDefinition } from '@streambus/service';
+import { auditedExports } from './kinds/audited-exports.ts';
 import type { MirrorService } from './mirror-service.ts';
 import type { MirrorSample } from './ports/dependencies.ts';
 
@@ -46,6 +47,7 @@ const manageMirrorsApi: ServiceApi<MirrorService> = defineApi({
 const exportUsersApi: ServiceApi<MirrorService> = defineApi({
   api: exportUsers,
   permissions: ['clusterAction cluster', 'alter cluster'],
+  audit: { action: 'export users', changesOf: (_request, response) => auditedExports.get(response) ?? [] },
   handle: async (request, call) => (await import('./kinds/export-users.ts')).respondWithUsers(request, call),
 });
 
@@ -62,20 +64,23 @@ export const mirror: ServiceDefinition<MirrorService> = {
 
 function mirrorMetrics(mirrors: () => readonly MirrorSample[]): readonly MetricFamily[] {
   const labels = ['mirror'] as const;
-  const each = (read: (sample: MirrorSample) => number) => () =>
-    mirrors().map((sample) => ({ labels: [sample.mirror], value: read(sample) }));
+  const each = (read: (sample: MirrorSample) => number | undefined) => () =>
+    mirrors().flatMap((sample) => {
+      const value = read(sample);
+      return value === undefined ? [] : [{ labels: [sample.mirror], value }];
+    });
   return [
     declareMetric({
       type: 'gauge',
       name: 'streambus_mirror_lag_records',
-      help: 'Records of the source cluster that this broker has to copy for a mirror.',
+      help: 'Records of the source cluster that this broker has to copy for a mirror. Absent instead of 0 while the source of a partition is silent.',
       labels,
       source: each(({ lagRecords }) => lagRecords),
     }),
     declareMetric({
       type: 'gauge',
       name: 'streambus_mirror_lag_seconds',
-      help: 'The longest time since the copy of a partition led by this broker was complete; 0 if all are.',
+      help: 'The longest time since the source confirmed that a partition led by this broker is completely copied; 0 if all are, as of the last 5 s.',
       labels,
       source: each(({ lagMs }) => lagMs * secondsPerMs),
     }),

@@ -1,5 +1,14 @@
-/** Actions of {@link copyDelays}, by their number. Those from `write` on are sent between brokers. */
-export const copyDelaysActions = ['schedules', 'records', 'read', 'write', 'release', 'skip'] as const;
+/** Actions of {@link copyDelays}, by their number. Those from `write` to `skip` are sent between brokers. */
+export const copyDelaysActions = [
+  'schedules',
+  'records',
+  'read',
+  'write',
+  'release',
+  'skip',
+  'mark',
+  'changes',
+] as const;
 
 const items = {
   type: 'array',

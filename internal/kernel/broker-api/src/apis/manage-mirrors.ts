@@ -18,6 +18,7 @@ export const mirrorActions = [
   'refresh',
   'advance',
   'locked',
+  'copyState',
 ] as const;
 
 /** One of {@link mirrorActions}. */

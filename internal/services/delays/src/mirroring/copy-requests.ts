@@ -1,41 +1,43 @@
 import { copyDelays, copyDelaysActions, type PeerHandler, type PeerRpc } from '@streambus/broker-api';
 import { delaysTopicName, type ErrorName, errorCode, type RequestOf, type ResponseOf } from '@streambus/kafka';
 import { conditionsFromLevel, copiedOffsetsOf, type MetadataStore, metadataLevel } from '@streambus/metadata';
-import { type Clock, createTurns, fallbackTo } from '@streambus/runtime';
+import { type Clock, fallbackTo, type Random } from '@streambus/runtime';
 import type { DelayQueue } from '../queue/delay-queue.ts';
 import type { DelayQueues } from '../queue/delay-queues.ts';
 import type { LoggedRecord } from '../queue/logged-records.ts';
 import { QueueLeaders } from '../queue/queue-leaders.ts';
-import { findEnded } from '../queue/scan.ts';
-import { withinBytes } from '../records/within-bytes.ts';
 import {
   type Item,
+  isRecord,
+  isRemoval,
   isSchedule,
-  positionItem,
+  markItem,
+  partitionOf,
   recordItem,
-  removal,
   scheduleItem,
   scheduleName,
   scheduleOf,
-  seenItem,
+  seenOf,
   toStored,
 } from './items.ts';
+import { ItemLister } from './list-items.ts';
 
 export type CopyRequest = RequestOf<typeof copyDelays>;
 export type CopyResponse = ResponseOf<typeof copyDelays>;
 
-/** A listing continues in another response after this many items. */
-const maxListed = 50_000;
 /** The limits for items with their values in one request or response. A single item may exceed the byte limit. */
 export const maxItems = 1000;
 export const maxBytes: number = 512 * 1024;
 /** Records are read in groups, so that few are in memory beyond {@link maxBytes}. */
 const readAtOnce = 20;
+/** Records are read in one go if at least one offset in this many is wanted. */
+const maxSparseness = 8;
 const barrierTimeoutMs = 5000;
 
 export interface CopyRequestsDependencies {
   readonly nodeId: number;
   readonly clock: Clock;
+  readonly random: Random;
   readonly store: Pick<MetadataStore, 'read' | 'state'>;
   readonly peers: Pick<PeerRpc, 'call'>;
   readonly queues: DelayQueues;
@@ -45,6 +47,7 @@ export interface CopyRequestsDependencies {
 export class CopyRequests {
   readonly #dependencies: CopyRequestsDependencies;
   readonly #leaders: QueueLeaders<typeof copyDelays>;
+  readonly #loaded = new WeakMap<DelayQueue, { readonly instance: string; readonly lister: ItemLister }>();
 
   constructor(dependencies: CopyRequestsDependencies) {
     this.#dependencies = dependencies;
@@ -80,7 +83,8 @@ export class CopyRequests {
       // A leader that has been replaced lacks the newest items, which the mirror would then delete.
       if (!(await this.#refreshMetadata())) return loading();
       if (store.state.topics.get(delaysTopicName)?.partitions[request.queue]?.leader !== nodeId) return loading();
-      if (action === 'records') return this.#listRecords(queue, request);
+      if (action === 'mark') return this.#mark(queue, request);
+      if (action === 'records' || action === 'changes') return this.#list(queue, request, action);
       if (action === 'read') return this.#read(queue, request);
       if (action !== 'schedules') return this.#write(queue, request);
       if (request.pass !== '') for (const topicId of request.topicIds) queue.passes.set(topicId, request.pass);
@@ -99,38 +103,37 @@ export class CopyRequests {
     return (await reading.catch(fallbackTo(undefined))) !== undefined;
   }
 
-  /** Lists in the order of the log, so a later item replaces an earlier one. Records come without their values. */
-  async #listRecords({ log, signal }: DelayQueue, request: CopyRequest): Promise<CopyResponse> {
-    const { endOffset } = log;
-    const wanted = new Set(request.topicIds);
-    const ended = await findEnded(log, endOffset, signal).catch(unlessAborted(signal));
-    if (ended === undefined) return loading();
-    const itemOf = (logged: LoggedRecord): Item | undefined => {
-      if (logged.kind === 'schedule' || !wanted.has(logged.topicId)) return undefined;
-      if (logged.kind === 'waiting') {
-        const { topicId, partition, record, place, loggedAt } = logged;
-        const isEnded = record === null || ended.hasTombstone({ topicId, partition }, place, loggedAt);
-        return isEnded ? undefined : { ...recordItem(logged, record, loggedAt), value: null };
-      }
-      // The source's own position becomes the position of the copy.
-      const isSource = request.pass === '';
-      if (logged.kind === 'source' && isSource && logged.position) return positionItem(logged, logged.position.offset);
-      if (logged.kind !== 'seen' || (isSource && logged.id === '')) return undefined;
-      const item = seenItem(logged, logged.seen ?? { id: logged.id, offset: 0, untilMs: 0 });
-      return logged.seen === null ? removal(item) : item;
+  #stateOf(queue: DelayQueue) {
+    const { clock, random } = this.#dependencies;
+    const state = this.#loaded.get(queue) ?? {
+      instance: `${random.uint32()}-${random.uint32()}`,
+      lister: new ItemLister(queue, clock),
     };
-    const items: Item[] = [];
-    const turns = createTurns(this.#dependencies.clock);
-    for await (const records of log.all(endOffset, request.fromOffset)) {
-      for (const logged of records) {
-        const item = logged.loggedAt < request.fromOffset ? undefined : itemOf(logged);
-        if (item === undefined) continue;
-        if (items.length === maxListed) return { ...this.#succeeded(request, items), nextOffset: logged.loggedAt };
-        items.push(item);
-      }
-      if (turns.isOver()) await turns.next();
-    }
-    return this.#succeeded(request, items);
+    this.#loaded.set(queue, state);
+    return state;
+  }
+
+  #markOf(queue: DelayQueue): Item {
+    const { endOffset, tombstoneRetentionMs } = queue.log;
+    return markItem({ instance: this.#stateOf(queue).instance, endOffset, tombstoneRetentionMs });
+  }
+
+  /** With a pass, the response confirms only the topics that this pass has listed last. */
+  #mark(queue: DelayQueue, request: CopyRequest): CopyResponse {
+    const topicIds = request.topicIds.filter((id) => request.pass === '' || queue.passes.get(id) === request.pass);
+    return this.#succeeded({ ...request, topicIds }, [this.#markOf(queue)]);
+  }
+
+  async #list(queue: DelayQueue, request: CopyRequest, action: 'records' | 'changes'): Promise<CopyResponse> {
+    const listing = {
+      topicIds: new Set(request.topicIds),
+      fromOffset: request.fromOffset,
+      isSource: request.pass === '',
+    };
+    const page = await this.#stateOf(queue).lister[action](listing).catch(unlessAborted(queue.signal));
+    if (page === undefined) return loading();
+    const items = action === 'changes' ? [this.#markOf(queue), ...page.items] : page.items;
+    return { ...this.#succeeded(request, items), nextOffset: page.nextOffset };
   }
 
   /** Reads listed records. `nextOffset` is the number of those that are handled; some may be gone. */
@@ -139,15 +142,18 @@ export class CopyRequests {
     const offsets = request.items.slice(0, maxItems).map(({ offset }) => offset);
     if (offsets.some((offset) => offset < 0 || offset >= log.endOffset)) return loading();
     const items: Item[] = [];
-    let count = 0;
-    while (count < offsets.length && withinBytes(items, maxBytes, sizeOf).length === items.length) {
-      const some = offsets.slice(count, count + readAtOnce);
-      count += some.length;
-      for (const logged of (await log.read(some)).values())
-        if (logged.kind === 'waiting' && logged.record !== null && wanted.has(logged.topicId))
-          items.push(recordItem(logged, logged.record, logged.loggedAt));
+    let bytes = 0;
+    for await (const { records, count } of readGroups(log, offsets)) {
+      for (const logged of records) {
+        if (logged.kind !== 'waiting' || logged.record === null || !wanted.has(logged.topicId)) continue;
+        // Copied, because the buffer of the log is reused.
+        const batch = new Uint8Array(logged.record.batch);
+        items.push(recordItem(logged, { ...logged.record, batch }, logged.loggedAt));
+        bytes += batch.length;
+      }
+      if (bytes > maxBytes) return { ...this.#succeeded(request, items), nextOffset: count };
     }
-    return { ...this.#succeeded(request, items), nextOffset: count };
+    return { ...this.#succeeded(request, items), nextOffset: offsets.length };
   }
 
   /** Changes the items of read-only topics: `write` until a stop has stored their end, the other actions afterwards. */
@@ -163,6 +169,11 @@ export class CopyRequests {
       queue.isHeld(topicId);
     }
     const stored = request.items.filter((item) => !isSchedule(item)).flatMap(toStored);
+    for (const item of request.items) {
+      if (isSchedule(item) || isRecord(item)) continue;
+      const seen = seenOf(item);
+      queue.noteCopiedId({ ...partitionOf(item), kind: 'seen', id: seen.id, seen: isRemoval(item) ? null : seen });
+    }
     if (stored.length > 0) await queue.log.append(stored);
     const refused: Item[] = [];
     for (const item of request.items.filter(isSchedule)) {
@@ -182,6 +193,29 @@ export class CopyRequests {
       topicIds: topicIds.filter((topicId) => topicNamesById.has(topicId)),
       items: [...items],
     };
+  }
+}
+
+/** Reads records in groups. `count` is the number of the offsets that are handled so far. */
+async function* readGroups(
+  log: DelayQueue['log'],
+  offsets: readonly number[],
+): AsyncGenerator<{ readonly records: Iterable<LoggedRecord>; readonly count: number }> {
+  const [first = 0, last = -1] = [offsets[0], offsets.at(-1)];
+  const isAscending = offsets.every((offset, at) => offset > (offsets[at - 1] ?? -1));
+  let count = 0;
+  if (isAscending && offsets.length > readAtOnce && last - first < offsets.length * maxSparseness) {
+    const wanted = new Set(offsets);
+    for await (const batch of log.all(last + 1, first)) {
+      while ((offsets[count] ?? Number.POSITIVE_INFINITY) <= (batch.at(-1)?.loggedAt ?? -1)) count++;
+      yield { records: batch.filter(({ loggedAt }) => wanted.has(loggedAt)), count };
+    }
+    return;
+  }
+  while (count < offsets.length) {
+    const some = offsets.slice(count, count + readAtOnce);
+    count += some.length;
+    yield { records: (await log.read(some)).values(), count };
   }
 }
 

@@ -1,92 +1,180 @@
 import { copyDelays } from '@streambus/broker-api';
 import { errorCodes } from '@streambus/kafka';
+import { type Clock, SerialQueue } from '@streambus/runtime';
 import type { FollowedTopic, TopicStateSource, UncopiedState } from '@streambus/service';
-import { type Item, isPosition, isRecord, isSame, isSchedule, removal, scheduleName } from './items.ts';
+import { compareLists, FullComparison } from './compare-items.ts';
+import { failed } from './copy-requests.ts';
+import { ItemWriter } from './item-writer.ts';
+import { type Item, isPosition, isRemoval, isSchedule, keyOf, type Mark, scheduleName } from './items.ts';
 import { CopyRefused, QueueClient } from './queue-client.ts';
 
 export interface FollowDependencies {
-  /** Opens the queues of this cluster for a new pass. */
-  open(topicIds: readonly string[]): QueueClient;
-  /** Creates the internal topic. @returns false if it exists already */
-  createQueues(): Promise<boolean>;
+  readonly clock: Pick<Clock, 'wallTimeMs' | 'monotonicMs'>;
+  /** The memory for a full comparison. With more items than fit, it lists both clusters several times. */
+  readonly maxBytes: number;
+  /** Opens the queues of this cluster. @param pass - default: a new one */
+  open(topicIds: readonly string[], pass?: string): QueueClient;
+  /** Creates the internal topic unless it exists. */
+  createQueues(): Promise<void>;
 }
 
-const keyOf = ({ topicId, id }: Item): string => `${topicId} ${id}`;
+/** How far a pass has followed the logs of the source. */
+interface Progress {
+  readonly pass: string;
+  /** The ends of the queues of both clusters when the pass began. */
+  readonly marks: readonly Mark[];
+  readonly ownMarks: readonly Mark[];
+  /** When the source last had these marks, on the monotonic clock. */
+  markedMs: number;
+  /** Whether nothing was left to write. */
+  readonly isSettled: boolean;
+  readonly deferred: readonly Item[];
+}
 
 /**
- * Gives read-only topics the schedules, delayed records and deduplication ids that they have in the source cluster.
+ * Gives the read-only topics of one mirror the schedules, delayed records and deduplication ids that they have in the
+ * source cluster, one pass at a time.
  *
- * A record that has left the source's queue is in the source's topic. It is removed here only when that part of the
- * topic is copied; the same goes for the runs of a schedule. Until then, a topic only gains items.
- *
- * @throws the errors of `source`
+ * A pass reads what the source has logged since the previous one. It compares a topic in full if that is unknown: at
+ * first, after a queue of either cluster has changed its leader, after another pass has written to the topic, and with
+ * brokers of earlier versions.
  */
-export async function followSource(
-  dependencies: FollowDependencies,
-  source: TopicStateSource,
-  topics: readonly FollowedTopic[],
-): Promise<readonly UncopiedState[]> {
-  try {
-    return await compareAndCopy(dependencies, source, topics);
-  } catch (thrown) {
-    if (!(thrown instanceof CopyRefused)) throw thrown;
-    const isDenied = thrown.response.errorCode === errorCodes.CLUSTER_AUTHORIZATION_FAILED;
-    const reason = isDenied ? "the mirror's user has no Describe permission on the source cluster" : thrown.message;
-    const text = `schedules and delayed records are not compared: ${reason}`;
-    return [{ kind: 'delayed', topic: '', text, isTemporary: !isDenied }];
+export class SourceFollower {
+  readonly #dependencies: FollowDependencies;
+  readonly #passes = new SerialQueue();
+  /** By the ids of a topic in both clusters. */
+  readonly #progress = new Map<string, Progress>();
+
+  constructor(dependencies: FollowDependencies) {
+    this.#dependencies = dependencies;
+  }
+
+  /** @throws the errors of `source` */
+  async follow(source: TopicStateSource, topics: readonly FollowedTopic[]): Promise<readonly UncopiedState[]> {
+    try {
+      return await this.#passes.run(() => this.#pass(source, topics));
+    } catch (thrown) {
+      if (!(thrown instanceof CopyRefused)) throw thrown;
+      const isDenied = thrown.response.errorCode === errorCodes.CLUSTER_AUTHORIZATION_FAILED;
+      const reason = isDenied ? "the mirror's user has no Describe permission on the source cluster" : thrown.message;
+      const text = `schedules and delayed records are not compared: ${reason}`;
+      return [{ kind: 'delayed', topic: '', text, isTemporary: !isDenied }];
+    }
+  }
+
+  /** Forgets the topics that are no longer mirrored. */
+  retain(isMirrored: (topicId: string) => boolean): void {
+    for (const key of this.#progress.keys())
+      if (!isMirrored(key.slice(0, key.indexOf(' ')))) this.#progress.delete(key);
+  }
+
+  async #pass(source: TopicStateSource, all: readonly FollowedTopic[]): Promise<readonly UncopiedState[]> {
+    const { clock, open } = this.#dependencies;
+    const sourceIds = all.map(({ sourceId }) => sourceId);
+    const there = new QueueClient((request) => source.call(copyDelays, request), sourceIds);
+    const markedMs = clock.monotonicMs();
+    const marks = await there.marks();
+    const topics = all.filter(({ sourceId }) => there.known.has(sourceId));
+    const { resumed, ownMarks } = await this.#findResumable(topics, marks);
+    const isIdle = (progress: Progress | undefined): boolean =>
+      progress?.isSettled === true && areEqual(progress.marks, marks) && areEqual(progress.ownMarks, ownMarks);
+    if (topics.every((topic) => isIdle(resumed.get(topic)))) {
+      for (const progress of resumed.values()) progress.markedMs = markedMs;
+      return describeUnreadable(all, there);
+    }
+
+    // After a failure it is unknown what was written.
+    for (const topic of topics) this.#progress.delete(idsOf(topic));
+    const here = open(topics.map(({ topicId }) => topicId));
+    const writer = new ItemWriter(topics, { ...this.#dependencies, here, there, source });
+    const sourceIdsByOwn = new Map(topics.map(({ topicId, sourceId }) => [topicId, sourceId]));
+    const own = (await here.schedules()).map((item) => ({ ...item, topicId: sourceIdsByOwn.get(item.topicId) ?? '' }));
+    // Schedules come first: a run that they have left behind is then among the records, or in the topic.
+    compareLists(own, await there.schedules(), writer);
+    for (const [progress, some] of Map.groupBy(topics, (topic) => resumed.get(topic))) {
+      if (progress === undefined) await new FullComparison(some, { ...this.#dependencies, here, there, writer }).run();
+      else await this.#readChanges(some, progress, marks, there, writer);
+    }
+    await writer.finish();
+
+    const deferred = [...writer.deferred.values()].filter((item) => !isSchedule(item));
+    const isSettled = writer.behind.size === 0 && writer.refused.length === 0;
+    const progress = marks && ownMarks && { pass: here.pass, marks, ownMarks, markedMs, isSettled, deferred };
+    for (const topic of topics) {
+      const isComplete = there.known.has(topic.sourceId) && !writer.incomplete.has(topic.sourceId);
+      if (progress !== undefined && isComplete) this.#progress.set(idsOf(topic), progress);
+    }
+    return [...describeUnreadable(all, there), ...describeUnwritten(topics, writer)];
+  }
+
+  /** Finds the topics that only this follower has written to, and for which the source still has every change. */
+  async #findResumable(topics: readonly FollowedTopic[], marks: readonly Mark[] | undefined) {
+    const { open } = this.#dependencies;
+    const resumed = new Map<FollowedTopic, Progress>();
+    let ownMarks: readonly Mark[] | undefined;
+    if (marks === undefined) return { resumed, ownMarks };
+    for (const [progress, some] of Map.groupBy(topics, (topic) => this.#progress.get(idsOf(topic)))) {
+      const topicIds = some.map(({ topicId }) => topicId);
+      const here = open(topicIds, progress?.pass);
+      ownMarks = await here.marks();
+      if (progress === undefined || ownMarks === undefined || !this.#hasChangesSince(progress, marks)) continue;
+      for (const topic of some) if (here.known.has(topic.topicId)) resumed.set(topic, progress);
+    }
+    return { resumed, ownMarks };
+  }
+
+  /** Compaction removes tombstones after a while, and another leader may have another log. */
+  #hasChangesSince({ marks: before, markedMs }: Progress, marks: readonly Mark[]): boolean {
+    const ageMs = this.#dependencies.clock.monotonicMs() - markedMs;
+    const continues = ({ instance, endOffset, tombstoneRetentionMs }: Mark, queue: number): boolean =>
+      instance === before[queue]?.instance && (endOffset === before[queue].endOffset || ageMs < tombstoneRetentionMs);
+    return marks.length === before.length && marks.every(continues);
+  }
+
+  async #readChanges(
+    topics: readonly FollowedTopic[],
+    progress: Progress,
+    marks: readonly Mark[] | undefined,
+    there: QueueClient,
+    writer: ItemWriter,
+  ): Promise<void> {
+    const topicIds = new Set(topics.map(({ sourceId }) => sourceId));
+    for (const item of progress.deferred) if (topicIds.has(item.topicId)) writer.deferred.set(keyOf(item), item);
+    for await (const page of there.pages('changes', { topicIds, since: progress.marks })) {
+      for (const item of page) {
+        if (isRemoval(item) || isPosition(item)) writer.defer(item);
+        else writer.add(item);
+      }
+      await writer.writePage();
+    }
+    if (!this.#hasChangesSince(progress, marks ?? []))
+      throw new CopyRefused(
+        failed('OFFSET_OUT_OF_RANGE', 'the source may have compacted changes before they were read'),
+      );
   }
 }
 
-async function compareAndCopy(
-  dependencies: FollowDependencies,
-  source: TopicStateSource,
+const idsOf = ({ topicId, sourceId }: FollowedTopic): string => `${topicId} ${sourceId}`;
+
+function areEqual(before: readonly Mark[], now: readonly Mark[] | undefined): boolean {
+  const isEqual = ({ instance, endOffset }: Mark, queue: number): boolean =>
+    instance === now?.[queue]?.instance && endOffset === now[queue].endOffset;
+  return before.length === now?.length && before.every(isEqual);
+}
+
+function describeUnreadable(topics: readonly FollowedTopic[], { known }: QueueClient): readonly UncopiedState[] {
+  const text = "its schedules and delayed records cannot be listed: the mirror's user has no Read permission on it";
+  return topics
+    .filter(({ sourceId }) => !known.has(sourceId))
+    .map(({ name }) => ({ kind: 'delayed', topic: name, text }));
+}
+
+function describeUnwritten(
   topics: readonly FollowedTopic[],
-): Promise<readonly UncopiedState[]> {
-  const bySourceId = new Map(topics.map((topic) => [topic.sourceId, topic]));
+  { behind, refused }: ItemWriter,
+): readonly UncopiedState[] {
   const names = new Map(topics.map(({ topicId, name }) => [topicId, name]));
-  const here = dependencies.open([...names.keys()]);
-  const there = new QueueClient((request) => source.call(copyDelays, request), bySourceId.keys());
-  const translate = (item: Item): Item => ({
-    ...item,
-    queue: undefined,
-    topicId: bySourceId.get(item.topicId)?.topicId ?? '',
-  });
-  const present = new Map([...(await here.schedules()), ...(await here.records())].map((item) => [keyOf(item), item]));
-  // Schedules come first: a run that they have left behind is then among the records, or in the topic.
-  const listed = [...(await there.schedules()), ...(await there.records())];
-  const readable = new Set(Array.from(there.known, (sourceId) => bySourceId.get(sourceId)?.topicId));
-  const wanted = listed.filter(({ topicId }) => there.known.has(topicId));
-  if (wanted.length > 0 && (await dependencies.createQueues())) return compareAndCopy(dependencies, source, topics);
-
-  const added: Item[] = [];
-  const replaced: Item[] = [];
-  for (const item of wanted) {
-    const key = keyOf(translate(item));
-    const own = present.get(key);
-    present.delete(key);
-    if (own === undefined) added.push(item);
-    else if (!isSame(own, item)) replaced.push(item);
-  }
-  const removed = [...present.values()].filter(({ topicId }) => readable.has(topicId));
-  const nameOf = ({ topicId }: Item): string => names.get(topicId) ?? '';
-  const behind = await source.findBehind(new Set([...replaced.map(translate), ...removed].map(nameOf)));
-  const changed = [...added, ...replaced.filter((item) => !behind.has(nameOf(translate(item))))];
-
-  for await (const items of there.read(changed.filter(isRecord))) await here.write('write', items.map(translate));
-  const others = changed.filter((item) => !isRecord(item)).map(translate);
-  const refused = await here.write('write', [
-    ...removed.filter((item) => !behind.has(nameOf(item))).map(removal),
-    ...others.filter((item) => !isPosition(item)),
-    ...others.filter(isPosition),
-  ]);
   return [
-    ...topics
-      .filter(({ topicId }) => !readable.has(topicId))
-      .map(({ name: topic }) => ({
-        kind: 'delayed' as const,
-        topic,
-        text: "its schedules and delayed records cannot be listed: the mirror's user has no Read permission on it",
-      })),
     ...Array.from(behind, (topic) => ({
       kind: 'delayed' as const,
       topic,
@@ -95,7 +183,7 @@ async function compareAndCopy(
     })),
     ...refused.filter(isSchedule).map((item) => ({
       kind: 'schedule' as const,
-      topic: nameOf(item),
+      topic: names.get(item.topicId) ?? '',
       item: scheduleName(item),
       text: `schedule ${scheduleName(item)} is not copied: another one has its name here, or this cluster has too many`,
       remedy: 'delete schedules of this cluster with "streambus schedules delete"',

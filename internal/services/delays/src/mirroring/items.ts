@@ -15,7 +15,28 @@ import {
 export type Item = ResponseOf<typeof copyDelays>['items'][number] & {
   /** Where a listing has found it. The pending runs of a schedule are in the schedule's queue, not in their partition's. */
   readonly queue?: number | undefined;
+  /** The same for an item of the target cluster that stands among those of the source. */
+  readonly ownQueue?: number | undefined;
 };
+
+/** The end of the log of a queue. */
+export interface Mark {
+  /** Changes whenever a leader loads the queue. */
+  readonly instance: string;
+  readonly endOffset: number;
+  readonly tombstoneRetentionMs: number;
+}
+
+export function markItem({ instance, endOffset: offset, tombstoneRetentionMs: timeMs }: Mark): Item {
+  return { topicId: zeroUuid, id: `m ${instance}`, timeMs, offset, checksum: 0, value: null };
+}
+
+export function markOf(item: Item | undefined): Mark | undefined {
+  if (!item?.id.startsWith('m ')) return undefined;
+  return { instance: item.id.slice(2), endOffset: item.offset, tombstoneRetentionMs: item.timeMs };
+}
+
+export const keyOf = ({ topicId, id }: Item): string => `${topicId} ${id}`;
 
 /** The time of an item that is removed. */
 const gone = -1;
@@ -60,7 +81,7 @@ export function positionItem(source: TargetPartition, offset: number): Item {
   return seenItem(source, { id: '', offset, untilMs: Number.MAX_SAFE_INTEGER });
 }
 
-export const isPosition = ({ id }: Item): boolean => /^i \d+ $/.test(id);
+export const isPosition = ({ id }: Item): boolean => id.endsWith(' ') && /^i \d+ $/.test(id);
 
 /** The partition of an item that is not a schedule. */
 export function partitionOf({ topicId, id }: Item): TargetPartition {

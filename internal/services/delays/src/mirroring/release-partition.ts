@@ -38,7 +38,7 @@ export async function skipRuns(target: TargetPartition, { queues, clock }: Relea
   const nowMs = clock.wallTimeMs();
   const schedules = await queues.schedules();
   if (schedules.length === 0) return;
-  const due = (await listOwn(target, schedules, queues)).filter((item) => isRecord(item) && item.timeMs <= nowMs);
+  const due = await listOwn(target, schedules, queues, (item) => isRecord(item) && item.timeMs <= nowMs);
   for await (const items of queues.read(due))
     await queues.write('release', items.filter((item) => contentOf(item).schedule !== undefined).map(removal));
   await queues.write(
@@ -63,15 +63,18 @@ export async function catchUpWithLog(
   const mayBeSent = ({ timeMs }: Item): boolean => timeMs <= nowMs + maxSkewMs;
   const all = await queues.schedules();
   const schedules = all.filter((item) => mayBeSent(item) && !scheduleOf(item)?.isPaused);
-  const own = await listOwn(target, all, queues);
+  const own = await listOwn(target, all, queues, (item) => !isRecord(item) || mayBeSent(item));
   const position = own.find(isPosition)?.offset;
   if (position === released) return;
   const seen = new SeenIds(clock);
   seen.add(target, own.filter((item) => !isRecord(item)).map(seenOf));
-  const listed = new Set(own.map(({ id }) => id));
   // Without a position, the source had no delayed records at the last comparison.
   const fromOffset = position ?? (isDelaying ? 0 : released);
   const accepted = await readAccepted(sourceId, fromOffset, dependencies);
+  // Only these records are needed by their ids: a queue may hold millions.
+  const acceptedIds = new Set(accepted.map((record) => recordItem(target, record).id));
+  const copied = accepted.length === 0 ? [] : await listOwn(target, all, queues, ({ id }) => acceptedIds.has(id));
+  const listed = new Set([...own, ...copied].map(({ id }) => id));
   const unlisted = accepted.filter((record) => !listed.has(recordItem(target, record).id));
   const { kept, added: ids } = seen.check(target, unlisted);
   const added = kept.map((record) => recordItem(target, record));
@@ -91,7 +94,7 @@ export async function catchUpWithLog(
     noteRun(schedule, item.timeMs);
     sinceMs = Math.min(sinceMs, item.timeMs);
   };
-  for await (const items of queues.read(own.filter(isRecord).filter(mayBeSent))) items.forEach(noteDue);
+  for await (const items of queues.read(own.filter(isRecord))) items.forEach(noteDue);
   added.filter(mayBeSent).forEach(noteDue);
 
   const delivered = new Map<string, Item>();
@@ -119,13 +122,14 @@ export async function catchUpWithLog(
     await queues.write('release', [...changes, positionItem(target, released)]);
 }
 
-async function listOwn(
+function listOwn(
   target: TargetPartition,
   schedules: readonly Item[],
   queues: QueueClient,
+  isWanted: (item: Item) => boolean,
 ): Promise<readonly Item[]> {
-  const items = await queues.records([positionItem(target, 0), ...schedules].map((item) => queues.queueOf(item)));
-  return items.filter((item) => partitionOf(item).partition === target.partition);
+  const own = [positionItem(target, 0), ...schedules].map((item) => queues.queueOf(item));
+  return queues.records(own, (item) => isWanted(item) && partitionOf(item).partition === target.partition);
 }
 
 function contentOf(item: Item): { readonly identity: string; readonly schedule: string | undefined } {

@@ -104,11 +104,16 @@ export class QueueLog {
     return Math.min(this.#partition.highWatermark, untold);
   }
 
-  /** Calls a visitor for all records below an offset. @throws PartitionError, KafkaError */
-  async visit(endOffset: number, visitor: LogVisitor, signal: AbortSignal): Promise<void> {
+  /** How long compaction keeps a tombstone at least; 0 if that is unknown. */
+  get tombstoneRetentionMs(): number {
+    return this.#partition.settings.compaction?.deleteRetentionMs ?? 0;
+  }
+
+  /** Calls a visitor for the batches between two offsets. @throws PartitionError, KafkaError */
+  async visit(endOffset: number, visitor: LogVisitor, signal: AbortSignal, startOffset = 0): Promise<void> {
     const walk = new LogWalk(visitor);
     const turns = createTurns(this.#clock);
-    for await (const batch of this.#batches(endOffset)) {
+    for await (const batch of this.#batches(endOffset, startOffset)) {
       walk.show(batch);
       if (turns.isOver()) await turns.next();
       signal.throwIfAborted();

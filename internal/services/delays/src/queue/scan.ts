@@ -1,5 +1,6 @@
 import { recordTypes } from '../records/schemas.ts';
 import {
+  firstDetachedOffset,
   keyOfPartition,
   type SourcePosition,
   type StoredDelivery,
@@ -89,7 +90,10 @@ export async function findEnded(log: ScannedLog, endOffset: number, signal: Abor
   return ended;
 }
 
-class EndedRecords implements LogVisitor {
+/** See {@link findEnded}. */
+export class EndedRecords implements LogVisitor {
+  /** By partition, the highest place of a record that is not detached. */
+  readonly #lastPlaces = new Map<string, number>();
   /** By partition and place, the offset of the last tombstone. */
   readonly #tombstones = new Map<string, Map<number, number>>();
   /** The offsets at which records were returned to the queue. */
@@ -104,7 +108,10 @@ class EndedRecords implements LogVisitor {
   }
 
   onWaiting({ key }: KeyedPartition, place: number, loggedAt: number, dueMs: number | undefined): void {
-    if (dueMs !== undefined) return;
+    const isNew = place < firstDetachedOffset && place > (this.#lastPlaces.get(key) ?? -1);
+    if (isNew && dueMs !== undefined) this.#lastPlaces.set(key, place);
+    // A mirror writes a tombstone before each record. One that follows no record ends nothing, and takes no memory.
+    if (isNew || dueMs !== undefined) return;
     const ofPartition = this.#tombstones.get(key) ?? new Map<number, number>();
     this.#tombstones.set(key, ofPartition.set(place, loggedAt));
   }

@@ -77,6 +77,7 @@ export type StoredRecord =
             readonly kind: 'waiting';
             /** Unique within a partition, because a batch spans at least as many offsets as it has records. */
             readonly place: number;
+            readonly index: number;
             readonly record: WaitingRecord | null;
           }
         | { readonly kind: 'source'; readonly position: SourcePosition | null }
@@ -145,7 +146,7 @@ export function decodeStoredRecord(key: Uint8Array | null, value: Uint8Array | n
       const { topicId, partition, offset, index } = decodeMessage(waitingKey, 0, key);
       const record =
         value === null ? null : { offset, index, ...decodeMessage(waitingValue, 0, value, versionBytes, false) };
-      return { topicId, partition, kind: 'waiting', place: offset + index, record };
+      return { topicId, partition, kind: 'waiting', place: offset + index, index, record };
     }
     case recordTypes.source: {
       const { topicId, partition } = decodeMessage(partitionKey, 0, key);

@@ -17,6 +17,8 @@ import { type PlannedCopy, planFetch } from './plan-fetch.ts';
 
 /** The poll interval for partitions that wait for something other than records. */
 const pollIntervalMs = 100;
+/** Stands for the broker that responds to a request for metadata. */
+const anyBroker = -1;
 const maxBytes = 16 * 1024 * 1024;
 /** The backoff after a failure. A server may lock out a user whose authentication fails too often. */
 const retryBounds: BackoffBounds = { minMs: 100, maxMs: 3000 };
@@ -54,7 +56,8 @@ export class Copier {
   #leaderless: Promise<void> | undefined;
   /** The number of leader lookups that did not find every leader. */
   #searches = 0;
-  #problem = '';
+  /** By source broker, or {@link anyBroker}: a response of one broker says nothing about the link to another. */
+  readonly #problems = new Map<number, string>();
   #lastResponseMs: number;
   #isClosed = false;
 
@@ -66,7 +69,8 @@ export class Copier {
 
   /** Why the source cluster cannot be read; empty if it can. */
   get problem(): string {
-    return this.#problem;
+    const [first = ''] = this.#problems.values();
+    return this.#problems.get(anyBroker) ?? first;
   }
 
   /** When a broker of the source cluster last responded, in monotonic milliseconds. */
@@ -112,7 +116,7 @@ export class Copier {
     const leaderless = [...this.#copies].filter((copy) => this.#leaderOf(copy) === undefined);
     for (const copy of leaderless) copy.noteOutage();
     // The topic may be gone.
-    if (this.#problem === '') for (const copy of leaderless) this.#isSameTopic(copy);
+    if (!this.#problems.has(anyBroker)) for (const copy of leaderless) this.#isSameTopic(copy);
     this.#searches = leaderless.length === 0 ? 0 : this.#searches + 1;
     await delay(clock, backoffMs(this.#searches, retryBounds, random));
     this.#leaderless = undefined;
@@ -122,9 +126,9 @@ export class Copier {
   async #refresh(): Promise<void> {
     try {
       await this.#parts.source.refresh();
-      this.#hear();
+      this.#hear(anyBroker);
     } catch (thrown) {
-      this.#note(thrown);
+      this.#note(anyBroker, thrown);
     }
   }
 
@@ -148,6 +152,7 @@ export class Copier {
     }
     throttle.noteInflow(link, 0, clock.monotonicMs());
     this.#loops.delete(broker);
+    this.#forgetProblems([broker]);
     this.#startLoops();
   }
 
@@ -179,7 +184,7 @@ export class Copier {
       hasFetched = true;
       // Only throttled requests measure the round trip, because the others long-poll.
       if (planned[0]?.isThrottled) link.roundTripMs = clock.monotonicMs() - askedMs;
-      this.#hear();
+      this.#hear(link.broker);
       const withGaps = new Set<PartitionCopy>();
       await mapInTurns(clock, [...planned.entries()], ([index, { copy }]) => {
         const response = responses[index];
@@ -208,7 +213,7 @@ export class Copier {
       await this.#follow(steps);
       return true;
     } catch (thrown) {
-      this.#note(thrown);
+      this.#note(link.broker, thrown);
       // A failed offset lookup is not an outage: if it persisted, every fetch would only compare the last batches.
       if (!hasFetched) {
         for (const copy of this.#copies) if (this.#leaderOf(copy) === link.broker) copy.noteOutage();
@@ -259,17 +264,23 @@ export class Copier {
     if ([...steps.values()].includes('find leader')) await this.#refresh();
   }
 
-  #hear(): void {
+  #hear(broker: number): void {
     this.#lastResponseMs = this.#parts.clock.monotonicMs();
-    if (this.#problem !== '' && !this.#isClosed) this.#parts.logger.info({}, 'the source cluster responds again');
-    this.#problem = '';
+    this.#forgetProblems([broker, anyBroker]);
   }
 
-  #note(thrown: unknown): void {
+  #forgetProblems(brokers: readonly number[]): void {
+    if (this.#problems.size === 0) return;
+    for (const broker of brokers) this.#problems.delete(broker);
+    if (this.#problems.size === 0 && !this.#isClosed) this.#parts.logger.info({}, 'the source cluster responds again');
+  }
+
+  #note(broker: number, thrown: unknown): void {
     if (!(thrown instanceof ClientError)) throw thrown;
     if (this.#isClosed) return;
-    if (this.#problem === '') this.#parts.logger.warn({ err: thrown }, 'the source cluster cannot be read; retrying');
-    this.#problem = thrown.message;
+    if (this.#problems.size === 0)
+      this.#parts.logger.warn({ err: thrown }, 'the source cluster cannot be read; retrying');
+    this.#problems.set(broker, thrown.message);
   }
 }
 

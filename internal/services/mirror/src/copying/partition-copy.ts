@@ -24,6 +24,8 @@ const maxPendingBytes = 8 * 1024 * 1024;
 const retryBounds: BackoffBounds = { minMs: 100, maxMs: 10_000 };
 /** A source broker with a slow disk may take this long to send records. */
 const maxSilenceMs = 10_000;
+/** The source responds to an idle copy twice a second. What it said longer ago than this is out of date. */
+const staleAfterMs = 5000;
 
 /** The source partition may come back from these errors with another log. */
 const outageErrors: ReadonlySet<number> = new Set([
@@ -64,6 +66,8 @@ export class PartitionCopy {
   readonly #tombstones: TombstoneCheck;
   readonly #startedMs: number;
   #completeMs: number | undefined;
+  /** When {@link sourceEndOffset} was requested. */
+  #heardMs: number | undefined;
   #pendingBytes = 0;
   /** Since when the source cluster has returned none of the records that it reports having. */
   #silentSinceMs: number | undefined;
@@ -144,9 +148,15 @@ export class PartitionCopy {
     return this.#completeMs;
   }
 
-  /** The lag counts from this time. */
-  get behindSinceMs(): number {
-    return this.#completeMs ?? this.#startedMs;
+  /** The age of the source's last confirmation that the copy is complete; 0 while confirmations keep coming. */
+  lagMs(nowMs: number): number {
+    const ageMs = nowMs - (this.#completeMs ?? this.#startedMs);
+    return this.isComplete && !this.isInterrupted && ageMs < staleAfterMs ? 0 : ageMs;
+  }
+
+  /** Whether {@link sourceEndOffset} is out of date. */
+  isSilent(nowMs: number): boolean {
+    return nowMs - (this.#heardMs ?? this.#startedMs) >= staleAfterMs;
   }
 
   /** Whether nothing can be fetched at the moment. An open transaction in the source may still hold records back. */
@@ -206,6 +216,7 @@ export class PartitionCopy {
     this.#stableOffset = lastStableOffset >= 0 ? lastStableOffset : highWatermark;
     if (!this.#clearDoubt(response, askedMs, isFirst)) return 'fetch';
     this.#sourceEndOffset = Math.max(highWatermark, lastStableOffset);
+    this.#heardMs = askedMs;
     this.inflow.noteEnd(this.#stableOffset, askedMs);
     const wasEmpty = this.partition.logEndOffset === 0;
     if (records !== null && records.length > 0) {

@@ -3,8 +3,13 @@ import { errorCode, type RequestOf, type ResponseInputOf } from '@streambus/kafk
 import { type Authorizer, clusterResource, createAuthorizer } from '@streambus/security';
 import type { ApiCall, ServiceContext } from '@streambus/service';
 import { principalsIn, superUsersOf } from '@streambus/settings';
+import { auditedExports } from './audited-exports.ts';
 
 const maxUsers = 5000;
+/** A mirror asks every few seconds, so an export that a client repeats is audited once in this time. */
+const auditEveryMs = 3_600_000;
+const maxAudited = 1000;
+const audited = new WeakMap<ServiceContext, { readonly sinceMs: number; readonly keys: Set<string> }>();
 const strictAuthorizers = new WeakMap<ServiceContext, Authorizer>();
 const warned = new WeakSet<ServiceContext>();
 
@@ -42,5 +47,20 @@ export function respondWithUsers(
   }
   const users = [...store.state.scramCredentials].filter(([user]) => user > after).slice(0, maxUsers);
   const credentials = users.flatMap(([user, own]) => own.map((one) => ({ isOutdated: false, ...one, user })));
-  return { errorCode: errorCode('NONE'), credentials };
+  const response = { errorCode: errorCode('NONE'), credentials };
+  const fields = { users: users.length, first: users[0]?.[0], last: users.at(-1)?.[0] };
+  if (users.length > 0 && isNewExport(context, JSON.stringify([principal, client.remoteAddress.host, fields])))
+    auditedExports.set(response, [{ fields, errorCode: response.errorCode }]);
+  return response;
+}
+
+function isNewExport(context: ServiceContext, key: string): boolean {
+  const nowMs = context.clock.monotonicMs();
+  let recent = audited.get(context);
+  if (recent === undefined || nowMs - recent.sinceMs >= auditEveryMs || recent.keys.size >= maxAudited)
+    recent = { sinceMs: nowMs, keys: new Set() };
+  audited.set(context, recent);
+  const isNew = !recent.keys.has(key);
+  recent.keys.add(key);
+  return isNew;
 }

@@ -49,6 +49,7 @@ export async function copyTopicState(
     followsDelays(store.state.topics.get(name)?.configs ?? new Map()) ? 'followed' : 'others',
   );
   const port: TopicStateSource = {
+    mirror: definition.name,
     call: (api, request) => source.link.call('any', api, request, { version: 0 }),
     findBehind: (names) => findBehind(dependencies, source, names),
   };
@@ -65,6 +66,11 @@ export async function copyTopicState(
           }),
     ),
   ];
+}
+
+/** The result of a pass that could not be made. */
+export function notCompared(reason: string): Difference {
+  return difference('delayed', `schedules and delayed records are not compared: ${reason}`, { isTemporary: true });
 }
 
 async function findBehind(

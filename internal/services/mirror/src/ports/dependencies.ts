@@ -117,6 +117,7 @@ export interface MirrorDependencies {
   allowsRemoteSettings(after: ConfigValues, before: ConfigValues): boolean;
   /** Whether this broker is the one in the cluster that creates the topics. */
   isController(): boolean;
+  controllerId(): number | undefined;
   /** The partition, if this broker leads it and it is open. */
   leading(topic: string, partition: number): Partition | undefined;
   /** @throws MetadataError */
@@ -142,9 +143,9 @@ export interface MirrorDependencies {
 /** The metrics of one mirror on this broker. */
 export interface MirrorSample {
   readonly mirror: string;
-  /** Records in the source cluster that are not here yet. */
-  readonly lagRecords: number;
-  /** The longest time since the copy of a partition was complete. */
+  /** Records in the source cluster that are not here yet; undefined if none is known, but there may be some. */
+  readonly lagRecords: number | undefined;
+  /** The longest time since the source confirmed that the copy of a partition is complete. */
   readonly lagMs: number;
   readonly failedPartitions: number;
   readonly copiedBytes: number;

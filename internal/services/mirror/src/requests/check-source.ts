@@ -125,7 +125,7 @@ export async function requireReturning(
   const advice =
     uncopied.length === 0
       ? 'add --truncate to let them follow it; nothing would be removed now'
-      : 'save the records that you need, and add --truncate to remove them and let the topics follow';
+      : 'save the records with --save-to DIR, and then add --truncate to remove them and let the topics follow';
   const message = `the source cluster has copied topics from this one: ${names}`;
   throw new Refusal('TOPIC_ALREADY_EXISTS', message, { advice: [advice], uncopied });
 }

@@ -11,7 +11,7 @@ import { type MirrorDefinition, readDefinition } from '../definition/mirror-defi
 import { createTopicFilter } from '../definition/name-patterns.ts';
 import { withSecrets } from '../definition/secret-files.ts';
 import { adoptKinds, compareKinds, readKinds, type SourceKinds } from '../kinds/item-copier.ts';
-import { copyTopicState } from '../kinds/topic-state.ts';
+import { copyTopicState, notCompared } from '../kinds/topic-state.ts';
 import type { MirrorDependencies, MirrorReport } from '../ports/dependencies.ts';
 import { findFailedBack, findSurplus } from '../returning/find-surplus.ts';
 import { shareRestorePoints } from '../returning/restore-points.ts';
@@ -41,7 +41,7 @@ type Reading =
   | ClientError;
 
 const pollIntervalMs = 250;
-/** A pass over schedules and delayed records gives way to one that begins later, such as the controller's. */
+/** A pass over schedules and delayed records fails when a queue or the controller moves. */
 const maxPasses = 3;
 
 interface ComparisonOptions {
@@ -221,13 +221,12 @@ export class Comparison implements Disposable {
     const source = this.#source;
     if (reading instanceof ClientError || !reading.copiesDelays || source === undefined) return [];
     for (let pass = 1; this.#mirror.state !== 'paused'; pass++) {
-      const result = await this.#step(() => copyTopicState(this.#dependencies, this.#mirror, source, this.topics));
-      if (result instanceof ClientError)
-        return [
-          difference('delayed', `schedules and delayed records are not compared: ${result.message}`, {
-            isTemporary: true,
-          }),
-        ];
+      const result = await this.#step(
+        async () =>
+          (await this.#dependencies.reports.copyStateOnController(this.#mirror.name, this.topics)) ??
+          copyTopicState(this.#dependencies, this.#mirror, source, this.topics),
+      );
+      if (result instanceof ClientError) return [notCompared(result.message)];
       if (pass === maxPasses || !result.some(({ topic, isTemporary }) => isTemporary && topic === '')) return result;
       await delay(this.#dependencies.clock, pollIntervalMs);
     }

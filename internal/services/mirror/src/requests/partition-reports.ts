@@ -9,11 +9,12 @@ import {
 import { batchBaseOffset, errorCode, type RequestOf } from '@streambus/kafka';
 import { copiedOffsetsOf, isBeforeTruncation, type Topic } from '@streambus/metadata';
 import { type Partition, PartitionError } from '@streambus/replication';
+import type { Difference } from '../comparison/find-missing.ts';
 import { describeUncopied } from '../copying/describe-uncopied.ts';
 import { divergedProblem } from '../copying/divergence-check.ts';
 import { PartitionNotes } from '../copying/partition-notes.ts';
 import { readDefinition } from '../definition/mirror-definition.ts';
-import { releaseTopicState } from '../kinds/topic-state.ts';
+import { notCompared, releaseTopicState } from '../kinds/topic-state.ts';
 import { copyAgainAdvice } from '../ports/advice.ts';
 import type { DescribedPartition, MirrorDependencies, MirrorReport } from '../ports/dependencies.ts';
 import { discountMarkers } from '../returning/only-markers.ts';
@@ -32,7 +33,14 @@ const reportWithinMs = 8000;
 /** The timeout for work that needs round trips to the source cluster, the controller or followers. */
 const workWithinMs = 60_000;
 /** These act on the latest metadata: a leader that has not seen the stop would continue to copy. */
-const needLatest: readonly (MirrorAction | undefined)[] = ['follow', 'refresh', 'return', 'drain', 'finish'];
+const needLatest: readonly (MirrorAction | undefined)[] = [
+  'follow',
+  'refresh',
+  'return',
+  'drain',
+  'finish',
+  'copyState',
+];
 const nothing: MirrorReport = { problem: '', partitions: [] };
 
 /** The offsets of the control batches that a stop has appended: from and to, by `topic-partition`. */
@@ -50,7 +58,7 @@ export interface ReportOptions {
 export interface PartitionReportsDependencies
   extends Pick<
     MirrorDependencies,
-    'nodeId' | 'clock' | 'random' | 'store' | 'topicStates' | 'peers' | 'leading' | 'groups'
+    'nodeId' | 'clock' | 'random' | 'store' | 'topicStates' | 'peers' | 'leading' | 'groups' | 'controllerId'
   > {
   find(mirror: string): RunningMirror | undefined;
   /** Why this broker does not run a mirror although it should; empty otherwise. */
@@ -98,7 +106,30 @@ export class PartitionReports {
     };
   }
 
-  /** Handles the request of another broker. A second entry in the response lists the compared partitions. */
+  /**
+   * Lets the controller copy the schedules and delayed records of topics now. It follows them anyway, so its pass is
+   * short, and runs beside no other.
+   *
+   * @returns what is not copied; undefined if the caller has to make the pass
+   */
+  async copyStateOnController(name: string, topics: readonly Topic[]): Promise<readonly Difference[] | undefined> {
+    const controller = this.#dependencies.controllerId();
+    if (controller === undefined || controller === this.#dependencies.nodeId || topics.length === 0) return undefined;
+    const action = mirrorActions.indexOf('copyState');
+    const request = { action, name, settings: [], topics: topics.map((topic) => topic.name), acceptLoss: false };
+    const response = await callBroker(this.#dependencies, controller, request, workWithinMs);
+    if (response === undefined)
+      return [notCompared(`broker ${controller} is still comparing them, or does not respond`)];
+    // An earlier version responds with a report.
+    const [lasting, temporary] = response.mirrors.map(({ missing }) => missing);
+    if (!lasting || !temporary) return undefined;
+    return [
+      ...lasting.map((one) => ({ ...one, isTemporary: false })),
+      ...temporary.map((one) => ({ ...one, isTemporary: true })),
+    ];
+  }
+
+  /** Handles the request of another broker. A second entry in the response lists the compared partitions, or the temporary differences. */
   async respond(request: MirrorRequest): Promise<MirrorResponse> {
     const { problem, partitions } = await this.#report(request);
     const { store } = this.#dependencies;
@@ -107,6 +138,13 @@ export class PartitionReports {
       store.state.resourceConfigs.mirror.get(request.name) ?? new Map(),
     );
     const mirror = { name, from, topics, groups, state, problem, partitions: [...partitions] };
+    const isCopy = mirrorActions[request.action] === 'copyState';
+    const uncopied = isCopy ? await this.#dependencies.find(name)?.copyState(request.topics) : undefined;
+    if (uncopied !== undefined) {
+      const missing = (isTemporary: boolean) => uncopied.filter((one) => one.isTemporary === isTemporary);
+      const mirrors = [false, true].map((isTemporary) => ({ ...mirror, missing: missing(isTemporary) }));
+      return fitResponse({ errorCode: errorCode('NONE'), mirrors });
+    }
     const compared = { ...mirror, partitions: partitions.filter(({ isCompared }) => isCompared) };
     return fitResponse({ errorCode: errorCode('NONE'), mirrors: [mirror, compared] });
   }
@@ -130,7 +168,7 @@ export class PartitionReports {
     const action = mirrorActions[request.action];
     if (needLatest.includes(action)) await follow();
     const mirror = find(request.name);
-    if (action === 'follow') return nothing;
+    if (action === 'follow' || action === 'copyState') return nothing;
     if (action === 'advance') return this.#advance(request);
     if (action === 'refresh') {
       await mirror?.refresh();

@@ -27,19 +27,25 @@ export interface ClusterWorkDependencies extends MirrorDependencies {
   topics(): readonly Topic[];
 }
 
+interface Dependencies extends ClusterWorkDependencies {
+  /** Runs background work, and logs its failure. */
+  attempt(work: () => Promise<void>): Promise<void>;
+}
+
 /** The work that one broker does for a mirror on behalf of the whole cluster: every kind but records and offsets. */
 export class ClusterWork {
   readonly #definition: MirrorDefinition;
   readonly #source: SourceCluster;
-  readonly #dependencies: ClusterWorkDependencies;
+  readonly #dependencies: Dependencies;
   readonly #topics: TopicCopier;
   readonly #runs = new SerialQueue();
   #extrasDueMs = 0;
   #topicStateDueMs = 0;
+  #topicStatePass: Promise<void> | undefined;
   #problem = '';
   #extrasProblem = '';
 
-  constructor(definition: MirrorDefinition, source: SourceCluster, dependencies: ClusterWorkDependencies) {
+  constructor(definition: MirrorDefinition, source: SourceCluster, dependencies: Dependencies) {
     this.#definition = definition;
     this.#source = source;
     this.#dependencies = dependencies;
@@ -57,8 +63,14 @@ export class ClusterWork {
    * @param isFull - whether the other kinds are copied even if they are not due
    * @throws ClientError if the source cluster cannot be read
    */
-  run(isFull = false): Promise<void> {
-    return this.#runs.run(() => this.#run(isFull));
+  async run(isFull = false): Promise<void> {
+    await this.#runs.run(() => this.#run(isFull));
+    // The first pass over millions of delayed records takes minutes, for which a revoked ACL must not wait.
+    this.#topicStatePass ??= this.#dependencies
+      .attempt(() => this.#copyTopicState())
+      .finally(() => {
+        this.#topicStatePass = undefined;
+      });
   }
 
   async #run(isFull: boolean): Promise<void> {
@@ -73,7 +85,6 @@ export class ClusterWork {
     this.#problem = (await returnTopics(this.#dependencies)) || problem;
     await noteParts(this.#dependencies, this.#definition, this.#dependencies.topics());
     await this.#copyExtras();
-    await this.#copyTopicState();
   }
 
   async #copyExtras(): Promise<void> {
@@ -101,7 +112,7 @@ export class ClusterWork {
     const { clock, topics } = this.#dependencies;
     const startedMs = clock.monotonicMs();
     const isDue = this.#definition.also.includes('all') && startedMs >= this.#topicStateDueMs;
-    if (!isDue || !(await hasExports(this.#source))) return;
+    if (!isDue || !this.#dependencies.isController() || !(await hasExports(this.#source))) return;
     const uncopied = await copyTopicState(this.#dependencies, this.#definition, this.#source, topics());
     // A pass that has not finished was mostly waiting, so its duration says nothing about its cost.
     if (uncopied.some(({ isTemporary }) => isTemporary)) return;

@@ -2,12 +2,14 @@ import { ClientError } from '@streambus/client/parts';
 import { copiedOffsetsOf, isBeforeTruncation, MetadataError, type Topic } from '@streambus/metadata';
 import type { Partition } from '@streambus/replication';
 import { delay, nameSome, reportIfProgrammingError } from '@streambus/runtime';
+import type { Difference } from '../comparison/find-missing.ts';
 import type { CatchUpLimit } from '../copying/catch-up-limit.ts';
 import { Copier } from '../copying/copier.ts';
 import { describeUncopied } from '../copying/describe-uncopied.ts';
 import { PartitionCopy } from '../copying/partition-copy.ts';
 import { isStale, type MirrorDefinition, type MirrorState } from '../definition/mirror-definition.ts';
 import { GroupCopier } from '../groups/group-copier.ts';
+import { copyTopicState, notCompared } from '../kinds/topic-state.ts';
 import type { DescribedPartition, MirrorSample } from '../ports/dependencies.ts';
 import { readersProblem, uncoordinatedProblem } from '../returning/check-readers.ts';
 import { truncationObstacleOf } from '../returning/find-returning.ts';
@@ -46,7 +48,10 @@ export class RunningMirror {
     this.#source = openSource(definition, dependencies);
     this.keys = new KeyCheck(definition, dependencies);
     this.#copier = new Copier({ ...dependencies, source: this.#source });
-    this.#clusterWork = new ClusterWork(definition, this.#source, dependencies);
+    this.#clusterWork = new ClusterWork(definition, this.#source, {
+      ...dependencies,
+      attempt: (work) => this.#attempt(work),
+    });
     this.#groups = new GroupCopier(definition, this.#source, dependencies);
     void this.#repeat(async () => {
       if (this.#state === 'active') await this.#clusterWork.run();
@@ -62,14 +67,16 @@ export class RunningMirror {
   get sample(): MirrorSample {
     const nowMs = this.#dependencies.clock.monotonicMs();
     const sample = { mirror: this.definition.name, lagRecords: 0, lagMs: 0, failedPartitions: 0, copiedBytes: 0 };
+    let isUnknown = false;
     for (const copy of this.#copies.values()) {
+      const isSilent = copy.isSilent(nowMs);
+      isUnknown ||= isSilent;
       sample.lagRecords += Math.max(0, copy.sourceEndOffset - copy.partition.logEndOffset);
-      if (!copy.isComplete || this.#copier.problem !== '')
-        sample.lagMs = Math.max(sample.lagMs, nowMs - copy.behindSinceMs);
-      if (copy.problem !== '') sample.failedPartitions++;
+      sample.lagMs = Math.max(sample.lagMs, copy.lagMs(nowMs));
+      if (copy.problem !== '' || (isSilent && copy.isInterrupted)) sample.failedPartitions++;
       sample.copiedBytes += copy.copiedBytes;
     }
-    return sample;
+    return isUnknown && sample.lagRecords === 0 ? { ...sample, lagRecords: undefined } : sample;
   }
 
   /**
@@ -126,7 +133,7 @@ export class RunningMirror {
     const { problem, completeMs } = copy;
     const { clock } = this.#dependencies;
     const nowMs = clock.monotonicMs();
-    const lagMs = copy.isComplete && this.#copier.problem === '' ? 0 : nowMs - copy.behindSinceMs;
+    const lagMs = copy.lagMs(nowMs);
     const completeUntilMs = completeMs === undefined ? -1 : Math.floor(clock.wallTimeMs() - (nowMs - completeMs));
     const state = problem !== '' ? 'failed' : copy.isComplete ? 'complete' : 'copying';
     // After an outage, only a copy that is behind keeps that offset, by which a failover names the missing records.
@@ -148,6 +155,19 @@ export class RunningMirror {
   /** Copies topics, settings and ACLs now, if this broker is responsible for that. */
   async refresh(): Promise<void> {
     if (this.#state === 'active') await this.#attempt(() => this.#clusterWork.run(true));
+  }
+
+  /** Copies the schedules and delayed records of some topics now. @returns what is not copied */
+  async copyState(names: readonly string[]): Promise<readonly Difference[]> {
+    const wanted = new Set(names);
+    try {
+      await this.#source.refresh();
+      const topics = this.#dependencies.topics().filter(({ name }) => wanted.has(name));
+      return await copyTopicState(this.#dependencies, this.definition, this.#source, topics);
+    } catch (thrown) {
+      if (thrown instanceof ClientError || thrown instanceof MetadataError) return [notCompared(thrown.message)];
+      throw thrown;
+    }
   }
 
   /**
