@@ -40,19 +40,19 @@ export class Kafka {
   }
 
   producer(config: ProducerConfig = {}): Producer {
-    const { members, ...common } = openSession(this, 'Producer', producerEvents, config.retry);
+    const { members, ...common } = openSession(this, 'Producer', producerEvents, config);
     return createProducer({ ...common, members, config: copyProducerConfig(config) });
   }
 
   consumer(config: ConsumerConfig): Consumer {
-    const { retry, ...common } = openSession(this, 'Consumer', consumerEvents, config?.retry);
+    const { retry, ...common } = openSession(this, 'Consumer', consumerEvents, config);
     // As in kafkajs, handlers inherit the client's `retries` only if the consumer has its own `retry` option.
     const handlerRetry = config?.retry ? (retry ?? {}) : { ...retry, retries: retriesOf() };
     return createConsumer({ ...common, config: copyConsumerConfig(config), retry: handlerRetry });
   }
 
   admin(config: AdminConfig = {}): Admin {
-    return createAdmin(openSession(this, 'Admin', adminEvents, config.retry));
+    return createAdmin(openSession(this, 'Admin', adminEvents, config));
   }
 
   logger(): Logger {
@@ -75,13 +75,14 @@ function openSession(
   kafka: Kafka,
   part: string,
   events: RequestEvents & Readonly<Record<string, string>>,
-  ownRetry: RetryOptions | undefined,
+  own: { readonly retry?: RetryOptions; readonly metadataMaxAge?: number } | undefined,
 ) {
+  const { retry: ownRetry, metadataMaxAge } = own ?? {};
   const { config, logger: root, members, ports } = stateOf(kafka);
   const logger = root.namespace(part);
   const emitter = new Emitter(ports?.clock ?? nodeClock, logger, events);
   const retry = config.retry || ownRetry ? withDefaults(config.retry ?? {}, ownRetry) : undefined;
-  const session = new Session({ config, retry, logger, emitter, events, ports });
+  const session = new Session({ config, retry, metadataMaxAge, logger, emitter, events, ports });
   return { session, emitter, logger, members, retry };
 }
 

@@ -1,5 +1,5 @@
 import { type Api, apis, errorCodes, type MetadataResponse, type ResponseOf } from '@streambus/kafka';
-import { delay, reportIfProgrammingError, type SocketAddress } from '@streambus/runtime';
+import { delay, formatAddress, type SocketAddress } from '@streambus/runtime';
 import type { BrokerConnection, CallLimits, RequestFor } from '../connection/broker-connection.ts';
 import type { ClientPorts } from '../connection/ports.ts';
 import { ClientError } from '../support/errors/client-error.ts';
@@ -10,10 +10,12 @@ import { Telemetry } from '../support/telemetry/telemetry.ts';
 import { connectToAny } from './any-broker.ts';
 import { ClusterView, type TopicView } from './cluster-view.ts';
 import { type ConnectionId, Connections, closedError } from './connections.ts';
-import { Coordinators, type CoordinatorType } from './coordinators.ts';
+import { Coordinators, type CoordinatorType, lookUpCoordinator } from './coordinators.ts';
+import { MetadataAge } from './metadata-age.ts';
 import { MetadataLoader } from './metadata-loader.ts';
 import { defaultNewTopicMs, type RetryOptions, retryUntilDeadline } from './retry-deadline.ts';
 import { withoutStaleIds } from './stale-topic-ids.ts';
+import { watchSilence } from './watch-silence.ts';
 
 /** The broker that a request is for. */
 export type Target =
@@ -43,8 +45,6 @@ export interface TopicCreator {
   forget(topic: string): void;
 }
 
-/** Metadata is refreshed after this time, to discover new partitions and leaders. */
-const metadataMaxAgeMs = 300_000;
 /** A request goes to another broker when the first has not responded for this long. */
 const hangingMs = 500;
 /** A broker may delay a response for up to a second during an election. */
@@ -57,6 +57,7 @@ export class ClusterLink {
   readonly ports: ClientPorts;
   readonly view: ClusterView = new ClusterView();
   readonly telemetry: Telemetry;
+  readonly metadataAge: MetadataAge;
   topicCreator: TopicCreator | undefined;
   /** Whether `timeoutMs` also ends a running attempt. In kafkajs, only the request timeout does. */
   endsAttempts = true;
@@ -66,7 +67,6 @@ export class ClusterLink {
   readonly #coordinators = new Coordinators();
   readonly #metadata: MetadataLoader;
   readonly #createdOnDemand = new Set<string>();
-  #loadedMs = Number.NEGATIVE_INFINITY;
   #hasContact = false;
 
   constructor(bootstrap: readonly SocketAddress[], settings: ClientSettings, ports: ClientPorts) {
@@ -82,11 +82,12 @@ export class ClusterLink {
       },
       (response) => {
         this.view.apply(response);
-        this.#loadedMs = ports.clock.monotonicMs();
-        for (const name of this.#metadata.takeUnused(response, this.#loadedMs)) void this.#forgetIfMissing(name);
+        for (const name of this.#metadata.takeUnused(response, ports.clock.monotonicMs()))
+          void this.#forgetIfMissing(name);
       },
       (topic) => settings.autoCreateTopics && !this.topicCreator?.has(topic),
     );
+    this.metadataAge = new MetadataAge(settings, ports, () => this.#metadata.refresh());
   }
 
   get isClosed(): boolean {
@@ -105,14 +106,32 @@ export class ClusterLink {
     { connectionId = 'requests', ...limits }: CallOptions = {},
   ): Promise<ResponseOf<A>> {
     const connection = await this.connect(target, connectionId);
+    const coordinated = typeof target === 'object' && 'coordinator' in target ? target : undefined;
+    const endWatch = coordinated && this.#watchCoordinator(coordinated.coordinator, coordinated.key, connection);
     try {
       const response = await connection.call(api, request, limits);
       this.#hasContact = true;
       return response;
     } catch (thrown) {
-      if (typeof target === 'object' && 'coordinator' in target) this.forgetCoordinator(target.coordinator, target.key);
+      if (coordinated !== undefined) this.forgetCoordinator(coordinated.coordinator, coordinated.key);
       throw thrown;
+    } finally {
+      endWatch?.();
     }
+  }
+
+  /** Closes the connection to a silent coordinator once another broker names its successor. */
+  #watchCoordinator(type: CoordinatorType, key: string, connection: BrokerConnection): () => void {
+    const isOther = (address: SocketAddress): boolean => formatAddress(address) !== connection.address;
+    const isReplaced = async (): Promise<boolean> => {
+      const { brokers } = this.view;
+      // A JoinGroup request waits for long, and a single broker has no successor.
+      if (brokers.size === 1 && ![...brokers.values()].some(isOther)) return false;
+      return isOther(
+        await lookUpCoordinator(type, key, (request) => this.callAnyBroker(apis.findCoordinator, request)),
+      );
+    };
+    return watchSilence(this.ports.clock, isReplaced, () => connection.close());
   }
 
   /** Connects to a broker, for example to learn which API versions it supports. @throws ClientError */
@@ -170,7 +189,7 @@ export class ClusterLink {
   async refresh(needed: readonly string[] = []): Promise<void> {
     if (this.isClosed) throw closedError();
     for (const topic of needed) this.#metadata.need(topic);
-    await this.#metadata.refresh();
+    await this.metadataAge.refresh();
     for (const topic of needed) if (this.view.isMissing(topic)) this.topicCreator?.create(topic);
   }
 
@@ -282,13 +301,7 @@ export class ClusterLink {
 
   /** Refreshes stale metadata in the background. */
   keepFresh(): void {
-    const nowMs = this.ports.clock.monotonicMs();
-    if (nowMs - this.#loadedMs < metadataMaxAgeMs) return;
-    this.#loadedMs = nowMs;
-    this.refresh().catch((thrown) => {
-      reportIfProgrammingError(thrown);
-      this.ports.logger.debug({ err: thrown }, 'cannot refresh the metadata');
-    });
+    this.metadataAge.keepFresh();
   }
 
   async #forgetIfMissing(name: string): Promise<void> {

@@ -19,7 +19,7 @@ export class Connections {
   /** Aborts the connections that are being opened, by name. */
   readonly #attempts = new Map<string, AbortController>();
   readonly #connectionIds = new Set<ConnectionId>(['requests', 'jobs']);
-  /** By address, where it is above `connectTimeoutMs`. */
+  /** By address, where it is above `setupTimeoutMs`. */
   readonly #setupTimeoutsMs = new Map<string, number>();
   #reservedCount = 0;
   #isClosed = false;
@@ -50,11 +50,11 @@ export class Connections {
 
   /**
    * Opens a connection that the caller owns. An attempt may take twice as long as the previous one to that address,
-   * between `connectTimeoutMs` and `requestTimeoutMs`: a dead broker is noticed early, and a slow one is still reached
+   * between `setupTimeoutMs` and `requestTimeoutMs`: a dead broker is noticed early, and a slow one is still reached
    * (compare KIP-601).
    */
   async open(address: SocketAddress, signal: AbortSignal): Promise<BrokerConnection> {
-    const { connectTimeoutMs: minMs, requestTimeoutMs: maxMs } = this.#settings;
+    const { setupTimeoutMs: minMs = this.#settings.connectTimeoutMs, requestTimeoutMs: maxMs } = this.#settings;
     const { clock } = this.#ports;
     const name = formatAddress(address);
     const connectTimeoutMs = this.#setupTimeoutsMs.get(name) ?? minMs;

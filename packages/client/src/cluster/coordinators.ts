@@ -12,34 +12,19 @@ const listVersion = 4;
 
 const maxCoordinators = 1000;
 
+/** Calls any broker. */
+type Send = (request: RequestFor<typeof apis.findCoordinator>) => Promise<FindCoordinatorResponse>;
+
 /** Caches the group and transaction coordinators that have been looked up. */
 export class Coordinators {
   readonly #known = new Map<string, SocketAddress>();
 
-  /** @param send - calls any broker @throws ClientError, `retriable` while there is no coordinator */
-  async find(
-    type: CoordinatorType,
-    key: string,
-    send: (request: RequestFor<typeof apis.findCoordinator>) => Promise<FindCoordinatorResponse>,
-  ): Promise<SocketAddress> {
+  /** @throws ClientError, `retriable` while there is no coordinator */
+  async find(type: CoordinatorType, key: string, send: Send): Promise<SocketAddress> {
     const name = `${type} ${key}`;
     const known = this.#known.get(name);
     if (known !== undefined) return known;
-    const keyType = keyTypes[type];
-    const response = await send((version) =>
-      version >= listVersion ? { keyType, coordinatorKeys: [key] } : { keyType, key },
-    );
-    const found = response.coordinators[0] ?? response;
-    const what = `cannot find the coordinator of the ${type} ${key}`;
-    // StreamBus returns this while too few brokers are up to create the coordinator's topic. They may be restarting.
-    if (found.errorCode === errorCodes.INVALID_REPLICATION_FACTOR)
-      throw protocolError(
-        what,
-        errorCodes.COORDINATOR_NOT_AVAILABLE,
-        'too few brokers are running to create its topic',
-      );
-    if (found.errorCode !== 0) throw protocolError(what, found.errorCode, found.errorMessage);
-    const address = { host: found.host, port: found.port };
+    const address = await lookUpCoordinator(type, key, send);
     const [oldest = name] = this.#known.keys();
     if (this.#known.size >= maxCoordinators) this.#known.delete(oldest);
     this.#known.set(name, address);
@@ -50,4 +35,19 @@ export class Coordinators {
   forget(type: CoordinatorType, key: string): void {
     this.#known.delete(`${type} ${key}`);
   }
+}
+
+/** Asks the cluster, without the cache. @throws ClientError, `retriable` while there is no coordinator */
+export async function lookUpCoordinator(type: CoordinatorType, key: string, send: Send): Promise<SocketAddress> {
+  const keyType = keyTypes[type];
+  const response = await send((version) =>
+    version >= listVersion ? { keyType, coordinatorKeys: [key] } : { keyType, key },
+  );
+  const found = response.coordinators[0] ?? response;
+  const what = `cannot find the coordinator of the ${type} ${key}`;
+  // StreamBus returns this while too few brokers are up to create the coordinator's topic. They may be restarting.
+  if (found.errorCode === errorCodes.INVALID_REPLICATION_FACTOR)
+    throw protocolError(what, errorCodes.COORDINATOR_NOT_AVAILABLE, 'too few brokers are running to create its topic');
+  if (found.errorCode !== 0) throw protocolError(what, found.errorCode, found.errorMessage);
+  return { host: found.host, port: found.port };
 }

@@ -7,7 +7,7 @@ import type { ProducerIdentity } from './core/partition-queue.ts';
 export function requestProducerId(link: ClusterLink): Promise<ProducerIdentity> {
   return link.retry('get a producer id', async () => {
     const request = { transactionalId: null, transactionTimeoutMs: 60_000 };
-    const { errorCode, producerId, producerEpoch } = await link.call('any', apis.initProducerId, request);
+    const { errorCode, producerId, producerEpoch } = await link.callAnyBroker(apis.initProducerId, request);
     if (errorCode !== 0) throw protocolError('cannot get a producer id', errorCode);
     return { producerId, producerEpoch };
   });

@@ -115,8 +115,10 @@ export class Producer {
       const { partition } = record;
       const view = this.#link.view.topic(topic);
       if (view === undefined) checkTopicName(topic);
-      const isTopicKnown = view !== undefined && !this.#lacksCodec && !this.#early.has(topic);
       const takenMs = this.#monotonicMs;
+      // The topic may have grown while the client was idle, which moves keys to other partitions.
+      const mayHaveMoved = partition === undefined && input.key !== null && this.#link.metadataAge.isExpired(takenMs);
+      const isTopicKnown = view !== undefined && !mayHaveMoved && !this.#lacksCodec && !this.#early.has(topic);
       if (isTopicKnown && !this.#lacksPartition(view, partition))
         this.#append(view, input, partition, choosePartition, receipt, codec, takenMs);
       else this.#wait(topic, isTopicKnown, detachInput(input), partition, choosePartition, receipt, codec, takenMs);
@@ -251,6 +253,7 @@ export class Producer {
     try {
       const { compression } = this.#link.settings;
       if (compression !== 'none') this.#codec ??= await loadCodec(compression);
+      if (this.#link.view.topic(topic) !== undefined) await this.#link.metadataAge.renew();
       return await this.#link.topic(topic, { mayCreate: true, partition });
     } finally {
       this.#loop.schedule();

@@ -30,6 +30,8 @@ export interface SessionDependencies {
   readonly config: KafkaConfig;
   /** The retry options of the producer, consumer or admin. */
   readonly retry: RetryOptions | undefined;
+  /** The option of the producer or consumer. */
+  readonly metadataMaxAge?: number | undefined;
   readonly logger: Logger;
   readonly emitter: Emitter;
   readonly events: RequestEvents;
@@ -39,6 +41,8 @@ export interface SessionDependencies {
 const defaults = { timeoutMs: 120_000, contactMs: 10_000, connectionTimeout: 5000, requestTimeout: 30_000 };
 /** Added to the configured backoffs, to leave time for the connection attempts themselves. */
 const minContactMs = 1000;
+/** `connectionTimeout` is often chosen for the TCP handshake alone, but ApiVersions needs a response of the broker. */
+const minSetupMs = 1000;
 /** The longest delay that `setTimeout` supports. */
 const maxTimerMs = 2 ** 31 - 1;
 
@@ -106,7 +110,7 @@ export class Session {
   }
 
   async #open(): Promise<ClusterLink> {
-    const { config, retry, logger } = this.#dependencies;
+    const { config, retry, logger, metadataMaxAge } = this.#dependencies;
     const { brokers, sasl, requestTimeout: given, connectionTimeout } = withDefaults(defaults, config);
     // A request without any timeout would never be retried on another broker.
     const least = config.enforceRequestTimeout === false ? defaults.requestTimeout : 0;
@@ -121,12 +125,14 @@ export class Session {
       timeoutMs: retry === undefined ? defaults.timeoutMs : backoffMs + requestTimeout,
       connectTimeoutMs: Math.min(maxTimerMs, retry === undefined ? defaults.contactMs : backoffMs + minContactMs),
       requestTimeoutMs: requestTimeout,
+      metadataMaxAgeMs: toTimerMs(metadataMaxAge, 1),
       autoCreateTopics: this.mayCreateTopics,
       ...(sasl && { sasl: loginOf(sasl, logger) }),
     });
     const ports = this.#ports(connectionTimeout);
+    const setupTimeoutMs = toTimerMs(connectionTimeout, minSetupMs);
     // Brokers show `streambus-client` the ACLs of the schema registry, whose resource types kafkajs lacks.
-    this.#link = new ClusterLink(addresses, { ...settings, softwareName: 'streambus-kafkajs' }, ports);
+    this.#link = new ClusterLink(addresses, { ...settings, setupTimeoutMs, softwareName: 'streambus-kafkajs' }, ports);
     this.#link.endsAttempts = false;
     return this.#link;
   }
@@ -177,6 +183,12 @@ export class Session {
     for (const [id, address] of this.#link?.view.brokers ?? []) if (formatAddress(address) === broker) return id;
     return undefined;
   }
+}
+
+/** kafkajs accepts numeric strings, and refuses no value. @returns undefined for what is not a number */
+function toTimerMs(value: unknown, minMs: number): number | undefined {
+  const ms = Number(value ?? Number.NaN);
+  return Number.isNaN(ms) ? undefined : Math.min(Math.max(ms, minMs), maxTimerMs);
 }
 
 function tlsOf({ ssl }: KafkaConfig): TlsOptions | undefined {

@@ -78,7 +78,7 @@ export class MessageSender {
   /** @returns undefined if the call has to wait */
   #startNow(batches: readonly TopicMessages[], type: number): PendingSend[] | undefined {
     const { link, window, limits, partialSends } = this.#parts;
-    if (!this.#codecs.has(type)) return undefined;
+    if (!this.#codecs.has(type) || this.#needsMetadata(batches)) return undefined;
     if (batches.some(({ topic }) => this.#queued.has(topic) || link.view.topic(topic) === undefined)) return undefined;
     let [bytes, count, mayBeRefused] = [0, 0, false];
     for (const { topic, messages } of batches) {
@@ -93,6 +93,14 @@ export class MessageSender {
     if (!partialSends && planned.some((one) => this.#isUnknown(one))) return undefined;
     window.take(bytes);
     return planned.map((one) => this.#start(one, this.#codecs.get(type)));
+  }
+
+  /** A topic may have grown while the producer was idle, which moves keys to other partitions. */
+  #needsMetadata(batches: readonly TopicMessages[]): boolean {
+    const { link } = this.#parts;
+    const hasKeys = ({ topic, messages }: TopicMessages): boolean =>
+      link.view.topic(topic) !== undefined && messages.some(({ key = null }) => key !== null);
+    return link.metadataAge.isExpired() && batches.some(hasKeys);
   }
 
   #enqueue(batches: readonly TopicMessages[], type: number): Promise<PendingSend[]> {
@@ -115,6 +123,7 @@ export class MessageSender {
     const { link, window, partialSends } = this.#parts;
     try {
       if (!this.#codecs.has(type)) this.#codecs.set(type, await codecToSend(type));
+      if (this.#needsMetadata(batches)) await link.metadataAge.renew();
       await Promise.all(batches.map(({ topic }) => link.topic(topic, { mayCreate: true })));
     } catch (thrown) {
       throw lookupError(convertError(thrown));

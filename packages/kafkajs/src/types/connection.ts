@@ -105,8 +105,8 @@ export interface KafkaConfig {
   /** Identifies the application in broker logs and quotas. */
   clientId?: string;
   /**
-   * How long a broker may take to accept a connection. `connect` also loads metadata, within `requestTimeout`. Default
-   * 5000.
+   * How long a broker may take to accept a connection. Its first response may take as long again, and at least a
+   * second. `connect` also loads metadata, within `requestTimeout`. Default 5000.
    */
   connectionTimeout?: number;
   /** Has no effect: `requestTimeout` also applies to authentication. */

@@ -26,7 +26,7 @@ export interface ConsumerConfig {
   groupId: string;
   /** Assigners get the `topics` of all members. Their `cluster` cannot send requests to brokers. */
   partitionAssigners?: PartitionAssigner[];
-  /** How often to refresh metadata to discover new partitions. Default 300,000. */
+  /** How long it may take to notice new partitions, in milliseconds. Default 10,000, unlike 300,000 in kafkajs. */
   metadataMaxAge?: number;
   /** How long the group waits for a heartbeat before it reassigns this member's partitions. Default 30,000. */
   sessionTimeout?: number;

@@ -31,7 +31,7 @@ export interface ProducerConfig {
   createPartitioner?: ICustomPartitioner;
   /** Determines the delivery timeout of a message. Default: two minutes. */
   retry?: RetryOptions;
-  /** Has no effect: the client detects stale metadata automatically. */
+  /** How long it may take to notice new partitions, in milliseconds. Default 10,000, unlike 300,000 in kafkajs. */
   metadataMaxAge?: number;
   /** Default true. */
   allowAutoTopicCreation?: boolean;

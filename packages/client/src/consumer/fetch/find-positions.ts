@@ -1,6 +1,7 @@
 import { apis, errorCodes } from '@streambus/kafka';
 import { indexPartitions, partitionName } from '../../admin/operations/partitions.ts';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
+import { watchBroker } from '../../cluster/watch-broker.ts';
 import { byTopic } from '../../records/by-topic.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
 import type { ClientError } from '../../support/errors/client-error.ts';
@@ -31,7 +32,7 @@ export async function findOffsets(
   queries: readonly OffsetQuery[],
   isolationLevel: number,
 ): Promise<readonly (FoundOffset | ClientError)[]> {
-  const { topics } = await link.call({ broker }, apis.listOffsets, {
+  const request = {
     replicaId: -1,
     isolationLevel,
     timeoutMs: link.settings.requestTimeoutMs,
@@ -40,7 +41,9 @@ export async function findOffsets(
       currentLeaderEpoch: leaderEpoch,
       timestamp,
     })),
-  });
+  };
+  const endWatch = watchBroker(link, { broker, connectionId: 'requests', led: queries });
+  const { topics } = await link.call({ broker }, apis.listOffsets, request).finally(endWatch);
   return match(queries, indexPartitions(topics));
 }
 
@@ -60,7 +63,8 @@ export async function findEpochEnds(
     leaderEpoch: each.offsetEpoch,
   }));
   const request = { replicaId: -1, topics: asked.map(({ name, partitions }) => ({ topic: name, partitions })) };
-  const { topics } = await link.call({ broker }, apis.offsetForLeaderEpoch, request);
+  const endWatch = watchBroker(link, { broker, connectionId: 'requests', led: queries });
+  const { topics } = await link.call({ broker }, apis.offsetForLeaderEpoch, request).finally(endWatch);
   const found = topics.flatMap(({ topic, partitions }) =>
     partitions.map((each) => [partitionName({ ...each, topic }), { ...each, offset: each.endOffset }] as const),
   );

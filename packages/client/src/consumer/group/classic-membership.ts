@@ -378,6 +378,8 @@ export class ClassicMembership implements Membership {
     const led = this.#led;
     if (led === undefined) return;
     const nowMs = this.#link.ports.clock.monotonicMs();
+    // A leader that fetches nothing must notice new partitions too.
+    this.#link.keepFresh();
     // Other requests may have loaded newer metadata.
     const cached = led.topics.reduce((sum, topic) => sum + (this.#link.view.topic(topic)?.partitions.length ?? 0), 0);
     if (nowMs - led.checkedAtMs < led.intervalMs && cached <= led.partitionCount) return;

@@ -9,7 +9,13 @@ import {
 } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import { invalid } from '../errors/client-error.ts';
-import type { ClientSettings, ConnectOptions, Login, TlsOptions } from './connect-options.ts';
+import {
+  type ClientSettings,
+  type ConnectOptions,
+  defaultMetadataMaxAgeMs,
+  type Login,
+  type TlsOptions,
+} from './connect-options.ts';
 import type { OpenTelemetryApi } from './open-telemetry-api.ts';
 import { milliseconds, optional, withDefault } from './schemas.ts';
 import { warnOrRefuse } from './strict.ts';
@@ -62,6 +68,7 @@ export const readConnectOptions: OptionsReader<
         [(value) => value === 0 || is.integer(1000, maxKeepAliveMs)[0](value), `0, or from 1000 to ${maxKeepAliveMs}`],
         60_000,
       ),
+      metadataMaxAgeMs: withDefault(milliseconds(1), defaultMetadataMaxAgeMs),
       autoCreateTopics: withDefault(is.boolean, true),
       maxBufferedBytes: withDefault(is.integer(1024), 128 * 1024 * 1024),
       maxBatchBytes: withDefault(is.integer(1024, 2 ** 30), 1_000_000),

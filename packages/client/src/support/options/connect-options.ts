@@ -88,6 +88,11 @@ export interface ConnectOptions {
    * 0 for no probes. Default 60,000.
    */
   readonly keepAliveMs?: number | undefined;
+  /**
+   * How long it may take to notice new partitions, in milliseconds. A client that sends or reads refreshes its metadata
+   * twice in this time. An idle one sends nothing, and refreshes before its next record with a key. Default 10,000.
+   */
+  readonly metadataMaxAgeMs?: number | undefined;
   /** Whether brokers may create a missing topic for this client, if `auto.create.topics.enable` allows it. Default true. */
   readonly autoCreateTopics?: boolean | undefined;
   /** The limit on unsent records, in bytes. Above it, `send` fails with `CLIENT_BUFFER_FULL`. Default 128 MiB. */
@@ -118,6 +123,8 @@ export interface ConnectOptions {
   readonly closeRejectsHandles?: boolean | undefined;
 }
 
+export const defaultMetadataMaxAgeMs = 10_000;
+
 /** All options, with their defaults. */
 export interface ClientSettings {
   readonly clientId: string;
@@ -127,7 +134,10 @@ export interface ClientSettings {
   readonly sasl?: Login | undefined;
   readonly timeoutMs: number;
   readonly connectTimeoutMs: number;
+  /** The timeout of the first attempt to open a connection. Default: `connectTimeoutMs`. */
+  readonly setupTimeoutMs?: number | undefined;
   readonly requestTimeoutMs: number;
+  readonly metadataMaxAgeMs?: number | undefined;
   readonly maxBufferedBytes: number;
   readonly maxBatchBytes: number;
   readonly maxRequestBytes?: number | undefined;
