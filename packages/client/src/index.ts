@@ -37,7 +37,15 @@ export type { ReceivedHeaders, ReceivedRecord, RecordFrom, RecordOf } from './co
 export { ShareError, type ShareErrorCode, shareErrorCodes } from './consumer/share/share-error.ts';
 export type { ShareConsumerOptions, ShareLogin } from './consumer/share/share-options.ts';
 export type { RetryOptions, ShareRecord, ShareRecordHeader } from './consumer/share/share-record.ts';
-export type { Table, TableChange, TableKey, TableOptions } from './consumer/table.ts';
+export type {
+  LiveTable,
+  Table,
+  TableChange,
+  TableKey,
+  TableOptions,
+  TableStatus,
+  TableWaitOptions,
+} from './consumer/table/table.ts';
 export type { ProcessingTransaction } from './consuming/processing-transactions.ts';
 export type { Reading } from './consuming/readings.ts';
 export type { DeadLetter } from './dead-letters/dead-letter.ts';

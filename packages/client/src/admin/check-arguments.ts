@@ -1,10 +1,13 @@
-import { isObject, showValue, warnOnce } from '@streambus/runtime';
+import { isObject, showValue } from '@streambus/runtime';
 import { ClientError } from '../support/errors/client-error.ts';
+import type { ClientSettings } from '../support/options/connect-options.ts';
+import { warnOrRefuse } from '../support/options/strict.ts';
 import type { Admin } from './admin.ts';
 import { type TopicRef, topicName } from './topic-name.ts';
 
 /** Checks the shape of one argument of the method `call`. Values are checked where they are encoded, or by the broker. */
-type Check = (value: unknown, call: string) => void;
+type Check = (value: unknown, call: string, settings?: Strictness) => void;
+type Strictness = Pick<ClientSettings, 'strict'>;
 
 function invalid(name: string, call: string, value: unknown, allowed: string): ClientError {
   return new ClientError('CLIENT_INVALID', `${name} of ${call} is ${showValue(value)}; it must be ${allowed}`);
@@ -18,8 +21,8 @@ const is =
 
 const optional =
   (check: Check): Check =>
-  (value, call) => {
-    if (value !== undefined) check(value, call);
+  (value, call, settings) => {
+    if (value !== undefined) check(value, call, settings);
   };
 
 /** A collection or a promise would pass for an object without fields, which as a filter matches everything. */
@@ -31,9 +34,9 @@ const string = (name: string): Check => is(name, 'a string', (value) => typeof v
 
 const arrayOf =
   (name: string, checkItem: Check): Check =>
-  (value, call) => {
+  (value, call, settings) => {
     if (!Array.isArray(value)) throw invalid(name, call, value, 'an array');
-    for (const item of value) checkItem(item, call);
+    for (const item of value) checkItem(item, call, settings);
   };
 
 /**
@@ -43,13 +46,14 @@ const arrayOf =
  */
 const withFields =
   (name: string, fields: Readonly<Record<string, Check>>, onUnknown: 'reject' | 'warn'): Check =>
-  (value, call) => {
+  (value, call, settings = {}) => {
     if (!isRecord(value)) throw invalid(name, call, value, 'an object');
     for (const field of Object.keys(value)) {
       if (Object.hasOwn(fields, field)) continue;
       const message = `${name} of ${call} has the unknown field ${field}; its fields are ${Object.keys(fields).join(', ')}`;
-      if (onUnknown === 'reject') throw new ClientError('CLIENT_INVALID', message);
-      warnOnce(message);
+      const error = new ClientError('CLIENT_INVALID', message);
+      if (onUnknown === 'reject') throw error;
+      warnOrRefuse(settings, error);
     }
     for (const [field, check] of Object.entries(fields)) check(value[field], call);
   };
@@ -133,14 +137,14 @@ const aclFields = {
 };
 
 /** The defaults of `host` and `pattern` can grant more than was meant, so a misspelling of them is not ignored. */
-const newAcl: Check = (acl, call) => {
+const newAcl: Check = (acl, call, settings) => {
   const isMisspelling = (field: string): boolean =>
     !Object.hasOwn(aclFields, field) && /host|pattern|prefix/i.test(field);
   withFields(
     'an item of rules',
     { ...aclFields, name: string('name') },
     Object.keys(acl ?? {}).some(isMisspelling) ? 'reject' : 'warn',
-  )(acl, call);
+  )(acl, call, settings);
 };
 
 /** Like `Object.entries` for known fields, but includes getters and inherited fields. */
@@ -211,11 +215,11 @@ const noDryRun: Check = (value, call) => {
 };
 
 /** Wraps each method, so that it rejects malformed arguments with `CLIENT_INVALID` before it sends a request. */
-export function withArgumentChecks(admin: Admin): Admin {
+export function withArgumentChecks(admin: Admin, settings: Strictness = {}): Admin {
   const checked = { ...admin };
   for (const [call, ofArguments] of Object.entries(checks)) {
     Reflect.set(checked, call, async (...values: unknown[]) => {
-      for (const [index, check] of ofArguments.entries()) check(values[index], call);
+      for (const [index, check] of ofArguments.entries()) check(values[index], call, settings);
       for (const surplus of values.slice(ofArguments.length)) noDryRun(surplus, call);
       return await Reflect.apply(Reflect.get(admin, call), admin, values);
     });

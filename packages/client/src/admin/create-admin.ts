@@ -26,64 +26,67 @@ import { withRetries } from './with-retries.ts';
 /** Each method copies its arguments before the first attempt, because the caller may change them before a retry. */
 export function createAdmin(link: ClusterLink): Admin {
   const options = { timeoutMs: link.settings.requestTimeoutMs };
-  return withArgumentChecks({
-    brokers: async () => {
-      const { brokers } = await withRetries(link, 'list the brokers', (transport) => readMetadata(transport, []));
-      return Array.from(brokers, ([id, address]) => ({ id, ...address }));
+  return withArgumentChecks(
+    {
+      brokers: async () => {
+        const { brokers } = await withRetries(link, 'list the brokers', (transport) => readMetadata(transport, []));
+        return Array.from(brokers, ([id, address]) => ({ id, ...address }));
+      },
+      topics: () => listTopics(link),
+      createTopic: (topic, topicOptions) => createTopic(link, topicName(topic), topicOptions),
+      deleteTopic: (topic) => deleteTopic(link, topicName(topic)),
+      growTopic: (topic, total) => growTopic(link, topicName(topic), total),
+      config: (resource) => readConfig(link, resource),
+      configure: (resource, changes) => changeConfig(link, resource, changes),
+      offsets: (topic, position) => findOffsets(link, topicName(topic), position),
+      deleteRecords: async (offsets) => deleteRecords(link, offsets.map(toOffset)),
+      groups: () => summarizeGroups(link),
+      group: (id) => summarizeGroup(link, id),
+      deleteGroup: (group) => deleteGroupWithRetries(link, group),
+      groupOffsets: (id) => groupOffsets(link, id),
+      setGroupOffsets: async (id, offsets) => setGroupOffsets(link, id, offsets.map(toOffset)),
+      resetGroupOffsets: (id, position, resetOptions) => resetGroupOffsets(link, id, position, resetOptions),
+      lag: (id) => groupLag(link, id),
+      accessRules: (filter = {}) => listAccessRules(link, filter),
+      addAccessRules: (rules) => addAccessRules(link, rules),
+      deleteAccessRules: (filter) => deleteAccessRules(link, filter),
+      users: () => withRetries(link, 'list users', (transport) => listUsers(transport)),
+      setPassword: (user, password, { mechanisms, iterations } = {}) => {
+        const hashing = { mechanisms: copyArray(mechanisms), iterations };
+        return withRetries(link, `set the password of ${user}`, async (transport) => {
+          if (typeof password !== 'string' || password === '')
+            throw new ClientError('CLIENT_INVALID', `the password of ${user} must be a non-empty string`);
+          await setPassword(transport, link.ports.random, user, password, hashing);
+        });
+      },
+      deleteUser: (user) => deleteUserWithRetries(link, user),
+      quotas: (filter = {}) => {
+        const own = copyEntity(filter);
+        return withRetries(link, 'list quotas', (transport) => listQuotas(transport, own));
+      },
+      setQuotas: (entity, changes) => {
+        const [own, entries] = [copyEntity(entity), Object.entries(changes)];
+        return withRetries(link, 'change quotas', (transport) => alterQuotas(transport, own, entries));
+      },
+      reassignments: () =>
+        withRetries(link, 'list reassignments', (transport) => listReassignments(transport, undefined, options)),
+      reassign: (partitions) => {
+        const wanted = partitions.map((each) => ({ ...toPartition(each), replicas: copyArray(each.replicas) }));
+        return withRetries(link, 'reassign partitions', async (transport) => {
+          const errors = await alterReassignments(transport, wanted, options);
+          throwExcept(errors, 'NO_REASSIGNMENT_IN_PROGRESS');
+        });
+      },
+      electLeaders: (partitions) => {
+        const wanted = partitions?.map(toPartition);
+        return withRetries(link, 'elect leaders', async (transport) => {
+          const { errors } = await electPreferredLeaders(transport, wanted, options);
+          throwExcept(errors, 'ELECTION_NOT_NEEDED');
+        });
+      },
     },
-    topics: () => listTopics(link),
-    createTopic: (topic, topicOptions) => createTopic(link, topicName(topic), topicOptions),
-    deleteTopic: (topic) => deleteTopic(link, topicName(topic)),
-    growTopic: (topic, total) => growTopic(link, topicName(topic), total),
-    config: (resource) => readConfig(link, resource),
-    configure: (resource, changes) => changeConfig(link, resource, changes),
-    offsets: (topic, position) => findOffsets(link, topicName(topic), position),
-    deleteRecords: async (offsets) => deleteRecords(link, offsets.map(toOffset)),
-    groups: () => summarizeGroups(link),
-    group: (id) => summarizeGroup(link, id),
-    deleteGroup: (group) => deleteGroupWithRetries(link, group),
-    groupOffsets: (id) => groupOffsets(link, id),
-    setGroupOffsets: async (id, offsets) => setGroupOffsets(link, id, offsets.map(toOffset)),
-    resetGroupOffsets: (id, position, resetOptions) => resetGroupOffsets(link, id, position, resetOptions),
-    lag: (id) => groupLag(link, id),
-    accessRules: (filter = {}) => listAccessRules(link, filter),
-    addAccessRules: (rules) => addAccessRules(link, rules),
-    deleteAccessRules: (filter) => deleteAccessRules(link, filter),
-    users: () => withRetries(link, 'list users', (transport) => listUsers(transport)),
-    setPassword: (user, password, { mechanisms, iterations } = {}) => {
-      const hashing = { mechanisms: copyArray(mechanisms), iterations };
-      return withRetries(link, `set the password of ${user}`, async (transport) => {
-        if (typeof password !== 'string' || password === '')
-          throw new ClientError('CLIENT_INVALID', `the password of ${user} must be a non-empty string`);
-        await setPassword(transport, link.ports.random, user, password, hashing);
-      });
-    },
-    deleteUser: (user) => deleteUserWithRetries(link, user),
-    quotas: (filter = {}) => {
-      const own = copyEntity(filter);
-      return withRetries(link, 'list quotas', (transport) => listQuotas(transport, own));
-    },
-    setQuotas: (entity, changes) => {
-      const [own, entries] = [copyEntity(entity), Object.entries(changes)];
-      return withRetries(link, 'change quotas', (transport) => alterQuotas(transport, own, entries));
-    },
-    reassignments: () =>
-      withRetries(link, 'list reassignments', (transport) => listReassignments(transport, undefined, options)),
-    reassign: (partitions) => {
-      const wanted = partitions.map((each) => ({ ...toPartition(each), replicas: copyArray(each.replicas) }));
-      return withRetries(link, 'reassign partitions', async (transport) => {
-        const errors = await alterReassignments(transport, wanted, options);
-        throwExcept(errors, 'NO_REASSIGNMENT_IN_PROGRESS');
-      });
-    },
-    electLeaders: (partitions) => {
-      const wanted = partitions?.map(toPartition);
-      return withRetries(link, 'elect leaders', async (transport) => {
-        const { errors } = await electPreferredLeaders(transport, wanted, options);
-        throwExcept(errors, 'ELECTION_NOT_NEEDED');
-      });
-    },
-  });
+    link.settings,
+  );
 }
 
 /** Returns any other value as it is, for the operation to check. */

@@ -3,7 +3,7 @@ import * as z from 'zod/mini';
 import type { Assign } from '../consumer/group/core/assignors.ts';
 import type { GroupReadOptions } from '../consumer/group/group-options.ts';
 import type { ReadFrom, ReadOptions } from '../consumer/read/read-options.ts';
-import type { TableOptions } from '../consumer/table.ts';
+import type { TableOptions } from '../consumer/table/table.ts';
 import type { BatchOptions, RunOptions, TransactionalRunOptions } from '../handlers/group/run-options.ts';
 import type { RetryPolicy } from '../handlers/handler-options.ts';
 import type { WorkOptions } from '../handlers/share/work-options.ts';
@@ -83,8 +83,14 @@ function define<Options extends RetryPolicy & { readonly from?: ReadFrom | undef
   return Object.assign(readCopy, { describe: read.describe });
 }
 
-export const readReadOptions: OptionsReader<Omit<ReadOptions, 'group'>> = define('read', () =>
-  z.object({ until: optional<'end'>(is.oneOf('end')), partitions: optional<number[]>(partitions), ...reading() }),
+export const readReadOptions: OptionsReader<ReadOptions> = define('read', () =>
+  z.object({
+    // Listed so that the warning for `groupId` names it.
+    group: optional<undefined>([() => false, 'left out']),
+    until: optional<'end'>(is.oneOf('end')),
+    partitions: optional<number[]>(partitions),
+    ...reading(),
+  }),
 );
 export const readLoopOptions: OptionsReader<GroupReadOptions & { readonly until?: unknown }> = define('read', () =>
   z.object({ ...member(), until: optional<unknown>([() => true, 'left out']) }),
@@ -118,6 +124,12 @@ export const readWorkOptions: OptionsReader<WorkOptions> = define('work', () =>
 );
 export const readTableOptions: OptionsReader<TableOptions> = defineOptions(
   'table',
-  () => z.object({ onError: callback(), ...limits() }),
+  () =>
+    z.object({
+      onError: callback(),
+      maxAgeMs: optional<number>(milliseconds(1000, Infinity)),
+      allowUncompacted: flag(),
+      ...limits(),
+    }),
   invalid,
 );

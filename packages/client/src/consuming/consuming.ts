@@ -2,7 +2,7 @@ import type { Attempt } from '../consumer/attempt.ts';
 import type { GroupReadOptions } from '../consumer/group/group-options.ts';
 import type { ReadOptions } from '../consumer/read/read-options.ts';
 import type { RecordFrom, RecordOf } from '../consumer/read/received-record.ts';
-import type { Table, TableOptions } from '../consumer/table.ts';
+import type { LiveTable, Table, TableOptions } from '../consumer/table/table.ts';
 import type { ConsumerHandle, WorkHandle } from '../handlers/consumer-handle.ts';
 import type { BatchOptions, RunOptions, TransactionalRunOptions } from '../handlers/group/run-options.ts';
 import type { WorkOptions } from '../handlers/share/work-options.ts';
@@ -159,14 +159,21 @@ export interface Consuming {
    * table then stays current until it or the client is closed, or `signal` is aborted. It first waits up to `timeoutMs` for
    * open transactions. If records are lost or deleted before it has read them, it drops the values that they may have changed.
    *
-   * A tombstone deletes its key, and so does an invalid value, which goes to `onError`.
+   * A tombstone deletes its key, and so does an invalid value, which goes to `onError`. During an outage the table keeps
+   * its values, and `status` says how old they may be.
    *
    * @throws ClientError
    */
-  table<Key extends AnyCodec = typeof raw, Value extends AnyCodec = RawValue>(
+  table<Key extends AnyCodec = typeof raw, Value extends AnyCodec = RawValue, Use extends string = 'call'>(
     topic: string | Topic<Key, Value>,
     options?: TableOptions,
-  ): Promise<Table<NonNullable<OutputOf<Key>>, NonNullable<OutputOf<Value>>>>;
+  ): Promise<
+    Passed<
+      Use,
+      Table<NonNullable<OutputOf<Key>>, NonNullable<OutputOf<Value>>>,
+      LiveTable<NonNullable<OutputOf<Key>>, NonNullable<OutputOf<Value>>>
+    >
+  >;
 }
 
 /** Readers are untyped internally. The signatures above derive the record types from each topic's codecs. */

@@ -8,7 +8,8 @@ import { PartitionReading } from '../consumer/read/partition-reading.ts';
 import type { ReadOptions } from '../consumer/read/read-options.ts';
 import type { RecordOf } from '../consumer/read/received-record.ts';
 import { RecordIterator, type RecordSource } from '../consumer/read/record-iterator.ts';
-import { type Table, type TableOptions, TopicTable } from '../consumer/table.ts';
+import type { LiveTable, TableOptions } from '../consumer/table/table.ts';
+import { TopicTable } from '../consumer/table/topic-table.ts';
 import { type ConsumerHandle, type Consumption, failedHandle, startConsumption } from '../handlers/consumer-handle.ts';
 import type { SendRecord } from '../handlers/dead-letter.ts';
 import { BatchWorker } from '../handlers/group/batch-worker.ts';
@@ -30,6 +31,7 @@ import { isCalledByWork } from '../support/closing/current-work.ts';
 import type { Deadline } from '../support/closing/deadline.ts';
 import { ClientError } from '../support/errors/client-error.ts';
 import { checkHandler } from '../support/options/check-handler.ts';
+import { strictly } from '../support/options/schemas.ts';
 import {
   readBatchOptions,
   readLoopOptions,
@@ -63,7 +65,7 @@ export class Readings {
   #isClosed = false;
   #areReadersClosed = false;
 
-  /** @param send - sends dead letters */
+  /** @param send - sends dead letters and the tombstones of tables */
   constructor(link: ClusterLink, transactions: Transactions, send: SendRecord) {
     this.#link = link;
     this.#transactions = transactions;
@@ -81,7 +83,8 @@ export class Readings {
       return this.#iterate(new GroupReading(this.#link, consumer), consumer, true, () => this.#register(consumer));
     }
     this.#requireReadable();
-    const options = readReadOptions(given);
+    // A misspelled `group` would read everything, and commit nothing.
+    const options = (this.#link.settings.strict ? strictly('read', readReadOptions) : readReadOptions)(given);
     if (Array.isArray(topics) || topics instanceof RegExp)
       throw new ClientError('CLIENT_INVALID', 'read without a group takes one topic, not an array or a pattern');
     const reading = new PartitionReading(this.#link, toTopic(topics as string), {
@@ -150,11 +153,14 @@ export class Readings {
     };
   }
 
-  async table(topic: string | Topic<AnyCodec, AnyCodec>, options: TableOptions = {}): Promise<Table<unknown, unknown>> {
+  async table(
+    topic: string | Topic<AnyCodec, AnyCodec>,
+    options: TableOptions = {},
+  ): Promise<LiveTable<unknown, unknown>> {
     this.#requireReadable();
-    const table = new TopicTable(this.#link, toTopic(topic), readTableOptions(options));
+    const table = new TopicTable(this.#link, toTopic(topic), readTableOptions(options), this.#send);
     void table.ended.then(this.#registerReader(() => void table.close()));
-    await table.loaded;
+    await table.load();
     return table;
   }
 

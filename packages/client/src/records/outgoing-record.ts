@@ -12,7 +12,7 @@ export type Content = string | Uint8Array;
 export interface OutgoingRecord<Key = Content | null, Value = Content | null> extends DeliveryOptions {
   /** Records with the same key keep their order. Default: none. */
   readonly key?: Key | undefined;
-  /** Null deletes the key on a compacted topic. */
+  /** Null deletes the key on a compacted topic. A topic with a codec needs `nullable(codec)` for that. */
   readonly value: Value;
   /** An array of values repeats a name, and `undefined` omits it. Default: none. */
   readonly headers?: OutgoingHeaders | undefined;

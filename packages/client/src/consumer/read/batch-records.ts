@@ -36,6 +36,7 @@ const BufferView =
 export class BatchRecords {
   readonly batch: FetchedBatch;
   readonly #topic: Topic<AnyCodec, AnyCodec>;
+  readonly #isStrict: boolean;
   readonly #section: Buffer;
   readonly #memory: ArrayBufferLike;
   readonly #sectionStart: number;
@@ -52,9 +53,11 @@ export class BatchRecords {
     bytes: Uint8Array,
     codec: CompressionCodec | undefined,
     topic: Topic<AnyCodec, AnyCodec>,
+    isStrict = false,
   ) {
     this.batch = batch;
     this.#topic = topic;
+    this.#isStrict = isStrict;
     const section = recordSection(bytes, 0, codec && { codec });
     this.#section = Buffer.from(section.buffer, section.byteOffset, section.byteLength);
     this.#memory = section.buffer;
@@ -82,7 +85,16 @@ export class BatchRecords {
       const key = this.#slice(cursor.keyStart, cursor.keyBytes);
       const value = this.#slice(cursor.valueStart, cursor.valueBytes);
       const headers = cursor.headerCount === 0 ? noHeaders : headersOf(this.#section, cursor);
-      return new DecodedRecord(this.#topic, this.batch.source.partition, offset, timestamp, key, value, headers);
+      return new DecodedRecord(
+        this.#topic,
+        this.batch.source.partition,
+        offset,
+        timestamp,
+        key,
+        value,
+        headers,
+        this.#isStrict,
+      );
     }
     if (this.#left === 0) return undefined;
     throw new KafkaError('KAFKA_CORRUPT_BATCH', `a record batch has ${-this.#left} records more than its header says`);

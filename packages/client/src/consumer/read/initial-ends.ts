@@ -12,6 +12,8 @@ const recheckTimeoutMs = 5000;
  * because it might never be reached otherwise. It never moves up.
  */
 export class InitialEnds {
+  /** When the ends were known, in monotonic milliseconds. */
+  foundAtMs = 0;
   readonly #link: ClusterLink;
   readonly #topic: TopicView;
   readonly #isolationLevel: number;
@@ -36,6 +38,7 @@ export class InitialEnds {
   /** @throws ClientError */
   async find(partitions: readonly number[]): Promise<void> {
     this.#ends = await findEnds(this.#link, this.#topic.name, partitions, this.#isolationLevel);
+    this.foundAtMs = this.#link.ports.clock.monotonicMs();
   }
 
   includes(partition: number, offset: number): boolean {

@@ -1,10 +1,11 @@
-import { defer, fallbackTo, type Timer, warnOnce } from '@streambus/runtime';
+import { defer, fallbackTo, warnOnce } from '@streambus/runtime';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import { closedError } from '../../cluster/connections.ts';
 import type { AnyCodec } from '../../records/topics/codec.ts';
 import type { Topic } from '../../records/topics/topic.ts';
 import { onAbort } from '../../support/options/on-abort.ts';
 import { edges, type FetchedBatch, type PartitionFetch, type StartAt } from '../fetch/core/partition-fetch.ts';
+import type { SeenEnd } from '../fetch/core/seen-ends.ts';
 import { findEnds } from './find-ends.ts';
 import { InitialEnds } from './initial-ends.ts';
 import { reportMissing } from './missing-records.ts';
@@ -13,8 +14,16 @@ import type { DecodedRecord, LimitCodec } from './received-record.ts';
 import type { RecordSource } from './record-iterator.ts';
 import { RecordReader } from './record-reader.ts';
 
-/** How often to look for new partitions. */
-const growthMs = 60_000;
+/** A reader that needs to know how much of its topic it has read. */
+export interface ProgressListener {
+  /** Called once the records that existed at the start have been read. Reading then continues. */
+  onCaughtUp(): void;
+  /** Called when `completeAtMs` may have advanced. */
+  onProgress(): void;
+}
+
+/** A probe is not worth longer retries, because fetches report the ends too. */
+const probeTimeoutMs = 5000;
 
 /** Reads partitions of a topic without a group. */
 export class PartitionReading implements RecordSource {
@@ -25,15 +34,21 @@ export class PartitionReading implements RecordSource {
   readonly #reader: RecordReader;
   readonly #partitions = new Map<number, PartitionFetch>();
   #ends: InitialEnds | undefined;
-  readonly #onCaughtUp: (() => void) | undefined;
+  readonly #listener: ProgressListener | undefined;
+  /** By partition, the most recent end below which all records have been delivered. Kept only for a listener. */
+  readonly #passed = new Map<number, SeenEnd>();
+  /** The leader epoch of the record that was delivered last. */
+  #takenEpoch = -1;
+  #beganMs = 0;
+  /** Set if it reads the partitions that are added later: the metadata that it has last compared its own with. */
+  #compared: { version: number; atMs: number } | undefined;
+  #probes: 'none' | 'running' | 'queued' = 'none';
   readonly #closed = defer<void>();
-  #timer: Timer | undefined;
   #isClosed = false;
   #isIncomplete = false;
 
-  /** @param onCaughtUp - called once the records that existed at the start have been read; reading then continues */
-  constructor(link: ClusterLink, topic: Topic<AnyCodec, AnyCodec>, options: ReadOptions, onCaughtUp?: () => void) {
-    this.#onCaughtUp = onCaughtUp;
+  constructor(link: ClusterLink, topic: Topic<AnyCodec, AnyCodec>, options: ReadOptions, listener?: ProgressListener) {
+    this.#listener = listener;
     this.#link = link;
     this.#topic = topic;
     this.#options = options;
@@ -45,7 +60,54 @@ export class PartitionReading implements RecordSource {
     this.limitCodec = this.#reader.limitCodec;
   }
 
+  /** The error of a fetch that is being retried. */
+  get retryError(): Error | undefined {
+    return this.#reader.fetcher.outage.error;
+  }
+
+  get partitionCount(): number {
+    return this.#partitions.size;
+  }
+
+  /** With a listener: every record that was committed before this time of the monotonic clock has been delivered. */
+  get completeAtMs(): number {
+    if (this.#compared === undefined || !this.#ends?.areReached) return Number.NEGATIVE_INFINITY;
+    let { atMs } = this.#compared;
+    for (const partition of this.#partitions.keys())
+      atMs = Math.min(atMs, this.#passed.get(partition)?.atMs ?? Number.NEGATIVE_INFINITY);
+    return Math.max(atMs, this.#beganMs);
+  }
+
+  /** With a listener: between which times of the monotonic clock the last delivered record was committed. */
+  commitTimeOf({ partition, offset }: DecodedRecord): { readonly afterMs: number; readonly beforeMs: number } {
+    const ends = this.#ends;
+    const beforeMs = ends?.includes(partition, offset) ? ends.foundAtMs : this.#link.ports.clock.monotonicMs();
+    const passed = this.#passed.get(partition);
+    // A deposed leader does not know the records of its successor, and a new one may report too low an end (KIP-207).
+    const isProof = passed !== undefined && passed.leaderEpoch === this.#takenEpoch;
+    return { afterMs: isProof ? Math.min(passed.atMs, beforeMs) : Number.NEGATIVE_INFINITY, beforeMs };
+  }
+
+  /** Looks up the partitions and their ends, so that {@link completeAtMs} reaches the current time without a long poll. */
+  probe(): void {
+    if (this.#isClosed) return;
+    if (this.#probes !== 'none') {
+      this.#probes = 'queued';
+      return;
+    }
+    this.#probes = 'running';
+    void this.#findCurrentEnds()
+      .catch(fallbackTo(undefined))
+      .then(() => {
+        const isQueued = this.#probes === 'queued';
+        this.#probes = 'none';
+        this.#reader.fetcher.wake();
+        if (isQueued) this.probe();
+      });
+  }
+
   async begin(): Promise<void> {
+    this.#beganMs = this.#link.ports.clock.monotonicMs();
     void this.#closed.promise.then(onAbort(this.#options.signal, () => this.close()));
     if (this.#isClosed) return;
     await Promise.race([this.#findBeginning(), this.#closed.promise]).catch((thrown) => {
@@ -66,7 +128,6 @@ export class PartitionReading implements RecordSource {
   close(): void {
     this.#isClosed = true;
     this.#closed.resolve();
-    this.#timer?.cancel();
     this.#reader.codecTimeouts.expire();
     this.#reader.fetcher.close();
   }
@@ -82,15 +143,32 @@ export class PartitionReading implements RecordSource {
   }
 
   #take(): DecodedRecord | undefined {
-    for (let taken = this.#reader.take(); taken !== undefined; taken = this.#reader.take())
+    for (let taken = this.#reader.take(); taken !== undefined; taken = this.#reader.take()) {
+      this.#takenEpoch = taken.batch.leaderEpoch;
       if (this.#isWanted(taken.record)) return taken.record;
-    if (this.#reader.isInterrupted || this.#ends === undefined) return undefined;
-    const waitsForTransactions = this.#onCaughtUp !== undefined && this.#options.uncommitted !== true;
-    for (const partition of this.#partitions.values()) {
-      if (this.#ends.reachWhenDrained(partition)) this.#onEndReached(partition);
-      else if (waitsForTransactions && !this.#isClosed) this.#ends.requireProgress(partition);
     }
+    if (!this.#reader.isInterrupted) this.#onDrained();
     return undefined;
+  }
+
+  /** Called when all fetched records have been delivered. */
+  #onDrained(): void {
+    if (this.#ends !== undefined) this.#checkEnds(this.#ends);
+    if (this.#isClosed || this.#compared === undefined) return;
+    this.#dropVanished();
+    this.#addNewPartitions();
+    if (this.#listener === undefined) return;
+    for (const { partition, ends } of this.#partitions.values())
+      if (ends.reached !== undefined) this.#passed.set(partition, ends.reached);
+    this.#listener.onProgress();
+  }
+
+  #checkEnds(ends: InitialEnds): void {
+    const waitsForTransactions = this.#listener !== undefined && this.#options.uncommitted !== true;
+    for (const partition of this.#partitions.values()) {
+      if (ends.reachWhenDrained(partition)) this.#onEndReached(partition);
+      else if (waitsForTransactions && !this.#isClosed) ends.requireProgress(partition);
+    }
   }
 
   async #waitForRecord(): Promise<DecodedRecord | undefined> {
@@ -116,7 +194,7 @@ export class PartitionReading implements RecordSource {
     const highest = Math.max(0, ...(partitions ?? []));
     const link = this.#link;
     const { name } = this.#topic;
-    const needsEnds = until === 'end' || this.#onCaughtUp !== undefined;
+    const needsEnds = until === 'end' || this.#listener !== undefined;
     // A cached topic may have been recreated or grown since. Without all of its partitions, the end would come too early.
     if (link.view.topic(name) !== undefined)
       await (needsEnds
@@ -127,7 +205,7 @@ export class PartitionReading implements RecordSource {
     this.#warnOfUnknownStarts(view.partitions.length);
     if (needsEnds) {
       // Catching up includes the records that were acknowledged behind an open transaction.
-      const isolationLevel = this.#options.uncommitted === true || this.#onCaughtUp !== undefined ? 0 : 1;
+      const isolationLevel = this.#options.uncommitted === true || this.#listener !== undefined ? 0 : 1;
       const ends = new InitialEnds(link, view, isolationLevel, () => this.#reader.fetcher.wake());
       await ends.find(chosen);
       this.#ends = ends;
@@ -135,7 +213,7 @@ export class PartitionReading implements RecordSource {
     }
     if (this.#isClosed) return;
     for (const partition of chosen) this.#add(partition, startAt(this.#options.from, partition));
-    if (partitions === undefined && until === undefined) this.#watchGrowth();
+    if (partitions === undefined && until === undefined) this.#compared = { version: -1, atMs: this.#beganMs };
   }
 
   #warnOfUnknownStarts(partitionCount: number): void {
@@ -174,24 +252,59 @@ export class PartitionReading implements RecordSource {
     this.#partitions.set(partition, this.#reader.fetcher.add({ topic: this.#topic.name, partition }, start));
   }
 
-  #watchGrowth(): void {
-    if (this.#isClosed) return;
-    this.#timer = this.#link.ports.clock.setTimer(growthMs, async () => {
-      await this.#link.refresh().catch(fallbackTo(undefined));
-      // A new partition is read from its beginning, because records written before it was discovered are new too.
-      for (const { index } of this.#link.view.topic(this.#topic.name)?.partitions ?? [])
-        if (!this.#partitions.has(index) && !this.#isClosed) this.#add(index, { timestamp: edges.beginning });
-      this.#watchGrowth();
-    });
+  /** The fetcher keeps the metadata fresh. */
+  #addNewPartitions(): void {
+    const { view, metadataAge } = this.#link;
+    const compared = this.#compared;
+    if (compared === undefined || this.#isClosed) return;
+    compared.atMs = metadataAge.currentAtMs;
+    if (compared.version === view.version) return;
+    compared.version = view.version;
+    // A new partition is read from its beginning, because records written before it was discovered are new too.
+    for (const { index } of view.topic(this.#topic.name)?.partitions ?? [])
+      if (!this.#partitions.has(index)) this.#add(index, { timestamp: edges.beginning });
+  }
+
+  /** Stops waiting for the partitions that a recreated topic lacks, once the fetcher has reported their records lost. */
+  #dropVanished(): void {
+    const current = this.#link.view.topic(this.#topic.name);
+    if (current?.id === undefined || current.partitions.length >= this.#partitions.size) return;
+    for (const [index, source] of this.#partitions) {
+      if (index < current.partitions.length || source.topicId !== current.id) continue;
+      this.#reader.fetcher.delete(source);
+      this.#partitions.delete(index);
+      this.#passed.delete(index);
+    }
+  }
+
+  async #findCurrentEnds(): Promise<void> {
+    const { view, ports } = this.#link;
+    const { name } = this.#topic;
+    const atMs = ports.clock.monotonicMs();
+    await this.#link.refresh();
+    this.#addNewPartitions();
+    const topic = view.topic(name);
+    const indexes = topic?.partitions.map(({ index }) => index) ?? [];
+    for (const [index, offset] of await findEnds(this.#link, name, indexes, 0, probeTimeoutMs)) {
+      const source = this.#partitions.get(index);
+      const leaderEpoch = view.leaderOf(name, index)?.epoch;
+      // A position that the fetcher has yet to validate may refer to other records than this end does.
+      if (source?.step === 'fetch' && source.topicId === topic?.id && source.leaderEpoch === leaderEpoch)
+        source.ends.note({ offset, atMs, leaderEpoch }, source.offset);
+    }
   }
 
   #finishBatch(batch: FetchedBatch): void {
     reportMissing(batch, this.#options);
     if (this.#ends?.reach(batch.source.partition, batch.nextOffset)) this.#onEndReached(batch.source);
+    this.#addNewPartitions();
+    if (this.#listener === undefined || batch.reachedEnd === undefined) return;
+    this.#passed.set(batch.source.partition, batch.reachedEnd);
+    this.#listener.onProgress();
   }
 
   #onEndReached(partition: PartitionFetch): void {
     if (this.#options.until === 'end') this.#reader.fetcher.delete(partition);
-    else if (this.#ends?.areReached && !this.#isClosed) this.#onCaughtUp?.();
+    else if (this.#ends?.areReached && !this.#isClosed) this.#listener?.onCaughtUp();
   }
 }

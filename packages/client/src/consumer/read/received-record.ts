@@ -1,4 +1,5 @@
 import type { RecordHeader } from '@streambus/kafka';
+import { warnOnce } from '@streambus/runtime';
 import type { AnyCodec, OutputOf } from '../../records/topics/codec.ts';
 import { raw } from '../../records/topics/codecs.ts';
 import type { TopicSelector } from '../../records/topics/subscription.ts';
@@ -13,6 +14,9 @@ export type ReceivedHeaders = Readonly<Record<string, Buffer | null | readonly (
  * A record that was read. All fields but `encoded` are own properties, so it can be spread, logged and serialized.
  *
  * `send(other, { ...record, partition: undefined })` forwards it.
+ *
+ * If a codec has refused its key or value, spreading, cloning and sending it throw. `JSON.stringify` omits that part with
+ * one warning, or throws with `strict` of `connect`. In `onError`, it always omits it.
  */
 export interface ReceivedRecord<Key = Buffer | null, Value = Buffer | null> {
   readonly topic: string;
@@ -66,6 +70,7 @@ export class DecodedRecord implements ReceivedRecord<unknown, unknown> {
   readonly #key: Buffer | null;
   readonly #value: Buffer | null;
   readonly #headers: readonly RecordHeader[];
+  readonly #isStrict: boolean;
   #isDecoded: boolean;
   /** The decoding errors of the key and the value. */
   #errors: Map<Part, ClientError> | undefined;
@@ -78,7 +83,9 @@ export class DecodedRecord implements ReceivedRecord<unknown, unknown> {
     key: Buffer | null,
     value: Buffer | null,
     headers: readonly RecordHeader[],
+    isStrict = false,
   ) {
+    this.#isStrict = isStrict;
     this.topic = topic.name;
     this.partition = partition;
     this.offset = offset;
@@ -111,7 +118,16 @@ export class DecodedRecord implements ReceivedRecord<unknown, unknown> {
   /** The record as it was fetched, not yet decoded. A retry needs one, because a handler may have changed this one. */
   copy(): DecodedRecord {
     const { partition, offset, timestamp } = this;
-    return new DecodedRecord(this.#codecs, partition, offset, timestamp, this.#key, this.#value, this.#headers);
+    return new DecodedRecord(
+      this.#codecs,
+      partition,
+      offset,
+      timestamp,
+      this.#key,
+      this.#value,
+      this.#headers,
+      this.#isStrict,
+    );
   }
 
   /** The error that reading this part throws, if any. */
@@ -180,11 +196,16 @@ export class DecodedRecord implements ReceivedRecord<unknown, unknown> {
   }
 
   /**
-   * Invalid records are the ones that get logged, so their refused parts are omitted. A part that may be decoded later
-   * throws instead: a handler that stored the record without it would succeed, and the record would be committed.
+   * A handler that stores a record without its refused part succeeds, and the record is committed. But programs also log
+   * invalid records, so this throws only with `strict`, or if the part may be decoded later.
    */
   #serialize(): object {
-    for (const error of this.#errors?.values() ?? []) if (error.retriable) throw error;
+    for (const [part, error] of this.#errors ?? []) {
+      if (error.retriable || this.#isStrict) throw error;
+      warnOnce(
+        `JSON.stringify omits the invalid ${part} of a record of ${this.topic}, so a handler may store the record without it; to log invalid records, use onError or record.encoded (the option strict of connect makes this an error)`,
+      );
+    }
     return this.#validFields();
   }
 

@@ -51,6 +51,7 @@ export class RecordReader {
   /** Pass it to `decode` of a record. */
   readonly limitCodec: LimitCodec;
   readonly #clock: Clock;
+  readonly #isStrict: boolean;
   readonly #dependencies: RecordReaderDependencies;
   readonly #compression = createCompression();
   #records: BatchRecords | undefined;
@@ -73,6 +74,7 @@ export class RecordReader {
     this.codecTimeouts = new CallbackTimeouts(link.ports.clock);
     this.limitCodec = (result) => this.codecTimeouts.limit('the codec', link.settings.requestTimeoutMs, result);
     this.#clock = link.ports.clock;
+    this.#isStrict = link.settings.strict === true;
     this.#dependencies = dependencies;
   }
 
@@ -195,7 +197,13 @@ export class RecordReader {
     const codec = this.#compression.loaded(type);
     if (type !== 'none' && codec === undefined) return false;
     try {
-      this.#records = new BatchRecords(batch, bytes, codec, this.#dependencies.topicOf(batch.source.topic));
+      this.#records = new BatchRecords(
+        batch,
+        bytes,
+        codec,
+        this.#dependencies.topicOf(batch.source.topic),
+        this.#isStrict,
+      );
       return true;
     } catch (thrown) {
       throw damaged(batch, thrown);

@@ -94,7 +94,16 @@ class RecordProcessor implements Processor {
   async process(delivery: Delivery): Promise<void> {
     const { topic, partition, offset, timestamp, key, value, headers } = delivery;
     const codecs = this.#subscription.topic(topic);
-    let record = new DecodedRecord(codecs, partition, offset, timestamp, key, value, headers);
+    let record = new DecodedRecord(
+      codecs,
+      partition,
+      offset,
+      timestamp,
+      key,
+      value,
+      headers,
+      this.#runner.link.settings.strict,
+    );
     if (this.#mayBeLast(delivery)) this.#lastDeliveries.set(delivery, record);
     for (let attempt = delivery.deliveryCount; ; attempt++) {
       try {

@@ -37,6 +37,11 @@ export interface JsonOptions {
    * another schema. For a key, this decides the partition. Default: they are omitted, with one warning.
    */
   readonly strip?: boolean | undefined;
+  /**
+   * Whether a record's value may be the JSON text `null`, which does not delete its key. For a tombstone, use
+   * `nullable(json())`. Default: it is sent, with one warning. `false` refuses it, as `strict` does.
+   */
+  readonly allowNull?: boolean | undefined;
   /** Refuses a value whose JSON the schema would refuse, instead of warning. Default: `strict` of `connect`. */
   readonly strict?: boolean | undefined;
 }
@@ -45,7 +50,12 @@ const [isIndex] = is.integer();
 
 const readJsonOptions = defineOptions<JsonOptions>(
   'json',
-  () => z.object({ strip: optional<boolean>(is.boolean), strict: optional<boolean>(is.boolean) }),
+  () =>
+    z.object({
+      strip: optional<boolean>(is.boolean),
+      allowNull: optional<boolean>(is.boolean),
+      strict: optional<boolean>(is.boolean),
+    }),
   invalid,
 );
 
@@ -63,7 +73,14 @@ export function json<Output = unknown, Input = Output>(
 ): Codec<Input, Output> {
   // `schemas.map(json)` passes an index.
   const own = readJsonOptions(isIndex(options) ? undefined : options);
-  if (schema === undefined) return { encode: stringify, decode: (encoded) => parse(encoded) as Output };
+  if (schema === undefined)
+    return {
+      encode(value, context) {
+        if (value === null) checkNull(own, context);
+        return stringify(value);
+      },
+      decode: (encoded) => parse(encoded) as Output,
+    };
   checkValue('the schema of json', schema, schemaRule);
   const { validate } = schema['~standard'];
   return {
@@ -72,12 +89,26 @@ export function json<Output = unknown, Input = Output>(
       const encoded = stringify(value);
       // JSON may lose what the schema would refuse, such as the entries of a Map.
       return andThen(validate(value), (result) => {
+        if (value === null && result.issues !== undefined && context?.part === 'value')
+          throw new TypeError(`${describeIssues(result.issues)}; ${tombstoneHint}`);
         check(result);
+        if (value === null) checkNull(own, context);
         return toSent(encoded, validate, own, context);
       });
     },
     decode: (encoded) => andThen(validate(parse(encoded)), check),
   };
+}
+
+const tombstoneHint = 'to delete a key, wrap the codec in nullable()';
+
+/** @param context - undefined if a JavaScript program calls `encode` itself */
+function checkNull(options: JsonOptions, context: CodecContext | undefined): void {
+  const { allowNull, strict = context?.strict } = options;
+  if (allowNull === true || context?.part !== 'value') return;
+  const message = `json sends null for ${context.topic} as the text null, which is not a tombstone; ${tombstoneHint}, or pass { allowNull: true } to json for the text`;
+  if (strict || allowNull === false) throw new TypeError(message);
+  warnOnce(`${message} (the option strict of connect or json makes this an error)`);
 }
 
 type Later<Result> = Result | Promise<Result>;

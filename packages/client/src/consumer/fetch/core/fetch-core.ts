@@ -195,7 +195,10 @@ export class FetchCore {
       else if (action !== undefined) fetches.push(action);
     }
     for (const { partitions } of [...fetches, ...positions.values()])
-      for (const partition of partitions) partition.isBusy = true;
+      for (const partition of partitions) {
+        partition.isBusy = true;
+        partition.requestedAtMs = nowMs;
+      }
     for (const { broker } of fetches) this.#brokers.set(broker, { endedAtMs: undefined });
     const needsMetadata = this.#needsMetadata;
     this.#needsMetadata = false;
@@ -223,6 +226,7 @@ export class FetchCore {
       if (response === undefined) {
         partition.succeed();
         partition.isCaughtUp = true;
+        partition.noteEnd(partition.offset);
       } else {
         this.#handlePartitionResponse(partition, action.broker, response, nowMs);
         // A broker exceeds the size limit only for the first partition with records, so each must get to be the first.
@@ -387,12 +391,24 @@ export class FetchCore {
       const { batches, nextOffset } = found;
       const leaderEpoch = found.leaderEpoch ?? partition.offsetEpoch;
       const { offset: fromOffset, topicId } = partition;
+      partition.highWatermark = response.highWatermark;
+      partition.noteEnd(nextOffset);
+      const { reached } = partition.ends;
       let end = fromOffset;
       for (const [at, batch] of batches.entries()) {
         // A position has the epoch of the record before it: a later one hides a truncation, an earlier one feigns it.
         const epoch = batchPartitionLeaderEpoch(batch);
         end = at === batches.length - 1 && epoch === leaderEpoch ? nextOffset : batchLastOffset(batch) + 1;
-        this.#add({ source: partition, bytes: batch, fromOffset, nextOffset: end, leaderEpoch: epoch, topicId });
+        const reachedEnd = end === nextOffset ? reached : undefined;
+        this.#add({
+          source: partition,
+          bytes: batch,
+          fromOffset,
+          nextOffset: end,
+          leaderEpoch: epoch,
+          topicId,
+          reachedEnd,
+        });
       }
       if (nextOffset > end)
         this.#add({ source: partition, bytes: undefined, fromOffset, nextOffset, leaderEpoch, topicId });
@@ -429,6 +445,7 @@ export class FetchCore {
       topicId,
       missing,
     });
+    partition.ends.forgetUnreached();
     partition.offset = nextOffset;
     partition.offsetEpoch = leaderEpoch;
   }

@@ -2,6 +2,7 @@ import { copyMemory } from '@streambus/runtime';
 import type { TopicPartition } from '../../../records/topic-partition.ts';
 import type { ClientError } from '../../../support/errors/client-error.ts';
 import type { ResponseMemory } from './response-memory.ts';
+import { type SeenEnd, SeenEnds } from './seen-ends.ts';
 
 /** The timestamps with which ListOffsets finds the ends of a partition. */
 export const edges = { beginning: -2, end: -1 } as const;
@@ -41,6 +42,8 @@ export interface FetchedBatch {
   readonly topicId?: string | undefined;
   /** A gap before `nextOffset`, instead of records. */
   readonly missing?: MissingRecords;
+  /** The most recent end of the partition that a reader has passed after this batch. */
+  readonly reachedEnd?: SeenEnd | undefined;
 }
 
 /**
@@ -79,6 +82,11 @@ export class PartitionFetch implements TopicPartition {
   isCaughtUp = false;
   /** The offset after the last readable record, according to the last response. */
   endOffset = -1;
+  /** The high watermark in the last response; -1 if unknown. */
+  highWatermark = -1;
+  /** When the last request was planned, in monotonic milliseconds. */
+  requestedAtMs = 0;
+  readonly ends: SeenEnds = new SeenEnds();
   bufferedBytes = 0;
   #batches: FetchedBatch[] = [];
   /** The index of the first batch that has not been taken. */
@@ -167,6 +175,13 @@ export class PartitionFetch implements TopicPartition {
     });
     this.clear(memory);
     for (const batch of copies) this.add(batch, memory);
+  }
+
+  /** Call it after a successful Fetch response, which omits the high watermark if that has not changed. */
+  noteEnd(position: number): void {
+    if (this.highWatermark < 0) return;
+    const leaderEpoch = this.closest === undefined ? this.leaderEpoch : undefined;
+    this.ends.note({ offset: this.highWatermark, atMs: this.requestedAtMs, leaderEpoch }, position);
   }
 
   /** Delays the next attempt after a failed request, or while there is no leader. */
