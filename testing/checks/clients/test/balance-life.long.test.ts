@@ -7,9 +7,9 @@ import {
   startBrokerProcesses,
   streambusOutput,
 } from '@streambus-testing/harness';
+import { mayMount, mountSmallDisk } from '@streambus-testing/harness/small-disk';
 import { expect, it } from 'vitest';
 import { waitOptions } from './support/mirrored-clusters.ts';
-import { mayMount, mountSmallDisk } from './support/small-disk.ts';
 
 const diskBytes = 64 * 1024 * 1024;
 const ids = [1, 2, 3, 4] as const;

@@ -2,9 +2,9 @@ import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { connect } from '@streambus/client';
 import { makeTemporaryDirectory, startBrokerProcesses } from '@streambus-testing/harness';
+import { mayMount, mountSmallDisk, takeAllSpace } from '@streambus-testing/harness/small-disk';
 import { expect, it } from 'vitest';
 import { createTopic } from '../src/wire-calls.ts';
-import { mayMount, mountSmallDisk, takeAllSpace } from './support/small-disk.ts';
 
 const topic = 'jobs';
 const partitions = 6;

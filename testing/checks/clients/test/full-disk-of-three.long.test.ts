@@ -1,10 +1,10 @@
 import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { makeTemporaryDirectory, startBrokerProcesses } from '@streambus-testing/harness';
+import { mayMount, mountSmallDisk, takeAllSpace } from '@streambus-testing/harness/small-disk';
 import { Kafka, logLevel } from 'kafkajs';
 import { expect, it, vi } from 'vitest';
 import { createTopic, leaderOf, readPartition } from '../src/wire-calls.ts';
-import { mayMount, mountSmallDisk, takeAllSpace } from './support/small-disk.ts';
 
 const topic = 'orders';
 const waitOptions = { timeout: 120_000, interval: 50 };

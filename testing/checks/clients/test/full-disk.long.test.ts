@@ -2,6 +2,7 @@ import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { errorCodes, errorTable } from '@streambus/kafka';
 import { makeTemporaryDirectory, startBrokerProcess } from '@streambus-testing/harness';
+import { mayMount, mountSmallDisk, takeAllSpace } from '@streambus-testing/harness/small-disk';
 import { expect, it, vi } from 'vitest';
 import {
   createTopic,
@@ -12,7 +13,6 @@ import {
   readPartition,
 } from '../src/wire-calls.ts';
 import { openWireConnection } from '../src/wire-connection.ts';
-import { mayMount, mountSmallDisk, takeAllSpace } from './support/small-disk.ts';
 
 const diskBytes = 8 * 1024 * 1024;
 const batchValues = Array.from({ length: 64 }, () => 'z'.repeat(1000));

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmdirSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { runProgram } from '@streambus-testing/harness';
+import { runProgram } from '@streambus-testing/processes';
 
 /** A file system of its own, in memory (tmpfs), that is soon full. */
 export interface SmallDisk extends AsyncDisposable {
