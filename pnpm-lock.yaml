@@ -1665,6 +1665,12 @@ importers:
       '@streambus-testing/harness':
         specifier: workspace:*
         version: link:../../libraries/harness
+      '@streambus/client':
+        specifier: workspace:*
+        version: link:../../../packages/client
+      '@streambus/kafka':
+        specifier: workspace:*
+        version: link:../../../packages/kafka
       '@streambus/settings':
         specifier: workspace:*
         version: link:../../../internal/kernel/settings

@@ -8,6 +8,8 @@ export interface BrokerProcessOptions {
   readonly command?: 'start' | 'dev';
   /** Default 0: any free port. Without effect if {@link settings} have `listeners`. */
   readonly kafkaPort?: number;
+  /** Default 0: any free port. */
+  readonly adminPort?: number;
   /** `key=value`, as `--set` takes them. */
   readonly settings?: readonly string[];
   /** How long it may take to be ready. Default 120 s: a machine under load is slow. */
@@ -55,7 +57,7 @@ export async function startBrokerProcess(options: BrokerProcessOptions): Promise
   const settings = all.flatMap((setting) => ['--set', setting]);
   const hasListeners = options.settings?.some((setting) => setting.startsWith('listeners=')) === true;
   const kafkaListen = hasListeners ? [] : ['--kafka-listen', `127.0.0.1:${options.kafkaPort ?? 0}`];
-  const listen = [...kafkaListen, '--admin-listen', '127.0.0.1:0'];
+  const listen = [...kafkaListen, '--admin-listen', `127.0.0.1:${options.adminPort ?? 0}`];
   let stderr = '';
   const spawnedMs = performance.now();
   const broker = spawnBroker({

@@ -16,6 +16,8 @@ export interface BrokerProcessesOptions {
   readonly settings?: readonly string[];
   /** The same, for the broker of this id, which clients reach at this port. */
   readonly ownSettings?: (id: number, port: number) => readonly string[];
+  /** Whether a broker keeps the port of its admin listener when it starts again. Default false. */
+  readonly keepsAdminPorts?: boolean;
   /** As {@link BrokerProcessOptions.readyTimeoutMs}, of each. */
   readonly readyTimeoutMs?: number;
   /** Options of Node itself, for the broker of this id. */
@@ -62,7 +64,9 @@ export async function startBrokerProcesses(options: BrokerProcessesOptions): Pro
   const start = async (id: number): Promise<void> => {
     const binary = typeof options.binary === 'function' ? options.binary(id) : options.binary;
     const kafkaPort = ports.get(id)?.kafka ?? 0;
+    const earlier = options.keepsAdminPorts === true ? brokers.get(id) : undefined;
     const broker = await startBrokerProcess({
+      adminPort: earlier === undefined ? 0 : Number(new URL(earlier.adminUrl).port),
       dataDir: `${dataDir}/broker-${id}`,
       kafkaPort,
       settings: [
