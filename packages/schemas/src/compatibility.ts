@@ -40,15 +40,25 @@ export interface CompatibilityOptions {
    * overlap, and changes around a `$dynamicRef`. Default false.
    */
   readonly strict?: boolean;
+  /**
+   * Also reports the changes that registries accept although values change their meaning: a Protobuf field or enum
+   * value with another number, and an Avro logical type with another name or scale, or less precision. Default false.
+   */
+  readonly misreads?: boolean;
 }
 
 interface ResolvedOptions {
   readonly maxSteps?: number | undefined;
   readonly strict?: boolean | undefined;
+  readonly misreads?: boolean | undefined;
 }
 
 const readOptions: OptionsReader<CompatibilityOptions, ResolvedOptions> = defineOptions('checkCompatibility', () =>
-  z.object({ maxSteps: z.optional(z.custom<number>(...is.number())), strict: z.optional(z.boolean()) }),
+  z.object({
+    maxSteps: z.optional(z.custom<number>(...is.number())),
+    strict: z.optional(z.boolean()),
+    misreads: z.optional(z.boolean()),
+  }),
 );
 
 /**
@@ -84,7 +94,7 @@ function compare(
   writer: Schema,
   direction: VersionProblem['direction'],
   version: number,
-  { maxSteps, strict }: ResolvedOptions,
+  { maxSteps, strict, misreads }: ResolvedOptions,
 ): VersionProblem[] {
   const isBackward = direction === 'BACKWARD';
   if (reader.type !== writer.type) {
@@ -102,7 +112,8 @@ function compare(
   const roles = isBackward
     ? { reader: 'the new schema', writer: 'the old schema' }
     : { reader: 'the old schema', writer: 'the new schema' };
-  return reader
-    .findReadProblems(writer, roles, maxSteps, strict)
-    .map((problem) => ({ ...problem, direction, version }));
+  return [
+    ...reader.findReadProblems(writer, roles, maxSteps, strict),
+    ...((misreads ? reader.findMisreads?.(writer, roles, maxSteps) : undefined) ?? []),
+  ].map((problem) => ({ ...problem, direction, version }));
 }

@@ -4,6 +4,7 @@ import { defaultRoles, type Incompatibility, type Roles } from '../base/incompat
 import type { DecodeOptions, ParseOptions, Schema, SchemaReference } from '../base/schema.ts';
 import { SchemaError } from '../base/schema-error.ts';
 import { Comparison } from './compare.ts';
+import { LogicalTypeComparison } from './compare-logical-types.ts';
 import { createDecoder } from './decode.ts';
 import { createEncoder } from './encode.ts';
 import { createAvroExample } from './example.ts';
@@ -82,6 +83,12 @@ export class AvroSchema implements Schema {
     const comparison = new Comparison(roles, maxSteps);
     comparison.canRead(this.root, sameType(writer).root);
     return comparison.problems;
+  }
+
+  findMisreads(writer: Schema, roles: Roles = defaultRoles, maxSteps?: number): Incompatibility[] {
+    const comparison = new LogicalTypeComparison(roles, maxSteps);
+    comparison.canRead(this.root, sameType(writer).root);
+    return comparison.misreads;
   }
 
   decode(bytes: Uint8Array, { writer = this }: DecodeOptions = {}): unknown {

@@ -73,14 +73,14 @@ function branchesByName({ branches }: UnionType): ReadonlyMap<string, readonly A
 export class Comparison {
   /** The incompatibilities found so far. */
   readonly problems: Incompatibility[] = [];
-  readonly #roles: Roles;
+  protected readonly roles: Roles;
   readonly #maxSteps: number;
   #steps = 0;
   readonly #branches = new Map<UnionType, ReadonlyMap<string, readonly AvroType[]>>();
   readonly #results = new PairResults<RecordType>();
 
   constructor(roles: Roles, maxSteps: number = maxComparisons) {
-    this.#roles = roles;
+    this.roles = roles;
     this.#maxSteps = maxSteps;
   }
 
@@ -97,7 +97,7 @@ export class Comparison {
         this.#report(
           'TYPE_MISMATCH',
           path,
-          `${this.#roles.reader} has ${typeName(reader)}, ${this.#roles.writer} has ${typeName(writer)}`,
+          `${this.roles.reader} has ${typeName(reader)}, ${this.roles.writer} has ${typeName(writer)}`,
         )
       );
     }
@@ -134,7 +134,7 @@ export class Comparison {
     }
     pushAll(this.problems, reasons);
     if (reasons.length > 0) return false;
-    const roles = this.#roles;
+    const roles = this.roles;
     return this.#report(
       'MISSING_UNION_BRANCH',
       path,
@@ -143,7 +143,7 @@ export class Comparison {
   }
 
   #readNamed(reader: NamedType, writer: NamedType, path: string, depth: number): boolean {
-    const roles = this.#roles;
+    const roles = this.roles;
     if (!namesMatch(reader, writer)) {
       return this.#report(
         'NAME_MISMATCH',
@@ -168,7 +168,7 @@ export class Comparison {
     return this.#report(
       'MISSING_ENUM_SYMBOLS',
       path,
-      `the enum ${reader.name} of ${this.#roles.reader} lacks ${list}, and has no default`,
+      `the enum ${reader.name} of ${this.roles.reader} lacks ${list}, and has no default`,
     );
   }
 
@@ -182,7 +182,7 @@ export class Comparison {
     });
     if (canRead || this.problems.length > 0) return canRead;
     // The result is memoized, and its problems were discarded because another branch of a union could be read.
-    const roles = this.#roles;
+    const roles = this.roles;
     return this.#report(
       'TYPE_MISMATCH',
       path,
@@ -194,7 +194,7 @@ export class Comparison {
     const path = fieldPath(parent, reader.name);
     if (writer !== undefined) return this.canRead(reader.type, writer.type, path, deeper(depth));
     if (encodeDefault(reader) !== undefined) return true;
-    const roles = this.#roles;
+    const roles = this.roles;
     return this.#report(
       'READER_FIELD_MISSING_DEFAULT_VALUE',
       path,

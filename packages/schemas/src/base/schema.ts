@@ -28,6 +28,11 @@ export interface TypeOptions extends MessageOptions {
    * such a property can be added compatibly, so older records may lack it.
    */
   readonly requireDefaults?: boolean;
+  /**
+   * JSON Schema: whether a `number`, and an `integer` with a minimum and a maximum within ±2^53, have the type `number`
+   * instead of `number | bigint`. An integer beyond 2^53 is still decoded as a `bigint`. Default false.
+   */
+  readonly plainNumbers?: boolean;
 }
 
 export interface ParseOptions {
@@ -60,6 +65,13 @@ export interface Schema {
    * @throws SchemaError SCHEMA_TOO_COMPLEX if the comparison exceeds a limit
    */
   findReadProblems(writer: Schema, roles?: Roles, maxSteps?: number, strict?: boolean): Incompatibility[];
+  /**
+   * Avro and Protobuf: lists the values that can be read from records of another schema, but with another meaning. See
+   * `CompatibilityOptions.misreads`.
+   *
+   * @throws SchemaError SCHEMA_TOO_COMPLEX if the comparison exceeds a limit
+   */
+  findMisreads?(writer: Schema, roles?: Roles, maxSteps?: number): Incompatibility[];
   /** @throws SchemaError INVALID_DATA if the bytes do not match the schema */
   decode(bytes: Uint8Array, options?: DecodeOptions): unknown;
   /**

@@ -39,11 +39,11 @@ export class ChoiceComparison {
     }
     if (comparison.problems.length > start) return false;
     const keyword = choice.isExclusive ? 'oneOf' : 'anyOf';
-    return comparison.report(
-      keyword,
-      path,
-      `no schema of ${keyword} in ${comparison.roles.reader} allows all that ${comparison.roles.writer} allows`,
-    );
+    const message = `no schema of ${keyword} in ${comparison.roles.reader} allows all that ${comparison.roles.writer} allows`;
+    const problem = { code: keyword, path, message };
+    comparison.problems.push(problem);
+    comparison.unmatched.set(problem, { options: choice.options, writer });
+    return false;
   }
 
   #isSameChoice({ options, isExclusive }: Choice, written: Choice): boolean {

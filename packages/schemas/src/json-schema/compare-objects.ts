@@ -85,6 +85,7 @@ function readProperties(
   const described = describing.length === 0 || reader.unevaluatedProperties ? writer : { ...writer, bases: describing };
   for (const name of new Set([...(reader.properties?.keys() ?? []), ...own])) {
     comparison.spend((reader.patternProperties?.length ?? 0) + parts.length);
+    const start = comparison.problems.length;
     for (const wanted of schemasOf(reader, name)) {
       const test = (base: JsonNode): boolean =>
         unevaluated
@@ -92,6 +93,7 @@ function readProperties(
           .some((schema) => comparison.canRead(wanted, schema, fieldPath(path, name), depth));
       comparison.readPart(described, test, fieldPath(path, name));
     }
+    explainUnlisted(comparison, start, reader, parts, name);
   }
   const others = otherProperties(reader);
   // Unlike `additionalProperties`, `unevaluatedProperties` also spares the patterns of `allOf` and `$ref`.
@@ -128,4 +130,23 @@ function readProperties(
     if (others === undefined || patterns.has(pattern.source)) continue;
     comparison.readPart(writer, () => comparison.canRead(others, node, `${path}{}`, depth), `${path}{}`);
   }
+}
+
+/** Adds the cause to the problem at `index`, if that is a property which only one of the schemas lists. */
+function explainUnlisted(
+  { problems, roles }: Comparison,
+  index: number,
+  reader: JsonNode,
+  written: readonly JsonNode[],
+  name: string,
+): void {
+  const problem = problems[index];
+  if (problem === undefined) return;
+  const explain = (cause: string): void => {
+    problems[index] = { ...problem, message: `${problem.message}, because ${cause}` };
+  };
+  if (written.every((base) => schemasOf(base, name).length === 0))
+    explain(`${roles.writer} does not list the property and lacks "additionalProperties": false`);
+  else if (reader.additionalProperties?.never && schemasOf(reader, name).includes(reader.additionalProperties))
+    explain('it does not list the property and has "additionalProperties": false');
 }

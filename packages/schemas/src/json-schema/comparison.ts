@@ -8,9 +8,16 @@ export const anything: JsonNode = {};
 /** A validation step is cheaper than a comparison step by about this factor. */
 export const valueStepsPerStep = 20;
 
+export interface UnmatchedChoice {
+  readonly options: readonly JsonNode[];
+  readonly writer: Conjunction;
+}
+
 /** What the comparisons of all keywords share: the problems found so far, the step limit, and the recursion. */
 export abstract class Comparison {
   readonly problems: Incompatibility[] = [];
+  /** The problems that say only that no option of a union fits, with what `explainProblems` needs to say more. */
+  readonly unmatched: WeakMap<Incompatibility, UnmatchedChoice> = new WeakMap();
   readonly roles: Roles;
   /** See `CompatibilityOptions.strict`. */
   readonly isStrict: boolean;

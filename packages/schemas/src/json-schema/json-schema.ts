@@ -10,6 +10,7 @@ import { encodeText } from '../binary/byte-writer.ts';
 import { checkBuildable } from './build-limits.ts';
 import { JsonComparison } from './compare.ts';
 import { createJsonExample } from './example.ts';
+import { explainProblems } from './explain-problems.ts';
 import type { JsonNode } from './model.ts';
 import { findRoundedNumbers } from './numbers.ts';
 import { parseJsonSchema } from './parse.ts';
@@ -79,7 +80,7 @@ export class JsonSchema implements Schema {
     }
     const comparison = new JsonComparison(roles, maxSteps, strict);
     comparison.canRead(this.root, writer.root);
-    return comparison.problems;
+    return explainProblems(comparison);
   }
 
   /** Parses a record and validates it against this schema, regardless of the schema it was written with. */
@@ -116,8 +117,12 @@ export class JsonSchema implements Schema {
   }
 
   formatTypes(name = 'Value', options: TypeOptions = {}): string {
-    checkFields('formatTypes', options, { message: is.optional(is.string), requireDefaults: is.optional(is.boolean) });
-    return formatJsonTypes(this.root, this.typeName === '' ? name : this.typeName, options.requireDefaults);
+    checkFields('formatTypes', options, {
+      message: is.optional(is.string),
+      requireDefaults: is.optional(is.boolean),
+      plainNumbers: is.optional(is.boolean),
+    });
+    return formatJsonTypes(this.root, this.typeName === '' ? name : this.typeName, options);
   }
 }
 

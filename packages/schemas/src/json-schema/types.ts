@@ -1,4 +1,5 @@
 import { warnOnce } from '@streambus/runtime';
+import type { TypeOptions } from '../base/schema.ts';
 import { bodyOf, listOf, literal, mapOf, TypeWriter, unionOf } from '../types/type-writer.ts';
 import type { JsonKind, JsonNode } from './model.ts';
 
@@ -16,22 +17,24 @@ const maxInlineLength = 2000;
 const maxTypeDepth = 400;
 
 /** Generates TypeScript declarations for decoded records. Conditions and patterns are not represented. */
-export function formatJsonTypes(root: JsonNode, name: string, requireDefaults?: boolean): string {
+export function formatJsonTypes(root: JsonNode, name: string, options: TypeOptions): string {
   const writer = new TypeWriter();
-  writer.declare({}, name, 'type', () => ` = ${new JsonTypes(writer, requireDefaults).typeOf(root, `${name}Record`)};`);
+  writer.declare({}, name, 'type', () => ` = ${new JsonTypes(writer, options).typeOf(root, `${name}Record`)};`);
   return writer.text;
 }
 
 class JsonTypes {
   readonly #writer: TypeWriter;
   readonly #requireDefaults: boolean | undefined;
+  readonly #plainNumbers: boolean;
   readonly #types = new Map<JsonNode, string>();
   /** The schemas that are being expanded in the current declaration, with the arrays and maps around each. */
   #open = new Map<JsonNode, number>();
   #containers = 0;
   #depth = 0;
 
-  constructor(writer: TypeWriter, requireDefaults: boolean | undefined) {
+  constructor(writer: TypeWriter, { requireDefaults, plainNumbers = false }: TypeOptions) {
+    this.#plainNumbers = plainNumbers;
     this.#requireDefaults = requireDefaults;
     this.#writer = writer;
   }
@@ -102,6 +105,7 @@ class JsonTypes {
     return unionOf(
       kinds.map((kind) => {
         if (kind === 'object') return this.#objectType(node, name);
+        if (this.#plainNumbers && (kind === 'number' || (kind === 'integer' && hasSafeRange(node)))) return 'number';
         if (kind !== 'array') return kindTypes[kind] ?? 'unknown';
         const inner = [...(prefixItems ?? []), ...(items === undefined ? [] : [items])];
         return listOf(
@@ -149,4 +153,10 @@ function capitalized(property: string): string {
 
 function isPlain(value: unknown): boolean {
   return value === null || (typeof value !== 'object' && typeof value !== 'bigint');
+}
+
+function hasSafeRange({ minimum, exclusiveMinimum, maximum, exclusiveMaximum }: JsonNode): boolean {
+  const isSafe = (limit: number | bigint | undefined): boolean =>
+    limit !== undefined && Math.abs(Number(limit)) <= Number.MAX_SAFE_INTEGER;
+  return isSafe(minimum ?? exclusiveMinimum) && isSafe(maximum ?? exclusiveMaximum);
 }

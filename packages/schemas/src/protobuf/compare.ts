@@ -2,11 +2,24 @@ import type { DescFile, DescMessage } from '@bufbuild/protobuf';
 import { fieldPath, type Incompatibility, type Roles } from '../base/incompatibility.ts';
 import { deeper, maxComparisons, refuseComparison } from '../base/limits.ts';
 import { PairResults } from '../base/pair-results.ts';
-import { canBePacked, type Field, type FieldType, isMessage, type Message, messageOf, scalars, Wire } from './model.ts';
+import {
+  canBePacked,
+  type Field,
+  type FieldType,
+  isMessage,
+  type Message,
+  messageOf,
+  type ProtoEnum,
+  scalars,
+  Wire,
+} from './model.ts';
 
 /** Checks whether messages written with one .proto file can be read with another. */
 export class ProtoComparison {
   readonly problems: Incompatibility[] = [];
+  /** Names with another number. The wire format has only numbers, so such records are read without an error. */
+  readonly misreads: Incompatibility[] = [];
+  readonly #comparedEnums = new Set<ProtoEnum>();
   readonly #roles: Roles;
   readonly #results = new PairResults<Message>();
   readonly #maxSteps: number;
@@ -50,6 +63,7 @@ export class ProtoComparison {
       for (const field of reader.fields) {
         const written = writer.layout.byNumber.get(field.number);
         this.#compareField(asMap(field), written && asMap(written), path, deeper(depth));
+        this.#compareNumbers(field, writer, path);
       }
       this.#compareRemoved(reader, writer, path);
       this.#compareOneofs(reader, writer, path);
@@ -105,6 +119,25 @@ export class ProtoComparison {
       else this.#canRead(reader, writer, path, depth);
     } else if (isMessage(reader) || isMessage(writer)) this.#report('FIELD_KIND_CHANGED', path, difference);
     else if (encodingOf(reader) !== encodingOf(writer)) this.#report('FIELD_SCALAR_KIND_CHANGED', path, difference);
+    else if (typeof reader !== 'string' && typeof writer !== 'string') this.#compareEnums(reader, writer, path);
+  }
+
+  #compareNumbers({ name, number }: Field, writer: Message, parent: string): void {
+    const written = writer.layout.byName.get(name)?.number ?? number;
+    if (written === number) return;
+    const message = `the field has the number ${number} in ${this.#roles.reader} and ${written} in ${this.#roles.writer}`;
+    this.misreads.push({ code: 'FIELD_NUMBER_CHANGED', path: fieldPath(parent, name), message });
+  }
+
+  #compareEnums(reader: ProtoEnum, writer: ProtoEnum, path: string): void {
+    if (this.#comparedEnums.has(reader)) return;
+    this.#comparedEnums.add(reader);
+    for (const [name, number] of reader.numbers) {
+      const written = writer.numbers.get(name) ?? number;
+      if (written === number) continue;
+      const message = `${name} has the number ${number} in ${this.#roles.reader} and ${written} in ${this.#roles.writer}`;
+      this.misreads.push({ code: 'ENUM_NUMBER_CHANGED', path, message });
+    }
   }
 
   #compareRemoved(reader: Message, writer: Message, parent: string): void {

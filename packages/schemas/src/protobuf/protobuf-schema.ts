@@ -112,6 +112,14 @@ export class ProtobufSchema implements Schema {
   }
 
   findReadProblems(writer: Schema, roles: Roles = defaultRoles, maxSteps?: number): Incompatibility[] {
+    return this.#compareWith(writer, roles, maxSteps).problems;
+  }
+
+  findMisreads(writer: Schema, roles: Roles = defaultRoles, maxSteps?: number): Incompatibility[] {
+    return this.#compareWith(writer, roles, maxSteps).misreads;
+  }
+
+  #compareWith(writer: Schema, roles: Roles, maxSteps: number | undefined): ProtoComparison {
     if (!(writer instanceof ProtobufSchema)) {
       throw new SchemaError('INVALID_SCHEMA', `the schema of the writer is ${writer.type}, not PROTOBUF`);
     }
@@ -120,7 +128,7 @@ export class ProtobufSchema implements Schema {
     const [isWrapper, wasWrapper] = [this, writer].map((schema) => schema.#recordFile !== schema.#compiled.file);
     if (!isWrapper || !wasWrapper) comparison.compareFiles(this.#compiled.file, writer.#compiled.file);
     if (wasWrapper && comparison.problems.length === 0) comparison.compareFiles(this.#recordFile, writer.#recordFile);
-    return comparison.problems;
+    return comparison;
   }
 
   /** Checks a record without building its value. Unlike `decode`, it needs `required` fields. @throws SchemaError INVALID_DATA */

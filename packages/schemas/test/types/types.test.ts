@@ -116,3 +116,16 @@ it('a required JSON property with a default is optional, because older records m
   const schema = { required: ['a', 'b'], properties: { a: { type: 'string' }, b: { type: 'string', default: '' } } };
   expect(parseSchema('JSON', JSON.stringify(schema)).formatTypes()).toContain('a: string;\n  readonly b?: string;');
 });
+
+it('plainNumbers leaves out bigint, except for integers that may be large', () => {
+  const properties = {
+    price: { type: 'number' },
+    count: { type: 'integer', minimum: 0, maximum: 1000 },
+    id: { type: 'integer', minimum: 0 },
+  };
+  const schema = parseSchema('JSON', JSON.stringify({ properties }));
+  expect(schema.formatTypes('Order', { plainNumbers: true })).toContain(
+    'price?: number;\n  readonly count?: number;\n  readonly id?: number | bigint;',
+  );
+  expect(schema.formatTypes('Order')).toContain('price?: number | bigint;');
+});
