@@ -4,11 +4,15 @@ import { nextTurn } from '@streambus/runtime';
 import type { ServiceContext } from '@streambus/service';
 import { Lazy } from '@streambus/service/tasks';
 import type { RegistryRequest } from '../ports/request.ts';
+import { findIdleContentChecks } from '../schema-checks/checked-parts.ts';
 import type { SchemaChecks } from '../schema-checks/schema-checks.ts';
 import type { SchemaPool } from '../schemas/schema-pool.ts';
 import type { RegistryHttp } from './registry-http.ts';
 import type { RunningRegistry } from './running-registry.ts';
 import { readLeading } from './schema-topic.ts';
+
+const idleContentCheck =
+  'streambus.schema.validation.content checks nothing without confluent.value.schema.validation or confluent.key.schema.validation';
 
 /** The parts of the schema registry in a broker. Each is loaded at its first use: a broker that only leads `_schemas` needs none. */
 export class RegistryService {
@@ -21,6 +25,11 @@ export class RegistryService {
 
   constructor(context: ServiceContext) {
     this.#context = context;
+    context.onStop(
+      context.store.subscribe((delta, state) => {
+        for (const topic of findIdleContentChecks(state, delta)) context.logger.warn({ topic }, idleContentCheck);
+      }),
+    );
     context.onStop(async () => {
       this.#isStopped = true;
       await (await this.pool.settled())?.stop();
@@ -56,6 +65,7 @@ export class RegistryService {
     const { SchemaChecks: Checks } = await import('../schema-checks/schema-checks.ts');
     return new Checks({
       store: this.#context.store,
+      logger: this.#context.logger,
       pool: await this.pool.get(),
       findSchema: async (id, context) => (await this.registry.get()).findSchema(id, context),
       catchUp: async () => (await this.registry.get()).catchUp(),

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { maxRejectedRecords } from '@streambus/kafka';
 import type { ConfigValues, MetadataStore } from '@streambus/metadata';
 import type { RefusedBatch } from '@streambus/replication';
-import { reportIfProgrammingError, toError } from '@streambus/runtime';
+import { type Logger, reportIfProgrammingError, toError } from '@streambus/runtime';
 import { SchemaError, type SchemaId } from '@streambus/schemas';
 import type {
   CheckRequest,
@@ -15,12 +15,14 @@ import type {
 import { copyCost, maxCopiedCharacters } from '../schemas/count-characters.ts';
 import type { SchemaPool } from '../schemas/schema-pool.ts';
 import { defaultContext, formatSubject } from '../state/subject-name.ts';
-import { isChecked, isTrue, parts } from './checked-parts.ts';
+import { checksContent, isChecked, parts } from './checked-parts.ts';
 import { contextOfTopic } from './topic-context.ts';
 
 export interface SchemaChecksDependencies {
   readonly store: Pick<MetadataStore, 'state'>;
   readonly pool: SchemaPool;
+  /** Receives a line for each invalid batch, so it must be rate-limited. */
+  readonly logger?: Logger;
   /** @returns undefined for a schema that is not known on this broker */
   findSchema(id: SchemaId, context: string): Promise<RegisteredSchema | undefined>;
   /** Brings `findSchema` up to date. @throws any error if that is not possible now */
@@ -49,6 +51,16 @@ export class SchemaChecks {
 
   /** @returns why a well-formed batch is refused, if it is @param client - clients take turns */
   async check(topic: string, bytes: Uint8Array, client: string): Promise<RefusedBatch | undefined> {
+    const refusal = await this.#findRefusal(topic, bytes, client);
+    // Clients that are based on librdkafka do not show the message of the response.
+    if (refusal?.code === 'INVALID_RECORD') {
+      const err = new SchemaError('INVALID_DATA', refusal.message);
+      this.#dependencies.logger?.info({ topic, client, err }, 'schema validation rejected a batch');
+    }
+    return refusal;
+  }
+
+  async #findRefusal(topic: string, bytes: Uint8Array, client: string): Promise<RefusedBatch | undefined> {
     const configs = this.#dependencies.store.state.topics.get(topic)?.configs;
     if (configs === undefined) return undefined;
     try {
@@ -75,7 +87,7 @@ export class SchemaChecks {
   ): Promise<readonly Misfit[]> {
     const request: Omit<CheckRequest, 'schemas'> = {
       parts: parts.filter((part) => isChecked(configs, part)),
-      decodes: isTrue(configs.get('streambus.schema.validation.content')),
+      decodes: checksContent(configs),
     };
     const needsSchemas = request.decodes || parts.some((part) => strategyOf(configs, part) !== 'TopicNameStrategy');
     const context = contextOfTopic(configs) ?? defaultContext;

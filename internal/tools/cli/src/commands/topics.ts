@@ -20,7 +20,7 @@ import { type ConfirmOption, confirmOnTerminal } from '../output/confirm.ts';
 import { printResult } from '../output/result.ts';
 import { formatTable } from '../output/table.ts';
 import { defineAlter } from './topics/alter.ts';
-import { addConfigOption, type ConfigOption, settingsError } from './topics/config-option.ts';
+import { addConfigOption, type ConfigOption, settingsError, warnOfIdleValidation } from './topics/config-option.ts';
 
 const examples = `
 Examples:
@@ -82,6 +82,7 @@ async function create(names: readonly string[], options: CreateOptions, context:
   const consequence = names.length > 1 ? '; nothing was created' : '';
   if (problems.length > 0) throw settingsError(refusedError('create', problems, consequence), options);
   const wanted = names.filter((name) => known.every(({ topic }) => topic !== name));
+  for (const topic of wanted) warnOfIdleValidation(context, options, topic, Object.fromEntries(options.config ?? []));
   const refused = await createTopics(transport, wanted, options, { validateOnly: false });
   const failed = refused.filter((topic) => !isKept(topic));
   const results = names

@@ -2,7 +2,7 @@ import type { Command } from 'commander';
 import type { CliContext } from '../../base/context.ts';
 import { CliError } from '../../base/errors.ts';
 import { addConnectionOptions, type ConnectionOptions, readConnection } from '../../client/connection.ts';
-import { alterSettings, planSettings } from '../../client/setting-plan.ts';
+import { alterSettings, planSettings, readOwnSettings } from '../../client/setting-plan.ts';
 import { addPartitions } from '../../client/topics/topic-changes.ts';
 import { createTransport } from '../../client/transport.ts';
 import { requireTopics } from '../../client/unknown-topic.ts';
@@ -14,8 +14,10 @@ import {
   type SettingOptions,
   wantedSettings,
 } from '../../options/setting-options.ts';
+import type { StrictOption } from '../../options/strict.ts';
 import { addTopicArgument, type TopicOption, theTopics } from '../../options/topic-argument.ts';
 import { printResult, type ResultOptions } from '../../output/result.ts';
+import { warnOfIdleValidation } from './config-option.ts';
 
 const examples = `
 Nothing is changed unless the broker accepts every change.
@@ -25,7 +27,7 @@ Examples:
   streambus topics alter orders invoices --config retention.ms=3600000
   streambus topics alter orders --unset retention.ms`;
 
-interface AlterOptions extends ResultOptions, TopicOption, SettingOptions, ConnectionOptions {
+interface AlterOptions extends ResultOptions, TopicOption, SettingOptions, ConnectionOptions, StrictOption {
   readonly partitions?: number;
 }
 
@@ -62,6 +64,11 @@ async function alter(topics: readonly string[], options: AlterOptions, context: 
     ...(partitions === undefined ? [] : planPartitions(counts, partitions)),
     ...(await planSettings(transport, 'topic', topics, changes)),
   ];
+  if (changes.some(({ key }) => key.includes('.schema.validation'))) {
+    const changed = Object.fromEntries(changes.map(({ key, value }) => [key, value]));
+    for (const [topic, own] of await readOwnSettings(transport, 'topic', topics))
+      warnOfIdleValidation(context, options, topic, { ...own, ...changed });
+  }
   // Validate first, so that a refused change leaves no other change applied.
   for (const validateOnly of dryRun ? [true] : [true, false]) {
     if (partitions !== undefined) await addPartitions(transport, topics, partitions, { validateOnly });

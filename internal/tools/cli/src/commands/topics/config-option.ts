@@ -1,11 +1,13 @@
 import { topicConfigDefinitions } from '@streambus/metadata';
 import { suggest } from '@streambus/settings';
 import type { Command } from 'commander';
+import type { CliContext } from '../../base/context.ts';
 import { CliError } from '../../base/errors.ts';
 import { pairsOption } from '../../options/options.ts';
+import { type StrictOption, warnOrRefuse } from '../../options/strict.ts';
 
 /** The settings of a topic, as a command is given them. */
-export interface ConfigOption {
+export interface ConfigOption extends StrictOption {
   readonly config?: readonly (readonly [string, string])[];
 }
 
@@ -15,6 +17,20 @@ export function addConfigOption(command: Command): void {
     'a topic configuration, such as retention.ms=3600000; may be repeated',
     pairsOption,
   );
+}
+
+/** @param settings - all that a topic sets itself after a change @throws CliError CLI_USAGE with `--strict` */
+export function warnOfIdleValidation(
+  context: CliContext,
+  options: StrictOption,
+  topic: string,
+  settings: Readonly<Record<string, string | null | undefined>>,
+): void {
+  const isOn = (name: string): boolean => settings[name]?.trim().toLowerCase() === 'true';
+  const needed = ['confluent.value.schema.validation', 'confluent.key.schema.validation'];
+  if (!isOn('streambus.schema.validation.content') || needed.some(isOn)) return;
+  const problem = `streambus.schema.validation.content checks nothing in ${topic} without ${needed.join(' or ')}`;
+  warnOrRefuse(context, options, problem);
 }
 
 /** A broker refuses a mistyped setting by listing all settings. This error suggests the intended one instead. */
