@@ -314,6 +314,7 @@ export const plans: Readonly<Record<string, PagePlan>> = {
       'backup verify': { replace: bucket },
     },
   },
+  'docs/guides/schema-directories.md': { setUp: `broker; ${schemaInGit('schemas/order.avsc')}` },
   'docs/guides/schemas.md': {
     setUp: `broker; ${schemaInGit('order.avsc')}`,
     steps: { '--decode': { until: 'tea' } },

@@ -35,6 +35,7 @@ const withoutBroker: readonly Step[] = [
     'certs list --dir certs',
     'schemas check one.avsc one.avsc',
     'schemas check one.avsc incompatible.avsc',
+    'schemas check-dir schemas --against schemas',
   ),
   ...plain('schemas check missing.avsc one.avsc'),
 ];
@@ -51,6 +52,7 @@ const topics: readonly Step[] = [
   ...json('topics list', 'topics describe orders', 'consume orders --from-beginning --max-messages 3 --group shop'),
   ...json('groups list', 'groups describe shop', 'groups alter shop --config consumer.session.timeout.ms=50000'),
   ...json('groups reset shop --to-beginning --dry-run', 'groups reset shop --to-beginning --yes'),
+  ...json('groups delete-offsets shop orders --dry-run'),
   { line: 'groups describe live --json', until: /"clientId"/ },
   ...json('records delete orders --all --dry-run'),
   ...plain(
@@ -110,6 +112,7 @@ const schemas: readonly Step[] = [
   ...json('schemas register one one.avsc', 'schemas list', 'schemas show one', 'schemas level one --set FULL'),
   ...json('schemas level one', 'schemas mode one', 'schemas check --subject one incompatible.avsc'),
   ...json('schemas import --from http://$source --to http://$target', 'schemas delete one --yes'),
+  ...json('schemas register-dir schemas'),
   ...plain('schemas show missing'),
 ];
 

@@ -35,7 +35,8 @@ export async function observeCommands(binary: string = ownBinary): Promise<Surfa
   await using directory = await makeTemporaryDirectory();
   const dir = directory.path;
   for (const [name, text] of Object.entries(files)) writeFileSync(join(dir, name), text);
-  for (const name of ['backup', 'moved']) mkdirSync(join(dir, name));
+  for (const name of ['backup', 'moved', 'schemas']) mkdirSync(join(dir, name));
+  writeFileSync(join(dir, 'schemas', 'one.avsc'), files['one.avsc']);
   const access = ['authorizer.class.name=StandardAuthorizer', 'super.users=User:ANONYMOUS'];
   const settings = [
     ...access,

@@ -58,6 +58,38 @@ describe('streambus schemas check', () => {
     expect(await check(files, '--strict')).toMatchObject({ code: isProved ? 0 : 1 });
   });
 
+  const message = (body: string): string => `syntax = "proto3"; message Transfer { ${body} }`;
+  const field = (type: unknown): string => record({ name: 'at', type });
+  const decimal = (precision: number, scale: number) => ({ type: 'bytes', logicalType: 'decimal', precision, scale });
+  const time = (unit: string) => ({ type: 'long', logicalType: `timestamp-${unit}` });
+  const date = { type: 'int', logicalType: 'date' };
+
+  it.each([
+    [
+      'Transfer.from: the field has the number 2 in the new schema and 1 in the old schema',
+      message('string from = 1; string to = 2;'),
+      message('string id = 1; string from = 2; string to = 3;'),
+    ],
+    [
+      'Transfer.state: PAID has the number 2',
+      message('enum State { NEW = 0; PAID = 1; } State state = 1;'),
+      message('enum State { NEW = 0; HELD = 1; PAID = 2; } State state = 1;'),
+    ],
+    ['at: the new schema has a decimal with precision 9 and scale 3', field(decimal(9, 2)), field(decimal(9, 3))],
+    ['at: the new schema has timestamp-micros', field(time('millis')), field(['null', 'double', time('micros')])],
+    [undefined, message('string from = 1;'), message('string sender = 1; string to = 2;')],
+    [undefined, field(decimal(9, 2)), field(decimal(12, 2))],
+    [undefined, field(date), field([time('millis'), date])],
+  ])('fails with --strict if values change their meaning: %s', async (doubt, before, after) => {
+    const extension = before.startsWith('{') ? 'avsc' : 'proto';
+    const files = { [`old.${extension}`]: before, [`new.${extension}`]: after };
+    const said = doubt === undefined ? 'is compatible' : `may misread records of old.${extension}: ${doubt}`;
+    expect(await check(files)).toMatchObject({ code: 0, stdout: expect.stringContaining(said) });
+    const { code, stdout } = await check(files, '--strict', '--json');
+    expect(code).toBe(doubt === undefined ? 0 : 1);
+    expect(JSON.parse(stdout)).toMatchObject({ compatible: true, outcome: doubt ? 'unproved' : 'compatible' });
+  });
+
   it('names what breaks which consumers', async () => {
     const { code, stdout, stderr } = await check({ 'old.avsc': old, 'new.avsc': breaking });
     expect([code, stderr]).toEqual([1, 'streambus: new.avsc is not compatible with old.avsc\n']);

@@ -1,30 +1,31 @@
 import { toError } from '@streambus/runtime';
-import {
-  type CompatibilityLevel,
-  checkCompatibility,
-  type ParseOptions,
-  parseSchema,
-  type Schema,
-  type VersionProblem,
-} from '@streambus/schemas';
-import { readRegistered } from '@streambus/schemas/registry';
-import { type Command, InvalidArgumentError, Option } from 'commander';
+import { type ParseOptions, parseSchema, type Schema } from '@streambus/schemas';
+import { type Command, InvalidArgumentError } from 'commander';
 import type { CliContext } from '../../base/context.ts';
 import { CliError } from '../../base/errors.ts';
 import { addConnectionOptions } from '../../client/connection.ts';
-import { resolveAlias, subjectPath } from '../../client/schemas/registered-versions.ts';
-import type { RegistryClient } from '../../client/schemas/registry-client.ts';
+import { RefusedRequest } from '../../client/schemas/registry-client.ts';
 import { type RegistryOptions, withRegistry } from '../../client/schemas/with-registry.ts';
 import { onlyOnce, pairsOption } from '../../options/options.ts';
+import { warnOrRefuse } from '../../options/strict.ts';
 import { printResult, type ResultOptions } from '../../output/result.ts';
 import { readFileOption } from '../../records/input.ts';
+import { type Baseline, compare, describeVerdict, type Level, levelOption, readSubject } from './compare.ts';
 import { type Import, readImports } from './imports.ts';
-import { describeOtherJson, readSchemaFile, type SchemaFile, type TypeOption, typeOption } from './schema-file.ts';
+import {
+  describeExcess,
+  describeOtherJson,
+  readSchemaFile,
+  type SchemaFile,
+  type TypeOption,
+  typeOption,
+} from './schema-file.ts';
 
 const help = `
 The new version is compared with each old one. Each version's imports are read
 from the files beside it. The exit code is 1 if the change breaks something,
-and 2 if a file is not a schema. Only --subject needs a broker.
+and 2 if a file is not a schema. Only --subject needs a broker. With --json,
+"outcome" is compatible, unproved, incompatible, new-subject or registry-error.
 
 Examples:
   streambus schemas check <(git show origin/main:order.avsc) order.avsc
@@ -38,21 +39,15 @@ const meanings = {
   none: 'the level of the subject is none, which allows any change',
 } as const;
 
-type Level = keyof typeof meanings;
 type NamedFiles = readonly (readonly [string, string])[];
 
 interface CheckOptions extends ResultOptions, RegistryOptions, TypeOption {
   readonly level?: Level;
   readonly subject?: string;
   readonly strict?: true;
+  readonly allowNew?: true;
   readonly reference?: NamedFiles;
   readonly oldReference?: NamedFiles;
-}
-
-/** What the new version is compared with. */
-interface Baseline {
-  readonly level: Level;
-  readonly versions: readonly { readonly name: string; readonly schema: Schema }[];
 }
 
 export function defineCheck(command: Command, context: CliContext): void {
@@ -61,12 +56,8 @@ export function defineCheck(command: Command, context: CliContext): void {
     .usage('[options] [OLD...] <NEW>')
     .argument('<FILE...>', 'versions of an Avro, JSON or Protobuf schema, the new one last')
     .option('--subject <SUBJECT>', 'compare with what this subject has registered, at its level', onlyOnce(String))
-    .addOption(
-      new Option(
-        '--level <LEVEL>',
-        'backward (the default): new consumers read old records; forward: old ones read new records; full: both',
-      ).choices(['backward', 'forward', 'full']),
-    )
+    .option('--allow-new', 'succeed if --subject has no version yet')
+    .addOption(levelOption())
     .option('--strict', 'also fail if a change that registries accept cannot be proved compatible')
     .addOption(typeOption())
     .option('--reference <NAME=FILE>', 'an imported schema that is in another place; repeatable', referenceOption)
@@ -95,36 +86,62 @@ async function run(files: readonly string[], options: CheckOptions, context: Cli
     );
   if (subject !== undefined && (old.length > 0 || options.oldReference !== undefined))
     throw new CliError('CLI_USAGE', '--subject names the old versions; allowed with it: one file, and --reference');
+  if (subject === undefined && options.allowNew) throw new CliError('CLI_USAGE', '--allow-new needs --subject');
   const named = await readNamed(context, '--reference', options.reference);
   const file = await readSchemaFile(context, path, options);
   const imports = await readImports(context, file, { preferred: named, fallback: [] });
   const next = parse(file, imports);
-  const { level, versions } =
+  const excess = describeExcess(file);
+  if (excess !== undefined) warnOrRefuse(context, options, excess);
+  const baseline =
     subject === undefined
       ? await readFiles(old, { file, imports, named }, options, context)
-      : await withRegistry(options, context, `cannot compare with ${subject}`, (registry) =>
-          readSubject(registry, subject, options.level),
-        );
-  const problems = compare(next, { level, versions }, false);
+      : await readRegistered(subject, options, context);
+  if (baseline === undefined)
+    return printResult(
+      context,
+      options,
+      { outcome: 'new-subject', compatible: true, problems: [] },
+      `${path} is valid, and ${subject} has no version yet\n`,
+    );
+  const { level } = baseline;
+  const { problems, doubts } = compare(next, baseline);
   const compatible = problems.length === 0;
-  const doubts = compatible && next.type === 'JSON' ? compare(next, { level, versions }, true) : [];
+  const outcome = !compatible ? 'incompatible' : doubts.length > 0 ? 'unproved' : 'compatible';
   const verdict =
     doubts.length === 0
       ? `is compatible: ${meanings[level]}`
       : 'would be accepted by a registry, but is not proved compatible';
-  const lines = [
-    ...problems.map((each) => formatProblem(each, 'cannot')),
-    ...doubts.map((each) => formatProblem(each, 'may fail to')),
-  ];
+  const lines = [...describeVerdict({ problems, doubts }), ...(compatible ? [`${path} ${verdict}`] : [])];
   printResult(
     context,
     options,
-    { compatible, level, problems, ...(doubts.length > 0 && { doubts }) },
-    `${lines.join('')}${compatible ? `${path} ${verdict}\n` : ''}`,
+    { outcome, compatible, level, problems, ...(doubts.length > 0 && { doubts }) },
+    `${lines.join('\n')}\n`,
   );
   if (options.strict && doubts.length > 0) throw new CliError('CLI_FAILED', `${path} is not proved compatible`);
   const broken = [...new Set(problems.map(({ file }) => file))];
   if (!compatible) throw new CliError('CLI_FAILED', `${path} is not compatible with ${broken.join(', ')}`);
+}
+
+/** @returns undefined for a subject without versions, with `--allow-new` */
+async function readRegistered(
+  subject: string,
+  options: CheckOptions,
+  context: CliContext,
+): Promise<Baseline | undefined> {
+  try {
+    return await withRegistry(options, context, `cannot compare with ${subject}`, (registry) =>
+      readSubject(registry, subject, options.level),
+    );
+  } catch (thrown) {
+    if (!(thrown instanceof CliError) || thrown.code !== 'CLI_FAILED') throw thrown;
+    const isNew = thrown.cause instanceof RefusedRequest && thrown.cause.code === 40401;
+    if (isNew && options.allowNew) return undefined;
+    // These failures have the exit code of a breaking change, so scripts tell them apart by the JSON.
+    printResult(context, options, { outcome: isNew ? 'new-subject' : 'registry-error' }, '');
+    throw isNew ? new CliError('CLI_FAILED', `${thrown.message}; --allow-new accepts that`, { cause: thrown }) : thrown;
+  }
 }
 
 async function readNamed(context: CliContext, option: string, files: NamedFiles = []): Promise<readonly Import[]> {
@@ -154,24 +171,6 @@ async function readFiles(
   return { level: options.level ?? 'backward', versions };
 }
 
-/** Reads the versions that the registry would compare with: the latest one, or all at a transitive level. */
-async function readSubject(registry: RegistryClient, subject: string, given: Level | undefined): Promise<Baseline> {
-  const path = `${subjectPath(subject)}/versions`;
-  const numbers = await registry.ask<readonly number[]>('GET', path);
-  const [level, transitive] = (given ?? (await readLevel(registry, subject))).split('_');
-  const versions: Baseline['versions'][number][] = [];
-  for (const number of transitive === undefined ? numbers.slice(-1) : numbers) {
-    const { schema } = await readRegistered((place) => registry.ask('GET', place), `${path}/${number}`);
-    versions.push({ name: `version ${number} of ${subject}`, schema });
-  }
-  return { level: level as Level, versions };
-}
-
-async function readLevel(registry: RegistryClient, subject: string): Promise<string> {
-  const path = `/config/${encodeURIComponent(await resolveAlias(registry, subject))}?defaultToGlobal=true`;
-  return (await registry.ask<{ readonly compatibilityLevel: string }>('GET', path)).compatibilityLevel.toLowerCase();
-}
-
 function parse(file: SchemaFile, imports: readonly Import[], options: ParseOptions = {}): Schema {
   const problem = describeOtherJson(file);
   if (problem !== undefined) throw new CliError('CLI_USAGE', problem);
@@ -183,27 +182,4 @@ function parse(file: SchemaFile, imports: readonly Import[], options: ParseOptio
       cause: thrown,
     });
   }
-}
-
-type Problem = Omit<VersionProblem, 'version'> & { readonly file: string };
-
-function compare(next: Schema, { level, versions }: Baseline, strict: boolean): readonly Problem[] {
-  if (level === 'none') return [];
-  const schemas = versions.map(({ schema }) => schema);
-  try {
-    const problems = checkCompatibility(`${level.toUpperCase()}_TRANSITIVE` as CompatibilityLevel, next, schemas, {
-      strict,
-    });
-    return problems.map(({ version, ...problem }) => ({ file: versions[version]?.name ?? '', ...problem }));
-  } catch (thrown) {
-    throw new CliError('CLI_USAGE', `the schemas cannot be compared: ${toError(thrown).message}`, { cause: thrown });
-  }
-}
-
-function formatProblem({ file, direction, path, message }: Problem, cannot: string): string {
-  const readers =
-    direction === 'BACKWARD'
-      ? `new consumers ${cannot} read records of ${file}`
-      : `consumers with ${file} ${cannot} read new records`;
-  return `${readers}: ${path === '' ? '' : `${path}: `}${message}\n`;
 }

@@ -30,7 +30,7 @@ export async function readImports(
   main: SchemaFile,
   { preferred, fallback }: NamedImports,
 ): Promise<readonly Import[]> {
-  const { namesIn, pathsOf } = rules[main.type];
+  const { namesIn, pathsOf } = importRules[main.type];
   const isFile = async (path: string): Promise<boolean> =>
     (await context.disk.stat(path).catch(fallbackTo(undefined)))?.kind === 'file';
   // A pipe has no directory.
@@ -58,7 +58,7 @@ export async function readImports(
   return imports;
 }
 
-const rules: Readonly<Record<SchemaType, ImportRules>> = {
+export const importRules: Readonly<Record<SchemaType, ImportRules>> = {
   PROTOBUF: {
     namesIn: ({ text }) =>
       Array.from(withoutComments(text).matchAll(/\bimport\s*(?:\w+\s*)?["']([^"']+)["']/g), ([, name = '']) => name),
@@ -71,21 +71,37 @@ const rules: Readonly<Record<SchemaType, ImportRules>> = {
   },
   JSON: {
     namesIn: ({ name, text }) =>
-      refsIn(parseJson(text))
-        .map((ref) => ref.replace(/#.*/s, ''))
-        .filter((document) => document !== '' && !URL.canParse(document))
+      documentsIn(text)
+        .filter((document) => !URL.canParse(document))
         .map((document) => posix.join(posix.dirname(name), document)),
     pathsOf: (name) => [name],
   },
   AVRO: {
-    namesIn({ text }) {
-      const names = { used: new Set<string>(), defined: new Set<string>() };
-      collectAvroNames(parseJson(withoutComments(text)), '', names);
-      return [...names.used.difference(names.defined)];
-    },
+    namesIn: ({ text }) => avroNamesIn(text).imported,
     pathsOf: (name) => [`${name}.avsc`, `${name.split('.').at(-1)}.avsc`],
   },
 };
+
+/** The documents that the `$ref`s of a JSON Schema name, as they are written. */
+export function documentsIn(text: string): readonly string[] {
+  return refsIn(parseJson(text))
+    .map((ref) => ref.replace(/#.*/s, ''))
+    .filter((document) => document !== '');
+}
+
+/** The full names in an Avro schema. `main` is that of the schema itself, unless it is a union or a container. */
+export function avroNamesIn(text: string): {
+  readonly main: string | undefined;
+  readonly defined: readonly string[];
+  readonly imported: readonly string[];
+} {
+  const json = parseJson(withoutComments(text));
+  const names = { used: new Set<string>(), defined: new Set<string>() };
+  collectAvroNames(json, '', names);
+  const defined = [...names.defined];
+  const main = isJsonObject(json) && typeof json['name'] === 'string' ? defined[0] : undefined;
+  return { main, defined, imported: [...names.used.difference(names.defined)] };
+}
 
 function withoutComments(text: string): string {
   return text.replace(
@@ -94,9 +110,14 @@ function withoutComments(text: string): string {
   );
 }
 
-function refsIn(json: unknown): string[] {
-  const entries = isObject(json) ? Object.entries(json) : [];
-  return entries.flatMap(([key, value]) => (key === '$ref' && typeof value === 'string' ? [value] : refsIn(value)));
+/** Parsers refuse deeper JSON, and following it would overflow the stack. */
+const maxJsonDepth = 1000;
+
+function refsIn(json: unknown, depth = 0): string[] {
+  const entries = isObject(json) && depth < maxJsonDepth ? Object.entries(json) : [];
+  return entries.flatMap(([key, value]) =>
+    key === '$ref' && typeof value === 'string' ? [value] : refsIn(value, depth + 1),
+  );
 }
 
 const avroKeywords = /^(?:null|boolean|int|long|float|double|bytes|string|record|error|enum|fixed|array|map)$/;
@@ -105,14 +126,16 @@ function collectAvroNames(
   json: unknown,
   outer: string,
   names: { readonly used: Set<string>; readonly defined: Set<string> },
+  depth = 0,
 ): void {
+  if (depth > maxJsonDepth) return;
   const fullName = (name: string, space: unknown): string => (name.includes('.') || !space ? name : `${space}.${name}`);
   if (typeof json === 'string' && !avroKeywords.test(json)) names.used.add(fullName(json, outer));
-  if (Array.isArray(json)) for (const branch of json) collectAvroNames(branch, outer, names);
+  if (Array.isArray(json)) for (const branch of json) collectAvroNames(branch, outer, names, depth + 1);
   if (!isJsonObject(json)) return;
   const { type, name, namespace = outer, fields, items, values } = json as Readonly<Record<string, unknown>>;
   const own = typeof name === 'string' ? fullName(name, namespace) : undefined;
   if (own !== undefined) names.defined.add(own);
   const ofFields = Array.isArray(fields) ? fields.map((field) => field?.type) : [];
-  collectAvroNames([type, items, values, ofFields], own?.replace(/\.?[^.]*$/, '') ?? outer, names);
+  collectAvroNames([type, items, values, ofFields], own?.replace(/\.?[^.]*$/, '') ?? outer, names, depth + 1);
 }

@@ -67,6 +67,15 @@ export function describeOtherJson({ path, type, text }: SchemaFile): string | un
   return `${path} is not a schema: it has ${keys.slice(0, 3).join(', ')}, but no keyword such as type or properties${advice}`;
 }
 
+/** The limit of the brokers' registry. */
+const maxRegisteredCharacters = 1_048_576;
+
+/** @returns undefined unless the schema is too large to be registered */
+export function describeExcess({ path, text }: SchemaFile): string | undefined {
+  if (text.length <= maxRegisteredCharacters) return undefined;
+  return `${path} has ${text.length} characters, and the registry accepts at most ${maxRegisteredCharacters}`;
+}
+
 /** @returns undefined if it is not JSON, which the parser of schemas reports with its cause */
 export function parseJson(text: string): unknown {
   try {

@@ -17,6 +17,7 @@ interface TypesOptions extends RegistryOptions {
   readonly schemaVersion: string;
   readonly name?: string;
   readonly requireDefaults?: boolean;
+  readonly plainNumbers?: true;
 }
 
 export function defineTypes(command: Command, context: CliContext): void {
@@ -27,6 +28,10 @@ export function defineTypes(command: Command, context: CliContext): void {
     .option('--name <NAME>', 'name of the type, if the schema has none')
     .option('--require-defaults', 'JSON Schema: keep a required property required if it has a default')
     .option('--no-require-defaults', 'make such a property optional, as older records may lack it (default)')
+    .option(
+      '--plain-numbers',
+      'JSON Schema: leave bigint out of the type of a number, or of an integer with a small range',
+    )
     .option('--registry <URL>', 'the schema registry (default: that of the brokers)');
   addConnectionOptions(command);
   command.addHelpText('after', help).action((subject: string, options: TypesOptions) => run(subject, options, context));
@@ -37,7 +42,8 @@ async function run(subject: string, options: TypesOptions, context: CliContext):
   const { schema } = await withRegistry(options, context, `cannot read the schema of ${subject}`, (registry) =>
     readRegistered((place) => registry.ask('GET', place), path),
   );
-  const format = (requireDefaults: boolean): string => schema.formatTypes(options.name, { requireDefaults });
+  const { name, plainNumbers = false } = options;
+  const format = (requireDefaults: boolean): string => schema.formatTypes(name, { requireDefaults, plainNumbers });
   const types = format(options.requireDefaults ?? false);
   if (options.requireDefaults === undefined && types !== format(true)) {
     context.stderr.write(

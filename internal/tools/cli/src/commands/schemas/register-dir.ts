@@ -1,0 +1,77 @@
+import { toError } from '@streambus/runtime';
+import type { Command } from 'commander';
+import type { CliContext } from '../../base/context.ts';
+import { CliError } from '../../base/errors.ts';
+import { addConnectionOptions } from '../../client/connection.ts';
+import { type RegistryOptions, withRegistry } from '../../client/schemas/with-registry.ts';
+import { pairsOption } from '../../options/options.ts';
+import type { ResultOptions } from '../../output/result.ts';
+import { addExcludeOption, type DirectoryOptions } from './directory/read-files.ts';
+import { Registration } from './directory/registration.ts';
+import { findFailure, printReports, requireSchemas } from './directory/report.ts';
+import { readDirectory } from './directory/schema-directory.ts';
+import { chooseSubjects } from './directory/subjects.ts';
+
+const help = `
+Reads all .avsc, .proto and .json files, and registers each after its imports.
+Nothing is registered unless all pass the check, and a schema that its subject
+has already keeps its version. The exit code is 2 if a file is invalid.
+
+A file such as orders-value.avsc has the subject orders-value. Otherwise the
+subject is the full name of an Avro type, or the path below the directory.
+
+Examples:
+  streambus schemas register-dir schemas --dry-run
+  streambus schemas register-dir schemas --subject orders-value=order.proto`;
+
+interface RegisterDirOptions extends RegistryOptions, ResultOptions, DirectoryOptions {
+  readonly subject?: readonly (readonly [string, string])[];
+  readonly dryRun?: true;
+}
+
+export function defineRegisterDir(command: Command, context: CliContext): void {
+  command
+    .description('register all schemas of a directory, with their imports')
+    .argument('<DIRECTORY>', 'the root of the imports')
+    .option('--subject <SUBJECT=FILE>', 'the subject of a file; repeatable, also for one file', pairsOption)
+    .option('--dry-run', 'only compare with the registered versions')
+    .option('--strict', 'also fail for a warning, or a change that is not proved compatible');
+  addExcludeOption(command);
+  command
+    .option('--registry <URL>', 'the schema registry (default: that of the brokers)')
+    .option('--json', 'print JSON');
+  addConnectionOptions(command);
+  command
+    .addHelpText('after', help)
+    .action((directory: string, options: RegisterDirOptions) => run(directory, options, context));
+}
+
+async function run(directory: string, options: RegisterDirOptions, context: CliContext): Promise<void> {
+  const files = await readDirectory(context, directory, options);
+  requireSchemas(directory, files);
+  const subjects = chooseSubjects(files, options.subject ?? []);
+  await withRegistry(options, context, `cannot check ${directory}`, async (registry) => {
+    const registration = new Registration(registry, subjects);
+    await registration.check(context.clock);
+    let failure = findFailure(registration.reports, options, '; nothing was registered');
+    const passed = failure === undefined;
+    if (passed && options.dryRun === undefined) failure = await register(registration);
+    const { registered, reports } = registration;
+    const summary = options.dryRun ? '; this was a dry run' : `; ${registered} registered`;
+    printReports(context, options, { passed, registered, files: reports }, summary);
+    if (failure !== undefined) throw failure;
+  });
+}
+
+/** A registry has no transactions, so a missing permission or an outage can end this halfway. */
+async function register(registration: Registration): Promise<CliError | undefined> {
+  try {
+    await registration.register();
+    return undefined;
+  } catch (cause) {
+    const { file, subject } = registration.reports.find(({ version }) => version === undefined) ?? {};
+    const advice = `${registration.registered} registered before it; the same command continues from there`;
+    const message = `cannot register ${file} for ${subject}: ${toError(cause).message} (${advice})`;
+    return new CliError('CLI_FAILED', message, { cause });
+  }
+}
