@@ -102,6 +102,14 @@ export class ActiveSegment {
     return this.#seal(segment, this.#readPolicy());
   }
 
+  /** Adds an empty segment after a sealed last one, which can then be rewritten. */
+  async beginEmpty(): Promise<void> {
+    const { last } = this.#state.segments;
+    if (last === undefined || !last.sealed || last.sizeBytes === 0) return;
+    await this.syncInherited();
+    await this.#name(await this.#createSegment(last.endOffset, this.#readPolicy()));
+  }
+
   async #seal(segment: Segment, isSyncedByWrite: boolean): Promise<void> {
     segment.sealed = true;
     this.#context.counters.rolls++;

@@ -110,6 +110,11 @@ export class LogWriter {
     return this.#active.seal(segment);
   }
 
+  /** See {@link ActiveSegment.beginEmpty}. The caller holds the turn. */
+  beginEmpty(): Promise<void> {
+    return this.#active.beginEmpty();
+  }
+
   /** See {@link ActiveSegment.syncInherited}. The caller holds the turn. */
   syncInherited(): Promise<void> {
     return this.#active.syncInherited();
@@ -350,6 +355,9 @@ export class LogWriter {
       // The journal or other replicas may have delayed frames, so different ones must not get their offsets.
       if (write?.isDelayed === true) throw cause;
       if (write !== undefined) await this.#active.cutBack(write);
+      const { makeRoom } = this.#context.resources;
+      // The frames are still queued, so the next turn writes them again.
+      if (cause.code === 'DISK_FULL' && makeRoom !== undefined && (await makeRoom().catch(fallbackTo(false)))) return;
       const doing = `the log in ${directory} cannot be written, and dropped the frames from offset ${this.#state.writtenEndOffset} on`;
       this.#reject(toLogError(cause, doing, { outcome: 'rejected' }));
     } catch (thrown) {

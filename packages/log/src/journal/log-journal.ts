@@ -4,6 +4,7 @@ import {
   DiskError,
   type DiskFile,
   type DiskLock,
+  fallbackTo,
   type Logger,
   makeDurableDirectory,
   type Random,
@@ -274,11 +275,13 @@ export class LogJournal implements Journal {
     // A failed write may still have reached the disk.
     const logs = entries.map(({ log }) => log);
     for (const log of logs) this.#noteEntry(log, sequence);
+    let isGrowing = false;
     try {
       const opened = this.#files[place.file] ?? (await this.#create(place.file));
       encodeJournalGroup({ sequence, releasedUpTo: this.#space.releasedUpTo, entries }, memory, this.#secret);
       const endBytes = position + groupBytes;
       const growth = endBytes > opened.sizeBytes ? this.#growthAfter(endBytes) : [];
+      isGrowing = growth.length > 0;
       const write = { file: opened.file, chunks: [memory, ...growth], position };
       if (!(await segments.writeBefore(write, this.#dependencies.disk))) return false;
       opened.sizeBytes = growth.reduce((total, { length }) => total + length, Math.max(endBytes, opened.sizeBytes));
@@ -287,6 +290,10 @@ export class LogJournal implements Journal {
       return true;
     } catch (thrown) {
       this.#onFailed(toError(thrown));
+      const opened = this.#files[place.file];
+      // The zeros that did fit have taken the last free space, which the segments need now.
+      if (isGrowing && thrown instanceof DiskError && thrown.code === 'DISK_FULL')
+        await opened?.file.truncate(opened.sizeBytes).catch(fallbackTo(undefined));
       return false;
     } finally {
       returnMemory([memory]);
@@ -345,9 +352,24 @@ export class LogJournal implements Journal {
   }
 
   #releaseInBackground(logs: readonly JournaledLog[]): void {
-    const release = this.#release(logs, (log) => this.#space.release(log));
+    const failed = new Set(logs);
+    const release = this.#release(logs, (log) => {
+      failed.delete(log);
+      this.#space.release(log);
+    }).then(() => {
+      const log = [...this.#space.logs].find((each) => failed.has(each));
+      if (log !== undefined) this.#warnOfHeldFile(log);
+    });
     this.#releases.add(release);
     void release.then(() => this.#releases.delete(release));
+  }
+
+  /** The entries of a log that cannot sync must stay, so their file cannot be reused. */
+  #warnOfHeldFile({ directory }: JournaledLog): void {
+    this.#dependencies.logger.warn(
+      { folder: this.#options.directory, log: directory },
+      'the journal keeps the records of a failed log; once it is full, each log syncs its own files instead, which is slower',
+    );
   }
 
   /** Syncs the segments of logs. Those that fail keep their entries. */

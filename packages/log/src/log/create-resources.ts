@@ -37,6 +37,11 @@ export interface LogResourcesDependencies {
   readonly disk?: Disk;
   /** Makes small writes of all logs durable together. Default: each log syncs its own. */
   readonly journal?: Journal;
+  /**
+   * Called when frames cannot be written because the disk is full. If it resolves with true, because it has freed
+   * space, the write is repeated; otherwise the frames are rejected. Default: they are rejected at once.
+   */
+  readonly makeRoom?: () => Promise<boolean>;
 }
 
 /** Creates resources for many logs on the same disk. They hold no files or memory once the logs are closed. */
@@ -45,7 +50,11 @@ export function createLogResources(
   options: LogResourcesOptions = {},
 ): LogResources {
   checkArgument('dependencies', dependencies, is.object);
-  checkFields('createLogResources', dependencies, { disk: is.optional(is.disk), journal: is.optional(isJournal) });
-  const { disk = defaultDisk(), journal } = dependencies;
-  return new SharedResources(disk, readOptions(options), journal as LogJournal | undefined);
+  checkFields('createLogResources', dependencies, {
+    disk: is.optional(is.disk),
+    journal: is.optional(isJournal),
+    makeRoom: is.optional(is.function),
+  });
+  const { disk = defaultDisk(), journal, makeRoom } = dependencies;
+  return new SharedResources(disk, readOptions(options), journal as LogJournal | undefined, makeRoom);
 }

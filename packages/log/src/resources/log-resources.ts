@@ -54,11 +54,19 @@ export class SharedResources implements LogResources {
   readonly sentEnds: Map<string, number> = new Map();
 
   readonly journal: LogJournal | undefined;
+  /** See `LogResourcesDependencies.makeRoom`. */
+  readonly makeRoom: (() => Promise<boolean>) | undefined;
 
-  constructor(disk: Disk, options: Required<LogResourcesOptions>, journal?: LogJournal) {
+  constructor(
+    disk: Disk,
+    options: Required<LogResourcesOptions>,
+    journal?: LogJournal,
+    makeRoom?: () => Promise<boolean>,
+  ) {
     const { maxOpenFiles, maxTailCacheBytes, maxIndexCacheBytes, maxReadAheadBytes } = options;
     this.disk = disk;
     this.journal = journal;
+    this.makeRoom = makeRoom;
     this.dueWrites = new DueWrites(journal);
     this.files = new FilePool(disk, maxOpenFiles);
     this.tails = new MemoryBudget(maxTailCacheBytes);

@@ -53,6 +53,7 @@ export class LogTruncator {
       const removable = this.#removable(limit);
       const count = countRemovable(removable, segments.sizeBytes, startOffset, options);
       await this.#removeFirst(count);
+      if (options.roll === true) await this.#parts.writer.turn.run(() => this.#beginEmpty());
       return count;
     });
   }
@@ -136,10 +137,15 @@ export class LogTruncator {
     if (failure !== undefined || segment === undefined || segment.sealed || segment.sizeBytes === 0) return;
     if (tail.waitingFrames > 0) return;
     const aged = options.nowMs - segment.createdMs >= this.#context.settings.segmentAgeMs;
-    if (!aged && !isExpired(segment, options)) return;
+    if (!aged && !isExpired(segment, options) && options.roll !== true) return;
     await this.#parts.writer.seal(segment);
     await this.#parts.syncer.sync();
     this.#parts.checkpoints.saveInBackground();
+  }
+
+  async #beginEmpty(): Promise<void> {
+    const { failure, tail } = this.#state;
+    if (failure === undefined && tail.waitingFrames === 0) await this.#orRefuse(() => this.#parts.writer.beginEmpty());
   }
 
   async #saveStart(): Promise<void> {

@@ -17,6 +17,11 @@ export interface RetainOptions {
    * Keeps segments that end after this offset, for example the high watermark. Default {@link Log.durableEndOffset}.
    */
   readonly belowOffset?: number;
+  /**
+   * First closes the last segment, whatever its size and age, so that it can be removed or rewritten. It has no effect
+   * while frames are queued. Default false.
+   */
+  readonly roll?: boolean;
 }
 
 export type TimedRetainOptions = RetainOptions & { readonly nowMs: number };
@@ -34,6 +39,7 @@ export const checkRetainOptions: OptionsReader<
       retentionMs: limit,
       retentionBytes: limit,
       belowOffset: limit,
+      roll: z.optional(z.boolean()),
     });
   },
   invalidOption,
