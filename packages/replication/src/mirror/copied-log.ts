@@ -27,6 +27,8 @@ export interface CopiedLogDependencies extends WriteGateDependencies {
   leaderEpoch(): number;
   /** The mirror that owns the partition. */
   mirroredBy(): string | undefined;
+  /** A reason to refuse records for now. Markers are still accepted. */
+  refusal?(): string | undefined;
 }
 
 /**
@@ -49,6 +51,8 @@ export class CopiedLog {
     const { log } = this.#parts;
     const unavailable = this.#unavailable();
     if (unavailable !== undefined) return unavailable;
+    const refusal = records.length > 0 ? this.#parts.refusal?.() : undefined;
+    if (refusal !== undefined) return { kind: 'unavailable', message: refusal };
     const leaderEpoch = this.#parts.leaderEpoch();
     let sizeBytes = 0;
     if (records.length > 0 && !isWhole(records, 0))

@@ -36,6 +36,7 @@ const dependencyRules = {
   resources: optionalObject,
   observer: optionalObject,
   brokers: optionalObject,
+  refuseCopies: is.optional(is.function),
 };
 
 /** The result of {@link openPartition}. */

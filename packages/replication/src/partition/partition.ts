@@ -120,6 +120,8 @@ export interface PartitionDependencies {
   readonly observer?: PartitionObserver;
   /** The brokers that may be added to an ISR. Default: none. */
   readonly brokers?: BrokerDirectory;
+  /** Returns a reason to refuse the records of a mirror for now, such as a full disk. Default: there is none. */
+  readonly refuseCopies?: (partition: Partition) => string | undefined;
 }
 
 export interface PartitionReadRequest {
@@ -407,6 +409,13 @@ export interface Partition extends AsyncDisposable {
    * @param aheadMs - for tests: applies retention as if this much time had passed. Default 0
    */
   maintain(neededOffset?: number, aheadMs?: number): Promise<void>;
+  /**
+   * Like {@link maintain}, for a full disk: it also frees the expired and the deleted batches of the first segment,
+   * even if that is the active one, by copying the rest of it. Every partition from `openPartition` has this method.
+   *
+   * @param limits - `maxCopyBytes` is the most space that the copy may take
+   */
+  reclaim?(limits: { readonly neededOffset: number; readonly maxCopyBytes: number }): Promise<void>;
   /**
    * Compacts the log: removes records that are replaced by later ones with the same key, and expired tombstones.
    * Records above the high watermark and in the last segment are kept, and so are all offsets. Calls during a run

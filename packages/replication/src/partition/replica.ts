@@ -1,6 +1,13 @@
 import { createRecordProcessor, type TransactionMarker } from '@streambus/kafka';
 import type { Log, LogError } from '@streambus/log';
-import { checkArgument, is, type Logger, reportIfProgrammingError, rethrowProgrammingError } from '@streambus/runtime';
+import {
+  checkArgument,
+  checkFields,
+  is,
+  type Logger,
+  reportIfProgrammingError,
+  rethrowProgrammingError,
+} from '@streambus/runtime';
 import type { AppendOptions, InspectOptions } from '../append/append-options.ts';
 import type { AppendResult, EndTransactionOptions } from '../append/append-result.ts';
 import { Appender, type Leadership } from '../append/appender.ts';
@@ -49,6 +56,7 @@ import type {
   WaitOptions,
 } from './partition.ts';
 import { PartitionListeners } from './partition-listeners.ts';
+import type { SpaceReclaimer } from './reclaim-space.ts';
 import { ReplicaRoleDriver } from './replica-role.ts';
 import { applyRetention } from './retention.ts';
 
@@ -78,6 +86,7 @@ export class Replica implements Partition {
   readonly #role: ReplicaRoleDriver;
   readonly #fetches: FetchResponder;
   readonly #compactor: PartitionCompactor;
+  #reclaimer: SpaceReclaimer | undefined;
   readonly #highWatermarkListeners = new PartitionListeners();
   readonly #logEndListeners = new PartitionListeners();
   #settings: PartitionSettings;
@@ -145,6 +154,7 @@ export class Replica implements Partition {
       gate: this.#gate,
       leaderEpoch: () => this.leaderEpoch,
       mirroredBy: () => this.#settings.mirroredBy,
+      refusal: () => this.#dependencies.refuseCopies?.(this),
     });
     this.#compactor = new PartitionCompactor({
       name: this.#name,
@@ -454,9 +464,7 @@ export class Replica implements Partition {
 
   async #maintain(neededOffset: number, aheadMs: number): Promise<void> {
     const { startOffset: from } = this.#log;
-    // A mirror looks up the outcome of an open transaction by the offset and the epoch of its first batch.
-    const endOffset = this.#settings.mirroredBy === undefined ? this.highWatermark : this.lastStableOffset;
-    const belowOffset = Math.min(endOffset, neededOffset);
+    const belowOffset = this.#retentionLimit(neededOffset);
     const now = { belowOffset, nowMs: this.#dependencies.clock.wallTimeMs() + aheadMs };
     // Without the remote storage, remote records cannot expire, and removing later local ones would leave a gap.
     const isCut =
@@ -471,6 +479,33 @@ export class Replica implements Partition {
     }
     this.#partitionState.expire(this.#settings.producerExpirationMs);
     if (this.#partitionState.isDue) await this.#partitionState.save();
+  }
+
+  async reclaim(limits: { readonly neededOffset: number; readonly maxCopyBytes: number }): Promise<void> {
+    checkArgument('limits', limits, is.object);
+    checkFields('reclaim', limits, { neededOffset: is.number(), maxCopyBytes: is.number() });
+    const { SpaceReclaimer } = await import('./reclaim-space.ts');
+    await this.#whileOpen(async () => {
+      await this.#maintain(limits.neededOffset, 0);
+      if (this.#settings.local?.hasStorage === true || this.#remote.isAnnounced || !this.#gate.isOpen) return;
+      const { startOffset: from } = this.#log;
+      const now = {
+        belowOffset: this.#retentionLimit(limits.neededOffset),
+        nowMs: this.#dependencies.clock.wallTimeMs(),
+      };
+      this.#reclaimer ??= new SpaceReclaimer(this.#log);
+      const reclaiming = this.#reclaimer.reclaim(this.#settings, { ...limits, ...now });
+      await this.#orPartitionError(() => reclaiming).finally(() => {
+        if (this.#log.startOffset !== from && !this.#gate.isClosed) this.#trimmed();
+      });
+    });
+  }
+
+  /** Retention keeps the records from this offset on. */
+  #retentionLimit(neededOffset: number): number {
+    // A mirror looks up the outcome of an open transaction by the offset and the epoch of its first batch.
+    const endOffset = this.#settings.mirroredBy === undefined ? this.highWatermark : this.lastStableOffset;
+    return Math.min(endOffset, neededOffset);
   }
 
   compact(options: CompactOptions): Promise<CompactionReport | undefined> {
