@@ -1,5 +1,5 @@
 import type { PeerHandler } from '@streambus/broker-api';
-import { type Quorum, RequestForwarder } from '@streambus/cluster';
+import { progressHandler, type Quorum, RequestForwarder } from '@streambus/cluster';
 import { shareStatePeerHandler } from '@streambus/coordination';
 import {
   checkReassignmentsHandler,
@@ -41,6 +41,8 @@ export function createRoutes(kernel: Kernel, quorum: Quorum, host: ServiceHost):
     peers: [
       ...forwarder.peerHandlers,
       ...kernel.replicaHandlers,
+      progressHandler(quorum.node) as PeerHandler,
+      ...(kernel.disks === undefined ? [] : [kernel.disks.peerHandler as PeerHandler]),
       ...transactionPeerHandlers(kernel),
       shareStatePeerHandler(kernel) as PeerHandler,
       kernel.groupHandover.peerHandler as PeerHandler,

@@ -2,6 +2,7 @@ import { PeerRpc } from '@streambus/broker-api';
 import { WaitStatus } from '@streambus/cluster';
 import { createClientLog } from '@streambus/logging';
 import { type BrokerMetrics, createBrokerMetrics } from '@streambus/monitoring';
+import { SpaceReserve, withReserve } from '@streambus/partitions';
 import { Closers, type Disk } from '@streambus/runtime';
 import type { ClientQuotas } from '@streambus/security';
 import { KafkaServer } from '@streambus/server';
@@ -25,6 +26,8 @@ export interface Foundation {
   readonly live: LiveConfig;
   /** The `logger` of these ports is the root logger. */
   readonly ports: BrokerPorts & { readonly files: Disk };
+  /** Space for the time when the disk is full; undefined if the disk has no size, as in memory. */
+  readonly reserve: SpaceReserve | undefined;
   readonly loggers: BrokerLoggers;
   readonly logLevels: LogLevels;
   readonly metrics: BrokerMetrics;
@@ -76,10 +79,14 @@ export function createFoundation(
     },
     { network, clock, logger: loggers.connections, metrics: metrics.server, quotas, onFatal: given.onFatal },
   );
+  const hasSize = config.storage !== 'memory' && ports.disk.totalBytes !== undefined;
+  const reserve = hasSize ? new SpaceReserve(config.dataDir, { ...ports, logger: loggers.logs }) : undefined;
+  const disk = reserve === undefined ? ports.disk : withReserve(ports.disk, config.dataDir, reserve);
   return {
     config,
     live,
-    ports: { ...ports, logger: loggers.root, files: ports.files ?? ports.disk },
+    ports: { ...ports, disk, logger: loggers.root, files: ports.files ?? ports.disk },
+    reserve,
     loggers,
     logLevels,
     metrics,

@@ -2,6 +2,7 @@ import {
   BrokerSession,
   type DataDirectory,
   type PeerSecurity,
+  ProgressMonitor,
   type Quorum,
   SessionMonitor,
   sharedMachineOf,
@@ -82,7 +83,10 @@ export async function register(
 }
 
 /** Starts the tasks that run while this broker is the controller. */
-export function startController({ config, ports: { clock }, loggers, closers }: Foundation, quorum: Quorum): void {
+export function startController(
+  { config, ports: { clock }, loggers, peers, closers }: Foundation,
+  quorum: Quorum,
+): void {
   const { node, store, transport } = quorum;
   const logger = loggers.controller;
   closers.add(startMetadataLevelUpgrades({ node, store, clock, logger }));
@@ -92,6 +96,11 @@ export function startController({ config, ports: { clock }, loggers, closers }: 
   const sessions = new SessionMonitor({ nodeId, sessionTimeoutMs }, { node, store, transport, clock, logger });
   closers.add(() => sessions.stop());
   sessions.start();
+  // Twice the longer timeout, so that a disk that is slow but not hanging gets no broker fenced.
+  const timeoutMs = 2 * Math.max(sessionTimeoutMs, config.diskTimeoutMs);
+  const progress = new ProgressMonitor({ nodeId, timeoutMs }, { node, store, peers, clock, logger });
+  closers.add(() => progress.stop());
+  progress.start();
   closers.add(startControllerTasks(config, { node, store, transport, clock, logger }));
 }
 

@@ -7,6 +7,8 @@ import {
   createCompactionProgress,
   createConfirmSettings,
   type PartitionManager,
+  type ReplicaPositions,
+  startDiskRelief,
   startLogCleaner,
   startMaintenance,
   startReplicaChecks,
@@ -19,6 +21,8 @@ export interface MaintenanceDependencies {
   /** The settings in force: they may change while the broker runs. */
   readonly config: BrokerConfig;
   readonly dataDir: BrokerServices['dataDir'];
+  readonly disks?: BrokerServices['disks'];
+  readonly replicaPositions: ReplicaPositions;
   readonly store: MetadataStore;
   readonly partitions: PartitionManager;
   readonly peers: PeerRpc;
@@ -31,15 +35,19 @@ export interface MaintenanceDependencies {
 
 /** Starts retention, compaction, replica lag checks and disk space monitoring. */
 export function startMaintenanceTasks(dependencies: MaintenanceDependencies, closers: Closers): void {
-  const { config, dataDir, store, partitions, clock } = dependencies;
+  const { config, dataDir, disks, store, partitions, clock } = dependencies;
   const logger = dependencies.loggers.logs;
   closers.add(startReplicaChecks({ lagTimeMaxMs: config.replicaLagTimeMaxMs }, { clock, partitions, store }));
-  if (!dependencies.keepsAllRecords) {
-    const confirmSettings = createConfirmSettings({ store, partitions, logger });
+  const confirmSettings = dependencies.keepsAllRecords
+    ? undefined
+    : createConfirmSettings({ store, partitions, logger });
+  if (confirmSettings !== undefined) {
     startRetention(dependencies, confirmSettings, closers);
     closers.add(startCompaction(dependencies, confirmSettings));
   }
   closers.add(watchDiskSpace({ warnBelowPercent: config.diskFreeWarningPercent }, { clock, logger, dataDir }));
+  if (disks === undefined) return;
+  closers.add(startDiskRelief({ ...dependencies, nodeId: config.nodeId, disks, confirmSettings, logger }));
 }
 
 /**

@@ -1,6 +1,6 @@
 import { crc32 } from 'node:zlib';
 import type { PeerHandler } from '@streambus/broker-api';
-import { ControllerContact, PendingElections } from '@streambus/cluster';
+import { ControllerContact, PendingElections, quorumIdOf } from '@streambus/cluster';
 import { type Coordinators, startCoordinators } from '@streambus/coordination';
 import { createProducerIdAllocator, type ProducerIdBlockSource } from '@streambus/coordinator';
 import { type BrokerServices, ClientTelemetry, createBrokerAuthorizer, followLostBrokers } from '@streambus/handlers';
@@ -20,6 +20,7 @@ import type { Foundation } from './foundation.ts';
 import type { Member } from './join-cluster.ts';
 import { type PartitionsDependencies, startPartitions } from './start-partitions.ts';
 import { version } from './version.ts';
+import { watchDisks } from './watch-disks.ts';
 
 const blockLength = 1000;
 
@@ -55,6 +56,12 @@ export async function startKernel(
   const brokerConfigs = createBrokerConfigs(config, listeners.clients.address);
   reportSettings(config, brokerConfigs.effective(store.state, false), ports.logger);
   const topicConfigs = createTopicConfigs(live.config, brokerConfigs.topicDefaults);
+  const dataDir = {
+    path: config.dataDir,
+    freeBytes: () => dataDirectory.freeBytes(),
+    totalBytes: async () => disk.totalBytes?.(config.dataDir),
+  };
+  const disks: Kernel['disks'] = watchDisks(foundation, store, { dataDir, replicas: () => partitions.open() });
   const { partitions, withdrawals } = await startPartitions(
     config,
     {
@@ -65,9 +72,12 @@ export async function startKernel(
       peers,
       ports: { ...ports, logger: loggers.replicas },
       syncDurationMs: metrics.syncDurationMs,
+      reserve: foundation.reserve,
+      disks,
     },
     closers,
   );
+  await disks?.monitor.start();
   await session.activate();
   const coordinators = await startCoordination(foundation, member, partitions);
   // A topic can be deleted through any broker, so each broker watches for deletions to drop the topic's metrics.
@@ -107,11 +117,8 @@ export async function startKernel(
     quotas: foundation.quotas,
     telemetry: new ClientTelemetry({ clock, logger: loggers.requests, compression, subscriptions }),
     stopping: foundation.stopping,
-    dataDir: {
-      path: config.dataDir,
-      freeBytes: () => dataDirectory.freeBytes(),
-      totalBytes: async () => disk.totalBytes?.(config.dataDir),
-    },
+    dataDir,
+    disks,
   };
 }
 
@@ -141,36 +148,46 @@ function startCoordination(
   const { store } = quorum;
   const contact = new ControllerContact(config.brokerSessionTimeoutMs, { ...quorum, clock });
   closers.add(() => contact.stop());
-  const blockSource = producerIdBlocks(store, session, {
-    clusterId: dataDirectory.identity.clusterId,
-    brokerId: config.nodeId,
-  });
+  const firstOfCluster = counterRange + crc32(quorumIdOf(dataDirectory.identity)) * clusterSpacing;
+  const blockSource = producerIdBlocks(store, session, { firstOfCluster, brokerId: config.nodeId });
+  const mayLackEpochs = (producerId: number): boolean =>
+    dataDirectory.identity.recoveries.length > 0 &&
+    (producerId < firstOfCluster || producerId >= firstOfCluster + (store.state.nextProducerId % counterRange));
   const producerIds = createProducerIdAllocator({ clock, logger: loggers.requests, blockSource });
   closers.add(() => producerIds.close());
   const onCommitLatency = (latencyMs: number): void => metrics.transactions.committed(latencyMs);
   return startCoordinators(
     config,
-    { ...ports, logger: loggers.groups, store, partitions, peers, producerIds, contact, onCommitLatency },
+    {
+      ...ports,
+      logger: loggers.groups,
+      store,
+      partitions,
+      peers,
+      producerIds,
+      mayLackEpochs,
+      contact,
+      onCommitLatency,
+    },
     closers,
   );
 }
 
 interface ProducerIdOwner {
-  readonly clusterId: string;
+  readonly firstOfCluster: number;
   readonly brokerId: number;
 }
 
 /**
- * Allocates blocks of producer ids from a range that depends on the cluster id. A producer keeps its id when it fails
- * over to a restored cluster or a mirror. If a new producer got the same id there, the records of one of them would be
- * dropped as duplicates.
+ * Allocates blocks of producer ids from a range that depends on the quorum id. A producer keeps its id when it fails
+ * over to a restored or recovered cluster, or to a mirror. If a new producer got the same id there, the records of one
+ * of them would be dropped as duplicates.
  */
 function producerIdBlocks(
   store: Pick<MetadataStore, 'allocateProducerIds'>,
   session: { readonly incarnation: string },
-  { clusterId, brokerId }: ProducerIdOwner,
+  { firstOfCluster, brokerId }: ProducerIdOwner,
 ): ProducerIdBlockSource {
-  const firstOfCluster = counterRange + crc32(clusterId) * clusterSpacing;
   return {
     async allocateBlock() {
       const block = await store.allocateProducerIds({ brokerId, count: blockLength, incarnation: session.incarnation });

@@ -1,10 +1,10 @@
-import type { PeerHandler, PeerRpc } from '@streambus/broker-api';
+import { describeFullDisk, type PeerHandler, type PeerRpc } from '@streambus/broker-api';
 import type { BrokerSession, DataDirectory, Quorum } from '@streambus/cluster';
 import { reportLostReplicas } from '@streambus/cluster';
 import { createCompression } from '@streambus/kafka';
 import { createLogResources, type Journal, type LogResources } from '@streambus/log';
 import type { MetadataStore } from '@streambus/metadata';
-import type { FailingReplica, Replication, TopicConfigs } from '@streambus/partitions';
+import type { ClusterDisks, FailingReplica, Replication, SpaceReserve, TopicConfigs } from '@streambus/partitions';
 import {
   flushAndClose,
   forgetUnsyncedReplicas,
@@ -20,7 +20,7 @@ import {
   startScrubber,
 } from '@streambus/partitions';
 import type { RemoteRecords } from '@streambus/replication';
-import type { Closers, Histogram } from '@streambus/runtime';
+import { type Closers, fallbackTo, type Histogram } from '@streambus/runtime';
 import type { BrokerConfig, BrokerPorts } from '@streambus/settings';
 import { createWithdrawals, type Withdrawals } from './withdrawals.ts';
 
@@ -29,6 +29,9 @@ const maxOpenFiles = 2048;
 
 /** Startup waits at most this long for single-replica partitions to open, because there may be 100,000 of them. */
 const openTimeoutMs = 5000;
+
+/** The journal does not shrink while the broker runs, so it must leave most of a small disk to the records. */
+const maxJournalShare = 1 / 16;
 
 type PartitionsConfig = Pick<
   BrokerConfig,
@@ -49,6 +52,8 @@ export interface PartitionsDependencies {
   readonly replication: Replication;
   readonly ports: Pick<BrokerPorts, 'clock' | 'compression' | 'disk' | 'logger' | 'random'>;
   readonly syncDurationMs: Pick<Histogram, 'observe'>;
+  readonly reserve: Pick<SpaceReserve, 'release'> | undefined;
+  readonly disks: Pick<ClusterDisks, 'admit' | 'mayRefuse' | 'monitor'> | undefined;
   readonly session: Pick<BrokerSession, 'incarnation' | 'registerWithoutRecords'>;
   readonly remote: { readonly open: (topicId: string, partition: number) => RemoteRecords };
 }
@@ -65,7 +70,7 @@ export async function startPartitions(
   dependencies: PartitionsDependencies,
   closers: Closers,
 ): Promise<StartedPartitions> {
-  const { dataDirectory, quorum, peers, topicConfigs, replication, ports, syncDurationMs } = dependencies;
+  const { dataDirectory, quorum, peers, topicConfigs, replication, ports, syncDurationMs, disks } = dependencies;
   const { disk, clock, logger, compression = createCompression() } = ports;
   const { nodeId } = config;
   const { store } = quorum;
@@ -104,6 +109,11 @@ export async function startPartitions(
       brokers: replication.brokers,
       followers: replication.followers,
       onOffline: onFailing,
+      refuseCopies(partition) {
+        const full = disks?.mayRefuse === true ? disks.admit(partition) : undefined;
+        // Users who may see the mirror's status may not be allowed to see the topics.
+        return full && describeFullDisk({ ...full, topics: [] });
+      },
       onLoss: (replica) => losses.add(replica),
       memory,
       beforeUnsynced: () => dataDirectory.unsynced.markWritten(),
@@ -111,7 +121,10 @@ export async function startPartitions(
         ...replication.observer,
         onWriteFailure: onFailing,
         onDamage: (replica) => partitions.failures.checkDamage(replica),
-        onSync: (durationMs) => syncDurationMs.observe(durationMs),
+        onSync(durationMs, bytes) {
+          syncDurationMs.observe(durationMs);
+          disks?.monitor.noteWritten(bytes);
+        },
       },
     },
   );
@@ -149,17 +162,19 @@ export async function startPartitions(
 /** Opens the journal and the other resources that all partitions share. */
 async function openResources(
   { nodeId, storage, journalMaxBytes, tailCacheBytes: maxTailCacheBytes }: PartitionsConfig,
-  { dataDirectory: { journalDirectory, topicsDirectory }, quorum: { store }, ports }: PartitionsDependencies,
+  { dataDirectory: { journalDirectory, topicsDirectory }, quorum: { store }, ports, reserve }: PartitionsDependencies,
   closers: Closers,
 ): Promise<{ readonly journal: Journal; readonly resources: LogResources }> {
+  const totalBytes = (await ports.disk.totalBytes?.(topicsDirectory).catch(fallbackTo(0))) || Number.POSITIVE_INFINITY;
   // In-memory storage needs no journal, because there is nothing to sync.
-  const maxBytes = storage === 'memory' ? 0 : journalMaxBytes;
+  const maxBytes = storage === 'memory' ? 0 : Math.min(journalMaxBytes, totalBytes * maxJournalShare);
   const journal = await openPartitionJournal(
     { nodeId, journalDirectory, topicsDirectory, maxBytes },
     { ...ports, store },
     closers,
   );
-  return { journal, resources: createLogResources({ disk: ports.disk, journal }, { maxOpenFiles, maxTailCacheBytes }) };
+  const shared = { disk: ports.disk, journal, ...(reserve && { makeRoom: () => reserve.release('partitions') }) };
+  return { journal, resources: createLogResources(shared, { maxOpenFiles, maxTailCacheBytes }) };
 }
 
 function reconcileDirectories(

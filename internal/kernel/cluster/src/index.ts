@@ -11,11 +11,13 @@ export { initialReplicationFactor, safeInternalTopicConfigs } from './controller
 export { transferMetadataLeadership } from './controller/leadership-transfer.ts';
 export { startMetadataLevelUpgrades, waitForMetadataLevel } from './controller/metadata-level.ts';
 export { formatClient, parseClient } from './controller/passed-client.ts';
+export { ProgressMonitor, progressHandler } from './controller/progress-monitor.ts';
 export { type ControllerHandler, notController, RequestForwarder } from './controller/request-forwarder.ts';
 export { SessionMonitor } from './controller/session-monitor.ts';
 export { whileMetadataLeader } from './controller/while-metadata-leader.ts';
 export { type DataDirectory, openDataDirectory, unfinishedRestoreName } from './data-directory/data-directory.ts';
 export { readFreeSpace } from './data-directory/free-space.ts';
+export { quorumIdOf } from './data-directory/recoveries.ts';
 export { listenerDifference, listenerNames } from './diagnostics/client-listeners.ts';
 export { WaitStatus } from './diagnostics/wait-status.ts';
 export { BrokerPresence } from './membership/broker-presence.ts';

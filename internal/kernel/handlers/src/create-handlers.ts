@@ -10,6 +10,7 @@ import { type AuditedApi, auditedApis } from './audit/changes.ts';
 import { alterReplicaLogDirsHandler } from './cluster/alter-replica-log-dirs.ts';
 import { apiVersionsHandler } from './cluster/api-versions.ts';
 import { describeClusterHandler, describeLogDirsHandler } from './cluster/cluster.ts';
+import { describeDisksHandler } from './cluster/describe-disks.ts';
 import { describeQuorumHandler } from './cluster/describe-quorum.ts';
 import { electLeadersHandler } from './cluster/elect-leaders.ts';
 import { manageBrokersHandler } from './cluster/manage-brokers.ts';
@@ -127,6 +128,7 @@ export function createHandlers(
     describeTopicPartitionsHandler(services),
     findTopicsHandler(services),
     describeTopicSizesHandler(services),
+    describeDisksHandler(services),
     alterReplicaLogDirsHandler(services),
     describeProducersHandler(services),
     electLeadersHandler(services),

@@ -1,3 +1,4 @@
+import { describeFullDisk } from '@streambus/broker-api';
 import {
   apis,
   type ErrorName,
@@ -9,6 +10,7 @@ import {
 import type { AppendResult, InspectedBatch, Partition } from '@streambus/replication';
 import { returnMemory } from '@streambus/runtime';
 import type { Handler, RequestContext } from '@streambus/server';
+import { visibleTo } from '../cluster/describe-disks.ts';
 import { transactionsRefusal } from '../cluster/features.ts';
 import { LeaderHints } from '../responses/leader-hints.ts';
 import type { BrokerServices } from '../services/services.ts';
@@ -22,7 +24,16 @@ import { failedResponse, PartitionOutcome, type PartitionResponse, ProduceWaits 
 
 type Services = Pick<
   BrokerServices,
-  'authorizer' | 'config' | 'clock' | 'store' | 'elections' | 'partitions' | 'meters' | 'transactionVerifier' | 'logger'
+  | 'authorizer'
+  | 'config'
+  | 'clock'
+  | 'disks'
+  | 'store'
+  | 'elections'
+  | 'partitions'
+  | 'meters'
+  | 'transactionVerifier'
+  | 'logger'
 > & { readonly hooks: ProduceHooks };
 
 /** From this version on, clients name topics by id. */
@@ -55,8 +66,8 @@ export function produceHandler(services: Services): Handler<typeof apis.produce>
       const refusal = refuse(services, request, write, context);
       if (refusal !== undefined) return request.acks === 0 ? endIfFailed(context, refusal) : refusal;
       const batches = inspectBatches(services, request, context);
-      const inspections =
-        write === undefined ? batches : confirmTransaction(services, request, write, context, batches);
+      const confirmed = write === undefined ? batches : confirmTransaction(services, request, write, context, batches);
+      const inspections = services.disks?.mayRefuse === true ? afterMeasuring(services, confirmed) : confirmed;
       const makeResponse = (outcomes: Outcomes): ProduceResult | Promise<ProduceResult> => {
         returnRecords(request);
         // With `acks` 0 the client continues at once. Its next request of another API waits for this one, so that it
@@ -66,13 +77,19 @@ export function produceHandler(services: Services): Handler<typeof apis.produce>
         return waiting.then(() => respond(services, context, request, outcomes));
       };
       const appendAll = (inspected: readonly Inspection[]): Outcomes | Promise<Outcomes> =>
-        appendInOrder(inspected, (one) => append(services, request, one, ignoredDelays), {
+        appendInOrder(inspected, (one) => append(services, request, context, one, ignoredDelays), {
           clock: services.clock,
           connection: context.signal,
         });
       return order.run(context.signal, inspections, appendAll, makeResponse);
     },
   };
+}
+
+/** Space may have been freed since the last measurement. */
+async function afterMeasuring<T>({ disks }: Services, inspections: T | Promise<T>): Promise<T> {
+  const [inspected] = await Promise.all([inspections, disks?.monitor.isFull === true && disks.monitor.measure()]);
+  return inspected;
 }
 
 /** Frees the memory of the request: the logs have copies of its records. */
@@ -143,6 +160,7 @@ function endIfFailed(context: RequestContext, { responses }: ProduceResponseInpu
 function append(
   services: Services,
   { acks }: ProduceRequest,
+  context: RequestContext,
   inspection: Inspection,
   ignoredDelays: IgnoredDelays,
 ): PartitionOutcome {
@@ -150,6 +168,12 @@ function append(
   if (inspection.kind === 'failed')
     return new PartitionOutcome(failedResponse(index, inspection.error, inspection.message));
   const { partition, batch, guard, replacement } = inspection;
+  const fullDisk = services.disks?.mayRefuse === true ? services.disks.admit(partition) : undefined;
+  // An invalid batch gets its own error, and a repeated one is stored already.
+  if (fullDisk !== undefined && batch.kind === 'checked' && !partition.isRepeated(batch)) {
+    const message = describeFullDisk(visibleTo(services, context, fullDisk));
+    return new PartitionOutcome(failedResponse(index, 'KAFKA_STORAGE_ERROR', message));
+  }
   const usual = acks === -1 ? forAll : forLeader;
   const options = guard === undefined ? usual : { ...usual, guard };
   const result = partition.append(batch, replacement === undefined ? options : { ...options, ...replacement.around });

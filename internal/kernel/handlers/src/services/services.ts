@@ -2,7 +2,7 @@ import type { PeerRpc } from '@streambus/broker-api';
 import type { PendingElections } from '@streambus/cluster';
 import type { Coordinators } from '@streambus/coordination';
 import type { MetadataStore } from '@streambus/metadata';
-import type { PartitionManager, ReplicaPositions, TopicConfigs } from '@streambus/partitions';
+import type { ClusterDisks, PartitionManager, ReplicaPositions, TopicConfigs } from '@streambus/partitions';
 import type { Clock, Logger, Random } from '@streambus/runtime';
 import type { Authorizer } from '@streambus/security';
 import type { BrokerConfig, BrokerConfigs, LogLevels } from '@streambus/settings';
@@ -39,6 +39,8 @@ export interface BrokerServices extends Coordinators {
   readonly telemetry: ClientTelemetry;
   /** Aborted when the broker begins to shut down, to end waiting requests. */
   readonly stopping: AbortSignal;
+  /** The free space of the brokers' disks; undefined if this broker's has no size, as in memory. */
+  readonly disks?: ClusterDisks | undefined;
   /** The data directory. */
   readonly dataDir: {
     readonly path: string;

@@ -38,7 +38,7 @@ export function watchDiskSpace(
       isLow = true;
       logger.warn(
         fields,
-        `the disk of the data directory has ${percent.toFixed(1)} % free space, less than disk.free.warning.percent=${warnBelowPercent}; free space or shorten retention (log.retention.ms, log.retention.bytes): a broker with a full disk rejects records`,
+        `the disk of the data directory has ${percent.toFixed(1)} % free space, less than disk.free.warning.percent=${warnBelowPercent}; free space or shorten retention (log.retention.ms, log.retention.bytes): below disk.free.min.bytes the broker refuses records`,
       );
     } else if (isLow && percent >= Math.min(warnBelowPercent + recoveryPercent, 100)) {
       isLow = false;

@@ -22,7 +22,8 @@ export function applyRole(replica: HostedReplica, partition: Partition, follower
   const { leaderEpoch } = role.kind === 'leader' ? role.registration : role;
   const isStale = suspension !== undefined && role.kind === 'leader' && leaderEpoch <= suspension.leaderEpoch;
   const isUnusable = loss !== undefined && (!loss.isReported || loss.damage !== undefined);
-  if (isStale || isUnusable || (role.kind === 'follower' && suspension?.mayFollow === false)) {
+  const mayFollow = suspension?.mayFollow !== false && replica.isPaused !== true;
+  if (isStale || isUnusable || (role.kind === 'follower' && !mayFollow)) {
     followers?.release(partition);
     partition.resign();
     return;

@@ -52,6 +52,8 @@ export interface HostedReplica {
   /** Runs while an offline replica waits for the next attempt to open it. */
   retry: Timer | undefined;
   suspension: Suspension | undefined;
+  /** Set while the disk is below its floor and the partition does without this replica, which does not fetch then. */
+  isPaused?: boolean;
   /** Set while records are missing. */
   loss: Loss | undefined;
   /** Whether damaged files are kept beside the replica until it is in sync. */

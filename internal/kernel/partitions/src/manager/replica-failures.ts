@@ -13,6 +13,7 @@ export class ReplicaFailures implements SuspendableReplicas {
   readonly #find: FindReplica;
   readonly #lifecycle: Pick<ReplicaLifecycle, 'applyRole' | 'reopen' | 'update'>;
   readonly #losses: Pick<ReplicaLosses, 'begin'>;
+  readonly #paused = new Set<HostedReplica>();
 
   constructor(
     find: FindReplica,
@@ -37,6 +38,24 @@ export class ReplicaFailures implements SuspendableReplicas {
   resume(replica: FailingReplica): void {
     const { suspension } = this.#find(replica.topic, replica.partition) ?? {};
     if (suspension !== undefined) this.#suspend(replica, { ...suspension, mayFollow: true });
+  }
+
+  /** Stops or resumes the fetching of a replica whose disk is below its floor. A leader continues to lead. */
+  setPaused({ topic, partition }: FailingReplica, isPaused: boolean): void {
+    const replica = this.#find(topic, partition);
+    if (replica !== undefined) this.#setPaused(replica, isPaused);
+  }
+
+  endPauses(): void {
+    for (const replica of this.#paused) this.#setPaused(replica, false);
+  }
+
+  #setPaused(replica: HostedReplica, isPaused: boolean): void {
+    if (isPaused === this.#paused.has(replica)) return;
+    if (isPaused) this.#paused.add(replica);
+    else this.#paused.delete(replica);
+    replica.isPaused = isPaused;
+    if (replica.role.kind === 'follower') this.#lifecycle.applyRole(replica);
   }
 
   #suspend({ topic, partition }: FailingReplica, suspension: Suspension): void {

@@ -42,6 +42,8 @@ export interface ReplicaLifecycleDependencies extends UnsyncedGateDependencies {
   readonly compression: Compression;
   readonly resources?: LogResources;
   readonly observer?: PartitionObserver;
+  /** See `PartitionDependencies.refuseCopies`. */
+  readonly refuseCopies?: (partition: Partition) => string | undefined;
   /** Called when a replica cannot be opened. */
   readonly onOffline?: (replica: FailingReplica) => void;
   /**

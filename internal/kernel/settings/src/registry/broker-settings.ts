@@ -50,6 +50,17 @@ export const brokerSettings = {
     kafkaNote: 'a single directory',
     documentation: 'The data directory. A lock prevents a second process from using it.',
   },
+  'disk.free.min.bytes': {
+    section: 'Broker',
+    type: 'integer',
+    min: -1,
+    max: 9_007_199_254_740_991,
+    unit: 'bytes',
+    default: '-1',
+    documentation:
+      "The floor of free space on the data directory's disk, below which records are refused. -1: an eighth of the broker's data and at least 1 MiB, but at most 5 % of the disk and 1 GiB. 0: no floor and no reserve.",
+    atLimit: 'producers get the retriable KAFKA_STORAGE_ERROR, which names the disk and its largest topics',
+  },
   'disk.free.warning.percent': {
     section: 'Broker',
     type: 'integer',

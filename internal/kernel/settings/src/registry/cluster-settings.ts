@@ -112,7 +112,7 @@ export const clusterSettings = {
     unit: 'ms',
     default: '5000',
     documentation:
-      'If the disk completes no operation for this long, the partitions of this broker get other leaders until it responds again.',
+      'If the disk completes no operation for this long, the partitions of this broker get other leaders until it responds again. A broker whose metadata does not advance for twice this time, and twice broker.session.timeout.ms, is fenced until it has caught up.',
   },
   'upgrade.auto.finalize': {
     section: 'Cluster',

@@ -5,9 +5,11 @@ import type { BrokerConfig } from './broker-config.ts';
  * program that spells out a whole configuration does not have them.
  */
 export const addedSettings = [
+  'adminPasswordReset',
   'configStrict',
   'deduplicationMaxIds',
   'deleteSchemasTopicEnable',
+  'diskFreeMinBytes',
   'groupSettingsOnDelete',
   'jobCacheBytes',
   'jobIndexBytes',

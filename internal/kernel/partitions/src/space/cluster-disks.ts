@@ -1,0 +1,107 @@
+import { callPeer, type DiskReport, exchangeDisks, type PeerHandler, type PeerRpc } from '@streambus/broker-api';
+import type { MetadataStore } from '@streambus/metadata';
+import type { Partition } from '@streambus/replication';
+import { type Clock, fallbackTo } from '@streambus/runtime';
+import type { SpaceMonitor } from './space-monitor.ts';
+
+const timeoutMs = 2000;
+/** A broker with a full disk repeats its report every second. */
+const forgetAfterMs = 5000;
+/** Time for which a refused record makes the broker not ready, like a rejected write. */
+const refusalCountsMs = 10_000;
+
+export interface ClusterDisksDependencies {
+  readonly monitor: SpaceMonitor;
+  readonly store: Pick<MetadataStore, 'state'>;
+  readonly peers: Pick<PeerRpc, 'call'>;
+  readonly clock: Clock;
+}
+
+/**
+ * Knows which brokers have a full disk. A partition takes records only while all of its in-sync replicas have space,
+ * because followers must store whatever their leader accepts. Brokers exchange reports directly, without a controller.
+ */
+export class ClusterDisks {
+  readonly monitor: SpaceMonitor;
+  readonly peerHandler: PeerHandler<typeof exchangeDisks>;
+  readonly #dependencies: ClusterDisksDependencies;
+  readonly #nodeId: number;
+  /** The other brokers with a full disk. */
+  readonly #full = new Map<number, { readonly report: DiskReport; readonly atMs: number }>();
+  #isOwnFull = false;
+  #refusedMs = Number.NEGATIVE_INFINITY;
+
+  constructor(nodeId: number, dependencies: ClusterDisksDependencies) {
+    const { monitor } = dependencies;
+    this.#nodeId = nodeId;
+    this.#dependencies = dependencies;
+    this.monitor = monitor;
+    monitor.onChange(() => {
+      this.#isOwnFull = monitor.isFull;
+    });
+    this.peerHandler = {
+      api: exchangeDisks,
+      handle: async (from, { disks }) => {
+        this.#note(from, disks[0]);
+        await monitor.measure();
+        return { disks: this.#own() };
+      },
+    };
+  }
+
+  /** Whether a disk in the cluster may be full. Every Produce request reads this, and nothing else while it is false. */
+  get mayRefuse(): boolean {
+    return this.#isOwnFull || this.#full.size > 0;
+  }
+
+  /** Whether records were refused just now because this broker's disk is full. */
+  get isRefusing(): boolean {
+    return this.monitor.isFull && this.#dependencies.clock.monotonicMs() - this.#refusedMs < refusalCountsMs;
+  }
+
+  /** Returns the full disk because of which a partition that this broker leads must refuse records. */
+  admit({ registration }: Pick<Partition, 'registration'>): DiskReport | undefined {
+    const nowMs = this.#dependencies.clock.monotonicMs();
+    if (this.monitor.isFull) {
+      this.#refusedMs = nowMs;
+      return this.monitor.report();
+    }
+    for (const [brokerId, { report, atMs }] of this.#full) {
+      if (nowMs - atMs >= forgetAfterMs) this.#full.delete(brokerId);
+      else if (registration?.isr.includes(brokerId) === true) return report;
+    }
+    return undefined;
+  }
+
+  /**
+   * Sends this broker's report to all others.
+   *
+   * @returns the reports of all brokers, without those that do not respond, are too old, or cannot measure their disk
+   */
+  async exchange(): Promise<readonly DiskReport[]> {
+    const { monitor, store, peers, clock } = this.#dependencies;
+    await monitor.measure();
+    const disks = this.#own();
+    const late = new AbortController();
+    const timer = clock.setTimer(timeoutMs, () => late.abort(new Error(`no response within ${timeoutMs} ms`)));
+    const ask = async (brokerId: number): Promise<readonly DiskReport[]> => {
+      if (brokerId === this.#nodeId) return disks;
+      const response = await callPeer(peers, brokerId, { api: exchangeDisks, version: 0 }, { disks }, late.signal);
+      this.#note(brokerId, response.disks[0]);
+      return response.disks;
+    };
+    const reports = await Promise.all(Array.from(store.state.brokers.keys(), (id) => ask(id).catch(fallbackTo([]))));
+    timer.cancel();
+    return reports.flat().sort((one, other) => one.brokerId - other.brokerId);
+  }
+
+  #own(): readonly DiskReport[] {
+    const report = this.monitor.report();
+    return report === undefined ? [] : [report];
+  }
+
+  #note(brokerId: number, report: DiskReport | undefined): void {
+    if (report?.isFull === true) this.#full.set(brokerId, { report, atMs: this.#dependencies.clock.monotonicMs() });
+    else this.#full.delete(brokerId);
+  }
+}

@@ -1,0 +1,127 @@
+import { replaceFile, silentLogger } from '@streambus/runtime';
+import { createManualClock, createMemoryDisk, createSeededRandom } from '@streambus/runtime/testing';
+import { describe, expect, it } from 'vitest';
+import { withReserve } from './reserve-disk.ts';
+import { automaticFloorBytes, wantedReserveBytes } from './space-limits.ts';
+import { SpaceMonitor } from './space-monitor.ts';
+import { SpaceReserve } from './space-reserve.ts';
+
+const mebibyte = 1024 ** 2;
+const gibibyte = 1024 ** 3;
+const reserveBytes = mebibyte / 2;
+
+async function setUp(diskFreeMinBytes = -1, totalBytes: number | undefined = 100 * mebibyte) {
+  const clock = createManualClock();
+  const disk = createMemoryDisk({ directories: ['/data/raft', '/data/topics'], capacityBytes: 50 * mebibyte });
+  const ports = { disk, clock, logger: silentLogger, random: createSeededRandom(1) };
+  const reserve = new SpaceReserve('/data', ports);
+  const dataDir = { path: '/data', freeBytes: () => disk.freeBytes('/data'), totalBytes: async () => totalBytes };
+  const replicas = () => [
+    { topic: 'small', sizeBytes: 30 },
+    { topic: 'big', sizeBytes: 20 },
+    { topic: 'big', sizeBytes: 20 },
+  ];
+  const monitor = new SpaceMonitor(
+    { nodeId: 1, diskFreeMinBytes, diskFreeWarningPercent: 10 },
+    { ...ports, dataDir, reserve, replicas },
+  );
+  await clock.until(monitor.start());
+  await clock.advance(1000);
+  const leave = async (freeBytes: number): Promise<void> => {
+    disk.setCapacity(disk.usedBytes + freeBytes);
+    await clock.advance(1000);
+  };
+  return { clock, disk, reserve, monitor, leave, guarded: withReserve(disk, '/data', reserve) };
+}
+
+describe('the floor', () => {
+  it.each([
+    ['a small disk', 20 * mebibyte, 19 * mebibyte, mebibyte],
+    ['a test broker on a large disk', 1000 * gibibyte, 5000, mebibyte],
+    ['a large broker', 1000 * gibibyte, 900 * gibibyte, gibibyte],
+  ])('is scaled to %s', (_, totalBytes, dataBytes, floorBytes) => {
+    expect(automaticFloorBytes({ totalBytes, dataBytes, replicaCount: 1 })).toBe(floorBytes);
+  });
+
+  it('is passed downward at its value, and upward a little higher', async () => {
+    const { monitor, leave } = await setUp(4 * mebibyte);
+    const states: boolean[] = [];
+    for (const free of [4, 3.5, 4.5, 5]) {
+      await leave(free * mebibyte);
+      states.push(monitor.isFull);
+    }
+    expect(states).toEqual([false, true, true, false]);
+  });
+
+  it('is noticed between two periodic measurements when much is written', async () => {
+    const { monitor, disk, clock } = await setUp();
+    disk.setCapacity(disk.usedBytes);
+    monitor.noteWritten(20 * mebibyte);
+    await clock.settle();
+    expect(monitor.isFull).toBe(true);
+  });
+
+  it.each([
+    ['it is turned off', 0, 100 * mebibyte],
+    ['the disk has no size', -1, 0],
+  ])('refuses nothing and reserves nothing if %s', async (_, setting, totalBytes) => {
+    const { monitor, leave, disk } = await setUp(setting, totalBytes);
+    await leave(0);
+    expect([monitor.isFull, disk.usedBytes]).toEqual([false, 0]);
+  });
+
+  it('gives no report while the disk hangs, and announces it again if it is still full', async () => {
+    const { monitor, leave, disk, clock } = await setUp();
+    await leave(0);
+    const changes: boolean[] = [];
+    monitor.onChange(() => changes.push(monitor.isFull));
+    const resume = disk.hang();
+    await clock.advance(20_000);
+    await clock.until(monitor.measure());
+    expect([monitor.report(), monitor.isFull]).toEqual([undefined, false]);
+    resume();
+    await clock.advance(1000);
+    expect(changes).toEqual([true]);
+  });
+
+  it('is forecast from the decline of the free space, with the largest topics', async () => {
+    const { monitor, leave, clock } = await setUp();
+    await leave(9 * mebibyte);
+    await clock.advance(3_600_000);
+    await leave(5 * mebibyte);
+    expect(Math.round((monitor.report()?.fullInMs ?? 0) / 60_000)).toBe(60);
+    expect(monitor.report()?.topics).toEqual([
+      { name: 'big', sizeBytes: 40 },
+      { name: 'small', sizeBytes: 30 },
+    ]);
+  });
+});
+
+describe('the reserve', () => {
+  it('is small for a broker with little data', () => {
+    expect(wantedReserveBytes({ totalBytes: 1000 * gibibyte, dataBytes: 5000, replicaCount: 3 })).toBe(reserveBytes);
+  });
+
+  it('gives half of its space to partitions, and the rest only to the metadata', async () => {
+    const { guarded, leave, reserve } = await setUp();
+    await leave(0);
+    const write = (path: string, bytes: number) => replaceFile(guarded, path, new Uint8Array(bytes));
+    await expect(write('/data/room', 1)).rejects.toMatchObject({ code: 'DISK_FULL' });
+    await write('/data/topics/checkpoint', reserveBytes / 2);
+    await expect(write('/data/topics/other', 1)).rejects.toMatchObject({ code: 'DISK_FULL' });
+    await write('/data/raft/peers', reserveBytes / 2);
+    expect(reserve.sizeBytes).toBe(0);
+    await expect(write('/data/raft/other', 1)).rejects.toMatchObject({ code: 'DISK_FULL' });
+  });
+
+  it('is not taken by records after a release, and is restored when there is space', async () => {
+    const { reserve, leave, clock, monitor } = await setUp(64 * 1024);
+    await leave(0);
+    while (await reserve.release('metadata'));
+    await clock.advance(2000);
+    expect([monitor.report()?.freeBytes, monitor.isFull]).toEqual([reserveBytes, true]);
+    await leave(10 * mebibyte);
+    await clock.advance(10_000);
+    expect([reserve.sizeBytes, monitor.isFull]).toEqual([reserveBytes, false]);
+  });
+});

@@ -1,0 +1,229 @@
+import { type DiskReport, describeFullDisk } from '@streambus/broker-api';
+import type { Partition } from '@streambus/replication';
+import { type Clock, Listeners, type Logger, reportIfProgrammingError, type Timer } from '@streambus/runtime';
+import { SpaceForecast } from './space-forecast.ts';
+import { automaticFloorBytes, type DiskUse, wantedReserveBytes } from './space-limits.ts';
+import type { SpaceReserve } from './space-reserve.ts';
+
+/** The intervals between measurements near the floor, and far from it. */
+const nearIntervalMs = 1000;
+const farIntervalMs = 5000;
+/** More than any disk takes within the long interval. */
+const farBytes = 8 * 1024 ** 3;
+/** A request waits this long for a measurement of a disk that hangs. */
+const responseTimeoutMs = 1000;
+/** An older measurement says nothing about the disk. */
+const staleAfterMs = 3 * farIntervalMs;
+/** Records are accepted again at this multiple of the floor, so that the state does not flap. */
+const resumeFactor = 1.25;
+/** A disk with this multiple of the floor can take over from a full one. */
+const ampleFactor = 2;
+const recountAfterMs = 30_000;
+/** Without this minimum, a short burst on a roomy disk would be reported as a trend. */
+const minForecastSpanMs = 600_000;
+const minLowForecastSpanMs = 2000;
+/** Topics in a report. Some may be hidden from the client. */
+const reportedTopics = 10;
+
+export interface SpaceMonitorOptions {
+  readonly nodeId: number;
+  /** `disk.free.min.bytes`: -1 scales the floor to the disk, and 0 turns it off. */
+  readonly diskFreeMinBytes: number;
+  readonly diskFreeWarningPercent: number;
+}
+
+export interface SpaceMonitorDependencies {
+  readonly dataDir: {
+    readonly path: string;
+    freeBytes(): Promise<number>;
+    totalBytes(): Promise<number | undefined>;
+  };
+  readonly reserve: Pick<SpaceReserve, 'grow' | 'load' | 'releasedBytes' | 'remove' | 'sizeBytes'>;
+  readonly replicas: () => Iterable<Pick<Partition, 'topic' | 'sizeBytes'>>;
+  readonly clock: Clock;
+  readonly logger: Logger;
+}
+
+interface Measurement {
+  readonly freeBytes: number;
+  readonly totalBytes: number;
+  readonly floorBytes: number;
+}
+
+/** The sizes of this broker's replicas. */
+interface Count extends Omit<DiskUse, 'totalBytes'> {
+  readonly topics: DiskReport['topics'];
+  readonly atMs: number;
+  readonly freeBytes: number;
+}
+
+/**
+ * Measures the free space of the data directory's disk, decides whether it is below the floor, and keeps the reserve
+ * filled. A disk whose space is unknown is never full.
+ */
+export class SpaceMonitor {
+  readonly #options: SpaceMonitorOptions;
+  readonly #dependencies: SpaceMonitorDependencies;
+  readonly #forecast = new SpaceForecast();
+  readonly #listeners = new Listeners<() => void>();
+  #measured: Measurement | undefined;
+  #measuredMs: number;
+  #count: Count | undefined;
+  #isFull = false;
+  /** Bytes that may be written before the next measurement. */
+  #creditBytes = Number.POSITIVE_INFINITY;
+  #measuring: Promise<void> | undefined;
+  #growing: Promise<void> | undefined;
+  #timer: Timer | undefined;
+  #isStarted = false;
+  #isStopped = false;
+
+  constructor(options: SpaceMonitorOptions, dependencies: SpaceMonitorDependencies) {
+    this.#options = options;
+    this.#dependencies = dependencies;
+    this.#measuredMs = dependencies.clock.monotonicMs();
+  }
+
+  /** Whether the free space is below the floor. */
+  get isFull(): boolean {
+    return this.#isFull && !this.#isStale;
+  }
+
+  get #isStale(): boolean {
+    return this.#dependencies.clock.monotonicMs() - this.#measuredMs >= staleAfterMs;
+  }
+
+  get reserveBytes(): number {
+    return this.#dependencies.reserve.sizeBytes;
+  }
+
+  /** Resolves after the first measurement. */
+  async start(): Promise<void> {
+    const { reserve } = this.#dependencies;
+    await (this.#options.diskFreeMinBytes === 0 ? reserve.remove() : reserve.load());
+    this.#isStarted = true;
+    await this.measure();
+  }
+
+  async stop(): Promise<void> {
+    this.#isStopped = true;
+    this.#timer?.cancel();
+    await this.#growing;
+  }
+
+  /** Calls the listener when {@link isFull} has changed. @returns a function that removes it */
+  onChange(listener: () => void): () => void {
+    return this.#listeners.add(listener);
+  }
+
+  /** Counts written bytes: fast producers can reach the floor between two periodic measurements. */
+  noteWritten(bytes: number): void {
+    this.#creditBytes -= bytes;
+    if (this.#creditBytes < 0) void this.measure();
+  }
+
+  /** Reads the free space now, unless that is being done. Never rejects, and waits at most a second. */
+  measure(): Promise<void> {
+    if (!this.#isStarted || this.#isStopped) return Promise.resolve();
+    this.#creditBytes = Number.POSITIVE_INFINITY;
+    this.#measuring ??= new Promise((resolve) => {
+      const { clock } = this.#dependencies;
+      this.#timer?.cancel();
+      this.#timer = clock.setTimer(responseTimeoutMs, resolve);
+      void this.#read().finally(() => {
+        this.#measuring = undefined;
+        this.#timer?.cancel();
+        resolve();
+        if (!this.#isStopped) this.#timer = clock.setTimer(this.#intervalMs, () => void this.measure());
+      });
+    });
+    return this.#measuring;
+  }
+
+  /** The last measurement; undefined if there is none, or it is stale. */
+  report(): DiskReport | undefined {
+    const measured = this.#measured;
+    if (measured === undefined || this.#isStale) return undefined;
+    const { freeBytes, totalBytes, floorBytes } = measured;
+    const hasAmpleSpace = !this.#isFull && freeBytes >= ampleFactor * floorBytes;
+    const isLow = !hasAmpleSpace || 100 * freeBytes < this.#options.diskFreeWarningPercent * totalBytes;
+    const fullInMs = this.#forecast.untilMs(floorBytes, isLow ? minLowForecastSpanMs : minForecastSpanMs);
+    return {
+      ...measured,
+      brokerId: this.#options.nodeId,
+      path: this.#dependencies.dataDir.path,
+      isFull: this.#isFull,
+      isLow,
+      hasAmpleSpace,
+      fullInMs: this.#isFull ? 0 : (fullInMs ?? -1),
+      topics: this.#count?.topics ?? [],
+    };
+  }
+
+  get #intervalMs(): number {
+    const { freeBytes = 0, floorBytes = 0 } = this.#measured ?? {};
+    return freeBytes - floorBytes < farBytes ? nearIntervalMs : farIntervalMs;
+  }
+
+  async #read(): Promise<void> {
+    const { dataDir, logger } = this.#dependencies;
+    try {
+      const [freeBytes, totalBytes = 0] = await Promise.all([dataDir.freeBytes(), dataDir.totalBytes()]);
+      if (totalBytes > 0 && !this.#isStopped) this.#assess(freeBytes, totalBytes);
+    } catch (thrown) {
+      reportIfProgrammingError(thrown);
+      logger.debug({ err: thrown }, 'cannot read the free space of the data directory');
+    }
+  }
+
+  #assess(freeBytes: number, totalBytes: number): void {
+    const { clock, reserve } = this.#dependencies;
+    const { diskFreeMinBytes } = this.#options;
+    const nowMs = clock.monotonicMs();
+    const use = { ...this.#countReplicas(freeBytes, nowMs), totalBytes };
+    const floorBytes = diskFreeMinBytes < 0 ? automaticFloorBytes(use) : diskFreeMinBytes;
+    // After a stale measurement, the disk becomes full again.
+    const wasFull = this.isFull;
+    this.#measured = { freeBytes, totalBytes, floorBytes };
+    this.#measuredMs = nowMs;
+    this.#forecast.add({ atMs: nowMs, freeBytes });
+    if (floorBytes === 0) return;
+    // Records must not take the space that the reserve has released.
+    const usableBytes = freeBytes - reserve.releasedBytes;
+    const isFull = usableBytes < (this.#isFull ? resumeFactor * floorBytes : floorBytes);
+    if (isFull !== wasFull || isFull !== this.#isFull) this.#setFull(isFull);
+    this.#creditBytes = Math.max((usableBytes - floorBytes) / 4, floorBytes / 8);
+    this.#growing ??= reserve.grow(wantedReserveBytes(use), freeBytes - floorBytes).then((hasGrown) => {
+      this.#growing = undefined;
+      if (hasGrown) void this.measure();
+    });
+  }
+
+  /** There may be 100,000 replicas, so they are counted again only when the result may have changed noticeably. */
+  #countReplicas(freeBytes: number, nowMs: number): Count {
+    const last = this.#count;
+    const isCurrent = last !== undefined && nowMs - last.atMs < recountAfterMs;
+    if (isCurrent && Math.abs(freeBytes - last.freeBytes) <= last.dataBytes / 64) return last;
+    const sizes = new Map<string, number>();
+    let [dataBytes, replicaCount] = [0, 0];
+    for (const { topic, sizeBytes } of this.#dependencies.replicas()) {
+      if (sizeBytes > 0) sizes.set(topic, (sizes.get(topic) ?? 0) + sizeBytes);
+      dataBytes += sizeBytes;
+      replicaCount += 1;
+    }
+    const topics = Array.from(sizes, ([name, sizeBytes]) => ({ name, sizeBytes }))
+      .sort((one, other) => other.sizeBytes - one.sizeBytes)
+      .slice(0, reportedTopics);
+    this.#count = { dataBytes, replicaCount, topics, atMs: nowMs, freeBytes };
+    return this.#count;
+  }
+
+  #setFull(isFull: boolean): void {
+    this.#isFull = isFull;
+    const { logger } = this.#dependencies;
+    const report = this.report();
+    if (isFull && report !== undefined) logger.error({ ...this.#measured }, describeFullDisk(report));
+    else logger.info({ ...this.#measured }, 'the disk has space again: records are accepted');
+    this.#listeners.tell((listener) => listener());
+  }
+}

@@ -1,0 +1,157 @@
+import {
+  type Clock,
+  type Disk,
+  type DiskFile,
+  fallbackTo,
+  type Logger,
+  type Random,
+  reportIfProgrammingError,
+  SerialQueue,
+} from '@streambus/runtime';
+
+/** The file grows and shrinks by multiples of this size, which is a multiple of every usual block size. */
+const unitBytes = 64 * 1024;
+/** A release waits for a running growth, so that must be short. */
+const maxGrowthBytes = 4 * 1024 * 1024;
+/** Space is released in small parts, because the program that has filled the disk may take whatever is free. */
+const partsPerReserve = 16;
+/** Free space does not show a disk quota, so the reserve must not take back at once what it has released. */
+const restoreAfterMs = 10_000;
+
+/** Who needs space. Partitions get half of the reserve, so that they cannot use up that of the metadata. */
+export type ReserveUser = 'metadata' | 'partitions';
+
+export interface SpaceReserveDependencies {
+  readonly disk: Disk;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly logger: Logger;
+}
+
+/** A file in the data directory that holds space for the time when the disk is full. */
+export class SpaceReserve {
+  /** Called when a write has found the disk full. */
+  onDiskFull: () => void = () => {};
+  readonly #path: string;
+  readonly #dependencies: SpaceReserveDependencies;
+  readonly #changes = new SerialQueue();
+  #sizeBytes = 0;
+  /** The largest size that the file has had. */
+  #peakBytes = 0;
+  #releasedMs = Number.NEGATIVE_INFINITY;
+  /** Writes that fail together share one release. */
+  readonly #releases: Partial<Record<ReserveUser, Promise<boolean> | undefined>> = {};
+
+  constructor(dataDir: string, dependencies: SpaceReserveDependencies) {
+    this.#path = `${dataDir}/reserve`;
+    this.#dependencies = dependencies;
+  }
+
+  get sizeBytes(): number {
+    return this.#sizeBytes;
+  }
+
+  /** Bytes that were released and are not restored yet. */
+  get releasedBytes(): number {
+    return this.#peakBytes - this.#sizeBytes;
+  }
+
+  /** Reads the size of the file that an earlier process has left. */
+  load(): Promise<void> {
+    return this.#changes.run(async () =>
+      this.#noteSize((await this.#dependencies.disk.stat(this.#path))?.sizeBytes ?? 0),
+    );
+  }
+
+  /** Frees a part of the reserve after a write has found the disk full. @returns whether to try the write again */
+  release(user: ReserveUser): Promise<boolean> {
+    this.onDiskFull();
+    this.#releases[user] ??= this.#changes
+      .run(() => this.#release(user))
+      .catch(fallbackTo(false))
+      .finally(() => {
+        this.#releases[user] = undefined;
+      });
+    return this.#releases[user];
+  }
+
+  /**
+   * Grows the file toward a size, and restores what was released.
+   *
+   * @param spareBytes - the most that it may take now
+   * @returns whether it has grown
+   */
+  grow(wantedBytes: number, spareBytes: number): Promise<boolean> {
+    return this.#changes.run(async () => {
+      if (this.#dependencies.clock.monotonicMs() - this.#releasedMs < restoreAfterMs) return false;
+      const missingBytes = (): number => Math.max(wantedBytes, this.#peakBytes) - this.#sizeBytes;
+      const growthBytes = (): number => roundDown(Math.min(missingBytes(), spareBytes, maxGrowthBytes));
+      if (growthBytes() <= 0) return false;
+      try {
+        await this.#withFile((file) => this.#append(file, growthBytes()));
+        return true;
+      } catch (thrown) {
+        reportIfProgrammingError(thrown);
+        this.#releasedMs = this.#dependencies.clock.monotonicMs();
+        this.#dependencies.logger.debug({ err: thrown }, 'cannot enlarge the reserve of disk space');
+        return false;
+      }
+    });
+  }
+
+  /** Deletes the file. */
+  remove(): Promise<void> {
+    return this.#changes.run(() => this.#dependencies.disk.remove(this.#path));
+  }
+
+  async #release(user: ReserveUser): Promise<boolean> {
+    const { disk, clock, logger } = this.#dependencies;
+    if ((await disk.stat(this.#path)) === undefined) return false;
+    return this.#withFile(async (file) => {
+      const keptBytes = user === 'metadata' ? 0 : roundDown(this.#peakBytes / 2);
+      const partBytes = Math.max(unitBytes, roundDown(this.#peakBytes / partsPerReserve));
+      const sizeBytes = Math.max(keptBytes, this.#sizeBytes - partBytes);
+      if (sizeBytes >= this.#sizeBytes) return false;
+      await file.truncate(sizeBytes);
+      // Some file systems reuse blocks only when their release is durable.
+      await file.sync();
+      if (this.releasedBytes === 0) logger.warn({ file: this.#path }, 'the disk is full: using the reserve of space');
+      this.#sizeBytes = sizeBytes;
+      this.#releasedMs = clock.monotonicMs();
+      return true;
+    });
+  }
+
+  async #append(file: DiskFile, bytes: number): Promise<void> {
+    if (bytes <= 0) return;
+    // A file system that compresses would allocate nothing for zeros.
+    const unit = this.#dependencies.random.bytes(unitBytes);
+    try {
+      await file.write(new Array<Uint8Array>(bytes / unitBytes).fill(unit), this.#sizeBytes);
+    } catch (thrown) {
+      await file.truncate(this.#sizeBytes);
+      throw thrown;
+    }
+    this.#noteSize(this.#sizeBytes + bytes);
+  }
+
+  /** Reads the size every time: the file may be that of an earlier process, or an operator may have deleted it. */
+  async #withFile<T>(use: (file: DiskFile) => Promise<T>): Promise<T> {
+    const file = await this.#dependencies.disk.open(this.#path, 'write');
+    try {
+      this.#noteSize(await file.size());
+      return await use(file);
+    } finally {
+      await file.close();
+    }
+  }
+
+  #noteSize(sizeBytes: number): void {
+    this.#sizeBytes = sizeBytes;
+    this.#peakBytes = Math.max(this.#peakBytes, roundDown(sizeBytes));
+  }
+}
+
+function roundDown(bytes: number): number {
+  return Math.floor(bytes / unitBytes) * unitBytes;
+}
