@@ -151,22 +151,48 @@ groups:
           summary: The broker {{ $labels.instance }} cannot read or write the files of {{ $value }} replicas.
           action: Check its log and its disk.
 
+      - alert: StreamBusDiskFull
+        expr: streambus_data_disk_full == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: >-
+            The data disk of {{ $labels.instance }} is full, and the broker refuses records.{{ with printf "sort_desc(streambus_data_disk_topic_bytes{instance='%s'})" $labels.instance | query }}
+            The largest topics in {{ first . | label "path" }}:{{ range . }} {{ .Labels.topic }} ({{ humanize .Value }}B){{ end }}.{{ end }}
+          action: Lower retention.ms or retention.bytes of the largest topics, delete records, or enlarge the disk.
+
+      - alert: StreamBusDiskSpaceUnknown
+        expr: streambus_data_disk_unknown == 1
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: The broker {{ $labels.instance }} cannot read the free space of its data disk, so the other disk alerts cannot fire.
+          action: Check whether the disk responds.
+
+      # A broker of an earlier version has no floor.
       - alert: StreamBusDiskFullSoon
-        expr: predict_linear(streambus_data_disk_free_bytes[1h], 4 * 3600) < 0
+        expr: predict_linear(streambus_data_disk_free_bytes[1h], 4 * 3600) < (streambus_data_disk_floor_bytes or 0 * streambus_data_disk_free_bytes)
         for: 10m
         labels:
           severity: critical
         annotations:
-          summary: At the rate of the last hour, the data disk of {{ $labels.instance }} is full within four hours.
+          summary: >-
+            At the rate of the last hour, the data disk of {{ $labels.instance }} is full within four hours.{{ with printf "streambus_data_disk_full_in_seconds{instance='%s'} < Inf" $labels.instance | query }}
+            Records are refused in {{ first . | value | humanizeDuration }}.{{ end }}{{ with printf "sort_desc(streambus_data_disk_topic_bytes{instance='%s'})" $labels.instance | query }}
+            The largest topics in {{ first . | label "path" }}:{{ range . }} {{ .Labels.topic }} ({{ humanize .Value }}B){{ end }}.{{ end }}
           action: Lower retention.ms or retention.bytes of the largest topics, or enlarge the disk.
 
       - alert: StreamBusDiskNearlyFull
-        expr: streambus_data_disk_free_bytes / streambus_data_disk_total_bytes < 0.1
+        expr: streambus_data_disk_free_bytes / streambus_data_disk_total_bytes < 0.1 or streambus_data_disk_free_bytes < 2 * streambus_data_disk_floor_bytes
         for: 5m
         labels:
           severity: warning
         annotations:
-          summary: The data disk of {{ $labels.instance }} has less than 10 % free space.
+          summary: >-
+            The data disk of {{ $labels.instance }} has less than 10 % free space, or less than twice its floor.{{ with printf "streambus_data_disk_full_in_seconds{instance='%s'} < Inf" $labels.instance | query }}
+            Records are refused in {{ first . | value | humanizeDuration }}.{{ end }}{{ with printf "sort_desc(streambus_data_disk_topic_bytes{instance='%s'})" $labels.instance | query }}
+            The largest topics in {{ first . | label "path" }}:{{ range . }} {{ .Labels.topic }} ({{ humanize .Value }}B){{ end }}.{{ end }}
           action: Lower retention.ms or retention.bytes of the largest topics, or enlarge the disk.
 
       - alert: StreamBusUnderReplicatedPartitions

@@ -52,6 +52,13 @@ export const sampleSources: MetricsSources = {
     failedAppends: 0,
   }),
   disk: async () => ({ freeBytes: 2000, totalBytes: 9000 }),
+  diskFloor: {
+    reserveBytes: 300,
+    report: () => ({
+      ...{ brokerId: 1, path: '/data', freeBytes: 2000, totalBytes: 9000, floorBytes: 450, fullInMs: 60_000 },
+      ...{ isFull: false, isLow: false, hasAmpleSpace: true, topics: [{ name: 'orders', sizeBytes: 5000 }] },
+    }),
+  },
   queues: () => [{ queue: 'log append', unit: 'bytes', depth: 10, limit: 1000 }],
   quotas: () => [
     { name: 'producer_byte_rate', entity: { user: 'alice', clientId: null }, used: 5000, throttledMs: 1500 },

@@ -48,6 +48,7 @@ export function createMetricsSources(parts: MetricsDependencies): MetricsSources
     shareStates: () => services.shareStates.statistics(),
     transactions: () => services.transactions.statistics(),
     disk: () => diskSpace(services),
+    diskFloor: services.disks?.monitor,
     queues: () => queueSamples(node, services, server, config),
     raft: () => raftSample(node),
     clientMetrics: () => services.telemetry.families(),

@@ -41,7 +41,7 @@ export function observeBroker({ quorum, services, server, replication, host }: B
   readonly readiness: () => readonly ReadinessCheck[];
 } {
   const { node, store, transport, waitStatus } = quorum;
-  const { partitions, config, clock } = services;
+  const { partitions, disks, config, clock } = services;
   const { nodeId } = config;
   const { health } = replication.watch;
   return {
@@ -60,7 +60,7 @@ export function observeBroker({ quorum, services, server, replication, host }: B
         isController: () => isController(node),
       }),
     }),
-    readiness: () => [...readinessOf({ nodeId, node, store, partitions, health, waitStatus }), ...host.health()],
+    readiness: () => [...readinessOf({ nodeId, node, store, partitions, disks, health, waitStatus }), ...host.health()],
   };
 }
 

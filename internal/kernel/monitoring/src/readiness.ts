@@ -1,7 +1,8 @@
 import type { ReadinessCheck } from '@streambus/admin-listener';
+import { describeFullDisk } from '@streambus/broker-api';
 import { listenerDifference, type WaitStatus } from '@streambus/cluster';
 import type { MetadataStore } from '@streambus/metadata';
-import type { PartitionHealthCounts, PartitionManager } from '@streambus/partitions';
+import type { ClusterDisks, PartitionHealthCounts, PartitionManager } from '@streambus/partitions';
 import type { RaftNode } from '@streambus/raft-node';
 import { clusterRisks, clusterWarnings } from './cluster-warnings.ts';
 
@@ -14,6 +15,7 @@ export interface ReadinessDependencies {
   readonly node: Pick<RaftNode, 'status'>;
   readonly store: Pick<MetadataStore, 'state'>;
   readonly partitions: Pick<PartitionManager, 'offline' | 'impaired'>;
+  readonly disks?: Pick<ClusterDisks, 'isRefusing' | 'monitor'> | undefined;
   readonly health: PartitionHealthCounts;
   readonly waitStatus: Pick<WaitStatus, 'text'>;
 }
@@ -30,6 +32,7 @@ export function readinessOf({
   node,
   store,
   partitions,
+  disks,
   health,
   waitStatus,
 }: ReadinessDependencies): readonly ReadinessCheck[] {
@@ -63,8 +66,17 @@ export function readinessOf({
       warnings: clusterWarnings(store.state, health),
       risks: clusterRisks(store.state),
     },
+    ...diskChecks(disks),
     ...listenerChecks(store.state),
   ];
+}
+
+/** The broker is ready again soon after the last refused record, so that the commands that free space can reach it. */
+function diskChecks(disks: ReadinessDependencies['disks']): readonly ReadinessCheck[] {
+  const report = disks?.monitor.report();
+  if (disks === undefined || report?.isFull !== true) return [];
+  const detail = describeFullDisk(report);
+  return [{ name: 'disk space', ready: !disks.isRefusing, detail, warnings: [detail] }];
 }
 
 /** Only a conflict is a warning, because a rolling restart that adds a listener waits until there is none. */

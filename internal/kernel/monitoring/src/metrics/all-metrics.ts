@@ -1,6 +1,7 @@
 import { declareMetric, type MetricFamily } from '@streambus/runtime';
 import type { BrokerMetrics } from './broker-metrics.ts';
 import { type ClusterSample, clusterMetrics } from './cluster.ts';
+import { type DiskFloorSources, diskFloorMetrics } from './disk-floor.ts';
 import { type GroupSources, groupMetrics } from './groups.ts';
 import { type PartitionSources, partitionMetrics } from './partitions.ts';
 import { type PeerSample, peerMetrics } from './peers.ts';
@@ -22,6 +23,7 @@ export interface MetricsSources
     TransactionSources,
     QuotaSources,
     ResourceSources,
+    DiskFloorSources,
     ReplicationSources {
   replicas(): Promise<ReplicaSample>;
   cluster(): ClusterSample;
@@ -54,6 +56,7 @@ export function metricsOf(
   return [
     ...counted,
     ...resourceMetrics(sources),
+    ...diskFloorMetrics(sources),
     ...sources.serviceMetrics(),
     ...partitionMetrics(sources),
     ...groupMetrics(sources),

@@ -31,7 +31,7 @@ export async function readListeners(transport: CommandTransport): Promise<readon
   return known?.brokers.filter(({ status }) => status === 'active' || status === 'draining') ?? [];
 }
 
-function ignoreRefusal(thrown: unknown): undefined {
+export function ignoreRefusal(thrown: unknown): undefined {
   if (thrown instanceof CliError) return undefined;
   throw thrown;
 }

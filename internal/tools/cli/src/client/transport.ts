@@ -129,6 +129,7 @@ const describing: ReadonlySet<string> = new Set([
   ...['DescribeAcls', 'DescribeBackup', 'DescribeBalance', 'DescribeKnownBrokers', 'DescribeLogDirs'],
   ...['DescribeQuorum', 'DescribeReplicas', 'DescribeUserScramCredentials', 'ListGroups'],
   'DescribeBudgets',
+  'DescribeDisks',
   'ListPartitionReassignments',
 ]);
 const describingConfigs: ReadonlySet<string> = new Set(['DescribeClientQuotas', 'ListConfigResources']);

@@ -9,6 +9,7 @@ import { describeCluster } from '../client/cluster-description.ts';
 import { addCommonOptions, type CommonOptions } from '../client/common-options.ts';
 import { readConnection } from '../client/connection.ts';
 import type { ClusterDescription } from '../client/described-cluster.ts';
+import { formatDiskProblems, readDisks, requireDiskSpace } from '../client/disks.ts';
 import { readListeners } from '../client/known-brokers.ts';
 import { alterReassignments, planMoves } from '../client/reassignment.ts';
 import { type CommandTransport, createTransport, describeMissingController } from '../client/transport.ts';
@@ -55,7 +56,7 @@ export function define(command: Command, context: CliContext): void {
 }
 
 function defineStatus(command: Command, context: CliContext): void {
-  command.description('show the brokers, the metadata quorum, and partitions that lack in-sync replicas');
+  command.description('show the brokers, the metadata quorum, full disks, and partitions that lack in-sync replicas');
   addCommonOptions(command);
   command.action(async (options: CommonOptions) => {
     const transport = createTransport(await readConnection(options, context), 'cannot describe the cluster');
@@ -65,8 +66,15 @@ function defineStatus(command: Command, context: CliContext): void {
       formatCluster(cluster) + formatSingleReplicas(cluster) + (listenerProblem === null ? '' : `${listenerProblem}\n`);
     const budgets = await findTightBudgets(transport, cluster.brokers);
     const warnings = budgets.map((budget) => `warning: ${describeBudget(budget)}\n`).join('');
-    printResult(context, options, { ...cluster, listenerProblem, budgets }, text + warnings);
+    const disks = await readDisks(transport);
+    printResult(
+      context,
+      options,
+      { ...cluster, listenerProblem, budgets, disks },
+      text + formatDiskProblems(disks) + warnings,
+    );
     if (cluster.waitsFor !== null) throw new CliError('CLI_FAILED', describeMissingController(cluster.waitsFor));
+    requireDiskSpace(disks);
   });
 }
 

@@ -1,7 +1,14 @@
-import { describeBackup, describeKnownBrokers, findTopics, manageBrokers } from '@streambus/broker-api';
+import {
+  type DiskReport,
+  describeBackup,
+  describeKnownBrokers,
+  findTopics,
+  manageBrokers,
+} from '@streambus/broker-api';
 import { apis, type ResponseOf } from '@streambus/kafka';
 import { reportIfProgrammingError } from '@streambus/runtime';
 import type { ClusterClient } from '../cluster/cluster-client.ts';
+import { readDiskReports } from '../cluster/read-disks.ts';
 import { requireSuccess } from '../http/console-error.ts';
 import type { BrokerDescription, ClusterDescription } from '../schemas/cluster.ts';
 
@@ -16,9 +23,22 @@ const timeoutMs = 2000;
 export async function describeCluster(cluster: ClusterClient, clusterId: string): Promise<ClusterDescription> {
   const known = await cluster.call('any', describeKnownBrokers, {});
   requireSuccess(known.errorCode, 'the cluster', 'Describe');
-  return known.controllerId < 0
-    ? describeWithoutController(cluster, clusterId, known)
-    : describeWithController(cluster, clusterId);
+  const [described, disks] = await Promise.all([
+    known.controllerId < 0
+      ? describeWithoutController(cluster, clusterId, known)
+      : describeWithController(cluster, clusterId),
+    readDiskReports(cluster),
+  ]);
+  return { ...described, brokers: described.brokers.map((broker) => withDiskReport(broker, disks)) };
+}
+
+/** Brokers pass these reports on, so there is one also for a broker that is fenced. */
+function withDiskReport(broker: BrokerDescription, disks: readonly DiskReport[]): BrokerDescription {
+  const report = disks.find(({ brokerId }) => brokerId === broker.id);
+  if (report === undefined) return broker;
+  const { path, totalBytes, freeBytes, floorBytes, isFull, fullInMs, topics } = report;
+  const diskForecast = { floorBytes, isFull, fullInMs: fullInMs < 0 ? null : fullInMs, largestTopics: [...topics] };
+  return { ...broker, disk: { path, totalBytes, freeBytes }, diskForecast };
 }
 
 /** Describes what this broker knows: the other brokers report nothing about the cluster until it has a controller. */

@@ -1,3 +1,4 @@
+import { describeDisk, needsAttention } from '@streambus/broker-api';
 import type { BrokerHealth, MirrorHealth, Overview } from '../schemas/overview.ts';
 import { counted, type Findings, minutes, named } from './findings.ts';
 import type { TopicState } from './read-activity.ts';
@@ -92,14 +93,24 @@ export function assessReplicas(findings: Findings, { machines }: ClusterFacts, t
   });
 }
 
-export function assessDisks(findings: Findings, brokers: readonly BrokerHealth[]): void {
+export function assessDisks(findings: Findings, { brokers, diskReports = [] }: ClusterFacts): void {
+  const remedy = 'Lower retention.ms or retention.bytes of the largest topics, or enlarge the disk.';
+  const reported = diskReports.filter(needsAttention);
+  for (const report of reported) {
+    const isCritical = report.isFull || report.freeBytes < fullDiskFraction * report.totalBytes;
+    findings.add(isCritical ? 'critical' : 'warning', {
+      summary: describeDisk(report).replace(/^the/, 'The'),
+      remedy: report.isFull ? `The broker refuses records. ${remedy}` : remedy,
+      section: 'topics',
+    });
+  }
   for (const { id, disk } of brokers) {
-    if (disk === null) continue;
+    if (disk === null || reported.some(({ brokerId }) => brokerId === id)) continue;
     const free = disk.freeBytes / disk.totalBytes;
     if (free >= lowDiskFraction) continue;
     findings.add(free < fullDiskFraction ? 'critical' : 'warning', {
       summary: `The disk of broker ${id} is ${Math.round(100 * (1 - free))}% full`,
-      remedy: 'Lower retention.ms or retention.bytes of the largest topics, or enlarge the disk.',
+      remedy,
       section: 'topics',
     });
   }

@@ -38,7 +38,7 @@ function assessCluster(findings: Findings, facts: Facts): Pick<Overview, 'broker
   assessBrokers(findings, cluster);
   assessPartitions(findings, cluster, topics);
   assessReplicas(findings, cluster, topics);
-  assessDisks(findings, cluster.brokers);
+  assessDisks(findings, cluster);
   assessBudgets(findings, cluster.budgets);
   const backup = assessBackup(findings, cluster);
   assessMirrors(findings, cluster.mirrors);

@@ -1,9 +1,10 @@
-import { describeBackup, describeKnownBrokers } from '@streambus/broker-api';
+import { type DiskReport, describeBackup, describeKnownBrokers } from '@streambus/broker-api';
 import { describeQueue, type QueueDescription } from '@streambus/client/admin';
 import { apis, isInternalTopic } from '@streambus/kafka';
 import { type Clock, createTurns, fallbackTo, mapLimited } from '@streambus/runtime';
 import { type AccessClient, clusterResource, formatPrincipal } from '@streambus/security';
 import type { ClusterClient } from '../cluster/cluster-client.ts';
+import { readDiskReports } from '../cluster/read-disks.ts';
 import { requireSuccess } from '../http/console-error.ts';
 import type { BrokerHealth, MirrorHealth } from '../schemas/overview.ts';
 import { readBudgets, type TightBudget } from './budgets.ts';
@@ -34,6 +35,8 @@ export interface ClusterFacts {
   readonly waitsFor: string;
   readonly partitions: PartitionCounts;
   readonly brokers: readonly BrokerHealth[];
+  /** Brokers of earlier versions have none. */
+  readonly diskReports?: readonly DiskReport[];
   /** A machine has at most one replica of a partition, however many brokers it runs. */
   readonly machines: number;
   readonly mirrors: readonly MirrorHealth[] | undefined;
@@ -107,7 +110,8 @@ async function readCluster({ cluster, local, mirrors }: FactSources): Promise<Cl
     return { id, status, disk: hasNoSize ? null : disk, isInMemory: hasNoSize && local.isInMemory, backup };
   };
   const running = known.brokers.filter(isRunning).map(({ brokerId }) => brokerId);
-  const [brokers, mirrored, budgets] = await Promise.all([
+  const [diskReports, brokers, mirrored, budgets] = await Promise.all([
+    readDiskReports(cluster),
     Promise.all(known.brokers.toSorted((one, other) => one.brokerId - other.brokerId).map(readBroker)),
     // A request would load the mirror service.
     local.hasMirrors() ? mirrors.read(cluster).catch(fallbackTo(undefined)) : [],
@@ -121,6 +125,7 @@ async function readCluster({ cluster, local, mirrors }: FactSources): Promise<Cl
     waitsFor: known.waitsFor,
     partitions: local.partitionCounts(),
     brokers,
+    diskReports,
     machines: new Set(known.brokers.map(({ machine }) => machine)).size,
     mirrors: mirrored,
     budgets,

@@ -20,6 +20,15 @@ export const brokerDescription = z.object({
     .object({ path: z.string(), totalBytes: z.number(), freeBytes: z.number() })
     .nullable()
     .describe('null: it does not respond, or keeps its records in memory'),
+  diskForecast: z
+    .object({
+      floorBytes: z.number().describe('free space below which it refuses records'),
+      isFull: z.boolean().describe('whether it refuses records'),
+      fullInMs: z.number().nullable().describe('time until the floor is reached; null: no decline is known'),
+      largestTopics: z.array(z.object({ name: z.string(), sizeBytes: z.number() })),
+    })
+    .optional()
+    .describe('absent: it does not respond, keeps its records in memory, or runs an earlier version'),
   backupProblem: z
     .string()
     .nullable()

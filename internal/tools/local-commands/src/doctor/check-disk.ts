@@ -1,8 +1,9 @@
+import { formatBytes } from '@streambus/broker-api';
 import { type Clock, type Disk, DiskError, parentDirectory, randomUuid, toError } from '@streambus/runtime';
 import { nodeRandom } from '@streambus/runtime/node';
 import type { BrokerConfig } from '@streambus/settings';
 import { refuseKafkaDirectory } from '../serve/kafka-directory.ts';
-import { type Finding, formatBytes, ok, problem, warning } from './finding.ts';
+import { type Finding, ok, problem, warning } from './finding.ts';
 import type { MachineFacts } from './machine-facts.ts';
 
 /** Returns the directory, or its nearest existing ancestor. */

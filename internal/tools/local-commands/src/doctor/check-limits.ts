@@ -1,5 +1,6 @@
+import { formatBytes } from '@streambus/broker-api';
 import type { BrokerConfig } from '@streambus/settings';
-import { type Finding, formatBytes, ok, warning } from './finding.ts';
+import { type Finding, ok, warning } from './finding.ts';
 import type { MachineFacts } from './machine-facts.ts';
 
 /** Files of the log and of the process itself, with thousands of partitions. */

@@ -19,10 +19,3 @@ export function warning(check: string, message: string, advice: string): Finding
 export function problem(check: string, message: string, advice: string): Finding {
   return { check, status: 'problem', message, advice };
 }
-
-/** `1.5 GB`, as the makers of disks count. */
-export function formatBytes(bytes: number): string {
-  const units = ['B', 'kB', 'MB', 'GB', 'TB'];
-  const power = Math.min(Math.floor(Math.log10(Math.max(bytes, 1)) / 3), units.length - 1);
-  return `${Number((bytes / 1000 ** power).toPrecision(3))} ${units[power]}`;
-}

@@ -2,7 +2,7 @@ import type { BrokerDescription, ClusterDescription, ProblemPage } from '@stream
 import { useResource } from '../../api/resource.ts';
 import { Badge } from '../../parts/badge.tsx';
 import { ErrorText } from '../../parts/error-text.tsx';
-import { countOf, formatBytes, formatCount, nameAll } from '../../parts/format.ts';
+import { countOf, formatBytes, formatCount, formatDuration, nameAll } from '../../parts/format.ts';
 import { PageHead } from '../../parts/page-head.tsx';
 import { type Column, Table } from '../../parts/table.tsx';
 import { Text } from '../../parts/text.tsx';
@@ -15,6 +15,7 @@ import { Balancing } from './balancing.tsx';
 const refreshMs = 3000;
 /** The fraction of disk usage above which a disk is shown as a problem. */
 const fullFrom = 0.85;
+const namedTopics = 3;
 
 const statusTones: Readonly<Record<string, 'good' | 'warn' | 'bad'>> = {
   active: 'good',
@@ -55,7 +56,7 @@ const columns: readonly Column<BrokerDescription>[] = [
   },
   { title: 'Leads', isNumber: true, cell: ({ leaders }) => formatCount(leaders) },
   { title: 'Replicas', isNumber: true, cell: ({ replicas }) => formatCount(replicas) },
-  { title: 'Disk', cell: ({ disk }) => <Disk disk={disk} /> },
+  { title: 'Disk', cell: (broker) => <Disk {...broker} /> },
   {
     title: 'Metadata',
     cell: ({ metadata, metadataLag }) =>
@@ -65,10 +66,10 @@ const columns: readonly Column<BrokerDescription>[] = [
   },
 ];
 
-function Disk({ disk }: Pick<BrokerDescription, 'disk'>) {
+function Disk({ disk, diskForecast }: Pick<BrokerDescription, 'disk' | 'diskForecast'>) {
   if (disk === null) return <Unknown reason="unknown: the broker does not respond, or keeps its records in memory" />;
   const used = disk.totalBytes - disk.freeBytes;
-  const isFull = used / disk.totalBytes >= fullFrom;
+  const isFull = used / disk.totalBytes >= fullFrom || diskForecast?.isFull === true;
   return (
     <>
       <meter
@@ -87,6 +88,22 @@ function Disk({ disk }: Pick<BrokerDescription, 'disk'>) {
       <div class="faint">
         <Text value={disk.path} />
       </div>
+      {diskForecast && <DiskForecast {...diskForecast} />}
+    </>
+  );
+}
+
+function DiskForecast({ isFull, fullInMs, largestTopics }: NonNullable<BrokerDescription['diskForecast']>) {
+  const topics = largestTopics.slice(0, namedTopics).map(({ name, sizeBytes }) => `${name} ${formatBytes(sizeBytes)}`);
+  return (
+    <>
+      {isFull && <Badge tone="bad">full: refuses records</Badge>}
+      {!isFull && fullInMs !== null && <div>full in about {formatDuration(fullInMs)}</div>}
+      {topics.length > 0 && (
+        <div class="faint">
+          Largest: <Text value={topics.join(', ')} />
+        </div>
+      )}
     </>
   );
 }

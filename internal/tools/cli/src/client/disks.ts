@@ -1,0 +1,48 @@
+import { type DiskReport, describeDisk, describeDisks, needsAttention } from '@streambus/broker-api';
+import { manualPage } from '@streambus/runtime';
+import { CliError } from '../base/errors.ts';
+import { ignoreRefusal } from './known-brokers.ts';
+import type { CommandTransport } from './transport.ts';
+
+/** A broker's disk, as `streambus cluster status` shows it. */
+export interface DiskDescription
+  extends Pick<DiskReport, 'path' | 'totalBytes' | 'freeBytes' | 'floorBytes' | 'isFull'> {
+  readonly broker: number;
+  /** Time until the floor is reached; null if the free space does not shrink, or it is too early to say. */
+  readonly fullInMs: number | null;
+  readonly largestTopics: DiskReport['topics'];
+  /** Null while there is enough space. */
+  readonly problem: string | null;
+}
+
+/** Describes the disks, also without a controller. Brokers that are down, too old, or without a disk are left out. */
+export async function readDisks(transport: CommandTransport): Promise<readonly DiskDescription[]> {
+  const response = await transport.call('any', describeDisks, {}).catch(ignoreRefusal);
+  return (response?.disks ?? []).map((disk) => {
+    const { brokerId: broker, path, totalBytes, freeBytes, floorBytes, isFull, fullInMs, topics } = disk;
+    return {
+      ...{ broker, path, totalBytes, freeBytes, floorBytes, isFull },
+      fullInMs: fullInMs < 0 ? null : fullInMs,
+      largestTopics: topics,
+      problem: needsAttention(disk) ? describeDisk(disk) : null,
+    };
+  });
+}
+
+/** One line for each disk that is full, or soon will be. */
+export function formatDiskProblems(disks: readonly DiskDescription[]): string {
+  return disks
+    .map(({ problem, isFull }) => (problem === null ? '' : `${isFull ? '' : 'warning: '}${problem}\n`))
+    .join('');
+}
+
+/** @throws CliError if a broker refuses records */
+export function requireDiskSpace(disks: readonly DiskDescription[]): void {
+  const full = disks.filter(({ isFull }) => isFull).map(({ broker }) => broker);
+  if (full.length === 0) return;
+  const subject = full.length === 1 ? `broker ${full[0]} refuses` : `brokers ${full.join(', ')} refuse`;
+  throw new CliError(
+    'CLI_FAILED',
+    `${subject} records because the disk is full: shorten the retention of the largest topics, delete records, or enlarge the disk; see ${manualPage('guides/disk-full')}`,
+  );
+}
