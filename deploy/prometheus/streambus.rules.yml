@@ -28,6 +28,23 @@ groups:
           summary: The broker {{ $labels.instance }} has hit a bug in StreamBus.
           action: Search its log for "programming error", and report the stack trace.
 
+      - alert: StreamBusErrorLogged
+        expr: streambus_last_logged_error_seconds < 900
+        labels:
+          severity: warning
+        annotations:
+          summary: The broker {{ $labels.instance }} has logged an error.
+          action: Read its log. docs/reference/troubleshooting.md explains the messages.
+
+      - alert: StreamBusListenersDiffer
+        expr: max(streambus_cluster_listeners_differ) > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: Clients of a listener cannot reach some brokers.
+          action: Give all brokers the same listeners. "streambus cluster status" names the difference.
+
       - alert: StreamBusCertificateExpires
         expr: min by (instance, listener) (streambus_certificate_expiry_timestamp_seconds) - time() < 14 * 86400
         labels:
@@ -247,6 +264,15 @@ groups:
         annotations:
           summary: The job queue {{ $labels.queue }} has {{ $value }} failed jobs.
           action: Read their errors and fix the cause. Then retry or delete them.
+
+      - alert: StreamBusSchedulesDenied
+        expr: sum(streambus_schedules_denied) > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $value }} schedules are paused, because their owner has no Write permission on their topic."
+          action: Find them with "streambus schedules list", and resume them as a user who has the permission.
 
       - alert: StreamBusJobsWaiting
         expr: max by (queue) (streambus_jobs_oldest_waiting_seconds) > 900 unless max by (queue) (streambus_jobs_paused) == 1

@@ -54,10 +54,11 @@ export function createFoundation(
   const closers = new Closers();
   const live = createLiveConfig(config);
   const logLevels = ports.logLevels ?? createLogLevels('debug');
-  const clientLog = createClientLog(ports.logger, clock);
-  closers.add(() => clientLog.close());
-  const loggers = createBrokerLoggers(logLevels, ports.logger, clientLog.logger);
   const metrics = createBrokerMetrics();
+  const logger = metrics.loggedErrors.watch(ports.logger, clock);
+  const clientLog = createClientLog(logger, clock);
+  closers.add(() => clientLog.close());
+  const loggers = createBrokerLoggers(logLevels, logger, clientLog.logger);
   const quotas = createClientQuotas(config);
   const server = new KafkaServer(
     {

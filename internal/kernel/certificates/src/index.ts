@@ -22,7 +22,12 @@ export {
   type StoreSource,
 } from './credentials/load-credentials.ts';
 export { readKeyStore, readTrustStore, storeTypes } from './credentials/read-store.ts';
-export { type CertificateFacts, describeCertificate } from './credentials/validity.ts';
+export {
+  type CertificateFacts,
+  certificatesIn,
+  describeCertificate,
+  findExpiringAuthority,
+} from './credentials/validity.ts';
 export { watchCredentials } from './credentials/watch-credentials.ts';
 export { subjectOf } from './encoding/distinguished-name.ts';
 export type { CertificateRole } from './extensions.ts';

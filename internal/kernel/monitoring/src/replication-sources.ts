@@ -1,3 +1,4 @@
+import { listenerDifference } from '@streambus/cluster';
 import type { MetadataStore } from '@streambus/metadata';
 import type { PartitionManager, ReplicaFetchers, ReplicaWatch } from '@streambus/partitions';
 import type { FollowerServer, Partition } from '@streambus/replication';
@@ -32,7 +33,12 @@ export function createReplicationSources(
   const { store, watch, fetchers, followerServer, clock, isController } = parts;
   const sinceMs = clock.monotonicMs();
   return {
-    cluster: () => ({ ...watch.health, isController: isController(), brokers: brokersByStatus(store) }),
+    cluster: () => ({
+      ...watch.health,
+      isController: isController(),
+      brokers: brokersByStatus(store),
+      listenersDiffer: listenerDifference(store.state) !== undefined,
+    }),
     replicas: () => lookAtReplicas(parts, sinceMs),
     *replicatedFrom() {
       for (const { leaderId: broker, counters } of fetchers.all()) {

@@ -1,6 +1,7 @@
 import {
   type CertificateFacts,
   describeCertificate,
+  findExpiringAuthority,
   type StoredCredentials,
   watchCredentials,
 } from '@streambus/certificates';
@@ -12,8 +13,8 @@ const warnBeforeMs = 30 * dayMs;
 
 /** Ports for the certificates of listeners. */
 export interface CertificatePorts extends Pick<BrokerPorts, 'clock' | 'disk' | 'files' | 'logger'> {
-  /** Records the expiry of the certificate that a listener uses. */
-  readonly meters: { use(listener: string, validUntilMs: number): void };
+  /** Records the expiry of the certificate that a listener uses, and how to find that of its CAs. */
+  readonly meters: { use(listener: string, validUntilMs: number, authorityUntilMs: () => number | undefined): void };
 }
 
 /**
@@ -35,9 +36,17 @@ export async function watchCertificate(
   const { keyStore, trustStore } = storesOf(tls);
   assert(keyStore !== undefined, 'a listener with TLS has a certificate');
   const logger = ports.logger.child({ listener });
-  const note = ({ certificate }: StoredCredentials): CertificateFacts => {
-    const noted = describeCertificate(certificate);
-    meters.use(listener, noted.validUntilMs);
+  let authority: CertificateFacts | undefined;
+  const currentAuthority = (): CertificateFacts | undefined => {
+    // After its expiry, a CA may no longer count.
+    if (authority !== undefined && authority.validUntilMs <= clock.wallTimeMs())
+      authority = findExpiringAuthority(watch.current, clock.wallTimeMs());
+    return authority;
+  };
+  const note = (credentials: StoredCredentials): CertificateFacts => {
+    const noted = describeCertificate(credentials.certificate);
+    authority = findExpiringAuthority(credentials, clock.wallTimeMs());
+    meters.use(listener, noted.validUntilMs, () => currentAuthority()?.validUntilMs);
     return noted;
   };
   const watch = await watchCredentials(
@@ -57,33 +66,33 @@ export async function watchCertificate(
   );
   let facts = note(watch.current);
   closers.add(() => watch.close());
-  closers.add(warnBeforeExpiry(listener, () => facts, { clock, logger }));
+  closers.add(warnBeforeExpiry('the certificate', listener, () => facts, { clock, logger }));
+  closers.add(warnBeforeExpiry('a CA', listener, currentAuthority, { clock, logger }));
   return watch.current;
 }
 
 /** Warns once a day about a certificate that expires within 30 days. @returns a function that stops the warnings */
 function warnBeforeExpiry(
+  which: 'the certificate' | 'a CA',
   listener: string,
-  current: () => CertificateFacts,
+  current: () => CertificateFacts | undefined,
   { clock, logger }: { readonly clock: Clock; readonly logger: Logger },
 ): () => void {
   let timer: Timer | undefined;
   const look = (): void => {
     timer = clock.setTimer(dayMs, look);
-    const { subject, validUntilMs } = current();
+    const facts = current();
+    if (facts === undefined) return;
+    const { subject, validUntilMs } = facts;
     const leftMs = validUntilMs - clock.wallTimeMs();
     if (leftMs > warnBeforeMs) return;
     const fields = { listener, subject, validUntil: new Date(validUntilMs).toISOString() };
     if (leftMs > 0)
       logger.warn(
         fields,
-        `the certificate of listener ${listener} expires in ${Math.floor(leftMs / dayMs)} days; replace its file`,
+        `${which} of listener ${listener} expires in ${Math.floor(leftMs / dayMs)} days; replace its file`,
       );
-    else
-      logger.error(
-        fields,
-        `the certificate of listener ${listener} has expired, and clients refuse it; replace its file`,
-      );
+    else logger.error(fields, `${which} of listener ${listener} has expired, and clients refuse it; replace its file`);
   };
   look();
   return () => timer?.cancel();

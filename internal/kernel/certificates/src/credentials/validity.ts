@@ -1,4 +1,5 @@
 import { X509Certificate } from 'node:crypto';
+import type { StoredCredentials } from './load-credentials.ts';
 
 /** The details of a certificate that operators need. */
 export interface CertificateFacts {
@@ -10,6 +11,33 @@ export interface CertificateFacts {
 
 /** Describes the first certificate of a PEM text. */
 export function describeCertificate(pem: string): CertificateFacts {
-  const { subject, validToDate } = new X509Certificate(pem);
+  return factsOf(new X509Certificate(pem));
+}
+
+/**
+ * The CA that expires first, of the intermediate and the trusted ones. One that has been renewed does not count, and
+ * neither does an expired one outside the certificate's own chain: large trust stores always have some.
+ */
+export function findExpiringAuthority(
+  { certificate, authorities = '' }: Pick<StoredCredentials, 'certificate' | 'authorities'>,
+  nowMs: number,
+): CertificateFacts | undefined {
+  const chain = certificatesIn(certificate);
+  const all = [...chain.slice(1), ...certificatesIn(authorities)];
+  const isRenewed = (old: X509Certificate): boolean =>
+    all.some((other) => other.validToDate > old.validToDate && other.publicKey.equals(old.publicKey));
+  const first = all
+    .filter((each) => each.validToDate.getTime() > nowMs || chain.some((issued) => issued.checkIssued(each)))
+    .sort((one, other) => one.validToDate.getTime() - other.validToDate.getTime())
+    .find((each) => !isRenewed(each));
+  return first && factsOf(first);
+}
+
+export function certificatesIn(pem: string): readonly X509Certificate[] {
+  const texts = pem.match(/-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----/gs) ?? [];
+  return texts.map((text) => new X509Certificate(text));
+}
+
+function factsOf({ subject, validToDate }: X509Certificate): CertificateFacts {
   return { subject: subject.replaceAll('\n', ','), validUntilMs: validToDate.getTime() };
 }

@@ -17,6 +17,7 @@ import {
   syncDurationBoundsMs,
 } from '@streambus/runtime';
 import { createServerMetrics, type ServerMetrics } from '@streambus/server';
+import { createLoggedErrors, type LoggedErrors } from './logged-errors.ts';
 import { createRaftMeters, type RaftMeters } from './raft-meters.ts';
 import { createTransactionMeters, type TransactionMeters } from './transactions.ts';
 
@@ -32,6 +33,7 @@ export interface BrokerMetrics {
   readonly cleaner: CleanerMeters;
   readonly certificates: CertificateMeters;
   readonly programmingErrors: Counter;
+  readonly loggedErrors: LoggedErrors;
   /** The metric families to expose. */
   readonly families: readonly MetricFamily[];
 }
@@ -47,8 +49,10 @@ export function createBrokerMetrics(): BrokerMetrics {
   const certificates = createCertificateMeters();
   const syncDurationMs = createHistogram(syncDurationBoundsMs);
   const programmingErrors = createCounter();
+  const loggedErrors = createLoggedErrors();
   return {
     programmingErrors,
+    loggedErrors,
     server,
     topics,
     syncDurationMs,
@@ -72,6 +76,7 @@ export function createBrokerMetrics(): BrokerMetrics {
         help: 'Programming errors in the broker: failed assertions, and errors such as TypeError. The log has their stack traces.',
         source: programmingErrors,
       }),
+      ...loggedErrors.families,
       ...replication.families,
       ...raft.families,
       ...transactions.families,
@@ -84,14 +89,18 @@ export function createBrokerMetrics(): BrokerMetrics {
 /** The expiry of the certificates in use. */
 interface CertificateMeters {
   /** @param listener - such as `peer` */
-  use(listener: string, validUntilMs: number): void;
+  use(listener: string, validUntilMs: number, authorityUntilMs: () => number | undefined): void;
   readonly families: readonly MetricFamily[];
 }
 
 function createCertificateMeters(): CertificateMeters {
   const expiries = new Map<string, number>();
+  const authorities = new Map<string, () => number | undefined>();
   return {
-    use: (listener, validUntilMs) => void expiries.set(listener, validUntilMs),
+    use(listener, validUntilMs, authorityUntilMs) {
+      expiries.set(listener, validUntilMs);
+      authorities.set(listener, authorityUntilMs);
+    },
     families: [
       declareMetric({
         type: 'gauge',
@@ -99,6 +108,17 @@ function createCertificateMeters(): CertificateMeters {
         help: 'When the certificate of a listener expires, as Unix time in seconds.',
         labels: ['listener'],
         source: () => Array.from(expiries, ([listener, ms]) => ({ labels: [listener], value: ms * secondsPerMs })),
+      }),
+      declareMetric({
+        type: 'gauge',
+        name: 'streambus_ca_expiry_timestamp_seconds',
+        help: 'When the first of the intermediate and trusted CAs of a listener expires, as Unix time in seconds.',
+        labels: ['listener'],
+        source: () =>
+          [...authorities].flatMap(([listener, untilMs]) => {
+            const ms = untilMs();
+            return ms === undefined ? [] : { labels: [listener], value: ms * secondsPerMs };
+          }),
       }),
     ],
   };

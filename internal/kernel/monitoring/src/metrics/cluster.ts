@@ -9,6 +9,8 @@ export interface ClusterSample {
   readonly offline: number;
   readonly notPreferred: number;
   readonly reassigning: number;
+  /** Whether a broker lacks a listener that another one has. */
+  readonly listenersDiffer: boolean;
   /** Brokers by status: `active`, `fenced`, `draining`. */
   readonly brokers: ReadonlyMap<string, number>;
 }
@@ -66,6 +68,12 @@ export function clusterMetrics(cluster: () => ClusterSample): readonly MetricFam
       name: 'streambus_cluster_reassigning_partitions',
       help: `Partitions that are being reassigned to other brokers. ${alike}`,
       source: () => cluster().reassigning,
+    }),
+    declareMetric({
+      type: 'gauge',
+      name: 'streambus_cluster_listeners_differ',
+      help: `1 if a broker lacks a listener that another one has. ${alike}`,
+      source: () => (cluster().listenersDiffer ? 1 : 0),
     }),
   ];
 }

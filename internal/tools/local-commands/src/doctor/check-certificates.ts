@@ -1,5 +1,10 @@
-import { createPrivateKey, X509Certificate } from 'node:crypto';
-import { loadCredentials, type StoredCredentials } from '@streambus/certificates';
+import { createPrivateKey, type X509Certificate } from 'node:crypto';
+import {
+  certificatesIn,
+  findExpiringAuthority,
+  loadCredentials,
+  type StoredCredentials,
+} from '@streambus/certificates';
 import { type Clock, type Disk, manualPage, readWholeFile, toError } from '@streambus/runtime';
 import {
   type BrokerConfig,
@@ -15,6 +20,8 @@ import { type Finding, ok, problem, warning } from './finding.ts';
 
 const dayMs = 24 * 60 * 60 * 1000;
 const warnBeforeMs = 30 * dayMs;
+/** Every broker and client has to get a new CA, which takes longer. */
+const authorityWarnBeforeMs = 60 * dayMs;
 const check = 'certificates';
 
 interface Place {
@@ -37,7 +44,8 @@ export async function checkCertificates(
       if (keyStore === undefined) return [];
       try {
         const credentials = await loadCredentials({ keyStore, trustStore }, (path) => readWholeFile(disk, path));
-        return checkCredentials(place, credentials, clock.wallTimeMs());
+        const nowMs = clock.wallTimeMs();
+        return [...checkCredentials(place, credentials, nowMs), ...checkAuthority(place, credentials, nowMs)];
       } catch (thrown) {
         return [problem(check, `${place.name}: ${toError(thrown).message}`, `see ${manualPage('reference/security')}`)];
       }
@@ -90,6 +98,18 @@ function checkCredentials({ name, host }: Place, credentials: StoredCredentials,
   return findings.length > 0 ? findings : [ok(check, `${name}: valid until ${until}`)];
 }
 
+function checkAuthority({ name }: Place, credentials: StoredCredentials, nowMs: number): readonly Finding[] {
+  const authority = findExpiringAuthority(credentials, nowMs);
+  if (authority === undefined) return [];
+  const { subject, validUntilMs } = authority;
+  const describe = (state: string): string =>
+    `${name}: the CA "${subject}" ${state} ${new Date(validUntilMs).toISOString().slice(0, 10)}`;
+  const replace = `renew it ("streambus certs renew --authority") or replace it; see ${manualPage('reference/security')}`;
+  if (validUntilMs < nowMs) return [problem(check, describe('has expired on'), replace)];
+  if (validUntilMs < nowMs + authorityWarnBeforeMs) return [warning(check, describe('expires on'), replace)];
+  return [ok(check, describe('is valid until'))];
+}
+
 /** Whether each certificate is issued by the next, and the last one by a CA that may be a root. */
 function isComplete(chain: readonly X509Certificate[], authorities: readonly X509Certificate[]): boolean {
   const isLinked = chain.every((each, index) => {
@@ -99,9 +119,4 @@ function isComplete(chain: readonly X509Certificate[], authorities: readonly X50
   const last = chain.at(-1);
   // Without a trust store, the last issuer cannot be verified.
   return isLinked && (authorities.length === 0 || authorities.some((each) => last?.checkIssued(each) === true));
-}
-
-function certificatesIn(pem: string): readonly X509Certificate[] {
-  const texts = pem.match(/-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----/gs) ?? [];
-  return texts.map((text) => new X509Certificate(text));
 }
