@@ -83,6 +83,9 @@ it('gets the space of a failed log back when that is destroyed', async () => {
     return bench.operations.some(({ kind, path }) => kind === 'write' && path.startsWith(journalDirectory));
   };
   while (await usesJournal());
+  expect(bench.logger.lines.filter(({ message }) => message.startsWith('the journal keeps'))).toMatchObject([
+    { level: 'warn', fields: { log: '/data/logs/a' } },
+  ]);
   await bench.clock.until(failing.destroy());
   expect(await usesJournal()).toBe(true);
 });
