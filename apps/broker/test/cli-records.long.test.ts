@@ -205,7 +205,7 @@ it('on a terminal, a command that waits for new records says so', async () => {
 
 describe('whole records', () => {
   it('go from topic to topic as JSON, with keys, tombstones, headers, bytes, partitions and timestamps', async () => {
-    await run(['topics', 'create', 'from', 'to', '--partitions', '3']);
+    await run(['topics', 'create', 'from', 'to', '--partitions', '3', '--config', 'retention.ms=-1']);
     const records = [
       { partition: 2, timestamp: 1_700_000_000_000, key: 'k', value: 'v', headers: [{ key: 'h', value: '1' }] },
       { partition: 2, timestamp: 1_700_000_000_001, key: 'k', value: null, headers: [] },
@@ -288,7 +288,7 @@ describe('whole records', () => {
 
 describe('consume begins', () => {
   beforeAll(async () => {
-    await run(['topics', 'create', 'starts', '--partitions', '2']);
+    await run(['topics', 'create', 'starts', '--partitions', '2', '--config', 'retention.ms=-1']);
     const records = Array.from({ length: 10 }, (_, index) => {
       return `${JSON.stringify({ partition: index % 2, timestamp: 1_790_000_000_000 + index * 1000, value: `${index}` })}\n`;
     });

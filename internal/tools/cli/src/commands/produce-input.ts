@@ -13,6 +13,7 @@ import type { RecordContent } from '../records/record.ts';
 import { withKeyField } from '../records/record-key.ts';
 import { decodeInput } from '../records/text-file.ts';
 import { createTextReader } from '../records/text-notation.ts';
+import { readWhole } from './produce-whole.ts';
 
 const maxLineBytes = 64 * 1024 * 1024;
 /** The producer refuses later ones too, but only after it has sent the records before them. */
@@ -23,7 +24,10 @@ const jsonFileName = /\.(?:jsonl?|(?:nd|geo|topo)json)$/i;
 export interface RecordOptions extends TextOptions, CsvOptions, StrictOption {
   readonly skipLines?: number;
   readonly fromJson?: true;
+  readonly asIs?: true;
+  readonly newTimestamps?: true;
   readonly binary?: true;
+  readonly whole?: true;
   readonly csv?: true;
   readonly partition?: number;
   readonly header?: readonly (readonly [string, string])[];
@@ -32,6 +36,7 @@ export interface RecordOptions extends TextOptions, CsvOptions, StrictOption {
   readonly schema?: string;
   readonly keySchema?: string;
   readonly emptyCells?: string;
+  readonly numericKeys?: string;
 }
 
 export interface ReadOptions extends RecordOptions {
@@ -47,12 +52,23 @@ interface Reading {
 }
 
 /** Reads the records of one input. @throws CliError that names the line */
-export async function readRecords(
-  input: Input,
-  options: ReadOptions,
-  { onRecord, warn, stop }: Reading,
-): Promise<void> {
+export async function readRecords(input: Input, options: ReadOptions, reading: Reading): Promise<void> {
+  const { onRecord, warn, stop } = reading;
   if (stop.aborted) return;
+  if (options.whole !== true) return readByLine(input, options, reading);
+  const value = await readWhole(input, maxLineBytes, stop);
+  // A signal must not leave a record with a part of the input.
+  stop.throwIfAborted();
+  if (value.length === 0) return reportNoRecords(sourceOf(input), 0, { ...options, mayBeEmpty: false }, warn);
+  const record = createRecordReader(options).read(value);
+  if (record !== undefined) await onRecord({ ...record, line: 1 });
+}
+
+function sourceOf({ name }: Input): string {
+  return name === '' ? 'stdin' : `the file ${name}`;
+}
+
+async function readByLine(input: Input, options: ReadOptions, { onRecord, warn, stop }: Reading): Promise<void> {
   const { name } = input;
   const { skipLines = 0 } = options;
   const { read, end, isOpen, skippedRows } = createRecordReader(
@@ -63,7 +79,7 @@ export async function readRecords(
   );
   const joiner = joinerFor(name, options);
   const keepsBytes = options.binary === true;
-  const source = name === '' ? 'stdin' : `the file ${name}`;
+  const source = sourceOf(input);
   const bytes = keepsBytes ? input.read(stop) : readText(input, source, options, stop);
   const passesText = !keepsBytes && options.csv !== true;
   if (passesText) warnOfTable(name, warn);
@@ -178,7 +194,7 @@ const binaryFormats = [
   ['53514c69746520666f726d6174203300', `is an SQLite database; ${exportIt}`],
   ['504b0304', 'is a workbook or a ZIP archive; save it as CSV, or unpack it'],
   ['d0cf11e0', 'is an Office document; save it as CSV'],
-  ['(?:89504e47|ffd8ff)', 'is an image; send it as base64 with --from-json'],
+  ['(?:89504e47|ffd8ff)', 'is an image; --whole sends it as one record'],
 ] as const;
 
 function rejectBinaryFormat(firstLine: Buffer, source: string, { binary }: RecordOptions): void {
@@ -215,8 +231,9 @@ export function createRecordReader(
 ): RecordReader {
   const { fromJson, csv, key, keyField, partition } = options;
   checkCombination(options);
+  const readJson = options.newTimestamps ? readWithoutTimestamp : readJsonLine;
   const csvReader = csv === true ? createCsvReader(options, doubt) : undefined;
-  const text = csvReader?.read ?? (fromJson === true ? readJsonLine : createTextReader(toNotation(options)));
+  const text = csvReader?.read ?? (fromJson === true ? readJson : createTextReader(toNotation(options)));
   const keyed = keyField === undefined ? text : withKeyField(text, keyField);
   const common = (options.header ?? []).map(([name, value]) => [Buffer.from(name), Buffer.from(value)] as const);
   return {
@@ -259,6 +276,19 @@ function checkCombination(options: RecordOptions): void {
     throw new CliError('CLI_USAGE', `${options.padRows ? '--pad-rows' : '--separator'} needs --csv`);
   if (options.emptyCells !== undefined && (csv !== true || options.schema === undefined))
     throw new CliError('CLI_USAGE', '--empty-cells needs --csv and --schema');
+  checkNeeds(options);
+}
+
+function checkNeeds(options: RecordOptions): void {
+  const { fromJson, csv, schema, keyField, asIs, newTimestamps, numericKeys, whole } = options;
+  if (fromJson !== true && (asIs || newTimestamps))
+    throw new CliError('CLI_USAGE', `${asIs ? '--as-is' : '--new-timestamps'} needs --from-json`);
+  if (numericKeys !== undefined && (csv !== true || schema === undefined || keyField === undefined))
+    throw new CliError('CLI_USAGE', '--numeric-keys needs --csv, --key-field and --schema');
+  const { keySeparator, property, skipLines, keySchema } = options;
+  const ofLines = { fromJson, csv, schema, keySchema, keyField, keySeparator, property, skipLines, null: options.null };
+  const [name] = Object.entries(ofLines).find(([, value]) => value !== undefined) ?? [];
+  if (whole && name !== undefined) requireOne(['--whole', `--${name.replace(/[A-Z]/, '-$&').toLowerCase()}`]);
 }
 
 function requireSendable({ headers, timestamp = 0n }: RecordContent): void {
@@ -275,6 +305,13 @@ function requireUtf8(part: string, text: Buffer | null): void {
 
 function readJsonLine(line: Buffer): RecordContent | undefined {
   return line.length === 0 ? undefined : parseJsonLine(line);
+}
+
+function readWithoutTimestamp(line: Buffer): RecordContent | undefined {
+  const record = readJsonLine(line);
+  if (record === undefined) return undefined;
+  const { timestamp: _, ...untimed } = record;
+  return untimed;
 }
 
 /** @throws CliError if more than one of these is given */

@@ -5,19 +5,19 @@ import { CliError } from '../base/errors.ts';
 import type { ClientConnection } from '../client/client-connection.ts';
 import { addConnectionOptions, type ConnectionOptions, readConnection } from '../client/connection.ts';
 import { requireBroker } from '../client/first-contact.ts';
+import type { ImportReview } from '../client/import-review.ts';
 import { findTopic, openCluster } from '../client/open-cluster.ts';
-import { createRecordSender, type RecordSender, UndeliveredError } from '../client/record-sender.ts';
-import type { EmptyCells, EncodeRecord, EncodingOptions } from '../client/schemas/encode-records.ts';
+import { createRecordSender, UndeliveredError } from '../client/record-sender.ts';
+import type { EmptyCells, EncodeRecord, EncodingOptions, NumericKeys } from '../client/schemas/encode-records.ts';
 import { explain } from '../client/unknown-topic.ts';
 import { addAliases } from '../options/kafka-options.ts';
 import { countOption, pairsOption } from '../options/options.ts';
-import { toWarning } from '../options/strict.ts';
 import { addReaderOptions } from '../options/text-options.ts';
 import { addTopicArgument, type TopicOption, theTopic } from '../options/topic-argument.ts';
 import { type Input, openInput } from '../records/input.ts';
 import { createProgress, formatProgress, type Progress } from '../records/progress.ts';
-import { bytesOf, type RecordContent } from '../records/record.ts';
-import { createRecordReader, type ReadOptions, type RecordOptions, readRecords } from './produce-input.ts';
+import { createRecordReader, type ReadOptions, type RecordOptions } from './produce-input.ts';
+import { checkFiles, createWarner, reportProblem, sendAll } from './produce-send.ts';
 
 const examples = `
 Each line of stdin, or of the files, is the value of one record. Input may be
@@ -25,13 +25,16 @@ UTF-8, or UTF-16 with a byte-order mark, and its lines may end in LF, CRLF
 or CR.
 An indented JSON document is one record, and so is each element of an indented
 array. Files are parsed completely before the first record is sent.
-Records without a key are spread over the partitions.
+Records without a key are spread over the partitions. A key is placed by its
+Murmur2 hash, as in Java. librdkafka (kcat, Python, .NET) uses CRC32 by default:
+for its keys, and their tombstones, name the --partition.
 
 Examples:
   echo '{"id":1}' | streambus produce orders
   streambus produce orders --key-separator : < orders.txt
   streambus produce orders orders.ndjson --key-field customer
   streambus produce customers customers.csv --csv --key-field id
+  streambus produce photos cat.png --whole --key cat
   zcat log.gz | streambus produce logs --compression zstd --acks 1
 
   # delete key 42 from a compacted topic
@@ -52,6 +55,7 @@ const timeoutMs = 15_000;
 
 interface ProduceOptions extends RecordOptions, TopicOption, ConnectionOptions, EncodingOptions {
   readonly emptyCells?: EmptyCells;
+  readonly numericKeys?: NumericKeys;
   readonly compression: 'none' | 'gzip' | 'snappy' | 'lz4' | 'zstd';
   readonly acks: '0' | '1' | 'all';
   readonly json?: true;
@@ -84,12 +88,18 @@ export function define(command: Command, context: CliContext): void {
         'what an empty cell without quotes becomes if --schema allows both (default: null, with a warning)',
       ).choices(['null', 'string']),
     )
-    .option(
-      '--strict',
-      'fail instead of warning for an empty file, short or ambiguous CSV rows, and a signal that ends a pipe',
+    .addOption(
+      new Option(
+        '--numeric-keys <AS>',
+        'the key if --schema makes the number 1 of the cell 1.0 (default: cell, with a warning)',
+      ).choices(['cell', 'number']),
     )
-    .option('--from-json', 'each line is a record in the format of "consume --json"')
+    .option('--strict', 'fail instead of warning, such as for an empty file, short CSV rows, or expired records')
+    .option('--from-json', 'each line is a record in the format of "consume --json" or "kcat -J"')
+    .option('--new-timestamps', 'with --from-json: give the records the current time')
+    .option('--as-is', 'with --from-json: keep the order of the lines, and accept expired records and decoded values')
     .option('--binary', 'produce the bytes of each line unchanged, up to the LF')
+    .option('--whole', 'produce the bytes of each input unchanged, as one record')
     .addOption(
       new Option('--compression <CODEC>', 'compression of record batches')
         .choices(['none', 'gzip', 'snappy', 'lz4', 'zstd'])
@@ -110,6 +120,7 @@ export function define(command: Command, context: CliContext): void {
     .option('--json', 'print a summary as JSON');
   addConnectionOptions(command);
   addAliases(command, { '--compression-codec': '--compression', '--request-required-acks': '--acks' });
+  addAliases(command, { '-b': '--bootstrap', '-t': '--topic', '-p': '--partition', '-k': '--key', '-H': '--header' });
   command.addHelpText('after', examples);
   command.action((topic: string | undefined, files: readonly string[], options: ProduceOptions) => {
     // With --topic, every argument is a file.
@@ -159,13 +170,15 @@ async function produce(
   const reading = { ...options, encode, mayBeEmpty: files.length === 0 };
   let progress = createProgress(context, 'sent', false);
   try {
-    await checkFiles(inputs, reading, context, stop);
+    const review = await openReview(topic, reading, connection, context);
+    const run = { inputs, options: reading, review, context, stop };
+    const orders = await checkFiles(run);
     progress = createProgress(context, 'sent', !isTyped(files, context));
     const countPartitions = (): number => cluster.view.topic(topic)?.partitions.length ?? 0;
     const sender = createRecordSender(producer, topic, countPartitions, progress.add);
     await findTopic(cluster, topic, { mayCreate: true, partition });
-    if (isTyped(files, context) && context.stderr.isTTY === true) context.stderr.write(typingHint);
-    await sendAll(inputs, reading, sender, context, stop);
+    if (isTyped(files, context) && !options.whole && context.stderr.isTTY === true) context.stderr.write(typingHint);
+    await sendAll(run, orders, sender);
   } catch (thrown) {
     progress.end();
     const cause = thrown instanceof UndeliveredError ? thrown.cause : thrown;
@@ -198,30 +211,30 @@ async function openInputs(files: readonly string[], context: CliContext): Promis
   return inputs;
 }
 
-/** A file is produced completely or not at all, as far as its content decides that. */
-async function checkFiles(
-  inputs: readonly Input[],
-  options: ReadOptions,
+async function openReview(
+  topic: string,
+  options: ReadOptions & EncodingOptions,
+  connection: ClientConnection,
   context: CliContext,
-  stop: AbortSignal,
-): Promise<void> {
-  const progress = createProgress(context, 'checked', true);
-  const onRecord = (record: RecordContent): void => progress.add(1, bytesOf(record));
-  try {
-    for (const input of inputs.filter(({ isFile }) => isFile)) {
-      await readRecords(input, options, { onRecord, stop });
-      reportInterruption(input, options, context, stop);
-    }
-  } finally {
-    progress.end();
-  }
+): Promise<ImportReview | undefined> {
+  const { fromJson, asIs, keySchema, schema, registry } = options;
+  if (fromJson !== true || asIs) return undefined;
+  const { createImportReview } = await import('../client/import-review.ts');
+  return createImportReview({
+    topic,
+    connection,
+    registry,
+    plainParts: (['key', 'value'] as const).filter((part) => (part === 'key' ? keySchema : schema) === undefined),
+    nowMs: context.clock.wallTimeMs(),
+    onProblem: (problem) => reportProblem({ options, context }, problem),
+  });
 }
 
 async function openEncoder(
   options: EncodingOptions,
   connection: ClientConnection,
   what: string,
-  warn: (text: string) => void,
+  warn: (text: string, kind?: string) => void,
 ): Promise<EncodeRecord | undefined> {
   if (options.schema === undefined && options.keySchema === undefined) return undefined;
   const { readEncoder } = await import('../client/schemas/encode-records.ts');
@@ -242,46 +255,6 @@ function lineOf({ line, source }: UndeliveredError): string {
 
 function isTyped(files: readonly string[], { stdin }: CliContext): boolean {
   return stdin.isTTY === true && (files.length === 0 || files.includes('-'));
-}
-
-async function sendAll(
-  inputs: readonly Input[],
-  options: ReadOptions,
-  sender: RecordSender,
-  context: CliContext,
-  stop: AbortSignal,
-): Promise<void> {
-  try {
-    for (const input of inputs) {
-      const warn = createWarner(context);
-      const source = input.name || 'stdin';
-      const onRecord: RecordSender['add'] = (record) => sender.add(inputs.length > 1 ? { ...record, source } : record);
-      await readRecords(input, options, { onRecord, warn, stop }).catch((thrown) => {
-        // A signal ends the reading with an error, and what was read is still sent. The sender repeats its own errors.
-        if (!stop.aborted) throw thrown;
-      });
-      reportInterruption(input, options, context, stop);
-    }
-  } finally {
-    await sender.finish();
-  }
-}
-
-/** A signal is an ordinary end of typing, and the only end of a pipe such as that of `tail -f`. It leaves a file incomplete. */
-function reportInterruption({ name }: Input, { strict }: ReadOptions, context: CliContext, stop: AbortSignal): void {
-  if (!stop.aborted || (name === '' && context.stdin.isTTY === true)) return;
-  const problem = `interrupted by ${stop.reason} while reading ${name || 'stdin'}`;
-  if (strict || name !== '' || context.isStdinFile?.() === true) throw new CliError('CLI_FAILED', problem);
-  context.stderr.write(`streambus: ${toWarning(problem)}\n`);
-}
-
-/** Prints only the first warning of each kind. */
-function createWarner({ stderr }: CliContext): (text: string, kind?: string) => void {
-  const printed = new Set<string | undefined>();
-  return (text, kind) => {
-    if (!printed.has(kind)) stderr.write(`streambus: ${text}\n`);
-    printed.add(kind);
-  };
 }
 
 function report(topic: string, options: ProduceOptions, progress: Progress, context: CliContext): void {

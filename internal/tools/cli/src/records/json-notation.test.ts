@@ -45,7 +45,8 @@ describe('a record as a line of JSON', () => {
     fc.assert(
       fc.property(maybe, maybe, fc.array(fc.tuple(bytes, maybe)), int64, (key, value, headers, timestamp) => {
         const line = formatJsonLine({ topic: 't', partition: 7, offset: timestamp, key, value, headers, timestamp });
-        expect(parseJsonLine(line)).toEqual({ key, value, headers, timestamp, partition: 7 });
+        const origin = { topic: 't', partition: 7, offset: timestamp < 2n ** 53n ? Number(timestamp) : timestamp };
+        expect(parseJsonLine(line)).toEqual({ key, value, headers, timestamp, partition: 7, origin });
       }),
     );
   });

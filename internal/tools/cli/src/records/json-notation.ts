@@ -1,6 +1,6 @@
 import { formatExactly, isJsonObject, toError } from '@streambus/runtime';
 import { didYouMean } from '@streambus/settings';
-import type { ConsumedRecord, RecordContent, RecordHeader } from './record.ts';
+import type { ConsumedRecord, RecordContent, RecordHeader, RecordOrigin } from './record.ts';
 
 /**
  * A whole record in one line of JSON, from which {@link parseJsonLine} restores the record. Bytes that are not valid
@@ -50,12 +50,13 @@ export function toJsonText(bytes: Buffer | null): string | { readonly base64: st
 
 const example = '{"key":"k","value":"v","headers":[{"key":"h","value":"1"}]}';
 const written = ['key', 'value', 'headers', 'partition', 'timestamp'];
-/** Fields that describe a record's old position and are ignored. */
+/** Fields that describe a record's old position and are not sent. */
 const ignored = ['topic', 'offset'];
 
 /** @throws Error whose message the caller appends to the name of the line */
 export function parseJsonLine(line: Buffer): RecordContent {
-  const fields = parseObject(line);
+  const parsed = parseObject(line);
+  const fields = 'payload' in parsed && !('value' in parsed) ? fromKcat(parsed) : parsed;
   const unknown = Object.keys(fields).find((name) => !written.includes(name) && !ignored.includes(name));
   if (unknown !== undefined) {
     const suggestion = didYouMean(unknown, written);
@@ -69,6 +70,29 @@ export function parseJsonLine(line: Buffer): RecordContent {
     headers: toHeaders(headers),
     ...(partition === undefined ? {} : { partition: toPartition(partition) }),
     ...(timestamp === undefined ? {} : { timestamp: toTimestamp(timestamp) }),
+    ...(('topic' in fields || 'offset' in fields) && { origin: toOrigin(fields) }),
+  };
+}
+
+type Fields = Readonly<Record<string, unknown>>;
+
+function toOrigin({ topic, partition, offset }: Fields): RecordOrigin {
+  return {
+    topic: typeof topic === 'string' ? topic : undefined,
+    partition: typeof partition === 'number' ? partition : undefined,
+    offset: typeof offset === 'number' || typeof offset === 'bigint' ? offset : undefined,
+  };
+}
+
+/** Renames the fields of `kcat -J`, whose headers are one array of alternating names and values. */
+function fromKcat({ payload, ts, tstype, broker: _, headers, ...others }: Fields): Fields {
+  const isFlat = Array.isArray(headers) && headers.length % 2 === 0 && typeof headers[0] === 'string';
+  const paired = isFlat ? headers.flatMap((key, at) => (at % 2 === 0 ? { key, value: headers[at + 1] } : [])) : headers;
+  return {
+    ...others,
+    value: payload,
+    headers: paired,
+    ...(ts !== undefined && tstype !== 'unknown' && { timestamp: ts }),
   };
 }
 
@@ -85,7 +109,7 @@ export function digitsOf(number: string): string {
   return /[1-9](?:\d*[1-9])?/.exec(number.replace(/e.*|\./gi, ''))?.[0] ?? '';
 }
 
-function parseObject(line: Buffer): Readonly<Record<string, unknown>> {
+function parseObject(line: Buffer): Fields {
   let value: unknown;
   try {
     value = JSON.parse(decoder.decode(line), exactNumbers as (key: string, value: unknown) => unknown);

@@ -13,6 +13,14 @@ export interface RecordContent {
   readonly timestamp?: bigint;
   /** Undefined: chosen by the key, or round-robin. */
   readonly partition?: number;
+  /** Where an exported record was read. */
+  readonly origin?: RecordOrigin;
+}
+
+export interface RecordOrigin {
+  readonly topic: string | undefined;
+  readonly partition: number | undefined;
+  readonly offset: number | bigint | undefined;
 }
 
 /** Bytes of a record besides its key, value and headers. */

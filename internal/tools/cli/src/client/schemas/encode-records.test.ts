@@ -21,10 +21,15 @@ async function readKey(type: unknown, lines: string, schemaType: SchemaType = 'A
 }
 
 const pair = { type: 'record', name: 'K', fields: [{ name: 'n', type: 'int' }] };
+const idRecord = (type: unknown) => ({ ...pair, fields: [{ name: 'id', type }] });
 
 it.each([
   ['long', 'id;n\n1.000;a', 'is ambiguous'],
   ['double', 'id;n\n1.234;a', 'is ambiguous'],
+  [idRecord('long'), 'id;n\n1.000;a', 'is ambiguous'],
+  [idRecord(['null', 'long']), 'id,n\n,a', 'does not match'],
+  [pair, 'id\n7', 'does not match'],
+  [{ ...pair, fields: [{ name: 'n', type: 'int', default: 0 }] }, 'id\n7', 'does not match'],
   ['long', 'id\n1.23457E+15', 'rounded by a spreadsheet'],
   [{ type: 'int', logicalType: 'date' }, 'id\n45293', 'would be read as 2094-01-03'],
   ['long', 'id,n\n,a', 'does not match'],
@@ -51,6 +56,9 @@ it.each([
   ['long', '{"id":"7"}', 7],
   ['long', '{"id":9007199254740993.0}', 9007199254740993n],
   [pair, '{"id":{"n":1}}', { n: 1 }],
+  [idRecord('long'), 'id,n\n7,a', { id: 7 }],
+  [idRecord('long'), '{"id":9007199254740993}', { id: 9007199254740993n }],
+  [idRecord('string'), 'id,n\n007,a', { id: '007' }],
   [pair, 'id\n"{""n"":1}"', { n: 1 }],
 ])('encodes a key field as %j: %j', async (type, lines, key) => expect(await readKey(type, lines)).toEqual(key));
 

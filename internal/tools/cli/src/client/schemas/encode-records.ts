@@ -1,7 +1,8 @@
-import { toError } from '@streambus/runtime';
+import { isJsonObject, toError } from '@streambus/runtime';
 import { assertNoWriteTransforms, encodeFramed, parseRecord, type Schema, SchemaError } from '@streambus/schemas';
 import { readRegistered } from '@streambus/schemas/registry';
 import { CliError } from '../../base/errors.ts';
+import { toWarning } from '../../options/strict.ts';
 import type { CsvRow } from '../../records/csv-notation.ts';
 import type { RecordContent } from '../../records/record.ts';
 import type { ClientConnection } from '../client-connection.ts';
@@ -12,6 +13,9 @@ import { subjectPath } from './registered-versions.ts';
 /** What an empty CSV cell without quotes becomes, in a field that allows both. */
 export type EmptyCells = 'null' | 'string';
 
+/** What the key is if the schema of the value makes a number of its CSV cell, and writes that number differently. */
+export type NumericKeys = 'cell' | 'number';
+
 /** The subjects whose schemas encode keys and values. */
 export interface EncodingOptions {
   readonly schema?: string;
@@ -21,6 +25,10 @@ export interface EncodingOptions {
   readonly ignoreRules?: true;
   /** Default: null, with a warning. */
   readonly emptyCells?: EmptyCells;
+  readonly keyField?: string;
+  /** Default: the cell, with a warning. */
+  readonly numericKeys?: NumericKeys;
+  readonly strict?: true;
 }
 
 /** @throws Error whose message the caller appends to the name of the line */
@@ -41,11 +49,20 @@ type EncodePart = (text: Buffer, origin: Origin) => Buffer;
  * @param what - the operation, for the error message
  */
 export async function readEncoder(
-  { schema: subject, keySchema: keySubject, message, registry: url, ignoreRules, emptyCells }: EncodingOptions,
+  encoding: EncodingOptions,
   connection: ClientConnection,
   what: string,
-  warn?: (text: string) => void,
+  warn?: (text: string, kind?: string) => void,
 ): Promise<EncodeRecord> {
+  const {
+    schema: subject,
+    keySchema: keySubject,
+    message,
+    registry: url,
+    ignoreRules,
+    emptyCells,
+    keyField,
+  } = encoding;
   const registry = openRegistry('--registry', url, connection);
   const open = async (
     name: string | undefined,
@@ -65,15 +82,18 @@ export async function readEncoder(
     };
   };
   try {
-    const encodeKey = await open(keySubject, createKeyReader());
+    const encodeKey = await open(keySubject, withKeyRecord(createKeyReader(), keyField));
     const options = message === undefined ? {} : { message };
     const warnOfNull = (column: string): void =>
       warn?.(
         `warning: empty cells of ${column} are sent as null; choose with --empty-cells null or --empty-cells string`,
       );
     const convert = createRowConverter(options, emptyCells === undefined ? warnOfNull : undefined);
-    const convertRow = (text: string, schema: Schema, row: CsvRow): unknown =>
-      convert(text, schema, emptyCells === 'string' ? { ...row, blankColumns: [] } : row);
+    let converted: unknown;
+    const convertRow = (text: string, schema: Schema, row: CsvRow): unknown => {
+      converted = convert(text, schema, emptyCells === 'string' ? { ...row, blankColumns: [] } : row);
+      return converted;
+    };
     const encodeValue = await open(
       subject,
       (text, schema, { row }) => (row ? convertRow(text, schema, row) : parseRecord(text, schema, options)),
@@ -81,7 +101,8 @@ export async function readEncoder(
     );
     return (record, row) => {
       const origin = { row, isKeyString: record.isKeyString === true };
-      return encode(encode(record, 'key', encodeKey, origin), 'value', encodeValue, origin);
+      const withValue = encode(record, 'value', encodeValue, origin);
+      return encode(withNumericKey(withValue, converted, encoding, warn), 'key', encodeKey, origin);
     };
   } catch (thrown) {
     if (thrown instanceof CliError) throw thrown;
@@ -89,6 +110,53 @@ export async function readEncoder(
   } finally {
     registry.close();
   }
+}
+
+/** The cell `1.0` is another key than the `1` of the value, which is also the key that JSON Lines give. */
+function withNumericKey(
+  record: RecordContent,
+  row: unknown,
+  { keyField, keySchema, numericKeys, strict }: EncodingOptions,
+  warn?: (text: string, kind?: string) => void,
+): RecordContent {
+  const value = keyField !== undefined && isJsonObject(row) ? row[keyField] : undefined;
+  if ((typeof value !== 'number' && typeof value !== 'bigint') || `${value}` === `${record.key}`) return record;
+  if (numericKeys === 'number') return { ...record, key: Buffer.from(`${value}`) };
+  // A schema of the keys decides their type itself.
+  if (numericKeys === 'cell' || keySchema !== undefined) return record;
+  const problem = `has the key ${record.key}, but ${value} as ${keyField} of its value; choose with --numeric-keys cell or --numeric-keys number`;
+  if (strict) throw new Error(problem);
+  warn?.(toWarning(`a row ${problem}`), 'numeric key');
+  return record;
+}
+
+/** A key schema is often a record whose one field is named like the key field, as in change data capture. */
+function withKeyRecord(read: ReadPart, keyField: string | undefined): ReadPart {
+  const name = keyField?.split('.').at(-1);
+  if (name === undefined) return read;
+  const convert = createRowConverter({});
+  const wrap: ReadPart = (text, schema, { row, isKeyString }) =>
+    isKeyString
+      ? convert(JSON.stringify({ [name]: text }), schema, row && { separator: row.separator })
+      : parseRecord(`{${JSON.stringify(name)}:${text}}`, schema);
+  return (text, schema, origin) => {
+    const attempt = (reader: ReadPart): unknown => {
+      const key = reader(text, schema, origin);
+      schema.encode(key);
+      return key;
+    };
+    try {
+      return attempt(read);
+    } catch (ofPlainKey) {
+      if (text === '') throw ofPlainKey;
+      try {
+        return attempt(wrap);
+      } catch (ofRecord) {
+        // The path of the field shows that the schema is such a record.
+        throw toError(ofRecord).message.startsWith(`${name}: `) ? ofRecord : ofPlainKey;
+      }
+    }
+  };
 }
 
 /** A key that was a string stays one if the schema allows it. Otherwise it is converted like a cell of a value. */

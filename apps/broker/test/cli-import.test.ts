@@ -1,0 +1,132 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { useBroker } from '@streambus-testing/broker';
+import { afterAll, describe, expect, it } from 'vitest';
+import { makeDirectory } from './cli-process.ts';
+
+const test = useBroker();
+const { run } = test;
+
+const directory = makeDirectory();
+afterAll(() => directory[Symbol.dispose]());
+
+function fileWith(name: string, content: string | Buffer): string {
+  const path = join(directory.path, name);
+  writeFileSync(path, content);
+  return path;
+}
+
+const linesOf = (...records: readonly object[]): string => records.map((each) => `${JSON.stringify(each)}\n`).join('');
+const read = async (topic: string, ...args: readonly string[]): Promise<string> =>
+  (await run(['consume', topic, '--from-beginning', '--exit-on-end', ...args])).stdout;
+const silent = { code: 0, stdout: '', stderr: '' };
+const saying = (code: number, text: string) => ({ code, stderr: expect.stringContaining(text) });
+
+async function register(subject: string, fields: object[]): Promise<void> {
+  const schema = JSON.stringify({ type: 'record', name: 'R', fields });
+  expect(await run(['schemas', 'register', subject, fileWith('schema.avsc', schema)])).toMatchObject({ code: 0 });
+}
+
+describe('the order of an export', () => {
+  const exported = (...offsets: readonly number[]): string =>
+    linesOf(...offsets.map((offset) => ({ topic: 'a', partition: 0, offset, value: `${offset}` })));
+
+  it('is restored if it is newest first, unless --as-is keeps it', async () => {
+    const file = fileWith('newest.jsonl', exported(3, 2, 1));
+    expect(await run(['produce', 'back', file, '--from-json', '--strict'])).toMatchObject(saying(0, 'newest first'));
+    expect(await run(['produce', 'back', file, '--from-json', '--as-is'])).toEqual(silent);
+    expect(await read('back')).toBe('1\n2\n3\n3\n2\n1\n');
+  });
+
+  it('is kept with a warning if it has no direction', async () => {
+    const args = ['produce', 'mixed', fileWith('mixed.jsonl', exported(1, 3, 2)), '--from-json'];
+    expect(await run([...args, '--strict'])).toMatchObject(saying(1, 'go backwards'));
+    expect(await run(args)).toMatchObject(saying(0, 'go backwards'));
+    expect(await read('mixed')).toBe('1\n3\n2\n');
+  });
+});
+
+describe('records that are older than the retention', () => {
+  const old = linesOf({ value: 'new' }, { value: 'old', timestamp: Date.now() - 2 * 3_600_000 });
+
+  it('cause a warning, and --strict sends nothing of the file', async () => {
+    await run('topics create brief --config retention.ms=3600000');
+    const args = ['produce', 'brief', fileWith('old.jsonl', old), '--from-json'];
+    expect(await run([...args, '--strict'])).toMatchObject(saying(1, 'older than retention.ms=3600000'));
+    expect(await read('brief')).toBe('');
+    expect(await run('produce brief --from-json', old)).toMatchObject(saying(0, 'add --new-timestamps or --as-is'));
+    expect(await run([...args, '--as-is'])).toEqual(silent);
+  });
+
+  it('get the current time with --new-timestamps', async () => {
+    await run('topics create renewed --config retention.ms=3600000');
+    expect(await run('produce renewed --from-json --new-timestamps', old)).toEqual(silent);
+    expect((await run('consume renewed --since 1h --until-offset 2')).stdout).toBe('new\nold\n');
+    expect(await read('renewed', '--until', '1h')).toBe('');
+  });
+
+  it.each(['retention.ms=-1', 'cleanup.policy=compact', 'message.timestamp.type=LogAppendTime'])(
+    'cause no warning with %s',
+    async (setting) => {
+      const topic = `kept-${setting.split('.')[0]}`;
+      await run(['topics', 'create', topic, '--config', setting]);
+      expect(await run(['produce', topic, '--from-json'], linesOf({ key: 'k', value: '', timestamp: 5 }))).toEqual(
+        silent,
+      );
+    },
+  );
+});
+
+it('decoded records are not imported silently without their schema', async () => {
+  await register('meals-value', [{ name: 'item', type: 'string' }]);
+  await run('produce meals --schema meals-value', '{"item":"soup"}\n');
+  const decoded = await read('meals', '--decode', '--json');
+  expect(await run('produce plain --from-json --strict', decoded)).toMatchObject(saying(1, 'the subject meals-value'));
+  expect(await run('produce plain --from-json', decoded)).toMatchObject(saying(0, 'add --schema SUBJECT'));
+  expect(await run('produce plain --from-json --as-is', decoded)).toEqual(silent);
+  expect(await run('produce raw --from-json', await read('meals', '--json'))).toEqual(silent);
+  expect(await run('produce other --from-json', await read('plain', '--json'))).toEqual(silent);
+});
+
+it('reads what kcat -J prints', async () => {
+  const timestamp = Date.now();
+  const common = { topic: 'a', partition: 0, tstype: 'create', ts: timestamp, broker: 1, key: 'k' };
+  const lines = linesOf({ ...common, offset: 0, headers: ['h', '1', 'h', null], payload: null });
+  expect(await run('produce dumped --from-json', lines)).toEqual(silent);
+  const headers = ['1', null].map((value) => ({ key: 'h', value }));
+  expect(JSON.parse(await read('dumped', '--json'))).toMatchObject({ timestamp, key: 'k', value: null, headers });
+});
+
+it('--whole makes one record of each input', async () => {
+  const bytes = Buffer.from('89504e470d0a1a0a00ff0a', 'hex');
+  const file = fileWith('cat.png', bytes);
+  expect(await run(['produce', 'photos', file])).toMatchObject(saying(1, '--whole sends it as one record'));
+  expect(await run(['produce', 'photos', file, '-', '--whole', '-k', 'cat', '-p', '0'], bytes)).toEqual(silent);
+  const records = (await read('photos', '--json'))
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line));
+  expect(records).toMatchObject(Array(2).fill({ key: 'cat', value: { base64: bytes.toString('base64') } }));
+  expect(await run('produce photos --whole --strict')).toMatchObject(saying(1, 'stdin is empty'));
+});
+
+it('a CSV key that differs from its number in the value causes a warning, unless an option settles it', async () => {
+  await register('prices-value', [{ name: 'id', type: 'double' }]);
+  const produce = (options: string) =>
+    run(`produce prices --csv --key-field id --schema prices-value ${options}`, 'id\n1.0\n');
+  expect(await produce('--strict')).toMatchObject(saying(1, 'has the key 1.0, but 1 as id of its value'));
+  expect(await produce('--acks 1')).toMatchObject(saying(0, '--numeric-keys number'));
+  expect(await produce('--numeric-keys cell')).toEqual(silent);
+  expect(await produce('--numeric-keys number')).toEqual(silent);
+  expect(await read('prices', '--format', '%k ')).toBe('1.0 1.0 1 ');
+});
+
+it.each([
+  ['--whole --csv', '--whole and --csv cannot be combined'],
+  ['--whole --key-separator :', '--whole and --key-separator cannot be combined'],
+  ['--as-is', '--as-is needs --from-json'],
+  ['--new-timestamps', '--new-timestamps needs --from-json'],
+  ['--csv --numeric-keys cell', '--numeric-keys needs --csv, --key-field and --schema'],
+])('refuses produce %s', async (options, message) => {
+  expect(await run(`produce any ${options}`)).toMatchObject(saying(2, message));
+});

@@ -1,0 +1,149 @@
+import { describeConfig } from '@streambus/client/admin';
+import { fallbackTo } from '@streambus/runtime';
+import { readFrame } from '@streambus/schemas';
+import type { RecordContent } from '../records/record.ts';
+import type { ClientConnection } from './client-connection.ts';
+import { openRegistry } from './schemas/open-registry.ts';
+import { subjectPath } from './schemas/registered-versions.ts';
+import { schemaPath } from './schemas/registry-client.ts';
+import { createTransport } from './transport.ts';
+
+type Part = 'key' | 'value';
+
+export interface ImportReviewOptions {
+  readonly topic: string;
+  readonly connection: ClientConnection;
+  readonly registry: string | undefined;
+  /** The parts that are sent without being encoded with a schema. */
+  readonly plainParts: readonly Part[];
+  readonly nowMs: number;
+  /** Warns, or throws. */
+  readonly onProblem: (problem: string) => void;
+}
+
+/** Finds out whether exported records would not arrive as they were: expired at once, or without their schema. */
+export interface ImportReview {
+  /** @returns whether {@link report} has anything new to look at */
+  add(record: RecordContent): boolean;
+  /** Reports each kind of problem once. The topic must exist. */
+  report(): Promise<void>;
+}
+
+const retentionKeys = ['retention.ms', 'cleanup.policy', 'message.timestamp.type'];
+const validationKey = 'confluent.value.schema.validation';
+const defaultRetentionMs = 7 * 86_400_000;
+/** Limits the requests to the registry. Records of further topics are not compared with it. */
+const maxSamples = 20;
+const schemaOptions = { key: '--key-schema', value: '--schema' } as const;
+
+export function createImportReview(options: ImportReviewOptions): ImportReview {
+  const { topic, plainParts, nowMs, onProblem } = options;
+  let oldestMs = nowMs;
+  let settings: Promise<Settings> | undefined;
+  const readOnce = (): Promise<Settings> => (settings ??= readSettings(options));
+  let retention: Retention | undefined;
+  let isExpiryReported = false;
+  const sampled = new Set<string>();
+  const samples: (readonly [Part, RecordContent])[] = [];
+  const reported = new Set<Part>();
+  const mayExpire = (): boolean => !isExpiryReported && nowMs - oldestMs > (retention?.ms ?? 0);
+  return {
+    add(record) {
+      const { timestamp = -1n, origin } = record;
+      if (timestamp >= 0n) oldestMs = Math.min(oldestMs, Number(timestamp));
+      for (const part of origin?.topic === undefined ? [] : plainParts) {
+        const kind = `${part} ${origin?.topic} ${schemaHeaderOf(record, part) === undefined}`;
+        if (sampled.has(kind) || sampled.size >= maxSamples || !isJson(record[part])) continue;
+        sampled.add(kind);
+        samples.push([part, record]);
+      }
+      return samples.length > 0 || mayExpire();
+    },
+    async report() {
+      if (mayExpire()) retention ??= retentionOf(await readOnce());
+      if (mayExpire()) {
+        isExpiryReported = true;
+        const time = new Date(oldestMs).toISOString();
+        onProblem(
+          `a record from ${time} is older than ${retention?.text}, so ${topic} may delete it within minutes; raise retention.ms, or add --new-timestamps or --as-is`,
+        );
+      }
+      for (const [part, record] of samples.splice(0)) {
+        if (reported.has(part) || !mayHaveRegistry(options, await readOnce())) continue;
+        const schema = await findSchema(options, part, record);
+        if (schema === undefined) continue;
+        reported.add(part);
+        onProblem(
+          `${part}s are sent as plain JSON, although they seem to be decoded from ${schema}; add ${schemaOptions[part]} SUBJECT to encode them, or --as-is`,
+        );
+      }
+    },
+  };
+}
+
+interface Retention {
+  /** Infinite if old timestamps delete nothing. */
+  readonly ms: number;
+  readonly text: string;
+}
+
+/** Undefined for a user who may write to the topic, but not read its settings. */
+type Settings = ReadonlyMap<string, string | null> | undefined;
+
+async function readSettings({ topic, connection }: ImportReviewOptions): Promise<Settings> {
+  const keys = [...retentionKeys, validationKey];
+  const transport = createTransport(connection, `cannot read the settings of ${topic}`);
+  const entries = await describeConfig(transport, 'topic', topic, { keys }).catch(fallbackTo(undefined));
+  return entries && new Map(entries.map(({ name, value }) => [name, value]));
+}
+
+/** Apache Kafka has no settings for schemas, and would log an HTTP request as an error. */
+function mayHaveRegistry({ registry }: ImportReviewOptions, settings: Settings): boolean {
+  return registry !== undefined || settings?.has(validationKey) !== false;
+}
+
+function retentionOf(settings: Settings): Retention {
+  const [ms, policy, timestampType] = retentionKeys.map((key) => settings?.get(key) ?? undefined);
+  if (ms === undefined) return { ms: defaultRetentionMs, text: 'the default retention.ms (its own cannot be read)' };
+  const expires = Number(ms) >= 0 && policy?.includes('delete') !== false && timestampType !== 'LogAppendTime';
+  return { ms: expires ? Number(ms) : Number.POSITIVE_INFINITY, text: `retention.ms=${ms}` };
+}
+
+/** The output of `--decode` has no mark of its own, so the registry is asked whether this JSON should have a schema. */
+async function findSchema(
+  { topic, connection, registry: url }: ImportReviewOptions,
+  part: Part,
+  record: RecordContent,
+): Promise<string | undefined> {
+  // Unlike SCRAM, HTTP reveals the password, and the user has not asked for this request.
+  const isSafe = url !== undefined || connection.security?.tls !== undefined;
+  const registry = openRegistry('--registry', url, isSafe ? connection : { ...connection, security: {} });
+  using _ = { [Symbol.dispose]: () => registry.close() };
+  // The records are sent even if the registry is turned off, or the user may not read it.
+  const ask = (path: string) => registry.ask<{ schemaType?: string }>('GET', path).catch(fallbackTo(undefined));
+  const header = schemaHeaderOf(record, part);
+  const id = header && readFrame(record[part] ?? Buffer.alloc(0), header)?.id;
+  if (id !== undefined && id !== null) {
+    // With its id in a header, a record of a JSON Schema is plain JSON already.
+    const found = await ask(schemaPath(id));
+    return found === undefined || found.schemaType === 'JSON' ? undefined : `schema ${id}`;
+  }
+  for (const subject of new Set([`${record.origin?.topic}-${part}`, `${topic}-${part}`]))
+    if ((await ask(`${subjectPath(subject)}/versions/latest`)) !== undefined) return `the subject ${subject}`;
+  return undefined;
+}
+
+function schemaHeaderOf({ headers }: RecordContent, part: Part): Buffer | undefined {
+  return headers.findLast(([name]) => name.toString() === `__${part}_schema_id`)?.[1] ?? undefined;
+}
+
+/** This runs for each record until one is JSON, so most other content is ruled out without an exception. */
+function isJson(bytes: Buffer | null): boolean {
+  const text = bytes?.toString() ?? '';
+  if (!/^[[{"]/.test(text)) return /^(?:true|false|null|-?\d+(?:\.\d+)?(?:e[+-]?\d+)?)$/.test(text);
+  try {
+    return JSON.parse(text) !== undefined;
+  } catch {
+    return false;
+  }
+}
