@@ -2,6 +2,7 @@ import type { Command } from 'commander';
 import type { CliContext } from '../base/context.ts';
 import { defineAlter } from './groups/alter.ts';
 import { defineDelete } from './groups/delete.ts';
+import { defineDeleteOffsets } from './groups/delete-offsets.ts';
 import { defineDescribe } from './groups/describe.ts';
 import { defineList } from './groups/list.ts';
 import { defineReset } from './groups/reset.ts';
@@ -21,5 +22,6 @@ export function define(command: Command, context: CliContext): void {
   defineDescribe(command.command('describe'), context);
   defineAlter(command.command('alter'), context);
   defineReset(command.command('reset'), context);
+  defineDeleteOffsets(command.command('delete-offsets'), context);
   defineDelete(command.command('delete'), context);
 }

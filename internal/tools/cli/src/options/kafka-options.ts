@@ -67,6 +67,7 @@ const actions: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     '--list': 'list',
     '--describe': 'describe',
     '--reset-offsets': 'reset',
+    '--delete-offsets': 'delete-offsets',
     '--delete': 'delete',
   },
 };

@@ -19,25 +19,35 @@ export function changeOption(text: string, nowMs: number): OffsetTarget {
 
 /** A partition with an offset, as a file has it. */
 interface ListedOffset extends TopicPartition {
-  readonly offset: number;
+  /** Null: the group had committed none. */
+  readonly offset: number | null;
 }
+
+/** The target of a reset. */
+export type ResetTarget = OffsetTarget & {
+  /** For the output of `describe`, which is the whole state of a group: the partitions that had no committed offset. */
+  readonly uncommitted?: readonly TopicPartition[];
+};
 
 const forms =
   'the output of "streambus groups describe GROUP --json", or lines of TOPIC,PARTITION,OFFSET as kafka-consumer-groups exports them';
 
 /** Reads saved offsets of a group. @throws CliError */
-export function parseOffsets(text: string, group: string, source: string): OffsetTarget {
+export function parseOffsets(text: string, group: string, source: string): ResetTarget {
   const refuse = (problem: string): CliError =>
     new CliError('CLI_USAGE', `the file ${source} ${problem}; allowed: ${forms}`);
   const isJson = /^\s*[[{]/.test(text);
   const listed = isJson ? fromJson(text, group, refuse) : fromLines(text, group, refuse);
   if (listed.length === 0) throw refuse(`has no offsets of ${JSON.stringify(group)}`);
   const offsets = new Map<string, number>();
+  const uncommitted = new Map<string, TopicPartition>();
   for (const { offset, ...partition } of listed) {
-    if (offsets.has(partitionName(partition))) throw refuse(`has ${partitionName(partition)} twice`);
-    offsets.set(partitionName(partition), offset);
+    const name = partitionName(partition);
+    if (offsets.has(name) || uncommitted.has(name)) throw refuse(`has ${name} twice`);
+    if (offset === null) uncommitted.set(name, partition);
+    else offsets.set(name, offset);
   }
-  return { kind: 'listed', offsets, source };
+  return { kind: 'listed', offsets, source, ...(isJson && { uncommitted: [...uncommitted.values()] }) };
 }
 
 type Refuse = (problem: string) => CliError;
@@ -55,8 +65,9 @@ function fromJson(text: string, group: string, refuse: Refuse): readonly ListedO
   const partitions = groups.flatMap((each: Readonly<Record<string, unknown>>) => each['partitions'] ?? []);
   return partitions.flatMap((each) => {
     const { topic, partition, committedOffset: offset } = isJsonObject(each) ? each : {};
+    if (typeof topic === 'string' && isCount(partition) && (offset === null || isCount(offset)))
+      return { topic, partition, offset };
     if (offset === null) return [];
-    if (typeof topic === 'string' && isCount(partition) && isCount(offset)) return { topic, partition, offset };
     throw refuse(`has the partition ${JSON.stringify(each)}`);
   });
 }

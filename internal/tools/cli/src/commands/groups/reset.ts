@@ -4,7 +4,6 @@ import {
   type ListedGroup,
   type OffsetTarget,
   partitionName,
-  type ResetPlan,
 } from '@streambus/client/admin';
 import { countedPartitions } from '@streambus/runtime';
 import { type Command, Option } from 'commander';
@@ -12,8 +11,8 @@ import type { CliContext } from '../../base/context.ts';
 import { CliError } from '../../base/errors.ts';
 import { addConnectionOptions, type ConnectionOptions, readConnection } from '../../client/connection.ts';
 import { describeMembers, findGroups, requireGroups } from '../../client/groups/found-groups.ts';
-import { applyReset, planGroupReset } from '../../client/groups/reset-offsets.ts';
-import { changeOption, parseOffsets } from '../../client/groups/reset-target.ts';
+import { applyDeletions, applyReset, type GroupResetPlan, planGroupReset } from '../../client/groups/reset-offsets.ts';
+import { changeOption, parseOffsets, type ResetTarget } from '../../client/groups/reset-target.ts';
 import type { PartitionSelector } from '../../client/leader-elections.ts';
 import { requireSameTopics } from '../../client/same-topics.ts';
 import { offsetOption, timeOption, utcTimeOption } from '../../client/start-position.ts';
@@ -21,16 +20,18 @@ import { createTransport } from '../../client/transport.ts';
 import { addGroupOption, type GroupOption } from '../../options/group-argument.ts';
 import { addAliases } from '../../options/kafka-options.ts';
 import { countOption } from '../../options/options.ts';
+import { type StrictOption, toWarning } from '../../options/strict.ts';
 import { confirm } from '../../output/confirm.ts';
 import { printResult, type ResultOptions } from '../../output/result.ts';
 import { formatTable } from '../../output/table.ts';
 import { readFileOption } from '../../records/input.ts';
+import { partitionsOption, readGroupAndPartitions } from './partition-arguments.ts';
 
 const examples = `
 Stop the consumers of the group first: they would commit their own offsets
 again. The command shows what it will do, and asks before it does it.
 A date without a zone is local time. In a share group, --by counts from the
-start offset.
+start offset. --from-file deletes the offsets that the file has as null.
 
 Examples:
   streambus groups reset billing --to-time 2h        read the last 2 hours again
@@ -40,7 +41,7 @@ Examples:
   streambus groups describe billing --json > before.json
   streambus groups reset billing --from-file before.json`;
 
-interface ResetOptions extends ResultOptions, ConnectionOptions, GroupOption {
+interface ResetOptions extends ResultOptions, ConnectionOptions, GroupOption, StrictOption {
   readonly topic?: readonly PartitionSelector[];
   readonly toBeginning?: true;
   readonly toEnd?: true;
@@ -96,21 +97,8 @@ export function defineReset(command: Command, context: CliContext): void {
   addConnectionOptions(command);
   command.addHelpText('after', examples);
   command.action((first: string | undefined, others: readonly string[], options: ResetOptions) => {
-    const named = [...new Set(options.group)];
-    if (named.length > 1) throw new CliError('CLI_USAGE', `more than one group: ${named.join(', ')}; allowed: one`);
-    const [group, ...names] = [...named, ...(first === undefined ? [] : [first]), ...others];
-    if (group === undefined) throw new CliError('CLI_USAGE', "missing required argument 'GROUP'");
-    return reset(group, [...names, ...(options.topic ?? [])], options, context);
+    return reset(...readGroupAndPartitions(first, others, options), options, context);
   });
-}
-
-/** Kafka's tool names partitions as `orders:0,3`. */
-function partitionsOption(text: string, earlier: readonly PartitionSelector[] = []): readonly PartitionSelector[] {
-  const [, topic = text, partitions] = /^(.+):(\d+(?:,\d+)*)$/.exec(text) ?? [];
-  return [
-    ...earlier,
-    ...(partitions?.split(',').map((partition) => ({ topic, partition: Number(partition) })) ?? [topic]),
-  ];
 }
 
 async function reset(
@@ -121,25 +109,39 @@ async function reset(
 ): Promise<void> {
   const target = await readTarget(name, options, context);
   const what = `cannot reset ${JSON.stringify(name)}`;
-  const transport = createTransport(await readConnection(options, context), what);
+  const connection = await readConnection(options, context);
+  const transport = createTransport(connection, what);
   const group = await requireIdle(transport, name, names, what);
   const planned = await planGroupReset(transport, group, names, target);
-  const { partitions: plan, changes } = planned;
-  const report = { group: name, partitions: plan };
-  if (options.dryRun === true || changes.length === 0)
-    return printResult(context, options, report, formatPlan(planned));
+  const { partitions, changes, deletions, problems } = planned;
+  const warn = (problem: string): void => {
+    if (options.strict) throw new CliError('CLI_FAILED', `${what} completely: ${problem}`);
+    context.stderr.write(`streambus: ${toWarning(problem)}\n`);
+  };
+  for (const problem of problems) warn(problem);
+  const report = (deleted: GroupResetPlan['deletions']) => ({
+    group: name,
+    partitions,
+    ...(deleted.length > 0 && { deleted }),
+  });
+  const changed = [...changes, ...deletions];
+  if (options.dryRun === true || changed.length === 0)
+    return printResult(context, options, report(deletions), formatPlan(planned));
   context.stderr.write(formatPlan(planned));
   if (options.yes !== true) {
-    const question = `Change where ${JSON.stringify(name)} continues in ${countedPartitions(changes.length)}?`;
+    const question = `Change where ${JSON.stringify(name)} continues in ${countedPartitions(changed.length)}?`;
     const consequence = `${JSON.stringify(name)} will continue elsewhere`;
-    await requireSameTopics(transport, changes, () => confirm(context, question, consequence));
+    await requireSameTopics(transport, changed, () => confirm(context, question, consequence));
   }
   await applyReset(transport, group, planned);
-  return printResult(context, options, report, `reset in ${countedPartitions(changes.length)}\n`);
+  const { deleted, problem } = await applyDeletions(connection, group, planned);
+  if (problem !== undefined) warn(problem);
+  const count = countedPartitions(changes.length + deleted.length);
+  return printResult(context, options, report(deleted), `reset in ${count}\n`);
 }
 
 /** @throws CliError unless exactly one target is given */
-async function readTarget(group: string, options: ResetOptions, context: CliContext): Promise<OffsetTarget> {
+async function readTarget(group: string, options: ResetOptions, context: CliContext): Promise<ResetTarget> {
   const { toBeginning, toEnd, toOffset, toDatetime, toTime = toDatetime, last, by, fromFile } = options;
   const given: readonly (readonly [string, unknown])[] = [
     ['--to-beginning', toBeginning],
@@ -187,14 +189,15 @@ async function requireIdle(
   throw new CliError('CLI_FAILED', `${what}: ${members}; stop its consumers first`);
 }
 
-function formatPlan({ partitions, restarted }: ResetPlan): string {
+function formatPlan({ partitions, restarted, deletions }: GroupResetPlan): string {
   const rows = partitions.map(({ from, to, ...partition }) => [
     partitionName(partition),
     from === null ? '-' : String(from),
     String(to),
     restarted.has(partitionName(partition)) ? 'reads all from there' : describeChange(from, to, partition.isPending),
   ]);
-  return formatTable(['PARTITION', 'FROM', 'TO', 'EFFECT'], rows);
+  const deleted = deletions.map((each) => [partitionName(each), String(each.from), '-', 'has no offset again']);
+  return formatTable(['PARTITION', 'FROM', 'TO', 'EFFECT'], [...rows, ...deleted]);
 }
 
 function describeChange(from: number | null, to: number, isPending = false): string {
