@@ -82,6 +82,14 @@ describe('records in the console', () => {
     expect(await readIds('from=oldest&filter=value.id+%3E+10&limit=3')).toEqual([11, 12, 13]);
     expect(await readIds('timeMs=6990&partition=0')).toEqual([6990, 6993, 6996, 6999]);
 
+    const warningOf = async (query: string) => (await save(query)).headers.get('streambus-warning');
+    expect(await warningOf('limit=3')).toBe('the file ends after 3 records, and up to 7000 match');
+    expect(await warningOf('partition=1&offset=2330&limit=3')).toBeNull();
+    expect(await (await save('limit=3&strict=true')).json()).toMatchObject({ error: { code: 'INCOMPLETE_EXPORT' } });
+    await expect(readIds('limit=6999&strict=true')).rejects.toThrow('terminated');
+    expect(await readIds('limit=7000&strict=true&from=oldest')).toEqual(ids);
+    expect(await readIds('limit=2000000&filter=value.id+%3C+1')).toEqual([0]);
+
     const table = await save('format=csv&from=oldest&timeZone=Asia/Tokyo');
     expect(table.headers.get('content-disposition')).toBe(`attachment; filename="${topic}.csv"`);
     const reader = given(table.body?.getReader());
@@ -159,6 +167,10 @@ describe('records in the console', () => {
       expect((await readAll(topic, { from: 'oldest', limit: 1 })).map(textOf)).toEqual(['one', 'three']);
     }, waiting);
     expect((await readAll(topic, { from: 'newest' })).map(textOf)).toEqual(['three', 'one']);
+    const { host, port } = given(test.broker.adminAddress);
+    const file = `http://${host}:${port}/api/v1/topics/${topic}/records`;
+    expect((await fetch(file)).headers.get('streambus-warning')).toContain(`${topic}-0 from offset 8 on`);
+    expect((await fetch(`${file}?strict=true`)).status).toBe(409);
     const { newer } = await search(topic);
     await end(true);
     const awaited = await search(topic, { from: newer, waitMs: 8000 });

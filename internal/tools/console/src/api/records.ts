@@ -11,7 +11,7 @@ import type { DecodeDependencies } from '../records/decode-batches.ts';
 import type { DecodeBatch } from '../records/decoded-record.ts';
 import { produceRecord } from '../records/produce-record.ts';
 import { csv, jsonLines } from '../records/record-files.ts';
-import { saveRecords } from '../records/save-records.ts';
+import { findOmissions, saveRecords } from '../records/save-records.ts';
 import { type BatchDecoder, createBatchDecoder, SchemaDecoding } from '../records/schema-decoding.ts';
 import { awaitRecords, searchRecords } from '../records/search-records.ts';
 import {
@@ -47,7 +47,7 @@ export const recordRoutes = {
     path: '/topics/:topic/records',
     query: savedRecords,
     summary:
-      'Returns all records that match as a file. If it cannot be completed, the connection is closed before the end of the response.',
+      'Returns all records that match as a file. If it cannot be completed, the connection is closed before the end of the response. The header `streambus-warning` says why the file may lack records.',
     result: z.string().describe('text in UTF-8'),
   }),
   produce: defineRoute({
@@ -105,9 +105,11 @@ export function addRecordRoutes(app: ConsoleApp, ports: RecordPorts): void {
     const query = readQuery(context, recordRoutes.save.query);
     const topic = context.req.param('topic') ?? '';
     const format = query.format === 'csv' ? csv(query.timeZone) : jsonLines(topic);
+    const warnings = await findOmissions(context.var.cluster, topic, query);
     return sendFile(context, saveRecords(context.var.cluster, decoderOf(context, topic), topic, query, format), {
       name: `${topic}.${format.extension}`,
       contentType: format.contentType,
+      warnings,
     });
   });
   serve(app, recordRoutes.produce, ({ context, body, name }) => produceRecord(context, ports, name('topic'), body));

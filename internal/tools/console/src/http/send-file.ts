@@ -7,6 +7,13 @@ import type { ConsoleContext } from './environment.ts';
 /** A client that does not read for this long is considered gone. */
 const maxStallMs = 60_000;
 
+interface FileDescription {
+  readonly name: string;
+  readonly contentType: string;
+  /** Why the file may be incomplete, in ASCII. */
+  readonly warnings?: readonly string[];
+}
+
 /**
  * Streams a file download, part by part as the client reads it. An error before the first part gets a normal error
  * response. A later error closes the connection, so that the browser does not treat the file as complete.
@@ -16,7 +23,7 @@ const maxStallMs = 60_000;
 export async function sendFile(
   context: ConsoleContext,
   parts: AsyncGenerator<string, void>,
-  { name, contentType }: { readonly name: string; readonly contentType: string },
+  { name, contentType, warnings = [] }: FileDescription,
 ): Promise<Response> {
   const { outgoing } = context.env;
   const first = await parts.next();
@@ -25,6 +32,7 @@ export async function sendFile(
     'content-disposition': `attachment; filename="${name}"`,
     'cache-control': 'no-store',
     'x-content-type-options': 'nosniff',
+    ...(warnings.length > 0 && { 'streambus-warning': warnings.join('; ') }),
   });
   async function* all(): AsyncGenerator<string, void> {
     if (first.done !== true) yield first.value;

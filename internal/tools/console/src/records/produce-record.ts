@@ -35,7 +35,13 @@ export async function produceRecord(
     const message = `topic ${topic} has no partition ${chosen}; allowed: 0 to ${partitions.length - 1}`;
     throw new ConsoleError(404, 'UNKNOWN_TOPIC_OR_PARTITION', message);
   }
-  const headers = record.headers.map(({ name, value }) => ({ key: name, value: bytesOf(value) }));
+  // Deserializers prefer a schema id in a header, and would take the new prefix for content.
+  const outdated = (['key', 'value'] as const)
+    .filter((part) => hasSubject(record[part]))
+    .map((part) => `__${part}_schema_id`);
+  const headers = record.headers
+    .filter(({ name }) => !outdated.includes(name))
+    .map(({ name, value }) => ({ key: name, value: bytesOf(value) }));
   const batch = encodeRecordBatch([{ key, value, headers }], {
     timestamp: ports.clock.wallTimeMs(),
   });
@@ -63,9 +69,13 @@ function choose(key: Uint8Array | null, partitions: number, random: Random): num
   return key === null ? random.below(partitions) : partitionOfKey(key, partitions);
 }
 
+function hasSubject(content: Content): content is Extract<Content, { readonly subject: string }> {
+  return content !== null && typeof content !== 'string' && 'subject' in content;
+}
+
 /** @throws ConsoleError if the content does not fit its schema */
 async function encode(context: ConsoleContext, part: 'key' | 'value', content: Content): Promise<Uint8Array | null> {
-  if (content === null || typeof content === 'string' || 'base64' in content) return bytesOf(content);
+  if (!hasSubject(content)) return bytesOf(content);
   const registry = registryOf(context);
   const { subject, version = 'latest', json, message } = content;
   const found = await findVersion(registry, subject, `${version}`);

@@ -106,7 +106,7 @@ export const recordSearch = z.strictObject({
 export type RecordSearch = z.input<typeof recordSearch>;
 
 /** Slightly below the row limit of a spreadsheet. */
-const maxSavedRecords = 1_000_000;
+const defaultSavedRecords = 1_000_000;
 
 export const savedRecords = z.strictObject({
   format: z
@@ -126,7 +126,11 @@ export const savedRecords = z.strictObject({
   timeMs: z.coerce.number().int().min(0).optional().describe('only records from this time on, in place of `from`'),
   filter: recordSearch.shape.filter,
   timeZone: recordSearch.shape.timeZone.describe('the time zone of times that specify none, and of times in `csv`'),
-  limit: z.coerce.number().int().min(1).max(maxSavedRecords).default(maxSavedRecords),
+  limit: z.coerce.number().int().min(1).default(defaultSavedRecords),
+  strict: z
+    .enum(['true', 'false'])
+    .default('false')
+    .describe('`true`: fail if more than `limit` records match, or if an open transaction hides later records'),
 });
 
 export const recordPage = z.object({

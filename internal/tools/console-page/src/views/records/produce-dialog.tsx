@@ -22,6 +22,8 @@ interface HeaderRow {
   readonly value: string;
   /** The original value, which may be binary. */
   readonly content?: RecordBytes;
+  /** Whether the original has an empty name, unlike a row that is not filled in. */
+  readonly isUnnamed?: boolean;
 }
 
 interface ProduceProperties {
@@ -35,7 +37,7 @@ interface ProduceProperties {
 /** A dead letter goes back to the topic in which it failed; any other record goes to `topic`. */
 export function ProduceDialog(properties: ProduceProperties) {
   const letter = properties.model && readDeadLetter(properties.model);
-  if (letter === undefined) return <ProduceForm {...properties} />;
+  if (letter === undefined) return <ProduceForm {...properties} modelPartition={properties.model?.partition} />;
   return <ReturnDialog letter={letter} onClose={properties.onClose} />;
 }
 
@@ -63,7 +65,13 @@ function ReturnDialog({ letter, onClose }: { readonly letter: DeadLetter; readon
     );
   }
   return (
-    <ProduceForm topic={topic} partitions={described.value.value?.partitions ?? 0} model={record} onClose={onClose}>
+    <ProduceForm
+      topic={topic}
+      partitions={described.value.value?.partitions ?? 0}
+      model={record}
+      modelPartition={/^\d{1,9}$/.test(partition) ? Number(partition) : undefined}
+      onClose={onClose}
+    >
       <p>
         This dead letter goes back to the topic in which it failed, without its <code>__dlq.errors</code> headers. All
         groups that read that topic receive it.
@@ -73,41 +81,45 @@ function ReturnDialog({ letter, onClose }: { readonly letter: DeadLetter; readon
   );
 }
 
-function ProduceForm({
-  topic,
-  partitions,
-  model,
-  onClose,
-  children,
-}: ProduceProperties & { readonly children?: ComponentChildren }) {
+interface FormProperties extends ProduceProperties {
+  /** The partition of the model in `topic`. The hash of its key may name another, because clients differ in their hashes. */
+  readonly modelPartition: number | undefined;
+  readonly children?: ComponentChildren;
+}
+
+const asModel = 'model';
+
+function ProduceForm({ topic, partitions, model, modelPartition, onClose, children }: FormProperties) {
   const keySchema = useSchemaChoice(topic, 'key', model?.key);
   const valueSchema = useSchemaChoice(topic, 'value', model?.value);
   const isTombstone = useSignal(model?.value === null);
   const isWithoutKey = useSignal(false);
   const headers = useSignal<readonly HeaderRow[]>(
-    model?.headers.map(({ name, value }) => ({ name, value: textOf(value), content: value })) ?? [],
+    model?.headers.map(({ name, value }) => ({ name, value: textOf(value), content: value, isUnnamed: name === '' })) ??
+      [],
   );
   const produce = async (fields: FormData): Promise<void> => {
     const text = (name: string): string => String(fields.get(name) ?? '').replaceAll('\r\n', '\n');
-    const partition = text('partition');
+    const key = isWithoutKey.value
+      ? null
+      : (contentBySchema(keySchema, model?.key, text('key')) ??
+        unchanged(model?.key, text('key'), '') ??
+        (text('key') === '' ? null : text('key')));
+    const value = isTombstone.value
+      ? null
+      : (contentBySchema(valueSchema, model?.value, text('value')) ??
+        unchanged(model?.value, text('value')) ??
+        text('value'));
+    const outdated = [
+      ...(hasLostSchema(key, model?.key) ? ['__key_schema_id'] : []),
+      ...(hasLostSchema(value, model?.value) ? ['__value_schema_id'] : []),
+    ];
+    const partition = choosePartition(text('partition'), isSame(key, model?.key) ? modelPartition : undefined);
     const record: NewRecord = {
-      key: isWithoutKey.value
-        ? null
-        : (contentBySchema(keySchema, model?.key, text('key')) ??
-          unchanged(model?.key, text('key'), '') ??
-          (text('key') === '' ? null : text('key'))),
-      value: isTombstone.value
-        ? null
-        : (contentBySchema(valueSchema, model?.value, text('value')) ??
-          unchanged(model?.value, text('value')) ??
-          text('value')),
-      headers: headers.value
-        .filter(({ name }) => name !== '')
-        .map(({ name, value, content }) => ({
-          name,
-          value: content === null && value === '' ? null : (unchanged(content, value) ?? value),
-        })),
-      ...(partition !== '' && { partition: Number(partition) }),
+      key,
+      value,
+      headers: headers.value.filter((header) => isSent(header) && !outdated.includes(header.name)).map(toHeader),
+      ...(partition !== undefined && { partition }),
     };
     const path = `/topics/${encodeURIComponent(topic)}/records`;
     const produced = await send<ProducedRecord>('POST', path, record);
@@ -131,6 +143,9 @@ function ProduceForm({
         </Field>
         <Field label="Partition">
           <select name="partition">
+            {modelPartition !== undefined && (
+              <option value={asModel}>{modelPartition}, unless the key is changed</option>
+            )}
             <option value="">By the key</option>
             {Array.from({ length: partitions }, (_, partition) => (
               <option key={partition} value={partition}>
@@ -180,6 +195,32 @@ function ProduceForm({
       />
     </FormDialog>
   );
+}
+
+/** @returns undefined to let the key choose */
+function choosePartition(choice: string, ofModel: number | undefined): number | undefined {
+  if (choice === asModel) return ofModel;
+  return choice === '' ? undefined : Number(choice);
+}
+
+function isSent({ name, isUnnamed }: HeaderRow): boolean {
+  return name !== '' || isUnnamed === true;
+}
+
+function toHeader({ name, value, content }: HeaderRow): { name: string; value: PlainContent } {
+  return { name, value: content === null && value === '' ? null : (unchanged(content, value) ?? value) };
+}
+
+function isSame(sent: NewRecord['value'], original: RecordBytes | undefined): boolean {
+  if (sent === null) return original === null;
+  if (typeof sent === 'string') return sent === original?.text;
+  return 'base64' in sent && sent.base64 === original?.base64;
+}
+
+/** Whether plain text replaces content that had a schema, so that a schema id in a header no longer describes it. */
+function hasLostSchema(sent: NewRecord['value'], original: RecordBytes | undefined): boolean {
+  const isBinary = original?.decoded !== undefined && original.schema?.type !== 'JSON';
+  return isBinary && typeof sent === 'string' && !isSame(sent, original);
 }
 
 function HeaderFields({

@@ -40,9 +40,12 @@ export function showRecords({ topic, start, at, partition, filter }: RecordQuery
 export function fileOf(query: RecordQuery, format: 'csv' | 'json'): string {
   const { topic, partition, filter } = query;
   const from = startOf(query) ?? 'newest';
-  const start = typeof from === 'string' ? { from } : from;
+  // JSON is imported again, so it is complete and in the order of the log, whatever the list shows first.
+  const isForImport = format === 'json';
+  const start = typeof from === 'string' ? { from: isForImport ? 'oldest' : from } : from;
   const parameters = Object.entries({
     ...start,
+    ...(isForImport && { limit: Number.MAX_SAFE_INTEGER }),
     format,
     filter,
     timeZone,

@@ -1,5 +1,5 @@
 import { useSignal } from '@preact/signals';
-import type { FoundRecord, Topic } from '@streambus/console/schemas';
+import type { FoundRecord, RecordPage, Topic } from '@streambus/console/schemas';
 import { useEffect, useMemo } from 'preact/hooks';
 import { ApiError } from '../../api/request.ts';
 import { useResource } from '../../api/resource.ts';
@@ -97,7 +97,7 @@ function Records({
             Live
           </button>
         )}
-        {records.length > 0 && <SaveLinks query={query} />}
+        {records.length > 0 && <SaveLinks query={query} partitions={feed.partitions.value} />}
       </RecordToolbar>
       {startOf(query) === undefined && <p class="faint">Enter the {query.start} to begin with.</p>}
       {offline.length > 0 && (
@@ -130,13 +130,27 @@ function Records({
   );
 }
 
-function SaveLinks({ query }: { readonly query: RecordQuery }) {
+/** The default limit of an export, which a spreadsheet can still open. */
+const csvRows = 1_000_000;
+
+function SaveLinks({
+  query,
+  partitions,
+}: {
+  readonly query: RecordQuery;
+  readonly partitions: RecordPage['partitions'];
+}) {
+  const offsets = partitions.reduce(
+    (sum, { startOffset, endOffset }) => sum + (endOffset ?? 0) - (startOffset ?? 0),
+    0,
+  );
   return (
-    <span class="faint" title="All records that match, up to a million">
+    <span class="faint" title="All records that match">
       Save as{' '}
       <a href={fileOf(query, 'csv')} download>
         CSV
       </a>{' '}
+      {offsets > csvRows && `(at most ${formatCount(csvRows)} rows) `}
       or{' '}
       <a href={fileOf(query, 'json')} download>
         JSON
