@@ -1,6 +1,6 @@
 import type { ClusterLink } from '@streambus/client/tools';
 import { CliError } from '../base/errors.ts';
-import type { StartPosition } from './start-position.ts';
+import type { EndPosition, StartPosition } from './start-position.ts';
 
 /** The offsets that a partition has. */
 export interface Range {
@@ -13,12 +13,16 @@ export interface Range {
 export interface StartOffset extends Range {
   /** The first offset to read. */
   readonly from: number;
+  /** The offset after the last one of a finite read. */
+  readonly to: number;
 }
 
 export interface StartDependencies {
   readonly cluster: ClusterLink;
   /** A single partition, or undefined for all. */
   readonly partition: number | undefined;
+  /** Default: the end of the log. */
+  readonly until?: EndPosition | undefined;
   /** 1 to read committed records only. */
   readonly isolationLevel: number;
   /** Receives a message about requested records that no longer exist. */
@@ -37,7 +41,7 @@ export async function findStarts(
   topic: string,
   from: StartPosition,
 ): Promise<readonly StartOffset[]> {
-  const { cluster, partition: only, isolationLevel, notice, findLast } = parts;
+  const { cluster, partition: only, isolationLevel, notice, findLast, until } = parts;
   const { edges, findPlaces } = await import('@streambus/client/tools');
   const partitions =
     only === undefined ? (cluster.view.topic(topic)?.partitions ?? []).map(({ index }) => index) : [only];
@@ -52,10 +56,26 @@ export async function findStarts(
   if (from.kind === 'offset') checkOffset(topic, ranges, from.offset, notice);
   const later = from.kind === 'time' ? await find(Number(from.timestamp)) : undefined;
   const last = from.kind === 'last' ? await findLast(topic, ranges, Number(from.records)) : undefined;
+  if (until?.kind === 'offset') requireReached('--until-offset', topic, ranges, until.offset);
+  const stops = await findStops(parts, topic, partitions);
   return ranges.map((range) => ({
     ...range,
+    to: Math.min(range.end, stops.get(range.partition) ?? range.end),
     from: within(range, wantedOffset(from, range, (later ?? last)?.get(range.partition))),
   }));
+}
+
+/** Finds the offsets of `until`, by partition. A partition that is read to its end has none. */
+export async function findStops(
+  { cluster, until }: Pick<StartDependencies, 'cluster' | 'until'>,
+  topic: string,
+  partitions: readonly number[],
+): Promise<ReadonlyMap<number, number>> {
+  if (until === undefined) return new Map();
+  if (until.kind === 'offset') return new Map(partitions.map((partition) => [partition, Number(until.offset)]));
+  const { findPlaces } = await import('@streambus/client/tools');
+  const found = await findPlaces(cluster, topic, partitions, { timestamp: Number(until.timestamp), isolationLevel: 0 });
+  return new Map([...found].filter(([, offset]) => offset >= 0));
 }
 
 /** @param found - offset of the first record at or after the requested time, or of the last records; -1: none */
@@ -70,13 +90,16 @@ function within({ start, end }: Range, offset: number): number {
   return Math.max(start, Math.min(offset, end));
 }
 
-function checkOffset(topic: string, ranges: readonly Range[], offset: bigint, notice: (text: string) => void): void {
+function requireReached(flag: string, topic: string, ranges: readonly Range[], offset: bigint): void {
   const furthest = Math.max(0, ...ranges.map(({ end }) => end));
-  if (offset > furthest) {
-    const where = ranges.length === 1 ? `${topic}-${ranges[0]?.partition}` : topic;
-    const message = `--offset is ${offset}, and the next record of ${where} gets offset ${furthest}; allowed: 0 to ${furthest}`;
-    throw new CliError('CLI_FAILED', message);
-  }
+  if (offset <= furthest) return;
+  const where = ranges.length === 1 ? `${topic}-${ranges[0]?.partition}` : topic;
+  const message = `${flag} is ${offset}, and the next record of ${where} gets offset ${furthest}; allowed: 0 to ${furthest}`;
+  throw new CliError('CLI_FAILED', message);
+}
+
+function checkOffset(topic: string, ranges: readonly Range[], offset: bigint, notice: (text: string) => void): void {
+  requireReached('--offset', topic, ranges, offset);
   for (const { partition, start } of ranges) {
     if (offset < start) notice(`${topic}-${partition} begins at offset ${start}: earlier records were deleted`);
   }

@@ -15,7 +15,7 @@ export interface PartitionSourceOptions extends StartDependencies {
   readonly topics: readonly string[];
   readonly from: StartPosition;
   readonly checkCrcs: boolean;
-  /** Ends at the offsets that the partitions had at the start. */
+  /** Ends at the offsets that the partitions had at the start, or before `until`. */
   readonly exitOnEnd: boolean;
   readonly stop: AbortSignal;
   /** Whether an offset is only in the remote storage. */
@@ -41,8 +41,8 @@ export async function createPartitionSource(options: PartitionSourceOptions): Pr
   const fetcher = new Reader(cluster, { maxAheadBytes, isCommittedOnly: isolationLevel === 1, checkCrcs, rack: '' });
   const open = new Map<PartitionFetch, StartOffset>();
   for (const start of starts) {
-    const { topic, partition, end } = start;
-    if (exitOnEnd && start.from >= end) continue;
+    const { topic, partition, to } = start;
+    if (exitOnEnd && start.from >= to) continue;
     open.set(fetcher.add({ topic, partition }, { offset: start.from }), start);
   }
   let isClosed = false;
@@ -51,7 +51,7 @@ export async function createPartitionSource(options: PartitionSourceOptions): Pr
 
   /** Ends the reading of a partition that has reached its end. */
   const reach = (source: PartitionFetch, offset: number): void => {
-    if (!exitOnEnd || offset < (open.get(source)?.end ?? 0)) return;
+    if (!exitOnEnd || offset < (open.get(source)?.to ?? 0)) return;
     open.delete(source);
     fetcher.delete(source);
   };
@@ -60,7 +60,7 @@ export async function createPartitionSource(options: PartitionSourceOptions): Pr
     for (let bytes = 0; bytes < maxTakenBytes; ) {
       const batch = fetcher.take();
       if (batch === undefined) break;
-      const last = exitOnEnd ? open.get(batch.source)?.end : undefined;
+      const last = exitOnEnd ? open.get(batch.source)?.to : undefined;
       report(batch, options.notice);
       for (const record of await readBatch(batch)) if (last === undefined || record.offset < last) records.push(record);
       bytes += batch.bytes?.length ?? 0;

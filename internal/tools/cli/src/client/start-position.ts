@@ -16,6 +16,29 @@ export function offsetOption(text: string): StartPosition {
   throw new InvalidArgumentError('Allowed: an integer from 0, earliest, or latest.');
 }
 
+/** Reads `--offset` of `consume`, which also takes what kcat and rpk do: `beginning`, `start`, `end`, and `-N` for the last N. */
+export function startOffsetOption(text: string): StartPosition {
+  if (/^-\d{1,18}$/.test(text)) return { kind: 'last', records: -BigInt(text) };
+  if (text === 'beginning' || text === 'start') return { kind: 'beginning' };
+  return text === 'end' ? { kind: 'end' } : offsetOption(text);
+}
+
+/** The position before which reading ends in each partition. */
+export type EndPosition = Extract<StartPosition, { readonly kind: 'offset' | 'time' }>;
+
+/** Reads `--until-offset`. */
+export function endOffsetOption(text: string): EndPosition {
+  if (/^\d{1,15}$/.test(text)) return { kind: 'offset', offset: BigInt(text) };
+  throw new InvalidArgumentError('Allowed: an integer from 0.');
+}
+
+/** Reads `--until`. Output up to a future time would look complete, and lack the records that are yet to come. */
+export function endTimeOption(text: string, nowMs: number): EndPosition {
+  const timeMs = readTime(text, nowMs);
+  if (timeMs <= nowMs) return { kind: 'time', timestamp: BigInt(timeMs) };
+  throw new InvalidArgumentError('Allowed: a time in the past; --exit-on-end reads up to now.');
+}
+
 const unitsMs: Readonly<Record<string, number>> = { s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 const dateTime = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d{1,3})?)?)(Z|[+-]\d\d:?\d\d)?)?$/;
 

@@ -10,12 +10,22 @@ import { requireBroker } from '../client/first-contact.ts';
 import { createGroupSource } from '../client/group-source.ts';
 import type { RequiredPermission } from '../client/missing-permission.ts';
 import { findTopic, openCluster } from '../client/open-cluster.ts';
+import { describeOpenTransactions } from '../client/open-transactions.ts';
 import { createPartitionSource, type PartitionSourceOptions } from '../client/partition-source.ts';
 import type { RecordDecoder } from '../client/schemas/decode-records.ts';
-import { offsetOption, type StartPosition, timeOption } from '../client/start-position.ts';
+import {
+  type EndPosition,
+  endOffsetOption,
+  endTimeOption,
+  type StartPosition,
+  startOffsetOption,
+  timeOption,
+} from '../client/start-position.ts';
 import { createTransport } from '../client/transport.ts';
 import { explain } from '../client/unknown-topic.ts';
+import { addAliases } from '../options/kafka-options.ts';
 import { countOption, onlyOnce } from '../options/options.ts';
+import { type StrictOption, toWarning, warnOrRefuse } from '../options/strict.ts';
 import { addWriterOptions, type TextOptions, toNotation } from '../options/text-options.ts';
 import { addTopicArgument, type TopicOption, theTopics } from '../options/topic-argument.ts';
 import { stopOrClosedOutput } from '../output/stop-or-closed.ts';
@@ -32,7 +42,8 @@ The value of each record becomes a line of stdout; --json shows key, headers,
 partition, offset and timestamp too. With --group, offsets are committed after
 the records are written, even to a pipe whose reader discards them, as head
 does. The next run continues there. With --exit-on-end, --max-messages or
---timeout-ms, a signal before the end is a failure.
+--timeout-ms, a signal before the end is a failure. --until and --until-offset
+imply --exit-on-end, and --from-beginning unless another start is given.
 
 --format has %k key, %v or %s value, %h headers, %t topic, %p partition,
 %o offset, %T timestamp, %K and %S the lengths of key and value, and %%.
@@ -44,6 +55,7 @@ Examples:
   streambus consume orders --last 10 --exit-on-end
   streambus consume orders refunds --format '%t %v\\n'
   streambus consume orders --since 15m --key-separator ' '
+  streambus consume orders --since 2h --until 1h
   streambus consume orders --partition 0 --offset 4200 --max-messages 1 --json
   streambus consume orders --group billing --from-beginning
   streambus consume orders --from-beginning --filter 'value.total > 100'
@@ -54,11 +66,13 @@ Examples:
 The manual has the expressions of --filter, on the page "Console":
 ${manualPage('README')}`;
 
-interface ConsumeOptions extends TextOptions, TopicOption, ConnectionOptions {
+interface ConsumeOptions extends TextOptions, TopicOption, ConnectionOptions, StrictOption {
   readonly fromBeginning?: true;
   readonly offset?: StartPosition;
   readonly since?: StartPosition;
   readonly last?: number;
+  readonly until?: EndPosition;
+  readonly untilOffset?: EndPosition;
   readonly group?: string;
   readonly partition?: number;
   readonly maxMessages?: number;
@@ -77,6 +91,18 @@ interface ConsumeOptions extends TextOptions, TopicOption, ConnectionOptions {
 /** How long to wait for the leader of a partition at the start: longer than an election takes after a broker has crashed. */
 const timeoutMs = 15_000;
 
+/** The letters of kcat and rpk. */
+const shortOptions = {
+  '-b': '--bootstrap',
+  '-t': '--topic',
+  '-p': '--partition',
+  '-o': '--offset',
+  '-e': '--exit-on-end',
+  '-c': '--max-messages',
+  '-n': '--max-messages',
+  '-f': '--format',
+} as const;
+
 /** The protocol's numbers. */
 const isolationLevels = { read_uncommitted: 0, read_committed: 1 } as const;
 
@@ -85,11 +111,15 @@ export function define(command: Command, context: CliContext): void {
   addTopicArgument(command, { several: true });
   command
     .option('--from-beginning', 'start at the earliest record; with --group, where the group has no committed offset')
-    .option('--offset <N>', 'start at this offset, or at earliest or latest', offsetOption)
+    .option('--offset <N>', 'start at this offset, or at earliest or latest; -N is --last N', startOffsetOption)
     .option('--since <TIME>', 'start at a time: 15m (ago), 2026-03-31T08:00Z, or Unix time in milliseconds', (text) =>
       timeOption(text, context.clock.wallTimeMs()),
     )
     .option('--last <N>', 'start N records before the end of each partition', countOption(0))
+    .option('--until <TIME>', 'exit before the first record at or after this time in each partition', (text) =>
+      endTimeOption(text, context.clock.wallTimeMs()),
+    )
+    .option('--until-offset <N>', 'exit before this offset in each partition', endOffsetOption)
     .option('--partition <N>', 'read one partition only', onlyOnce(countOption(0, 2_147_483_647)))
     .option('--group <GROUP>', 'read as a member of this consumer group', groupOption)
     .option('--max-messages <N>', 'exit after this many records', countOption(1))
@@ -118,10 +148,27 @@ export function define(command: Command, context: CliContext): void {
     .option('--json-values', 'like --json, with values that are JSON as JSON instead of text')
     .option('--json', 'print each record as a line of JSON');
   addConnectionOptions(command);
+  addAliases(command, shortOptions);
   command.addHelpText('after', examples);
   command.action((topics: readonly string[], options: ConsumeOptions) =>
-    consume([...new Set(theTopics(topics, options))], options, context),
+    consume([...new Set(theTopics(topics, options))], withEnd(options), context),
   );
+}
+
+/** Puts either end into `until`, and adds what it implies. @throws CliError for options that contradict each other */
+function withEnd(options: ConsumeOptions): ConsumeOptions {
+  const { untilOffset, until = untilOffset, group, offset, since, last } = options;
+  if (until === undefined) return options;
+  if (untilOffset !== undefined && until !== untilOffset)
+    throw new CliError('CLI_USAGE', '--until and --until-offset cannot be combined; allowed: one of them');
+  const flag = until.kind === 'time' ? '--until' : '--until-offset';
+  if (group !== undefined)
+    throw new CliError('CLI_USAGE', `--group and ${flag} cannot be combined; allowed with a group: --max-messages`);
+  const start = offset ?? since;
+  const placeOf = (position: EndPosition): bigint => (position.kind === 'time' ? position.timestamp : position.offset);
+  if (start?.kind === until.kind && placeOf(start) > placeOf(until))
+    throw new CliError('CLI_USAGE', `${flag} is before the start; allowed: a later position`);
+  return { ...options, until, exitOnEnd: true, ...((start ?? last) === undefined && { fromBeginning: true }) };
 }
 
 function groupOption(text: string): string {
@@ -133,6 +180,8 @@ async function consume(topics: readonly string[], options: ConsumeOptions, conte
   const from = readStart(options);
   const write = createWriter(options);
   const connection = await readConnection(options, context);
+  if (options.exitOnEnd && from.kind === 'end' && (options.offset ?? options.group) === undefined)
+    warnOrRefuse(context, options, '--exit-on-end prints nothing when reading starts at the end; add --from-beginning');
   using stop = stopOrClosedOutput(context);
   let source: RecordSource | undefined;
   let decoder: RecordDecoder | undefined;
@@ -144,6 +193,7 @@ async function consume(topics: readonly string[], options: ConsumeOptions, conte
     source = await Promise.race([opening, rejectionOf(stop.signal)]);
     if (options.decode === true) decoder = await openDecoder(options.registry, connection, context);
     if (isWaiting(options, from, context)) context.stderr.write(waitingHint);
+    if (isSavingDecoded(options, context)) context.stderr.write(decodedHint);
     const output = createRecordOutput(context.stdout, write, stop.signal);
     await copy({ source, decoder }, output, options, context, progress.add);
     stop.signal.throwIfAborted();
@@ -224,6 +274,13 @@ function isWaiting({ group, exitOnEnd }: ConsumeOptions, from: StartPosition, { 
   return isFromNow && stdout.isTTY === true && stderr.isTTY === true;
 }
 
+const decodedHint = 'streambus: --decode drops the schema ids; to import this output, give --schema to produce\n';
+
+/** Whether a person redirects output that looks like a lossless export. */
+function isSavingDecoded({ decode, json, jsonValues }: ConsumeOptions, { stdout, stderr }: CliContext): boolean {
+  return decode === true && json === true && !jsonValues && stdout.isTTY !== true && stderr.isTTY === true;
+}
+
 function rejectionOf(signal: AbortSignal): Promise<never> {
   return new Promise((_, reject) => {
     if (signal.aborted) reject(signal.reason);
@@ -239,16 +296,21 @@ async function openSource(
   stop: AbortSignal,
 ): Promise<RecordSource> {
   const reached = await requireBroker(connection, `cannot consume ${topics.join(', ')}`);
-  const { group, partition, from, checkCrcs } = options;
+  const { group, partition, from, until, checkCrcs } = options;
   const isolationLevel = isolationLevels[options.isolationLevel];
   const exitOnEnd = options.exitOnEnd === true;
   const notice = (text: string): void => void context.stderr.write(`streambus: ${text}\n`);
   const cluster = await openCluster(reached, { timeoutMs });
   try {
     for (const topic of topics) await findTopic(cluster, topic, { partition });
+    for (const topic of exitOnEnd && options.isolationLevel === 'read_committed' ? topics : []) {
+      const problem = await describeOpenTransactions({ cluster, partition, until }, topic);
+      if (problem !== undefined && options.strict) throw new CliError('CLI_FAILED', problem);
+      if (problem !== undefined) notice(toWarning(problem));
+    }
     const common = { cluster, topics, isolationLevel, checkCrcs, exitOnEnd, stop, notice };
     return group === undefined
-      ? await createPartitionSource({ ...common, partition, from, ...lookupsOf(reached) })
+      ? await createPartitionSource({ ...common, partition, from, until, ...lookupsOf(reached) })
       : await createGroupSource({ ...common, group, fromBeginning: from.kind === 'beginning' });
   } catch (thrown) {
     cluster.close();
