@@ -1,6 +1,6 @@
 import { describeBudgets } from '@streambus/broker-api';
-import { CliError } from '../base/errors.ts';
 import type { BrokerDescription } from './described-cluster.ts';
+import { ignoreRefusal } from './known-brokers.ts';
 import type { CommandTransport } from './transport.ts';
 
 /** A budget that is nearly full, or whose use is not known. */
@@ -21,13 +21,8 @@ export async function findTightBudgets(
   brokers: readonly Pick<BrokerDescription, 'id' | 'status'>[],
 ): Promise<readonly BudgetDescription[]> {
   const read = async (broker: number): Promise<readonly BudgetDescription[]> => {
-    try {
-      const { budgets } = await transport.call({ broker }, describeBudgets, { name: null });
-      return budgets.map((budget) => ({ broker, ...budget, used: budget.used < 0 ? null : budget.used }));
-    } catch (thrown) {
-      if (thrown instanceof CliError) return [];
-      throw thrown;
-    }
+    const response = await transport.call({ broker }, describeBudgets, { name: null }).catch(ignoreRefusal);
+    return response?.budgets.map((budget) => ({ broker, ...budget, used: budget.used < 0 ? null : budget.used })) ?? [];
   };
   const running = brokers.filter(({ status }) => status === 'active' || status === 'draining');
   return (await Promise.all(running.map(({ id }) => read(id)))).flat();

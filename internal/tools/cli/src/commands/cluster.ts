@@ -17,6 +17,7 @@ import { brokerIdOption } from '../options/options.ts';
 import { printResult } from '../output/result.ts';
 import { formatTable } from '../output/table.ts';
 import { defineBalance } from './cluster/balance.ts';
+import { requireHealthy } from './cluster/check-health.ts';
 import { defineClientMetrics } from './cluster/client-metrics.ts';
 import { defineElectLeader } from './cluster/elect-leader.ts';
 import { defineLoggers } from './cluster/loggers.ts';
@@ -57,8 +58,12 @@ export function define(command: Command, context: CliContext): void {
 
 function defineStatus(command: Command, context: CliContext): void {
   command.description('show the brokers, the metadata quorum, full disks, and partitions that lack in-sync replicas');
+  command.option(
+    '--check',
+    'also fail if a broker is down, a replica is not in sync, or a disk or budget is nearly full',
+  );
   addCommonOptions(command);
-  command.action(async (options: CommonOptions) => {
+  command.action(async (options: CommonOptions & { readonly check?: true }) => {
     const transport = createTransport(await readConnection(options, context), 'cannot describe the cluster');
     const cluster = await describeCluster(transport);
     const listenerProblem = compareListeners(await readListeners(transport))?.message ?? null;
@@ -67,14 +72,11 @@ function defineStatus(command: Command, context: CliContext): void {
     const budgets = await findTightBudgets(transport, cluster.brokers);
     const warnings = budgets.map((budget) => `warning: ${describeBudget(budget)}\n`).join('');
     const disks = await readDisks(transport);
-    printResult(
-      context,
-      options,
-      { ...cluster, listenerProblem, budgets, disks },
-      text + formatDiskProblems(disks) + warnings,
-    );
+    const status = { ...cluster, listenerProblem, budgets, disks };
+    printResult(context, options, status, text + formatDiskProblems(disks) + warnings);
     if (cluster.waitsFor !== null) throw new CliError('CLI_FAILED', describeMissingController(cluster.waitsFor));
     requireDiskSpace(disks);
+    if (options.check === true) requireHealthy(status);
   });
 }
 

@@ -1,0 +1,30 @@
+import { countedPartitions } from '@streambus/runtime';
+import { CliError } from '../../base/errors.ts';
+import type { BudgetDescription } from '../../client/budgets.ts';
+import type { ClusterDescription } from '../../client/described-cluster.ts';
+import type { DiskDescription } from '../../client/disks.ts';
+
+interface ClusterStatus extends ClusterDescription {
+  readonly listenerProblem: string | null;
+  readonly budgets: readonly BudgetDescription[];
+  readonly disks: readonly DiskDescription[];
+}
+
+/** Implements `cluster status --check`. A topic with one replica is a choice, not a problem. @throws CliError */
+export function requireHealthy(status: ClusterStatus): void {
+  const { brokers, offline, underReplicated, lostReplicas, listenerProblem, budgets, disks } = status;
+  const down = brokers.filter((broker) => broker.status !== 'active' && broker.status !== 'draining');
+  const problems = [
+    ...down.map((broker) => `broker ${broker.id} is ${broker.status}`),
+    ...(offline > 0 ? [`${countedPartitions(offline)} without a leader`] : []),
+    ...(underReplicated > 0 ? [`${countedPartitions(underReplicated)} with a replica that is not in sync`] : []),
+    ...(lostReplicas.length > 0 ? ['replicas have lost records'] : []),
+    ...(listenerProblem === null ? [] : ['the brokers have different listeners']),
+    ...disks.flatMap(({ broker, problem }) => (problem === null ? [] : `the disk of broker ${broker} is filling up`)),
+    ...budgets.map(
+      ({ broker, name, used }) =>
+        `the budget ${name} of broker ${broker} is ${used === null ? 'not measured' : 'nearly full'}`,
+    ),
+  ];
+  if (problems.length > 0) throw new CliError('CLI_FAILED', `the cluster needs attention: ${problems.join('; ')}`);
+}
