@@ -1,14 +1,14 @@
 import type { Command } from 'commander';
 import type { CliContext } from '../base/context.ts';
 import { defineCheck } from './schemas/check.ts';
-import { defineCheckDir } from './schemas/check-dir.ts';
 import { defineDelete } from './schemas/delete.ts';
+import { defineCheckDir } from './schemas/directory/check-dir.ts';
+import { defineRegisterDir } from './schemas/directory/register-dir.ts';
 import { defineImport } from './schemas/import.ts';
 import { defineLevel } from './schemas/level.ts';
 import { defineList } from './schemas/list.ts';
 import { defineMode } from './schemas/mode.ts';
 import { defineRegister } from './schemas/register.ts';
-import { defineRegisterDir } from './schemas/register-dir.ts';
 import { defineShow } from './schemas/show.ts';
 import { defineTypes } from './schemas/types.ts';
 

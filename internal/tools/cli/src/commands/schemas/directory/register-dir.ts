@@ -1,16 +1,16 @@
 import { toError } from '@streambus/runtime';
 import type { Command } from 'commander';
-import type { CliContext } from '../../base/context.ts';
-import { CliError } from '../../base/errors.ts';
-import { addConnectionOptions } from '../../client/connection.ts';
-import { type RegistryOptions, withRegistry } from '../../client/schemas/with-registry.ts';
-import { pairsOption } from '../../options/options.ts';
-import type { ResultOptions } from '../../output/result.ts';
-import { addExcludeOption, type DirectoryOptions } from './directory/read-files.ts';
-import { Registration } from './directory/registration.ts';
-import { findFailure, printReports, requireSchemas } from './directory/report.ts';
-import { readDirectory } from './directory/schema-directory.ts';
-import { chooseSubjects } from './directory/subjects.ts';
+import type { CliContext } from '../../../base/context.ts';
+import { CliError } from '../../../base/errors.ts';
+import { addConnectionOptions } from '../../../client/connection.ts';
+import { type RegistryOptions, withRegistry } from '../../../client/schemas/with-registry.ts';
+import { pairsOption } from '../../../options/options.ts';
+import type { ResultOptions } from '../../../output/result.ts';
+import { addExcludeOption, type DirectoryOptions } from './read-files.ts';
+import { Registration } from './registration.ts';
+import { findFailure, printReports, requireSchemas } from './report.ts';
+import { readDirectory } from './schema-directory.ts';
+import { chooseSubjects } from './subjects.ts';
 
 const help = `
 Reads all .avsc, .proto and .json files, and registers each after its imports.

@@ -1,12 +1,12 @@
 import { toError } from '@streambus/runtime';
 import type { Schema } from '@streambus/schemas';
 import type { Command } from 'commander';
-import type { CliContext } from '../../base/context.ts';
-import { CliError } from '../../base/errors.ts';
-import { onlyOnce } from '../../options/options.ts';
-import type { ResultOptions } from '../../output/result.ts';
-import { compare, type Level, levelOption } from './compare.ts';
-import { addExcludeOption, type DirectoryOptions } from './directory/read-files.ts';
+import type { CliContext } from '../../../base/context.ts';
+import { CliError } from '../../../base/errors.ts';
+import { onlyOnce } from '../../../options/options.ts';
+import type { ResultOptions } from '../../../output/result.ts';
+import { compare, type Level, levelOption } from '../compare.ts';
+import { addExcludeOption, type DirectoryOptions } from './read-files.ts';
 import {
   type FileReport,
   type Finding,
@@ -15,8 +15,8 @@ import {
   printReports,
   requireSchemas,
   Validator,
-} from './directory/report.ts';
-import { type LinkedFile, parseLinked, readDirectory } from './directory/schema-directory.ts';
+} from './report.ts';
+import { type LinkedFile, parseLinked, readDirectory } from './schema-directory.ts';
 
 const help = `
 Reads all .avsc, .proto and .json files, and finds their imports among them. It
