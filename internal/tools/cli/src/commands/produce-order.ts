@@ -28,7 +28,7 @@ export class FileOrder extends OffsetOrder {
   #partBytes = 0;
   #count = 0;
 
-  constructor(maxBytes = maxHeldBytes) {
+  constructor(maxBytes: number = maxHeldBytes) {
     super();
     this.#maxBytes = maxBytes;
   }
