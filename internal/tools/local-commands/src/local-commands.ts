@@ -34,6 +34,12 @@ const commands: readonly LocalCommand[] = [
     load: () => import('./commands/restore.ts'),
   },
   {
+    name: 'recover',
+    parent: 'cluster',
+    summary: 'make one stopped broker a cluster again, after a majority is lost',
+    load: () => import('./commands/cluster-recover.ts'),
+  },
+  {
     name: 'certs',
     summary: 'create and renew the TLS certificates of a cluster',
     load: () => import('./commands/certs.ts'),

@@ -189,7 +189,11 @@ async function force(
 }
 
 /** The membership that the log leads to when all of it is committed. */
-function replayMembership(view: MemoryStorage, self: NodeId, random: Random): { raft: Raft; members: ConfState } {
+export function replayMembership(
+  view: MemoryStorage,
+  self: NodeId,
+  random: Random,
+): { raft: Raft; members: ConfState } {
   const { index, ...snapshot } = view.snapshot().metadata;
   const options = { id: self, electionTimeoutTicks: 10, heartbeatTimeoutTicks: 1, applied: index };
   const raft = createRaft(options, { storage: view, random });

@@ -9,11 +9,13 @@ import {
 } from '@streambus/runtime';
 import { formatPeerAddress, type PeerAddress, parsePeerAddress } from '@streambus/settings';
 import type { IncarnationRecord } from '../session/broker-session.ts';
+import { isRecoveryId, type Recoveries, raftDirectoryOf } from './recoveries.ts';
 import { UnsyncedRecords } from './unsynced-records.ts';
 
 /** The broker and cluster that a data directory belongs to, and the facts stored about them. */
 export interface DirectoryIdentity {
   readonly clusterId: string;
+  readonly recoveries: Recoveries;
   readonly nodeId: number;
   /**
    * Whether the cluster has been formed. A directory of a formed cluster must contain metadata; without it the metadata
@@ -47,6 +49,7 @@ export interface WantedIdentity {
 /** A running cluster. */
 export interface FoundCluster {
   readonly clusterId: string;
+  readonly recoveries: Recoveries;
   readonly peers: readonly PeerAddress[];
 }
 
@@ -83,6 +86,8 @@ const identityFile = 'broker.json';
 /** A directory in the data directory in which `streambus restore` works until it is complete. */
 export const unfinishedRestoreName = 'restoring';
 const formatVersion = 1;
+/** Of a recovered cluster. Earlier versions must refuse it, because they would start with the metadata of the lost quorum. */
+const recoveredFormatVersion = 2;
 
 /**
  * Locks a data directory and reads its identity. A new directory gets the identity of this broker.
@@ -116,7 +121,7 @@ export async function openDataDirectory(
       get incarnations() {
         return identity.incarnations;
       },
-      raftDirectory: `${path}/raft`,
+      raftDirectory: raftDirectoryOf(path, identity.recoveries),
       journalDirectory: `${path}/journal`,
       orphanDirectory: `${path}/orphans`,
       topicsDirectory,
@@ -157,6 +162,7 @@ async function identify(disk: Disk, path: string, wanted: WantedIdentity, random
     }
     const identity = {
       clusterId,
+      recoveries: cluster?.recoveries ?? [],
       nodeId: wanted.nodeId,
       formed: false,
       incarnations: [],
@@ -183,7 +189,8 @@ function mismatch(path: string, key: string, found: string | number, wanted: str
   );
 }
 
-async function readIdentity(disk: Disk, path: string): Promise<DirectoryIdentity | undefined> {
+/** @returns undefined without an identity file. @throws BrokerError `BROKER_IDENTITY_UNREADABLE` */
+export async function readIdentity(disk: Disk, path: string): Promise<DirectoryIdentity | undefined> {
   const file = `${path}/${identityFile}`;
   const bytes = await readFileIfPresent(disk, file);
   if (bytes === undefined) return undefined;
@@ -204,6 +211,7 @@ function parse(text: string): DirectoryIdentity | undefined {
     const {
       version,
       clusterId,
+      recoveries = [],
       nodeId,
       formed,
       incarnations,
@@ -211,11 +219,14 @@ function parse(text: string): DirectoryIdentity | undefined {
       knowsReplicas,
       peers,
     } = value as Record<string, unknown>;
-    if (version !== formatVersion || typeof clusterId !== 'string' || typeof nodeId !== 'number') return undefined;
+    if (version !== formatVersion && version !== recoveredFormatVersion) return undefined;
+    if (!isTexts(recoveries) || !recoveries.every(isRecoveryId)) return undefined;
+    if (typeof clusterId !== 'string' || typeof nodeId !== 'number') return undefined;
     if (typeof formed !== 'boolean' || !(incarnations === undefined || isTexts(incarnations))) return undefined;
     const known = isTexts(peers) ? peers.flatMap((text) => parsePeerAddress(text) ?? []) : [];
     return {
       clusterId,
+      recoveries,
       nodeId,
       formed,
       incarnations,
@@ -232,9 +243,15 @@ function isTexts(value: unknown): value is readonly string[] {
   return Array.isArray(value) && value.every((element) => typeof element === 'string');
 }
 
-async function writeIdentity(disk: Disk, path: string, identity: DirectoryIdentity): Promise<void> {
+/** Replaces the identity file atomically and durably. Hold the directory's lock. */
+export async function writeIdentity(
+  disk: Disk,
+  path: string,
+  { recoveries, ...identity }: DirectoryIdentity,
+): Promise<void> {
   const peers = identity.peers.map(formatPeerAddress);
-  const text = `${JSON.stringify({ version: formatVersion, ...identity, peers })}\n`;
+  const head = recoveries.length === 0 ? { version: formatVersion } : { version: recoveredFormatVersion, recoveries };
+  const text = `${JSON.stringify({ ...head, ...identity, peers })}\n`;
   await replaceFile(disk, `${path}/${identityFile}`, new TextEncoder().encode(text));
 }
 

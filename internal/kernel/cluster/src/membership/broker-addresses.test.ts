@@ -36,7 +36,7 @@ class Bench {
     const { clock } = this;
     const proposer = createLocalProposer(stateMachine);
     this.store = createMetadataStore({}, { proposer, stateMachine, clock, random: createSeededRandom(1) });
-    const identity = { nodeId: 1, clusterId: 'orders', formed, peers: [at(1), at(2), at(3)] };
+    const identity = { nodeId: 1, clusterId: 'orders', recoveries: [], formed, peers: [at(1), at(2), at(3)] };
     const dataDirectory = {
       identity: identity as never,
       savePeers: async (peers: readonly PeerAddress[]) => void this.noted.push(texts(peers)),
@@ -45,6 +45,7 @@ class Bench {
     const check = new MembershipCheck({
       dataDirectory,
       addresses: this.directory,
+      join: undefined,
       endpoints: [],
       send: async ({ host, port }) => {
         this.asked.push(`${port}@${host}`);
@@ -76,7 +77,7 @@ class Bench {
     };
     this.directory.start(transport, node as never, at(1));
     this.set.length = 0;
-    check.start(transport, node as never);
+    check.start({ ...transport, subscribe: () => () => {}, metrics: () => ({ peers: [] }) as never }, node as never);
     this.directory.follow(this.store, node as never);
   }
 

@@ -10,9 +10,9 @@ import type { WaitStatus } from '../diagnostics/wait-status.ts';
 import { BrokerAddresses } from './broker-addresses.ts';
 import { clusterIdOf } from './cluster-id.ts';
 import { findCluster, requestAdmission } from './join-client.ts';
-import { createJoinRequestSender, encodeJoinResponse, type SendJoinRequest } from './join-protocol.ts';
+import { createJoinRequestSender, encodeJoinResponse, type Responder, type SendJoinRequest } from './join-protocol.ts';
 import { JoinServer } from './join-server.ts';
-import { MembershipCheck } from './membership-check.ts';
+import { type CheckedTransport, MembershipCheck } from './membership-check.ts';
 import { MembershipManager, type MembershipManagerDependencies } from './membership-manager.ts';
 import { maySpeakFor, type PeerSecurity } from './peer-security.ts';
 import { sharedMachineOf } from './shared-machine.ts';
@@ -60,6 +60,7 @@ export class ClusterMembership {
     this.#check = new MembershipCheck({
       dataDirectory,
       addresses: this.#addresses,
+      join: config.join,
       endpoints,
       send: this.#send,
       clock,
@@ -108,12 +109,17 @@ export class ClusterMembership {
 
   /** Finds the current addresses of the other brokers, which may have changed while this one was down. */
   discoverPeers(
-    transport: Pick<Transport, 'connectedPeers' | 'setPeers' | 'subscribe'>,
+    transport: CheckedTransport & Pick<Transport, 'setPeers'>,
     node: Pick<RaftNode, 'status'>,
     advertise: SocketAddress,
   ): void {
     this.#addresses.start(transport, node, { id: this.#options.config.nodeId, address: advertise });
     this.#check.start(transport, node);
+  }
+
+  /** See {@link MembershipCheck.heardFromPeers}. */
+  heardFromPeers(): Promise<void> {
+    return this.#check.heardFromPeers();
   }
 
   /** Starts to follow the metadata. Call it when the metadata is up to date. */
@@ -125,7 +131,16 @@ export class ClusterMembership {
     const isTrusted = (nodeId: number, sender: Asker): boolean => maySpeakFor(nodeId, sender, security);
     const { clusterId } = dataDirectory.identity;
     const requiresListeners = config.joinStrictListeners;
-    this.#joinServer = new JoinServer({ clusterId, node, store, addressOf, logger, isTrusted, requiresListeners });
+    this.#joinServer = new JoinServer({
+      clusterId,
+      responder: this.#responder,
+      node,
+      store,
+      addressOf,
+      logger,
+      isTrusted,
+      requiresListeners,
+    });
     this.#manager = new MembershipManager({ config, node, store, clock, random, logger });
     this.#manager.start();
   }
@@ -133,7 +148,16 @@ export class ClusterMembership {
   /** Handles a request from a broker that is not a known peer. */
   async respond(request: Uint8Array, sender: Asker): Promise<Uint8Array> {
     if (this.#joinServer !== undefined) return this.#joinServer.respond(request, sender);
-    return encodeJoinResponse({ type: 'later', reason: 'this broker is starting or shutting down' });
+    return encodeJoinResponse({
+      type: 'later',
+      reason: 'this broker is starting or shutting down',
+      responder: this.#responder,
+    });
+  }
+
+  get #responder(): Responder {
+    const { clusterId, recoveries, nodeId } = this.#options.dataDirectory.identity;
+    return { clusterId, recoveries, nodeId };
   }
 
   /** Changes the members of the metadata quorum. Its methods fail on a broker that is not the controller. */

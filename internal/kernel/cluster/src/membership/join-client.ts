@@ -41,7 +41,7 @@ export async function findCluster(
   if (response.type === 'refused') throw notAdmitted(response.reason);
   if (response.type !== 'members')
     throw notAdmitted(`${formatSocketAddress(address)} responded with ${response.type} instead of its members`);
-  return { clusterId: response.clusterId, peers: response.members };
+  return { clusterId: response.clusterId, recoveries: response.responder?.recoveries ?? [], peers: response.members };
 }
 
 /**
@@ -57,7 +57,7 @@ export async function requestAdmission(
   dependencies: JoinDependencies,
   machine?: number,
 ): Promise<void> {
-  const { clusterId, nodeId } = dataDirectory.identity;
+  const { clusterId, recoveries, nodeId } = dataDirectory.identity;
   // Saved before the registration, so that a process that crashes after it can prove who it is.
   if ((dataDirectory.incarnations ?? []).length === 0)
     await dataDirectory.saveIncarnation(randomUuid(dependencies.random));
@@ -69,6 +69,7 @@ export async function requestAdmission(
     incarnations,
     endpoints,
     supportedFeatures,
+    recovery: recoveries.at(-1),
     ...(machine !== undefined && { machine }),
   };
   const response = await sendWithRetries(contacts, request, dependencies);

@@ -2,6 +2,7 @@ import type { BrokerEndpoint, SupportedFeature } from '@streambus/metadata';
 import type { SocketAddress } from '@streambus/runtime';
 import type { BrokerPorts, PeerAddress } from '@streambus/settings';
 import { ask } from '@streambus/transport';
+import { isRecoveryId, type Recoveries } from '../data-directory/recoveries.ts';
 import { flag, list, nodeId, number, object, oneOf, optional, type Shape, text } from './message-shape.ts';
 import type { PeerSecurity } from './peer-security.ts';
 
@@ -32,6 +33,15 @@ export interface RegisteredIdentity {
    */
   readonly incarnations: readonly string[];
   readonly endpoints: readonly BrokerEndpoint[];
+  /** The latest recovery of its cluster; absent without one. */
+  readonly recovery?: string | undefined;
+}
+
+/** The broker that responds. It knows this without a quorum. Earlier versions do not send it. */
+export interface Responder {
+  readonly clusterId: string;
+  readonly recoveries: Recoveries;
+  readonly nodeId: number;
 }
 
 export type JoinResponse =
@@ -41,10 +51,11 @@ export type JoinResponse =
       readonly isMember: boolean;
       /** At most {@link maxMembersPerResponse}, voters first. */
       readonly members: readonly PeerAddress[];
+      readonly responder?: Responder | undefined;
     }
   | { readonly type: 'admitted' }
   /** The request cannot be decided now, for instance during an election. The sender retries. */
-  | { readonly type: 'later'; readonly reason: string }
+  | { readonly type: 'later'; readonly reason: string; readonly responder?: Responder | undefined }
   /** The sender must not retry. The reason is for an operator. */
   | { readonly type: 'refused'; readonly reason: string };
 
@@ -54,9 +65,16 @@ export const maxMembersPerResponse = 64;
 const endpoint = object({ listener: text, host: text, port: number });
 const peer = object({ id: nodeId, address: object({ host: text, port: number }) });
 const feature = object({ name: text, minLevel: number, maxLevel: number });
+const recovery: Shape = (value, name) => (isRecoveryId(value) ? undefined : name);
+const responder = optional(object({ clusterId: text, recoveries: list(recovery), nodeId }));
 
 const requestShape = oneOf({
-  members: object({ nodeId, incarnations: optional(list(text, 1)), endpoints: optional(list(endpoint, 1)) }),
+  members: object({
+    nodeId,
+    incarnations: optional(list(text, 1)),
+    endpoints: optional(list(endpoint, 1)),
+    recovery: optional(recovery),
+  }),
   join: object({
     clusterId: text,
     nodeId,
@@ -64,13 +82,14 @@ const requestShape = oneOf({
     endpoints: list(endpoint, 1),
     supportedFeatures: optional(list(feature)),
     machine: optional(nodeId),
+    recovery: optional(recovery),
   }),
 });
 
 const responseShape = oneOf({
-  members: object({ clusterId: text, isMember: flag, members: list(peer) }),
+  members: object({ clusterId: text, isMember: flag, members: list(peer), responder }),
   admitted: object({}),
-  later: object({ reason: text }),
+  later: object({ reason: text, responder }),
   refused: object({ reason: text }),
 });
 

@@ -20,6 +20,7 @@ import {
   type JoinResponse,
   maxMembersPerResponse,
   type RegisteredIdentity,
+  type Responder,
 } from './join-protocol.ts';
 import { memberAddresses, memberIds } from './members.ts';
 import { peerAddressOf } from './peer-listener.ts';
@@ -27,6 +28,8 @@ import { certificateNames } from './peer-security.ts';
 
 export interface JoinServerDependencies {
   readonly clusterId: string;
+  /** This broker, for responses. */
+  readonly responder?: Responder;
   readonly node: Pick<RaftNode, 'status'>;
   readonly store: Pick<MetadataStore, 'read' | 'registerBroker' | 'updateBroker'>;
   /** Last known address of a broker that is not registered. */
@@ -68,28 +71,30 @@ export class JoinServer {
       return encodeJoinResponse(await this.#respond(request));
     } catch (thrown) {
       if (thrown instanceof MetadataError && thrown.retriable) {
-        return encodeJoinResponse({ type: 'later', reason: thrown.message });
+        return encodeJoinResponse({ type: 'later', reason: thrown.message, responder: this.#dependencies.responder });
       }
       throw thrown;
     }
   }
 
   async #respond(request: JoinRequest): Promise<JoinResponse> {
-    const { store } = this.#dependencies;
+    const { store, responder } = this.#dependencies;
+    // A broker from before a recovery may have the id of a present member.
+    const isOfQuorum = request.recovery === responder?.recoveries.at(-1);
     // The state of this broker may be outdated.
     const state = await store.read({ barrier: true, timeoutMs });
-    if (request.type === 'join') return this.#admit(state, request);
-    await this.#isRegistered(state.brokers.get(request.nodeId), request);
-    return this.#listMembers(state, request.nodeId);
+    if (request.type === 'join') return this.#admit(state, request, isOfQuorum);
+    if (isOfQuorum) await this.#isRegistered(state.brokers.get(request.nodeId), request);
+    return this.#listMembers(state, isOfQuorum && memberIds(state, this.#dependencies.node).has(request.nodeId));
   }
 
-  #listMembers(state: MetadataState, nodeId: number): JoinResponse {
-    const { clusterId, node, addressOf } = this.#dependencies;
+  #listMembers(state: MetadataState, isMember: boolean): JoinResponse {
+    const { clusterId, responder, node, addressOf } = this.#dependencies;
     const addresses = memberAddresses(state, node, addressOf);
     const members = Array.from(addresses, ([id, address]) => ({ id, address })).slice(0, maxMembersPerResponse);
     // A single broker that just got a peer.listen has not registered it yet, and the new broker refuses unknown peers.
     if (members.length === 0) return { type: 'later', reason: 'the address of this broker is not registered yet' };
-    return { type: 'members', clusterId, isMember: memberIds(state, node).has(nodeId), members };
+    return { type: 'members', clusterId, isMember, members, responder };
   }
 
   /** Whether the sender is the registered broker. If its addresses have changed, they are updated in the metadata. */
@@ -106,11 +111,20 @@ export class JoinServer {
     return true;
   }
 
-  async #admit(state: MetadataState, request: Extract<JoinRequest, { type: 'join' }>): Promise<JoinResponse> {
+  async #admit(
+    state: MetadataState,
+    request: Extract<JoinRequest, { type: 'join' }>,
+    isOfQuorum: boolean,
+  ): Promise<JoinResponse> {
     const { clusterId, store, logger, requiresListeners } = this.#dependencies;
     const { nodeId: brokerId, incarnations, endpoints, supportedFeatures = [], machine } = request;
     if (request.clusterId !== clusterId) {
       return refused(`its data directory belongs to cluster ${request.clusterId}, and this is cluster ${clusterId}`);
+    }
+    if (!isOfQuorum) {
+      return refused(
+        'its data directory or its version is from before "streambus cluster recover"; start the version that the cluster runs, with an empty data.dir',
+      );
     }
     const registered = state.brokers.get(brokerId);
     if (await this.#isRegistered(registered, request)) return { type: 'admitted' };

@@ -3,21 +3,27 @@ import type { BrokerEndpoint } from '@streambus/metadata';
 import type { RaftNode } from '@streambus/raft-node';
 import {
   type Clock,
+  defer,
   type Logger,
+  manualPage,
   reportIfProgrammingError,
+  type SocketAddress,
   StreamBusError,
   type Timer,
   toError,
 } from '@streambus/runtime';
 import { formatSocketAddress, type PeerAddress } from '@streambus/settings';
-import type { Transport } from '@streambus/transport';
+import type { ConnectFailure, Transport } from '@streambus/transport';
 import type { DataDirectory, DirectoryIdentity } from '../data-directory/data-directory.ts';
+import { supersedes } from '../data-directory/recoveries.ts';
 import type { BrokerAddresses } from './broker-addresses.ts';
 import type { JoinResponse, SendJoinRequest } from './join-protocol.ts';
 
 export interface MembershipCheckDependencies {
   readonly dataDirectory: Pick<DataDirectory, 'identity'>;
-  readonly addresses: Pick<BrokerAddresses, 'add' | 'peers'>;
+  readonly addresses: Pick<BrokerAddresses, 'add' | 'addressOf' | 'peers'>;
+  /** The setting `join`, which may have the only current address of another broker. */
+  readonly join: SocketAddress | undefined;
   /** Addresses of this broker. */
   readonly endpoints: readonly BrokerEndpoint[];
   readonly send: SendJoinRequest;
@@ -27,16 +33,36 @@ export interface MembershipCheckDependencies {
   readonly onNotMember: (error: Error) => void;
 }
 
+export type CheckedTransport = Pick<Transport, 'connectedPeers' | 'metrics' | 'subscribe'>;
+
+/** The longest delay of a start by peers that do not respond. */
+const heardWithinMs = 1_000;
+
+/** An address to ask. The id is unknown for `join`. */
+interface Contact {
+  readonly id?: number | undefined;
+  readonly address: SocketAddress;
+}
+
 /** Interval of the checks whether this broker has a connection to the leader. */
 const checkIntervalMs = 1_000;
 
 /**
  * While this broker has no connection to the leader, it asks the others whether it is still a member. The request and
  * its response carry addresses too, because brokers of version 0.1.0 neither announce theirs nor read announcements.
+ *
+ * It also asks each peer that claims another cluster, even with a leader: the brokers that a recovery has given up may
+ * be a majority of their old quorum.
  */
 export class MembershipCheck {
   readonly #dependencies: MembershipCheckDependencies;
   readonly #ending = new AbortController();
+  /** Peers that claim another cluster, until they have responded. */
+  readonly #strangers = new Map<number, Contact>();
+  /** Peers of which it is not known yet whether they have replaced this broker's quorum. */
+  readonly #unheard = new Set<number>();
+  readonly #allHeard = defer<void>();
+  #unsubscribe: (() => void) | undefined;
   #timer: Timer | undefined;
   #asked = 0;
 
@@ -44,12 +70,57 @@ export class MembershipCheck {
     this.#dependencies = dependencies;
   }
 
-  start(transport: Pick<Transport, 'connectedPeers'>, node: Pick<RaftNode, 'status'>): void {
+  start(transport: CheckedTransport, node: Pick<RaftNode, 'status'>): void {
+    this.#unsubscribe = transport.subscribe({
+      onPeerUp: ({ id }) => this.#onAttempt(id, undefined),
+      onConnectFailed: (id, { failure }) => this.#onAttempt(id, failure),
+    });
+    // The transport has been dialing since before the node started.
+    const { peers } = transport.metrics();
+    for (const { id } of peers) this.#unheard.add(id);
+    for (const { id, connected, lastFailure } of peers) {
+      if (connected) this.#onAttempt(id, undefined);
+      else if (lastFailure !== undefined) this.#onAttempt(id, lastFailure.failure);
+    }
     this.#checkLater(() => !isConnectedToLeader(transport, node));
   }
 
+  /**
+   * Resolves when each peer has connected, is unreachable, or has said which cluster it is in. Await it before serving
+   * clients: an old majority elects a leader sooner than it hears of a recovery.
+   *
+   * @throws BrokerError if this broker has to shut down
+   */
+  async heardFromPeers(): Promise<void> {
+    if (this.#unheard.size > 0) {
+      const timer = this.#dependencies.clock.setTimer(heardWithinMs, () => this.#allHeard.resolve());
+      await this.#allHeard.promise;
+      timer.cancel();
+    }
+    this.#ending.signal.throwIfAborted();
+  }
+
+  /** @param failure - undefined if the peer has connected */
+  #onAttempt(id: number, failure: ConnectFailure | undefined): void {
+    // The address of a failure may be the one from which the peer has dialed.
+    const address = this.#dependencies.addresses.addressOf(id);
+    if (failure !== 'wrong-cluster' || address === undefined) {
+      this.#markHeard(id);
+    } else if (!this.#strangers.has(id)) {
+      this.#strangers.set(id, { id, address });
+      void this.#ask({ id, address });
+    }
+  }
+
+  #markHeard(id: number): void {
+    this.#strangers.delete(id);
+    if (this.#unheard.delete(id) && this.#unheard.size === 0) this.#allHeard.resolve();
+  }
+
   stop(): void {
+    this.#allHeard.resolve();
     this.#ending.abort(new BrokerError('BROKER_STOPPING', 'the broker is shutting down'));
+    this.#unsubscribe?.();
     this.#timer?.cancel();
   }
 
@@ -57,34 +128,35 @@ export class MembershipCheck {
   #checkLater(isLost: () => boolean, wasLost = false): void {
     this.#timer = this.#dependencies.clock.setTimer(checkIntervalMs, () => {
       const lost = isLost();
-      const looked = lost && wasLost ? this.#requestMembers() : Promise.resolve();
-      void looked.then(() => {
+      const asked = [...this.#strangers.values(), ...(lost && wasLost ? this.#nextContacts() : [])];
+      void Promise.all(asked.map((contact) => this.#ask(contact))).then(() => {
         if (!this.#ending.signal.aborted) this.#checkLater(isLost, lost);
       });
     });
   }
 
-  /** Asks the next known broker for the members of the cluster. */
-  async #requestMembers(): Promise<void> {
-    const { dataDirectory, addresses, endpoints, send, logger, onNotMember } = this.#dependencies;
-    const { nodeId, incarnations = [] } = dataDirectory.identity;
-    const others = addresses.peers.filter(({ id }) => id !== nodeId);
-    const contact = others[this.#asked++ % others.length];
-    if (contact === undefined) return;
+  /** The next known broker, and `join` if that is a new address. */
+  #nextContacts(): readonly Contact[] {
+    const { dataDirectory, addresses, join } = this.#dependencies;
+    const others = addresses.peers.filter(({ id }) => id !== dataDirectory.identity.nodeId);
+    const next = others[this.#asked++ % others.length];
+    const isNew =
+      join !== undefined && !others.some(({ address }) => formatSocketAddress(address) === formatSocketAddress(join));
+    return [...(next === undefined ? [] : [next]), ...(isNew ? [{ address: join }] : [])];
+  }
+
+  /** Asks a broker for the members of the cluster. */
+  async #ask(contact: Contact): Promise<void> {
+    const { dataDirectory, endpoints, send, logger } = this.#dependencies;
+    const { nodeId, recoveries, incarnations = [] } = dataDirectory.identity;
     const { signal } = this.#ending;
     try {
       const presence = incarnations.length === 0 ? {} : { incarnations, endpoints };
-      const response = await send(contact.address, { type: 'members', nodeId, ...presence }, signal);
-      if (signal.aborted || response.type !== 'members') return;
-      const reason = whyNotMember(dataDirectory.identity, response, contact);
-      if (reason !== undefined) {
-        this.stop();
-        onNotMember(new BrokerError('BROKER_REPLACED', reason));
-        return;
-      }
-      // Another cluster may use the address by now.
-      if (response.clusterId !== dataDirectory.identity.clusterId) return;
-      addresses.add(response.members);
+      const request = { type: 'members', nodeId, recovery: recoveries.at(-1), ...presence } as const;
+      const response = await send(contact.address, request, signal);
+      if (signal.aborted) return;
+      if (response.type === 'members' || response.type === 'later') this.#handleResponse(contact, response);
+      if (contact.id !== undefined) this.#markHeard(contact.id);
     } catch (thrown) {
       reportIfProgrammingError(thrown);
       if (signal.aborted) return;
@@ -94,20 +166,61 @@ export class MembershipCheck {
       logger[level]({ err: error, peer: contact.id }, 'cannot read the members of the cluster from another broker');
     }
   }
+
+  #handleResponse({ id, address }: Contact, response: Extract<JoinResponse, { type: 'members' | 'later' }>): void {
+    const { dataDirectory, addresses } = this.#dependencies;
+    const { identity } = dataDirectory;
+    const { responder } = response;
+    const recoveries = responder?.recoveries ?? [];
+    const isSameCluster = responder?.clusterId === identity.clusterId;
+    if (isSameCluster && supersedes(recoveries, identity.recoveries)) {
+      this.#leave(describeRecovery(identity, { id: responder.nodeId, address }));
+      return;
+    }
+    // A broker from before this one's recovery knows nothing about the present members.
+    if (identity.recoveries.length > 0 && recoveries.at(-1) !== identity.recoveries.at(-1)) return;
+    if (response.type === 'later') {
+      // When all addresses have changed there is no quorum to ask. Once connected, brokers exchange the others.
+      const isMoved = isSameCluster && id === undefined && responder.nodeId !== identity.nodeId;
+      if (isMoved) addresses.add([{ id: responder.nodeId, address }]);
+      return;
+    }
+    const reason = whyNotMember(identity, response, { id: responder?.nodeId ?? id, address });
+    if (reason !== undefined) this.#leave(reason);
+    // Another cluster may use the address by now.
+    else if (response.clusterId === identity.clusterId) addresses.add(response.members);
+  }
+
+  #leave(reason: string): void {
+    const error = new BrokerError('BROKER_REPLACED', reason);
+    this.#ending.abort(error);
+    this.stop();
+    this.#dependencies.onNotMember(error);
+  }
+}
+
+function describeRecovery({ nodeId, clusterId }: DirectoryIdentity, { id, address }: PeerAddress): string {
+  const at = formatSocketAddress(address);
+  return (
+    `cluster ${clusterId} was recovered without broker ${nodeId} by "streambus cluster recover", according to broker ${id} at ${at}. ` +
+    `Keep this data directory: it may have records that the cluster lacks. To add the broker again, start it with an empty data.dir and --join ${at} instead of --peers; ` +
+    `see ${manualPage('guides/lost-majority')}`
+  );
 }
 
 /** Why another broker does not count this one as a member of its cluster; undefined if it does. */
 function whyNotMember(
   { nodeId, clusterId, formed }: DirectoryIdentity,
   response: Extract<JoinResponse, { readonly type: 'members' }>,
-  { id, address }: PeerAddress,
+  { id, address }: Contact,
 ): string | undefined {
+  const other = id === undefined ? 'the broker' : `broker ${id}`;
   if (response.clusterId !== clusterId) {
     if (formed) return undefined;
-    return `broker ${nodeId} forms cluster ${clusterId}, but broker ${id} at ${formatSocketAddress(address)} belongs to cluster ${response.clusterId}; to join that cluster, start it with --join instead of --peers and with an empty data.dir`;
+    return `broker ${nodeId} forms cluster ${clusterId}, but ${other} at ${formatSocketAddress(address)} belongs to cluster ${response.clusterId}; to join that cluster, start it with --join instead of --peers and with an empty data.dir`;
   }
   if (response.isMember) return undefined;
-  return `broker ${nodeId} was removed from cluster ${clusterId}, according to broker ${id}; to add it again, start it with --join and an empty data.dir`;
+  return `broker ${nodeId} was removed from cluster ${clusterId}, according to ${other}; to add it again, start it with --join and an empty data.dir`;
 }
 
 /** Whether this broker is a member and has a connection to the leader. */

@@ -24,6 +24,7 @@ import {
 } from '@streambus/settings';
 import { type AnyChannel, createTransport, type Transport } from '@streambus/transport';
 import type { DataDirectory, DirectoryIdentity } from '../data-directory/data-directory.ts';
+import { quorumIdOf, raftDirectoryOf } from '../data-directory/recoveries.ts';
 import type { WaitStatus } from '../diagnostics/wait-status.ts';
 import { ClusterMembership, type ClusterMembershipOptions } from '../membership/cluster-membership.ts';
 import { endpointsOf, type PeerListener, peerListenerOf } from '../membership/peer-listener.ts';
@@ -77,7 +78,8 @@ export interface QuorumOptions {
 export async function startQuorum(options: QuorumOptions, ports: QuorumPorts, closers: Closers): Promise<Quorum> {
   const { config, dataDirectory, observer, peers, clientEndpoints, security, signal, waitStatus, onFailed } = options;
   const { disk, clock, random, logger } = ports;
-  const { clusterId, nodeId, formed, joined } = dataDirectory.identity;
+  const { nodeId, formed, joined } = dataDirectory.identity;
+  const clusterId = quorumIdOf(dataDirectory.identity);
   const machine = createMetadataStateMachine({ logger });
   const channels = createRaftChannels('metadata');
   const listener = peerListenerOf(config, dataDirectory.identity);
@@ -182,7 +184,7 @@ async function startNode(
       closers.add(() => watch.stop());
       watch.start();
     }
-    await node.readBarrier({ signal });
+    await Promise.all([node.readBarrier({ signal }), membership.heardFromPeers()]);
   } catch (thrown) {
     throw explain(thrown);
   }
@@ -238,7 +240,7 @@ function createPeerTransport(
 /** The broker whose metadata is lost. */
 interface MetadataOwner {
   readonly config: Pick<BrokerConfig, 'dataDir' | 'nodeId'>;
-  readonly identity: Pick<DirectoryIdentity, 'clusterId'>;
+  readonly identity: Pick<DirectoryIdentity, 'clusterId' | 'recoveries'>;
   /** Known addresses of all brokers. */
   readonly peers: readonly PeerAddress[];
 }
@@ -252,7 +254,7 @@ function explainLostMetadata(thrown: unknown, { config, identity, peers }: Metad
   const isLost = error instanceof RaftNodeError && lostCodes.includes(error.code);
   if (!isLost) return error;
   const { dataDir, nodeId } = config;
-  const loss = `broker ${nodeId} has lost metadata of cluster ${identity.clusterId} in ${dataDir}/raft, and must not vote without it: ${error.message}`;
+  const loss = `broker ${nodeId} has lost metadata of cluster ${identity.clusterId} in ${raftDirectoryOf(dataDir, identity.recoveries)}, and must not vote without it: ${error.message}`;
   const other = peers.find(({ id }) => id !== nodeId);
   const remedy =
     other === undefined

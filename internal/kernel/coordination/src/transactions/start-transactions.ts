@@ -23,6 +23,8 @@ export interface TransactionsDependencies extends BrokerPorts {
   /** Coordinates the groups whose offsets are committed in transactions. */
   readonly coordinator: GroupCoordinator;
   readonly producerIds: ProducerIdAllocator;
+  /** Whether a producer id is from before a recovery, which may have lost its latest epochs. */
+  readonly mayLackEpochs: (producerId: number) => boolean;
   /** Called with the time from each request to commit until `read_committed` consumers can read the records. */
   readonly onCommitLatency: (latencyMs: number) => void;
 }
@@ -52,6 +54,7 @@ export function startTransactions(
       expirationCheckIntervalMs: Math.min(Math.max(config.transactionalIdExpirationMs, 60_000), 3_600_000),
       maxHeldBytes: memoryBudgetsOf(config).transactionalIdBytes,
       maxPendingCallsPerPartition: limits.maxPendingCallsPerPartition,
+      mayLackEpochs: dependencies.mayLackEpochs,
     },
     {
       clock,

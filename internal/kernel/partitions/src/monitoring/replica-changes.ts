@@ -112,7 +112,9 @@ function leaveReason(brokerId: number, { replicas, lostReplicas }: Partition, st
  */
 function electionCause(before: Partition, after: Partition, leader: number, statusOf: StatusOf): ElectionCause {
   if (!before.isr.includes(leader) && !before.eligibleReplicas.includes(leader)) return 'unclean';
-  if (before.leader === undefined) return 'broker_returned';
+  // "streambus cluster recover" makes one replica eligible, whatever it has, and marks the epoch without a leader.
+  const isRecovered = before.replicas.length === 1 && before.uncleanEpoch === before.leaderEpoch;
+  if (before.leader === undefined) return isRecovered ? 'unclean' : 'broker_returned';
   const status = statusOf(before.leader);
   if (status === undefined || status === 'fenced') return 'broker_fenced';
   if (status === 'draining') return 'broker_drained';

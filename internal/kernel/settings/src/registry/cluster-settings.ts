@@ -47,7 +47,7 @@ export const clusterSettings = {
     kafkaNames: ['controller.quorum.bootstrap.servers'],
     kafkaNote: 'for a broker that is added to a running cluster',
     documentation:
-      'The peer address of any broker of a running cluster, which this broker joins. It is read at the first start only.',
+      'The peer address of any broker of a running cluster, which this broker joins. Later it is asked whenever this broker finds no leader, in case addresses have changed.',
   },
   'broker.rack': {
     section: 'Cluster',

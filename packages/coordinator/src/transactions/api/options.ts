@@ -1,4 +1,4 @@
-import { defineOptions, type OptionsReader } from '@streambus/runtime';
+import { defineOptions, is, type OptionsReader } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import { integer, invalidOptions } from '../../api/option-rules.ts';
 
@@ -43,6 +43,12 @@ export interface TransactionCoordinatorOptions {
   readonly maxPartitionsPerTransaction?: number;
   /** Waiting calls per partition. Beyond it: COORDINATOR_NOT_AVAILABLE. Default 100,000. */
   readonly maxPendingCallsPerPartition?: number;
+  /**
+   * Whether the transaction log may lack later epochs of a producer id, because it has lost records. A new instance of
+   * that producer gets a new id: partitions would refuse the next stored epoch, or share it with the old instance.
+   * Default: never.
+   */
+  readonly mayLackEpochs?: (producerId: number) => boolean;
 }
 
 /** {@link TransactionCoordinatorOptions} with the defaults. */
@@ -67,6 +73,7 @@ export const resolveTransactionCoordinatorOptions: OptionsReader<
       maxHeldBytes: integer(Number.MAX_SAFE_INTEGER, 1, Number.MAX_SAFE_INTEGER),
       maxPartitionsPerTransaction: integer(10_000),
       maxPendingCallsPerPartition: integer(100_000),
+      mayLackEpochs: z._default(z.custom<(producerId: number) => boolean>(...is.function), () => () => false),
     }),
   invalidOptions,
 );

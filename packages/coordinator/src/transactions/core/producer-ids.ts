@@ -12,7 +12,7 @@ export function takeProducerId({ state, effects }: Turn, call: Call): number | u
 }
 
 /**
- * The producer with its next epoch, or with another id if the epochs are used up. Undefined while the call waits for
+ * The producer with its next epoch, or with another id if the epochs are used up or unknown. Undefined while the call waits for
  * that id.
  *
  * @param mayContinue - whether the present producer may repeat its request and gets the same response
@@ -25,7 +25,8 @@ export function nextProducer(
 ): Pick<StoredTransaction, 'producerId' | 'producerEpoch' | 'previousProducerId'> | undefined {
   const { producerId, producerEpoch } = transaction;
   const previousProducerId = mayContinue ? producerId : -1;
-  if (!isExhausted(transaction)) return { producerId, producerEpoch: producerEpoch + 1, previousProducerId };
+  const needsId = isExhausted(transaction) || (!mayContinue && turn.state.options.mayLackEpochs(producerId));
+  if (!needsId) return { producerId, producerEpoch: producerEpoch + 1, previousProducerId };
   const nextId = takeProducerId(turn, call);
   return nextId === undefined ? undefined : { producerId: nextId, producerEpoch: 0, previousProducerId };
 }

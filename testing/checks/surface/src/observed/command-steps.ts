@@ -155,7 +155,8 @@ const removals: readonly Step[] = [
   ...json('cluster remove 4 --move'),
   { line: 'cluster add 3 --json', stops: 3, isRepeated: true },
   ...json('cluster replace 3'),
-  ...plain('topics list --bootstrap $stopped'),
+  ...plain('topics list --bootstrap $stopped', 'cluster recover --data-dir source/broker-3'),
+  ...json('cluster recover --data-dir source/broker-3 --accept-loss'),
 ];
 
 /**

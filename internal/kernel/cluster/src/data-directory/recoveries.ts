@@ -1,0 +1,33 @@
+/**
+ * The random ids of the recoveries from a lost majority that a cluster has been through, oldest first. A recovery keeps
+ * the cluster id, which clients, backups and remote storage depend on, and starts a new metadata quorum.
+ */
+export type Recoveries = readonly string[];
+
+/** The id under which brokers connect and replicate metadata. Brokers from before a recovery have another one. */
+export function quorumIdOf({
+  clusterId,
+  recoveries,
+}: {
+  readonly clusterId: string;
+  readonly recoveries: Recoveries;
+}): string {
+  const latest = recoveries.at(-1);
+  return latest === undefined ? clusterId : `recovery-${latest}`;
+}
+
+/** Each quorum has its own directory, so one write of the identity file switches to it, and the old log is kept. */
+export function raftDirectoryOf(path: string, recoveries: Recoveries): string {
+  const latest = recoveries.at(-1);
+  return latest === undefined ? `${path}/raft` : `${path}/raft-${latest}`;
+}
+
+/** Whether a value is the id of a recovery. It becomes part of a path. */
+export function isRecoveryId(value: unknown): value is string {
+  return typeof value === 'string' && /^[0-9a-f]{16}$/.test(value);
+}
+
+/** Whether the quorum of `later` has replaced that of `earlier`. Two recoveries of one quorum do not replace each other. */
+export function supersedes(later: Recoveries, earlier: Recoveries): boolean {
+  return later.length > earlier.length && earlier.every((id, at) => later[at] === id);
+}

@@ -1,0 +1,162 @@
+/**
+ * Makes the brokers of one stopped machine a cluster again, after a majority of the voters is lost for good.
+ *
+ * @packageDocumentation
+ */
+
+import { BrokerError } from '@streambus/broker-api';
+import { encodeMetadataStatePieces } from '@streambus/codec';
+import { idForOutside } from '@streambus/metadata';
+import { foundCluster } from '@streambus/raft-node';
+import { type Clock, type Disk, type DiskLock, type Random, readFileIfPresent, replaceFile } from '@streambus/runtime';
+import { type DirectoryIdentity, readIdentity, writeIdentity } from '../data-directory/data-directory.ts';
+import { quorumIdOf, raftDirectoryOf } from '../data-directory/recoveries.ts';
+import { UnsyncedRecords } from '../data-directory/unsynced-records.ts';
+import { readMetadata, type StoredMetadata } from './read-metadata.ts';
+import { recoveredMetadata, type Survivor } from './recovered-metadata.ts';
+import { createRecoveryReport, type RecoveryReport } from './recovery-report.ts';
+
+export type { PartitionCondition } from './recovered-metadata.ts';
+export type { RecoveryReport, TopicReport } from './recovery-report.ts';
+
+export interface RecoveryOptions {
+  readonly dataDir: string;
+  /** The data directories of the machine's further processes. */
+  readonly furtherDirs: readonly string[];
+  /** False: only reports. */
+  readonly acceptsLoss: boolean;
+}
+
+export interface RecoveryDependencies {
+  readonly disk: Disk;
+  readonly clock: Clock;
+  readonly random: Random;
+}
+
+export interface RecoveryResult {
+  /** `recovered-before`: no broker has joined since an earlier recovery, whose report this is. */
+  readonly outcome: 'unchanged' | 'recovered' | 'recovered-before' | 'not-needed';
+  readonly report: RecoveryReport;
+}
+
+interface LocalBroker extends Survivor {
+  readonly path: string;
+  readonly identity: DirectoryIdentity;
+}
+
+type LocalBrokers = readonly [LocalBroker, ...LocalBroker[]];
+
+const reportFile = 'recovery.json';
+
+/**
+ * Founds a new metadata quorum beside the old one. It touches no partition and deletes nothing. The last write, of the
+ * first broker's identity, makes it take effect, so an interrupted call can be repeated.
+ *
+ * @throws DiskError `DISK_LOCKED` while a broker runs; BrokerError, RaftNodeError if the directory has no usable metadata
+ */
+export async function recoverCluster(
+  { dataDir, furtherDirs, acceptsLoss }: RecoveryOptions,
+  dependencies: RecoveryDependencies,
+): Promise<RecoveryResult> {
+  const { disk } = dependencies;
+  const locks: DiskLock[] = [];
+  const open = async (path: string): Promise<LocalBroker | undefined> => {
+    // Locking would create a file in a directory that is not a broker's.
+    if ((await readIdentity(disk, path)) === undefined) return undefined;
+    locks.push(await disk.lock(`${path}/lock`));
+    // A killed process may have renamed the identity file into place without a sync.
+    await disk.syncDirectory(path);
+    return readLocalBroker(disk, path);
+  };
+  try {
+    const first = await open(dataDir);
+    if (first === undefined) throw unusable(`${dataDir} is not the data directory of a broker: it has no broker.json`);
+    const further: LocalBroker[] = [];
+    for (const path of furtherDirs) {
+      const broker = await open(path);
+      if (broker?.identity.clusterId === first.identity.clusterId) further.push(broker);
+    }
+    return await recoverLocked([first, ...further], acceptsLoss, dependencies);
+  } finally {
+    for (const lock of locks) await lock.release();
+  }
+}
+
+async function readLocalBroker(disk: Disk, path: string): Promise<LocalBroker | undefined> {
+  const identity = await readIdentity(disk, path);
+  if (identity === undefined) return undefined;
+  const { mayBeLost: mayLackTail } = await UnsyncedRecords.open(disk, `${path}/unsynced`);
+  return { path, identity, brokerId: identity.nodeId, incarnation: identity.incarnations?.at(-1), mayLackTail };
+}
+
+async function recoverLocked(
+  brokers: LocalBrokers,
+  acceptsLoss: boolean,
+  dependencies: RecoveryDependencies,
+): Promise<RecoveryResult> {
+  const [first, ...further] = brokers;
+  const { clusterId, recoveries } = first.identity;
+  const metadata = await readNewestMetadata(brokers, dependencies);
+  if (metadata?.latest.brokers.has(first.brokerId) !== true) {
+    const why = 'it was removed, or has never received the metadata; recover from another broker, or restore a backup';
+    throw unusable(`broker ${idForOutside(first.brokerId)} is not registered in the metadata in ${first.path}: ${why}`);
+  }
+  const survivors: LocalBrokers = [first, ...further.filter(({ brokerId }) => metadata.latest.brokers.has(brokerId))];
+  const report = createRecoveryReport(clusterId, metadata, survivors);
+  if (report.lostBrokers.length === 0 && !hasOtherMembers(metadata, survivors)) {
+    const saved = await readFileIfPresent(
+      dependencies.disk,
+      `${raftDirectoryOf(first.path, recoveries)}/${reportFile}`,
+    );
+    if (saved === undefined) return { outcome: 'not-needed', report };
+    return { outcome: 'recovered-before', report: JSON.parse(new TextDecoder().decode(saved)) };
+  }
+  if (!acceptsLoss) return { outcome: 'unchanged', report };
+  await foundQuorum(survivors, metadata, report, dependencies);
+  return { outcome: 'recovered', report };
+}
+
+/** An initial voter may be lost before it has registered. */
+function hasOtherMembers({ memberIds }: StoredMetadata, survivors: LocalBrokers): boolean {
+  return memberIds.some((id) => !survivors.some(({ brokerId }) => brokerId === id));
+}
+
+/** With older metadata than its own, a broker would delete the partitions that it has received since. */
+async function readNewestMetadata(
+  brokers: LocalBrokers,
+  dependencies: RecoveryDependencies,
+): Promise<StoredMetadata | undefined> {
+  const found: StoredMetadata[] = [];
+  for (const { path } of brokers) {
+    const directory = raftDirectoryOf(path, brokers[0].identity.recoveries);
+    if ((await dependencies.disk.stat(directory)) !== undefined)
+      found.push(await readMetadata(directory, dependencies));
+  }
+  return found.sort((one, other) => other.lastTerm - one.lastTerm || other.lastIndex - one.lastIndex)[0];
+}
+
+async function foundQuorum(
+  survivors: LocalBrokers,
+  metadata: StoredMetadata,
+  report: RecoveryReport,
+  dependencies: RecoveryDependencies,
+): Promise<void> {
+  const { disk, random } = dependencies;
+  const [first, ...further] = survivors;
+  const { clusterId, nodeId } = first.identity;
+  const recoveries = [...first.identity.recoveries, Buffer.from(random.bytes(8)).toString('hex')];
+  const directory = raftDirectoryOf(first.path, recoveries);
+  const state = encodeMetadataStatePieces(recoveredMetadata(metadata, survivors));
+  await foundCluster({ clusterId: quorumIdOf({ clusterId, recoveries }), nodeId, directory, state }, dependencies);
+  await replaceFile(disk, `${directory}/${reportFile}`, new TextEncoder().encode(`${JSON.stringify(report)}\n`));
+  const peers = first.identity.peers.filter(({ id }) => survivors.some(({ brokerId }) => brokerId === id));
+  // These join the new quorum. Their incarnations prove that they still have their records.
+  for (const { path, identity } of further) {
+    await writeIdentity(disk, path, { ...identity, recoveries, peers, formed: false, joined: true });
+  }
+  await writeIdentity(disk, first.path, { ...first.identity, recoveries, peers, formed: true });
+}
+
+function unusable(message: string): BrokerError {
+  return new BrokerError('BROKER_METADATA_LOST', message);
+}

@@ -1,0 +1,76 @@
+import {
+  createMetadataStateMachine,
+  type MetadataCommand,
+  type MetadataState,
+  metadataFeature,
+  remoteStorageFromLevel,
+  supportedFeatures,
+} from '@streambus/metadata';
+import { expect, it } from 'vitest';
+import { assessPartition, recoveredMetadata, type Survivors } from './recovered-metadata.ts';
+
+const topicId = '12345678-1234-4234-8234-123456789012';
+const incarnationOf = (brokerId: number) => ({ brokerId, incarnation: `process-${brokerId}` });
+const survivors: Survivors = [{ ...incarnationOf(1), mayLackTail: false }];
+
+/** Three brokers and a topic, whose second partition has no replica on broker 1, after further commands. */
+function stateAfter(commands: readonly MetadataCommand[] = [], configs: Record<string, string> = {}): MetadataState {
+  const machine = createMetadataStateMachine();
+  const endpoints = [{ listener: 'kafka', host: 'broker', port: 9092 }];
+  const all: MetadataCommand[] = [
+    ...[1, 2, 3].flatMap((id): MetadataCommand[] => [
+      { kind: 'registerBroker', ...incarnationOf(id), endpoints, supportedFeatures },
+      { kind: 'unfenceBroker', ...incarnationOf(id) },
+    ]),
+    { kind: 'setFeatureLevel', name: metadataFeature, level: remoteStorageFromLevel },
+    {
+      kind: 'createTopic',
+      name: 'orders',
+      topicId,
+      configs,
+      placement: {
+        kind: 'explicit',
+        replicas: [
+          [1, 2],
+          [2, 3],
+        ],
+      },
+    },
+    ...commands,
+  ];
+  for (const command of all) expect(machine.apply(command)).toMatchObject({ status: 'applied' });
+  return machine.state;
+}
+
+function conditionsOf(committed: MetadataState, latest: MetadataState, who = survivors): readonly string[] {
+  return [...latest.topics.values()].flatMap((topic) =>
+    topic.partitions.map((_, index) => assessPartition({ committed, latest }, who, topic, index).condition),
+  );
+}
+
+it('a replica counts as in sync only if it is so with and without the uncommitted entries', () => {
+  const before = stateAfter();
+  const after = stateAfter([
+    { kind: 'reportLostReplicas', ...incarnationOf(1), partitions: [{ name: 'orders', partition: 0, lacks: 'tail' }] },
+  ]);
+  expect(conditionsOf(before, before)).toEqual(['in-sync', 'no-replica']);
+  expect(conditionsOf(before, after)).toEqual(['out-of-sync', 'no-replica']);
+  expect(conditionsOf(after, before)).toEqual(['out-of-sync', 'no-replica']);
+});
+
+it('a power failure with unflushed records puts an in-sync replica in doubt', () => {
+  const state = stateAfter();
+  expect(conditionsOf(state, state, [{ ...incarnationOf(1), mayLackTail: true }])).toEqual(['unsynced', 'no-replica']);
+});
+
+it.each([
+  ['false', [1, 1]],
+  ['true', [1, undefined]],
+])('with remote.storage.enable=%s the leaders after the start are %s', (isRemote, leaders) => {
+  const state = stateAfter([], { 'remote.storage.enable': isRemote, 'min.insync.replicas': '2' });
+  const machine = createMetadataStateMachine();
+  machine.restore(recoveredMetadata({ committed: state, latest: state }, survivors));
+  machine.apply({ kind: 'unfenceBroker', ...incarnationOf(1) });
+  expect([...machine.state.brokers.keys()]).toEqual([1]);
+  expect(machine.state.topics.get('orders')?.partitions.map(({ leader }) => leader)).toEqual(leaders);
+});

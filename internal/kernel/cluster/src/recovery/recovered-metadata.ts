@@ -1,0 +1,132 @@
+import {
+  type Broker,
+  checkState,
+  contentOf,
+  hasRemoteStorage,
+  leaderEpoch,
+  type MetadataState,
+  metadataLevel,
+  metadataVersion,
+  type Partition,
+  partitionEpoch,
+  stateFromContent,
+  type Topic,
+} from '@streambus/metadata';
+import { assert } from '@streambus/runtime';
+
+/**
+ * The lost majority may have continued without the survivors, and clients, mirrors and the backup remember its leader
+ * epochs. They refuse a leader with an earlier one. Epochs have 31 bits, which lasts for 2,000 recoveries.
+ */
+const unseenEpochs = 1_000_000;
+
+/** Metadata versions are broker epochs, and order the metadata in the backup. */
+const unseenVersions = 100_000_000;
+
+/** The metadata that the survivors have. */
+export interface SurvivingMetadata {
+  /** After the entries that are known to be committed. */
+  readonly committed: MetadataState;
+  /** After all entries. The lost majority may have committed and acknowledged the others too. */
+  readonly latest: MetadataState;
+}
+
+/** A broker whose data directory has survived. */
+export interface Survivor {
+  readonly brokerId: number;
+  /** The newest incarnation in its data directory. */
+  readonly incarnation: string | undefined;
+  /** Whether a power failure may have cost it acknowledged records. */
+  readonly mayLackTail: boolean;
+}
+
+/** The brokers of one machine, the first process first. */
+export type Survivors = readonly [Survivor, ...Survivor[]];
+
+/**
+ * What the survivors have of a partition.
+ *
+ * - `no-replica`: nothing.
+ * - `out-of-sync`: a replica that may lack acknowledged records.
+ * - `unsynced`: an in-sync replica, whose latest records a power failure may have cost.
+ * - `in-sync`: all acknowledged records, unless the cluster has continued without the survivors.
+ */
+export type PartitionCondition = 'no-replica' | 'out-of-sync' | 'unsynced' | 'in-sync';
+
+const isComplete = ({ isr, eligibleReplicas }: Partition, brokerId: number): boolean =>
+  isr.includes(brokerId) || eligibleReplicas.includes(brokerId);
+
+/** Chooses the survivor that continues a partition, and determines what it has. */
+export function assessPartition(
+  { committed }: SurvivingMetadata,
+  survivors: Survivors,
+  topic: Topic,
+  index: number,
+): { readonly brokerId: number; readonly condition: PartitionCondition } {
+  const earlier = committed.topics.get(topic.name);
+  // It is unknown which of the two states was in force.
+  const versions = [topic, ...(earlier?.topicId === topic.topicId ? [earlier] : [])].flatMap(
+    ({ partitions }) => partitions[index] ?? [],
+  );
+  const complete = survivors.find(({ brokerId }) => versions.every((version) => isComplete(version, brokerId)));
+  if (complete !== undefined) {
+    return { brokerId: complete.brokerId, condition: complete.mayLackTail ? 'unsynced' : 'in-sync' };
+  }
+  const holder =
+    survivors.find(({ brokerId }) => versions.some((version) => isComplete(version, brokerId))) ??
+    survivors.find(({ brokerId }) => versions.some(({ replicas }) => replicas.includes(brokerId)));
+  return {
+    brokerId: (holder ?? survivors[0]).brokerId,
+    condition: holder === undefined ? 'no-replica' : 'out-of-sync',
+  };
+}
+
+/**
+ * The metadata of a cluster that consists of the survivors. Each partition has one replica, which also limits its
+ * `min.insync.replicas` to 1. Topics, settings, users, ACLs and quotas are unchanged.
+ */
+export function recoveredMetadata(metadata: SurvivingMetadata, survivors: Survivors): MetadataState {
+  const { latest } = metadata;
+  const recoverPartition = (topic: Topic, partition: Partition, index: number): Partition => {
+    const { brokerId, condition } = assessPartition(metadata, survivors, topic, index);
+    const epoch = leaderEpoch(partition.leaderEpoch + unseenEpochs);
+    const changeEpoch = partitionEpoch(partition.partitionEpoch + unseenEpochs);
+    // An empty leader would replace the records in the remote storage. As after a lost disk, an operator decides.
+    const staysOffline = condition === 'no-replica' && hasRemoteStorage(topic.configs);
+    return {
+      replicas: [brokerId],
+      isr: [],
+      eligibleReplicas: staysOffline ? [] : [brokerId],
+      lostReplicas: staysOffline ? [{ brokerId, lacks: 'everything', partitionEpoch: changeEpoch }] : undefined,
+      // Even an in-sync replica may lack records. The schema registry skips ids after an unclean election.
+      uncleanEpoch: metadataLevel(latest) < 1 ? undefined : epoch,
+      startOffset: partition.startOffset,
+      leader: undefined,
+      leaderEpoch: epoch,
+      partitionEpoch: changeEpoch,
+      addingReplicas: [],
+      removingReplicas: [],
+      originalReplicas: [],
+    };
+  };
+  const state = stateFromContent({
+    ...contentOf(latest),
+    version: metadataVersion(latest.version + unseenVersions),
+    brokers: survivors
+      .map((survivor) => recoverBroker(latest, survivor))
+      .sort((one, other) => one.brokerId - other.brokerId),
+    topics: Array.from(latest.topics.values(), (topic) => ({
+      ...topic,
+      partitions: topic.partitions.map((partition, index) => recoverPartition(topic, partition, index)),
+    })),
+  });
+  checkState(state);
+  return state;
+}
+
+/** With an incarnation that its directory lacks, the broker would register as one that has lost all records. */
+function recoverBroker({ brokers }: MetadataState, { brokerId, incarnation }: Survivor): Broker {
+  const broker = brokers.get(brokerId);
+  assert(broker !== undefined, () => `survivor ${brokerId} is registered`);
+  return { ...broker, status: 'fenced', incarnation: incarnation ?? broker.incarnation };
+}

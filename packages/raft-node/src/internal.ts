@@ -1,0 +1,7 @@
+/**
+ * What only the broker needs. These names may change in any release.
+ *
+ * @packageDocumentation
+ */
+
+export { type ReplayedDirectory, replayDirectory } from './storage/replay-directory.ts';
