@@ -3,11 +3,12 @@ import { expect, it } from 'vitest';
 import { leaseBugs } from '../src/plant/lease-bugs.ts';
 import { plantedBugs } from '../src/plant/planted-bugs.ts';
 import { productBugs } from '../src/plant/product-bugs.ts';
+import { recoveryBugs } from '../src/plant/recovery-bugs.ts';
 
 const root = new URL('../../../../', import.meta.url);
 const edits = [
   ...Object.entries(plantedBugs).map(([name, edit]) => ({ ...edit, name })),
-  ...Object.entries({ ...productBugs, ...leaseBugs }).flatMap(([name, bug]) =>
+  ...Object.entries({ ...productBugs, ...leaseBugs, ...recoveryBugs }).flatMap(([name, bug]) =>
     bug.edits.map((edit) => ({ ...edit, name })),
   ),
 ];

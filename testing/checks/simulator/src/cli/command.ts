@@ -2,6 +2,7 @@ import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { describeLeaseFailure, runLeaseSwarm } from '../leases/lease-swarm.ts';
 import { describeProductFailure, describeProductTally, runProductSwarm } from '../product/product-swarm.ts';
+import type { ProductSubject } from '../product/run/run-product.ts';
 import type { Focus } from '../setup/configuration.ts';
 import { configurationOf } from '../setup/draw-configuration.ts';
 import { type SubjectType, subjectTypes } from '../subjects/subject.ts';
@@ -14,6 +15,7 @@ pnpm sim --seeds N [--from S] [--minutes M]     runs many, on all processors; en
     [--workers W] [--stop-at-first] [--plant BUG]
 both with --subject registers|metadata|brokers; without it, registers or metadata as the seed has it
 both with --subject product: two clusters, an object store, all features, and an operator
+both with --subject recovery: a majority is lost, and one broker is recovered
 both with --subject leases: every way to consume and the producer, with one fault each
 both with --disks: brokers whose disks lose what they have
 both with --journal: brokers that lose their power, or whose disk ignores syncs, while they use the journal
@@ -43,16 +45,17 @@ export async function run(args: readonly string[]): Promise<number> {
       delays: { type: 'boolean', default: false },
     },
   });
-  const isProduct = values.subject === 'product';
+  const staged = values.subject === 'product' || values.subject === 'recovery' ? values.subject : undefined;
   if (values.subject === 'leases' && (values.seed ?? values.seeds ?? values.minutes) !== undefined)
     return await leases(values);
-  if (values.seed !== undefined && isProduct) return await replayProduct(integer('seed', values.seed), values);
+  if (values.seed !== undefined && staged !== undefined)
+    return await replayProduct(staged, integer('seed', values.seed), values);
   if (values.seed !== undefined) return await replay(integer('seed', values.seed), values);
   if (values.seeds === undefined && values.minutes === undefined) {
     console.error(usage);
     return 2;
   }
-  return await (isProduct ? swarmOfProduct(values) : swarm(values));
+  return await (staged === undefined ? swarm(values) : swarmOfProduct(staged, values));
 }
 
 async function leases(
@@ -68,11 +71,13 @@ async function leases(
 }
 
 async function replayProduct(
+  subject: ProductSubject,
   seed: number,
   { trace, plant }: { readonly trace: boolean; readonly plant?: string | undefined },
 ): Promise<number> {
   let text = '';
   const { failed } = await runProductSwarm({
+    subject,
     from: seed,
     seeds: 1,
     maxMs: Number.POSITIVE_INFINITY,
@@ -89,9 +94,10 @@ async function replayProduct(
   return failed.length === 0 ? 0 : 1;
 }
 
-async function swarmOfProduct(values: SwarmArguments): Promise<number> {
+async function swarmOfProduct(subject: ProductSubject, values: SwarmArguments): Promise<number> {
   const beganMs = performance.now();
   const tally = await runProductSwarm({
+    subject,
     ...rangeOf(values),
     stopAtFirst: values['stop-at-first'],
     planted: values.plant,
@@ -164,7 +170,7 @@ function aboutOf({ subject, disks, journal, transactions, groups, delays }: Abou
 function subjectNamed(name: string | undefined): SubjectType | undefined {
   const subject = subjectTypes.find((one) => one === name);
   if (name === undefined || subject !== undefined) return subject;
-  throw new Error(`--subject is ${name}; it must be one of ${subjectTypes.join(', ')}, product, leases`);
+  throw new Error(`--subject is ${name}; it must be one of ${subjectTypes.join(', ')}, product, recovery, leases`);
 }
 
 async function swarm(values: SwarmArguments): Promise<number> {

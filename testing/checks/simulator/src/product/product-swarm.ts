@@ -1,11 +1,14 @@
 import { productBugs } from '../plant/product-bugs.ts';
+import { recoveryKinds } from '../recovery/recovery-kinds.ts';
 import { runOnWorkers, type SeedRange } from '../swarm/worker-pool.ts';
-import type { ProductReport } from './run/run-product.ts';
+import type { ProductReport, ProductSubject } from './run/run-product.ts';
 import { type Counted, countedKinds } from './setup/kinds.ts';
 import { drawnBy } from './setup/product-traits.ts';
 
 /** What a worker is told at its beginning. */
 export interface ProductWorkerSettings {
+  /** Default: `product`. */
+  readonly subject?: ProductSubject;
   /** The name of a bug to plant. */
   readonly planted?: string | undefined;
   readonly wantsTrace?: boolean;
@@ -27,6 +30,7 @@ export interface ProductSwarmOptions extends SeedRange, ProductWorkerSettings {
 
 /** What many runs came to. */
 export interface ProductTally {
+  readonly subject: ProductSubject;
   runs: number;
   events: number;
   readonly counts: Partial<Record<Counted, number>>;
@@ -35,8 +39,8 @@ export interface ProductTally {
 
 /** Runs seeds of the whole product. They need threads of their own, in which the adapters of the machine are replaced. */
 export async function runProductSwarm(options: ProductSwarmOptions): Promise<ProductTally> {
-  const { planted, wantsTrace = false, stopAtFirst } = options;
-  const tally: ProductTally = { runs: 0, events: 0, counts: {}, failed: [] };
+  const { subject = 'product', planted, wantsTrace = false, stopAtFirst } = options;
+  const tally: ProductTally = { subject, runs: 0, events: 0, counts: {}, failed: [] };
   const onReport = (report: TracedReport): void => {
     tally.runs++;
     tally.events += report.events;
@@ -48,13 +52,13 @@ export async function runProductSwarm(options: ProductSwarmOptions): Promise<Pro
   };
   await runOnWorkers(options, {
     url: new URL('./worker.ts', import.meta.url),
-    workerData: { planted, wantsTrace } satisfies ProductWorkerSettings,
+    workerData: { subject, planted, wantsTrace } satisfies ProductWorkerSettings,
     isWanted: (seed) => suits(seed, planted),
     shouldStop: () => (stopAtFirst && tally.failed.length > 0) || options.isEnough?.(tally) === true,
     onReport,
     onCrash(seed, message) {
       const violation = { invariant: 'No Uncaught Error', message, atMs: Number.NaN };
-      onReport({ seed, digest: 0, events: 0, counts: {}, violation, lines: [] });
+      onReport({ subject, seed, digest: 0, events: 0, counts: {}, violation, lines: [] });
     },
   });
   return tally;
@@ -70,22 +74,26 @@ function suits(seed: number, planted: string | undefined): boolean {
   return isSized && needs.every((one) => drawn.has(one)) && !avoids.some((one) => drawn.has(one));
 }
 
+function kindsOf(subject: ProductSubject): Readonly<Record<string, readonly Counted[]>> {
+  return subject === 'product' ? countedKinds : { outcomes: ['records acknowledged', ...recoveryKinds] };
+}
+
 /** The features, faults, actions and outcomes that no run has had. */
-export function neverHappened({ counts }: ProductTally): readonly Counted[] {
-  return Object.values(countedKinds)
+export function neverHappened({ subject, counts }: ProductTally): readonly Counted[] {
+  return Object.values(kindsOf(subject))
     .flat()
     .filter((kind) => (counts[kind] ?? 0) === 0);
 }
 
 /** What happened in many runs, so that idle runs are not taken for good ones. */
 export function describeProductTally(tally: ProductTally, tookMs: number): string {
-  const { runs, events, counts, failed } = tally;
-  const groups = Object.entries(countedKinds).map(([group, kinds]) => {
+  const { subject, runs, events, counts, failed } = tally;
+  const groups = Object.entries(kindsOf(subject)).map(([group, kinds]) => {
     const happened = kinds.filter((kind) => (counts[kind] ?? 0) > 0);
     return `${group}: ${happened.map((kind) => `${kind} ${counts[kind]}`).join(', ')}`;
   });
   return [
-    `${runs} seeds of the whole product in ${(tookMs / 1000).toFixed(1)} s, ${events} events, ${failed.length} failed`,
+    `${runs} seeds of ${subject === 'product' ? 'the whole product' : 'a lost majority'} in ${(tookMs / 1000).toFixed(1)} s, ${events} events, ${failed.length} failed`,
     ...groups,
     ...neverHappened(tally).map((kind) => `NEVER HAPPENED: ${kind}`),
     ...failed.map(describeProductFailure),
@@ -93,6 +101,6 @@ export function describeProductTally(tally: ProductTally, tookMs: number): strin
 }
 
 /** What did not hold, and how to see it again. */
-export function describeProductFailure({ seed, violation }: ProductReport): string {
-  return `FAILED: seed ${seed} at ${violation?.atMs} ms: ${violation?.message}\n  pnpm sim --subject product --seed ${seed} --trace`;
+export function describeProductFailure({ subject, seed, violation }: ProductReport): string {
+  return `FAILED: seed ${seed} at ${violation?.atMs} ms: ${violation?.message}\n  pnpm sim --subject ${subject} --seed ${seed} --trace`;
 }

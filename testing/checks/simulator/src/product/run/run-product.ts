@@ -9,15 +9,19 @@ import { createTrace, noTrace } from '../../setup/trace.ts';
 import { World } from '../../world/world.ts';
 import { useCurrentPorts } from '../adapters/current-adapters.ts';
 import { type Counted, disturbances } from '../setup/kinds.ts';
-import { chance, drawProductTraits, hourMs } from '../setup/product-traits.ts';
+import { chance, drawProductTraits, hourMs, type ProductTraits } from '../setup/product-traits.ts';
 import type { Site } from '../stage/site.ts';
 import { Stage } from '../stage/stage.ts';
 import { StageFaults } from '../stage/stage-faults.ts';
 import { findTrouble } from './audit.ts';
 import { Cast } from './cast.ts';
 
+/** `recovery` runs the loss of a majority on the same machines. */
+export type ProductSubject = 'product' | 'recovery';
+
 /** What became of a run. */
 export interface ProductReport {
+  readonly subject: ProductSubject;
   readonly seed: number;
   /** Runs that went the same way have the same. */
   readonly digest: number;
@@ -38,11 +42,21 @@ export interface ProductRunOptions {
 const completeWithinUs = 180_000_000;
 
 /** Runs one seed: injects faults, heals, and demands that everything completes. The adapters must have been replaced. */
-export async function runProduct(seed: number, { print, isVoid }: ProductRunOptions): Promise<ProductReport> {
+export function runProduct(seed: number, options: ProductRunOptions): Promise<ProductReport> {
+  return runOnStage('product', drawProductTraits(seed), options, breakAndHeal);
+}
+
+/** Sets up the machines of a seed, and reports what a scenario on them throws. */
+export async function runOnStage(
+  subject: ProductSubject,
+  traits: ProductTraits,
+  { print, isVoid }: ProductRunOptions,
+  scenario: (stage: Stage) => Promise<void>,
+): Promise<ProductReport> {
+  const { seed } = traits;
   overwriteReturnedMemory();
   const world = new World();
   const trace = print === undefined ? noTrace : createTrace(world, false, print);
-  const traits = drawProductTraits(seed);
   trace.line('run', () => JSON.stringify(traits, (_key, value) => (value instanceof Set ? [...value] : value)));
   const stage = new Stage(world, trace, traits);
   for (const one of [...traits.features, ...traits.variations]) stage.count(one);
@@ -54,7 +68,7 @@ export async function runProduct(seed: number, { print, isVoid }: ProductRunOpti
   };
   let violation: ProductReport['violation'];
   try {
-    await breakAndHeal(stage);
+    await scenario(stage);
   } catch (thrown) {
     const isKnown = thrown instanceof Violation;
     const message = isKnown ? thrown.message : String(thrown instanceof Error ? thrown.stack : thrown);
@@ -63,7 +77,7 @@ export async function runProduct(seed: number, { print, isVoid }: ProductRunOpti
   } finally {
     stopListening();
   }
-  return { seed, digest: world.digest, events: world.events, counts: stage.counts, violation };
+  return { subject, seed, digest: world.digest, events: world.events, counts: stage.counts, violation };
 }
 
 async function breakAndHeal(stage: Stage): Promise<void> {

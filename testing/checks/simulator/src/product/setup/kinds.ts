@@ -1,3 +1,4 @@
+import type { RecoveryKind } from '../../recovery/recovery-kinds.ts';
 import { brokerFaultKinds, type FaultKind } from '../../setup/fault-kinds.ts';
 
 /** What a seed may use. */
@@ -133,4 +134,12 @@ export const countedKinds = {
   outcomes,
 } as const;
 
-export type Counted = Feature | Variation | FaultKind | StageFaultKind | ActionKind | DrillKind | Outcome;
+export type Counted =
+  | Feature
+  | Variation
+  | FaultKind
+  | StageFaultKind
+  | ActionKind
+  | DrillKind
+  | Outcome
+  | RecoveryKind;

@@ -37,8 +37,11 @@ export class Site {
   isMisconfigured = false;
   /** The newest metadata that any broker has had. */
   metadata: MetadataState | undefined;
+  /** The latest error with which each member has failed. */
+  readonly failures = new Map<number, Error>();
   readonly #parts: SiteParts;
-  readonly #joining = new Set<number>();
+  /** The id of the member that each joining one asks. */
+  readonly #joining = new Map<number, number>();
   readonly #listeners = new Set<() => void>();
 
   constructor(name: string, subnet: number, size: number, parts: SiteParts) {
@@ -85,9 +88,9 @@ export class Site {
     return () => void this.#listeners.delete(listener);
   }
 
-  /** From its next start on, a member has `join` in place of `peers`. */
-  letJoin(member: Member): void {
-    this.#joining.add(member.id);
+  /** From its next start on, a member has `join` in place of `peers`. @param contact - default: the next member */
+  letJoin(member: Member, contact?: Member): void {
+    this.#joining.set(member.id, contact?.id ?? (member.id % this.cluster.members.length) + 1);
   }
 
   /** The `node.id` of a member, as users write it. */
@@ -102,10 +105,11 @@ export class Site {
       address: { host: member.machine.host, port: peerPort },
     }));
     const nodeId = idFromOutside(this.nodeIdOf(id));
-    const [own, other] = [peers[id - 1], peers[id % peers.length]];
-    const discovery = this.#joining.has(id)
-      ? { peers: undefined, join: other?.address, peerListen: own?.address }
-      : { peers: members.length > 1 ? peers : undefined };
+    const contact = this.#joining.get(id);
+    const discovery =
+      contact !== undefined
+        ? { peers: undefined, join: peers[contact - 1]?.address, peerListen: peers[id - 1]?.address }
+        : { peers: members.length > 1 ? peers : undefined };
     return { nodeId, clusterId: undefined, ...discovery, ...this.settings };
   }
 
@@ -138,6 +142,7 @@ export class Site {
   #onFailed({ id, blemishes }: NodeWatch, error: Error): void {
     const { world } = this.#parts;
     const member = this.cluster.member(id);
+    this.failures.set(id, error);
     const isExcused = error instanceof StreamBusError && (error.retriable || this.isMisconfigured);
     if (!isExcused && blemishes.errors === 0) {
       this.#parts.violated('No Trouble Without a Fault', `${member.name} fails: ${error.stack}`);
