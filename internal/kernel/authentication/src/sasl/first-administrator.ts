@@ -4,7 +4,7 @@ import { scramMechanisms } from '@streambus/security';
 import { type BrokerConfig, ConfigError, clientListenersOf } from '@streambus/settings';
 import { createAfterUpgrade, usersFromLevel } from './legacy-administrator.ts';
 import { readPasswordFile } from './password-file.ts';
-import { createCredential } from './password-hashing.ts';
+import { createCredential, matchesPassword } from './password-hashing.ts';
 
 const iterations = 8192;
 const saltBytes = 24;
@@ -20,7 +20,8 @@ export interface AdministratorDependencies {
 }
 
 /**
- * Creates `admin.user` if the cluster has no users. Every broker may try: all have the same password.
+ * Creates `admin.user` if the cluster has no users. Every broker may try: all have the same password. With
+ * `admin.password.reset` it sets the password in any case.
  *
  * While a broker of an older version prevents it, the user is created later, and the start does not wait.
  *
@@ -28,10 +29,19 @@ export interface AdministratorDependencies {
  */
 export async function createFirstAdministrator(
   config: BrokerConfig,
-  { store, files, random, logger, signal }: AdministratorDependencies,
+  dependencies: AdministratorDependencies,
 ): Promise<void> {
-  const { adminUser: user, adminPasswordFile: path } = config;
-  if ((user === undefined && !needsUsers(config)) || hasUsers(await store.read({ barrier: true, signal }))) return;
+  const { store, files, random, logger, signal } = dependencies;
+  const { adminUser: user, adminPasswordFile: path, adminPasswordReset: resets } = config;
+  if (resets && (user === undefined || path === undefined)) {
+    const message = 'admin.password.reset is true; allowed: only together with admin.user and admin.password.file';
+    throw new ConfigError({ code: 'CONFIG_CONFLICT', message });
+  }
+  if (user === undefined && !needsUsers(config)) return;
+  if (hasUsers(await store.read({ barrier: true, signal })) && !resets) {
+    if (user !== undefined && path !== undefined) await warnIfIgnored(user, path, dependencies);
+    return;
+  }
   if (user === undefined) {
     logger.warn(
       {},
@@ -51,12 +61,37 @@ export async function createFirstAdministrator(
       createCredential(password, { mechanism, iterations, salt: random.bytes(saltBytes) }),
     );
     const set = (await Promise.all(credentials)).map((credential) => ({ user, ...credential }));
-    if (hasUsers(store.state)) return;
+    if (hasUsers(store.state) && !resets) return;
     await store.changeScramCredentials({ set, remove: [] }, { signal });
-    logger.info({ user }, 'created the first administrator');
+    if (resets)
+      logger.warn(
+        { user },
+        'set the password of the administrator; remove admin.password.reset, or each start does so',
+      );
+    else logger.info({ user }, 'created the first administrator');
   };
   if (metadataLevel(store.state) >= usersFromLevel) await create();
   else createAfterUpgrade(user, create, { store, logger, signal });
+}
+
+/** Operators expect that a changed file changes the password. */
+async function warnIfIgnored(
+  user: string,
+  path: string,
+  { store, files, logger }: AdministratorDependencies,
+): Promise<void> {
+  const password = await readPasswordFile(files, 'admin.password.file', path).catch((thrown: unknown) => {
+    // The file may be deleted once the administrator exists.
+    if (!(thrown instanceof ConfigError)) throw thrown;
+  });
+  if (password === undefined) return;
+  const credentials = store.state.scramCredentials.get(user) ?? [];
+  for (const credential of credentials) if (await matchesPassword(password, credential)) return;
+  const found = credentials.length === 0 ? `the cluster has users, but not ${user}` : `${user} has another password`;
+  logger.warn(
+    { user, file: path },
+    `admin.password.file is ignored: ${found}; to apply it, start one broker once with admin.password.reset=true`,
+  );
 }
 
 /** Whether clients can do nothing until a user exists in the metadata. */

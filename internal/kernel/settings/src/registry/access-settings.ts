@@ -113,7 +113,14 @@ export const accessSettings = {
     none: { word: 'none', meaning: 'the administrator exists' },
     default: 'none',
     documentation:
-      'A file with the password of admin.user, which other users of the machine cannot read. It is read only when the cluster has no users.',
+      'A file with the password of admin.user, which other users of the machine cannot read. It is applied only when the cluster has no users, or with admin.password.reset.',
+  },
+  'admin.password.reset': {
+    section: 'Security',
+    type: 'boolean',
+    default: 'false',
+    documentation:
+      'Whether each start sets the password of admin.user from admin.password.file, and creates that user if it is missing. Use it for one start, when the administrator is locked out.',
   },
   'authorizer.class.name': {
     section: 'Security',

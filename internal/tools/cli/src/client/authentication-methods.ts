@@ -1,5 +1,5 @@
 import { describeConfigs, listUsers, readMetadata } from '@streambus/client/admin';
-import { fallbackTo, reportIfProgrammingError } from '@streambus/runtime';
+import { fallbackTo, manualPage, reportIfProgrammingError } from '@streambus/runtime';
 import { atBootstrap, type CommandTransport } from './transport.ts';
 
 /** How a broker authenticates the clients of its listeners. */
@@ -9,7 +9,12 @@ interface AuthenticationMethods {
   readonly bySubject: boolean;
 }
 
-const keys = ['listeners', 'listener.security.protocol.map', 'ssl.client.auth', 'ssl.principal.mapping.rules'];
+const authenticationKeys = [
+  'listeners',
+  'listener.security.protocol.map',
+  'ssl.client.auth',
+  'ssl.principal.mapping.rules',
+];
 
 /** Says why a new user cannot use Kafka clients; undefined if it can, or the caller may not know. */
 export async function noteOnNewUser(transport: CommandTransport, user: string): Promise<string | undefined> {
@@ -28,15 +33,41 @@ export async function noteOnRules(transport: CommandTransport, principal: string
   return `${user} has no password, and the principal of a client certificate is its whole subject: ACLs for the certificate ${user} need the name "CN=${user}"`;
 }
 
+/** Warns if these users include the last super user that has a password; undefined if the caller may not know. */
+export async function noteOnRemoval(
+  transport: CommandTransport,
+  users: readonly string[],
+): Promise<string | undefined> {
+  const settings = await readSettings(transport, ['admin.user', 'super.users']);
+  const principals = settings?.get('super.users')?.split(';') ?? [];
+  const administrators = [
+    settings?.get('admin.user') ?? '',
+    ...principals.map((text) => text.trim().replace(/^User:/, '')),
+  ];
+  const removed = users.filter((user) => administrators.includes(user));
+  if (removed.length === 0) return undefined;
+  const all = await listUsers(transport);
+  if (all.some(({ user }) => administrators.includes(user) && !users.includes(user))) return undefined;
+  return `without ${removed.join(', ')} no super user has a password; the way back needs a restart: ${manualPage('guides/passwords')}`;
+}
+
 async function readAuthenticationMethods(transport: CommandTransport): Promise<AuthenticationMethods | undefined> {
+  const settings = await readSettings(transport, authenticationKeys);
+  return settings && authenticationMethodsOf(settings);
+}
+
+async function readSettings(
+  transport: CommandTransport,
+  keys: readonly string[],
+): Promise<ReadonlyMap<string, string> | undefined> {
   try {
     const ids = Array.from((await readMetadata(transport, [])).brokers.keys(), String);
     // A broker describes only itself, and the id of the bootstrap broker is not known.
     const [configs] = (await describeConfigs(atBootstrap(transport), 'broker', ids, { keys })).values.values();
-    return configs && authenticationMethodsOf(new Map(configs.map(({ name, value }) => [name, value ?? ''])));
+    return configs && new Map(configs.map(({ name, value }) => [name, value ?? '']));
   } catch (thrown) {
     reportIfProgrammingError(thrown);
-    // The change has been made, so a failure only omits the note.
+    // A note must not fail the command.
     return undefined;
   }
 }

@@ -7,7 +7,7 @@ import { type Command, Option } from 'commander';
 import type { CliContext } from '../base/context.ts';
 import { CliError } from '../base/errors.ts';
 import { doInTurn } from '../base/in-turn.ts';
-import { noteOnNewUser } from '../client/authentication-methods.ts';
+import { noteOnNewUser, noteOnRemoval } from '../client/authentication-methods.ts';
 import type { ClientConnection } from '../client/client-connection.ts';
 import { addCommonOptions, type CommonOptions } from '../client/common-options.ts';
 import { readConnection } from '../client/connection.ts';
@@ -16,6 +16,7 @@ import { userOf } from '../client/missing-permission.ts';
 import { failAs } from '../client/refusals.ts';
 import { createTransport } from '../client/transport.ts';
 import { countOption } from '../options/options.ts';
+import { type StrictOption, warnOrRefuse } from '../options/strict.ts';
 import { type ConfirmOption, confirmOnTerminal } from '../output/confirm.ts';
 import { printResult } from '../output/result.ts';
 import { formatTable } from '../output/table.ts';
@@ -47,7 +48,7 @@ interface AddOptions extends CommonOptions {
   readonly iterations: number;
 }
 
-interface RemoveOptions extends CommonOptions, ConfirmOption {
+interface RemoveOptions extends CommonOptions, ConfirmOption, StrictOption {
   readonly ifExists?: true;
 }
 
@@ -117,6 +118,8 @@ function defineRemove(command: Command, context: CliContext): void {
     const transport = createTransport(connection, `cannot remove ${names.join(', ')}`);
     const users = await (options.ifExists === true ? listUsers(transport, names) : requireUsers(transport, names));
     const present = users.map(({ user }) => user);
+    const lockout = await noteOnRemoval(transport, present);
+    if (lockout !== undefined) warnOrRefuse(context, options, lockout);
     await confirmOnTerminal(context, options, present, (what) => `Remove ${what}?`);
     const ownLast = users.toSorted(
       (one, other) => Number(isOwn(connection, one.user)) - Number(isOwn(connection, other.user)),
