@@ -107,6 +107,19 @@ describe('streambus certs', () => {
     expect(read(4)).toEqual({ ...first, ...advertised('four.example'), ...own });
   });
 
+  it('gives a broker on another machine the ports and the data directory that the first one was given', async () => {
+    using directory = makeDirectory();
+    await certs(directory.path, 'create', '--broker', '1=one.example');
+    const fileOf = (id: number): string => join(directory.path, `streambus-certs/broker-${id}/broker.json`);
+    const read = (id: number): object => JSON.parse(readFileSync(fileOf(id), 'utf8'));
+    const chosen = { 'peer.listen': '0.0.0.0:7001', 'admin.listen': '0.0.0.0:7002', 'data.dir': '/srv/bus' };
+    writeFileSync(fileOf(1), JSON.stringify({ ...read(1), ...chosen, 'peer.advertise': 'one.example:7001' }));
+    await certs(directory.path, 'add', '--broker', '2=two.example', '--broker', '3=one.example');
+    expect(read(2)).toMatchObject({ ...chosen, 'peer.advertise': 'two.example:7001', join: 'one.example:7001' });
+    expect(read(3)).toMatchObject({ 'peer.listen': '0.0.0.0:19093', 'admin.listen': '0.0.0.0:9645' });
+    expect(read(3)).not.toHaveProperty(['data.dir']);
+  });
+
   it('overwrites nothing unless asked, and adds what is new', async () => {
     using directory = makeDirectory();
     const path = join(directory.path, 'streambus-certs');

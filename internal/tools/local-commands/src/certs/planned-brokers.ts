@@ -26,7 +26,7 @@ const usualPorts = { kafkaPort: 9092, peerPort: 9093, adminPort: 9644 } as const
 /** Between the ports for clients and for brokers where brokers share a machine: 9092 and 19092. */
 const peerPortDistance = 10_000;
 
-/** Gives brokers the usual ports. On a host with several brokers the ports count up. */
+/** Gives brokers the usual ports, or those that the first one was given by hand. On a host with several brokers the usual ports count up. */
 export function planBrokers(
   brokers: readonly BrokerHolder[],
   present: readonly PlannedBroker[] = [],
@@ -34,20 +34,43 @@ export function planBrokers(
   const hosts = [...present.map(({ host }) => host), ...brokers.map(({ hosts: [host] }) => host)];
   return brokers.map(({ id, hosts: [host] }, index) => {
     const number = hosts.slice(0, present.length + index).filter((other) => other === host).length;
-    if (hosts.filter((other) => other === host).length === 1) return { id, host, ...usualPorts };
+    if (hosts.filter((other) => other === host).length === 1)
+      return { id, host, ...usualPorts, ...chosenPorts(present) };
     const kafkaPort = usualPorts.kafkaPort + number;
     const peerPort = kafkaPort + peerPortDistance;
     return { id, host, kafkaPort, peerPort, adminPort: usualPorts.adminPort + number };
   });
 }
 
+/** The ports for peers and operators of the first broker, unless they are only unusual because it shares its host. */
+function chosenPorts([first, ...others]: readonly PlannedBroker[]): Partial<PlannedBroker> {
+  if (first === undefined) return {};
+  const { host, peerPort, adminPort } = first;
+  const number = adminPort - usualPorts.adminPort;
+  const isCounted =
+    others.some((other) => other.host === host) && peerPort === usualPorts.kafkaPort + number + peerPortDistance;
+  return isCounted ? {} : { peerPort, adminPort };
+}
+
+/** Whether another one of these brokers runs on the same machine. */
+export function sharesMachine(broker: PlannedBroker, all: readonly PlannedBroker[]): boolean {
+  return all.some(
+    ({ id, host }) => id !== broker.id && (host === broker.host || (isLoopback(host) && isLoopback(broker.host))),
+  );
+}
+
 /** The brokers with which a new cluster begins, or the broker through which another one joins. */
-export type ClusterStart = { readonly begins: readonly PlannedBroker[] } | { readonly joins: PresentBroker };
+export type ClusterStart =
+  | { readonly begins: readonly PlannedBroker[] }
+  | { readonly joins: PresentBroker; readonly sharesMachine: boolean };
 
 const at = (port: number, host: string): string => formatSocketAddress({ host, port });
 
 /** Settings that describe one broker or its machine, so another broker does not inherit them. */
-const ownKeys = ['peers', 'data.dir', 'log.dir', 'log.dirs', 'broker.id', 'broker.rack'];
+const ownKeys = ['peers', 'broker.id', 'broker.rack'];
+
+/** Only a broker on another machine inherits these. */
+const directoryKeys = ['data.dir', 'log.dir', 'log.dirs'];
 
 /**
  * The settings of a broker. In a new cluster it uses TLS for all connections, and its clients need a certificate. A
@@ -64,9 +87,10 @@ export function settingsOf(broker: PlannedBroker, cluster: ClusterStart): Settin
   };
   if ('joins' in cluster) {
     const { joins: model } = cluster;
+    const dropped = cluster.sharesMachine ? [...ownKeys, ...directoryKeys] : ownKeys;
     const portDistance = kafkaPort - usualPorts.kafkaPort;
     return {
-      ...Object.fromEntries(Object.entries(model.settings).filter(([key]) => !ownKeys.includes(key))),
+      ...Object.fromEntries(Object.entries(model.settings).filter(([key]) => !dropped.includes(key))),
       'node.id': id,
       listeners: moveListeners(model, 'listeners', listen, portDistance),
       'advertised.listeners': moveListeners(model, 'advertised.listeners', host, portDistance),

@@ -19,7 +19,7 @@ import {
   parseBroker,
   parseClient,
 } from '../certs/holders.ts';
-import { administrator, planBrokers } from '../certs/planned-brokers.ts';
+import { administrator, planBrokers, sharesMachine } from '../certs/planned-brokers.ts';
 
 const dayMs = 24 * 60 * 60 * 1000;
 
@@ -124,10 +124,15 @@ async function settingsFor(
   const present = await directory.brokers();
   const [first] = present;
   const planned = planBrokers(brokers, present);
-  const cluster = first === undefined ? { begins: planned } : { joins: first };
+  const all = [...present, ...planned];
   return [
-    ...planned.map((each) => brokerFile(each, cluster)),
-    ...clients.map((name) => directory.clientFile(name, [...present, ...planned])),
+    ...planned.map((each) =>
+      brokerFile(
+        each,
+        first === undefined ? { begins: planned } : { joins: first, sharesMachine: sharesMachine(each, all) },
+      ),
+    ),
+    ...clients.map((name) => directory.clientFile(name, all)),
   ];
 }
 
