@@ -31,6 +31,20 @@ async function storedPosition({ mounted, clock }: World) {
   return state.positions.get(`${topicId}/0`);
 }
 
+it('fills its objects with the records of a single busy partition', async () => {
+  const world = new World();
+  let objects = 0;
+  const before = (request: string, key: string): void => {
+    if (request === 'put' && key.includes('recent')) objects++;
+  };
+  const { advance, stop } = await startWithBurst(world, 14, { before });
+  objects = 0;
+  await advance(15_000);
+  expect((await storedPosition(world))?.endOffset).toBe(15);
+  expect(objects).toBe(2);
+  await stop();
+});
+
 describe('a shutdown', () => {
   it('saves a backlog of several segments', async () => {
     const world = new World();

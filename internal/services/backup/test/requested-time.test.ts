@@ -47,6 +47,7 @@ it('names the time with the last records of a topic that was deleted right after
   expect((await backup.restore({ untilMs: startMs + 1500 })).advice).toEqual([
     `t was deleted shortly afterwards; --until ${new Date(startMs + 1999).toISOString()} restores its last records`,
   ]);
+  expect((await backup.restore({ untilMs: startMs + 1999 })).advice).toEqual([]);
 });
 
 it('keeps the transactions from before the creation of a topic that was never saved', async () => {

@@ -153,7 +153,7 @@ export const storageSettings = {
     unit: 'ms',
     default: '30000',
     documentation:
-      'After this time an acknowledged record is in the backup, if the object store is available. Each broker with new records sends two requests per interval.',
+      'After this time an acknowledged record is in the backup, if the object store is available. Each broker with new records writes two objects per interval, and one more for every 8 MiB.',
   },
   'backup.retention.ms': {
     section: 'Backup',
@@ -179,7 +179,7 @@ export const storageSettings = {
     type: 'boolean',
     default: 'false',
     documentation:
-      'Whether topics can have remote.storage.enable: their old records are in the backup only. Needs backup.location.',
+      'Whether topics can have remote.storage.enable: their old records are in the backup only. A preview feature. Needs backup.location.',
   },
   'remote.log.index.file.cache.total.size.bytes': {
     section: 'Backup',

@@ -41,6 +41,7 @@ export async function describeLaterDeletions(
   store: ObjectStore,
   { topics }: MetadataState,
   later: readonly MetadataObject[],
+  untilMs: number,
 ): Promise<readonly string[]> {
   const advice: string[] = [];
   const remaining = new Set(topics.values());
@@ -49,7 +50,9 @@ export async function describeLaterDeletions(
     for (const topic of remaining) {
       if (state?.topicNamesById.has(topic.topicId) !== false) continue;
       remaining.delete(topic);
-      advice.push(`${topic.name} was deleted shortly afterwards; ${lastStateOf(object)}`);
+      // The requested state may be the last one with the topic already.
+      if (object.timeMs - 1 > untilMs)
+        advice.push(`${topic.name} was deleted shortly afterwards; ${lastStateOf(object)}`);
     }
   }
   return advice;

@@ -36,7 +36,7 @@ export async function compareWithRequest(
   const delays = brokers.map(({ maxDelayMs }) => maxDelayMs ?? staleAfterMs(contents));
   const allowedMs = delays.length === 0 ? staleAfterMs(contents) : Math.max(...delays);
   const soon = later.metadata.filter(({ timeMs }) => timeMs <= untilMs + allowedMs);
-  const advice = await describeLaterDeletions(store, metadata, soon);
+  const advice = await describeLaterDeletions(store, metadata, soon, untilMs);
   // A partition that was never saved is reported as such.
   if (completeMs === 0 || untilMs - completeMs <= allowedMs) return { completeMs, problems: [], advice };
   const nextMs = later.recent.at(0)?.timeMs;

@@ -7,6 +7,7 @@ import { abortMarkers } from './abort-markers.ts';
 import { type BackupSelection, readContents } from './backup-contents.ts';
 import { commonTime } from './common-time.ts';
 import { doubtUnmarkedRecords, findUnmarkedRecords } from './compacted-transactions.ts';
+import { createTopicConcern } from './concerning-topic.ts';
 import type { DamagedObject } from './damaged-object.ts';
 import { type AbortedTransaction, describeAborted, describeLosses, type Losses } from './describe-losses.ts';
 import { type DoubtfulTransaction, describeDoubts } from './doubtful-transactions.ts';
@@ -108,6 +109,7 @@ export async function restoreCluster(
   });
   const { aborted, unmarked, problems, transactional } = settled;
   const doubtfulTransactions = [...settled.doubts, ...doubtUnmarkedRecords(compacted, transactional)];
+  const isLoss = await createTopicConcern(selection.topic, partitions, dependencies.compression);
   await dependencies.inspect?.(savedCluster(metadata, partitions, dependencies.compression));
   // Records and running producers may have the ids of schemas that were registered after `_schemas` was saved.
   // If the backup lacks that topic, the registry skips ids when it first finds the restore's marks on other topics.
@@ -181,9 +183,9 @@ export async function restoreCluster(
       ...describeLosses({ missing, unsaved }),
       ...describeUnfinishedUploads(contents, partitions),
       ...cut,
-      ...describeAborted(abortedTransactions, transactionsMs),
+      ...describeAborted(abortedTransactions.filter(isLoss), transactionsMs),
       ...problems,
-      ...describeDoubts(doubtfulTransactions),
+      ...describeDoubts(doubtfulTransactions.filter(isLoss)),
     ],
     generalProblems,
     advice,

@@ -18,8 +18,8 @@ import { keyOf, type SavedState, type SavedStateOptions } from './saved-state.ts
 
 /** An object is closed when it has this many bytes. */
 const objectBytes = 8 * 1024 * 1024;
-/** Limit on one partition's records in one object, so that a busy partition does not delay the others. */
-const partBytes = 2 * 1024 * 1024;
+/** Partitions get equal shares of an object, so that a busy one does not delay the others, but at least this. */
+const minPartBytes = 2 * 1024 * 1024;
 
 export interface SaveRecentOptions extends SavedStateOptions {
   /** See `RecentIndex.settings`. */
@@ -131,6 +131,7 @@ async function saveObject(
   const { atMs: savedMs, metadataVersion, isLeader } = leaders;
   const records: RecordsToSave[] = [];
   const changes = new Map<string, SavedPosition>();
+  const partBytes = Math.max(minPartBytes, Math.floor(objectBytes / waiting.length));
   let [tried, sizeBytes] = [0, 0];
   for (const one of waiting) {
     const { partition, untilOffset } = one;
@@ -141,7 +142,7 @@ async function saveObject(
     if (position === undefined) continue;
     // A transaction may have been committed and compacted since the pass began, and a restore needs its marker.
     const wantedOffset = mayBeCompacted(partition.log) ? (partition.log.latestOffset ?? untilOffset) : untilOffset;
-    const read = await readRecords(partition, position, wantedOffset);
+    const read = await readRecords(partition, position, wantedOffset, partBytes);
     // A restore drops whatever earlier leaders saved after these records, which may be the only values of some keys.
     if (read.toOffset < untilOffset && mayBeCompacted(partition.log)) await state.noteInheritedEnd(partition);
     // The log may have changed during the read. The next pass takes the partition again.
@@ -204,6 +205,7 @@ async function readRecords(
   { log }: LedPartition,
   { endOffset }: SavedPosition,
   untilOffset: number,
+  partBytes: number,
 ): Promise<Pick<RecordsToSave, 'chunks' | 'fromOffset' | 'toOffset'>> {
   // Retention may have removed records while the store was unavailable.
   const fromOffset = Math.max(endOffset, log.logStartOffset);
