@@ -101,7 +101,7 @@ export const plans: Readonly<Record<string, PagePlan>> = {
     setUp: `${withTls}; export STREAMBUS_COMMAND_CONFIG=tls/streambus-certs/admin/client.properties`,
     steps: {
       '/health/': healthCheck,
-      'certs add': {
+      'cluster drain': {
         before: `stop; unset STREAMBUS_COMMAND_CONFIG; streambus certs create --brokers 3; broker --brokers 4; ${orders}; echo {} > broker.json`,
       },
       '3001': { skip: 'needs a machine with several processes' },
@@ -259,6 +259,12 @@ export const plans: Readonly<Record<string, PagePlan>> = {
     steps: { streambus: { skip: 'ecosystem/test/move-from-kafka.long.test.ts runs it with Apache Kafka' } },
   },
   'docs/guides/partitions-without-a-leader.md': withOrders,
+  'docs/guides/lost-majority.md': { setUp: `broker --brokers 3; ${orders}` },
+  'docs/guides/passwords.md': {
+    setUp: `${withAcls}; echo secret | streambus users add billing; streambus acls add billing --allow read --topic orders`,
+    steps: { '--user admin': { skip: 'needs a listener with SASL' } },
+  },
+  'docs/guides/disk-full.md': withOrders,
   'docs/guides/planning.md': { setUp: '' },
   'docs/guides/production.md': {
     setUp: '',
