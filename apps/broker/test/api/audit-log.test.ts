@@ -56,8 +56,8 @@ describe('the audit log', () => {
     const missing = [...kernelApis, ...listServices().flatMap((service) => service.apis ?? [])].filter(
       ({ permissions, audit }) => permissions.some((permission) => changing.test(permission)) && audit === undefined,
     );
-    // The first two create topics on their first use; CheckReassignments only checks, and ExportUsers only reads.
-    const unlisted = ['Metadata', 'StreamsGroupHeartbeat', 'CheckReassignments', 'ExportUsers'];
+    // The first two create topics on their first use; CheckReassignments only checks.
+    const unlisted = ['Metadata', 'StreamsGroupHeartbeat', 'CheckReassignments'];
     expect(missing.map(({ api }) => api.name)).toEqual(unlisted);
   });
 

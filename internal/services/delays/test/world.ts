@@ -69,10 +69,9 @@ export interface ReadRecord {
 export async function createWorld(
   seed: number,
   holder: 1 | 2 = 1,
-  { hasSetting = true, deduplicationIds = 1e6, rules = {} as Partial<ScheduleRules> } = {},
+  { hasSetting = true, deduplicationIds = 1e6, rules = {} as Partial<ScheduleRules>, clock = createManualClock() } = {},
 ) {
   const random: Random = createSeededRandom(seed);
-  const clock = createManualClock();
   const disk = createMemoryDisk({ directories: ['/data'] });
   const open = async (name: string, changes: Partial<PartitionSettings> = {}): Promise<Partition> => {
     const { partition } = await openPartition(
@@ -219,6 +218,7 @@ export async function createWorld(
       return () => catchUp();
     },
     topics: state.topics,
+    featureLevels: state.featureLevels,
     topicNamesById: state.topicNamesById,
     deleteSetting(): void {
       state.topics.set('jobs', { ...topic, configs: new Map() });

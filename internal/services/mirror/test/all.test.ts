@@ -1,6 +1,7 @@
 import { exportUsers } from '@streambus/broker-api';
 import { type AccessRule, connect } from '@streambus/client';
 import { apis, errorCodes } from '@streambus/kafka';
+import { createRecordingLogger } from '@streambus/runtime/testing';
 import { connectClient, given } from '@streambus-testing/broker';
 import { type StartBrokerOptions, startBroker } from 'streambus';
 import { expect, it, onTestFinished } from 'vitest';
@@ -121,6 +122,18 @@ it.each([
   const { errorCode, credentials } = await source.client.call(exportUsers, 0, { after: '' });
   expect(errorCode).toBe(isGranted ? 0 : errorCodes.CLUSTER_AUTHORIZATION_FAILED);
   expect(credentials.length > 0).toBe(isGranted);
+});
+
+it('audits the export of password hashes, but not each repetition', async () => {
+  const logger = createRecordingLogger();
+  await using broker = await startBroker({ storage: 'temp', config: trusting, logger });
+  await using cluster = connect(broker.bootstrap);
+  await using client = await connectClient(broker.bootstrap);
+  for (const user of ['ann', 'bob']) await cluster.admin.setPassword(user, 'secret', fast);
+  for (const after of ['', 'bob', '']) await client.call(exportUsers, 0, { after });
+  expect(logger.lines.filter(({ message }) => message === 'export users').map(({ fields }) => fields)).toEqual([
+    expect.objectContaining({ log: 'audit', user: 'User:ANONYMOUS', users: 2, first: 'ann', last: 'bob' }),
+  ]);
 });
 
 it('says what a narrower mirror leaves out, and lets its failback copy the schemas', async () => {
