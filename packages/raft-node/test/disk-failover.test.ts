@@ -38,6 +38,21 @@ async function msUntilSucceeded({ cluster, leader, others }: Scene): Promise<num
   return cluster.clock.monotonicMs() - fromMs;
 }
 
+it('a node with a full disk hears a known peer whose new mark it cannot store', async () => {
+  const { cluster, leader, others } = await threeNodes();
+  await using _ = cluster;
+  const [full] = others as [Member];
+  await cluster.clock.advance(5000);
+  await cluster.kill(full.id, 'none');
+  await cluster.clock.until(leader.node.propose(encode('meanwhile')));
+  await cluster.clock.advance(5000);
+  for (let count = 0; count < 100; count++)
+    full.disk.failNext({ operation: 'open', code: 'DISK_FULL', pathIncludes: '-marks.tmp' });
+  await cluster.restart(full.id);
+  await cluster.clock.advance(5000);
+  expect(cluster.member(full.id).machine.entries).toEqual(['before', 'meanwhile']);
+});
+
 describe('a leader whose disk is full', () => {
   it('resigns; another is elected at once; what was acknowledged is there, and what was under way is not lost', async () => {
     const scene = await threeNodes();

@@ -239,8 +239,6 @@ export class Introductions {
       // Persist a member's storage id before accepting its messages. Otherwise it could vote twice after losing its
       // storage. The votes of other nodes do not count, and they may be added with any storage.
       if (known === undefined && isMember(from)) await knownPeers.remember(from, storageId);
-      const mark = knownPeers.storageIdOf(from) === undefined ? undefined : marks?.at(-1);
-      if (mark !== undefined && mark !== knownMark) await knownPeers.marks.remember(from, mark);
     } catch (err) {
       reportIfProgrammingError(err);
       logger.warn(
@@ -250,11 +248,26 @@ export class Introductions {
       if (acquaintance.latest === introduction) acquaintance.unwritten = { introduction, ticks: 0 };
       return;
     }
+    const mark = knownPeers.storageIdOf(from) === undefined ? undefined : marks?.at(-1);
+    if (mark !== undefined && mark !== knownMark) await this.#rememberMark(from, mark);
     if (this.#connected.get(from) !== acquaintance) return;
     this.#accept(from);
     if (!hasAccepted) this.#introduce(from, true);
     this.#accepted(from, acquaintance, { acceptedHere: true });
     this.#parts.addresses.receive(from, introduction.addresses);
+  }
+
+  /** A full disk must not cut this node off: the earlier mark stays valid, and the peer's next mark is stored again. */
+  async #rememberMark(peer: NodeId, mark: string): Promise<void> {
+    try {
+      await this.#parts.knownPeers.marks.remember(peer, mark);
+    } catch (err) {
+      reportIfProgrammingError(err);
+      this.#parts.logger.warn(
+        { peer, err },
+        'cannot store the mark of a peer; until it can, an older copy of its directory may not be detected',
+      );
+    }
   }
 
   #refuse(to: NodeId, acquaintance: Acquaintance, reason: Pick<Refusal, 'knownStorageId' | 'isOlderCopy'>): void {
