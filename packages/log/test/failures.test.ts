@@ -1,3 +1,4 @@
+import { createLogResources } from '@streambus/log';
 import { describe, expect, it } from 'vitest';
 import { namesIn, segmentPath } from './support/files.ts';
 import { appendFrames, createBench, frame, offsetsIn, readAll } from './support/test-log.ts';
@@ -29,6 +30,24 @@ describe('a full disk', () => {
     await clock.until(log.whenDurable(again));
     disk.crash('unsynced');
     expect((await open()).log.endOffset).toBe(8);
+  });
+
+  it('repeats a write for as long as its owner makes room', async () => {
+    const { open, disk, clock } = createBench();
+    let rooms = 2;
+    const makeRoom = async (): Promise<boolean> => {
+      if (rooms === 0) return false;
+      disk.setCapacity(disk.usedBytes + (rooms-- === 2 ? 1 : 3) * frameBytes);
+      return true;
+    };
+    const { log } = await open({}, { disk, resources: createLogResources({ disk, makeRoom }) });
+    appendFrames(log, 5);
+    await clock.until(log.flush());
+    await clock.settle();
+    disk.setCapacity(disk.usedBytes);
+    await clock.until(log.whenDurable(appendFrames(log, 3)));
+    await expect(clock.until(log.whenDurable(appendFrames(log, 1)))).rejects.toMatchObject({ code: 'LOG_FULL' });
+    expect(offsetsIn(await clock.until(readAll(log)))).toEqual([0, 1, 2, 3, 4, 5, 6, 7]);
   });
 
   it('cannot bring back what it rejected', async () => {

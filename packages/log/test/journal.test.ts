@@ -272,6 +272,15 @@ it('a start on a full disk fails and loses nothing; one with an unwritable log k
   expect(await bench.journalFiles()).toHaveLength(1);
 });
 
+it('leaves the last free space to the segments when it cannot grow', async () => {
+  const bench = new Bench();
+  await bench.start();
+  const one = await bench.open('one');
+  bench.disk.setCapacity(bench.disk.usedBytes + 20_000);
+  for (let count = 0; count < 5; count++) await bench.append(one, 2);
+  expect(await bench.disk.freeBytes('/data')).toBeGreaterThan(15_000);
+});
+
 it('refuses files that are too small', async () => {
   const { disk, clock } = new Bench();
   const options = { directory: journalDirectory, root: '/data/logs', fileBytes: 4096 };
