@@ -1,6 +1,7 @@
+import { readdir } from 'node:fs/promises';
 import { connect } from '@streambus/client';
 import { apis } from '@streambus/kafka';
-import { connectClient, type Ended, runCommand } from '@streambus-testing/broker';
+import { connectClient, type Ended, makeDirectory, runCommand } from '@streambus-testing/broker';
 import { type RunningBroker, startBroker } from 'streambus';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { topicMarks } from '../src/topics/topic-marks.ts';
@@ -180,6 +181,54 @@ it('lists every range that a failback, or its advice, removes', async () => {
     ),
     uncopied: plain,
   });
+});
+
+it('saves the records that a failback would remove, in the form that produce takes back', async () => {
+  using directory = makeDirectory();
+  await using there = connect(source.bootstrap);
+  for (const topic of ['saved', 'replayed']) await there.admin.createTopic(topic, { partitions: 3 });
+  await there.send('saved', { partition: 0, value: 'copied' });
+  await run(target, 'mirror', 'create', 'saving', '--from', source.bootstrap, '--topics', 'saved');
+  expect(await run(target, 'mirror', 'stop', 'saving')).toMatchObject({ code: 0 });
+  const bytes = Buffer.from([0, 0xff, 0x0a]);
+  await there.send('saved', { partition: 2, key: bytes, value: bytes, headers: { trace: bytes } });
+  await there.send('saved', { partition: 2, key: 'gone', value: null });
+  await using client = await connectClient(source.bootstrap);
+  const end = await beginTransaction(client, 'saved', 'aborted');
+  await there.send('saved', { partition: 0, key: 'k', value: 'lost' });
+  const saveTo = `${directory.path}/uncopied`;
+  const save = (...more: readonly string[]) =>
+    run(
+      source,
+      'mirror',
+      'create',
+      'return',
+      '--from',
+      target.bootstrap,
+      '--topics',
+      'saved',
+      '--save-to',
+      saveTo,
+      ...more,
+    );
+
+  expect((await save()).stderr).toContain('partition 0 cannot be read from offset 1 on yet');
+  expect(await readdir(saveTo)).not.toContain('saved.ndjson');
+  await end(false);
+  expect(await save()).toMatchObject({ code: 1, stderr: expect.stringContaining('saved 3 records of saved to') });
+  expect((await save()).stderr).toContain('the file exists');
+  expect(await save('--truncate')).toMatchObject({ code: 2 });
+
+  expect(await run(source, 'produce', 'replayed', '--from-json', `${saveTo}/saved.ndjson`)).toMatchObject({ code: 0 });
+  const read = async (topic: string) => {
+    const { stdout } = await run(source, 'consume', topic, '--from-beginning', '--exit-on-end', '--json');
+    const records = stdout
+      .trim()
+      .split('\n')
+      .map((line) => ({ ...JSON.parse(line), topic: '', offset: 0 }));
+    return records.toSorted((one, other) => one.partition - other.partition);
+  };
+  expect(await read('replayed')).toEqual((await read('saved')).slice(1));
 });
 
 it('passes as a health check while the source is busy, and names the time of the last copy once it is gone', async () => {

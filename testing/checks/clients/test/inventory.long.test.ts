@@ -115,13 +115,12 @@ describe.skipIf(!hasSeaweedFs())('an operator who follows the manual (needs weed
     terminal.distribute('mirrors', primary);
     const { code, output } = await terminal.try(failback.block('never copied'));
     expect(code, output).toBe(1);
-    const [, offset = ''] = /orders-0: offsets (\d+)/.exec(output) ?? [];
-    await terminal.run(failback.block('never copied', 1), { '4200': offset });
-    expect(readFileSync(join(terminal.directory, 'orders-0.ndjson'), 'utf8')).toMatch(/"value":"[a-z]+3"/);
+    expect(output).toMatch(/orders-0: offsets \d+/);
+    expect(readFileSync(join(terminal.directory, 'uncopied/orders.ndjson'), 'utf8')).toMatch(/"value":"[a-z]+3"/);
     expect(refusedIn(output)).toEqual(['_schemas', 'clicks', 'mails', 'prices']);
     for (const topic of ['clicks', 'mails', 'prices'])
-      await terminal.run(failback.block('never copied', 2), { 'delete clicks': `delete ${topic}` });
-    await terminal.run(failback.block('never copied', 3));
+      await terminal.run(failback.block('never copied', 1), { 'delete clicks': `delete ${topic}` });
+    await terminal.run(failback.block('never copied', 2));
     const advice = await terminal.run(failback.block('follow'));
     await terminal.insist(failback.block('follow', 1));
     const stopped = await terminal.insist(failback.block('Move the applications'));

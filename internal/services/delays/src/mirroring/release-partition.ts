@@ -2,9 +2,10 @@ import { decodeRecords, type RecordProcessor } from '@streambus/kafka';
 import type { Partition } from '@streambus/replication';
 import { type Clock, createTurns } from '@streambus/runtime';
 import { SeenIds } from '../queue/seen-ids.ts';
-import type { TargetPartition, WaitingRecord } from '../records/stored-records.ts';
+import type { SeenId, TargetPartition, WaitingRecord } from '../records/stored-records.ts';
 import { identityOf, readDeliveries, scheduleNameOf } from '../sources/delivered-records.ts';
 import { findHeldBack } from '../sources/held-back-reader.ts';
+import { Fingerprints, hashKey } from './fingerprints.ts';
 import {
   type Item,
   isPosition,
@@ -12,6 +13,7 @@ import {
   partitionOf,
   positionItem,
   recordItem,
+  recordOf,
   removal,
   scheduleName,
   scheduleOf,
@@ -68,16 +70,28 @@ export async function catchUpWithLog(
   if (position === released) return;
   const seen = new SeenIds(clock);
   seen.add(target, own.filter((item) => !isRecord(item)).map(seenOf));
-  // Without a position, the source had no delayed records at the last comparison.
+  const listed = new Set(own.map(({ id }) => id));
+  // Without a position, the source had no delayed records at the last comparison, or the first one has not ended.
   const fromOffset = position ?? (isDelaying ? 0 : released);
-  const accepted = await readAccepted(sourceId, fromOffset, dependencies);
-  // Only these records are needed by their ids: a queue may hold millions.
-  const acceptedIds = new Set(accepted.map((record) => recordItem(target, record).id));
-  const copied = accepted.length === 0 ? [] : await listOwn(target, all, queues, ({ id }) => acceptedIds.has(id));
-  const listed = new Set([...own, ...copied].map(({ id }) => id));
-  const unlisted = accepted.filter((record) => !listed.has(recordItem(target, record).id));
-  const { kept, added: ids } = seen.check(target, unlisted);
-  const added = kept.map((record) => recordItem(target, record));
+  const added: Item[] = [];
+  const ids: SeenId[] = [];
+  let isCopied: ((item: Item) => boolean) | undefined;
+  for await (const accepted of readAccepted(sourceId, fromOffset, dependencies)) {
+    isCopied ??= await findCopied(target, fromOffset, queues);
+    const checked = seen.check(
+      target,
+      accepted.filter((record) => !isCopied?.(recordItem(target, record))),
+    );
+    seen.add(target, checked.added);
+    for (const id of checked.added) ids.push(id);
+    const items = checked.kept.map((record) => recordItem(target, record));
+    for (const item of items.filter(mayBeSent)) added.push(item);
+    // There may be millions, so those that cannot have been delivered are stored at once.
+    await queues.write(
+      'release',
+      items.filter((item) => !mayBeSent(item)),
+    );
+  }
 
   /** The records that may have been delivered, by their content. */
   const due = new Map<string, Item[]>();
@@ -95,7 +109,7 @@ export async function catchUpWithLog(
     sinceMs = Math.min(sinceMs, item.timeMs);
   };
   for await (const items of queues.read(own.filter(isRecord))) items.forEach(noteDue);
-  added.filter(mayBeSent).forEach(noteDue);
+  added.forEach(noteDue);
 
   const delivered = new Map<string, Item>();
   const first = Number.isFinite(sinceMs) ? await partition.offsetForTimestamp(sinceMs) : undefined;
@@ -118,7 +132,7 @@ export async function catchUpWithLog(
     ...[...delivered.values()].filter(({ id }) => listed.has(id)).map(removal),
     ...ids.map((id) => seenItem(target, id)),
   ];
-  if (changes.length > 0 || position !== undefined)
+  if (changes.length > 0 || position !== undefined || isCopied !== undefined)
     await queues.write('release', [...changes, positionItem(target, released)]);
 }
 
@@ -132,6 +146,21 @@ function listOwn(
   return queues.records(own, (item) => isWanted(item) && partitionOf(item).partition === target.partition);
 }
 
+/** @returns whether the partition's queue has a record, of those from an offset on */
+async function findCopied(
+  target: TargetPartition,
+  fromOffset: number,
+  queues: QueueClient,
+): Promise<(item: Item) => boolean> {
+  const table = new Fingerprints(0, Number.POSITIVE_INFINITY);
+  for await (const page of queues.pages('records', { queues: [queues.homeOf(positionItem(target, 0))] })) {
+    for (const item of page.filter(isRecord))
+      if (partitionOf(item).partition === target.partition && recordOf(item).offset >= fromOffset)
+        table.add(hashKey(0, item.id), item);
+  }
+  return (item) => table.compare(hashKey(0, item.id), item) !== 'absent';
+}
+
 function contentOf(item: Item): { readonly identity: string; readonly schedule: string | undefined } {
   const [record] = decodeRecords(item.value ?? new Uint8Array());
   return record === undefined
@@ -140,18 +169,18 @@ function contentOf(item: Item): { readonly identity: string; readonly schedule: 
 }
 
 /** The delayed records that the source topic has accepted from an offset on. */
-async function readAccepted(
+async function* readAccepted(
   topicId: string,
   sinceOffset: number,
   { partition, clock, processor }: ReleaseDependencies,
-): Promise<readonly WaitingRecord[]> {
+): AsyncGenerator<readonly WaitingRecord[]> {
   const options = { topicId, clock, processor, maxBytes: readBytes, enoughRecords: Number.POSITIVE_INFINITY };
   const turns = createTurns(clock, undefined, 1);
-  const records: (readonly WaitingRecord[])[] = [];
   for (let fromOffset = Math.max(sinceOffset, partition.earliestOffset); ; ) {
     const found = await findHeldBack(partition, fromOffset, options);
-    if (found === undefined) return records.flat();
-    for (const batch of found.batches) records.push(batch.records);
+    if (found === undefined) return;
+    const records = found.batches.flatMap((batch) => batch.records);
+    if (records.length > 0) yield records;
     fromOffset = found.nextOffset;
     if (turns.isOver()) await turns.next();
   }

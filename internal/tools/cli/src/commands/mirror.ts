@@ -59,6 +59,7 @@ interface SourceOptions extends CommonOptions, Partial<Record<Part, boolean>> {
 
 interface CreateOptions extends SourceOptions {
   readonly truncate?: boolean;
+  readonly saveTo?: string;
 }
 
 interface StopOptions extends CommonOptions {
@@ -93,13 +94,20 @@ function defineCreate(command: Command, context: CliContext): void {
     .addOption(fromSecretsOption())
     .option(
       '--truncate',
-      'also mirror topics that the source cluster has copied from here, and remove their records that it does not have',
+      'failback (a preview feature): also mirror topics that the source cluster has copied from here, and remove their records that it does not have',
+    )
+    .addOption(
+      new Option(
+        '--save-to <DIR>',
+        'write the records that --truncate would remove to DIR/TOPIC.ndjson, for "produce --from-json"',
+      ).conflicts('truncate'),
     );
   addPartOptions(command);
   addCommonOptions(command);
   command.action(async (name: string, options: CreateOptions) => {
     if (options.topics === undefined && options.all !== true)
       throw new CliError('CLI_USAGE', 'say what to copy: --all, or --topics');
+    if (options.saveTo === '') throw new CliError('CLI_USAGE', '--save-to is empty; it must name a directory');
     const settings = writeMirrorSettings(await readSettings(context, options)).filter(({ value }) => value !== '');
     if (options.truncate) settings.push({ key: 'truncate', value: 'true' });
     const response = await call(options, context, 'create', `cannot create the mirror ${name}`, { name, settings });

@@ -1,5 +1,5 @@
 import { checkRemoteOption, type MirrorAction, manageMirrors, mirrorActions } from '@streambus/broker-api';
-import { type RequestInputOf, type ResponseOf, versionsOf } from '@streambus/kafka';
+import { errorName, type RequestInputOf, type ResponseOf, versionsOf } from '@streambus/kafka';
 import type { CliContext } from '../../base/context.ts';
 import { CliError } from '../../base/errors.ts';
 import type { ClientConnection } from '../../client/client-connection.ts';
@@ -14,9 +14,9 @@ const requestTimeoutMs = 300_000;
 
 type Request = Partial<Omit<RequestInputOf<typeof manageMirrors>, 'action'>> & { readonly name: string };
 
-/** Sends a request in the highest version that a broker knows. @throws CliError, after printing a refusal's findings */
+/** Sends a request in the highest version that a broker knows. @throws CliError, after printing and saving a refusal's findings */
 export async function call(
-  options: CommonOptions,
+  options: CommonOptions & { readonly saveTo?: string },
   context: CliContext,
   action: MirrorAction,
   what: string,
@@ -43,6 +43,10 @@ export async function call(
   const uncopied = withMessages(response.uncopied);
   if (errorMessage !== null && advice.length > 0)
     printResult(context, options, { name: request.name, errorMessage, advice, uncopied }, describeFindings(response));
+  if (options.saveTo !== undefined && errorName(response.errorCode) === 'TOPIC_ALREADY_EXISTS') {
+    const { saveUncopied } = await import('./save-uncopied.ts');
+    await saveUncopied(options.saveTo, { ...response, version }, connection, context);
+  }
   refuseError(what, transport.user, manageMirrors, sent, response);
   return { ...response, version };
 }
