@@ -1,8 +1,9 @@
 import { errorCodes } from '@streambus/kafka';
+import { hasFinishedRanges } from '../../records/finished-ranges.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
 import { ClientError, invalid } from '../../support/errors/client-error.ts';
 import { protocolError } from '../../support/errors/protocol-error.ts';
-import { fetchGroupOffsets, fetchOffsets } from './group-offsets.ts';
+import { type CommittedOffset, fetchGroupOffsets, fetchOffsets } from './group-offsets.ts';
 import type { GroupRef } from './groups.ts';
 import { findLastOffset, timestampAt } from './last-records.ts';
 import { readMetadata } from './metadata.ts';
@@ -47,8 +48,8 @@ export interface ResetPlan {
   /** The offsets to commit. */
   readonly changes: readonly (TopicPartition & { readonly offset: number })[];
   /**
-   * The names of the partitions in which a share group keeps its position. They are among the changes, because the group
-   * may have finished later records, which are only delivered again if the start offset is set.
+   * The names of the partitions in which the group keeps its position, and may have finished later records. They are
+   * among the changes, because those records are only delivered again if the offset is set.
    */
   readonly restarted: ReadonlySet<string>;
 }
@@ -75,12 +76,16 @@ export async function planReset(
   }));
   const resolved = await resolveTarget(transport, ranges, target);
   const unmoved = resolved.filter(({ from, to }) => from === to);
-  const pending = await findPending(transport, group, unmoved);
+  const stable = await fetchStable(transport, group, unmoved);
+  const isPending = (each: (typeof unmoved)[number]): boolean => stable.get(partitionName(each))?.offset !== each.to;
+  const pending = new Set(group.type === 'share' ? [] : unmoved.filter(isPending).map(partitionName));
   const partitions = resolved.map(({ topic, partition, from, to }): PlannedOffset => {
     const planned = { topic, partition, from, to };
     return pending.has(partitionName(planned)) ? { ...planned, isPending: true } : planned;
   });
-  const restarted = new Set(unmoved.filter(({ to, end }) => group.type === 'share' && to < end).map(partitionName));
+  const isAhead = (each: (typeof unmoved)[number]): boolean =>
+    group.type === 'share' ? each.to < each.end : hasFinishedRanges(stable.get(partitionName(each))?.metadata ?? null);
+  const restarted = new Set(unmoved.filter(isAhead).map(partitionName));
   const changes = partitions
     .filter((each) => {
       const name = partitionName(each);
@@ -91,18 +96,17 @@ export async function planReset(
   return { partitions, changes, restarted };
 }
 
-/** The names of the partitions whose offset the coordinator does not confirm as stable (KIP-447). */
-async function findPending(
+/** The offsets that the coordinator confirms as stable (KIP-447), by the names of their partitions. */
+async function fetchStable(
   transport: AdminTransport,
   group: GroupRef,
-  partitions: readonly (TopicPartition & { readonly to: number })[],
-): Promise<ReadonlySet<string>> {
-  if (group.type === 'share' || partitions.length === 0) return new Set();
+  partitions: readonly TopicPartition[],
+): Promise<ReadonlyMap<string, CommittedOffset>> {
+  if (group.type === 'share' || partitions.length === 0) return new Map();
   const { values, errors } = await fetchOffsets(transport, [{ ...group, partitions }], { requireStable: true });
   const error = errors.get(group.group);
   if (error !== undefined && kafkaErrorOf(error) !== 'UNSTABLE_OFFSET_COMMIT') throw error;
-  const stable = indexBy(values.get(group.group) ?? [], partitionName);
-  return new Set(partitions.filter((each) => stable.get(partitionName(each))?.offset !== each.to).map(partitionName));
+  return indexBy(values.get(group.group) ?? [], partitionName);
 }
 
 /**

@@ -1,11 +1,14 @@
 import { Backoff, type Clock, fallbackTo, type Timer } from '@streambus/runtime';
 import { Outage } from '../../cluster/outage.ts';
 import { retryBounds } from '../../cluster/retry-deadline.ts';
+import { encodeFinishedRanges } from '../../records/finished-ranges.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
+import type { PartitionProgress } from './core/partition-progress.ts';
 import type { GroupContext } from './group-context.ts';
 import { commitPositions, type GroupPosition, isMembershipError, isOutdated } from './group-offsets.ts';
 import type { HeldPartition } from './held-partition.ts';
 import type { MemberIdentity, Membership } from './membership.ts';
+import { type MetadataLimit, maySucceedWithoutMetadata } from './metadata-limit.ts';
 
 /** The minimum interval between commits. Records processed in between are committed together. */
 const commitIntervalMs = 500;
@@ -15,16 +18,24 @@ const maxUnknown = 6;
 
 interface HeldPosition extends GroupPosition {
   readonly held: HeldPartition;
+  readonly progress: PartitionProgress;
+  readonly rangesVersion: number;
 }
 
-function accept({ held, next }: HeldPosition): void {
+function accept({ held, next, progress, rangesVersion }: HeldPosition): void {
   held.committed = next;
   held.unknownCount = 0;
+  // A seek may have replaced the progress meanwhile.
+  if (held.progress === progress) held.committedRanges = rangesVersion;
 }
+
+/** The version of ranges that are not stored, so that the next commit includes them. */
+const unstored = -1;
 
 /** Commits what was processed, one request at a time. */
 export class CommitLoop {
   readonly #group: GroupContext;
+  readonly #metadataLimit: MetadataLimit;
   readonly #clock: Clock;
   readonly #backoff: Backoff;
   readonly #outage: Outage;
@@ -32,7 +43,8 @@ export class CommitLoop {
   #timer: Timer | undefined;
   #isStopped = false;
 
-  constructor(group: GroupContext) {
+  constructor(group: GroupContext, metadataLimit: MetadataLimit) {
+    this.#metadataLimit = metadataLimit;
     this.#group = group;
     this.#clock = group.link.ports.clock;
     this.#backoff = new Backoff(retryBounds, group.link.ports.random);
@@ -76,21 +88,19 @@ export class CommitLoop {
 
   /** @returns when the next commit may follow, in milliseconds from now */
   async #commit(): Promise<number> {
-    const { link, options, membership } = this.#group;
+    const { link, membership } = this.#group;
     const changed: HeldPosition[] = [];
     for (const held of this.#uncommitted()) {
-      const { topic, partition, progress } = held;
-      const next = progress.position;
-      if (next === undefined) continue;
+      const position = this.#positionOf(held);
+      if (position === undefined) held.committedRanges = held.progress.rangesVersion;
       // The offsets of a deleted topic would be wrong for a new topic with the same name.
-      if (isOutdated(link.view, topic, next.topicId)) held.committed = next;
-      else changed.push({ held, topic, partition, next });
+      else if (isOutdated(link.view, held.topic, position.next.topicId)) accept(position);
+      else changed.push(position);
     }
     if (membership === undefined || changed.length === 0) return 0;
     const { identity } = membership;
     try {
-      const refused = await commitPositions(link, options, identity, changed);
-      for (const position of changed) if (!refused.has(position)) accept(position);
+      const refused = await this.#send(identity, changed);
       const missing = [...refused].filter(([, { code }]) => code === 'CLIENT_TOPIC_MISSING').map(([each]) => each);
       if (missing.length > 0) await this.#handleMissingTopics(missing);
       for (const error of refused.values()) throw error;
@@ -103,6 +113,35 @@ export class CommitLoop {
       this.#handleError(thrown, membership, identity);
       return this.#backoff.next();
     }
+  }
+
+  /** @returns undefined if a commit would store nothing new */
+  #positionOf(held: HeldPartition): HeldPosition | undefined {
+    const { topic, partition, progress } = held;
+    const checkpoint = progress.checkpoint();
+    if (checkpoint === undefined) return undefined;
+    const { position: next, finished } = checkpoint;
+    const commit = { group: this.#group.options.group, partition, offset: next.offset, leaderEpoch: next.leaderEpoch };
+    const metadata = finished === undefined ? null : encodeFinishedRanges(finished, commit, this.#metadataLimit.bytes);
+    if (metadata === null && next === held.committed) return undefined;
+    return { held, topic, partition, next, metadata, progress, rangesVersion: progress.rangesVersion };
+  }
+
+  /** Finished ranges must never keep an offset from being committed. @returns the positions that were refused */
+  async #send(identity: MemberIdentity, positions: readonly HeldPosition[]): Promise<Map<HeldPosition, ClientError>> {
+    const { link, options } = this.#group;
+    const refused = new Map(await commitPositions(link, options, identity, positions));
+    for (const position of positions) if (!refused.has(position)) accept(position);
+    const suspects = [...refused].filter(([, error]) => maySucceedWithoutMetadata(error));
+    const refusedBytes = suspects.reduce((most, [{ metadata }]) => Math.max(most, metadata?.length ?? 0), 0);
+    const cause = suspects[0]?.[1];
+    if (cause === undefined || refusedBytes === 0) return refused;
+    for (const [position] of suspects) refused.delete(position);
+    const plain = suspects.map(([position]) => ({ ...position, metadata: null, rangesVersion: unstored }));
+    const refusedAgain = await commitPositions(link, options, identity, plain);
+    for (const position of plain) if (!refusedAgain.has(position)) accept(position);
+    if (refusedAgain.size < plain.length) this.#metadataLimit.lower(refusedBytes, cause);
+    return new Map([...refused, ...refusedAgain]);
   }
 
   /** A broker that has just started may not know a topic yet, so it counts as deleted only after several attempts. */

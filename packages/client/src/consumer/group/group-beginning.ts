@@ -4,7 +4,7 @@ import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import { edges, type StartAt } from '../fetch/core/partition-fetch.ts';
 import { startAt } from '../read/read-options.ts';
 import { commitEnds } from './first-start.ts';
-import { fetchPositions, isOutdated } from './group-offsets.ts';
+import { fetchPositions, type GroupStart, isOutdated } from './group-offsets.ts';
 import type { GroupReadOptions } from './group-options.ts';
 import type { MemberIdentity } from './membership.ts';
 
@@ -38,10 +38,13 @@ export class GroupBeginning {
   }
 
   /** @returns undefined if the group has only just started, so that the caller must ask again @throws ClientError */
-  async find(member: MemberIdentity, partitions: readonly number[]): Promise<ReadonlyMap<number, StartAt> | undefined> {
+  async find(
+    member: MemberIdentity,
+    partitions: readonly number[],
+  ): Promise<ReadonlyMap<number, GroupStart> | undefined> {
     const { from } = this.#options;
     let committed = await this.#fetch(member, partitions);
-    const begin = (start: (partition: number) => StartAt): ReadonlyMap<number, StartAt> =>
+    const begin = (start: (partition: number) => StartAt): ReadonlyMap<number, GroupStart> =>
       new Map(partitions.map((partition) => [partition, committed.get(partition) ?? start(partition)]));
     if (!isDate(from) && isOutdated(this.#link.view, this.#topic, this.#topicId))
       return begin(() => ({ timestamp: edges.beginning }));

@@ -15,17 +15,18 @@ import { edges, type FetchedBatch, type StartAt } from '../fetch/core/partition-
 import { findPlaces } from '../read/find-ends.ts';
 import { reportMissing } from '../read/missing-records.ts';
 import type { DecodedRecord, LimitCodec } from '../read/received-record.ts';
-import { type PartitionFilter, RecordReader } from '../read/record-reader.ts';
+import { type PartitionFilter, RecordReader, type TakenRecord } from '../read/record-reader.ts';
 import { CommitLoop } from './commit-loop.ts';
 import type { ProgressPosition } from './core/partition-progress.ts';
 import type { GroupContext } from './group-context.ts';
-import { isOutdated } from './group-offsets.ts';
+import { type GroupStart, isOutdated } from './group-offsets.ts';
 import type { GroupConsumerOptions } from './group-options.ts';
 import { GroupShutdown } from './group-shutdown.ts';
 import { GroupWork, type OnWorkEnd } from './group-work.ts';
 import type { HeldPartition } from './held-partition.ts';
 import { HeldPartitions } from './held-partitions.ts';
 import type { Membership } from './membership.ts';
+import { MetadataLimit } from './metadata-limit.ts';
 import { PartitionPositions } from './partition-positions.ts';
 import { Rebalancing } from './rebalancing.ts';
 import { SharedMember, type Subscriber } from './shared-member.ts';
@@ -84,8 +85,9 @@ export class GroupConsumer implements GroupContext, Subscriber, Closable {
       suspension: (nowMs) => this.membership?.lease.suspension(nowMs),
     });
     this.limitCodec = this.#reader.limitCodec;
-    this.partitions = new HeldPartitions(this.#reader.fetcher);
-    this.#commits = new CommitLoop(this);
+    const metadataLimit = new MetadataLimit(link.ports, options.group);
+    this.partitions = new HeldPartitions(this.#reader.fetcher, metadataLimit);
+    this.#commits = new CommitLoop(this, metadataLimit);
     this.#rebalancing = new Rebalancing(this, (partitions) => this.#commit(partitions));
     this.#shutdown = new GroupShutdown(this, this.#rebalancing, this.#reader);
   }
@@ -196,7 +198,7 @@ export class GroupConsumer implements GroupContext, Subscriber, Closable {
   take(): GroupWork | undefined {
     if (this.#failure !== undefined) throw this.#failure;
     try {
-      const taken = this.#reader.take();
+      const taken = this.#takeUnfinished();
       return taken && this.#begin(taken.record, taken.batch);
     } catch (thrown) {
       this.readFailure = { thrown };
@@ -207,11 +209,14 @@ export class GroupConsumer implements GroupContext, Subscriber, Closable {
   /** Like {@link take}, for consecutive records of one fetched batch. `work` stands for all of them. */
   takeRun(maxRecords: number, filter?: PartitionFilter): { records: DecodedRecord[]; work: GroupWork } | undefined {
     if (this.#failure !== undefined) throw this.#failure;
-    const taken = this.#reader.take(filter);
+    const taken = this.#takeUnfinished(filter);
     if (taken === undefined) return undefined;
-    const records = [taken.record];
+    const { record, batch } = taken;
+    const held = this.#heldOf(batch);
+    let records = [record];
     this.#reader.takeRest(records, maxRecords);
-    return { records, work: this.#begin(records.at(-1) ?? taken.record, taken.batch) };
+    if (held.progress.hasInherited) records = records.filter(({ offset }, at) => at === 0 || held.admit(offset, batch));
+    return { records, work: this.#begin(records.at(-1) ?? record, batch) };
   }
 
   /** Resolves when there may be something to take or to do. Call it in the turn in which nothing could be taken. */
@@ -249,7 +254,9 @@ export class GroupConsumer implements GroupContext, Subscriber, Closable {
     else this.#seek(held, start);
   }
 
-  #startReading(held: HeldPartition, start: StartAt): void {
+  #startReading(held: HeldPartition, start: GroupStart): void {
+    // A transaction commits no ranges, so an abort or a rebalance would bring back records that it has skipped.
+    if (start.finished !== undefined && !this.options.isTransactional) held.progress.inherit(start.finished);
     if (isOutdated(this.link.view, held.topic, held.fallback?.topicId)) held.fallback = undefined;
     if (held.deferredSeek === undefined) this.partitions.startReading(held, held.resolve(start));
     else this.#seek(held, held.deferredSeek);
@@ -357,10 +364,25 @@ export class GroupConsumer implements GroupContext, Subscriber, Closable {
     return undefined;
   }
 
-  #begin(record: DecodedRecord, batch: FetchedBatch): GroupWork {
+  /** Passes the records that an earlier owner of their partition has finished. */
+  #takeUnfinished(filter?: PartitionFilter): TakenRecord | undefined {
+    for (let taken = this.#reader.take(filter); taken !== undefined; taken = this.#reader.take(filter)) {
+      const { record, batch } = taken;
+      const held = this.#heldOf(batch);
+      if (held.admit(record.offset, batch)) return taken;
+      this.#pass(held, { offset: record.offset + 1, leaderEpoch: batch.leaderEpoch, topicId: batch.topicId });
+    }
+    return undefined;
+  }
+
+  #heldOf(batch: FetchedBatch): HeldPartition {
     const held = this.partitions.of(batch.source);
     assert(held !== undefined, 'the reader returns records of held partitions only');
-    held.firstOffset ??= batch.fromOffset;
+    return held;
+  }
+
+  #begin(record: DecodedRecord, batch: FetchedBatch): GroupWork {
+    const held = this.#heldOf(batch);
     const work = new GroupWork(record, batch, held, this.#onWorkEnd);
     this.partitions.applyLimits(held);
     return work;
@@ -375,6 +397,7 @@ export class GroupConsumer implements GroupContext, Subscriber, Closable {
     reportMissing(batch, this.options);
     const held = this.partitions.of(batch.source);
     if (held === undefined) return;
+    held.closeBatch();
     const { nextOffset: offset, leaderEpoch, topicId, missing } = batch;
     const position = { offset, leaderEpoch, topicId };
     if (missing?.reason === 'replaced' && this.options.isTransactional) held.fallBack(missing.to, position);

@@ -3,9 +3,11 @@ import { commitOffsets, fetchGroupOffsets } from '../../admin/operations/group-o
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import type { ClusterView } from '../../cluster/cluster-view.ts';
 import type { GroupMember } from '../../producer/transactions/commit-offsets.ts';
+import { decodeFinishedRanges, type FinishedRanges } from '../../records/finished-ranges.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
 import { protocolError } from '../../support/errors/protocol-error.ts';
+import type { StartAt } from '../fetch/core/partition-fetch.ts';
 import type { ProgressPosition } from './core/partition-progress.ts';
 import type { GroupReadOptions } from './group-options.ts';
 import type { MemberIdentity } from './membership.ts';
@@ -15,7 +17,11 @@ type SentIdentity = Pick<GroupMember, 'memberId' | 'generation'>;
 /** A position of a group in a partition. */
 export interface GroupPosition extends TopicPartition {
   readonly next: ProgressPosition;
+  readonly metadata?: string | null;
 }
+
+/** Where a member starts in a partition, and the later records that an earlier owner has finished. */
+export type GroupStart = StartAt & { readonly finished?: FinishedRanges };
 
 /** Reads the committed positions of one topic. @returns the positions that exist @throws ClientError */
 export async function fetchPositions(
@@ -24,11 +30,16 @@ export async function fetchPositions(
   member: MemberIdentity,
   topic: string,
   partitions: readonly number[],
-): Promise<ReadonlyMap<number, ProgressPosition>> {
+): Promise<ReadonlyMap<number, GroupStart>> {
   const query = { group: groupId, member, partitions: partitions.map((partition) => ({ topic, partition })) };
   // The position is undecided while a transaction with offsets is open (KIP-447).
   const committed = await fetchGroupOffsets(link, query, { requireStable: true });
-  return new Map(committed.map(({ partition, offset, leaderEpoch }) => [partition, { offset, leaderEpoch }]));
+  return new Map(
+    committed.map(({ partition, offset, leaderEpoch, metadata }) => {
+      const finished = decodeFinishedRanges(metadata, { group: groupId, partition, offset, leaderEpoch });
+      return [partition, { offset, leaderEpoch, ...(finished && { finished }) }];
+    }),
+  );
 }
 
 /** Commits positions. @returns those that were refused, with the reason @throws ClientError if there is no response */
@@ -43,8 +54,9 @@ export async function commitPositions<Position extends GroupPosition>(
   const offsets = positions
     .filter((position) => !gone.has(position))
     .map((position) => {
-      const { topic, partition, next } = position;
-      return { topic, partition, offset: next.offset, leaderEpoch: next.leaderEpoch, topicId: next.topicId, position };
+      const { topic, partition, next, metadata } = position;
+      const { offset, leaderEpoch, topicId } = next;
+      return { topic, partition, offset, leaderEpoch, topicId, metadata, position };
     });
   const refused = await commitOffsets(link, { group: groupId, member: { ...identity, instanceId } }, offsets);
   return new Map([...gone, ...Array.from(refused, ([{ position }, error]) => [position, error] as const)]);

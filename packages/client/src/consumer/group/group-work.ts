@@ -1,9 +1,10 @@
+import { batchLastOffset } from '@streambus/kafka';
 import type { FetchedBatch } from '../fetch/core/partition-fetch.ts';
 import type { DecodedRecord } from '../read/received-record.ts';
 import type { ProgressPosition, WorkStep } from './core/partition-progress.ts';
 import type { HeldPartition } from './held-partition.ts';
 
-/** Called once for each {@link GroupWork}, when it is processed or given back. */
+/** Called when records of a {@link GroupWork} are processed or given back. */
 export type OnWorkEnd = (held: HeldPartition, isProcessed: boolean) => void;
 
 /**
@@ -22,7 +23,7 @@ export class GroupWork {
     this.held = held;
     this.#batch = batch;
     this.#onEnd = onEnd;
-    this.#step = held.begin(record.offset + 1, batch.leaderEpoch, batch.topicId);
+    this.#step = held.begin(offsetAfter(record, batch), batch.leaderEpoch, batch.topicId);
   }
 
   /** Whether its partition is being revoked, or is read from another offset now. It should not be started then. */
@@ -46,6 +47,13 @@ export class GroupWork {
     this.#end(true);
   }
 
+  /** Marks the earlier records that were taken with it as processed, up to `offset - 1`. */
+  finishBefore(offset: number): void {
+    if (this.#step === undefined || this.held.isAbandoned) return;
+    this.#step.progress.finishBefore(this.#step, offset);
+    this.#onEnd(this.held, true);
+  }
+
   /** Leaves the record for the next owner of the partition. */
   abandon(): void {
     this.#end(false);
@@ -57,4 +65,12 @@ export class GroupWork {
     this.#step = undefined;
     this.#onEnd(this.held, isProcessed);
   }
+}
+
+/**
+ * Includes the transaction markers and aborted records after the last record of a batch. If a group stopped before them,
+ * their deletion by retention would look like a loss of records.
+ */
+function offsetAfter({ offset }: DecodedRecord, { bytes, nextOffset }: FetchedBatch): number {
+  return bytes !== undefined && offset === batchLastOffset(bytes) ? nextOffset : offset + 1;
 }

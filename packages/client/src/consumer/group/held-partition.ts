@@ -1,6 +1,8 @@
+import { batchMaxTimestamp } from '@streambus/kafka';
 import { type Deferred, defer } from '@streambus/runtime';
 import type { TopicPartition } from '../../records/topic-partition.ts';
-import { edges, type PartitionFetch, type StartAt } from '../fetch/core/partition-fetch.ts';
+import { edges, type FetchedBatch, type PartitionFetch, type StartAt } from '../fetch/core/partition-fetch.ts';
+import type { BatchIdentity } from './core/inherited-ranges.ts';
 import { PartitionProgress, type ProgressPosition, type WorkStep } from './core/partition-progress.ts';
 
 /** Where reading continued instead of a start without a record: an offset beyond the end, or a timestamp. */
@@ -26,6 +28,8 @@ export class HeldPartition implements TopicPartition {
   hasStarted = false;
   /** The offset of the first record that was taken from `source`. */
   firstOffset: number | undefined;
+  /** The offset and leader epoch at which `source` has started, if they were known. */
+  start: StartAt | undefined;
   /** The target of a seek, until a transaction has committed a later position. */
   sought: StartAt | undefined;
   /** The target of a seek that waits until the group's start is fixed. */
@@ -35,6 +39,8 @@ export class HeldPartition implements TopicPartition {
   /** Resolves when the offset of the last seek was compared with the end of the partition. */
   seekCheck: Promise<void> | undefined;
   committed: ProgressPosition | undefined;
+  /** The `rangesVersion` of `progress` at its last commit. */
+  committedRanges = 0;
   /** Kept until a transaction commits. After an abort, the same start would lead to a later end and skip records. */
   fallback: Fallback | undefined;
   /** The number of consecutive commits for which the coordinator did not know the partition. */
@@ -60,6 +66,9 @@ export class HeldPartition implements TopicPartition {
   /** The end before reading restarted. A fetch session omits a partition until it changes (KIP-227). */
   #earlierEnd = -1;
   #failure: Failure | undefined;
+  /** The batch whose records are being taken. */
+  #batch: FetchedBatch | undefined;
+  #identity: BatchIdentity = { leaderEpoch: -1, maxTimestamp: -1 };
   #inProgress = 0;
   readonly #abandoned = defer<void>();
   #ended: Deferred<void> | undefined;
@@ -98,8 +107,9 @@ export class HeldPartition implements TopicPartition {
   }
 
   get hasChanges(): boolean {
-    const { position } = this.progress;
-    return !this.isLost && position !== undefined && position !== this.committed;
+    const { position, rangesVersion } = this.progress;
+    const hasMoved = position !== undefined && position !== this.committed;
+    return !this.isLost && (hasMoved || rangesVersion !== this.committedRanges);
   }
 
   get isBusy(): boolean {
@@ -122,6 +132,29 @@ export class HeldPartition implements TopicPartition {
     this.#failure = undefined;
   }
 
+  /** Call it for each record that is read, in order. @returns false if an earlier owner has finished it */
+  admit(offset: number, batch: FetchedBatch): boolean {
+    if (batch !== this.#batch) this.#openBatch(batch);
+    return !this.progress.isInherited(offset, this.#identity);
+  }
+
+  /** Releases the memory of the batch whose last record was taken. */
+  closeBatch(): void {
+    this.#batch = undefined;
+  }
+
+  #openBatch(batch: FetchedBatch): void {
+    const { bytes, fromOffset: offset, leaderEpoch, topicId } = batch;
+    const { start, progress } = this;
+    const maxTimestamp = bytes === undefined ? -1 : batchMaxTimestamp(bytes);
+    this.#batch = batch;
+    this.#identity = { topicId, leaderEpoch, maxTimestamp };
+    progress.noteTimestamp(maxTimestamp);
+    this.firstOffset ??= offset;
+    const isStart = start !== undefined && 'offset' in start && start.offset === offset;
+    progress.startAt({ offset, leaderEpoch: (isStart ? start.leaderEpoch : undefined) ?? -1, topicId });
+  }
+
   begin(offset: number, leaderEpoch: number, topicId: string | undefined): WorkStep {
     this.#inProgress++;
     return this.progress.begin(offset, leaderEpoch, topicId);
@@ -129,7 +162,7 @@ export class HeldPartition implements TopicPartition {
 
   /** @param isProcessed - false if the record has to be read again */
   end(step: WorkStep, isProcessed: boolean): void {
-    if (isProcessed && !this.isAbandoned) this.progress.finish(step);
+    if (isProcessed && !this.isAbandoned) step.progress.finish(step);
     this.#inProgress--;
     if (this.#inProgress === 0) this.#ended?.resolve();
   }
@@ -165,8 +198,10 @@ export class HeldPartition implements TopicPartition {
     this.#earlierEnd = this.endOffset;
     this.#failure = this.failure;
     this.progress = new PartitionProgress();
+    this.committedRanges = 0;
     this.source = undefined;
     this.firstOffset = undefined;
+    this.closeBatch();
   }
 
   abandon(): void {

@@ -1,22 +1,29 @@
+import { runBitsWithin } from '../../records/finished-ranges.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
 import type { PartitionFetch, StartAt } from '../fetch/core/partition-fetch.ts';
 import type { Fetcher } from '../fetch/fetcher.ts';
 import { partitionName } from './core/assignors.ts';
 import { type NamedSelector, PausedPartitions } from './core/paused-partitions.ts';
 import { HeldPartition } from './held-partition.ts';
+import type { MetadataLimit } from './metadata-limit.ts';
 
-/** Above this limit, a partition is paused until its oldest unfinished record is finished. */
+/**
+ * A partition is paused while this many of its records are unfinished. Finished ones behind them count too when a commit
+ * might not hold their ranges, which limits how many a rebalance repeats.
+ */
 const maxUnfinishedRecords = 10_000;
 
 /** The partitions of a consumer. It keeps the fetcher reading exactly those that may deliver records. */
 export class HeldPartitions implements Iterable<HeldPartition> {
   readonly #fetcher: Fetcher;
+  readonly #metadataLimit: MetadataLimit;
   readonly #byName = new Map<string, HeldPartition>();
   readonly #bySource = new Map<PartitionFetch, HeldPartition>();
   readonly #lostButBusy = new Set<HeldPartition>();
   readonly #paused = new PausedPartitions();
 
-  constructor(fetcher: Fetcher) {
+  constructor(fetcher: Fetcher, metadataLimit: MetadataLimit) {
+    this.#metadataLimit = metadataLimit;
     this.#fetcher = fetcher;
   }
 
@@ -60,6 +67,7 @@ export class HeldPartitions implements Iterable<HeldPartition> {
 
   startReading(held: HeldPartition, start: StartAt): void {
     held.source = this.#fetcher.add(held, start);
+    held.start = start;
     held.hasStarted = true;
     this.#bySource.set(held.source, held);
     this.applyLimits(held);
@@ -89,10 +97,14 @@ export class HeldPartitions implements Iterable<HeldPartition> {
   /** Call it after any change of a reason to pause the partition. */
   applyLimits(held: HeldPartition): void {
     const { source } = held;
-    const mustPause =
-      held.isStarting || held.isPaused || held.isThrottled || held.progress.size >= maxUnfinishedRecords;
+    const mustPause = held.isStarting || held.isPaused || held.isThrottled || this.#isFull(held);
     if (source === undefined || source.isPaused === mustPause) return;
     if (mustPause) this.#fetcher.pause(source);
     else this.#fetcher.resume(source);
+  }
+
+  #isFull({ progress }: HeldPartition): boolean {
+    if (progress.span < maxUnfinishedRecords) return false;
+    return progress.size >= maxUnfinishedRecords || progress.rangeBits >= runBitsWithin(this.#metadataLimit.bytes);
   }
 }

@@ -2,23 +2,22 @@ import { backoffMs, delay, fallbackTo, toError } from '@streambus/runtime';
 import { Outage } from '../../cluster/outage.ts';
 import { retryBounds } from '../../cluster/retry-deadline.ts';
 import { ClientError, isTopicMissing } from '../../support/errors/client-error.ts';
-import type { StartAt } from '../fetch/core/partition-fetch.ts';
 import { FirstStart } from './first-start.ts';
 import { GroupBeginning } from './group-beginning.ts';
 import type { GroupContext } from './group-context.ts';
-import { isMembershipError } from './group-offsets.ts';
+import { type GroupStart, isMembershipError } from './group-offsets.ts';
 import type { HeldPartition } from './held-partition.ts';
 import type { MemberIdentity } from './membership.ts';
 
 /** Looks up where a consumer starts in the partitions that it was assigned. */
 export class PartitionPositions {
   readonly #group: GroupContext;
-  readonly #onFound: (held: HeldPartition, start: StartAt) => void;
+  readonly #onFound: (held: HeldPartition, start: GroupStart) => void;
   readonly #beginnings = new Map<string, GroupBeginning>();
   readonly #firstStart: FirstStart | undefined;
 
   /** Create it when the subscription has its initial topics. */
-  constructor(group: GroupContext, onFound: (held: HeldPartition, start: StartAt) => void) {
+  constructor(group: GroupContext, onFound: (held: HeldPartition, start: GroupStart) => void) {
     this.#onFound = onFound;
     const { link, subscription, options } = group;
     this.#group = group;

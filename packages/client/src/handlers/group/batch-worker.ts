@@ -108,8 +108,6 @@ export class BatchWorker extends GroupWorker<BatchOptions> {
       this.hold(task);
       return;
     }
-    for (const record of records) earlier.records.push(record);
-    // The position stays before the earlier task until that is finished.
-    work.finish();
+    earlier.append(task);
   }
 }

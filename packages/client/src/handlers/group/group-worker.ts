@@ -221,8 +221,8 @@ export abstract class GroupWorker<Options extends RunOptions | BatchOptions> {
   #end(task: Task, isProcessed: boolean): void {
     if (task.isRetrying) task.work.held.retrying--;
     this.account(task, -task.bytes);
-    if (isProcessed) task.work.finish();
-    else task.work.abandon();
+    if (isProcessed) task.finish();
+    else task.abandon();
     this.release(task);
   }
 
@@ -232,7 +232,7 @@ export abstract class GroupWorker<Options extends RunOptions | BatchOptions> {
       for (const { work } of tasks) if (work.held.isAbandoned) attempt.abort(abandonedError(work.held));
     for (const [task, timer] of this.#parked)
       if (task.work.isObsolete || (timer === undefined && task.mayStart)) this.#unpark(task);
-    for (const { work } of this.#waiting) if (work.isObsolete) work.abandon();
+    for (const task of this.#waiting) if (task.work.isObsolete) task.abandon();
   }
 }
 

@@ -12,6 +12,8 @@ export class Task extends Retries {
   /** What it adds to the backlog of its partition. */
   bytes = 0;
   isRetrying = false;
+  /** The work that its unprocessed records belong to, in their order, each with the number of those records. */
+  #parts: { readonly work: GroupWork; count: number }[] | undefined;
   #isUsed = false;
   /** While the records are bisected: the lengths of the pieces, from the last to the next one. */
   #pieces: number[] | undefined;
@@ -30,6 +32,25 @@ export class Task extends Retries {
     return !this.work.isObsolete && !this.work.held.isPaused;
   }
 
+  /** Appends the records of a later task of its partition. */
+  append({ work, records }: Task): void {
+    this.#parts ??= [{ work: this.work, count: this.records.length }];
+    this.#parts.push({ work, count: records.length });
+    for (const record of records) this.records.push(record);
+  }
+
+  /** Marks its remaining records as processed. */
+  finish(): void {
+    this.work.finish();
+    if (this.#parts !== undefined) for (const { work } of this.#parts) work.finish();
+  }
+
+  /** Leaves its remaining records for the next owner of the partition. */
+  abandon(): void {
+    this.work.abandon();
+    if (this.#parts !== undefined) for (const { work } of this.#parts) work.abandon();
+  }
+
   /** The records for the next attempt. An earlier handler may have changed those that it got. */
   next(): DecodedRecord[] {
     if (this.#isUsed) return this.records.slice(0, this.#pieces?.at(-1)).map((record) => record.copy());
@@ -45,11 +66,22 @@ export class Task extends Retries {
     return length > 1;
   }
 
-  /** Drops the records of the last attempt. @returns whether others are left */
+  /** Marks the records of the last attempt as processed, if others are left. @returns whether others are left */
   advance(): boolean {
     if (this.#pieces === undefined) return false;
-    this.records = this.records.slice(this.#pieces.pop());
+    const count = this.#pieces.pop() ?? 0;
+    this.#parts ??= [{ work: this.work, count: this.records.length }];
+    this.records = this.records.slice(count);
     this.final = undefined;
-    return this.records.length > 0;
+    if (this.records.length === 0) return false;
+    let left = count;
+    for (let part = this.#parts[0]; part !== undefined && left > 0; part = this.#parts[0]) {
+      const done = Math.min(left, part.count);
+      left -= done;
+      part.count -= done;
+      if (part.count > 0) part.work.finishBefore(this.first.offset);
+      else this.#parts.shift()?.work.finish();
+    }
+    return true;
   }
 }
