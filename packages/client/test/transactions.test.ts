@@ -75,7 +75,11 @@ it('waits beyond connectTimeoutMs for a coordinator if the first call is a trans
 
 it('names the timeout when the cluster aborts a transaction that is to be committed', async () => {
   const { clock, broker, cluster } = await startFake();
-  broker.override(apis.endTxn, () => ({ throttleTimeMs: 0, errorCode: errorCodes.INVALID_TXN_STATE }));
+  const expiresAtMs = clock.monotonicMs() + 6000;
+  broker.override(apis.endTxn, () => ({
+    throttleTimeMs: 0,
+    errorCode: errorCodes[clock.monotonicMs() < expiresAtMs ? 'COORDINATOR_LOAD_IN_PROGRESS' : 'INVALID_TXN_STATE'],
+  }));
   const slow = cluster.transaction('shipping', (transaction) => transaction.send('orders', { value: 'a' }), {
     timeoutMs: 5000,
   });
@@ -87,6 +91,18 @@ it('names the timeout when the cluster aborts a transaction that is to be commit
 });
 
 const sendOne = ({ send }: Transaction) => send('orders', { value: 'a' });
+
+it('does not blame the timeout when the cluster aborts a short transaction', async () => {
+  const { clock, broker, cluster } = await startFake();
+  broker.override(apis.endTxn, () => ({ throttleTimeMs: 0, errorCode: errorCodes.INVALID_TXN_STATE }));
+  await expect(clock.until(cluster.transaction('shipping', sendOne))).rejects.toMatchObject({
+    code: 'CLIENT_ABORTED',
+    retriable: true,
+    message: expect.stringMatching(
+      /^the cluster has aborted the transaction of shipping after \d+ ms, before its timeout/,
+    ),
+  });
+});
 
 it.each([
   ['drop', 'PRODUCER_FENCED'],

@@ -1,5 +1,6 @@
 import type { Clock, Logger } from '@streambus/runtime';
 import { ConnectionError } from '../connection/connection-error.ts';
+import { ClientError } from '../support/errors/client-error.ts';
 import { messageOf } from '../support/options/callbacks.ts';
 
 /** What keeps a consumer from making progress. */
@@ -39,6 +40,9 @@ export class Outage {
     const { error } = this;
     if (error === undefined) return undefined;
     const durationMs = Math.round(this.#ports.clock.monotonicMs() - this.#sinceMs);
+    // A transaction that follows another one routinely waits for the markers of that one.
+    const isRoutine = error instanceof ClientError && error.kafkaError === 'CONCURRENT_TRANSACTIONS';
+    if (isRoutine && durationMs < warnAfterMs) return undefined;
     const [prefix, reason] = [`cannot ${this.#what}: `, messageOf(error)];
     return { type: 'cluster', message: reason.startsWith(prefix) ? reason : prefix + reason, durationMs, error };
   }

@@ -27,7 +27,10 @@ export type ConsumerState = 'joining' | 'running' | 'disconnected' | 'closing' |
 export interface PartitionStatus extends TopicPartition {
   /** The offset of the first record that has not been processed. Undefined while unknown, and in a share group. */
   readonly offset: number | undefined;
-  /** The distance from `offset` to the end at the last fetch. Undefined while unknown, and in a share group. */
+  /**
+   * The distance from `offset` to the end, including records that finished ahead of `offset`. The end is that of the last
+   * fetch, and is looked up every two seconds while the partition is paused. Undefined while unknown, and in a share group.
+   */
   readonly lag: number | undefined;
   readonly isPaused: boolean;
 }

@@ -1,4 +1,4 @@
-import { warnOnce } from '@streambus/runtime';
+import { type LogFields, warnOnce } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import type { ConsumerProblem } from '../cluster/outage.ts';
 import type { Attempt } from '../consumer/attempt.ts';
@@ -9,7 +9,7 @@ import { ClientError } from '../support/errors/client-error.ts';
 import { RetryAfter } from '../support/errors/handler-errors.ts';
 import { maxTimerMs } from '../support/max-timer.ts';
 import { awaitEach, isThenable, withinDeadline } from '../support/options/callbacks.ts';
-import { warn } from '../support/options/warn.ts';
+import { warnAndLog } from '../support/options/warn.ts';
 import { type SendRecord, sendDeadLetter, toTarget } from './dead-letter.ts';
 import { requireDeadLetterTopic, warnOfDeadLetterTopic } from './dead-letter-topic.ts';
 import type { HandlerOptions } from './handler-options.ts';
@@ -129,14 +129,18 @@ export class Runner<Options extends RunnerOptions = RunnerOptions> {
     }
   }
 
-  /** Passes a failure to `onError`, or else emits a warning that names its subject. */
+  /** Passes a failure to `onError`, or else emits and logs a warning that names its subject. */
   report(thrown: unknown, subject?: Subject): void {
     const { onError, group } = this.options;
     this.lastError = thrown;
     if (onError === undefined) {
       const failed = `${this.#method} of the group ${group} failed`;
-      if (subject === undefined) warn(thrown, failed);
-      else warn(thrown, 'queue' in subject ? `${nameOf(subject)} failed` : `${failed} on ${nameOf(subject)}`);
+      const { logger } = this.link.ports;
+      if (subject === undefined) warnAndLog(logger, { group }, thrown, failed);
+      else {
+        const context = 'queue' in subject ? `${nameOf(subject)} failed` : `${failed} on ${nameOf(subject)}`;
+        warnAndLog(logger, { group, ...fieldsOf(subject) }, thrown, context);
+      }
       return;
     }
     const records = subject === undefined ? [] : recordsOf(subject);
@@ -191,6 +195,13 @@ export class Runner<Options extends RunnerOptions = RunnerOptions> {
 function recordsOf(subject: Subject): readonly DecodedRecord[] {
   if ('queue' in subject) return [];
   return 'offset' in subject ? [subject] : subject;
+}
+
+/** A batch is logged with its first record. */
+function fieldsOf(subject: Subject): LogFields {
+  if ('queue' in subject) return { queue: subject.queue, jobId: subject.id };
+  const [first] = recordsOf(subject);
+  return { topic: first?.topic, partition: first?.partition, offset: first?.offset };
 }
 
 function nameOf(subject: Subject): string {

@@ -3,7 +3,7 @@ import type { TopicPartition } from '../../records/topic-partition.ts';
 import { callHandler } from '../../support/closing/current-work.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
 import { awaitEach, messageOf } from '../../support/options/callbacks.ts';
-import { warn } from '../../support/options/warn.ts';
+import { warnAndLog } from '../../support/options/warn.ts';
 import { CallbackTimeouts } from '../read/callback-timeouts.ts';
 import type { GroupContext } from './group-context.ts';
 import { defaultRebalanceTimeoutMs } from './group-options.ts';
@@ -109,7 +109,7 @@ export class Rebalancing {
             );
           return this.#group.fail(error);
         }
-        warn(error);
+        warnAndLog(this.#group.link.ports.logger, { group }, error);
         this.#group.onError(thrown);
       });
     return this.#lastHook;

@@ -5,6 +5,7 @@ import { edges, type StartAt } from '../../consumer/fetch/core/partition-fetch.t
 import type { NamedSelector, PartitionSelector } from '../../consumer/group/core/paused-partitions.ts';
 import type { GroupConsumer } from '../../consumer/group/group-consumer.ts';
 import type { HeldPartition } from '../../consumer/group/held-partition.ts';
+import { watchPausedEnds } from '../../consumer/group/paused-ends.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
 import { isTopicName } from '../../records/topics/topic.ts';
 import type { Abandoned } from '../../support/closing/close-error.ts';
@@ -46,6 +47,7 @@ export class GroupConsumption implements Consumption {
   }
 
   async run(): Promise<void> {
+    void watchPausedEnds(this.#consumer, this.#consumer.signal);
     try {
       // A worker may be stuck in a handler.
       await Promise.race([this.#worker.run(), this.#consumer.stopped()]);

@@ -11,7 +11,7 @@ export interface RunOptions extends GroupReadOptions, HandlerOptions {
    * The number of records processed concurrently. Records with the same key run sequentially and in order. Default 1.
    */
   readonly concurrency?: number | undefined;
-  /** Receives the errors of handlers. Default: they are emitted as process warnings, which Node.js prints. */
+  /** Receives the errors of handlers. Default: they go to the client's `logger`, and are emitted as process warnings. */
   readonly onError?: ((error: unknown, record: ReceivedRecord<unknown, unknown>) => void) | undefined;
 }
 
@@ -23,7 +23,7 @@ export interface BatchOptions extends GroupReadOptions, HandlerOptions {
   readonly maxWaitMs?: number | undefined;
   /** The number of batches processed concurrently. They have different partitions. Default 1. */
   readonly concurrency?: number | undefined;
-  /** Receives the errors of handlers. Default: they are emitted as process warnings, which Node.js prints. */
+  /** Receives the errors of handlers. Default: they go to the client's `logger`, and are emitted as process warnings. */
   readonly onError?: ((error: unknown, records: readonly ReceivedRecord<unknown, unknown>[]) => void) | undefined;
 }
 
@@ -33,7 +33,7 @@ export interface TransactionalRunOptions extends GroupReadOptions, HandlerOption
   readonly timeoutMs?: number | undefined;
   /**
    * Receives the cause of each abort, and the record if its handler threw or used its transaction too late. Default: it
-   * is emitted as a process warning, which Node.js prints.
+   * goes to the client's `logger`, and is emitted as a process warning.
    */
   readonly onError?: ((error: unknown, record?: ReceivedRecord<unknown, unknown>) => void) | undefined;
 }

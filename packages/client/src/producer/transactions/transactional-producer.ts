@@ -10,6 +10,7 @@ import type { RawValue, RecordFor, Topic } from '../../records/topics/topic.ts';
 import { callHandler, isCalledByWork } from '../../support/closing/current-work.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
 import { maxTimerMs } from '../../support/max-timer.ts';
+import { messageOf } from '../../support/options/callbacks.ts';
 import { copyFields } from '../../support/options/values.ts';
 import type { BatchCodec } from '../compress.ts';
 import type { ProducerIdentity } from '../core/partition-queue.ts';
@@ -81,6 +82,7 @@ export class TransactionalProducer {
   #needsEpoch = true;
   /** Whether the coordinator knows of the transaction. */
   #hasBegun = false;
+  #beganMs = 0;
   #isAbandoned = false;
   /** Set while the application's work runs. */
   #interrupt: ((reason: ClientError) => void) | undefined;
@@ -165,6 +167,7 @@ export class TransactionalProducer {
       const expire = (): void => this.#interrupt?.(new ClientError('CLIENT_ABORTED', message, { retriable: true }));
       this.#expiry = this.#link.ports.clock.setTimer(timeoutMs, expire);
     }
+    if (!this.#hasBegun) this.#beganMs = this.#link.ports.clock.monotonicMs();
     this.#hasBegun = true;
   }
 
@@ -293,6 +296,7 @@ export class TransactionalProducer {
   async #abort(reason: unknown): Promise<unknown> {
     // A batch that may still arrive must not become part of the next transaction.
     const isEnded = isStale(reason);
+    const ageMs = Math.round(this.#link.ports.clock.monotonicMs() - this.#beganMs);
     this.#needsEpoch ||= this.#producer.isUncertain || isEnded;
     try {
       // Only a request for the next epoch tells whether the producer was fenced or the transaction timed out.
@@ -303,7 +307,7 @@ export class TransactionalProducer {
       // The coordinator aborts it when this producer begins the next one, or after its timeout.
       this.#link.ports.logger.warn({ err: thrown }, 'a transaction could not be aborted at once');
     }
-    return isEnded ? tookTooLong(this.#coordinator, reason) : reason;
+    return isEnded ? abortedByCluster(this.#coordinator, ageMs, reason) : reason;
   }
 }
 
@@ -311,7 +315,15 @@ function abandonedError(): ClientError {
   return new ClientError('CLIENT_CLOSED', 'the transaction was aborted, because the deadline of close has passed');
 }
 
-function tookTooLong({ transactionalId, timeoutMs }: TransactionCoordinator, cause: unknown): ClientError {
-  const message = `the cluster has aborted the transaction of ${transactionalId}; it may take ${timeoutMs} ms (timeoutMs)`;
+function abortedByCluster(
+  { transactionalId, timeoutMs }: TransactionCoordinator,
+  ageMs: number,
+  cause: unknown,
+): ClientError {
+  const aborted = `the cluster has aborted the transaction of ${transactionalId}`;
+  const message =
+    ageMs >= timeoutMs
+      ? `${aborted}; it may take ${timeoutMs} ms (timeoutMs)`
+      : `${aborted} after ${ageMs} ms, before its timeout, as when a partition or its coordinator moves; run it again: ${messageOf(cause)}`;
   return new ClientError('CLIENT_ABORTED', message, { cause, retriable: true });
 }
