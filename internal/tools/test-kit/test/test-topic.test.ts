@@ -146,3 +146,14 @@ it('says that its broker is closed', async () => {
   // At the end of a test whose broker is closed first.
   await topic[Symbol.asyncDispose]();
 });
+
+it('creates a topic with a fixed name, but does not pass off an existing one as new', async () => {
+  const orders = await broker.topic({ name: 'fixed-orders', partitions: 2 });
+  await orders.send({ value: 'coffee', partition: 1 });
+  expect([orders.name, await orders.records()]).toMatchObject(['fixed-orders', [{ value: 'coffee' }]]);
+  await expect(broker.topic({ name: 'fixed-orders' })).rejects.toThrow('cannot create fixed-orders');
+  await expect(broker.topic({ name: 'a', prefix: 'b' })).rejects.toThrow('both name (a) and prefix (b)');
+  await orders.remove();
+  await using again = await broker.topic({ name: 'fixed-orders' });
+  expect(await again.records()).toEqual([]);
+});

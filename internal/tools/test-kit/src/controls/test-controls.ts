@@ -58,7 +58,7 @@ export interface DrainOptions {
  * Methods reject with a `ConfigError` that names the allowed values.
  */
 export interface TestControls {
-  /** Creates a topic with a unique name; resolves when clients can use it. */
+  /** Creates a topic, by default with a unique name; resolves when clients can use it. */
   topic(options?: TestTopicOptions): Promise<TestTopic>;
   /**
    * Responds to the next requests of an API with an error.

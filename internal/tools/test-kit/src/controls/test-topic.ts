@@ -18,11 +18,19 @@ import {
   partitionOfKey,
   type RecordInput,
 } from '@streambus/kafka';
-import { defineOptions, is, type OptionsReader, type Random, type Rule, randomUuid } from '@streambus/runtime';
+import {
+  defineOptions,
+  is,
+  type OptionsReader,
+  type Random,
+  type Rule,
+  randomUuid,
+  type WithDefaults,
+} from '@streambus/runtime';
 import * as z from 'zod/mini';
 import { invalidOptions } from '../options/start-options.ts';
 import { type BrokerCalls, isPassing, type TopicMetadata } from './broker-calls.ts';
-import { checkValue, timeout } from './option-rules.ts';
+import { checkValue, optionalName, timeout } from './option-rules.ts';
 import { readPartition } from './read-partition.ts';
 
 /** `Buffer` in programs that have the type definitions of Node.js, and `Uint8Array` in others. */
@@ -30,7 +38,9 @@ type Bytes = NonNullable<ShareRecord['value']>;
 
 /** Options of {@link TestControls.topic}. */
 export interface TestTopicOptions {
-  /** The beginning of its name. Default `test`. */
+  /** Its whole name, for an application with fixed topic names. The topic must not exist. Default: a unique name. */
+  readonly name?: string;
+  /** The beginning of its unique name. Default `test`. */
   readonly prefix?: string;
   /** Default 1. */
   readonly partitions?: number;
@@ -79,7 +89,7 @@ export interface ReadOptions {
  * They do not authenticate. A broker that checks permissions needs `config: { superUsers: 'User:test' }` for them.
  */
 export interface TestTopic extends AsyncDisposable {
-  /** Unique among all tests. */
+  /** Unique among all tests, unless the test has chosen it. */
   readonly name: string;
   /** Writes records; resolves when they are committed. A string is a record's value. */
   send(...records: readonly (string | TestRecordInput)[]): Promise<void>;
@@ -102,10 +112,11 @@ const allKnowWithinMs = 2_000;
 /** The default timeout for a test that waits for its application. */
 const defaultTimeoutMs = 5_000;
 
-const readTopicOptions: OptionsReader<TestTopicOptions, Required<TestTopicOptions>> = defineOptions(
+const readTopicOptions: OptionsReader<TestTopicOptions, WithDefaults<TestTopicOptions, 'name'>> = defineOptions(
   'topic',
   () =>
     z.strictObject({
+      name: optionalName(),
       prefix: z._default(z.string().check(z.minLength(1)), 'test'),
       partitions: z._default(z.int().check(z.gte(1)), 1),
       settings: z._default(
@@ -157,15 +168,19 @@ export async function createTestTopic(
   calls: BrokerCalls,
   random: Random,
 ): Promise<TestTopic> {
-  const { prefix, partitions, settings } = readTopicOptions(options);
-  const name = `${prefix}-${randomUuid(random).slice(0, 13)}`;
+  const { name: chosen, prefix, partitions, settings } = readTopicOptions(options);
+  if (chosen !== undefined && options.prefix !== undefined)
+    throw invalidOptions(`topic has both name (${chosen}) and prefix (${prefix}); it must have at most one of them`);
+  const name = chosen ?? `${prefix}-${randomUuid(random).slice(0, 13)}`;
+  let attempts = 0;
   const configs = Object.entries(settings).map(([key, value]) => [key, String(value)] as const);
   await calls.until(
     operationTimeoutMs,
     async () => {
+      attempts++;
       const error = (await createTopics(calls.transport, [{ name, partitions, configs }])).errors.get(name);
       // An earlier attempt may have created it.
-      if (error === undefined || kafkaErrorOf(error) === 'TOPIC_ALREADY_EXISTS') return true;
+      if (error === undefined || (attempts > 1 && kafkaErrorOf(error) === 'TOPIC_ALREADY_EXISTS')) return true;
       if (!(error instanceof ClientError) || error.retriable) throw error;
       throw new Error(`cannot create ${name}: ${error.kafkaMessage ?? error.kafkaError}`);
     },
