@@ -10,6 +10,8 @@ import type {
   QueuedJob,
   RunningConsumer,
   RunningWorker,
+  Table,
+  TableStatus,
   WorkHandle,
 } from '../src/index.ts';
 
@@ -88,4 +90,11 @@ it('types a handle as a running consumer, with the callbacks of its promises', (
   expectTypeOf(async (handle: WorkHandle) =>
     (await withTimeout(handle.ready)).status(),
   ).returns.resolves.toEqualTypeOf<ConsumerStatus>();
+});
+
+it('accepts a test double whose tables cannot catch up, and gives programs those that can', () => {
+  expectTypeOf((table: Table<never, never>): Pick<Cluster, 'table'> => ({ table: async () => table })).toBeFunction();
+  expectTypeOf(async (cluster: Cluster) =>
+    (await cluster.table('prices')).status(),
+  ).returns.resolves.toEqualTypeOf<TableStatus>();
 });

@@ -139,3 +139,13 @@ it('warns of TLS options that Node ignores, and refuses others', () => {
   expect(() => real.connect({ tls: tolerated, strict: true })).toThrow('ca of tls is false');
   expect(() => real.connect({ tls: { ca: 5 as never } })).toThrow('ca of tls is 5');
 });
+
+it("warns of kafkajs's names for a group and for partitions, and refuses them with strict", async () => {
+  const [warnings, name, strict] = [collectWarnings(), unique('orders'), real.connect({ strict: true })];
+  const [topicOptions, readOptions] = [{ numPartitions: 6 } as never, { groupId: 'bakery' } as never];
+  await expect(strict.admin.createTopic(name, topicOptions)).rejects.toThrow('unknown field numPartitions');
+  expect(() => strict.read(name, readOptions)).toThrow('read has no option groupId');
+  await real.connect().admin.createTopic(name, topicOptions);
+  await real.connect().read(name, readOptions).close();
+  expect(warnings).toEqual([expect.stringContaining('option strict'), expect.stringContaining('did you mean group?')]);
+});

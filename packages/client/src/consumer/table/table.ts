@@ -14,8 +14,8 @@ export interface TableOptions extends Omit<ReadLimits, 'onMissing'> {
    */
   readonly maxAgeMs?: number | undefined;
   /**
-   * Accepts a topic that is not compacted, whose retention deletes keys that an open table still has. Default: such a
-   * topic causes one warning, or an error with `strict` of `connect`.
+   * Accepts a topic that is not compacted, whose retention deletes keys that an open table still has. `false` refuses it.
+   * Default: one warning. The check needs the DescribeConfigs permission, and is skipped without it.
    */
   readonly allowUncompacted?: boolean | undefined;
 }

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { partitionOfKey } from '@streambus/kafka';
-import { callSafely, defer, defineOptions, delay, is, toError } from '@streambus/runtime';
+import { callSafely, defer, defineOptions, delay, is, toError, warnOnce } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import { closedError } from '../../cluster/connections.ts';
@@ -13,8 +13,7 @@ import { maxTimerMs } from '../../support/max-timer.ts';
 import { withinDeadline } from '../../support/options/callbacks.ts';
 import { checkHandler } from '../../support/options/check-handler.ts';
 import { check, milliseconds, optional } from '../../support/options/schemas.ts';
-import { warnOrRefuse } from '../../support/options/strict.ts';
-import { warn } from '../../support/options/warn.ts';
+import { warnAndLog } from '../../support/options/warn.ts';
 import { retryBackoffMs } from '../../support/retry-backoff.ts';
 import { PartitionReading } from '../read/partition-reading.ts';
 import type { MissingPart } from '../read/read-options.ts';
@@ -84,7 +83,8 @@ export class TopicTable implements LiveTable<unknown, unknown> {
     await this.#loaded.promise;
     const checked = this.#checkRetention();
     // A warning is not worth another round trip before the table can be used.
-    if (this.#link.settings.strict) await checked.catch((thrown) => this.close().then(() => Promise.reject(thrown)));
+    if (this.#options.allowUncompacted === false)
+      await checked.catch((thrown) => this.close().then(() => Promise.reject(thrown)));
   }
 
   get size(): number {
@@ -331,13 +331,14 @@ export class TopicTable implements LiveTable<unknown, unknown> {
     }
   }
 
-  /** @throws ClientError `CLIENT_INVALID` with `strict` */
+  /** @throws ClientError `CLIENT_INVALID` with `allowUncompacted: false` */
   async #checkRetention(): Promise<void> {
     const { name } = this.#topic;
     this.#retention = await readRetention(this.#link, name);
     if (!this.#retention.losesKeys || this.#options.allowUncompacted) return;
     const message = `the topic ${name} of a table is not compacted, so retention deletes keys that are not written again; set its cleanup.policy to compact, or pass allowUncompacted: true`;
-    warnOrRefuse(this.#link.settings, invalid(message));
+    if (this.#options.allowUncompacted === false) throw invalid(message);
+    warnOnce(message);
   }
 
   #reportAge(ageMs: number): void {
@@ -352,7 +353,7 @@ export class TopicTable implements LiveTable<unknown, unknown> {
   #report(thrown: unknown, record?: DecodedRecord): void {
     const { onError } = this.#options;
     record?.markReported();
-    if (onError === undefined) warn(thrown);
+    if (onError === undefined) warnAndLog(this.#link.ports.logger, { topic: this.#topic.name }, thrown);
     else callSafely('onError', () => onError(thrown, record));
   }
 }

@@ -1,0 +1,128 @@
+import { apis } from '@streambus/kafka';
+import { silentLogger } from '@streambus/runtime';
+import { expect, it } from 'vitest';
+import { json, nullable, text, topic } from '../../src/index.ts';
+import { Interceptor } from '../support/intercept.ts';
+import { collect, collectWarnings, createSkippingClock, forever, useRealCluster } from '../support/real-cluster.ts';
+
+const real = useRealCluster();
+const compact = { 'cleanup.policy': 'compact' };
+const createPrices = async (partitions = 1, config = {}) =>
+  topic(await real.topic(partitions, { ...compact, ...config }), { key: text, value: nullable(text) });
+
+it('has its own write after catchUp, also one of a transaction', async () => {
+  const [prices, cluster] = [await createPrices(3), real.connect()];
+  const table = await cluster.table(prices);
+  for (let round = 0; round < 20; round++) {
+    const record = { key: `item-${round % 4}`, value: `${round}` };
+    if (round % 5 === 0) await cluster.transaction(prices.name, ({ send }) => send(prices, record));
+    else await cluster.send(prices, record);
+    await table.catchUp();
+    expect(table.get(record.key)).toBe(record.value);
+  }
+});
+
+it('rejects catchUp at its deadline, its signal and the close of the table', async () => {
+  const [prices, broker] = [await createPrices(), new Interceptor()];
+  const cluster = real.connect({}, { dial: broker.dial });
+  const table = await cluster.table(prices);
+  broker.on(apis.fetch, forever);
+  await cluster.send(prices, { key: 'tea', value: '1' });
+  await expect(table.catchUp({ timeoutMs: 50 })).rejects.toMatchObject({ code: 'CLIENT_TIMEOUT', retriable: true });
+  await expect(table.catchUp({ timeout: 50 } as never)).rejects.toThrow('catchUp has no option timeout');
+  const stop = new AbortController();
+  const [aborted, closed] = [table.catchUp({ signal: stop.signal }), table.catchUp()];
+  stop.abort(new Error('too late'));
+  await expect(aborted).rejects.toThrow('too late');
+  await table.close();
+  await expect(closed).rejects.toMatchObject({ code: 'CLIENT_CLOSED' });
+  expect(table.status().isHealthy).toBe(false);
+});
+
+it.for([undefined, 40_000])('tells its age during an outage, with maxAgeMs: %s', async (maxAgeMs) => {
+  const [prices, broker, clock] = [await createPrices(), new Interceptor(), createSkippingClock()];
+  const [errors, lines]: [unknown[], string[]] = [[], []];
+  const logger = { ...silentLogger, warn: (_: unknown, message: string) => void lines.push(message) };
+  await real.connect().send(prices, { key: 'tea', value: '1' });
+  const cluster = real.connect({}, { dial: broker.dial, clock, logger });
+  const table = await cluster.table(prices, { maxAgeMs, onError: (error) => errors.push(error) });
+  expect(table.status()).toMatchObject({ isHealthy: true, lastError: undefined });
+  for (const api of [apis.fetch, apis.metadata, apis.listOffsets]) broker.on(api, () => 'drop');
+  await real.connect().send(prices, { key: 'tea', value: '2' });
+  await expect.poll(() => table.status().lastError).toBeDefined();
+  for (const ms of [41_000, 10_000]) clock.skip(ms);
+  expect([table.get('tea'), table.status().isHealthy]).toEqual(['1', false]);
+  expect(table.status().ageMs).toBeGreaterThanOrEqual(51_000);
+  expect(lines.filter((line) => line.includes(`the table ${prices.name} may lack`))).toHaveLength(1);
+  expect(errors).toMatchObject(maxAgeMs === undefined ? [] : [{ code: 'CLIENT_TIMEOUT', retriable: true }]);
+  for (const api of [apis.fetch, apis.metadata, apis.listOffsets]) broker.off(api);
+  await expect.poll(() => table.status().isHealthy).toBe(true);
+  expect(table.get('tea')).toBe('2');
+});
+
+it('loads again after an outage in which compaction may have removed a tombstone', async () => {
+  const prices = await createPrices(1, { 'delete.retention.ms': 60_000 });
+  const [broker, clock, writer] = [new Interceptor(), createSkippingClock(), real.connect()];
+  await writer.send(prices, { key: 'tea', value: '1' });
+  let decoded = 0;
+  const key = { ...text, decode: (bytes: Uint8Array | null) => `${bytes} ${++decoded}` };
+  const cluster = real.connect({}, { dial: broker.dial, clock, logger: silentLogger });
+  const table = await cluster.table({ ...prices, key }, { allowUncompacted: false });
+  broker.on(apis.fetch, () => 'drop').on(apis.metadata, () => 'drop');
+  await expect.poll(() => table.status().lastError).toBeDefined();
+  clock.skip(61_000);
+  for (const api of [apis.fetch, apis.metadata]) broker.off(api);
+  await table.catchUp();
+  expect([...table.keys()]).toEqual(['tea 2']);
+});
+
+it('is current in a topic that was recreated with fewer partitions, and has none of the old keys', async () => {
+  const [prices, writer] = [await createPrices(3), real.connect()];
+  for (const key of ['tea', 'milk']) await writer.send(prices, { key, value: 'old', partition: 0 });
+  const empty = await createPrices(3);
+  for (const each of [prices, empty]) {
+    const table = await real.connect().table(each);
+    await writer.admin.deleteTopic(each);
+    await writer.admin.createTopic(each, { partitions: 1, config: compact });
+    await writer.send(each, { key: 'rum', value: 'new' });
+    await table.catchUp();
+    expect([[...table], table.status().isHealthy]).toEqual([[['rum', 'new']], true]);
+  }
+});
+
+it('warns of a tombstone that leaves a value in another partition, and delete removes that', async () => {
+  const warnings = collectWarnings();
+  const [name, clock] = [await real.topic(3, compact), createSkippingClock()];
+  const cluster = real.connect({ requestTimeoutMs: 1e9 }, { clock, logger: silentLogger });
+  const timestamp = Date.now();
+  // Compaction compares bytes, so the tombstone must not be encoded from the decoded key.
+  const key = '{ "shop": 1 }';
+  await cluster.send(name, { key, value: '1', partition: 0, timestamp: timestamp - 2 });
+  await cluster.send(name, { key, value: null, partition: 1, timestamp: timestamp - 1 });
+  const table = await cluster.table(topic(name, { key: json<{ shop: number }>(), value: text }));
+  clock.skip(61_000);
+  await table.catchUp();
+  clock.skip(5000);
+  expect(warnings).toEqual([expect.stringContaining('still has a value at offset 0 of partition 0')]);
+  await cluster.send(name, { key, value: '2', partition: 2 });
+  await table.delete({ shop: 1 });
+  expect(table.size).toBe(0);
+  const records = await collect(cluster.read(name, { until: 'end' }));
+  const last = new Map(records.map((record) => [record.partition, [String(record.key), record.value]]));
+  expect([...last.values()]).toEqual([0, 1, 2].map(() => [key, null]));
+  await expect(table.delete(undefined as never)).rejects.toThrow('the key of delete');
+});
+
+it('warns of a topic whose retention deletes keys, and refuses it if asked', async () => {
+  const [warnings, name, cluster] = [collectWarnings(), await real.topic(), real.connect()];
+  const refusing = { allowUncompacted: false };
+  await expect(cluster.table(name, refusing)).rejects.toMatchObject({
+    code: 'CLIENT_INVALID',
+    message: expect.stringContaining('not compacted'),
+  });
+  await cluster.table(name, { allowUncompacted: true });
+  for (const config of [compact, { 'cleanup.policy': 'compact,delete' }, { 'retention.ms': -1 }])
+    await cluster.table(await real.topic(1, config), refusing);
+  await cluster.table(name);
+  await expect.poll(() => warnings).toEqual([expect.stringContaining('allowUncompacted')]);
+});
