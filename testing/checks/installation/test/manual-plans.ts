@@ -333,6 +333,10 @@ export const plans: Readonly<Record<string, PagePlan>> = {
       advanceTime: { within: testBroker("const mails = cluster.queue('mails');\nmails.work({}, () => {});\nEXCERPT") },
     },
   },
+  'docs/guides/tables.md': {
+    setUp: 'broker; streambus topics create flags --config cleanup.policy=compact',
+    steps: { maxAgeMs: { within: client('EXCERPT') } },
+  },
   'docs/guides/topics.md': { setUp: 'broker --brokers 3' },
   'docs/guides/transactions.md': { setUp: `broker; ${orders}`, steps: { 'shipping-1': { until: 'shipping {' } } },
   'docs/tutorials/events.md': {

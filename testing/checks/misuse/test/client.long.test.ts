@@ -127,6 +127,9 @@ await misuse('@streambus/client', {
         await vi.waitUntil(() => table.has(key), { interval: 5, timeout: 20_000 });
       },
     },
+    'createCluster().table().status': () => [],
+    'createCluster().table().catchUp': () => [],
+    'createCluster().table().delete': (t) => [t.unique()],
     'connect().transaction': () => ['shipping', async () => {}],
     'createCluster().close': () => [],
     'createCluster().queue().work': {
