@@ -18,6 +18,7 @@ import {
   reconcileTopicDirectories,
   replicasWithKeptRecords,
   startScrubber,
+  usingReserve,
 } from '@streambus/partitions';
 import type { RemoteRecords } from '@streambus/replication';
 import { type Closers, fallbackTo, type Histogram } from '@streambus/runtime';
@@ -168,10 +169,9 @@ async function openResources(
   const totalBytes = (await ports.disk.totalBytes?.(topicsDirectory).catch(fallbackTo(0))) || Number.POSITIVE_INFINITY;
   // In-memory storage needs no journal, because there is nothing to sync.
   const maxBytes = storage === 'memory' ? 0 : Math.min(journalMaxBytes, totalBytes * maxJournalShare);
-  const journal = await openPartitionJournal(
-    { nodeId, journalDirectory, topicsDirectory, maxBytes },
-    { ...ports, store },
-    closers,
+  // After a power failure the replay needs space, and the broker cannot start without it.
+  const journal = await usingReserve(reserve, 'metadata', () =>
+    openPartitionJournal({ nodeId, journalDirectory, topicsDirectory, maxBytes }, { ...ports, store }, closers),
   );
   const shared = { disk: ports.disk, journal, ...(reserve && { makeRoom: () => reserve.release('partitions') }) };
   return { journal, resources: createLogResources(shared, { maxOpenFiles, maxTailCacheBytes }) };

@@ -36,7 +36,7 @@ export { ReplicaRebuilds } from './replicas/replica-rebuilds.ts';
 export { createReplication, type Replication, rateLimit, servedPartitions } from './replicas/replication.ts';
 export { createTopicConfigs, type TopicConfigs } from './settings/topic-configs.ts';
 export { ClusterDisks } from './space/cluster-disks.ts';
-export { withReserve } from './space/reserve-disk.ts';
+export { usingReserve, withReserve } from './space/reserve-disk.ts';
 export { SpaceMonitor, type SpaceMonitorDependencies } from './space/space-monitor.ts';
 export { SpaceReserve } from './space/space-reserve.ts';
 export { startDiskRelief } from './space/start-relief.ts';

@@ -109,7 +109,7 @@ const permissions: Readonly<Record<keyof typeof apis, ApiPermissions>> = {
 export const apiPermissions: ReadonlyMap<Api, ApiPermissions> = new Map<Api, ApiPermissions>([
   ...Object.entries(permissions).map(([name, needed]) => [apis[name as keyof typeof apis], needed] as const),
   [checkReassignments, ['alter cluster']],
-  [describeDisks, ['describe cluster', 'describe topic']],
+  [describeDisks, ['describe cluster']],
   [describeKnownBrokers, ['describe cluster']],
   [describeLags, ['describe group', 'describe topic']],
   [describeReplicas, ['describe cluster']],

@@ -33,27 +33,35 @@ export async function relieveFullDisk(dependencies: DiskReliefDependencies, sign
   const until = AbortSignal.any([signal, ended.signal]);
   const stopListening = disks.monitor.onChange(() => ended.abort());
   const repeat = async (intervalMs: number, failure: string, step: () => Promise<unknown>): Promise<void> => {
+    let isFailing = false;
     while (disks.monitor.isFull && !until.aborted) {
-      await step().catch((thrown: unknown) => {
+      try {
+        await step();
+        isFailing = false;
+      } catch (thrown) {
         reportIfProgrammingError(thrown);
-        if (!until.aborted) logger.warn({ err: thrown }, failure);
-      });
+        if (!until.aborted && !isFailing) logger.warn({ err: thrown }, failure);
+        isFailing = true;
+      }
       await delay(clock, intervalMs, until).catch(() => {});
     }
   };
+  // A round is completed even if its first partitions free enough, or the disk would be full again at once.
+  const reclaiming = repeat(reclaimEveryMs, 'cannot free space', () => reclaim(dependencies, replicas, signal));
   // Separate loops, because the reports must go on while a step waits for a controller.
   await Promise.all([
     repeat(announceEveryMs, 'cannot report the full disk to the other brokers', () => disks.exchange()),
     repeat(announceEveryMs, 'cannot hand over the partitions of the full disk yet', async () =>
       replicas.update(await disks.exchange(), until),
     ),
-    // A round is completed even if its first partitions free enough, or the disk would be full again at once.
-    repeat(reclaimEveryMs, 'cannot free space', () => reclaim(dependencies, replicas, signal)),
   ]);
   stopListening();
-  if (signal.aborted) return;
-  replicas.resumeAll();
-  await disks.exchange();
+  ended.abort();
+  if (!signal.aborted) {
+    replicas.resumeAll();
+    await disks.exchange();
+  }
+  await reclaiming;
 }
 
 async function reclaim(dependencies: DiskReliefDependencies, { paused }: FullReplicas, signal: AbortSignal) {

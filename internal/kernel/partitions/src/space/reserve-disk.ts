@@ -1,7 +1,6 @@
 import { type Disk, DiskError, type DiskFile } from '@streambus/runtime';
 import type { ReserveUser, SpaceReserve } from './space-reserve.ts';
 
-/** Runs an operation, and repeats it while the disk is full and the reserve frees space. */
 type Attempt = <T>(operation: () => Promise<T>) => Promise<T>;
 
 /** Files at the top of the data directory that a start or a deletion writes, and the metadata's directory. */
@@ -19,15 +18,9 @@ export function withReserve(disk: Disk, dataDir: string, reserve: Pick<SpaceRese
     if (inside.startsWith('topics/')) return 'partitions';
     return metadataPaths.test(inside) ? 'metadata' : undefined;
   };
-  const attempt = async <T>(path: string, operation: () => Promise<T>): Promise<T> => {
-    for (;;) {
-      try {
-        return await operation();
-      } catch (thrown) {
-        const user = thrown instanceof DiskError && thrown.code === 'DISK_FULL' ? userOf(path) : undefined;
-        if (user === undefined || !(await reserve.release(user))) throw thrown;
-      }
-    }
+  const attempt = <T>(path: string, operation: () => Promise<T>): Promise<T> => {
+    const user = userOf(path);
+    return user === undefined ? operation() : usingReserve(reserve, user, operation);
   };
   const writeFile = disk.writeFile?.bind(disk);
   const changed: Partial<Disk> = {
@@ -43,6 +36,22 @@ export function withReserve(disk: Disk, dataDir: string, reserve: Pick<SpaceRese
     ...(writeFile && { writeFile: (path, content) => attempt(path, () => writeFile(path, content)) }),
   };
   return override(disk, changed);
+}
+
+/** Runs an operation, and repeats it while the disk is full and the reserve frees space. */
+export async function usingReserve<T>(
+  reserve: Pick<SpaceReserve, 'release'> | undefined,
+  user: ReserveUser,
+  operation: () => Promise<T>,
+): Promise<T> {
+  for (;;) {
+    try {
+      return await operation();
+    } catch (thrown) {
+      const isFull = thrown instanceof DiskError && thrown.code === 'DISK_FULL';
+      if (!isFull || (await reserve?.release(user)) !== true) throw thrown;
+    }
+  }
 }
 
 /** A write names its position, so it can be repeated. A failed sync cannot. */

@@ -4,6 +4,7 @@ import {
   type DiskFile,
   fallbackTo,
   type Logger,
+  parentDirectory,
   type Random,
   reportIfProgrammingError,
   SerialQueue,
@@ -132,7 +133,11 @@ export class SpaceReserve {
       await file.truncate(this.#sizeBytes);
       throw thrown;
     }
+    const isNew = this.#sizeBytes === 0;
     this.#noteSize(this.#sizeBytes + bytes);
+    // The start after a power failure needs the reserve most.
+    await file.sync();
+    if (isNew) await this.#dependencies.disk.syncDirectory(parentDirectory(this.#path));
   }
 
   /** Reads the size every time: the file may be that of an earlier process, or an operator may have deleted it. */

@@ -1,6 +1,7 @@
 import { type DiskReport, describeDisk, describeDisks, needsAttention } from '@streambus/broker-api';
 import { manualPage } from '@streambus/runtime';
 import { CliError } from '../base/errors.ts';
+import type { BrokerDescription } from './described-cluster.ts';
 import { ignoreRefusal } from './known-brokers.ts';
 import type { CommandTransport } from './transport.ts';
 
@@ -34,6 +35,14 @@ export function formatDiskProblems(disks: readonly DiskDescription[]): string {
   return disks
     .map(({ problem, isFull }) => (problem === null ? '' : `${isFull ? '' : 'warning: '}${problem}\n`))
     .join('');
+}
+
+/** Names the running brokers without a report. Says nothing if no broker has one, as with storage in memory. */
+export function formatUnknownDisks(disks: readonly DiskDescription[], brokers: readonly BrokerDescription[]): string {
+  const running = brokers.filter(({ status }) => status === 'active' || status === 'draining').map(({ id }) => id);
+  const unknown = running.filter((id) => disks.every(({ broker }) => broker !== id));
+  if (disks.length === 0 || unknown.length === 0) return '';
+  return `warning: the free disk space of broker ${unknown.join(', ')} is unknown: the disk or the broker does not respond, or it runs an earlier version\n`;
 }
 
 /** @throws CliError if a broker refuses records */

@@ -9,7 +9,7 @@ import { describeCluster } from '../client/cluster-description.ts';
 import { addCommonOptions, type CommonOptions } from '../client/common-options.ts';
 import { readConnection } from '../client/connection.ts';
 import type { ClusterDescription } from '../client/described-cluster.ts';
-import { formatDiskProblems, readDisks, requireDiskSpace } from '../client/disks.ts';
+import { formatDiskProblems, formatUnknownDisks, readDisks, requireDiskSpace } from '../client/disks.ts';
 import { readListeners } from '../client/known-brokers.ts';
 import { alterReassignments, planMoves } from '../client/reassignment.ts';
 import { type CommandTransport, createTransport, describeMissingController } from '../client/transport.ts';
@@ -73,7 +73,8 @@ function defineStatus(command: Command, context: CliContext): void {
     const warnings = budgets.map((budget) => `warning: ${describeBudget(budget)}\n`).join('');
     const disks = await readDisks(transport);
     const status = { ...cluster, listenerProblem, budgets, disks };
-    printResult(context, options, status, text + formatDiskProblems(disks) + warnings);
+    const diskProblems = formatDiskProblems(disks) + formatUnknownDisks(disks, cluster.brokers);
+    printResult(context, options, status, text + diskProblems + warnings);
     if (cluster.waitsFor !== null) throw new CliError('CLI_FAILED', describeMissingController(cluster.waitsFor));
     requireDiskSpace(disks);
     if (options.check === true) requireHealthy(status);

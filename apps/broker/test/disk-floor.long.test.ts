@@ -1,0 +1,57 @@
+import { describeDisks } from '@streambus/broker-api';
+import { silentLogger } from '@streambus/runtime';
+import { createMemoryDisk, type MemoryDisk } from '@streambus/runtime/testing';
+import { makeBrokerConfig } from '@streambus/settings';
+import { connectClient, createTopic, errorName, produce, produceValues, valuesFrom } from '@streambus-testing/broker';
+import { expect, it } from 'vitest';
+import { runBroker } from '../src/broker/start.ts';
+
+const totalBytes = 64 * 1024 * 1024;
+
+function start(disk: MemoryDisk) {
+  const config = makeBrokerConfig({
+    kafkaListen: { host: '127.0.0.1', port: 0 },
+    adminListen: undefined,
+    dataDir: '/data',
+  });
+  return runBroker(config, { logger: silentLogger, disk });
+}
+
+function createSizedDisk(): MemoryDisk {
+  const disk = createMemoryDisk({ directories: ['/data'], capacityBytes: totalBytes });
+  return Object.assign(disk, { totalBytes: async () => totalBytes });
+}
+
+it('below the floor a record is refused with the disk, its space, the floor and the largest topics', async () => {
+  const disk = createSizedDisk();
+  await using broker = await start(disk);
+  await using client = await connectClient(broker.bootstrap);
+  await createTopic(client, 'orders', 1);
+  await produceValues(client, 'orders', ['x'.repeat(50_000)]);
+  disk.setCapacity(disk.usedBytes + 500_000);
+  expect((await client.call(describeDisks, 0, {})).disks).toMatchObject([{ isFull: true, floorBytes: 1024 * 1024 }]);
+  const { errorCode, errorMessage } = await produce(client, { topic: 'orders' }, [{ value: 'refused' }]);
+  expect(errorName(errorCode)).toBe('KAFKA_STORAGE_ERROR');
+  expect(errorMessage).toMatch(
+    /^the disk of broker 1 \(\/data\) is full: 500 kB of 67.1 MB are free, and the floor is 1.05 MB .* topics are orders \(50.1 kB\)/,
+  );
+  disk.setCapacity(totalBytes);
+  await produceValues(client, 'orders', ['accepted at once']);
+});
+
+it('a broker starts on a full disk after a power failure, with all acknowledged records', async () => {
+  const disk = createSizedDisk();
+  const values = Array.from({ length: 20 }, (_, index) => `${index}`.padEnd(1000));
+  const first = await start(disk);
+  {
+    await using client = await connectClient(first.bootstrap);
+    await createTopic(client, 'orders', 1);
+    for (const value of values) await produceValues(client, 'orders', [value]);
+  }
+  disk.crash('unsynced');
+  await first.close().catch(() => {});
+  disk.setCapacity(disk.usedBytes);
+  await using broker = await start(disk);
+  await using client = await connectClient(broker.bootstrap);
+  expect(await valuesFrom(client, 'orders')).toEqual(values);
+});
