@@ -1665,6 +1665,9 @@ importers:
       '@streambus-testing/harness':
         specifier: workspace:*
         version: link:../../libraries/harness
+      '@streambus/certificates':
+        specifier: workspace:*
+        version: link:../../../internal/kernel/certificates
       '@streambus/client':
         specifier: workspace:*
         version: link:../../../packages/client

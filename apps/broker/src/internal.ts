@@ -11,6 +11,7 @@ export {
   delayedRecordActions,
   describeBackup,
   describeBalance,
+  describeBudgets,
   describeKnownBrokers,
   describeReplicas,
   describeTopicSizes,

@@ -1,6 +1,7 @@
 import {
   copyDelays,
   delayedRecordActions,
+  describeBudgets,
   manageBrokers,
   manageDelayedRecords,
   manageMirrors,
@@ -41,7 +42,15 @@ const needAuthentication: readonly Api[] = [
   ...[apis.expireDelegationToken, apis.describeDelegationToken],
 ];
 
-const allTypes: readonly ResourceType[] = ['topic', 'group', 'cluster', 'transactionalId', 'delegationToken', 'user'];
+const allTypes: readonly ResourceType[] = [
+  'topic',
+  'group',
+  'cluster',
+  'transactionalId',
+  'delegationToken',
+  'user',
+  'subject',
+];
 
 const transactionalBatch = encodeRecordBatch([{ value: '1' }], {
   producerId: 1,
@@ -115,6 +124,7 @@ const variants: ReadonlyMap<Api, (name: string) => readonly Body[]> = new Map<Ap
   [manageBrokers, () => ['describe', 'drain'].map((action) => ({ action }))],
   [manageUpgrade, () => ['describe', 'finalize'].map((action) => ({ action }))],
   [manageMirrors, () => (['list', 'pause'] as const).map((action) => ({ action: mirrorActions.indexOf(action) }))],
+  [describeBudgets, () => ['jobs', 'groups', 'transactional_ids', 'schemas'].map((name) => ({ name }))],
   [manageQueue, () => queueActions.map((_name, action) => ({ action }))],
   [copyDelays, () => [{ action: 0, queue: 0, topicIds: [hiddenId], items: [] }]],
   [manageDelayedRecords, () => delayedRecordActions.map((_name, action) => ({ action }))],
@@ -250,6 +260,15 @@ describe('the permissions of APIs', () => {
       clientSoftwareVersion: '1',
     });
     served = new Set(apiKeys.map(({ apiKey }) => apiKey));
+    // A budget names its largest user only if it has one.
+    await createTopic(client, 'jobs', 1, { 'streambus.queue.enable': 'true' });
+    await produceValues(client, 'jobs', ['1']);
+    const registered = await fetch(`http://${broker.bootstrap}/subjects/hidden/versions`, {
+      method: 'POST',
+      headers: { 'content-type': 'application/json' },
+      body: JSON.stringify({ schema: '"int"' }),
+    });
+    expect(registered.status).toBe(200);
     await createTopic(client, 'hidden');
     await produceValues(client, 'hidden', ['1']);
     await vi.waitFor(async () => {

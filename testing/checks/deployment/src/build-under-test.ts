@@ -20,13 +20,17 @@ export interface CommandResult {
   readonly output: string;
 }
 
-/** Runs a command of the build under test against a cluster. @param line - its arguments, separated by spaces */
+/** Runs a command of the build under test. @param line - its arguments, separated by spaces */
 export async function runCommand(
-  bootstrap: string,
+  bootstrap: string | undefined,
   line: string,
   options: ProgramOptions = {},
 ): Promise<CommandResult> {
-  const parameters = [otherBinary ?? ownBinary, ...line.split(' '), '--bootstrap', bootstrap];
+  const parameters = [
+    otherBinary ?? ownBinary,
+    ...line.split(' '),
+    ...(bootstrap === undefined ? [] : ['--bootstrap', bootstrap]),
+  ];
   const { code, stdout, stderr } = await runProgram(process.execPath, parameters, options);
   return { code, output: `${stdout}${stderr}` };
 }
