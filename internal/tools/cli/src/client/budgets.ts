@@ -28,9 +28,12 @@ export async function findTightBudgets(
   return (await Promise.all(running.map(({ id }) => read(id)))).flat();
 }
 
-export function describeBudget({ broker, name, used, limit, largestUser, remedy }: BudgetDescription): string {
-  const budget = `the budget ${name} of broker ${broker}`;
-  if (used === null) return `the use of ${budget} is not known, because its state is being loaded`;
-  const user = largestUser === null ? '' : `, and the largest user is ${largestUser}`;
-  return `${budget} is at ${Math.round((100 * used) / limit)} % of its limit${user}: ${remedy}`;
+/** One line for each budget that is nearly full. State is loaded after every change of leaders, which is no warning. */
+export function formatBudgets(budgets: readonly BudgetDescription[]): string {
+  const lines = budgets.flatMap(({ broker, name, used, limit, largestUser, remedy }) => {
+    if (used === null) return [];
+    const user = largestUser === null ? '' : `, and the largest user is ${largestUser}`;
+    return `warning: the budget ${name} of broker ${broker} is at ${Math.round((100 * used) / limit)} % of its limit${user}: ${remedy}\n`;
+  });
+  return lines.join('');
 }

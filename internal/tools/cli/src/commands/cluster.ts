@@ -4,7 +4,7 @@ import { countedPartitions, manualPage } from '@streambus/runtime';
 import type { Command } from 'commander';
 import type { CliContext } from '../base/context.ts';
 import { CliError } from '../base/errors.ts';
-import { describeBudget, findTightBudgets } from '../client/budgets.ts';
+import { findTightBudgets, formatBudgets } from '../client/budgets.ts';
 import { describeCluster } from '../client/cluster-description.ts';
 import { addCommonOptions, type CommonOptions } from '../client/common-options.ts';
 import { readConnection } from '../client/connection.ts';
@@ -70,11 +70,10 @@ function defineStatus(command: Command, context: CliContext): void {
     const text =
       formatCluster(cluster) + formatSingleReplicas(cluster) + (listenerProblem === null ? '' : `${listenerProblem}\n`);
     const budgets = await findTightBudgets(transport, cluster.brokers);
-    const warnings = budgets.map((budget) => `warning: ${describeBudget(budget)}\n`).join('');
     const disks = await readDisks(transport);
     const status = { ...cluster, listenerProblem, budgets, disks };
     const diskProblems = formatDiskProblems(disks) + formatUnknownDisks(disks, cluster.brokers);
-    printResult(context, options, status, text + diskProblems + warnings);
+    printResult(context, options, status, text + diskProblems + formatBudgets(budgets));
     if (cluster.waitsFor !== null) throw new CliError('CLI_FAILED', describeMissingController(cluster.waitsFor));
     requireDiskSpace(disks);
     if (options.check === true) requireHealthy(status);
