@@ -400,7 +400,10 @@ export class GroupConsumer implements GroupContext, Subscriber, Closable {
     held.closeBatch();
     const { nextOffset: offset, leaderEpoch, topicId, missing } = batch;
     const position = { offset, leaderEpoch, topicId };
-    if (missing?.reason === 'replaced' && this.options.isTransactional) held.fallBack(missing.to, position);
+    if (missing?.reason === 'replaced') {
+      if (this.options.isTransactional) held.fallBack(missing.to, position);
+      else held.progress.dropFrom(missing.from);
+    }
     this.#pass(held, position);
   }
 

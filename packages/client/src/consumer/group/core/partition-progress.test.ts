@@ -89,6 +89,18 @@ it('has no ranges while a record from before a truncation is unfinished', () => 
   expect(progress.checkpoint()?.finished).toMatchObject({ ranges: [{ from: 101, to: 102 }], epochs: [{ epoch: 5 }] });
 });
 
+it('moves on in a recreated topic although a record of the old one is unfinished', () => {
+  const progress = startAt(100);
+  const old = progress.begin(101, 4, topicId);
+  progress.dropFrom(0);
+  progress.pass({ offset: 0, leaderEpoch: -1, topicId: 'new' });
+  progress.finish(progress.begin(1, 0, 'new'));
+  progress.begin(2, 0, 'new');
+  expect(progress.position).toMatchObject({ offset: 1, topicId: 'new' });
+  progress.finish(old);
+  expect([progress.position?.offset, progress.size]).toEqual([1, 1]);
+});
+
 it.each([1, 2, 3, 4, 5, 6])('processes each record once through handovers, within the size limit: seed %i', (seed) => {
   const random = createSeededRandom(seed);
   const maxBytes = 400;

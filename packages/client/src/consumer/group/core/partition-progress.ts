@@ -53,7 +53,7 @@ const epochBits = 126;
  *
  * 1. Only unfinished steps take memory, however many records finish behind the first of them.
  * 2. Finishing a step never increases {@link rangeBits}, so ranges that fit when a record is taken fit at any later time.
- * 3. There are no ranges while a step from before a truncation or a recreation of the topic is unfinished.
+ * 3. There are no ranges while a step from before a truncation is unfinished.
  */
 export class PartitionProgress {
   /** The first and the last unfinished step. */
@@ -187,6 +187,14 @@ export class PartitionProgress {
     step.from = offset;
     this.#measure(step);
     this.#noteAhead(step);
+  }
+
+  /**
+   * Forgets the unfinished steps from `offset` on, whose records the log no longer has. No later owner could process
+   * them, and they would hold back the position in the records that replace them. Call {@link pass} next.
+   */
+  dropFrom(offset: number): void {
+    while (this.#newest !== undefined && this.#newest.from >= offset) this.finish(this.#newest);
   }
 
   /** Advances to a position before which there are no more records to process. */
