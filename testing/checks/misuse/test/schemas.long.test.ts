@@ -43,7 +43,7 @@ await misuse('@streambus/schemas', {
     [reasons.errorClass]: 'SchemaError',
     [reasons.pure]: `encodeFramed openFrame formatRecord parseRecord assertNoWriteTransforms parseSchema() ProtobufSchema()
       AvroSchema().encoder AvroSchema().findReadProblems AvroSchema().decode AvroSchema().encode AvroSchema().formatTypes
-      AvroSchema().fromStandardJson
+      AvroSchema().fromStandardJson AvroSchema().findMisreads
       JsonSchema().findReadProblems JsonSchema().encode JsonSchema().formatTypes JsonSchema().root`,
     [reasons.brokerPart]: 'ParsedSchemas registry:readRegistered',
   },

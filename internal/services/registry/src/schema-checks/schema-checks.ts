@@ -55,7 +55,7 @@ export class SchemaChecks {
     // Clients that are based on librdkafka do not show the message of the response.
     if (refusal?.code === 'INVALID_RECORD') {
       const err = new SchemaError('INVALID_DATA', refusal.message);
-      this.#dependencies.logger?.info({ topic, client, err }, 'schema validation rejected a batch');
+      this.#dependencies.logger?.warn({ topic, client, err }, 'schema validation rejected a batch');
     }
     return refusal;
   }

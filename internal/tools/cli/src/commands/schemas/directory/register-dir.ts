@@ -33,7 +33,11 @@ export function defineRegisterDir(command: Command, context: CliContext): void {
   command
     .description('register all schemas of a directory, with their imports')
     .argument('<DIRECTORY>', 'the root of the imports')
-    .option('--subject <SUBJECT=FILE>', 'the subject of a file; repeatable, also for one file', pairsOption)
+    .option(
+      '--subject <SUBJECT=SCHEMA>',
+      'the subject for a schema, by its path; repeatable, also for one schema',
+      pairsOption,
+    )
     .option('--dry-run', 'only compare with the registered versions')
     .option('--strict', 'also fail for a warning, or a change that is not proved compatible');
   addExcludeOption(command);

@@ -63,7 +63,8 @@ export function findFailure(
   const failed = reports.filter(({ status }) => failing.includes(status));
   if (failed.length === 0) return undefined;
   const code = failed.some(({ status }) => status === 'invalid') ? 'CLI_USAGE' : 'CLI_FAILED';
-  return new CliError(code, `the check failed: ${countStatuses(failed)}${consequence}`);
+  const { file, messages } = failed[0] as FileReport;
+  return new CliError(code, `${countStatuses(failed)}${consequence}; the first is ${file}: ${messages[0]}`);
 }
 
 /** Prints the files that have changed or have messages, and a summary. @param summary - follows the counts */

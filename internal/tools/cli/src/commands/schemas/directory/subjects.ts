@@ -26,7 +26,7 @@ export function chooseSubjects(files: readonly LinkedFile[], named: readonly (re
       const other = owners.get(subject)?.name;
       if (other !== undefined) {
         const problem = `${other} and ${file.name} both have the subject ${subject}`;
-        throw new CliError('CLI_USAGE', `${problem}; change one with --subject SUBJECT=FILE, or --exclude it`);
+        throw new CliError('CLI_USAGE', `${problem}; change one with --subject SUBJECT=SCHEMA, or --exclude it`);
       }
       owners.set(subject, file);
     }
