@@ -10,6 +10,7 @@ import {
   errorCodes,
   type RequestOf,
   type ResponseInputOf,
+  zeroUuid,
 } from '@streambus/kafka';
 import { type Clock, type Connection, delay, type Listener, type Network, type Random } from '@streambus/runtime';
 import { SimulatedPartition } from './simulated-partition.ts';
@@ -47,11 +48,14 @@ export interface SimulatedBrokersDependencies {
 /** Three brokers with one topic, which die, lose connections and answers, refuse, and are slow, until they are healed. */
 export class SimulatedBrokers {
   readonly topic = 'orders';
-  readonly partitions: readonly SimulatedPartition[];
+  topicId: string = topicId;
+  /** None while the topic is deleted. */
+  partitions: readonly SimulatedPartition[] = [];
   readonly addresses: readonly string[];
   readonly #parts: SimulatedBrokersDependencies;
   readonly #brokers: readonly Broker[];
   #producers = 0;
+  #recreations = 0;
   #isHealed = false;
 
   constructor(parts: SimulatedBrokersDependencies, partitions: number) {
@@ -63,7 +67,22 @@ export class SimulatedBrokers {
       listener: undefined,
     }));
     this.addresses = this.#brokers.map(({ port }) => `${host}:${port}`);
-    this.partitions = Array.from({ length: partitions }, (_, at) => new SimulatedPartition((at % 3) + 1));
+    this.grow(partitions);
+  }
+
+  grow(count: number): void {
+    const added = Array.from({ length: count }, (_, at) => new SimulatedPartition((at % 3) + 1));
+    this.partitions = [...this.partitions, ...added];
+  }
+
+  deleteTopic(): void {
+    this.partitions = [];
+  }
+
+  /** Creates the deleted topic again, with a new id. */
+  createTopic(partitions: number): void {
+    this.topicId = `${topicId.slice(0, -4)}${String(++this.#recreations).padStart(4, '0')}`;
+    this.grow(partitions);
   }
 
   async start(): Promise<void> {
@@ -145,7 +164,7 @@ export class SimulatedBrokers {
       return { coordinators: coordinatorKeys.map((key) => ({ key, ...found })) };
     }
     if (coordinator?.apis.includes(api)) return await coordinator.respond(api, request, clientId);
-    if (api === apis.metadata) return this.#metadata();
+    if (api === apis.metadata) return this.#metadata(request as RequestOf<typeof apis.metadata>);
     if (api === apis.initProducerId) return { errorCode: 0, producerId: 1000 + this.#producers++, producerEpoch: 0 };
     if (api === apis.produce) return await this.#produce(id, request as RequestOf<typeof apis.produce>);
     if (api === apis.fetch) return await this.#fetch(id, request as RequestOf<typeof apis.fetch>);
@@ -153,19 +172,31 @@ export class SimulatedBrokers {
     return this.#findEpochs(id, request as RequestOf<typeof apis.offsetForLeaderEpoch>);
   }
 
-  #metadata(): object {
+  #metadata({ topics }: RequestOf<typeof apis.metadata>): object {
     const alive = this.#brokers.filter(({ listener }) => listener !== undefined);
     const ids = [1, 2, 3];
-    return {
+    const cluster = {
       clusterId: 'simulated',
       controllerId: alive[0]?.id ?? -1,
       errorCode: 0,
       brokers: alive.map(({ id, port }) => ({ nodeId: id, host, port })),
+    };
+    if (this.partitions.length === 0) {
+      const missing = {
+        errorCode: errorCodes.UNKNOWN_TOPIC_OR_PARTITION,
+        name: this.topic,
+        topicId: zeroUuid,
+        partitions: [],
+      };
+      return { ...cluster, topics: topics?.length ? [missing] : [] };
+    }
+    return {
+      ...cluster,
       topics: [
         {
           errorCode: 0,
           name: this.topic,
-          topicId,
+          topicId: this.topicId,
           partitions: this.partitions.map(({ leader, epoch }, partitionIndex) => ({
             errorCode: 0,
             partitionIndex,
@@ -228,7 +259,8 @@ export class SimulatedBrokers {
       topic,
       topicId,
       partitions: partitions.map(({ partition: partitionIndex, currentLeaderEpoch, fetchOffset }) => {
-        const found = this.#find(id, partitionIndex, currentLeaderEpoch);
+        const isKnown = topicId === this.topicId && this.partitions.length > 0;
+        const found = isKnown ? this.#find(id, partitionIndex, currentLeaderEpoch) : errorCodes.UNKNOWN_TOPIC_ID;
         const nothing = { partitionIndex, highWatermark: -1, abortedTransactions: null, records: null };
         if (typeof found === 'number') return { ...nothing, errorCode: found };
         const { safeEnd } = found;

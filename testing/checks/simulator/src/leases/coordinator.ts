@@ -1,10 +1,11 @@
 import type { SimulatedCoordinator } from '@streambus/client/simulation';
-import { type Api, apis, errorCodes, type RequestOf } from '@streambus/kafka';
+import { type Api, apis, errorCodes, type RequestOf, zeroUuid } from '@streambus/kafka';
 import type { Group } from './groups.ts';
+import type { CurrentTopic } from './reconciling-group.ts';
 
 type CommitRequest = RequestOf<typeof apis.offsetCommit | typeof apis.txnOffsetCommit>;
 /** By partition. */
-type Offsets = Map<number, number>;
+type Offsets = Map<number, { readonly offset: number; readonly leaderEpoch: number; readonly metadata: string | null }>;
 
 /** Stores the offsets of one group, also in transactions. These never time out. */
 export class Coordinator implements SimulatedCoordinator {
@@ -17,8 +18,10 @@ export class Coordinator implements SimulatedCoordinator {
   readonly refusedClients: Set<string> = new Set();
   /** By transactional id. */
   readonly #pending = new Map<string, Offsets>();
+  readonly #topic: () => CurrentTopic;
 
-  constructor(group: Group) {
+  constructor(group: Group, topic: () => CurrentTopic) {
+    this.#topic = topic;
     this.group = group;
     this.apis = [
       ...group.apis,
@@ -48,27 +51,42 @@ export class Coordinator implements SimulatedCoordinator {
   }
 
   #commit({ memberId, generationIdOrMemberEpoch, topics }: CommitRequest, offsets: Offsets): object {
-    const errorCode = this.refusesCommits
+    const refusal = this.refusesCommits
       ? errorCodes.COORDINATOR_LOAD_IN_PROGRESS
       : this.group.check(memberId, generationIdOrMemberEpoch);
     return {
       topics: topics.map(({ name, topicId, partitions }) => ({
         name,
         topicId,
-        partitions: partitions.map(({ partitionIndex, committedOffset }) => {
-          if (errorCode === 0) offsets.set(partitionIndex, committedOffset);
-          return { partitionIndex, errorCode };
-        }),
+        partitions: partitions.map(
+          ({
+            partitionIndex,
+            committedOffset: offset,
+            committedLeaderEpoch: leaderEpoch,
+            committedMetadata: metadata,
+          }) => {
+            const errorCode = refusal || this.#checkPartition(topicId, partitionIndex);
+            if (errorCode === 0) offsets.set(partitionIndex, { offset, leaderEpoch, metadata });
+            return { partitionIndex, errorCode };
+          },
+        ),
       })),
     };
+  }
+
+  /** @param topicId - zero in requests that name the topic */
+  #checkPartition(topicId: string, partition: number): number {
+    const current = this.#topic();
+    if (topicId !== zeroUuid && topicId !== current.topicId) return errorCodes.UNKNOWN_TOPIC_ID;
+    return partition < current.partitions.length ? 0 : errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
   }
 
   #fetch({ groups, requireStable }: RequestOf<typeof apis.offsetFetch>): object {
     const describe = (partitionIndex: number) => {
       const isUnstable = requireStable && [...this.#pending.values()].some((offsets) => offsets.has(partitionIndex));
-      const committedOffset = this.committed.get(partitionIndex) ?? -1;
+      const { offset = -1, leaderEpoch = -1, metadata = null } = this.committed.get(partitionIndex) ?? {};
       const errorCode = isUnstable ? errorCodes.UNSTABLE_OFFSET_COMMIT : 0;
-      return { partitionIndex, committedOffset, metadata: null, errorCode };
+      return { partitionIndex, committedOffset: offset, committedLeaderEpoch: leaderEpoch, metadata, errorCode };
     };
     return {
       groups: groups.map(({ groupId, topics }) => ({

@@ -42,8 +42,6 @@ export class ConsumerRun {
   readonly #members = new Set<Member>();
   /** The values that no handler has got yet: a partition and an offset. */
   readonly #waiting = new Set<string>();
-  /** In the order of their first starts. */
-  readonly #started: { readonly value: string; readonly name: string }[] = [];
   #workMs = slowWorkMs;
   #mayRepeat = false;
 
@@ -80,7 +78,7 @@ export class ConsumerRun {
     await stage.expect('the backlog is not gone', boundMs, () => this.#waiting.size === 0);
 
     const isCommitted = (): boolean =>
-      stage.brokers.partitions.every(({ end }, at) => stage.coordinator.committed.get(at) === end);
+      stage.brokers.partitions.every(({ end }, at) => stage.coordinator.committed.get(at)?.offset === end);
     if (this.#hasGroup) await stage.expect('the offsets are not committed', sessionMs + noticeMs, isCommitted);
     for (const member of this.#members) await member.close();
   }
@@ -183,19 +181,6 @@ export class ConsumerRun {
     const partition = Number.parseInt(value, 10);
     const owner = this.#hasGroup ? stage.coordinator.group.ownerOf(partition) : name;
     if (owner !== name) stage.fail(`${name} works on partition ${partition}, whose owner is ${owner ?? 'nobody'}`);
-    if (this.#waiting.delete(value)) this.#started.push({ value, name });
-    else if (!this.#mayRepeat && !this.#wasAhead(name, value)) stage.fail(`${name} repeats the record ${value}`);
-  }
-
-  /**
-   * Whether another member ran a record ahead of an earlier one that it left to this member. It could commit no offset
-   * between the two.
-   */
-  #wasAhead(name: string, value: string): boolean {
-    const [partition, offset = 0] = value.split(' ').map(Number);
-    const at = this.#started.findIndex((start) => start.value === value);
-    const isEarlier = ([own, ownOffset = 0]: readonly number[]): boolean => own === partition && ownOffset < offset;
-    const taken = this.#started.slice(at + 1).filter((start) => start.name === name);
-    return this.#started[at]?.name !== name && taken.some((start) => isEarlier(start.value.split(' ').map(Number)));
+    if (!this.#waiting.delete(value) && !this.#mayRepeat) stage.fail(`${name} repeats the record ${value}`);
   }
 }

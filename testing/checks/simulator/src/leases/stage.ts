@@ -7,6 +7,7 @@ import { SimulatedProcess } from '../world/simulated-process.ts';
 import { World } from '../world/world.ts';
 import { Coordinator } from './coordinator.ts';
 import { ClassicGroup, ModernGroup, partitions } from './groups.ts';
+import { ReconcilingGroup } from './reconciling-group.ts';
 
 const brokerHost = '127.0.0.1';
 const delayUs = 200;
@@ -25,13 +26,15 @@ export class Stage {
   readonly #refused = new Set<SimulatedProcess>();
   #failure: Error | undefined;
 
-  constructor(random: SeededRandom, isClassic: boolean) {
+  constructor(random: SeededRandom, protocol: 'classic' | 'modern' | 'reconciling') {
     this.random = random;
     const traits = { delayUs, jitterUs: 0, splitPercent: 0, transitBytes: 1 << 20 };
     this.#network = new SimulatedNetwork(this.#world, createSeededRandom(random.uint32()), traits);
     this.brokerProcess = this.spawn(brokerHost);
     const { clock } = this.brokerProcess;
-    this.coordinator = new Coordinator(isClassic ? new ClassicGroup(clock) : new ModernGroup(clock));
+    const topic = (): SimulatedBrokers => this.brokers;
+    const Model = { classic: ClassicGroup, modern: ModernGroup, reconciling: ReconcilingGroup }[protocol];
+    this.coordinator = new Coordinator(new Model(clock, topic), topic);
     const parts = { clock, random: this.brokerProcess.random, network: this.#portOf(this.brokerProcess) };
     this.brokers = new SimulatedBrokers({ ...parts, coordinator: this.coordinator, emptyFetchMs }, partitions.length);
     const awake = (): SimulatedProcess => this.#world.awake as SimulatedProcess;

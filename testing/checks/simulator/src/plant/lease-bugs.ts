@@ -9,6 +9,7 @@ export interface LeaseBug {
 }
 
 const membership = 'packages/kafkajs/src/consumer/group-membership.ts';
+const inheritedRanges = 'packages/client/src/consumer/group/core/inherited-ranges.ts';
 
 /** Bugs that the simulation of leases and delays must find, by name. */
 export const leaseBugs: Readonly<Record<string, LeaseBug>> = {
@@ -38,6 +39,27 @@ export const leaseBugs: Readonly<Record<string, LeaseBug>> = {
         wrong: 'return undefined;',
       },
     ],
+  },
+  'commit-without-ranges': {
+    what: 'a commit has only the offset, so a handover repeats the records that finished after it',
+    shows: /handovers: \S+ repeats the finished record/,
+    edits: [
+      {
+        file: 'packages/client/src/consumer/group/commit-loop.ts',
+        right: 'finished === undefined ? null',
+        wrong: 'true ? null',
+      },
+    ],
+  },
+  'ranges-without-epoch': {
+    what: 'finished ranges apply to the records that a new leader has written at their offsets',
+    shows: /handovers: (the group skips|\S+ finishes the record \d+ before)/,
+    edits: [{ file: inheritedRanges, right: '!isSameEpoch || ', wrong: '' }],
+  },
+  'ranges-without-timestamp': {
+    what: 'finished ranges apply to the records that were written at their offsets after a restore',
+    shows: /handovers: (the group skips|\S+ finishes the record \d+ before)/,
+    edits: [{ file: inheritedRanges, right: 'batch.maxTimestamp > maxTimestamp || ', wrong: '' }],
   },
   'partition-starves': {
     what: 'the reader finishes a batch before it turns to another partition',
