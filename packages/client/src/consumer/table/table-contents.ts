@@ -34,7 +34,7 @@ export interface DivergenceListener {
  */
 export class TableContents {
   /** The keys that have a value, by id. */
-  readonly values = new Map<unknown, Version>();
+  readonly values: Map<unknown, Version> = new Map();
   /** The versions that are not in `values`, by id. For a deleted key, the latest one is the first. */
   readonly #hidden = new Map<unknown, readonly Version[]>();
   /** The deleted keys that {@link forgetDeleted} has not seen yet, each with the time of its last change. */
