@@ -49,8 +49,9 @@ export interface Consuming {
    * await cluster.run(orders, { group: 'bakery', concurrency: 10 }, async (order) => bake(order.value));
    * ```
    *
-   * A failing record blocks its key. It blocks its partition only when 10,000 records or 16 MiB wait, or 1,000 records
-   * fail, and never blocks other partitions. Each attempt decodes it again. A handler may return an array of promises.
+   * A failing record blocks its key. It blocks its partition only when 10,000 records or 16 MiB wait, 1,000 records fail,
+   * or the records that finished after it no longer fit into a commit, and never blocks other partitions. Each attempt
+   * decodes it again. A handler may return an array of promises. A close or a rebalance repeats no finished record.
    *
    * A named topic must exist, or the consumer fails. Patterns are matched every 10 seconds, and every match needs the
    * Read permission. They never match internal topics or the `deadLetterTopic`, and a topic that appears later is read

@@ -106,7 +106,7 @@ export interface ConnectOptions {
   readonly maxRequestBytes?: number | undefined;
   /** How batches are compressed. `snappy` and `lz4` are faster with the optional packages `snappy` and `lz4-napi`. Default `none`. */
   readonly compression?: 'none' | 'gzip' | 'zstd' | 'snappy' | 'lz4' | undefined;
-  /** Logs outages and reconnects, as `(fields, message)`: pino or `console`. Default: outages are process warnings. */
+  /** Logs outages, reconnects, and failures of handlers without `onError`, as `(fields, message)`: pino or `console`. Default: outages are process warnings. */
   readonly logger?: Omit<Logger, 'child'> | undefined;
   /** The module `@opentelemetry/api`, to report spans and metrics and to propagate traces. Default: none. */
   readonly openTelemetry?: OpenTelemetryApi | undefined;
