@@ -13,7 +13,7 @@ export { copyDelays, copyDelaysActions, exportUsers } from './apis/copy-state.ts
 export { describeBackup } from './apis/describe-backup.ts';
 export { describeBalance } from './apis/describe-balance.ts';
 export { describeBudgets } from './apis/describe-budgets.ts';
-export { type DiskReport, describeDisks, exchangeDisks } from './apis/describe-disks.ts';
+export { type DiskReport, describeDisks, diskRequestsFromLevel, exchangeDisks } from './apis/describe-disks.ts';
 export { describeKnownBrokers } from './apis/describe-known-brokers.ts';
 export { describeLags } from './apis/describe-lags.ts';
 export { describeLoad } from './apis/describe-load.ts';

@@ -46,6 +46,9 @@ export const describeDisks = {
   response: { errorCode: { type: 'int16', versions: '0+' }, disks: disks as Disks },
 } as const;
 
+/** A broker that does not support this metadata level logs a warning for each ExchangeDisks and DescribeProgress. */
+export const diskRequestsFromLevel = 16;
+
 /** Two brokers tell each other about their own disk; none if its space is unknown. Only brokers send this request. */
 export const exchangeDisks = {
   key: 1046,

@@ -1,4 +1,5 @@
 import { BrokerError, dispatchToPeerHandlers, type PeerHandler } from '@streambus/broker-api';
+import { supportedFeatures } from '@streambus/metadata';
 import type { RaftNode } from '@streambus/raft-node';
 import { silentLogger } from '@streambus/runtime';
 import { createManualClock } from '@streambus/runtime/testing';
@@ -13,7 +14,9 @@ function setUp() {
   const progress = new Map([[2, { learner: false, match: 10 }]]);
   const own = { nodeId: 1, role: 'leader', commit: 10, applied: 10, transfers: [], progress };
   const other = { applied: 9, transfers: [] as object[], isOld: false };
-  const brokers = new Map([1, 2].map((brokerId) => [brokerId, { brokerId, incarnation: 'a', status: 'active' }]));
+  const brokers = new Map(
+    [1, 2].map((brokerId) => [brokerId, { brokerId, incarnation: 'a', status: 'active', supportedFeatures }]),
+  );
   const fenced: number[] = [];
   const serve = dispatchToPeerHandlers([
     progressHandler({ status: () => other } as unknown as RaftNode) as PeerHandler,
@@ -32,7 +35,7 @@ function setUp() {
       state: { brokers },
       async fenceBroker({ brokerId }: { readonly brokerId: number }) {
         fenced.push(brokerId);
-        brokers.set(brokerId, { brokerId, incarnation: 'a', status: 'fenced' });
+        brokers.set(brokerId, { brokerId, incarnation: 'a', status: 'fenced', supportedFeatures });
       },
     },
   };
@@ -44,7 +47,7 @@ function setUp() {
       await clock.advance(timeoutMs / 2);
     }
   };
-  return { clock, own, other, fenced, call, transferLeadership, run };
+  return { clock, brokers, own, other, fenced, call, transferLeadership, run };
 }
 
 const receiving = (doneBytes: number) => [{ direction: 'receiving', index: 10, doneBytes }];
@@ -78,6 +81,14 @@ describe('a broker is not fenced', () => {
     expect(fenced).toEqual([]);
   });
 
+  it('or even asked, if it runs an earlier version', async () => {
+    const { brokers, fenced, call, run } = setUp();
+    const earlier = supportedFeatures.map((feature) => ({ ...feature, maxLevel: Math.min(feature.maxLevel, 15) }));
+    brokers.set(2, { brokerId: 2, incarnation: 'a', status: 'active', supportedFeatures: earlier });
+    await run();
+    expect([fenced, call.mock.calls]).toEqual([[], []]);
+  });
+
   it('while it receives a snapshot', async () => {
     const { other, fenced, run } = setUp();
     await run((step) => {
@@ -88,7 +99,7 @@ describe('a broker is not fenced', () => {
 
   it.each([
     ['it is up to date', { applied: 10 }],
-    ['its version cannot respond', { isOld: true }],
+    ['it refuses the request', { isOld: true }],
   ])('if %s, and is not asked again while the metadata is unchanged', async (_, state) => {
     const { other, fenced, call, run } = setUp();
     Object.assign(other, state);

@@ -1,6 +1,12 @@
-import { callPeer, describeProgress, type PeerHandler, type PeerRpc } from '@streambus/broker-api';
+import {
+  callPeer,
+  describeProgress,
+  diskRequestsFromLevel,
+  type PeerHandler,
+  type PeerRpc,
+} from '@streambus/broker-api';
 import type { ResponseOf } from '@streambus/kafka';
-import type { Broker, MetadataStore } from '@streambus/metadata';
+import { type Broker, highestLevelOf, type MetadataStore } from '@streambus/metadata';
 import type { RaftNode } from '@streambus/raft-node';
 import { type Clock, delay, fallbackTo, type Logger, reportIfProgrammingError } from '@streambus/runtime';
 import { transferMetadataLeadership } from './leadership-transfer.ts';
@@ -84,6 +90,7 @@ export class ProgressMonitor {
       if (signal.aborted) return;
       const { commit } = node.status();
       for (const broker of store.state.brokers.values()) {
+        if (highestLevelOf(broker) < diskRequestsFromLevel) continue;
         const { brokerId, status, incarnation } = broker;
         if (status === 'fenced' || this.#watched.get(brokerId)?.incarnation !== incarnation)
           this.#watched.delete(brokerId);
@@ -107,7 +114,7 @@ export class ProgressMonitor {
     if (signal.aborted) return;
     const before = this.#watched.get(brokerId);
     if (progress === undefined) {
-      // It is asked again when there is more metadata, so that an older version gets few requests that it refuses.
+      // It is asked again when there is more metadata, and counts as up to date until then.
       this.#watched.set(brokerId, { ...nothing, appliedIndex: commit, incarnation, stalledChecks: 0 });
     } else if (before === undefined || hasAdvanced(before, progress)) {
       this.#watched.set(brokerId, { ...progress, incarnation, stalledChecks: 0 });

@@ -1,5 +1,12 @@
-import { callPeer, type DiskReport, exchangeDisks, type PeerHandler, type PeerRpc } from '@streambus/broker-api';
-import type { MetadataStore } from '@streambus/metadata';
+import {
+  callPeer,
+  type DiskReport,
+  diskRequestsFromLevel,
+  exchangeDisks,
+  type PeerHandler,
+  type PeerRpc,
+} from '@streambus/broker-api';
+import { highestLevelOf, type MetadataStore } from '@streambus/metadata';
 import type { Partition } from '@streambus/replication';
 import { type Clock, fallbackTo } from '@streambus/runtime';
 import type { SpaceMonitor } from './space-monitor.ts';
@@ -86,6 +93,7 @@ export class ClusterDisks {
     const timer = clock.setTimer(timeoutMs, () => late.abort(new Error(`no response within ${timeoutMs} ms`)));
     const ask = async (brokerId: number): Promise<readonly DiskReport[]> => {
       if (brokerId === this.#nodeId) return disks;
+      if (highestLevelOf(store.state.brokers.get(brokerId)) < diskRequestsFromLevel) return [];
       const response = await callPeer(peers, brokerId, { api: exchangeDisks, version: 0 }, { disks }, late.signal);
       this.#note(brokerId, response.disks[0]);
       return response.disks;
