@@ -70,11 +70,17 @@ const refusals: Readonly<Record<NewcomerRefusal, string>> = {
 class ServerNewcomer implements Newcomer {
   readonly #socket: Connection;
   readonly #dependencies: Pick<KafkaServerDependencies, 'logger' | 'metrics'>;
+  readonly #isOpen: () => boolean;
   /** Set after the TLS handshake. */
   connection: KafkaConnection | undefined;
   isRefused = false;
 
-  constructor(socket: Connection, dependencies: Pick<KafkaServerDependencies, 'logger' | 'metrics'>) {
+  constructor(
+    socket: Connection,
+    dependencies: Pick<KafkaServerDependencies, 'logger' | 'metrics'>,
+    isOpen: () => boolean,
+  ) {
+    this.#isOpen = isOpen;
     this.#socket = socket;
     this.#dependencies = dependencies;
   }
@@ -90,7 +96,12 @@ class ServerNewcomer implements Newcomer {
   refuse(reason: NewcomerRefusal): void {
     this.isRefused = true;
     const { logger, metrics } = this.#dependencies;
-    logger.warn({ client: formatAddress(this.#socket.remoteAddress) }, `closed a connection: ${refusals[reason]}`);
+    // Until the server opens, a client has no chance to authenticate.
+    const why =
+      this.connection !== undefined && !this.#isOpen()
+        ? 'the broker is still starting, or waits for a majority of its cluster'
+        : refusals[reason];
+    logger.warn({ client: formatAddress(this.#socket.remoteAddress) }, `closed a connection: ${why}`);
     metrics.connectionRefused(reason);
     if (this.connection === undefined) this.#socket.destroy();
     else this.connection.destroy();
@@ -120,6 +131,7 @@ export class KafkaServer {
   readonly #newcomers: Newcomers;
   readonly #waiting: KafkaConnection[] = [];
   #router: RequestRouter | undefined;
+  readonly #isOpen = (): boolean => this.#router !== undefined;
   readonly #listeners: Listener[] = [];
   #idleTimer: Timer | undefined;
   #onEmpty: (() => void) | undefined;
@@ -190,7 +202,7 @@ export class KafkaServer {
       client.connection.destroy();
       return;
     }
-    const newcomer = new ServerNewcomer(client.connection, this.#dependencies);
+    const newcomer = new ServerNewcomer(client.connection, this.#dependencies, this.#isOpen);
     this.#connectionsPerIp.set(newcomer.host, (this.#connectionsPerIp.get(newcomer.host) ?? 0) + 1);
     this.#start(client, newcomer, options);
   }
@@ -250,7 +262,7 @@ export class KafkaServer {
     const perIp = this.#connectionsPerIp.get(host) ?? 0;
     const exceeded = this.#exceeded(perIp);
     if (exceeded === undefined && this.#exceedsQuota(socket)) return;
-    const client = new ServerNewcomer(socket, this.#dependencies);
+    const client = new ServerNewcomer(socket, this.#dependencies, this.#isOpen);
     const isKnown = options.secure === undefined && options.login === undefined;
     const limit = exceeded ?? (isKnown || this.#newcomers.add(client) ? undefined : 'max_logins');
     if (limit !== undefined) {

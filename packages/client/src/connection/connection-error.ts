@@ -128,7 +128,8 @@ function diagnoseSilence(cause: unknown, { received, tls, timeoutMs }: FailedHan
   const closed = 'closed the connection without a response';
   if (received !== '' || (tls?.cert && tls.key) || tls?.pfx) return ['closed', closed];
   if (tls === undefined) return ['closed', `${closed} (it may expect TLS, or be another kind of server)`];
-  const text = 'closed the connection after the TLS handshake; perhaps it requires a client certificate';
+  const text =
+    'closed the connection after the TLS handshake; perhaps it is starting and waits for a majority of its cluster, or it requires a client certificate';
   return ['mayNeedCertificate', `${text}: ${setCertificate}`];
 }
 

@@ -8,7 +8,12 @@ import {
   type RequestInputOf,
 } from '@streambus/kafka';
 import { silentLogger } from '@streambus/runtime';
-import { createManualClock, createMemoryNetwork, type ManualClock } from '@streambus/runtime/testing';
+import {
+  createManualClock,
+  createMemoryNetwork,
+  createRecordingLogger,
+  type ManualClock,
+} from '@streambus/runtime/testing';
 import { createPlainExchange } from '@streambus/security';
 import { expect, it } from 'vitest';
 import type { Handler } from '../handler.ts';
@@ -197,4 +202,20 @@ it('handles other requests between handshake and password as before authenticati
   await client.call(apis.saslHandshake, 1, { mechanism: 'PLAIN' });
   expect(await client.call(apis.metadata, 9, metadata)).toMatchObject({ topics: [{ errorCode: 34 }] });
   expect(await client.call(apis.metadata, 9, metadata)).toBe('closed');
+});
+
+it.each([
+  [true, 'the client did not authenticate in time'],
+  [false, 'the broker is still starting, or waits for a majority of its cluster'],
+])('says why it closes a connection without authentication (open: %s)', async (isOpen, why) => {
+  const [clock, logger, metrics] = [createManualClock(), createRecordingLogger(), createServerMetrics()];
+  const network = createMemoryNetwork({ clock });
+  const onFatal = (error: Error) => expect.unreachable(error.message);
+  const server = new KafkaServer({ ...defaultServerOptions, login }, { network, clock, logger, metrics, onFatal });
+  const address = await server.bind({ host: '127.0.0.1', port: 0 });
+  if (isOpen) server.open(new RequestRouter(handlers, (api) => metrics.request(api), clock));
+  await clock.until(network.connect(address, { timeoutMs: 1000 }));
+  await clock.advance(60_000);
+  expect(logger.lines.map(({ message }) => message)).toContain(`closed a connection: ${why}`);
+  await clock.until(server.close(0));
 });

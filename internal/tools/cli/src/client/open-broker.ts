@@ -23,7 +23,7 @@ const withFlags: Partial<Record<ConnectionProblem, string>> = {
   hasNoTls: 'does not use TLS: omit --tls-ca',
   untrustedCertificate: `has a certificate that no trusted CA has issued: ${passCa}`,
   needsCertificate,
-  mayNeedCertificate: `closed the connection after the TLS handshake; perhaps it ${needsCertificate}`,
+  mayNeedCertificate: `closed the connection after the TLS handshake. A broker does so while it waits for a majority of its cluster (its log and /health/ready say so), or if it ${needsCertificate}`,
   needsSasl: 'requires authentication: name a user with --user NAME',
   hasNoSasl: 'does not use SASL: omit --user, or use the port of a listener with SASL',
 };
