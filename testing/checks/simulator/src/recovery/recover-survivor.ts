@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import type { DiskLoss } from '@streambus/runtime/testing';
 import type { Member } from '../cluster/member.ts';
 import { copyOf } from '../disk/damage.ts';
 import { Violation } from '../invariants/invariant.ts';
@@ -30,20 +31,19 @@ export async function recoverSurvivor(program: Program, survivor: Member): Promi
   if (shown.exitCode !== 1) throw new Violation(trueSuccess, `${line} exits with ${shown.exitCode}`);
   const looked = await files();
   requireKept([...before.keys(), ...looked.keys()], before, looked);
-  if (chance(program.random, 50)) await interrupt(program, survivor);
+  const loss = pick(program.random, [undefined, undefined, 'none', 'unsynced'] as const);
+  if (loss !== undefined) await interrupt(program, survivor, loss);
   const done = await streambus(program, `${line} --accept-loss`, disk);
   if (done.exitCode !== 0) throw new Violation('Operations Complete', `${line} --accept-loss: ${done.stderr}`);
-  // What the command has reported must be durable.
-  if (chance(program.random, 50)) survivor.disk.crash('unsynced');
   const report = JSON.parse(shown.stdout);
   if (!isDeepStrictEqual(JSON.parse(done.stdout), { ...report, recovered: true })) {
     throw new Violation(trueSuccess, `${line} has shown ${shown.stdout}, and done ${done.stdout}`);
   }
-  requireKept(
-    [...before.keys()].filter((path) => !path.startsWith('/data/broker.json')),
-    before,
-    await files(),
-  );
+  const others = [...before.keys()].filter((path) => !path.startsWith('/data/broker.json'));
+  // A power failure also takes what the killed broker has left in the page cache.
+  if (loss !== 'unsynced') requireKept(others, before, await files());
+  // What the command has reported must be durable.
+  if (chance(program.random, 50)) survivor.disk.crash('unsynced');
   return report;
 }
 
@@ -58,9 +58,8 @@ function requireKept(paths: readonly string[], before: Files, after: Files): voi
 }
 
 /** Kills the command, or cuts the power, between two changes of the disk. */
-async function interrupt(operator: Program, survivor: Member): Promise<void> {
+async function interrupt(operator: Program, survivor: Member, loss: DiskLoss): Promise<void> {
   const { stage, ledger, random } = operator;
-  const loss = pick(random, ['none', 'unsynced'] as const);
   const doomed = new Program(stage, ledger, 'doomed').start(async (program) => {
     await streambus(program, `${line} --accept-loss`, survivor.disk.portOf(program.process));
   });
