@@ -157,7 +157,9 @@ export class RemoteLog {
     if (isCopied && hasSameRetention(applied, settings())) {
       await log.retain({ nowMs, belowOffset: removableOffset, retentionBytes: 0 });
     }
-    const [excessive] = this.#excessiveEnds(local, nowMs);
+    // Segments that are copied already stay while the store cannot confirm that, and must not hide the later ones.
+    const ends = this.#excessiveEnds(local, nowMs);
+    const excessive = ends.find((end) => end > (records.copiedEndOffset ?? 0)) ?? ends[0];
     this.#awaitedCopyOffset = excessive === undefined ? 0 : Math.max(excessive, neededOffset);
     await this.#retainRemote(records, nowMs, keptOffset).catch((thrown: unknown) => {
       // The remote storage reports its own failures, and the caller must learn of removed segments.
