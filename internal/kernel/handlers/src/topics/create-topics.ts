@@ -1,3 +1,4 @@
+import { describeFullDisk } from '@streambus/broker-api';
 import type { TopicToCreate } from '@streambus/coordination';
 import {
   apis,
@@ -12,6 +13,7 @@ import { MetadataError, requireTopicName, requireTopicSettings } from '@streambu
 import { mapInTurns } from '@streambus/runtime';
 import { clusterResource } from '@streambus/security';
 import type { Handler, RequestContext } from '@streambus/server';
+import { visibleTo } from '../cluster/describe-disks.ts';
 import { configSourceCode } from '../configs/config-codes.ts';
 import { unmarked } from '../configs/mirror-marks.ts';
 import { requireQueueName, requireQueueSettings } from '../configs/queue-settings.ts';
@@ -99,6 +101,10 @@ export async function createTopic(
     if (validateOnly && checked !== undefined) {
       return created(services, name, noTopicId, checked.partitionCount, checked.replicationFactor, wanted);
     }
+    const fullDisk = services.disks?.admitTopic();
+    // The error of a metadata log that is full, which clients retry.
+    if (fullDisk !== undefined)
+      return refusedTopic(name, 'REQUEST_TIMED_OUT', describeFullDisk(visibleTo(services, context, fullDisk)));
     const { topicId, partitionCount, replicationFactor } = await services.topics.create(wanted, {
       timeoutMs: changeTimeout(timeoutMs),
     });

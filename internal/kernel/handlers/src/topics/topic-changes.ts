@@ -6,7 +6,7 @@ import type { BrokerServices } from '../services/services.ts';
 
 export type TopicServices = Pick<
   BrokerServices,
-  'config' | 'clock' | 'logger' | 'store' | 'authorizer' | 'topics' | 'topicConfigs'
+  'config' | 'clock' | 'disks' | 'logger' | 'store' | 'authorizer' | 'topics' | 'topicConfigs'
 >;
 
 /** As in Kafka's controller: more would block the metadata, and all requests that wait for it, for too long. */

@@ -6,7 +6,7 @@ import {
   type PeerHandler,
   type PeerRpc,
 } from '@streambus/broker-api';
-import { highestLevelOf, type MetadataStore } from '@streambus/metadata';
+import { type Broker, highestLevelOf, type MetadataStore } from '@streambus/metadata';
 import type { Partition } from '@streambus/replication';
 import { type Clock, fallbackTo } from '@streambus/runtime';
 import type { SpaceMonitor } from './space-monitor.ts';
@@ -78,6 +78,18 @@ export class ClusterDisks {
       else if (registration?.isr.includes(brokerId) === true) return report;
     }
     return undefined;
+  }
+
+  /**
+   * Returns this broker's disk if new topics must wait: the metadata lives on the reserve, which is for freeing space,
+   * and no broker could store their records.
+   */
+  admitTopic(): DiskReport | undefined {
+    const { monitor, store } = this.#dependencies;
+    if (!monitor.isUsingReserve) return undefined;
+    const hasSpace = ({ brokerId, status }: Broker): boolean =>
+      brokerId !== this.#nodeId && status !== 'fenced' && !this.#full.has(brokerId);
+    return [...store.state.brokers.values()].some(hasSpace) ? undefined : monitor.report();
   }
 
   /**

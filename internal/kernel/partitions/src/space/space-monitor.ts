@@ -93,6 +93,11 @@ export class SpaceMonitor {
     return this.#dependencies.clock.monotonicMs() - this.#measuredMs >= staleAfterMs;
   }
 
+  /** Whether the disk is full, and writes have needed space from the reserve. */
+  get isUsingReserve(): boolean {
+    return this.isFull && this.#dependencies.reserve.releasedBytes > 0;
+  }
+
   get reserveBytes(): number {
     return this.#dependencies.reserve.sizeBytes;
   }
