@@ -10,6 +10,8 @@ const maxWorkMs = 600;
 const maxMembers = 3;
 /** Includes the time in which a client refreshes its metadata, and so finds new partitions. */
 const settleMs = 400_000;
+/** For this time after a recreation, a member may have the assignment or the metadata of the deleted topic. */
+const staleMs = 15_000;
 
 type Handle = (records: readonly ReceivedRecord[], mayFail: boolean) => Promise<void>;
 
@@ -58,6 +60,11 @@ export class HandoverRun {
   #written = 0;
   #started = 0;
   #isHurried = false;
+  #staleUntilMs = 0;
+  /** Whether the group has had several members since the last recreation, while one of them could be stale. */
+  #hasOverlap = false;
+  /** Records up to this id may be repeated: a stale member can read a partition of another one from its beginning. */
+  #lastRepeatable = 0;
 
   constructor(stage: Stage) {
     this.#stage = stage;
@@ -74,6 +81,7 @@ export class HandoverRun {
       const event = events[random.below(events.length)] as Event;
       stage.note(event);
       await this.#apply(event);
+      this.#noteStaleMembers();
     }
     this.#append();
     this.#isHurried = true;
@@ -105,6 +113,8 @@ export class HandoverRun {
     this.#waiting.clear();
     await stage.pass(stage.random.below(2) * stage.random.below(25_000));
     stage.brokers.createTopic(1 + stage.random.below(3));
+    this.#staleUntilMs = stage.nowMs + staleMs;
+    this.#hasOverlap = false;
   }
 
   /**
@@ -137,6 +147,13 @@ export class HandoverRun {
         });
         partition.safeEnd = partition.store(encodeRecordBatch(records, { timestamp })).end;
       }
+    this.#noteStaleMembers();
+  }
+
+  #noteStaleMembers(): void {
+    if (this.#stage.nowMs >= this.#staleUntilMs) return;
+    this.#hasOverlap ||= this.#members.length > 1;
+    if (this.#hasOverlap) this.#lastRepeatable = this.#written;
   }
 
   #join(): void {
@@ -171,7 +188,7 @@ export class HandoverRun {
     const stage = this.#stage;
     const id = Number(`${value}`);
     stage.note(`${name} finishes ${id}, at offset ${offset} of partition ${partition}`);
-    if (this.#finished.has(id)) stage.fail(`${name} repeats the finished record ${id}`);
+    if (this.#finished.has(id) && id > this.#lastRepeatable) stage.fail(`${name} repeats the finished record ${id}`);
     this.#finished.add(id);
     const key = this.#waiting.get(id)?.key;
     const [first] = [...this.#waiting].find(([, written]) => written.key === key) ?? [id];
