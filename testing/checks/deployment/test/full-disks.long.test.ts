@@ -1,0 +1,154 @@
+import { rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { hasProgram } from '@streambus-testing/harness';
+import { mayMount, takeAllSpace } from '@streambus-testing/harness/small-disk';
+import { describe, expect, it, vi } from 'vitest';
+import { replicated, type SmallDiskCluster, startOnSmallDisks } from '../src/small-disk-cluster.ts';
+
+const mebibyte = 1024 * 1024;
+const equalDisks = [32, 32, 32].map((size) => size * mebibyte);
+const waiting = { timeout: 60_000, interval: 250 };
+
+async function untilHealthy({ run, prometheus }: SmallDiskCluster): Promise<void> {
+  await vi.waitFor(async () => {
+    const { code, output } = await run('cluster status');
+    expect([code, output]).toEqual([0, expect.stringContaining('0 under-replicated, 0 offline')]);
+  }, waiting);
+  await prometheus.resolved('StreamBusDiskFull');
+}
+
+/** Requires the alert and the failing status, each with the disk and its largest topic. */
+async function expectReportedFull(cluster: SmallDiskCluster, id: number): Promise<void> {
+  const { annotations } = await cluster.prometheus.fired('StreamBusDiskFull', cluster.instanceOf(id));
+  expect(annotations.summary).toContain(`The largest topics in ${cluster.pathOf(id)}: big (`);
+  const { code, output } = await cluster.run('cluster status');
+  expect(output).toMatch(new RegExp(`disk of broker ${id} \\(${cluster.pathOf(id)}\\) is full: .* topics are big \\(`));
+  expect(code).toBe(1);
+}
+
+/** Begins a transaction, a job and a group. @returns a function that completes them, which writes to the disks */
+async function beginWork({ client }: SmallDiskCluster): Promise<() => Promise<void>> {
+  await client.admin.createTopic('payments', { ...replicated, partitions: 1 });
+  await client.admin.setGroupOffsets('readers', [{ topic: 'small', partition: 0, offset: 0 }]);
+  const queue = client.queue<string>('mails', { keepMs: 3_600_000 });
+  await queue.add('welcome', { id: 'first' });
+  const [started, sent, mayEnd] = [
+    Promise.withResolvers<void>(),
+    Promise.withResolvers<void>(),
+    Promise.withResolvers<void>(),
+  ];
+  queue.work({}, async () => {
+    started.resolve();
+    await mayEnd.promise;
+  });
+  const committed = client.transaction('checkout', async (transaction) => {
+    await transaction.send('payments', { value: 'paid' });
+    sent.resolve();
+    await mayEnd.promise;
+  });
+  await Promise.all([started.promise, sent.promise]);
+  return async () => {
+    mayEnd.resolve();
+    await committed;
+    // More than the last block of a file holds.
+    for (let count = 0; count < 50; count++)
+      await client.admin.setGroupOffsets('readers', [{ topic: 'small', partition: 0, offset: count % 2 }]);
+    await vi.waitFor(async () => {
+      const read = await Array.fromAsync(client.read('payments', { until: 'end' }));
+      expect(read.map(({ value }) => String(value))).toEqual(['paid']);
+      expect(await queue.get('first')).toMatchObject({ state: 'completed' });
+    }, waiting);
+  };
+}
+
+describe.skipIf(!hasProgram('prometheus') || !mayMount)('with Prometheus, and the right to mount', () => {
+  it('producers fill three disks: an alert fires first, and a shorter retention heals the cluster', async () => {
+    await using cluster = await startOnSmallDisks(equalDisks);
+    const { brokers, prometheus, run } = cluster;
+    while (cluster.freeShare(1) > 0.095) await cluster.write();
+    const { annotations } = await prometheus.fired('StreamBusDiskNearlyFull', cluster.instanceOf(1));
+    expect(await prometheus.alerts()).not.toContain('StreamBusDiskFull');
+    const completeWork = await beginWork(cluster);
+
+    // More than fits: the producers wait at the floor.
+    const producing = (async () => {
+      for (let round = 0; round < 20; round++) await cluster.write();
+    })();
+    const [full] = await vi.waitFor(async () => {
+      const samples = await prometheus.query('streambus_data_disk_full == 1');
+      expect(samples).not.toEqual([]);
+      return brokers.ids.filter((id) =>
+        samples.some(({ metric }) => metric['instance'] === cluster.instanceOf(id).instance),
+      );
+    }, waiting);
+    expect(annotations.summary).toMatch(/Records are refused in .* The largest topics in .*: big \(/);
+    await expectReportedFull(cluster, full ?? 0);
+    await completeWork();
+
+    // All records are in active segments.
+    expect(await run('topics alter big --config retention.bytes=200000')).toMatchObject({ code: 0 });
+    await producing;
+    await untilHealthy(cluster);
+    await cluster.expectNoLoss();
+    expect(brokers.ids.filter((id) => !brokers.of(id).isRunning)).toEqual([]);
+  });
+
+  it('another program takes all space: offsets, jobs, a restart and a shorter retention still work', async () => {
+    await using cluster = await startOnSmallDisks(equalDisks);
+    const { brokers, run } = cluster;
+    while (cluster.freeShare(1) > 0.5) await cluster.write();
+    const completeWork = await beginWork(cluster);
+    const takeAll = (name: string) =>
+      Promise.all(brokers.ids.map((id) => takeAllSpace(join(cluster.pathOf(id), name))));
+    await takeAll('foreign');
+    for (const id of brokers.ids) await expectReportedFull(cluster, id);
+    await completeWork();
+
+    await brokers.of(3).kill();
+    await takeAll('more');
+    await brokers.start(3);
+    const refused = cluster.write();
+    await takeAll('even-more');
+    expect(await run('topics alter big --config retention.ms=1000')).toMatchObject({ code: 0 });
+    await refused;
+    await untilHealthy(cluster);
+    await cluster.expectNoLoss();
+  });
+
+  it('one disk of three is full: the others take over, also new topics, and deleted records free it', async () => {
+    await using cluster = await startOnSmallDisks([16 * mebibyte, 64 * mebibyte, 64 * mebibyte]);
+    const { client, run } = cluster;
+    for (let round = 0; round < 65; round++) await cluster.write();
+    await expectReportedFull(cluster, 1);
+    await client.admin.createTopic('new', replicated);
+    for (const partition of [0, 1, 2]) await client.send('new', { partition, value: 'served' });
+    expect(await run('records delete big --all --yes')).toMatchObject({ code: 0 });
+    await untilHealthy(cluster);
+    await cluster.write();
+    await cluster.expectNoLoss();
+  });
+
+  it('a broker whose reserve is gone too is fenced, gets no partitions, and returns with space', async () => {
+    await using cluster = await startOnSmallDisks(equalDisks);
+    const { client, run } = cluster;
+    await cluster.write();
+    await rm(join(cluster.pathOf(1), 'reserve'), { force: true });
+    const foreign = join(cluster.pathOf(1), 'foreign');
+    await takeAllSpace(foreign);
+    // More than the last block of the metadata's log holds.
+    for (let count = 0; count < 10; count++)
+      await client.admin.createTopic(`${count}`.padEnd(249, 'x'), { ...replicated, partitions: 1 });
+    await vi.waitFor(async () => {
+      await client.admin.configure({ topic: 'small' }, { 'retention.ms': 86_400_000 + Date.now() });
+      expect((await run('cluster status')).output).toMatch(/^1 +fenced/m);
+    }, waiting);
+    await expectReportedFull(cluster, 1);
+    await client.admin.createTopic('new', { ...replicated, replicationFactor: 2 });
+    for (const partition of [0, 1, 2]) await client.send('new', { partition, value: 'served' });
+    await cluster.write();
+    await rm(foreign);
+    await untilHealthy(cluster);
+    expect((await run('cluster status')).output).toMatch(/^1 +active/m);
+    await cluster.expectNoLoss();
+  });
+});
