@@ -16,17 +16,21 @@ import { toJsonText } from '../records/json-notation.ts';
 import type { ConsumedRecord } from '../records/record.ts';
 import { filterOption, type RecordFilter } from '../records/record-filter.ts';
 
-const examples = `
+const listExamples = `
+  streambus dead-letters list orders-failed
+  streambus dead-letters list orders-failed --since 2h --filter ECONNREFUSED`;
+
+const replayExamples = `
+  streambus dead-letters replay orders-failed --source orders --group billing
+  streambus dead-letters replay orders-failed --source orders --to orders-again`;
+
+const explanation = `
 A dead letter is a copy of a record that a consumer gave up on. Both commands
 select alike, so list shows what replay would send. A replayed record reaches
 every group that reads its destination. The topic TOPIC.replayed remembers
 what was sent, so a second replay sends only the rest.
 
-Examples:
-  streambus dead-letters list orders-failed
-  streambus dead-letters list orders-failed --since 2h --filter ECONNREFUSED
-  streambus dead-letters replay orders-failed --source orders --group billing
-  streambus dead-letters replay orders-failed --source orders --to orders-again`;
+Examples:`;
 
 const maxShownCharacters = 60;
 /** The reasons that stderr shows; `--json` has all. */
@@ -48,7 +52,7 @@ interface ReplayCommandOptions extends SelectOptions {
 
 /** `streambus dead-letters …`: records that consumers gave up on. */
 export function define(command: Command, context: CliContext): void {
-  command.addHelpText('after', examples);
+  command.addHelpText('after', explanation + listExamples + replayExamples);
 
   const list = command
     .command('list')
@@ -56,6 +60,7 @@ export function define(command: Command, context: CliContext): void {
     .option('--source <TOPIC>', 'only records that failed in this topic');
   addSelection(list, context).option('--limit <N>', 'the maximum number of dead letters to list', countOption(1), 100);
   addCommonOptions(list);
+  list.addHelpText('after', explanation + listExamples);
   list.action((topic: string, options: SelectOptions & { readonly limit: number }) => runList(topic, options, context));
 
   const replay = command
@@ -66,6 +71,7 @@ export function define(command: Command, context: CliContext): void {
     .option('--to <TOPIC>', 'send them to this topic instead, such as one that only the failed group reads')
     .option('--overwrite', 'allow a compacted destination, where they replace newer values of their keys');
   addCommonOptions(replay);
+  replay.addHelpText('after', explanation + replayExamples);
   replay.action((topic: string, options: ReplayCommandOptions) => runReplay(topic, options, context));
 }
 
