@@ -41,7 +41,8 @@ it.for(['run', 'runBatches', 'work'] as const)(
     const store = (records: unknown): unknown => stored.push(...JSON.parse(JSON.stringify([records].flat())));
     const cluster = real.connect({ strict: true });
     if (method === 'work') cluster.work(orders, options, store);
-    else cluster[method](orders, options, store);
+    else if (method === 'run') cluster.run(orders, options, store);
+    else cluster.runBatches(orders, options, store);
     await expect.poll(() => real.values(deadLetterTopic)).toEqual(['"two"']);
     await expect.poll(() => stored).toMatchObject([{ value: 1 }, { value: 3 }]);
     expect(logged).toContainEqual(expect.stringContaining('"offset":1'));
