@@ -154,7 +154,7 @@ it('commits the transaction marker after the last record, so that its expiry sto
   const [topic, group, cluster] = [await real.topic(), unique('g'), real.connect()];
   await cluster.transaction(unique('id'), (transaction) => transaction.send(topic, { value: 'last' }));
   await expect.poll(() => real.values(topic)).toEqual(['last']);
-  const consumer = cluster.run(topic, { group }, () => consumer.close());
+  const consumer = cluster.run(topic, { group }, (): Promise<void> => consumer.close());
   await consumer;
   expect(await real.committed(group, topic)).toEqual({ 0: 2 });
 });
