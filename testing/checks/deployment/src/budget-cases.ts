@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { connect } from '@streambus/client';
 import { apis, errorName } from '@streambus/kafka';
 import { connectKafka } from '@streambus-testing/harness';
+import { buildUnderTest } from './build-under-test.ts';
 
 /** A broker with 256 MiB, whose budgets a case fills. */
 export interface Subject {
@@ -80,7 +81,10 @@ export const budgetCases: Readonly<Record<string, BudgetCase>> = {
   },
 
   deduplication_ids: {
-    items: 105_000,
+    // 0.2.0 lacks the setting, so another build is filled to its default.
+    ...(buildUnderTest.binary === undefined
+      ? { settings: ['deduplication.max.ids=2500'], items: 2000 }
+      : { items: 105_000 }),
     async prepare(subject) {
       for (const user of users) await subject.run(`topics create ${user} --config streambus.delay.enable=true`);
       // Without schemas, the ids would borrow a second part.
@@ -108,9 +112,9 @@ export const budgetCases: Readonly<Record<string, BudgetCase>> = {
       for (let index = first; index < first + count; index++)
         await queue.schedule(`report-${index}`, { cron: '0 0 1 1 *' }, 'x'.repeat(40_000));
     },
-    remedy: 'streambus queues unschedule',
+    remedy: 'streambus schedules delete',
     async recover({ bootstrap, run }) {
-      await run('queues unschedule clicks report-0');
+      await run('schedules delete clicks/report-0');
       await using cluster = connect(bootstrap);
       const queue = cluster.queue('clicks');
       for (const { name } of await queue.schedules()) await queue.unschedule(name);
@@ -136,7 +140,9 @@ export const budgetCases: Readonly<Record<string, BudgetCase>> = {
     },
     async add({ bootstrap }, user, count) {
       using kafka = await connectKafka(bootstrap);
-      const topics = [{ name: 'events', partitions: [{ partitionIndex: 0, committedOffset: 0 }] }];
+      const topics = [
+        { name: 'events', partitions: [{ partitionIndex: 0, committedOffset: 0, committedMetadata: '' }] },
+      ];
       const commits = times(count, () => kafka.call(apis.offsetCommit, 7, { groupId: longName(user), topics }));
       for (const response of await Promise.all(commits)) requireSuccess(response.topics[0]?.partitions[0]?.errorCode);
     },

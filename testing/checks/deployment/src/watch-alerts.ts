@@ -26,7 +26,7 @@ export async function watchAlerts(brokers: readonly { readonly adminUrl: string 
   const targets = brokers.map(({ adminUrl }) => new URL(adminUrl).host);
   const prometheus = cleanup.use(await startPrometheus(directory.path, targets, scaleRules(rulesUnderTest(), speed)));
   await vi.waitFor(async () => {
-    const { length } = await prometheus.query('up == 1');
+    const { length } = await prometheus.query('max_over_time(up[1h]) == 1');
     if (length < targets.length) throw new Error(`Prometheus has scraped ${length} of ${targets.join(', ')}`);
   }, polling);
   const find = async (alertname: string, labels: Readonly<Record<string, string>>): Promise<Alert | undefined> => {

@@ -31,7 +31,7 @@ describe.skipIf(!hasProgram('prometheus'))('with Prometheus, which is not on eve
     await prometheus.fired('StreamBusCaExpires', { listener: 'SSL' });
     expect(await prometheus.alerts()).not.toContain('StreamBusCertificateExpires');
     expect(broker.stderr()).toContain('a CA of listener SSL expires in 1 days');
-    const doctor = `doctor --data-dir ${dataDir} --set ${settings.join(' --set ')}`;
+    const doctor = `doctor --data-dir ${dataDir} --admin-listen none --set ${settings.join(' --set ')}`;
     expect((await runCommand(undefined, doctor)).output).toMatch(/WARNING.*the CA "CN=Cluster" expires on/);
 
     await install(3650);

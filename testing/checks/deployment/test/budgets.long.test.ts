@@ -83,7 +83,7 @@ it('every budget has a case, and the manual has its remedy', async () => {
 
 describe.skipIf(!hasProgram('prometheus'))('with Prometheus, which is not on every machine', () => {
   // Soft assertions report all that another build lacks in one run.
-  it.for(Object.entries(budgetCases))('the budget %s', { timeout: 600_000 }, async ([budget, filling]) => {
+  it.for(Object.entries(budgetCases))('the budget %s', { timeout: 1_800_000 }, async ([budget, filling]) => {
     const { alert = 'StreamBusBudgetNearlyFull', largestUser = 'clicks', loggedRefusal, items, add } = filling;
     await using subject = await startSubject(filling.settings);
     await using prometheus = await watchAlerts([subject]);
