@@ -19,7 +19,19 @@ export function setUpStagedFile(vitest: typeof Vitest, planFile: string): void {
     ignoreWording(vitest, new Set(plan.droppedPhrases));
   }
   const { exceptions } = plan;
-  vitest.beforeEach(({ task, skip }) => {
-    skip(exceptions.some((exception) => covers(exception, task.file.name, task.fullTestName)));
+  const isException = (task: Vitest.RunnerTask): boolean =>
+    task.type === 'suite'
+      ? task.tasks.length > 0 && task.tasks.every(isException)
+      : exceptions.some((exception) => covers(exception, task.file.name, task.fullTestName));
+  // The hooks of a suite that has only exceptions may be what fails.
+  const dropHooks = (task: Vitest.RunnerTask): void => {
+    if (task.type !== 'suite') return;
+    if (isException(task)) Object.assign(vitest.TestRunner.getSuiteHooks(task), { beforeAll: [], afterAll: [] });
+    for (const inner of task.tasks) dropHooks(inner);
+  };
+  // biome-ignore lint/correctness/noEmptyPattern: vitest reads the names of fixtures from this pattern.
+  vitest.beforeAll(({}, file) => {
+    for (const task of file.tasks) dropHooks(task);
   });
+  vitest.beforeEach(({ task, skip }) => skip(isException(task)));
 }
