@@ -1,7 +1,7 @@
 import { jobHeaders } from '@streambus/kafka';
 import { topicName } from '../admin/topic-name.ts';
 import type { Cluster } from '../cluster.ts';
-import type { RecordFrom } from '../consumer/read/received-record.ts';
+import { DecodedRecord, type RecordFrom } from '../consumer/read/received-record.ts';
 import { deduplicateHeader } from '../records/delivery-options.ts';
 import type { OutgoingRecord } from '../records/outgoing-record.ts';
 import { toTopic } from '../records/topics/subscription.ts';
@@ -139,9 +139,14 @@ class Replay {
 /** A broker would delay the record again, or drop it as a duplicate of the one that failed. */
 const deliveryHeaders: readonly string[] = [jobHeaders.delayMs, deduplicateHeader, `${deduplicateHeader}-ms`];
 
-function toReplayed({ encoded: { key, value }, headers }: AnyRecord): OutgoingRecord {
+function toReplayed(record: AnyRecord): OutgoingRecord {
   const isKept = (name: string): boolean => !name.startsWith(headerPrefix) && !deliveryHeaders.includes(name);
-  return { key, value, headers: Object.entries(headers).filter(([name]) => isKept(name)) };
+  // `headers` groups the values by name, which changes their order.
+  const headers =
+    record instanceof DecodedRecord
+      ? record.listHeaders().map(({ key, value }) => [key, value] as const)
+      : Object.entries(record.headers);
+  return { ...record.encoded, headers: headers.filter(([name]) => isKept(name)) };
 }
 
 function isAboutRecord({ code, kafkaError }: ClientError): boolean {
