@@ -51,7 +51,7 @@ async function apis(admin: Admin): Promise<Things> {
 async function topicConfigs(admin: Admin, root: string): Promise<Things> {
   const topic = 'surface';
   const manual = readFileSync(join(root, 'docs', 'reference', 'topic-settings.md'), 'utf8');
-  const configurationKeys = Array.from(manual.matchAll(/^\| `([^`]+)`/gm), ([, name = '']) => name);
+  const configurationKeys = Array.from(manual.matchAll(/^### `([^`]+)`/gm), ([, name = '']) => name);
   await admin.createTopics({ topics: [topic] });
   const [described] = await admin.describeConfigs({
     resources: [{ resourceType: ConfigResourceTypes.TOPIC, resourceName: topic, configurationKeys }],

@@ -11,6 +11,16 @@ export function table(head: readonly string[], rows: readonly (readonly string[]
   return [line(first, ' '), line([], '-'), ...others.map((row) => line(row, ' '))].join('\n');
 }
 
+/**
+ * A setting under a heading of its own, so that it can be linked to and found, and fits a narrow screen.
+ *
+ * @param facts - by their labels. An empty one is left out
+ */
+export function settingEntry(name: string, description: string, facts: Readonly<Record<string, string>>): string {
+  const items = Object.entries(facts).flatMap(([label, fact]) => (fact === '' ? [] : [`- ${label}: ${fact}`]));
+  return `### \`${name}\`\n\n${escaped(description)}\n\n${items.join('\n')}`;
+}
+
 /** Escapes text so that Markdown does not treat it as emphasis or a link. */
 export function escaped(text: string): string {
   return text.replace(/[[\]_*]/g, '\\$&');
