@@ -4,4 +4,4 @@
  * @packageDocumentation
  */
 
-export { type ReplayedDirectory, replayDirectory } from './storage/replay-directory.ts';
+export { type ReplayedDirectory, replayDirectory } from './start/replay-directory.ts';

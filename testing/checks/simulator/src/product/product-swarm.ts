@@ -1,9 +1,9 @@
 import { productBugs } from '../plant/product-bugs.ts';
-import { recoveryKinds } from '../recovery/recovery-kinds.ts';
 import { runOnWorkers, type SeedRange } from '../swarm/worker-pool.ts';
 import type { ProductReport, ProductSubject } from './run/run-product.ts';
 import { type Counted, countedKinds } from './setup/kinds.ts';
 import { drawnBy } from './setup/product-traits.ts';
+import { recoveryKinds } from './setup/recovery-kinds.ts';
 
 /** What a worker is told at its beginning. */
 export interface ProductWorkerSettings {

@@ -1,7 +1,7 @@
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { chance, drawProductTraits, type ProductTraits } from '../product/setup/product-traits.ts';
+import { survivorStates } from '../product/setup/recovery-kinds.ts';
 import { pick } from '../setup/pick.ts';
-import { survivorStates } from './recovery-kinds.ts';
 
 /** What a seed decides before a majority is lost. */
 export interface RecoveryTraits {

@@ -1,5 +1,5 @@
-import type { RecoveryKind } from '../../recovery/recovery-kinds.ts';
 import { brokerFaultKinds, type FaultKind } from '../../setup/fault-kinds.ts';
+import type { RecoveryKind } from './recovery-kinds.ts';
 
 /** What a seed may use. */
 export const features = [

@@ -3,12 +3,12 @@ import type { Clock, Disk, Logger, Random } from '@streambus/runtime';
 import type { StateMachine } from '../api/state-machine.ts';
 import { SessionedStateMachine } from '../sessions/sessioned-state-machine.ts';
 import { restoreStateMachine } from '../snapshots/restore-state-machine.ts';
-import { FileSnapshotStore } from './file-snapshot-store.ts';
-import { replayMembership } from './force-new-cluster.ts';
-import { readIdentity } from './identity.ts';
-import { memberIds } from './member-ids.ts';
-import { toStorageError } from './storage-errors.ts';
-import { assertComplete, openRecords, readView, wiped } from './stored-log.ts';
+import { FileSnapshotStore } from '../storage/file-snapshot-store.ts';
+import { replayMembership } from '../storage/force-new-cluster.ts';
+import { readIdentity } from '../storage/identity.ts';
+import { memberIds } from '../storage/member-ids.ts';
+import { toStorageError } from '../storage/storage-errors.ts';
+import { assertComplete, openRecords, readView, wiped } from '../storage/stored-log.ts';
 
 export interface ReplayDependencies {
   readonly disk: Disk;
