@@ -10,8 +10,7 @@ const pages = join(site, '.pages');
 
 rmSync(pages, { recursive: true, force: true });
 mkdirSync(join(pages, 'public'), { recursive: true });
-copyPages(root, pages);
-await writeApiPages(root, pages);
+copyPages(root, pages, await writeApiPages(root, pages));
 // Its own bundle, because bundling it again would take longer than all the rest.
 copyFileSync(join(site, 'node_modules/@mermaid-js/tiny/dist/mermaid.tiny.js'), join(pages, 'public/mermaid.js'));
 await build(site);

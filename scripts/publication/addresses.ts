@@ -37,6 +37,18 @@ export function siteAddressOf(file: string, link: string): string | undefined {
   return page === undefined ? undefined : `/${page}${anchor === undefined ? '' : `#${anchor}`}`;
 }
 
+/**
+ * The export that a link names, such as `client#Queue` for `packages/client/src/queues/queue.ts#Queue`. On GitHub such a link
+ * opens the declaration with its TSDoc, and the site replaces it with the page that is generated from that.
+ */
+export function exportOf(file: string, link: string): string | undefined {
+  const [, path, name] = /^([^:]+\.ts)#((?!L\d)\w+)$/.exec(link) ?? [];
+  if (path === undefined) return undefined;
+  // What the unpublished packages declare is exported by `streambus/testing`.
+  const [, api = 'testing'] = /^packages\/([^/]+)\//.exec(posix.join(posix.dirname(file), path)) ?? [];
+  return `${api}#${name}`;
+}
+
 /** The URL at which a site serves one of its addresses. */
 export function urlOf(address: string, site: string = siteUrl): string {
   return site + address.slice(1).replace(/(index)?\.md(?=#|$)/, '');

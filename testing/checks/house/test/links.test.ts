@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { mapLinks } from '../../../../scripts/markdown.ts';
-import { pageOf, siteAddressOf } from '../../../../scripts/publication/addresses.ts';
+import { exportOf, pageOf, siteAddressOf } from '../../../../scripts/publication/addresses.ts';
 import { checkLinks } from '../src/link-rules.ts';
 import { readRepository } from '../src/read-repository.ts';
 import { describeViolations } from '../src/repository.ts';
@@ -37,6 +37,13 @@ describe('Markdown', () => {
     expect(brokenIn('# A\n# A\n[second](#a-1) [third](#a-2)')).toEqual(['#a-2 leads nowhere']);
   });
 
+  it('links to an export only in the file that declares it', () => {
+    const [declaring, passing] = ['packages/ground/src/index.ts', 'packages/left/src/index.ts'];
+    const wrong = [`${declaring}#groun`, `${passing}#ground`, 'packages/ground/src/moved.ts#ground'];
+    const text = [`${declaring}#ground`, ...wrong].map((url) => `[type](${url})`).join(' ');
+    expect(brokenIn(text)).toEqual(wrong.map((url) => `${url} leads nowhere`));
+  });
+
   it('has only its addresses changed for the site', () => {
     const expected = forms.replaceAll(/(?<=\(|<|: )[a-f]\.(md|png)/g, '/$&');
     expect(mapLinks(forms, (url) => `/${url}`)).toBe(expected);
@@ -47,6 +54,16 @@ describe('Markdown', () => {
 describe('the site', () => {
   it.each(['png', 'svg', 'webp'])('has the images in %s', (format) => {
     expect(pageOf(`docs/images/console.${format}`)).toBe(`images/console.${format}`);
+  });
+
+  it.each([
+    ['docs/guides/queues.md', '../../packages/client/src/queues/queue.ts#Queue', 'client#Queue'],
+    ['packages/log/README.md', 'src/log/log.ts#Log', 'log#Log'],
+    ['docs/reference/api.md', '../../internal/tools/test-kit/src/start-broker.ts#TestBroker', 'testing#TestBroker'],
+    ['packages/log/README.md', 'src/log/log.ts#L10', undefined],
+    ['packages/log/README.md', 'src/log/log.ts', undefined],
+  ])('takes a link of %s to %s for the export %s', (file, link, expected) => {
+    expect(exportOf(file, link)).toBe(expected);
   });
 
   it('has generated pages in place of the sections of the API reference', () => {
