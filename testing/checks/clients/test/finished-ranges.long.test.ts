@@ -72,7 +72,7 @@ it.skipIf(!hasKcat)('skips nothing beside a member of librdkafka (needs kcat)', 
 });
 
 it.each([0, 100])('repeats records and skips none if brokers allow %i bytes of metadata', async (maxBytes) => {
-  await using broker = await startBroker({ config: { 'offset.metadata.max.bytes': maxBytes } });
+  await using broker = await startBroker({ config: { offsetMetadataMaxBytes: maxBytes } });
   const warnings: string[] = [];
   const ignore = (): void => {};
   const logger = {
