@@ -77,6 +77,7 @@ export const plans: Readonly<Record<string, PagePlan>> = {
       "cluster.read('orders'))": { until: 'two coffees' },
       kitchen: { until: 'orders[0]@1: two coffees' },
       'welcome-bob': { until: 'mail to bob@example.com' },
+      startStore: { until: 'visits: 1' },
     },
   },
   'apps/broker/README.md': { setUp: '', steps: { '--brokers 3': { before: 'stop' } } },
