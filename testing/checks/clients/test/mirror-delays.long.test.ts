@@ -126,7 +126,7 @@ it.for([
   const brokers = standby.ids.map(standby.of);
   for (const { bootstrap } of brokers) {
     await sendDelayed(source.bootstrap, 10);
-    await expect.poll(() => codeOf(bootstrap, 'mirror', 'status'), waitOptions).toBe(0);
+    await expect.poll(() => streambusOutput(bootstrap, 'mirror', 'status'), waitOptions).toContain('spare is complete');
   }
   await expect.poll(() => codeOf(standby.bootstrap, 'mirror', 'stop', 'spare'), waitOptions).toBe(0);
   await expect.poll(() => metricOf(brokers, 'streambus_delayed_records'), waitOptions).toBe(33_020);
