@@ -100,7 +100,7 @@ export class MessageSender {
     const { link } = this.#parts;
     const hasKeys = ({ topic, messages }: TopicMessages): boolean =>
       link.view.topic(topic) !== undefined && messages.some(({ key = null }) => key !== null);
-    return link.metadataAge.isExpired() && batches.some(hasKeys);
+    return batches.some(hasKeys) && link.metadataAge.isExpired();
   }
 
   #enqueue(batches: readonly TopicMessages[], type: number): Promise<PendingSend[]> {
