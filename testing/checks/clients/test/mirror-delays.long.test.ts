@@ -14,7 +14,7 @@ import {
 import { expect, it } from 'vitest';
 import { waitOptions } from './support/mirrored-clusters.ts';
 
-/** `MIRROR_RECORDS=5000000` is the size that the manual names. */
+/** `MIRROR_RECORDS=5000000` is the size that a standby must handle. */
 const records = Number(process.env['MIRROR_RECORDS'] ?? 300_000);
 const memoryMib = 512;
 const topic = 'reminders';

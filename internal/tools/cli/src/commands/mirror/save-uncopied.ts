@@ -22,7 +22,7 @@ const readCommitted = 1;
  * Writes the committed records of some ranges to `DIRECTORY/TOPIC.ndjson`, as `consume --json` prints them. A file gets
  * that name only when it is complete and on the disk, because the records are truncated next.
  *
- * @throws CliError
+ * @throws CliError for the topics that cannot be saved, after the others are
  */
 export async function saveUncopied(
   directory: string,
@@ -32,6 +32,7 @@ export async function saveUncopied(
 ): Promise<void> {
   const { disk, stderr } = context;
   if (version < 3) throw new CliError('CLI_FAILED', '--save-to: the broker does not list uncopied records; upgrade it');
+  const failures: string[] = [];
   for (const [topic, ranges] of Map.groupBy(uncopied, (range) => range.topic)) {
     const path = join(directory, `${topic}.ndjson`);
     const unfinished = `${path}.part`;
@@ -46,11 +47,10 @@ export async function saveUncopied(
       stderr.write(`saved ${count === 1 ? '1 record' : `${count} records`} of ${topic} to ${path}\n`);
     } catch (thrown) {
       rethrowProgrammingError(thrown);
-      throw new CliError('CLI_FAILED', `cannot save ${topic} to ${path}: ${toError(thrown).message}`, {
-        cause: thrown,
-      });
+      failures.push(`cannot save ${topic} to ${path}: ${toError(thrown).message}`);
     }
   }
+  if (failures.length > 0) throw new CliError('CLI_FAILED', failures.join('\n'));
 }
 
 /** @returns the number of records */
