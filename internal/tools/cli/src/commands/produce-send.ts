@@ -1,6 +1,5 @@
 import type { CliContext } from '../base/context.ts';
 import { CliError } from '../base/errors.ts';
-import type { ImportReview } from '../client/import-review.ts';
 import type { OutgoingRecord, RecordSender } from '../client/record-sender.ts';
 import { toWarning } from '../options/strict.ts';
 import type { Input } from '../records/input.ts';
@@ -8,6 +7,7 @@ import { createProgress } from '../records/progress.ts';
 import { bytesOf, type RecordContent } from '../records/record.ts';
 import { type ReadOptions, readRecords } from './produce-input.ts';
 import { FileOrder, type ReadInput, sendPipeInOrder } from './produce-order.ts';
+import type { ImportReview } from './produce-review.ts';
 
 /** What one run of `produce` works with. */
 export interface ProduceRun {

@@ -5,7 +5,6 @@ import { CliError } from '../base/errors.ts';
 import type { ClientConnection } from '../client/client-connection.ts';
 import { addConnectionOptions, type ConnectionOptions, readConnection } from '../client/connection.ts';
 import { requireBroker } from '../client/first-contact.ts';
-import type { ImportReview } from '../client/import-review.ts';
 import { findTopic, openCluster } from '../client/open-cluster.ts';
 import { createRecordSender, UndeliveredError } from '../client/record-sender.ts';
 import type { EmptyCells, EncodeRecord, EncodingOptions, NumericKeys } from '../client/schemas/encode-records.ts';
@@ -17,6 +16,7 @@ import { addTopicArgument, type TopicOption, theTopic } from '../options/topic-a
 import { type Input, openInput } from '../records/input.ts';
 import { createProgress, formatProgress, type Progress } from '../records/progress.ts';
 import { createRecordReader, type ReadOptions, type RecordOptions } from './produce-input.ts';
+import type { ImportReview } from './produce-review.ts';
 import { checkFiles, createWarner, reportProblem, sendAll } from './produce-send.ts';
 
 const examples = `
@@ -219,7 +219,7 @@ async function openReview(
 ): Promise<ImportReview | undefined> {
   const { fromJson, asIs, keySchema, schema, registry } = options;
   if (fromJson !== true || asIs) return undefined;
-  const { createImportReview } = await import('../client/import-review.ts');
+  const { createImportReview } = await import('./produce-review.ts');
   return createImportReview({
     topic,
     connection,

@@ -1,12 +1,12 @@
 import { describeConfig } from '@streambus/client/admin';
 import { fallbackTo } from '@streambus/runtime';
 import { readFrame } from '@streambus/schemas';
+import type { ClientConnection } from '../client/client-connection.ts';
+import { openRegistry } from '../client/schemas/open-registry.ts';
+import { subjectPath } from '../client/schemas/registered-versions.ts';
+import { schemaPath } from '../client/schemas/registry-client.ts';
+import { createTransport } from '../client/transport.ts';
 import type { RecordContent } from '../records/record.ts';
-import type { ClientConnection } from './client-connection.ts';
-import { openRegistry } from './schemas/open-registry.ts';
-import { subjectPath } from './schemas/registered-versions.ts';
-import { schemaPath } from './schemas/registry-client.ts';
-import { createTransport } from './transport.ts';
 
 type Part = 'key' | 'value';
 
