@@ -24,7 +24,7 @@ export interface LenientPromise<Value> extends Promise<any> {
 }
 
 /**
- * What a method passes to its callback: `Now` where a program calls the method, and only `Before` where a test double
+ * What a method returns, or passes to its callback: `Now` where a program calls the method, and only `Before` where a test double
  * implements it. The method declares `Use extends string = 'call'`, which nobody sets: a call gets that default, and a
  * double is checked for any string.
  */

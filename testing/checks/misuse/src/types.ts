@@ -143,7 +143,14 @@ export class Shape {
   #awaited(): Shape {
     const type = this.#type;
     const isPromise = type.isTypeReference() && /^Promise(Like)?$/.test(type.getSymbol()?.name ?? '');
-    return isPromise ? this.#of(this.#checker.getTypeArguments(type)[0]) : this;
+    return isPromise ? this.#of(this.#forCallers(this.#checker.getTypeArguments(type)[0])) : this;
+  }
+
+  /** Of the client's `Passed` type, whose constraint is for test doubles, the type that a program gets. */
+  #forCallers(type: Type | undefined): Type | undefined {
+    const choices = type?.isIndexedAccessType() ? this.#checker.getPropertiesOfType(type.getObjectType()) : [];
+    const call = choices.find(({ name }) => name === 'call');
+    return call === undefined ? type : this.#checker.getTypeOfSymbol(call);
   }
 
   #signatures(): readonly Signature[] {
