@@ -76,6 +76,7 @@ export const sampleSources: MetricsSources = {
   }),
   cluster: () => ({
     isController: true,
+    listenersDiffer: false,
     partitions: 7,
     underReplicated: 5,
     underMinIsr: 4,

@@ -43,6 +43,9 @@ export const troubleshootingCases: Readonly<Record<string, Coverage>> = {
   'SSL handshake failed': ofClient,
   'Invalid response size': ofClient,
   'A consumer gets no records although the topic has some': { fault: 'a transaction stays open' },
+  'A consumer ends with CLIENT_RECORDS_MISSING': {
+    reason: 'retention overtook one consumer, which gets the error; the cluster has no fault',
+  },
   'group member expired': ofClient,
   'TOPIC_AUTHORIZATION_FAILED, and the same for groups, transactional ids and the cluster': ofClient,
   UNKNOWN_TOPIC_OR_PARTITION: ofClient,

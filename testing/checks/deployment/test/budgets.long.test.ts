@@ -98,7 +98,8 @@ describe.skipIf(!hasProgram('prometheus'))('with Prometheus, which is not on eve
     await expect.soft(waited, 'the log warns before the first refusal').resolves.toContain(largestUser);
 
     const refusal = await fillUp(subject, filling);
-    const explained = loggedRefusal === undefined ? refusal : subject.logged(loggedRefusal);
+    const explained =
+      loggedRefusal === undefined ? refusal : await vi.waitUntil(() => subject.logged(loggedRefusal), polling);
     expect.soft(explained, 'the refusal names the largest user').toContain(largestUser);
     if (filling.withoutReserve === undefined) {
       const other = await add(subject, 'payments', 1).then(() => 'added', String);
