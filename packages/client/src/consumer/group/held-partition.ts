@@ -80,9 +80,11 @@ export class HeldPartition implements TopicPartition {
 
   /** The offset of the first record that has not been processed; undefined while it is unknown. */
   get offset(): number | undefined {
-    const { source } = this;
-    const fetched = source?.step === 'locate' ? undefined : (source?.nextBatch?.fromOffset ?? source?.offset);
-    return this.progress.position?.offset ?? this.firstOffset ?? fetched;
+    const { source, start } = this;
+    // The fetch offset would be too far while the reader holds the first batch, and has not returned a record yet.
+    const given = start !== undefined && 'offset' in start ? start.offset : undefined;
+    const first = source === undefined || source.step === 'locate' ? undefined : (source.locatedOffset ?? given);
+    return this.progress.position?.offset ?? this.firstOffset ?? first;
   }
 
   /**
