@@ -1,4 +1,5 @@
 import { describeDisks } from '@streambus/broker-api';
+import { apis, errorCodes } from '@streambus/kafka';
 import { silentLogger } from '@streambus/runtime';
 import { createMemoryDisk, type MemoryDisk } from '@streambus/runtime/testing';
 import { makeBrokerConfig } from '@streambus/settings';
@@ -54,4 +55,22 @@ it('a broker starts on a full disk after a power failure, with all acknowledged 
   await using broker = await start(disk);
   await using client = await connectClient(broker.bootstrap);
   expect(await valuesFrom(client, 'orders')).toEqual(values);
+});
+
+it('new topics do not use up the reserve, which lets a topic be deleted', async () => {
+  const disk = createSizedDisk();
+  await using broker = await start(disk);
+  await using client = await connectClient(broker.bootstrap);
+  await createTopic(client, 'orders', 1);
+  disk.setCapacity(disk.usedBytes);
+  await createTopic(client, 'from-the-reserve', 1);
+  await client.call(describeDisks, 0, {});
+  const topics = [{ name: 'refused', numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] }];
+  const [refused] = (await client.call(apis.createTopics, 5, { topics, timeoutMs: 5000 })).topics;
+  expect(refused).toMatchObject({
+    errorCode: errorCodes.REQUEST_TIMED_OUT,
+    errorMessage: expect.stringContaining('is full'),
+  });
+  const { responses } = await client.call(apis.deleteTopics, 4, { topicNames: ['orders'], timeoutMs: 60_000 });
+  expect(responses).toMatchObject([{ errorCode: 0 }]);
 });

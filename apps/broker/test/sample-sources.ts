@@ -55,8 +55,16 @@ export const sampleSources: MetricsSources = {
   diskFloor: {
     reserveBytes: 300,
     report: () => ({
-      ...{ brokerId: 1, path: '/data', freeBytes: 2000, totalBytes: 9000, floorBytes: 450, fullInMs: 60_000 },
-      ...{ isFull: false, isLow: false, hasAmpleSpace: true, topics: [{ name: 'orders', sizeBytes: 5000 }] },
+      brokerId: 1,
+      path: '/data',
+      freeBytes: 2000,
+      totalBytes: 9000,
+      floorBytes: 450,
+      fullInMs: 60_000,
+      isFull: false,
+      isLow: false,
+      hasAmpleSpace: true,
+      topics: [{ name: 'orders', sizeBytes: 5000 }],
     }),
   },
   queues: () => [{ queue: 'log append', unit: 'bytes', depth: 10, limit: 1000 }],

@@ -22,7 +22,12 @@ export async function readDisks(transport: CommandTransport): Promise<readonly D
   return (response?.disks ?? []).map((disk) => {
     const { brokerId: broker, path, totalBytes, freeBytes, floorBytes, isFull, fullInMs, topics } = disk;
     return {
-      ...{ broker, path, totalBytes, freeBytes, floorBytes, isFull },
+      broker,
+      path,
+      totalBytes,
+      freeBytes,
+      floorBytes,
+      isFull,
       fullInMs: fullInMs < 0 ? null : fullInMs,
       largestTopics: topics,
       problem: needsAttention(disk) ? describeDisk(disk) : null,
