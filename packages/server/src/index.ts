@@ -6,9 +6,9 @@
 
 export { errorResponse } from './authentication/error-response.ts';
 export type { LoginClient, LoginService } from './authentication/login-service.ts';
+export type { ConnectionOptions, IdentifiedConnection } from './connection-options.ts';
 export type { Answer, AnyHandler, ClientSoftware, Handler, RequestContext } from './handler.ts';
 export type { HttpClient, ServeHttp } from './http-client.ts';
-export type { ConnectionOptions, IdentifiedConnection } from './kafka-connection.ts';
 export { KafkaServer, type KafkaServerDependencies } from './kafka-server.ts';
 export type { RequestQuotas } from './quotas/request-quotas.ts';
 export { RequestRouter } from './request-router.ts';

@@ -21,12 +21,8 @@ import {
 import { anonymous, type ClientQuotas } from '@streambus/security';
 import { type Newcomer, type NewcomerRefusal, Newcomers } from './authentication/newcomers.ts';
 import { BufferedMemory } from './buffered-memory.ts';
-import {
-  type ConnectionOptions,
-  type IdentifiedConnection,
-  KafkaConnection,
-  type ListenerOptions,
-} from './kafka-connection.ts';
+import type { ConnectionOptions, IdentifiedConnection, ListenerOptions } from './connection-options.ts';
+import { KafkaConnection } from './kafka-connection.ts';
 import { MemoryBudget } from './memory-budget.ts';
 import type { RequestRouter } from './request-router.ts';
 import { RequestTurns } from './request-turns.ts';

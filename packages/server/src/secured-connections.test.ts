@@ -8,8 +8,8 @@ import {
   type RecordingLogger,
 } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
+import type { IdentifiedConnection } from './connection-options.ts';
 import type { Handler } from './handler.ts';
-import type { IdentifiedConnection } from './kafka-connection.ts';
 import { KafkaServer } from './kafka-server.ts';
 import { RequestRouter } from './request-router.ts';
 import { createServerMetrics } from './server-metrics.ts';

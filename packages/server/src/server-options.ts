@@ -10,8 +10,8 @@ import {
 } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import type { LoginService } from './authentication/login-service.ts';
+import type { ConnectionOptions, ListenerOptions } from './connection-options.ts';
 import type { ServeHttp } from './http-client.ts';
-import type { ConnectionOptions, ListenerOptions } from './kafka-connection.ts';
 
 /** Limits of a server and its connections. */
 export interface KafkaServerOptions extends ConnectionOptions {
