@@ -115,7 +115,7 @@ export class Appender {
       producerEpoch,
       ...sequences,
     };
-    return this.#take(batch, leadership.leaderEpoch, marker, lastEndedEpoch(marker, transactionVersion));
+    return this.#appendToLog(batch, leadership.leaderEpoch, marker, lastEndedEpoch(marker, transactionVersion));
   }
 
   /** See {@link Partition.reuseMarker}. */
@@ -135,7 +135,7 @@ export class Appender {
 
   #tryAppend(given: Uint8Array | InspectedBatch, leadership: Leadership, options: BatchOptions): AppendResult {
     const { partitionState, processor, clock } = this.#parts;
-    const { guard, before, after } = options;
+    const { guard } = options;
     const unavailable = this.#unavailable(leadership);
     if (unavailable !== undefined) return unavailable;
     const batch = isUint8Array(given)
@@ -152,11 +152,36 @@ export class Appender {
       const refusal = batch.isTransactional ? this.#refuseToOpen(batch, leadership.leaderEpoch, guard) : undefined;
       if (refusal !== undefined) return refusal;
     }
-    const { leaderEpoch } = leadership;
-    const first = before && this.#take(before, leaderEpoch, undefined);
+    return this.#appendWithNeighbors(batch, leadership.leaderEpoch, options);
+  }
+
+  /**
+   * Appends a producer's batch between the control batches that a service asked for. The three appends are not atomic:
+   * the log may refuse any of them, for example because its write queue is full.
+   *
+   * Example. Of a producer's three records, the last one is delayed:
+   *
+   * ```text
+   * offset   20                   21  22  (23)              24
+   *          before               batch                     after
+   *          holds all three      the two that are due now  a placeholder
+   *
+   * refused   in the log       result     consequence
+   * before    nothing          refused    The append can be repeated.
+   * batch     before           refused    The same. The delay service skips a `before` that lacks its batch.
+   * after     before, batch    appended   Only the placeholder is missing.
+   * ```
+   *
+   * The result of `after` is ignored because the records are in the log by then, and will be delivered. A refusal
+   * would make the caller append them again, which duplicates them unless the producer is idempotent. The placeholder
+   * has no data: it moves clients that resume after their last record, here at 23, past the end of the batch. Without
+   * it, they fetch that batch again until the partition gets its next one.
+   */
+  #appendWithNeighbors(batch: CheckedBatch, leaderEpoch: number, { before, after }: BatchOptions): AppendResult {
+    const first = before && this.#appendToLog(before, leaderEpoch, undefined);
     if (first?.kind === 'refused') return first;
-    const result = this.#take(batch, leaderEpoch, undefined);
-    if (after !== undefined && result.kind === 'appended') this.#take(after, leaderEpoch, undefined);
+    const result = this.#appendToLog(batch, leaderEpoch, undefined);
+    if (after !== undefined && result.kind === 'appended') this.#appendToLog(after, leaderEpoch, undefined);
     return result;
   }
 
@@ -181,7 +206,7 @@ export class Appender {
   }
 
   /** @param lastEpoch - the highest producer epoch whose transaction this batch begins or ends */
-  #take(
+  #appendToLog(
     batch: CheckedBatch,
     leaderEpoch: number,
     marker: TransactionMarker | undefined,

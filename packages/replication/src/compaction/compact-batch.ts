@@ -64,6 +64,22 @@ const maxHorizonMs = 2 ** 51 - 1;
  * Records of aborted transactions are removed. Those of committed ones leave their transaction, so that they do not
  * need its marker any longer.
  *
+ * Example with two transactions that write the key `k`. A dash is an empty batch, which keeps the offsets:
+ *
+ * ```text
+ * offset                                  0          1         2          3
+ * written                                 k=a (txn)  commit    k=b (txn)  abort
+ * first run                               k=a        commit    -          abort
+ * a run after all replicas have had one   k=a        commit*   -          abort*    * has a delete horizon
+ * a run after that horizon                k=a        -         -          -
+ * ```
+ *
+ * `k=b` does not replace `k=a`, because keys are not collected from aborted batches. The markers outlive the first run
+ * for the sake of other replicas: one that was away may have `k=b` and not yet its marker. If the marker were gone
+ * when it returns, that transaction would stay open there forever, and stop its last stable offset. The horizon then
+ * gives consumers that have read a record `delete.retention.ms` to reach its marker. A marker that is all that is left
+ * of its producer's current epoch stays longer; see {@link CompactionRules.isOnlyMarked}.
+ *
  * @returns `batch` itself if nothing changes
  * @throws KafkaError if the records cannot be read
  */

@@ -38,6 +38,16 @@ describe('a follower whose log parts from its leader', () => {
     expect(step).toEqual({ kind: 'truncate', endOffset: 2 });
   });
 
+  it('truncates twice in the example of commonEndOffset', () => {
+    const leader = endsOf([1, 1, 2, 2, 2, 4, 4]);
+    const stepOf = (epochs: readonly number[], divergingEpoch: LeaderAnswer['divergingEpoch']) =>
+      followerStep(endsOf(epochs), makeResponse({ divergingEpoch }));
+    expect(leader.epochEndOffset(3)).toEqual({ epoch: 2, endOffset: 5 });
+    expect(stepOf([1, 1, 1, 1, 3, 3], { epoch: 2, endOffset: 5 })).toEqual({ kind: 'truncate', endOffset: 4 });
+    expect(leader.epochEndOffset(1)).toEqual({ epoch: 1, endOffset: 2 });
+    expect(stepOf([1, 1, 1, 1], { epoch: 1, endOffset: 2 })).toEqual({ kind: 'truncate', endOffset: 2 });
+  });
+
   it('comes to exactly the common beginning of both, however they parted (property)', () => {
     const run = fc.record({ epoch: fc.integer({ min: 1, max: 2 }), length: fc.integer({ min: 1, max: 3 }) });
     const epochsFrom = (runs: readonly { epoch: number; length: number }[], first: number): number[] => {

@@ -32,6 +32,25 @@ export function followerStep(ends: FollowerEnds, response: LeaderAnswer): Follow
  * The highest offset up to which both logs can be equal, given the end of the leader's highest epoch that is at most
  * the follower's (KIP-101, KIP-595). If the follower does not have that epoch, the end of its own previous epoch
  * applies, and the next response may truncate further.
+ *
+ * Example. The two brokers led in turns, each too briefly for the other to copy its last records. The numbers are the
+ * leader epochs of the records:
+ *
+ * ```text
+ * offset     0  1  2  3  4  5  6
+ * leader     1  1  2  2  2  4  4
+ * follower   1  1  1  1  3  3
+ *
+ * fetch               the leader responds    the follower
+ * offset 6, epoch 3   epoch 2 ends at 5      has no epoch 2, and its epoch 1 ends at 4: truncates to 4
+ * offset 4, epoch 1   epoch 1 ends at 2      truncates to 2
+ * offset 2, epoch 1   records from 2 on      appends them
+ * ```
+ *
+ * One epoch has one leader, so two logs with the same epoch at an offset are equal up to there. Truncating to the
+ * leader's 5 in the first round would keep the record at offset 4, which the leader never had. Truncating to the
+ * follower's own high watermark would need no round trip, but that value lags, and acknowledged records could be lost.
+ * `divergence` in `fetch-rules.ts` is the leader's side.
  */
 function commonEndOffset({ logEndOffset, epochEndOffset }: FollowerEnds, epoch: number, endOffset: number): number {
   const own = epochEndOffset(epoch)?.endOffset ?? logEndOffset;

@@ -7,6 +7,25 @@ import type { IsrAnswer, IsrProposal, PartitionRegistration } from './registrati
  * Invariants:
  * 1. The ISR in the metadata is `committed`, or a set that was proposed since.
  * 2. A proposal belongs to a leader epoch and a partition epoch. A registration with a later one ends it.
+ *
+ * Example. Broker 1 leads with `min.insync.replicas=2`, and broker 3 has just caught up:
+ *
+ * ```text
+ * event                                  committed   waited for   high watermark
+ * all have 110; 1 proposes to add 3      1 2         1 2 3        110
+ * 1 and 2 reach 120                      1 2         1 2 3        110
+ * the proposal times out                 1 2         1 2 3        110
+ * a later partition epoch, without 3     1 2         1 2          120
+ * 2 is removed and stays eligible        1           (too few)    120
+ * 1 reaches 130                          1           (too few)    120
+ * ```
+ *
+ * In the second and third row, the metadata may already list broker 3, and could elect it. Had the leader acknowledged
+ * offsets 110 to 119, that election would lose them. Only a later partition epoch proves that the proposal can no
+ * longer succeed.
+ *
+ * In the last two rows the high watermark stands still, so broker 2 keeps every acknowledged record although it is
+ * outside the ISR. That makes it safe to elect if broker 1 fails too (KIP-966).
  */
 export class IsrState {
   #registration: PartitionRegistration;

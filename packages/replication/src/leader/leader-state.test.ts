@@ -87,6 +87,23 @@ describe('the high watermark', () => {
   });
 });
 
+it('waits for a replica that may have entered the ISR, as in the example of IsrState', () => {
+  const state = leader({ isr: [1, 2] });
+  state.advanced(110, 110, 1);
+  fetched(state, 2, 110);
+  const proposal = proposalIn(fetched(state, 3, 110));
+  state.advanced(120, 120, 1);
+  fetched(state, 2, 120);
+  expect(state.highWatermark).toBe(110);
+  state.onResponse(proposal, { kind: 'unknown' }, 2);
+  expect(state.highWatermark).toBe(110);
+  state.update(registration({ partitionEpoch: 21, isr: [1, 2] }));
+  expect(state.highWatermark).toBe(120);
+  state.update(registration({ partitionEpoch: 22, isr: [1], eligibleReplicas: [2] }));
+  state.advanced(130, 130, 3);
+  expect(state.highWatermark).toBe(120);
+});
+
 describe('an eligible replica outside the ISR (KIP-966)', () => {
   const eligible = { isr: [1, 2], eligibleReplicas: [3] };
   const awaited: LeaderEffect = { kind: 'awaitEligible', brokerIds: [3] };

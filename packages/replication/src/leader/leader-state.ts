@@ -58,6 +58,22 @@ const tooFewInSync: LeaderEffect = { kind: 'reportTooFewInSync' };
  *    leader epoch.
  * 3. It does not rise while the ISR is smaller than `minInsyncReplicas` (KIP-966).
  * 4. There is at most one running proposal.
+ *
+ * Example of the high watermark. Broker 1 leads, and brokers 2 and 3 are in sync. The leader's log ends at 120, of
+ * which 110 are durable. The columns show how much each replica is known to have durably:
+ *
+ * ```text
+ * event                    broker 1   broker 2   broker 3   high watermark
+ * the epoch has begun      110        unknown    unknown     90  as inherited: no follower has fetched yet
+ * broker 2 fetches at 120  110        120        unknown     90  broker 3 may have less
+ * broker 3 fetches at 105  110        120        105        105
+ * broker 3 fetches at 112  110        120        112        110  the leader's own disk is now the slowest
+ * the leader syncs to 118  118        120        112        112
+ * ```
+ *
+ * Followers copy records while the leader still syncs them, so they can be ahead of its disk. That is why the leader
+ * counts with its durable end, and not with the end of its log. Any member of the ISR may be the next leader, so a
+ * record is acknowledged only when all of them have it. {@link IsrState} shows what happens while the ISR changes.
  */
 export class LeaderState {
   readonly leaderEpoch: number;
@@ -148,7 +164,7 @@ export class LeaderState {
     this.#safeEndOffset = safeEndOffset;
     if (readableEndOffset > this.#readableEndOffset) this.#noteCaughtUp(nowMs);
     this.#readableEndOffset = readableEndOffset;
-    return this.#raise();
+    return this.#maybeRaiseHighWatermark();
   }
 
   /**
@@ -163,13 +179,13 @@ export class LeaderState {
     const registeredEpoch = this.#seed.brokers.find(brokerId)?.brokerEpoch ?? -1;
     if (before === undefined || brokerEpoch < Math.max(before.brokerEpoch, registeredEpoch)) return none;
     this.#followers[index] = afterFetch(before, position, this.#readableEndOffset, nowMs);
-    return joined(this.#raise(), this.#maybeExpand(nowMs));
+    return joined(this.#maybeRaiseHighWatermark(), this.#maybeExpand(nowMs));
   }
 
   /** Removes followers that no longer keep up from the ISR, and repeats failed proposals. */
   tick(nowMs: number): readonly LeaderEffect[] {
     this.#awaitedInEpoch = -1;
-    const awaiting = this.#raise();
+    const awaiting = this.#maybeRaiseHighWatermark();
     const effects = this.#maybeShrink(nowMs);
     return joined(awaiting, effects === none ? this.#maybeExpand(nowMs) : effects);
   }
@@ -184,7 +200,7 @@ export class LeaderState {
   }
 
   #afterIsrChange(): readonly LeaderEffect[] {
-    const effects = this.#raise();
+    const effects = this.#maybeRaiseHighWatermark();
     return this.#isr.isEnough ? effects : joined(effects, [tooFewInSync]);
   }
 
@@ -205,7 +221,7 @@ export class LeaderState {
     return this.#followers.findIndex((progress) => progress.brokerId === brokerId);
   }
 
-  #raise(): readonly LeaderEffect[] {
+  #maybeRaiseHighWatermark(): readonly LeaderEffect[] {
     if (!this.#isr.isEnough) return none;
     let inSync = this.#safeEndOffset;
     let eligible = Number.POSITIVE_INFINITY;

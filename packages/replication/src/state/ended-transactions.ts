@@ -26,19 +26,19 @@ export class EndedTransactions {
     this.#ended.push(transaction);
   }
 
-  /** The first offset of the earliest transaction whose marker is not below the high watermark. */
-  firstOffset(highWatermark: number): number | undefined {
-    if (highWatermark !== this.#highWatermark) this.#forgetBelow(highWatermark);
+  /** The first offset of the earliest transaction that is not forgotten. */
+  get firstOffset(): number | undefined {
     return this.#ended[this.#start]?.firstOffset;
   }
 
-  /** The transactions whose marker is not below the high watermark and that can affect {@link firstOffset}. */
-  from(highWatermark: number): readonly EndedTransaction[] {
-    this.#forgetBelow(highWatermark);
+  /** The transactions that can still affect {@link firstOffset}. */
+  list(): readonly EndedTransaction[] {
     return this.#ended.slice(this.#start);
   }
 
-  #forgetBelow(highWatermark: number): void {
+  /** Forgets the transactions whose marker is below the high watermark, including those that are added later. */
+  forgetBelow(highWatermark: number): void {
+    if (highWatermark === this.#highWatermark) return;
     const ended = this.#ended;
     this.#highWatermark = highWatermark;
     while (this.#start < ended.length && (ended[this.#start]?.markerOffset ?? 0) < highWatermark) this.#start++;

@@ -49,6 +49,19 @@ describe('a producer that the partition knows', () => {
     expect(table.check(batch(0))).toMatchObject({ kind: 'refused', error: 'OUT_OF_ORDER_SEQUENCE_NUMBER' });
   });
 
+  it.each([
+    [batch(7, 1, 1), { kind: 'append' }],
+    [batch(1, 2, 1), { kind: 'duplicate', firstOffset: 101 }],
+    [batch(8, 1, 1), { error: 'OUT_OF_ORDER_SEQUENCE_NUMBER' }],
+    [batch(0, 1, 1), { error: 'OUT_OF_ORDER_SEQUENCE_NUMBER' }],
+    [batch(0, 1, 2), { kind: 'append' }],
+    [batch(7, 1, 2), { error: 'OUT_OF_ORDER_SEQUENCE_NUMBER' }],
+    [batch(7, 1, 0), { error: 'INVALID_PRODUCER_EPOCH' }],
+  ])('gets the verdict of row %# in the example of check', (next, verdict) => {
+    const written = [0, 1, 3, 4, 5, 6].map((sequence) => batch(sequence, sequence === 1 ? 2 : 1, 1));
+    expect(tableWith(...written).check(next)).toMatchObject(verdict);
+  });
+
   it('goes on from 0 after the largest sequence', () => {
     const table = tableWith(batch(maxSequence));
     expect(table.check(batch(0))).toEqual({ kind: 'append' });

@@ -119,7 +119,28 @@ export class ProducerStateTable {
     return this.#open.get(producerId)?.epoch === producerEpoch;
   }
 
-  /** Decides what to do with a batch, without changing anything. */
+  /**
+   * Decides what to do with a batch, without changing anything.
+   *
+   * Example. A producer with epoch 1 has written six batches, of which the last five are remembered:
+   *
+   * ```text
+   * sequences   0     1-2       3     4     5     6
+   * offsets     100   101-102   103   104   105   106
+   *                   |--------- remembered --------|
+   *
+   * next batch              verdict
+   * epoch 1, sequence 7     append
+   * epoch 1, sequences 1-2  duplicate of offset 101: its response was lost
+   * epoch 1, sequence 8     out of order: 7 failed, and must be stored first
+   * epoch 1, sequence 0     out of order: with five requests in flight, its response must have arrived
+   * epoch 2, sequence 0     append: a new epoch starts at 0
+   * epoch 2, sequence 7     out of order
+   * epoch 0, any sequence   invalid epoch: a newer instance has fenced this one
+   * ```
+   *
+   * An unknown producer may start at any sequence, because its state may have expired or been evicted.
+   */
   check(batch: SequencedBatch): ProducerVerdict {
     const state = this.#find(batch.producerId);
     if (state === undefined) return append;
@@ -172,7 +193,7 @@ export class ProducerStateTable {
    * @param nowMs - on a monotonic clock, the same one for all calls
    */
   record(batch: SequencedBatch, stored: StoredBatch, nowMs: number): void {
-    const state = this.#heard(batch, stored.timestampMs, nowMs);
+    const state = this.#recordActivity(batch, stored.timestampMs, nowMs);
     state.marker = undefined;
     if (batch.firstSequence >= 0) {
       state.batches.push({
@@ -193,7 +214,7 @@ export class ProducerStateTable {
 
   /** Stores a marker. @returns the first offset of the transaction that it ends; undefined if none was open */
   end(marker: TransactionMarker, stored: StoredBatch, nowMs: number): number | undefined {
-    const state = this.#heard(marker, stored.timestampMs, nowMs);
+    const state = this.#recordActivity(marker, stored.timestampMs, nowMs);
     state.marker = { offset: stored.lastOffset, committed: marker.committed };
     state.coordinatorEpoch = marker.coordinatorEpoch;
     if (state.openSinceOffset < 0) return undefined;
@@ -259,8 +280,8 @@ export class ProducerStateTable {
     return this.#idle.get(producerId) ?? this.#open.get(producerId);
   }
 
-  /** The state of a producer that has written in this epoch. */
-  #heard(
+  /** Records that a producer has written in this epoch, and returns its state, which is created if necessary. */
+  #recordActivity(
     { producerId, producerEpoch: epoch }: Pick<SequencedBatch, 'producerId' | 'producerEpoch'>,
     lastTimestampMs: number,
     heardMs: number,

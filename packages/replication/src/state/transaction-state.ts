@@ -22,13 +22,14 @@ export class TransactionState {
   /** Adds the contents of a snapshot to an empty state. The high watermark may be a lower bound. */
   restore(saved: StateSnapshot | undefined, highWatermark: number, nowMs: number): void {
     this.producers.restore(saved?.producers ?? [], nowMs);
-    this.#ended.firstOffset(highWatermark);
+    this.#ended.forgetBelow(highWatermark);
     for (const ended of saved?.endedTransactions ?? []) this.#ended.add(ended);
   }
 
   /** The fields for a snapshot. The aborted transactions are saved apart. */
   stored(highWatermark: number): Pick<StateSnapshot, 'producers' | 'endedTransactions'> {
-    const endedTransactions = this.#ended.from(highWatermark);
+    this.#ended.forgetBelow(highWatermark);
+    const endedTransactions = this.#ended.list();
     return {
       producers: Array.from(this.producers.entries(), toStored),
       ...(endedTransactions.length > 0 && { endedTransactions }),
@@ -56,10 +57,28 @@ export class TransactionState {
 
   /**
    * The offset below which no future leader can change a transaction's outcome; see {@link Partition.lastStableOffset}.
+   *
+   * Example with the transactions of producers A and B:
+   *
+   * ```text
+   * offset   10    11    12         13      14
+   * batch    A     B     commit A   plain   abort B
+   *
+   * log end   high watermark   result
+   * 14        12               10       A's marker is not replicated: the next leader may lack it
+   * 14        13               11       A is decided, and B is open
+   * 15        14               11       B's marker is not replicated
+   * 15        15               15
+   * ```
+   *
+   * So a transaction holds readers back in two phases: while it is open (`producers`), and from its marker's append
+   * until the high watermark passes that marker (`#ended`). The plain record at 13 waits too, because consumers read
+   * in the order of offsets.
    */
   stableEndOffset(highWatermark: number): number {
     const open = this.producers.firstOpenOffset ?? highWatermark;
-    const ended = this.#ended.firstOffset(highWatermark) ?? highWatermark;
+    this.#ended.forgetBelow(highWatermark);
+    const ended = this.#ended.firstOffset ?? highWatermark;
     return Math.min(open, ended, highWatermark);
   }
 }
