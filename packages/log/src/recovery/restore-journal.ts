@@ -40,6 +40,31 @@ const keptSuffix = '.kept';
  * Replays a journal into the segments that may lack its entries, and removes the journal. Nothing else may read or
  * write the logs before.
  *
+ * A small write is acknowledged when the journal has it; its segment is synced later. Each entry names a segment, a
+ * position and the bytes, so replaying it twice does no harm. The danger is an entry that is too old, and would
+ * overwrite newer bytes.
+ *
+ * Example with the logs `a` and `b`. Group 5 began to reuse the first file, and has overwritten group 1. Between groups
+ * 4 and 5, `a` was truncated to byte 100:
+ *
+ * ```text
+ * first file    [5: released up to 2] [2]
+ * second file   [3] [4]
+ *
+ * group   entry                                 replayed
+ * 2       a, bytes 0-49                         no: released, so its segment was synced
+ * 3       a, bytes 50-99                        no: obsolete, and synced by the truncation
+ * 3       b, bytes 0-79                         yes
+ * 4       a, bytes 100-199                      no: obsolete; it would bring back truncated records
+ * 5       a, bytes 100-139, obsolete up to 4    yes
+ * ```
+ *
+ * 1. `neededGroups` finds the groups with a valid checksum and the journal's secret, drops the released ones, and sorts
+ *    the rest by sequence number: 3, 4, 5. A torn last group was never acknowledged, and is skipped.
+ * 2. `restoreLog` drops each log's obsolete entries. The log's checkpoint has the same mark, for a crash before group 5.
+ * 3. It writes the others, and syncs the segments.
+ * 4. Only then is the journal removed, so a crash during recovery repeats these steps.
+ *
  * @param root - the directory that contains the directories of all logs
  * @param strict - see `JournalOptions.strict`
  * @returns undefined if there is no journal
