@@ -138,7 +138,7 @@ async function fetch(
     const wanted = plan.partitions.map((partition) => withTopicName(services, partition, plan.sessionId !== 0));
     const pass = await readWithin(services, request, wanted, context, requester);
     if (context.signal.aborted) {
-      returnRecords(pass);
+      releaseBuffers(pass);
       return unread;
     }
     const remainingMs = deadlineMs - services.clock.monotonicMs();
@@ -146,13 +146,13 @@ async function fetch(
     const enough = pass.isUrgent || wanted.length === 0 || pass.sizeBytes >= minBytes || remainingMs <= 0;
     if (enough || hurry?.aborted || services.stopping.aborted) {
       if (context.quotas?.fetch(pass.sizeBytes) === true) {
-        returnRecords(pass);
+        releaseBuffers(pass);
         return { sessionId: plan.skip(), responses: [] };
       }
       const hints = new LeaderHints(services, context);
       const responses = await responsesOf(services, plan, { wanted, pass, isCommitted }, hints);
       if (context.signal.aborted) {
-        returnRecords(pass);
+        releaseBuffers(pass);
         return unread;
       }
       returnWhenSent(pass, context);
@@ -162,7 +162,7 @@ async function fetch(
         nodeEndpoints: hints.nodeEndpoints,
       };
     }
-    returnRecords(pass);
+    releaseBuffers(pass);
     hurry ??= hurrySignal(context);
     await waitForRecords(pass.readable, services.clock, remainingMs, [hurry, context.signal, services.stopping]);
     if (context.signal.aborted) return unread;
@@ -192,7 +192,7 @@ async function responsesOf(
 }
 
 /** Frees the memory and the files of records that were sent, or will be read again. */
-function returnRecords({ partitions, stored }: Pass): void {
+function releaseBuffers({ partitions, stored }: Pass): void {
   for (const { records } of partitions) {
     if (Array.isArray(records)) returnMemory(records.filter((chunk) => !isFileRange(chunk)));
   }
@@ -209,7 +209,7 @@ function returnWhenSent(pass: Pass, { onSent, signal }: RequestContext): void {
   if (pass.stored.length > 0) signal.addEventListener('abort', onClosed, { once: true });
   onSent(() => {
     signal.removeEventListener('abort', onClosed);
-    returnRecords(pass);
+    releaseBuffers(pass);
   });
 }
 

@@ -39,7 +39,7 @@ type Services = Pick<
 /** From this version on, clients name topics by id. */
 const firstVersionWithIds = 13;
 
-/** See {@link refuseNothing}. */
+/** See {@link rejectEmptyRequest}. */
 const lastVersionOfKafkajs = 7;
 
 type ProduceResult = ProduceResponseInput | undefined;
@@ -52,6 +52,28 @@ const forLeader = { acks: 'leader' } as const;
  * Appends record batches. They are checked in parallel and appended in the order of the requests; the responses wait for the disk together.
  *
  * With `acks` 0 there is no response. The client learns of an error because its connection is closed, as with Kafka.
+ *
+ * A request passes four stages. Only the second one waits for earlier requests of the connection:
+ *
+ * 1. Inspect: authorize, validate the batches, and confirm a transaction with its coordinator.
+ * 2. Append (`appendAll`): assign offsets, and copy the batches into the logs.
+ * 3. Wait (`makeResponse`): for the disk, or with `acks=all` for the in-sync replicas.
+ * 4. Respond. The connection sends the responses in the order of the requests.
+ *
+ * Example. Request A has a large compressed batch, which a thread validates. B follows with a small plain one:
+ *
+ * ```text
+ * A   inspect ............ append   wait ......... respond
+ * B     inspect (waits for A)    append   wait ... respond
+ * ```
+ *
+ * If B were appended as soon as it is valid, it would overtake A, and an idempotent producer would get
+ * `OUT_OF_ORDER_SEQUENCE_NUMBER`. If B waited for A's response, each request would need a sync of its own.
+ *
+ * That is why stages 2 and 3 are callbacks: {@link AppendOrder} decides when they run, and lets the next request go
+ * between them. Each stage returns a value if it can, and a promise only if it must wait. The usual request is thus
+ * inspected and appended within the call of `handle`; an `async` function would add promises and a microtask to every
+ * stage of every request.
  */
 export function produceHandler(services: Services): Handler<typeof apis.produce> {
   const order = new AppendOrder();
@@ -68,19 +90,19 @@ export function produceHandler(services: Services): Handler<typeof apis.produce>
       const batches = inspectBatches(services, request, context);
       const confirmed = write === undefined ? batches : confirmTransaction(services, request, write, context, batches);
       const inspections = services.disks?.mayRefuse === true ? afterMeasuring(services, confirmed) : confirmed;
+      const appendAll = (inspected: readonly Inspection[]): Outcomes | Promise<Outcomes> =>
+        appendInOrder(inspected, (one) => append(services, request, context, one, ignoredDelays), {
+          clock: services.clock,
+          connection: context.signal,
+        });
       const makeResponse = (outcomes: Outcomes): ProduceResult | Promise<ProduceResult> => {
-        returnRecords(request);
+        releaseBuffers(request);
         // With `acks` 0 the client continues at once. Its next request of another API waits for this one, so that it
         // finds the records, as with Kafka.
         const waiting = waits.wait(outcomes, request.timeoutMs);
         if (waiting === undefined) return respond(services, context, request, outcomes);
         return waiting.then(() => respond(services, context, request, outcomes));
       };
-      const appendAll = (inspected: readonly Inspection[]): Outcomes | Promise<Outcomes> =>
-        appendInOrder(inspected, (one) => append(services, request, context, one, ignoredDelays), {
-          clock: services.clock,
-          connection: context.signal,
-        });
       return order.run(context.signal, inspections, appendAll, makeResponse);
     },
   };
@@ -93,7 +115,7 @@ async function afterMeasuring<T>({ disks }: Services, inspections: T | Promise<T
 }
 
 /** Frees the memory of the request: the logs have copies of its records. */
-function returnRecords({ topicData }: ProduceRequest): void {
+function releaseBuffers({ topicData }: ProduceRequest): void {
   for (const { partitionData } of topicData) {
     for (const { records } of partitionData) if (records !== null) returnMemory([records]);
   }
@@ -121,7 +143,9 @@ function refuse(
   }
   if (request.acks < -1 || request.acks > 1) return refuseAcks(services, request, context);
   if (write?.hasOtherProducers === true) return refuseAll(request, () => 'INVALID_PRODUCER_ID_MAPPING');
-  return request.topicData.length === 0 && context.apiVersion <= lastVersionOfKafkajs ? refuseNothing() : undefined;
+  return request.topicData.length === 0 && context.apiVersion <= lastVersionOfKafkajs
+    ? rejectEmptyRequest()
+    : undefined;
 }
 
 function refuseAcks({ authorizer }: Services, request: ProduceRequest, context: RequestContext): ProduceResponseInput {
@@ -288,7 +312,7 @@ function refuseAll(request: ProduceRequest, errorOf: (topic: string) => ErrorNam
  * connection closes while metadata is in flight), and would report success to the application. Produce has no error but those of partitions, so the
  * response names a partition that cannot exist; the client then looks up the leader again.
  */
-function refuseNothing(): ProduceResponseInput {
+function rejectEmptyRequest(): ProduceResponseInput {
   const response = failedResponse(-1, 'NOT_LEADER_OR_FOLLOWER', 'the request names no topic');
   return { responses: [{ name: '', partitionResponses: [response] }] };
 }

@@ -77,8 +77,9 @@ export class ClientTelemetry {
           ? 'TELEMETRY_TOO_LARGE'
           : undefined;
     const response = this.#instances.push(client, subscriptions(), { ...push, problem }, clock.monotonicMs());
-    if (typeof response === 'string' || type === undefined) return typeof response === 'string' ? response : undefined;
-    return this.#take(client, response, type, push.metrics);
+    if (typeof response === 'string') return response;
+    if (type === undefined) return undefined;
+    return this.#recordMetrics(client, response, type, push.metrics);
   }
 
   /** All metrics, for the exposition. */
@@ -87,7 +88,7 @@ export class ClientTelemetry {
     return this.#series.families();
   }
 
-  async #take(
+  async #recordMetrics(
     client: ClientFacts,
     subscription: Subscription,
     type: CompressionType,
