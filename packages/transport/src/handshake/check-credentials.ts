@@ -1,5 +1,5 @@
 import {
-  is,
+  isUint8Array,
   rethrowProgrammingError,
   type Tls,
   type TlsCertificate,
@@ -39,7 +39,7 @@ export function checkCredentials(tls: Tls, credentials: TlsCredentials, use: Cre
 export function requirePem(credentials: TlsCredentials): void {
   for (const name of ['certificate', 'privateKey', 'authorities'] as const) {
     const pem: unknown = credentials?.[name];
-    if (typeof pem === 'string' || (name === 'privateKey' && is.bytes[0](pem))) continue;
+    if (typeof pem === 'string' || (name === 'privateKey' && isUint8Array(pem))) continue;
     throw new TransportError(
       'TRANSPORT_CREDENTIALS',
       `credentials.${name} must be a string in PEM format; read its file as 'utf8'`,

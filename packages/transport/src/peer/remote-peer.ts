@@ -67,6 +67,36 @@ export interface RemotePeerDependencies {
  *
  * Both sides dial, but only the attempts of the lower id become the connection. An attempt of the higher id asks the
  * other side to dial at once, and shows whether the other side listens.
+ *
+ * The state follows from the fields; the first row that applies counts:
+ *
+ * ```text
+ * state       field         event                                    next state
+ * stopped     not #running  start                                    dialling
+ * connected   #connection   the connection is lost                   waiting; for 0 ms if it was stable
+ *                           a newer connection is accepted           connected, after onDown and onUp
+ *                           a restarted peer asks to be dialled      dialling
+ * dialling    #attempt      it succeeds                              connected
+ *                           it fails                                 waiting; for 0 ms if #attemptAgain
+ *                           a connection is accepted                 connected; the attempt is aborted
+ *                           the peer asks to be dialled              dialling, with #attemptAgain
+ * waiting     #retry        it fires, or the peer asks to be dialled dialling
+ *                           a connection is accepted                 connected
+ * ```
+ *
+ * `stop` leads from every state to stopped. After `deliverAndStop` has set `#lastConnection`, so does every step that
+ * would lead to connected: that connection only sends the queued messages. The circuit breaker ({@link Outage}) runs
+ * beside dialling and waiting, and decides only whether `send` queues or drops.
+ *
+ * These are separate fields because an aborted attempt ends later, and so outlives its state. Example on node 2:
+ *
+ * ```text
+ * 1. Node 2 dials node 1.                #attempt is set.
+ * 2. Node 1's connection is accepted.    #connection is set. The attempt is aborted, but has not returned.
+ * 3. That connection is lost.            #retry is set.
+ * 4. The timer fires.                    Only one attempt may run, so this sets #attemptAgain.
+ * 5. The aborted attempt returns.        It finds #attemptAgain, and dials. Otherwise no timer would be left to do so.
+ * ```
  */
 export class RemotePeer {
   readonly id: NodeId;
