@@ -72,6 +72,21 @@ interface LoggedWaiting {
 /**
  * Appends records to one partition exactly once. A batch and its sequence numbers are stored before it is sent, so the
  * next leader resends the same batch and the partition deduplicates it.
+ *
+ * Example. The records at offsets 40 and 41 of the queue's log are due. No write covers both that log and the target
+ * partition, so a delivery takes three steps:
+ *
+ * ```text
+ * step       written to   content                                  after a crash, the next leader
+ * (before)                                                         finds both waiting, and starts at step 1
+ * 1 prepare  the queue    producer 7, sequence 0, offsets 40, 41   sends that batch, and it is appended
+ * 2 send     the target   the batch of producer 7, sequences 0-1   sends that batch, and it is a duplicate
+ * 3 finish   the queue    tombstones of both and of the delivery   has nothing to do
+ * ```
+ *
+ * The next leader cannot tell a crash after step 1 from one after step 2, and need not: the target's producer state
+ * decides. Without step 1, it might group the records differently or use another producer id, and they would arrive
+ * twice. If more records are due, step 3 shares its append with step 1 of the next delivery.
  */
 export class Outbox {
   readonly target: TargetPartition;
