@@ -2,6 +2,7 @@ import { randomUuid } from '@streambus/runtime';
 import type { GroupErrorName } from '../../api/errors.ts';
 import type { JoinGroupRequest, JoinGroupResponse } from '../../api/requests.ts';
 import { checkJoinRequest, joinError, protocolBytes } from '../../groups/members.ts';
+import { identifySender } from '../../groups/senders.ts';
 import type { CallToken } from '../../state/effects.ts';
 import type { Group } from '../../state/group.ts';
 import { mayHold, mayWait, type Turn } from '../../state/partition-state.ts';
@@ -54,7 +55,7 @@ function join(change: Change, request: JoinGroupRequest): JoinGroupResponse {
   const newId = `${groupInstanceId ?? clientId}-${randomUuid(turn.state.random)}`;
   if (memberId === '' && groupInstanceId === null && apiVersion >= memberIdRequiredFromVersion)
     return joinError(newId, 'MEMBER_ID_REQUIRED');
-  const member = findMember(change, request, newId);
+  const member = findOrAddMember(change, request, newId);
   if (typeof member === 'string') return joinError(memberId, member);
   continueMember(change, member, request, subscription);
   const response = joinedResponse(member, request);
@@ -95,23 +96,16 @@ function supportsProtocols(
   return common.size > 0;
 }
 
-function findMember(change: Change, request: JoinGroupRequest, newId: string): ConsumerMember | GroupErrorName {
+function findOrAddMember(change: Change, request: JoinGroupRequest, newId: string): ConsumerMember | GroupErrorName {
   const { group, consumers } = change;
-  const { memberId, groupInstanceId } = request;
-  if (groupInstanceId !== null) {
-    const holder = consumers.members.get(consumers.staticMembers.get(groupInstanceId) ?? '');
-    if (memberId === '') return holder === undefined ? addMember(newId) : replaceMember(change, holder, newId);
-    if (holder === undefined) return 'UNKNOWN_MEMBER_ID';
-    return holder.memberId === memberId ? holder : 'FENCED_INSTANCE_ID';
-  }
-  // An id that was assigned by MEMBER_ID_REQUIRED is not known yet.
-  return consumers.members.get(memberId) ?? addMember(memberId === '' ? newId : memberId);
-
-  function addMember(id: string): ConsumerMember {
-    const member = createMember(group, consumers, id);
-    consumers.insert(member);
-    return member;
-  }
+  const sender = identifySender(consumers, request);
+  if (sender.kind === 'member') return sender.member;
+  if (sender.kind === 'successor') return replaceMember(change, sender.member, newId);
+  // Consumer groups reserve no ids, so a dynamic member with an id from MEMBER_ID_REQUIRED is a stranger.
+  if ('error' in sender && request.groupInstanceId !== null) return sender.error;
+  const member = createMember(group, consumers, request.memberId === '' ? newId : request.memberId);
+  consumers.insert(member);
+  return member;
 }
 
 /** Updates the member from its request, and moves it closer to its target assignment. */
