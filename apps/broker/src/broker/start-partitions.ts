@@ -78,8 +78,8 @@ export async function startPartitions(
   const readAhead = new ReadAheadDisk(disk);
   let withdrawals: Withdrawals | undefined;
   const { journal, resources } = await openResources(config, dependencies, closers);
-  const memory = await openHighWatermarks(dataDirectory, store, journal, ports);
-  closers.add(() => memory.close());
+  const highWatermarks = await openHighWatermarks(dataDirectory, store, journal, ports);
+  closers.add(() => highWatermarks.close());
   const onFailing = (replica: FailingReplica): void => withdrawals?.failing.add(replica);
   const losses = new LossReports({
     nodeId,
@@ -116,7 +116,7 @@ export async function startPartitions(
         return full && describeFullDisk({ ...full, topics: [] });
       },
       onLoss: (replica) => losses.add(replica),
-      memory,
+      memory: highWatermarks,
       beforeUnsynced: () => dataDirectory.unsynced.markWritten(),
       observer: {
         ...replication.observer,
@@ -136,7 +136,7 @@ export async function startPartitions(
     peers,
     ownReplicas,
     journal,
-    memory,
+    memory: highWatermarks,
     disk,
     clock,
     logger,
@@ -150,12 +150,12 @@ export async function startPartitions(
   closers.add(() => losses.stop());
   closers.add(() => withdrawals?.failing.stop());
   closers.add(() => replication.stop());
-  await reconcileDirectories(dataDirectory, store, { nodeId, disk: readAhead, logger, memory });
+  await reconcileDirectories(dataDirectory, store, { nodeId, disk: readAhead, logger, memory: highWatermarks });
   await openReplicas(partitions, { readAhead, store }, closers);
   // Report replicas that lost data first, or the controller could elect one of them as leader.
   await losses.settled();
   closers.add(startScrubber({ partitions, clock, logger }));
-  closers.add(leadRestoredReplicas({ nodeId, store, ownReplicas, memory, logger }));
+  closers.add(leadRestoredReplicas({ nodeId, store, ownReplicas, memory: highWatermarks, logger }));
   const peerHandlers = [...(withdrawals?.peerHandlers ?? []), rebuilds.api] as readonly PeerHandler[];
   return { partitions, withdrawals: withdrawals && { ...withdrawals, peerHandlers } };
 }
@@ -204,17 +204,17 @@ async function openHighWatermarks(
   ports: Pick<BrokerPorts, 'clock' | 'disk' | 'logger'>,
 ): Promise<HighWatermarks> {
   const known = replicasWithKeptRecords(journal, dataDirectory.topicsDirectory, state);
-  const memory = await HighWatermarks.open(
+  const highWatermarks = await HighWatermarks.open(
     dataDirectory.highWatermarksFile,
     dataDirectory.identity.knowsReplicas,
     ports,
     known,
   );
   await dataDirectory.markReplicasKnown();
-  memory.retain((topicId) => state.topicNamesById.has(topicId));
+  highWatermarks.retain((topicId) => state.topicNamesById.has(topicId));
   if (dataDirectory.unsynced.wereLost)
-    await forgetUnsyncedReplicas(memory, dataDirectory.topicsDirectory, state, ports);
+    await forgetUnsyncedReplicas(highWatermarks, dataDirectory.topicsDirectory, state, ports);
   // The registration has told the controller.
   await dataDirectory.unsynced.markReported();
-  return memory;
+  return highWatermarks;
 }

@@ -10,7 +10,7 @@ import type { BrokerStatusResult, PlainResult, RegisterBrokerResult } from '../c
 import { MetadataError, quoted } from '../errors/errors.ts';
 import { isLevel, metadataFeature, metadataLevel, supportsLevel } from '../features/metadata-level.ts';
 import { type ElectionRules, electionRules } from '../partitions/election-rules.ts';
-import { firstActive, type Lack, ledBy, settled, type WantedPartition } from '../partitions/elections.ts';
+import { electLeader, firstActive, type Lack, ledBy, type WantedPartition } from '../partitions/elections.ts';
 import { type Brokers, only } from '../partitions/partition-transitions.ts';
 import type { Draft } from '../state/draft.ts';
 import { machineOf } from '../state/machines.ts';
@@ -148,10 +148,14 @@ function withBrokerStatus(rules: ElectionRules, partition: Partition, change: St
         isEmpty || isr.includes(brokerId) || (lacks !== 'nothing' && eligibleReplicas.includes(brokerId));
       if (!concerned) return partition;
       const lost = isEmpty ? { brokerId, lacks: 'everything' as const } : undefined;
-      return settled(brokers, rules, partition, { isr: only(isr, (member) => member !== brokerId), deficient, lost });
+      return electLeader(brokers, rules, partition, {
+        isr: only(isr, (member) => member !== brokerId),
+        deficient,
+        lost,
+      });
     }
     case 'active':
-      return leader === undefined ? settled(brokers, rules, partition, {}) : partition;
+      return leader === undefined ? electLeader(brokers, rules, partition, {}) : partition;
     case 'draining': {
       const next = leader === brokerId ? firstActive(brokers, isr) : undefined;
       return next === undefined ? partition : ledBy(partition, next);

@@ -16,7 +16,14 @@ import { hasRemoteStorage } from '../settings/remote-storage.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Partition } from '../state/state.ts';
 import { electionRules } from './election-rules.ts';
-import { firstActive, ledBy, settled, uncleanCandidate, uncleanlyLedBy, type WantedPartition } from './elections.ts';
+import {
+  electLeader,
+  firstActive,
+  ledBy,
+  uncleanCandidate,
+  uncleanlyLedBy,
+  type WantedPartition,
+} from './elections.ts';
 import { isActive, noBrokers, only } from './partition-transitions.ts';
 import {
   canFinishReassignment,
@@ -267,7 +274,7 @@ function replacePartition(
   const { replicas = before.replicas, isr = before.isr } = wanted;
   // The replicas may have another order now.
   const inOrder = only(replicas, (brokerId) => isr.includes(brokerId));
-  const after = settled(draft.brokers, rules, before, { ...wanted, isr: inOrder });
+  const after = electLeader(draft.brokers, rules, before, { ...wanted, isr: inOrder });
   if (after !== before) draft.putPartition(name, index, after);
   const { partitionEpoch, leaderEpoch, leader } = after;
   return { kind, partitionEpoch, leaderEpoch, leader, isr: after.isr };

@@ -6,7 +6,7 @@ import type { Draft } from '../state/draft.ts';
 import { withReplicaOn } from '../state/partition-filters.ts';
 import type { Partition } from '../state/state.ts';
 import { electionRules } from './election-rules.ts';
-import { settled } from './elections.ts';
+import { electLeader } from './elections.ts';
 
 const maxLostPartitions = 10_000;
 
@@ -46,7 +46,7 @@ export function continueWithout(draft: Draft, command: ContinueWithoutCommand): 
   for (const topic of draft.topics.values()) {
     const changed = (partition: Partition): Partition =>
       partition.leader === brokerId && partition.eligibleReplicas.length > 0
-        ? settled(draft.brokers, electionRules(topic.configs, draft), partition, { released })
+        ? electLeader(draft.brokers, electionRules(topic.configs, draft), partition, { released })
         : partition;
     draft.changePartitions(topic, changed, concerned);
   }
@@ -68,7 +68,7 @@ function partitionWith(
 function withLostReplica(draft: Draft, { name, lacks }: LostPartition, before: Partition, brokerId: number): Partition {
   const rules = electionRules(draft.requireTopic(name).configs, draft);
   const isr = before.isr.filter((member) => member !== brokerId);
-  return settled(draft.brokers, rules, before, { isr, lost: { brokerId, lacks } });
+  return electLeader(draft.brokers, rules, before, { isr, lost: { brokerId, lacks } });
 }
 
 function requireLevel(draft: Draft, kind: string): void {

@@ -39,7 +39,12 @@ export interface WantedPartition
  * (KIP-966); the first active replica if the rules allow unclean elections, which becomes the ISR, and no replica is
  * eligible any more.
  */
-export function settled(brokers: Brokers, rules: ElectionRules, before: Partition, wanted: WantedPartition): Partition {
+export function electLeader(
+  brokers: Brokers,
+  rules: ElectionRules,
+  before: Partition,
+  wanted: WantedPartition,
+): Partition {
   const {
     replicas = before.replicas,
     isr = before.isr,
@@ -71,17 +76,17 @@ function isReplicaRemoved(before: Partition, replicas: readonly number[]): boole
 }
 
 /** Repeats the elections of a topic's partitions after settings changed that affect them. */
-export function settleTopic(draft: Draft, topic: Topic): void {
+export function repeatElections(draft: Draft, topic: Topic): void {
   const rules = electionRules(topic.configs, draft);
   draft.changePartitions(topic, (partition) => {
     // Other rules can only change partitions without a leader, or with eligible replicas.
     const isSettled = partition.leader !== undefined && partition.eligibleReplicas.length === 0;
-    return isSettled ? partition : settled(draft.brokers, rules, partition, {});
+    return isSettled ? partition : electLeader(draft.brokers, rules, partition, {});
   });
 }
 
 /** Starts a new leader epoch in every partition of a topic, in which the leader may truncate acknowledged records. */
-export function allowCuts(draft: Draft, topic: Topic): void {
+export function allowTruncation(draft: Draft, topic: Topic): void {
   draft.changePartitions(topic, (partition) =>
     withFields(partition, { ...partition, uncleanEpoch: leaderEpoch(partition.leaderEpoch + 1) }),
   );
@@ -90,7 +95,7 @@ export function allowCuts(draft: Draft, topic: Topic): void {
 /**
  * The ISR members have truncated their logs to match their leaders. Other replicas must not lead until they have too.
  */
-export function endCuts(draft: Draft, topic: Topic): void {
+export function endTruncation(draft: Draft, topic: Topic): void {
   draft.changePartitions(topic, (partition) =>
     partition.leader === undefined ? partition : withFields(partition, { ...partition, eligibleReplicas: noBrokers }),
   );
@@ -106,7 +111,7 @@ export function ledBy(partition: Partition, leader: number): Partition {
  * is complete.
  */
 export function uncleanlyLedBy(rules: ElectionRules, partition: Partition, leader: number): Partition {
-  return withFields(partition, { ...partition, ...aloneIn(rules, partition, partition, leader) });
+  return withFields(partition, { ...partition, ...withSoleInSyncReplica(rules, partition, partition, leader) });
 }
 
 /**
@@ -189,10 +194,10 @@ function ledFromOutsideIsr(
     return { ...fields, isr: [leader], eligibleReplicas: others, leader };
   }
   const unclean = rules.isUncleanElectionEnabled ? uncleanCandidate(brokers, fields) : undefined;
-  return unclean === undefined ? fields : { ...fields, ...aloneIn(rules, before, fields, unclean) };
+  return unclean === undefined ? fields : { ...fields, ...withSoleInSyncReplica(rules, before, fields, unclean) };
 }
 
-function aloneIn(
+function withSoleInSyncReplica(
   { level }: ElectionRules,
   before: Partition,
   { lostReplicas }: Pick<Partition, 'lostReplicas'>,

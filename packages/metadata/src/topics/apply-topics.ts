@@ -9,7 +9,7 @@ import type {
 import type { AddPartitionsResult, CreateTopicResult, DeleteTopicResult, PlainResult } from '../commands/results.ts';
 import { MetadataError, quoted } from '../errors/errors.ts';
 import { metadataLevel } from '../features/metadata-level.ts';
-import { allowCuts, endCuts, settleTopic } from '../partitions/elections.ts';
+import { allowTruncation, endTruncation, repeatElections } from '../partitions/elections.ts';
 import { newPartition, withFields } from '../partitions/partition-transitions.ts';
 import { explicitAssignment, placedAssignment, reservePartitions } from '../partitions/replica-assignment.ts';
 import { changedConfigs, requireExpected, requireStorable, sortedConfigs } from '../settings/config-changes.ts';
@@ -73,10 +73,10 @@ export function configureTopic(draft: Draft, { name, changes, replace, expected 
   requireExpected(metadataLevel(draft), topic.configs, expected);
   const configs = changedConfigs(metadataLevel(draft), 'topic', topic.configs, changes, replace ?? false);
   draft.putTopicConfigs(name, configs);
-  settleTopic(draft, draft.requireTopic(name));
+  repeatElections(draft, draft.requireTopic(name));
   if (!hasRemoteStorage(configs)) forgetRemoteRecords(draft, draft.requireTopic(name));
   if (isReturning(configs) !== isReturning(topic.configs)) {
-    const change = isReturning(configs) ? allowCuts : endCuts;
+    const change = isReturning(configs) ? allowTruncation : endTruncation;
     change(draft, draft.requireTopic(name));
   }
   return { kind: 'configureTopic' };
@@ -98,7 +98,7 @@ export function configureBroker(draft: Draft, { brokerId, changes, replace }: Co
     return { kind: 'configureBroker' };
   }
   draft.clusterConfigs = configs;
-  for (const topic of draft.topics.values()) settleTopic(draft, topic);
+  for (const topic of draft.topics.values()) repeatElections(draft, topic);
   return { kind: 'configureBroker' };
 }
 

@@ -10,10 +10,10 @@ it('survives a failed renewal during which a second request was rejected', async
   const results = [Promise.resolve(expired), renewal.promise, Promise.resolve({ ...expired, accessKeyId: 'new' })];
   const credentials = new CachedCredentials(async () => results.shift(), clock);
   await credentials.get();
-  credentials.refuse(expired);
+  credentials.invalidate(expired);
   await clock.settle();
   const renewing = credentials.get();
-  credentials.refuse(expired);
+  credentials.invalidate(expired);
   renewal.reject(new Error('STS is unavailable'));
   await expect(renewing).rejects.toThrow('STS is unavailable');
   await clock.settle();
@@ -56,7 +56,7 @@ it('uses the old credentials while an early renewal hangs or fails, and retries 
 it('keeps unexpired credentials if the reload after a denied request fails', async () => {
   const { clock, old, loads, credentials, fail } = await loadTemporary();
   await clock.advance(10_000);
-  credentials.doubt(old);
+  credentials.scheduleRefresh(old);
   await clock.settle();
   const during = credentials.get();
   await fail();

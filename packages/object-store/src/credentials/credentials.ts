@@ -56,12 +56,12 @@ export class CachedCredentials {
   }
 
   /** Called when the store has rejected these credentials as expired or unknown. */
-  refuse(credentials: Credentials | undefined): void {
+  invalidate(credentials: Credentials | undefined): void {
     if (this.#cached?.credentials === credentials) this.#cached = undefined;
   }
 
   /** Called when the store has denied a request, since the source may have new credentials by now. */
-  doubt(credentials: Credentials | undefined): void {
+  scheduleRefresh(credentials: Credentials | undefined): void {
     const isDue = this.#clock.monotonicMs() - this.#loadedMs >= minReloadIntervalMs;
     if (isDue && this.#cached?.credentials === credentials) this.#renewAtMs = Number.NEGATIVE_INFINITY;
   }

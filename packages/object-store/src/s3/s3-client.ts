@@ -137,13 +137,13 @@ export class S3Client {
       return { error: this.#error('STORE_DENIED', call, why), isCorrected: isKnown };
     }
     if (expired.includes(code) || (isUnexplained && identity?.sessionToken !== undefined)) {
-      this.#dependencies.credentials.refuse(identity);
+      this.#dependencies.credentials.invalidate(identity);
       return { error: this.#error('STORE_DENIED', call, reason), isCorrected: true };
     }
     if (code === 'NoSuchBucket') return { error: this.#error('STORE_MISSING', call, 'the bucket does not exist') };
     if (status === 401 || status === 403 || denied.includes(code)) {
       // An operator may have replaced the credentials.
-      this.#dependencies.credentials.doubt(identity);
+      this.#dependencies.credentials.scheduleRefresh(identity);
       const why = identity === undefined ? `${reason}; no credentials were found` : reason;
       return { error: this.#error('STORE_DENIED', call, why) };
     }
