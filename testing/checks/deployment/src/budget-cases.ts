@@ -20,6 +20,8 @@ export interface BudgetCase {
   readonly alert?: string;
   /** The name under which the user `clicks` is reported. Default: `clicks`. */
   readonly largestUser?: string;
+  /** The words with which the refusal names it, if it has a limit of its own. */
+  readonly naming?: string;
   /** Set if the refusal has no room for a message, so that the broker logs it with this text. */
   readonly loggedRefusal?: string;
   /** Set if the budget keeps no room for small users, with the reason. */
@@ -105,6 +107,7 @@ export const budgetCases: Readonly<Record<string, BudgetCase>> = {
     settings: ['schedules.max.bytes=2097152'],
     // The schedules of a queue are spread over 8 partitions, and the fullest one counts.
     items: 160,
+    naming: 'the schedules of its topic',
     async add({ bootstrap }, user, count) {
       await using cluster = connect(bootstrap);
       const queue = cluster.queue(user);
@@ -172,6 +175,7 @@ export const budgetCases: Readonly<Record<string, BudgetCase>> = {
 
   security_entries: {
     largestUser: 'access rules',
+    naming: 'access rules; it can have',
     withoutReserve: 'only administrators add entries',
     items: 160_000,
     async add({ bootstrap }, user, count) {

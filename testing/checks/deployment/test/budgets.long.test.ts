@@ -60,11 +60,14 @@ async function startSubject(settings: readonly string[] = []) {
   };
 }
 
-/** Adds items in small steps, and returns the first refusal. */
+/** Adds items in ever smaller steps until not even one fits, and returns that refusal. */
 async function fillUp(subject: Subject, { add, items }: BudgetCase): Promise<string> {
-  for (let step = 0; step < 2 * steps; step++) {
-    const refusal = await add(subject, 'clicks', Math.ceil(items / steps / 2)).then(() => undefined, String);
-    if (refusal !== undefined) return refusal;
+  let count = Math.ceil(items / steps);
+  for (let added = 0; added < items; ) {
+    const refusal = await add(subject, 'clicks', count).then(() => undefined, String);
+    if (refusal === undefined) added += count;
+    else if (count === 1) return refusal;
+    else count = Math.ceil(count / 2);
   }
   throw new Error('the budget took twice its items');
 }
@@ -85,6 +88,7 @@ describe.skipIf(!hasProgram('prometheus'))('with Prometheus, which is not on eve
   // Soft assertions report all that another build lacks in one run.
   it.for(Object.entries(budgetCases))('the budget %s', { timeout: 1_800_000 }, async ([budget, filling]) => {
     const { alert = 'StreamBusBudgetNearlyFull', largestUser = 'clicks', loggedRefusal, items, add } = filling;
+    const { naming = loggedRefusal === undefined ? `The largest user is ${largestUser}` : largestUser } = filling;
     await using subject = await startSubject(filling.settings);
     await using prometheus = await watchAlerts([subject]);
     await filling.prepare?.(subject);
@@ -100,7 +104,7 @@ describe.skipIf(!hasProgram('prometheus'))('with Prometheus, which is not on eve
     const refusal = await fillUp(subject, filling);
     const explained =
       loggedRefusal === undefined ? refusal : await vi.waitUntil(() => subject.logged(loggedRefusal), polling);
-    expect.soft(explained, 'the refusal names the largest user').toContain(largestUser);
+    expect.soft(explained, 'the refusal names the largest user').toContain(naming);
     if (filling.withoutReserve === undefined) {
       const other = await add(subject, 'payments', 1).then(() => 'added', String);
       expect.soft(other, 'one user does not take all of the budget').toBe('added');
