@@ -166,7 +166,7 @@ export class CopyRequests {
         configs?.has('mirror.name') === true &&
         (action !== 'write' || (copiedOffsetsOf(configs) === undefined && queue.passes.get(topicId) === request.pass));
       if (!isAllowed) return failed('FENCED_STATE_EPOCH', 'another comparison or a stop has begun');
-      queue.isHeld(topicId);
+      queue.holdIfReadOnly(topicId);
     }
     const stored = request.items.filter((item) => !isSchedule(item)).flatMap(toStored);
     for (const item of request.items) {

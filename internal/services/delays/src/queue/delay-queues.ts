@@ -4,8 +4,9 @@ import { Backoff, delay, reportIfProgrammingError } from '@streambus/runtime';
 import { roomInBudget } from '@streambus/service';
 import { keyOfPartition, type TargetPartition } from '../records/stored-records.ts';
 import type { Schedules } from '../schedules/schedules.ts';
-import { type Collected, type CollectedRecords, DelayQueue, type DelayQueueDependencies } from './delay-queue.ts';
+import { DelayQueue, type DelayQueueDependencies } from './delay-queue.ts';
 import { QueueLog } from './queue-log.ts';
+import type { Collected, CollectedRecords } from './record-intake.ts';
 
 const retryWait = { minMs: 50, maxMs: 5000 };
 /** The interval between sweeps for expired ids while their budget is used up. */

@@ -1,7 +1,7 @@
 import type { RecordProcessor } from '@streambus/kafka';
 import type { Partition } from '@streambus/replication';
 import { Backoff, type Clock, delay, type Logger, type Random, reportIfProgrammingError } from '@streambus/runtime';
-import type { Collected, CollectedRecords } from '../queue/delay-queue.ts';
+import type { Collected, CollectedRecords } from '../queue/record-intake.ts';
 import type { Duplicate } from '../queue/seen-ids.ts';
 import type { SourcePosition, TargetPartition, WaitingRecord } from '../records/stored-records.ts';
 import { withinBytes } from '../records/within-bytes.ts';

@@ -2,8 +2,8 @@ import { callPeer, collectDelays, type PeerHandler, type PeerRpc } from '@stream
 import { delaysTopicName, errorCode, errorName } from '@streambus/kafka';
 import type { MetadataStore } from '@streambus/metadata';
 import { type Clock, rethrowProgrammingError } from '@streambus/runtime';
-import type { Collected, CollectedRecords } from '../queue/delay-queue.ts';
 import { type DelayQueues, queueOf } from '../queue/delay-queues.ts';
+import type { Collected, CollectedRecords } from '../queue/record-intake.ts';
 import type { TargetPartition } from '../records/stored-records.ts';
 
 /** The timeout for a queue on another broker to store records. */
