@@ -13,12 +13,20 @@ export const miniSearch: NonNullable<DefaultTheme.LocalSearchOptions['miniSearch
     },
   },
   searchOptions: {
-    // Those who search mostly have a task. Generated pages would win otherwise, because their headings are single words.
-    boostDocument: (id: string) => {
-      if (/\/guides\//.test(id)) return 3;
-      if (/\/(tutorials|concepts)\//.test(id)) return 2;
-      if (/\/(api|internals)\//.test(id)) return 0.2;
-      return /\/reference\/(commands|console-api)\b/.test(id) ? 0.4 : 1;
+    boostDocument: (id: string, term, section = {}) => {
+      const { title = '', titles = [] }: { title?: string; titles?: readonly string[] } = section;
+      // Those who search mostly have a task. Generated pages would win otherwise, because their headings are single words.
+      const weights: [pages: RegExp, weight: number][] = [
+        [/\/guides\//, 3],
+        [/\/(tutorials|concepts)\//, 2],
+        [/\/reference\/(commands|console-api)\b/, 0.4],
+        // The top of a type's page is found by its name, but its many members stay behind the manual.
+        [/\/api\//, titles.length === 0 ? 1 : 0.2],
+      ];
+      const [, weight = 1] = weights.find(([pages]) => pages.test(id)) ?? [];
+      // "Retries and backoff" is about retries, whereas "Order and retries" is about order.
+      const [subject = ''] = title.toLowerCase().split(' ');
+      return subject.replace(/ies$/, 'y') === term ? 1.5 * weight : weight;
     },
   },
 };

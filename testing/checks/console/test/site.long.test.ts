@@ -52,7 +52,7 @@ describe.skipIf(chromium === undefined)('the site (needs Chromium)', () => {
     ['retry', /^guides\/(queues|work-queues)#retries-and-backoff$/],
     ['disk full', /^guides\/disk-full#/],
     ['priority', /^guides\/job-keys#priorities$/],
-    ['min.insync.replicas', /^reference\/(broker|topic)-settings#mininsyncreplicas$/],
+    ['socket.request.max.bytes', /^reference\/broker-settings#socketrequestmaxbytes$/],
     ['QueueWorkOptions', /^api\/client\/interfaces\/QueueWorkOptions#/],
   ])('a search for "%s" lists %s first', async (query, expected) => {
     await using opened = await openPage(browser, `${site}contents`, laptop);
@@ -62,7 +62,7 @@ describe.skipIf(chromium === undefined)('the site (needs Chromium)', () => {
     await page.waitForFunction(() => '__vue_app__' in (document.querySelector('#app') ?? {}));
     await page.getByRole('button', { name: 'Search' }).click();
     await input.fill(query);
-    const first = await page.locator('#localsearch-list a').first().getAttribute('href');
+    const first = await page.locator('#localsearch-list a.result').first().getAttribute('href');
     expect(first?.slice(base.length)).toMatch(expected);
     expect(problems).toEqual([]);
   });
