@@ -3,7 +3,6 @@ import {
   createRaft,
   emptyConfState,
   logIndex,
-  type NodeId,
   namesMember,
   nodeId,
   noLimit,
@@ -18,25 +17,20 @@ import {
   checkArgument,
   checkFields,
   is,
-  isJsonObject,
   type Logger,
-  type Rule,
   reportIfProgrammingError,
   requireBytes,
   toError,
 } from '@streambus/runtime';
-import { optionalSignal, signalOf, synchronous } from '../api/call-options.ts';
+import { signalOf, synchronous } from '../api/call-options.ts';
 import type { RaftNodeEvent, RaftNodeListener } from '../api/events.ts';
 import type { MembershipChange } from '../api/membership.ts';
 import type { ProposeOptions, RaftNode } from '../api/raft-node.ts';
-import type { OpenSessionOptions, Session, SessionId, SessionProposal, SessionStamp } from '../api/session.ts';
+import type { OpenSessionOptions, Session, SessionId, SessionProposal } from '../api/session.ts';
 import type { RaftNodePhase, RaftNodeStatus } from '../api/status.ts';
 import { Slab } from '../bytes/slab.ts';
 import { RaftNodeError, type RaftNodeErrorCode, removedError } from '../errors/errors.ts';
 import { createProblemReport, type ReportProblem } from '../errors/report-problem.ts';
-import { catchUp } from '../membership/catch-up.ts';
-import { howToCorrect, initialIndex } from '../membership/founding-guard.ts';
-import { chooseHeir, leavingVoters, misnamedChange, toConfChange } from '../membership/membership-changes.ts';
 import { addressExchangeOf } from '../peers/address-exchange.ts';
 import { PeerNetwork } from '../peers/peer-network.ts';
 import { PendingProposals } from '../proposals/pending-proposals.ts';
@@ -45,20 +39,18 @@ import { decodeEnvelope, encodeClose, encodeOpen, encodePlain, encodeStamped } f
 import { OnceProposer } from '../sessions/propose-once.ts';
 import { SessionedStateMachine } from '../sessions/sessioned-state-machine.ts';
 import { SharedSession } from '../sessions/shared-session.ts';
-import { restoreStateMachine } from '../snapshots/restore-state-machine.ts';
 import { InitialState } from '../storage/initial-state.ts';
-import { createMemoryStorage } from '../storage/memory-storage.ts';
-import { openDurableStorage } from '../storage/open-durable-storage.ts';
 import type { OpenedStorage, ReplicaStorage, StorageObserver } from '../storage/replica-storage.ts';
 import { isolated, isolateObserver } from './callbacks.ts';
 import { CoreLoop } from './core-loop.ts';
 import type { ReplicaDependencies } from './dependencies.ts';
 import { FileWatch } from './file-watch.ts';
+import { MembershipCalls } from './membership-calls.ts';
+import { openStorage, restoreOrClose, warnOfIgnoredMembers } from './open-storage.ts';
+import { proposeRules, readSessionOptions } from './proposal-options.ts';
 import { serializable } from './serializable-status.ts';
 import type { RaftNodeSettings } from './settings.ts';
 import { type StopTicker, startTicker } from './ticker.ts';
-
-const maxOutstandingLimit = 1024;
 
 const maxAppendBytes = 1024 * 1024;
 
@@ -97,6 +89,7 @@ export class Replica implements RaftNode {
   readonly #listeners = new Map<RaftNodeListener, RaftNodeListener>();
   readonly #sharedSession = new SharedSession((options) => this.openSession(options));
   readonly #once: OnceProposer;
+  readonly #membership: MembershipCalls;
   #phase: RaftNodePhase = 'new';
   #failure: RaftNodeError | undefined;
   #running: Running | undefined;
@@ -138,6 +131,16 @@ export class Replica implements RaftNode {
         addresses: addressExchangeOf(this),
         logger: this.#logger,
       });
+    this.#membership = new MembershipCalls({
+      settings,
+      clock: dependencies.clock,
+      proposals: this.#proposals,
+      network: this.#network,
+      report: this.#report,
+      assertMember: () => this.#assertMember(),
+      refusal: (storage) => this.#refusal(storage),
+      readBarrier: (options) => this.readBarrier(options),
+    });
   }
 
   start(): Promise<void> {
@@ -177,12 +180,7 @@ export class Replica implements RaftNode {
   }
 
   async openSession(options: OpenSessionOptions = {}): Promise<Session> {
-    checkFields('openSession', options, { signal: optionalSignal, maxOutstanding: optionalNumber });
-    const { signal, maxOutstanding = 64 } = options;
-    if (!Number.isInteger(maxOutstanding) || maxOutstanding < 1 || maxOutstanding > maxOutstandingLimit) {
-      const message = `maxOutstanding is ${maxOutstanding}; it must be an integer from 1 to ${maxOutstandingLimit}`;
-      throw new RaftNodeError('RAFT_NODE_OPTIONS_INVALID', message);
-    }
+    const { signal, maxOutstanding } = readSessionOptions(options);
     const { index } = await this.#submit(encodeOpen(this.#slab, this.#settings.maxSessions), 0, signal);
     return new ClientSession({
       // The id of a session is the index of the entry that opened it.
@@ -203,95 +201,15 @@ export class Replica implements RaftNode {
     return this.#explainAbort(applied, signal);
   }
 
-  async changeMembership(
+  changeMembership(
     changes: readonly MembershipChange[],
     options?: { readonly signal?: AbortSignal },
   ): Promise<ConfState> {
-    const signal = signalOf('changeMembership', options);
-    const change = toConfChange(changes);
-    refuseUnsafeGrowth(changes, this.#settings);
-    const { loop, storage, raft } = this.#assertMember();
-    const refusal = this.#refusal(storage);
-    if (refusal !== undefined) throw refusal;
-    await this.#refuseMisnamed(changes, signal);
-    for (const { type, id } of changes) {
-      if (type !== 'remove' || namesMember(loop.members, nodeId(id))) continue;
-      this.#report('warn', `removing node ${id}, which is not known as a member`, { id, members: loop.members });
-    }
-    const { progress } = raft.status();
-    const isReachable = (id: NodeId): boolean => id === raft.id || this.#network?.isConnected(id) === true;
-    const heir = chooseHeir(changes, { leader: raft.leader, members: loop.members, isReachable, progress });
-    if (heir !== undefined) await this.#handOver(heir, changes, signal);
-    const appended = this.#proposals.addChange(change, signal);
-    loop.scheduleTurn();
-    await appended;
-    return loop.settledMembers.wait(signal);
+    return this.#membership.changeMembership(changes, options);
   }
 
-  /** @throws RaftNodeError `RAFT_NODE_CHANGE_INVALID` */
-  async #refuseMisnamed(changes: readonly MembershipChange[], signal: AbortSignal | undefined): Promise<void> {
-    const { loop, raft } = this.#assertMember();
-    const promotesOnlyLearners = this.#settings.bootstrapQuorum === 'all';
-    // Outdated members can also let a change pass: `addLearner` of a voter would take its vote away.
-    const isBehind = raft.leader === noNode || loop.applied < raft.commit;
-    if (!isBehind && misnamedChange(changes, loop.members, promotesOnlyLearners) === undefined) return;
-    await this.#catchUp(signal);
-    const refusal = misnamedChange(changes, loop.members, promotesOnlyLearners);
-    if (refusal !== undefined) throw refusal;
-  }
-
-  /** A follower, a new leader and a node that has just started may not have applied the latest membership. */
-  #catchUp(signal: AbortSignal | undefined): Promise<void> {
-    const { loop } = this.#assertMember();
-    const { maxLeaderWaitMs, tickIntervalMs } = this.#settings;
-    const node = {
-      readBarrier: (own: AbortSignal) => this.readBarrier({ signal: own }),
-      leaderProblem: () => loop.leaderProblem,
-    };
-    return catchUp({ ...node, clock: this.#dependencies.clock, maxLeaderWaitMs, tickIntervalMs }, signal);
-  }
-
-  async transferLeadership(to: number, options?: { readonly signal?: AbortSignal }): Promise<void> {
-    checkArgument('to', to, is.integer());
-    const signal = signalOf('transferLeadership', options);
-    const { loop, raft } = this.#assertMember();
-    const isVoter = (): boolean => loop.members.voters.some((voter) => voter === to);
-    if (!isVoter()) await this.#catchUp(signal);
-    if (!isVoter()) {
-      const message = `node ${to} is not a voter; the voters are ${loop.members.voters.join(', ')}`;
-      throw new RaftNodeError('RAFT_NODE_CHANGE_INVALID', message);
-    }
-    await this.#transfer(nodeId(to), () => raft.leader === to, signal);
-  }
-
-  async #transfer(to: NodeId, isMet: () => boolean, signal: AbortSignal | undefined): Promise<void> {
-    const { loop, raft } = this.#assertMember();
-    if (!isMet()) loop.enter(() => raft.transferLeadership(to));
-    const maxTicks = 2 * this.#settings.electionTimeoutTicks;
-    const error = (): RaftNodeError => {
-      const message = `node ${to} is not the leader after ${maxTicks} ticks; the known leader is node ${raft.leader}`;
-      return new RaftNodeError('RAFT_NODE_TRANSFER_FAILED', message, { outcome: 'unknown', retriable: true });
-    };
-    await loop.waiters.wait({ isMet, limit: { ticks: maxTicks, error } }, signal);
-  }
-
-  /**
-   * Transfers the leadership before the leader is removed or demoted. Otherwise the cluster has no leader for an
-   * election timeout. A leader that is down is replaced by an election, whose winner may be another node than `to`.
-   */
-  async #handOver(to: NodeId, changes: readonly MembershipChange[], signal: AbortSignal | undefined): Promise<void> {
-    const wait = signal === undefined ? {} : { signal };
-    const { raft } = this.#assertMember();
-    const leaving = leavingVoters(changes);
-    try {
-      await this.#transfer(to, () => raft.leader !== noNode && !leaving.has(raft.leader), signal);
-    } catch (thrown) {
-      if (!(thrown instanceof RaftNodeError) || thrown.code !== 'RAFT_NODE_TRANSFER_FAILED') throw thrown;
-      const message = `the leader must transfer its leadership before it is removed or demoted: ${thrown.message}`;
-      throw new RaftNodeError('RAFT_NODE_TRANSFER_FAILED', message, { cause: thrown, retriable: true });
-    }
-    // A new leader refuses membership changes until it has applied all entries of earlier terms.
-    await this.readBarrier(wait);
+  transferLeadership(to: number, options?: { readonly signal?: AbortSignal }): Promise<void> {
+    return this.#membership.transferLeadership(to, options);
   }
 
   async takeSnapshot(): Promise<LogIndex> {
@@ -417,10 +335,16 @@ export class Replica implements RaftNode {
   }
 
   async #open(): Promise<void> {
+    const { disk, clock, random } = this.#dependencies;
+    const logger = this.#logger;
+    const observer: StorageObserver = {
+      onFull: (full) => this.#onFull(full),
+      onFailed: (error) => this.#fail(error),
+    };
     try {
-      const opened = await this.#openStorage();
-      await this.#restore(opened.storage);
-      this.#warnOfIgnoredMembers(opened);
+      const opened = await openStorage(this.#settings, { disk, clock, random, logger }, observer);
+      await restoreOrClose(opened.storage, { machine: this.#machine, initialState: this.#initialState, clock, logger });
+      warnOfIgnoredMembers(opened, this.#settings, this.#report);
       this.#running = this.#run(opened);
     } catch (thrown) {
       if (this.#phase === 'starting') this.#phase = 'stopped';
@@ -430,58 +354,6 @@ export class Replica implements RaftNode {
     }
     this.#phase = 'running';
     this.#running.loop.start();
-  }
-
-  #openStorage(): Promise<OpenedStorage> | OpenedStorage {
-    const { storage, clusterId, nodeId: self, members, addresses } = this.#settings;
-    const { disk, clock, random } = this.#dependencies;
-    if (storage === 'memory') return createMemoryStorage({ members, addresses }, clock, random);
-    const observer: StorageObserver = {
-      onFull: (full) => this.#onFull(full),
-      onFailed: (error) => this.#fail(error),
-    };
-    return openDurableStorage(
-      {
-        ...storage,
-        clusterId,
-        nodeId: self,
-        members,
-        addresses,
-      },
-      { disk, clock, random, logger: this.#logger, observer },
-    );
-  }
-
-  async #restore(storage: ReplicaStorage): Promise<void> {
-    const { clock } = this.#dependencies;
-    const isWanted = (): boolean => true;
-    const startMs = clock.monotonicMs();
-    try {
-      const restored = await restoreStateMachine({
-        snapshots: storage.snapshots,
-        machine: this.#machine,
-        clock,
-        isWanted,
-      });
-      if (restored === undefined) return await this.#initialState?.open(storage.view.lastIndex() > initialIndex);
-      const { metadata, sizeBytes } = restored;
-      const restoreMs = clock.monotonicMs() - startMs;
-      this.#logger.info({ index: metadata.index, sizeBytes, restoreMs }, 'restored the state machine from a snapshot');
-    } catch (thrown) {
-      await storage.close();
-      throw thrown;
-    }
-  }
-
-  /** The options name other voters than the first start did, and this node has never seen a leader. */
-  #warnOfIgnoredMembers({ storage, firstVoters }: OpenedStorage): void {
-    const { storage: place, members, isAloneByDefault } = this.#settings;
-    if (place === 'memory' || isAloneByDefault || firstVoters.length === 0) return;
-    const given = place.whenEmpty === 'join' ? [] : members;
-    const isSame = given.length === firstVoters.length && given.every((id) => firstVoters.includes(id));
-    if (isSame || storage.view.lastIndex() > initialIndex) return;
-    const ignored = given.length === 0 ? "whenEmpty 'join' is" : `the members ${given.join(', ')} are`;
-    this.#report('warn', `${ignored} ignored: ${howToCorrect(place.directory, firstVoters)}`, { firstVoters });
   }
 
   #run({ storage, storageId, firstVoters, forcedAt = 0, knownPeers, isNew }: OpenedStorage): Running {
@@ -680,33 +552,3 @@ function directoryOf({ storage }: RaftNodeSettings): string | undefined {
 function refusedAfter(failure: RaftNodeError): RaftNodeError {
   return new RaftNodeError(failure.code, `the node has failed: ${failure.message}`, { cause: failure });
 }
-
-/** After the loss of its directory, a node that founds a cluster alone could not tell that it had grown. */
-function refuseUnsafeGrowth(changes: readonly MembershipChange[], settings: RaftNodeSettings): void {
-  const { bootstrapQuorum, members, storage, nodeId: self } = settings;
-  const foundsAlone = members.length === 1 && (storage === 'memory' || storage.whenEmpty === 'bootstrap');
-  if (bootstrapQuorum !== 'all' || !foundsAlone || !changes.some(({ type }) => type === 'addLearner')) return;
-  const why = `node ${self} would found a second cluster if it lost its directory`;
-  throw new RaftNodeError(
-    'RAFT_NODE_CHANGE_INVALID',
-    `${why}: restart it with whenEmpty 'join' before it adds members`,
-  );
-}
-
-const optionalNumber: Rule = is.optional([(value) => typeof value === 'number', 'a number']);
-const [isPositive] = is.integer(1);
-
-function isStamp(value: unknown): boolean {
-  if (!isJsonObject(value) || !isPositive(value['id'])) return false;
-  const { sequence, firstOutstanding } = value as unknown as SessionStamp;
-  if (!isPositive(sequence) || !isPositive(firstOutstanding)) return false;
-  return sequence >= firstOutstanding && sequence - firstOutstanding < maxOutstandingLimit;
-}
-
-const proposeRules = {
-  signal: optionalSignal,
-  session: is.optional([
-    isStamp,
-    `{ id, sequence, firstOutstanding }: integers from 1, with sequence 0 to ${maxOutstandingLimit - 1} above firstOutstanding`,
-  ]),
-};
