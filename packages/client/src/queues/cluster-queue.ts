@@ -1,11 +1,10 @@
-import { backoffMs, delay, fallbackTo, is, isObject, showValue, untilAborted } from '@streambus/runtime';
+import { backoffMs, delay, fallbackTo, is, showValue } from '@streambus/runtime';
 import {
   cancelJobs,
   cancelNamedJob,
   deleteCompletedJobs,
   deleteFailedJob,
   deleteFailedJobs,
-  getJobAt,
   getNamedJob,
   listJobs,
   promoteNamedJob,
@@ -13,28 +12,22 @@ import {
   retryJob,
   type StoredJob,
 } from '../admin/operations/jobs.ts';
-import { describeQueue, findQueue, setQueuePaused, setQueueRateLimit } from '../admin/operations/queues.ts';
-import { deleteSchedule, listSchedules, upsertSchedule } from '../admin/operations/schedules.ts';
+import { describeQueue, setQueuePaused, setQueueRateLimit } from '../admin/operations/queues.ts';
 import type { AdminTransport } from '../admin/operations/transport.ts';
-import { withRetries } from '../admin/with-retries.ts';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
-import type { Delivery } from '../consumer/share/delivery.ts';
-import type { Consumption, WorkHandle } from '../handlers/consumer-handle.ts';
-import type { Runner } from '../handlers/runner.ts';
-import { ShareConsumption } from '../handlers/share/share-consumption.ts';
+import type { WorkHandle } from '../handlers/consumer-handle.ts';
 import { abortedError } from '../producer/topic-sender.ts';
 import { type PreparedJob, registerQueue } from '../producer/transactions/transactional-jobs.ts';
 import type { OutgoingRecord } from '../records/outgoing-record.ts';
 import type { StandardSchema } from '../records/topics/standard-schema.ts';
-import { ClientError, invalid, isTopicMissing } from '../support/errors/client-error.ts';
+import { type ClientError, invalid, isTopicMissing } from '../support/errors/client-error.ts';
 import { check } from '../support/options/schemas.ts';
 import { warnOrRefuse } from '../support/options/strict.ts';
 import { abortable, checkClearArguments, reportExtra, signalIn } from './call-options.ts';
-import type { CallKind, CallOrder } from './call-order.ts';
-import { JobData, parseLeniently } from './job-data.ts';
+import type { CallOrder } from './call-order.ts';
+import { JobData } from './job-data.ts';
 import { checkJobFeature, checkJobFeatures, type QueueLookup } from './job-features.ts';
-import { headersOf, type QueueRetryOptions, scheduleOptionsOf } from './job-headers.ts';
-import { JobProcessor, jobIdOf } from './job-processor.ts';
+import { headersOf, type QueueRetryOptions } from './job-headers.ts';
 import type { JobSender } from './job-sender.ts';
 import { hasResult, statusOf } from './job-status.ts';
 import type { JobTransport } from './job-transport.ts';
@@ -61,33 +54,15 @@ import type {
   ScheduleTiming,
   StartedJobHandler,
 } from './queue.ts';
-import {
-  checkAddArguments,
-  checkScheduleName,
-  checkTiming,
-  jobOptionsOf,
-  readQueueWorkOptions,
-  readRateLimit,
-  readResultOptions,
-  readScheduleOptions,
-} from './queue-options.ts';
+import { QueueCalls } from './queue-calls.ts';
+import { checkAddArguments, jobOptionsOf, readRateLimit, readResultOptions } from './queue-options.ts';
+import { QueueSchedules } from './queue-schedules.ts';
+import { type ConsumerStarter, startWorker } from './start-worker.ts';
 
 /** Bounds the memory of one listing. */
 const maxRememberedRefs = 500_000;
 const resultPollBounds = { minMs: 20, maxMs: 500 };
 const clearableStates: readonly string[] = ['waiting', 'delayed', 'failed', 'completed'];
-
-type WorkerOptions = QueueWorkOptions & { readonly group: string };
-
-/** Starts consumers that the client closes. */
-export interface ConsumerStarter {
-  start(
-    method: string,
-    readOptions: () => WorkerOptions,
-    handler: unknown,
-    create: (runner: Runner<WorkerOptions>) => Consumption,
-  ): WorkHandle;
-}
 
 export interface ClusterQueueDependencies extends QueueLookup {
   readonly readings: ConsumerStarter;
@@ -113,6 +88,8 @@ export class ClusterQueue implements QueueWithResults {
   readonly #defaults: QueueRetryOptions & JobOptions;
   readonly #dependencies: ClusterQueueDependencies;
   readonly #data: JobData;
+  readonly #calls: QueueCalls;
+  readonly #schedules: QueueSchedules;
 
   constructor(name: string, options: QueueOptions<never, unknown>, dependencies: ClusterQueueDependencies) {
     this.name = name;
@@ -128,6 +105,12 @@ export class ClusterQueue implements QueueWithResults {
     this.#defaults = { attempts, backoff, retryScope, keepMs, key, keyConcurrency, priority };
     this.#dependencies = dependencies;
     this.#data = new JobData(dependencies.link, name, options.schema);
+    this.#calls = new QueueCalls(name, dependencies);
+    this.#schedules = new QueueSchedules(name, dependencies, {
+      calls: this.#calls,
+      data: this.#data,
+      defaults: this.#defaults,
+    });
     registerQueue(this, this.#prepareForTransaction.bind(this));
   }
 
@@ -192,12 +175,12 @@ export class ClusterQueue implements QueueWithResults {
 
   async cancel(id: string, ...rest: unknown[]): Promise<'cancelled' | 'active' | 'not-found'> {
     const signal = this.#signalIn('cancel', rest);
-    return await this.#callInOrder(id, 'cancel', cancelNamedJob, signal);
+    return await this.#calls.callInOrder(id, 'cancel', cancelNamedJob, signal);
   }
 
   async promote(id: string, ...rest: unknown[]): Promise<'promoted' | 'not-found'> {
     const signal = this.#signalIn('promote', rest);
-    return await this.#callInOrder(id, 'promote', promoteNamedJob, signal);
+    return await this.#calls.callInOrder(id, 'promote', promoteNamedJob, signal);
   }
 
   get(id: string, options?: QueueCallOptions): Promise<JobStatus | undefined>;
@@ -207,7 +190,7 @@ export class ClusterQueue implements QueueWithResults {
   }
 
   async #get(id: string, signal: AbortSignal | undefined): Promise<JobStatus | undefined> {
-    const stored = await this.#callInOrder(id, 'get', getNamedJob, signal);
+    const stored = await this.#calls.callInOrder(id, 'get', getNamedJob, signal);
     return stored && this.#toJob(stored);
   }
 
@@ -229,123 +212,21 @@ export class ClusterQueue implements QueueWithResults {
   }
 
   work(first: QueueWorkOptions | StartedJobHandler, second?: QueueWorkOptions | StartedJobHandler): WorkHandle {
-    // The types put the options first, but JavaScript programs also pass them last.
-    const isSwapped = typeof first === 'function' && second !== undefined;
-    const given = typeof first === 'function' ? (isObject(second) ? (second as QueueWorkOptions) : {}) : first;
-    const handler = (typeof first === 'function' ? first : second) as StartedJobHandler;
-    const { readings, ensure, forceLookup } = this.#dependencies;
-    const queue = this.name;
-    const readOptions = (): WorkerOptions => {
-      if (isSwapped)
-        warnOrRefuse(
-          this.#dependencies.link.settings,
-          invalid(
-            `work takes the options first: call work(options, handler) of the queue ${queue}, not work(handler, options)`,
-          ),
-        );
-      const own = readQueueWorkOptions(given);
-      return { ...own, group: queue, handlerTimeoutMs: own.handlerTimeoutMs ?? own.timeoutMs };
-    };
-    return readings.start('work', readOptions, handler, (runner) => {
-      const { options } = runner;
-      const { onCompleted } = options;
-      // A worker waits for a missing topic, and the queue may have been deleted since its last use.
-      forceLookup();
-      const readProgress = this.#readProgress.bind(this);
-      const dependencies = {
-        runner,
-        queue,
-        data: this.#data,
-        retry: this.#defaults,
-        handler,
-        onCompleted,
-        readProgress,
-      };
-      return new ShareConsumption({
-        runner,
-        concurrency: options.concurrency,
-        worker: {
-          groupId: queue,
-          topics: [queue],
-          start: undefined,
-          checkCrcs: undefined,
-          prefetch: options.prefetch === false ? false : undefined,
-          maxCrashes: options.maxCrashes,
-          queue: { idOf: jobIdOf, ensure },
-        },
-        createProcessor: (host) => new JobProcessor(dependencies, host),
-      });
-    });
+    const parts = { queue: this.name, calls: this.#calls, data: this.#data, defaults: this.#defaults };
+    return startWorker(this.#dependencies, parts, first, second);
   }
 
-  async schedule(name: string, timing: ScheduleTiming, data?: unknown, options: ScheduleOptions = {}): Promise<void> {
-    checkScheduleName(name);
-    checkTiming(timing);
-    const { id, ...own } = readScheduleOptions(options);
-    const job = { id, ...jobOptionsOf(own, this.#defaults) };
-    const copy = { ...timing };
-    const text = this.#data.encode(data);
-    // The schema may refuse the data before the call's turn.
-    if (text instanceof Promise) text.catch(fallbackTo(undefined));
-    const store = async (): Promise<void> => await this.#storeSchedule(name, copy, await text, job);
-    await this.#dependencies.order.run(orderKeyOfSchedule(name), 'schedule', store);
-  }
-
-  async #storeSchedule(
-    name: string,
-    { skipMissed, ...times }: ScheduleTiming,
-    text: string | null,
-    job: ScheduleOptions,
-  ): Promise<void> {
-    await checkJobFeatures(this.#dependencies, this.name, job);
-    if (job.id !== undefined) await checkJobFeature(this.#dependencies, this.name, 'schedules with an id');
-    const schedule = {
-      ...times,
-      name: this.#scheduleName(name),
-      topic: this.name,
-      key: job.id === undefined ? null : Buffer.from(job.id),
-      value: text === null ? null : Buffer.from(text),
-      headers: headersOf(job).map(([key, value]) => ({ key, value: Buffer.from(value) })),
-      sendsMissed: skipMissed === undefined ? undefined : !skipMissed,
-    };
-    // The broker stores a schedule for any topic, and an ordinary one may have replaced the queue since its last use.
-    this.#dependencies.forceLookup();
-    try {
-      await this.#call('store a schedule of', (transport) => upsertSchedule(transport, schedule));
-    } catch (cause) {
-      // Only the broker parses cron expressions and time zones.
-      if (!(cause instanceof ClientError) || cause.kafkaError !== 'INVALID_REQUEST') throw cause;
-      const message = `the schedule ${name} of ${this.name} is not valid: ${cause.kafkaMessage ?? cause.message}`;
-      throw new ClientError('CLIENT_INVALID', message, { cause });
-    }
+  schedule(name: string, timing: ScheduleTiming, data?: unknown, options: ScheduleOptions = {}): Promise<void> {
+    return this.#schedules.upsert(name, timing, data, options);
   }
 
   async unschedule(name: string, ...extra: unknown[]): Promise<boolean> {
     this.#reportExtra(extra, 'unschedule takes only the name of a schedule');
-    checkScheduleName(name);
-    return await this.#dependencies.order.run(orderKeyOfSchedule(name), 'unschedule', () =>
-      this.#call('delete a schedule of', (transport) => deleteSchedule(transport, this.#scheduleName(name))),
-    );
+    return await this.#schedules.delete(name);
   }
 
   async schedules(...rest: unknown[]): Promise<QueueSchedule[]> {
-    const list = async (transport: AdminTransport) => {
-      const { hasJobFeatures } = await findQueue(transport, this.name);
-      return await listSchedules(transport, { topic: this.name, withRecords: false, withHeaders: hasJobFeatures });
-    };
-    const all = await this.#read('list the schedules of', list, this.#signalIn('schedules', rest));
-    const prefix = this.#scheduleName('');
-    return all
-      .filter(({ name }) => name.startsWith(prefix))
-      .map(({ name, cron, timeZone, everyMs, nextMs, isPaused, headers = [] }) => ({
-        name: name.slice(prefix.length),
-        cron,
-        timeZone: cron === undefined ? undefined : timeZone,
-        everyMs,
-        nextRunAt: nextMs === undefined ? undefined : new Date(nextMs),
-        isPaused,
-        ...scheduleOptionsOf({ headers }),
-      }));
+    return await this.#schedules.list(this.#signalIn('schedules', rest));
   }
 
   async counts(...rest: unknown[]): Promise<JobCounts> {
@@ -358,7 +239,7 @@ export class ClusterQueue implements QueueWithResults {
 
   async #status(signal: AbortSignal | undefined): Promise<QueueStatus> {
     const describe = (transport: AdminTransport) => describeQueue(transport, this.name);
-    const { counts, isPaused, rateLimit, heldUntilMs } = await this.#read('describe', describe, signal);
+    const { counts, isPaused, rateLimit, heldUntilMs } = await this.#calls.read('describe', describe, signal);
     return { counts, isPaused, rateLimit, ...(heldUntilMs ? { heldUntil: new Date(heldUntilMs) } : {}) };
   }
 
@@ -379,7 +260,11 @@ export class ClusterQueue implements QueueWithResults {
     let cursor: string | undefined;
     do {
       const options = { state, cursor };
-      const page = await this.#read('list the jobs of', (transport) => listJobs(transport, this.name, options), signal);
+      const page = await this.#calls.read(
+        'list the jobs of',
+        (transport) => listJobs(transport, this.name, options),
+        signal,
+      );
       for (const stored of page.jobs) {
         if (listed?.has(stored.ref)) continue;
         if (listed !== undefined && listed.size < maxRememberedRefs) listed.add(stored.ref);
@@ -391,14 +276,14 @@ export class ClusterQueue implements QueueWithResults {
 
   async retryFailed(...extra: unknown[]): Promise<number> {
     this.#reportExtra(extra, 'retryFailed takes no argument, and retries all failed jobs; for one, call its retry()');
-    return await this.#call('retry the failed jobs of', (transport) => retryFailedJobs(transport, this.name));
+    return await this.#calls.call('retry the failed jobs of', (transport) => retryFailedJobs(transport, this.name));
   }
 
   async clear(state: Exclude<JobStatus['state'], 'active'>, ...extra: unknown[]): Promise<number> {
     if (!clearableStates.includes(state))
       throw invalid(`the state to clear is ${showValue(state)}; it must be one of ${clearableStates.join(', ')}`);
     checkClearArguments(this.#dependencies.link.settings, state, extra);
-    return await this.#call('clear', (transport) => {
+    return await this.#calls.call('clear', (transport) => {
       if (state === 'failed') return deleteFailedJobs(transport, this.name);
       return state === 'completed'
         ? deleteCompletedJobs(transport, this.name)
@@ -411,12 +296,12 @@ export class ClusterQueue implements QueueWithResults {
       extra,
       "pause takes no argument, and lasts until resume(); for a limited time, throw new RetryAfter(ms, { hold: 'queue' }) in a handler",
     );
-    await this.#call('pause', (transport) => setQueuePaused(transport, this.name, true));
+    await this.#calls.call('pause', (transport) => setQueuePaused(transport, this.name, true));
   }
 
   async resume(...extra: unknown[]): Promise<void> {
     this.#reportExtra(extra, 'resume takes no argument, and resumes the whole queue');
-    await this.#call('resume', (transport) => setQueuePaused(transport, this.name, false));
+    await this.#calls.call('resume', (transport) => setQueuePaused(transport, this.name, false));
   }
 
   async setRateLimit(limit: RateLimit | null, ...extra: unknown[]): Promise<void> {
@@ -424,12 +309,9 @@ export class ClusterQueue implements QueueWithResults {
     check('the limit of setRateLimit', limit, [(value) => value !== undefined, '{ max, perMs }, or null']);
     const own = limit === null ? undefined : readRateLimit(limit);
     const onProblem = (problem: ClientError): void => warnOrRefuse(this.#dependencies.link.settings, problem);
-    await this.#call('set the rate limit of', (transport) => setQueueRateLimit(transport, this.name, own, onProblem));
-  }
-
-  /** The names of schedules are unique in the cluster. No topic name contains a slash. */
-  #scheduleName(name: string): string {
-    return `${this.name}/${name}`;
+    await this.#calls.call('set the rate limit of', (transport) =>
+      setQueueRateLimit(transport, this.name, own, onProblem),
+    );
   }
 
   #signalIn(method: string, rest: readonly unknown[]): AbortSignal | undefined {
@@ -438,12 +320,6 @@ export class ClusterQueue implements QueueWithResults {
 
   #reportExtra(extra: readonly unknown[], rule: string): void {
     reportExtra(this.#dependencies.link.settings, extra, rule);
-  }
-
-  async #readProgress(delivery: Delivery, signal: AbortSignal): Promise<{ readonly progress: unknown } | undefined> {
-    const read = (transport: AdminTransport) => getJobAt(transport, this.name, delivery);
-    const stored = await untilAborted(this.#callForJob('read the progress of a job of', read, signal), signal);
-    return stored?.state === 'active' ? { progress: parseLeniently(stored.output ?? null) } : undefined;
   }
 
   #toJob(stored: StoredJob): JobStatus | FailedJob {
@@ -456,76 +332,9 @@ export class ClusterQueue implements QueueWithResults {
       failedAt: new Date(failedMs ?? addedMs),
       error: job.error ?? { name: 'Error', message: 'the worker has reported no error', stack: undefined },
       // Cached metadata may be that of a deleted queue, whose refs would then name the jobs of its successor.
-      retry: () => this.#callForJob('retry a job of', (_, uncached) => retryJob(uncached, this.name, ref)),
-      delete: () => this.#callForJob('delete a job of', (_, uncached) => deleteFailedJob(uncached, this.name, ref)),
+      retry: () => this.#calls.callForJob('retry a job of', (_, uncached) => retryJob(uncached, this.name, ref)),
+      delete: () =>
+        this.#calls.callForJob('delete a job of', (_, uncached) => deleteFailedJob(uncached, this.name, ref)),
     };
   }
-
-  #callInOrder<Result>(
-    id: string,
-    kind: CallKind,
-    operation: (...target: Parameters<typeof getNamedJob>) => Promise<Result>,
-    signal: AbortSignal | undefined,
-  ): Promise<Result> {
-    // Applications pass on the ids that their users send, so a guessed position must not reach a job with a random id.
-    const job = { id, isExact: true };
-    const call = () =>
-      this.#callForJob(`${kind} a job of`, (transport) => operation(transport, this.name, job), signal);
-    // Later calls for the id still wait for a request that has been sent.
-    return abortable(signal, `${kind} of the queue ${this.name}`, kind === 'get' ? 'rejected' : 'unknown', () =>
-      this.#dependencies.order.run(id, kind, call, signal),
-    );
-  }
-
-  #read<Result>(
-    verb: string,
-    operation: (transport: AdminTransport) => Promise<Result>,
-    signal: AbortSignal | undefined,
-  ): Promise<Result> {
-    const what = `the call to ${verb} the queue ${this.name}`;
-    return abortable(signal, what, 'rejected', () => this.#call(verb, operation, signal));
-  }
-
-  /** @param operation - `uncached` does not share the queue's metadata between calls */
-  async #callForJob<Result>(
-    verb: string,
-    operation: (transport: AdminTransport, uncached: AdminTransport) => Promise<Result>,
-    signal?: AbortSignal,
-  ): Promise<Result> {
-    let isRepeated = false;
-    const attempt = (transport: AdminTransport, mayBeApplied: boolean): Promise<Result> => {
-      isRepeated ||= mayBeApplied;
-      return this.#dependencies.jobTransport.run(transport, (shared) => operation(shared, transport));
-    };
-    const result = await this.#call(verb, attempt, signal);
-    // The attempt without a response may be the reason why the job is not found.
-    if (!isRepeated || result !== 'not-found') return result;
-    const message = `cannot tell whether the request to ${verb} the queue ${this.name} had an effect: its response was lost, and the job is no longer in that state`;
-    throw new ClientError('CLIENT_TIMEOUT', message, { outcome: 'unknown', retriable: true });
-  }
-
-  /** Runs an admin operation on the queue, which is created again if it was deleted. */
-  async #call<Result>(
-    verb: string,
-    operation: (transport: AdminTransport, mayBeApplied: boolean) => Promise<Result>,
-    signal?: AbortSignal,
-  ): Promise<Result> {
-    const { link, ensure, forceLookup } = this.#dependencies;
-    const attempt = async (): Promise<Result> => {
-      await ensure();
-      return await withRetries(link, `${verb} the queue ${this.name}`, operation, signal);
-    };
-    try {
-      return await attempt();
-    } catch (thrown) {
-      if (!isTopicMissing(thrown)) throw thrown;
-      forceLookup();
-      return await attempt();
-    }
-  }
-}
-
-/** No id that `add` accepts starts with `@`. */
-function orderKeyOfSchedule(name: string): string {
-  return `@schedule ${name}`;
 }

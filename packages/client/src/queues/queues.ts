@@ -7,11 +7,12 @@ import { checkTopicName } from '../records/topics/topic.ts';
 import type { Deadline } from '../support/closing/deadline.ts';
 import { asNeverSent, ClientError } from '../support/errors/client-error.ts';
 import { CallOrder } from './call-order.ts';
-import { ClusterQueue, type ConsumerStarter } from './cluster-queue.ts';
+import { ClusterQueue } from './cluster-queue.ts';
 import { JobSender } from './job-sender.ts';
 import { JobTransport } from './job-transport.ts';
 import type { QueueOptions } from './queue.ts';
 import { checkQueueOptions } from './queue-options.ts';
+import type { ConsumerStarter } from './start-worker.ts';
 
 /** What queues use of the client's producer. */
 interface JobProducer {

@@ -1,0 +1,87 @@
+import type { getNamedJob } from '../admin/operations/jobs.ts';
+import type { AdminTransport } from '../admin/operations/transport.ts';
+import { withRetries } from '../admin/with-retries.ts';
+import { ClientError, isTopicMissing } from '../support/errors/client-error.ts';
+import { abortable } from './call-options.ts';
+import type { CallKind, CallOrder } from './call-order.ts';
+import type { QueueLookup } from './job-features.ts';
+import type { JobTransport } from './job-transport.ts';
+
+export interface QueueCallsDependencies extends QueueLookup {
+  readonly jobTransport: JobTransport;
+  readonly order: CallOrder;
+}
+
+/** Runs the admin operations of one queue: with retries, in order for each job id, and until a signal aborts them. */
+export class QueueCalls {
+  readonly #queue: string;
+  readonly #dependencies: QueueCallsDependencies;
+
+  constructor(queue: string, dependencies: QueueCallsDependencies) {
+    this.#queue = queue;
+    this.#dependencies = dependencies;
+  }
+
+  callInOrder<Result>(
+    id: string,
+    kind: CallKind,
+    operation: (...target: Parameters<typeof getNamedJob>) => Promise<Result>,
+    signal: AbortSignal | undefined,
+  ): Promise<Result> {
+    // Applications pass on the ids that their users send, so a guessed position must not reach a job with a random id.
+    const job = { id, isExact: true };
+    const call = () =>
+      this.callForJob(`${kind} a job of`, (transport) => operation(transport, this.#queue, job), signal);
+    // Later calls for the id still wait for a request that has been sent.
+    return abortable(signal, `${kind} of the queue ${this.#queue}`, kind === 'get' ? 'rejected' : 'unknown', () =>
+      this.#dependencies.order.run(id, kind, call, signal),
+    );
+  }
+
+  read<Result>(
+    verb: string,
+    operation: (transport: AdminTransport) => Promise<Result>,
+    signal: AbortSignal | undefined,
+  ): Promise<Result> {
+    const what = `the call to ${verb} the queue ${this.#queue}`;
+    return abortable(signal, what, 'rejected', () => this.call(verb, operation, signal));
+  }
+
+  /** @param operation - `uncached` does not share the queue's metadata between calls */
+  async callForJob<Result>(
+    verb: string,
+    operation: (transport: AdminTransport, uncached: AdminTransport) => Promise<Result>,
+    signal?: AbortSignal,
+  ): Promise<Result> {
+    let isRepeated = false;
+    const attempt = (transport: AdminTransport, mayBeApplied: boolean): Promise<Result> => {
+      isRepeated ||= mayBeApplied;
+      return this.#dependencies.jobTransport.run(transport, (shared) => operation(shared, transport));
+    };
+    const result = await this.call(verb, attempt, signal);
+    // The attempt without a response may be the reason why the job is not found.
+    if (!isRepeated || result !== 'not-found') return result;
+    const message = `cannot tell whether the request to ${verb} the queue ${this.#queue} had an effect: its response was lost, and the job is no longer in that state`;
+    throw new ClientError('CLIENT_TIMEOUT', message, { outcome: 'unknown', retriable: true });
+  }
+
+  /** Runs an admin operation on the queue, which is created again if it was deleted. */
+  async call<Result>(
+    verb: string,
+    operation: (transport: AdminTransport, mayBeApplied: boolean) => Promise<Result>,
+    signal?: AbortSignal,
+  ): Promise<Result> {
+    const { link, ensure, forceLookup } = this.#dependencies;
+    const attempt = async (): Promise<Result> => {
+      await ensure();
+      return await withRetries(link, `${verb} the queue ${this.#queue}`, operation, signal);
+    };
+    try {
+      return await attempt();
+    } catch (thrown) {
+      if (!isTopicMissing(thrown)) throw thrown;
+      forceLookup();
+      return await attempt();
+    }
+  }
+}

@@ -1,0 +1,119 @@
+import { fallbackTo } from '@streambus/runtime';
+import { findQueue } from '../admin/operations/queues.ts';
+import { deleteSchedule, listSchedules, upsertSchedule } from '../admin/operations/schedules.ts';
+import type { AdminTransport } from '../admin/operations/transport.ts';
+import { ClientError } from '../support/errors/client-error.ts';
+import type { CallOrder } from './call-order.ts';
+import type { JobData } from './job-data.ts';
+import { checkJobFeature, checkJobFeatures, type QueueLookup } from './job-features.ts';
+import { headersOf, type QueueRetryOptions, scheduleOptionsOf } from './job-headers.ts';
+import type { JobOptions, QueueSchedule, ScheduleOptions, ScheduleTiming } from './queue.ts';
+import type { QueueCalls } from './queue-calls.ts';
+import { checkScheduleName, checkTiming, jobOptionsOf, readScheduleOptions } from './queue-options.ts';
+
+export interface QueueSchedulesParts {
+  readonly calls: QueueCalls;
+  readonly data: JobData;
+  /** The queue's options for its jobs. */
+  readonly defaults: QueueRetryOptions & JobOptions;
+}
+
+/** The schedules of one queue. */
+export class QueueSchedules {
+  readonly #queue: string;
+  readonly #dependencies: QueueLookup & { readonly order: CallOrder };
+  readonly #calls: QueueCalls;
+  readonly #data: JobData;
+  readonly #defaults: QueueRetryOptions & JobOptions;
+
+  constructor(
+    queue: string,
+    dependencies: QueueLookup & { readonly order: CallOrder },
+    { calls, data, defaults }: QueueSchedulesParts,
+  ) {
+    this.#queue = queue;
+    this.#dependencies = dependencies;
+    this.#calls = calls;
+    this.#data = data;
+    this.#defaults = defaults;
+  }
+
+  async upsert(name: string, timing: ScheduleTiming, data: unknown, options: ScheduleOptions): Promise<void> {
+    checkScheduleName(name);
+    checkTiming(timing);
+    const { id, ...own } = readScheduleOptions(options);
+    const job = { id, ...jobOptionsOf(own, this.#defaults) };
+    const copy = { ...timing };
+    const text = this.#data.encode(data);
+    // The schema may refuse the data before the call's turn.
+    if (text instanceof Promise) text.catch(fallbackTo(undefined));
+    const store = async (): Promise<void> => await this.#storeSchedule(name, copy, await text, job);
+    await this.#dependencies.order.run(orderKeyOfSchedule(name), 'schedule', store);
+  }
+
+  async #storeSchedule(
+    name: string,
+    { skipMissed, ...times }: ScheduleTiming,
+    text: string | null,
+    job: ScheduleOptions,
+  ): Promise<void> {
+    await checkJobFeatures(this.#dependencies, this.#queue, job);
+    if (job.id !== undefined) await checkJobFeature(this.#dependencies, this.#queue, 'schedules with an id');
+    const schedule = {
+      ...times,
+      name: this.#scheduleName(name),
+      topic: this.#queue,
+      key: job.id === undefined ? null : Buffer.from(job.id),
+      value: text === null ? null : Buffer.from(text),
+      headers: headersOf(job).map(([key, value]) => ({ key, value: Buffer.from(value) })),
+      sendsMissed: skipMissed === undefined ? undefined : !skipMissed,
+    };
+    // The broker stores a schedule for any topic, and an ordinary one may have replaced the queue since its last use.
+    this.#dependencies.forceLookup();
+    try {
+      await this.#calls.call('store a schedule of', (transport) => upsertSchedule(transport, schedule));
+    } catch (cause) {
+      // Only the broker parses cron expressions and time zones.
+      if (!(cause instanceof ClientError) || cause.kafkaError !== 'INVALID_REQUEST') throw cause;
+      const message = `the schedule ${name} of ${this.#queue} is not valid: ${cause.kafkaMessage ?? cause.message}`;
+      throw new ClientError('CLIENT_INVALID', message, { cause });
+    }
+  }
+
+  async delete(name: string): Promise<boolean> {
+    checkScheduleName(name);
+    return await this.#dependencies.order.run(orderKeyOfSchedule(name), 'unschedule', () =>
+      this.#calls.call('delete a schedule of', (transport) => deleteSchedule(transport, this.#scheduleName(name))),
+    );
+  }
+
+  async list(signal: AbortSignal | undefined): Promise<QueueSchedule[]> {
+    const list = async (transport: AdminTransport) => {
+      const { hasJobFeatures } = await findQueue(transport, this.#queue);
+      return await listSchedules(transport, { topic: this.#queue, withRecords: false, withHeaders: hasJobFeatures });
+    };
+    const all = await this.#calls.read('list the schedules of', list, signal);
+    const prefix = this.#scheduleName('');
+    return all
+      .filter(({ name }) => name.startsWith(prefix))
+      .map(({ name, cron, timeZone, everyMs, nextMs, isPaused, headers = [] }) => ({
+        name: name.slice(prefix.length),
+        cron,
+        timeZone: cron === undefined ? undefined : timeZone,
+        everyMs,
+        nextRunAt: nextMs === undefined ? undefined : new Date(nextMs),
+        isPaused,
+        ...scheduleOptionsOf({ headers }),
+      }));
+  }
+
+  /** The names of schedules are unique in the cluster. No topic name contains a slash. */
+  #scheduleName(name: string): string {
+    return `${this.#queue}/${name}`;
+  }
+}
+
+/** No id that `add` accepts starts with `@`. */
+function orderKeyOfSchedule(name: string): string {
+  return `@schedule ${name}`;
+}

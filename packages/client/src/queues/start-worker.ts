@@ -1,0 +1,100 @@
+import { isObject, untilAborted } from '@streambus/runtime';
+import { getJobAt } from '../admin/operations/jobs.ts';
+import type { AdminTransport } from '../admin/operations/transport.ts';
+import type { Delivery } from '../consumer/share/delivery.ts';
+import type { Consumption, WorkHandle } from '../handlers/consumer-handle.ts';
+import type { Runner } from '../handlers/runner.ts';
+import { ShareConsumption } from '../handlers/share/share-consumption.ts';
+import { invalid } from '../support/errors/client-error.ts';
+import { warnOrRefuse } from '../support/options/strict.ts';
+import { type JobData, parseLeniently } from './job-data.ts';
+import type { QueueLookup } from './job-features.ts';
+import type { QueueRetryOptions } from './job-headers.ts';
+import { JobProcessor, jobIdOf } from './job-processor.ts';
+import type { JobOptions, QueueWorkOptions, StartedJobHandler } from './queue.ts';
+import type { QueueCalls } from './queue-calls.ts';
+import { readQueueWorkOptions } from './queue-options.ts';
+
+type WorkerOptions = QueueWorkOptions & { readonly group: string };
+
+/** Starts consumers that the client closes. */
+export interface ConsumerStarter {
+  start(
+    method: string,
+    readOptions: () => WorkerOptions,
+    handler: unknown,
+    create: (runner: Runner<WorkerOptions>) => Consumption,
+  ): WorkHandle;
+}
+
+export interface WorkedQueue {
+  readonly queue: string;
+  readonly calls: QueueCalls;
+  readonly data: JobData;
+  readonly defaults: QueueRetryOptions & JobOptions;
+}
+
+/** Starts a worker: a share consumer whose group has the name of the queue. Takes the arguments of `Queue.work`. */
+export function startWorker(
+  { link, readings, ensure, forceLookup }: QueueLookup & { readonly readings: ConsumerStarter },
+  worked: WorkedQueue,
+  first: QueueWorkOptions | StartedJobHandler,
+  second: QueueWorkOptions | StartedJobHandler | undefined,
+): WorkHandle {
+  // The types put the options first, but JavaScript programs also pass them last.
+  const isSwapped = typeof first === 'function' && second !== undefined;
+  const given = typeof first === 'function' ? (isObject(second) ? (second as QueueWorkOptions) : {}) : first;
+  const handler = (typeof first === 'function' ? first : second) as StartedJobHandler;
+  const { queue, data, defaults } = worked;
+  const readOptions = (): WorkerOptions => {
+    if (isSwapped)
+      warnOrRefuse(
+        link.settings,
+        invalid(
+          `work takes the options first: call work(options, handler) of the queue ${queue}, not work(handler, options)`,
+        ),
+      );
+    const own = readQueueWorkOptions(given);
+    return { ...own, group: queue, handlerTimeoutMs: own.handlerTimeoutMs ?? own.timeoutMs };
+  };
+  return readings.start('work', readOptions, handler, (runner) => {
+    const { options } = runner;
+    const { onCompleted } = options;
+    // A worker waits for a missing topic, and the queue may have been deleted since its last use.
+    forceLookup();
+    const readProgress = readJobProgress.bind(undefined, worked);
+    const dependencies = {
+      runner,
+      queue,
+      data,
+      retry: defaults,
+      handler,
+      onCompleted,
+      readProgress,
+    };
+    return new ShareConsumption({
+      runner,
+      concurrency: options.concurrency,
+      worker: {
+        groupId: queue,
+        topics: [queue],
+        start: undefined,
+        checkCrcs: undefined,
+        prefetch: options.prefetch === false ? false : undefined,
+        maxCrashes: options.maxCrashes,
+        queue: { idOf: jobIdOf, ensure },
+      },
+      createProcessor: (host) => new JobProcessor(dependencies, host),
+    });
+  });
+}
+
+async function readJobProgress(
+  { queue, calls }: WorkedQueue,
+  delivery: Delivery,
+  signal: AbortSignal,
+): Promise<{ readonly progress: unknown } | undefined> {
+  const read = (transport: AdminTransport) => getJobAt(transport, queue, delivery);
+  const stored = await untilAborted(calls.callForJob('read the progress of a job of', read, signal), signal);
+  return stored?.state === 'active' ? { progress: parseLeniently(stored.output ?? null) } : undefined;
+}
