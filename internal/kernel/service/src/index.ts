@@ -17,3 +17,4 @@ export {
 } from './definition.ts';
 export { ServiceHost } from './service-host.ts';
 export type { FollowedTopic, TopicState, TopicStateSource, UncopiedState } from './topic-state.ts';
+export { withDecompressed } from './with-decompressed.ts';

@@ -3,7 +3,7 @@ import { batchHeaderBytes, createRecordProcessor, type ErrorName, type RecordPro
 import { isQueue, jobFeaturesFromLevel, type MetadataDelta, metadataLevel, type Topic } from '@streambus/metadata';
 import type { CheckedBatch, Partition, RefusedBatch } from '@streambus/replication';
 import { defer, fallbackTo } from '@streambus/runtime';
-import { findLargestUser, type ServiceContext } from '@streambus/service';
+import { findLargestUser, type ServiceContext, withDecompressed } from '@streambus/service';
 import { every } from '@streambus/service/tasks';
 import { checkCapacity, checkJobs, hasCapacity, maxJobBytesOf } from './check-jobs.ts';
 import { DeletedQueues } from './deleted-queues.ts';
@@ -106,13 +106,9 @@ export class QueueService {
     const loaded = queue.loaded ?? (await this.#within(maxWaitMs, queue, queue.loading));
     if (typeof loaded === 'string')
       return { kind: 'refused', code: 'NOT_ENOUGH_REPLICAS', message: `the queue ${partition.topic} is being loaded` };
-    const released = defer<void>();
-    try {
-      const section = await this.#processor.decompress(batch.bytes, released.promise);
-      return await this.#admitJobs(partition, queue, loaded, batch, section, writeOnly);
-    } finally {
-      released.resolve();
-    }
+    return await withDecompressed(this.#processor, batch.bytes, (section) =>
+      this.#admitJobs(partition, queue, loaded, batch, section, writeOnly),
+    );
   }
 
   async #admitJobs(

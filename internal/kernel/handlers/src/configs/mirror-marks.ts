@@ -1,3 +1,4 @@
+import { copiedPartsOf } from '@streambus/broker-api';
 import { type ConfigValues, MetadataError, topicConfigs } from '@streambus/metadata';
 import type { ConfigChanges } from './config-resource.ts';
 
@@ -29,8 +30,7 @@ const ownSetting = /^(remote|local|(leader|follower)\.replication\.throttled)\./
 /** @throws MetadataError if a mirror that copies the topic's settings would undo a change */
 export function requireNotCopied(name: string, { changes }: ConfigChanges, present: ConfigValues): void {
   const mirror = present.get('mirror.name');
-  const [parts = ''] = present.get('streambus.mirror.parts')?.split(';') ?? [];
-  if (!mirror || !parts.split(',').includes('settings')) return;
+  if (!mirror || !copiedPartsOf(present).parts.includes('settings')) return;
   for (const change of changes) {
     const value = change.operation === 'delete' ? undefined : change.value;
     if (ownSetting.test(change.key) || (change.operation !== 'subtract' && value === present.get(change.key))) continue;

@@ -1,7 +1,7 @@
 import { crc32 } from 'node:zlib';
-import type { ObjectStore } from '@streambus/object-store';
+import type { ListedObject, ObjectStore } from '@streambus/object-store';
 import { type Clock, mapInTurns } from '@streambus/runtime';
-import { BackupError } from './backup-error.ts';
+import { BackupError, isDamage } from './backup-error.ts';
 import { compress, decompress } from './compression.ts';
 import {
   type PositionRow,
@@ -112,6 +112,16 @@ export async function readRecentIndex(
   const start = sizeBytes - footerBytes - indexBytes;
   if (start < 0) throw damaged(key, 'its index is longer than the object');
   return decodeIndex(key, (await store.get(key, { from: start, to: sizeBytes })).bytes, indexBytes);
+}
+
+/** Like {@link readRecentIndex}. @returns undefined for a damaged object, which proves nothing */
+export async function readIntactIndex(store: ObjectStore, object: ListedObject): Promise<RecentIndex | undefined> {
+  try {
+    return object.sizeBytes > 0 ? await readRecentIndex(store, object) : undefined;
+  } catch (thrown) {
+    if (!isDamage(thrown)) throw thrown;
+    return undefined;
+  }
 }
 
 /** Decodes a whole object. @throws BackupError */

@@ -1,6 +1,5 @@
 import type { ListedObject, ObjectStore } from '@streambus/object-store';
-import { isDamage } from '../format/backup-error.ts';
-import { type RecentIndex, readRecentIndex } from '../format/recent-object.ts';
+import { type RecentIndex, readIntactIndex } from '../format/recent-object.ts';
 import type { FoundMetadata } from './find-metadata.ts';
 
 /** A working controller uploads a change within a pass or two of each broker. */
@@ -30,14 +29,4 @@ export async function metadataCurrentMs(
     else return Math.max(timeMs, index.savedMs, idleUntilMs.get(index.brokerId) ?? 0);
   }
   return timeMs;
-}
-
-/** @returns undefined for a damaged object, which proves nothing */
-export async function readIntactIndex(store: ObjectStore, object: ListedObject): Promise<RecentIndex | undefined> {
-  try {
-    return object.sizeBytes > 0 ? await readRecentIndex(store, object) : undefined;
-  } catch (thrown) {
-    if (!isDamage(thrown)) throw thrown;
-    return undefined;
-  }
 }

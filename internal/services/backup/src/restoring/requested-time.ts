@@ -1,9 +1,8 @@
 import type { ObjectStore } from '@streambus/object-store';
-import type { RecentIndex } from '../format/recent-object.ts';
+import { type RecentIndex, readIntactIndex } from '../format/recent-object.ts';
 import type { BackupContents } from './backup-contents.ts';
 import { describeLaterDeletions } from './deleted-topics.ts';
 import { isoTime } from './describe-losses.ts';
-import { readIntactIndex } from './metadata-time.ts';
 import { type SavedPartition, staleAfterMs } from './saved-partitions.ts';
 
 /** How a state compares with the time that was requested. */

@@ -7,7 +7,8 @@ import {
 } from '@streambus/kafka';
 import { delayHeaderPrefix } from '@streambus/kafka/broker';
 import type { AppendOptions, CheckedBatch, RecordError } from '@streambus/replication';
-import { assert, defer, isUint8Array } from '@streambus/runtime';
+import { assert, isUint8Array } from '@streambus/runtime';
+import { withDecompressed } from '@streambus/service';
 import { encodeHeldBack, encodePlaceholder, type HeldBackRecords } from '../records/held-back.ts';
 import { type DelayRules, findDelayed } from './find-delayed.ts';
 
@@ -48,14 +49,8 @@ export interface HoldBackOptions extends Omit<DelayRules, 'maxProblems'> {
  * @returns undefined if no record is delayed
  * @throws KafkaError if the records cannot be read
  */
-export async function holdBack(batch: CheckedBatch, options: HoldBackOptions): Promise<HeldBack | undefined> {
-  const released = defer<void>();
-  try {
-    const section = await options.processor.decompress(batch.bytes, released.promise);
-    return await holdBackRecords(batch, section, options);
-  } finally {
-    released.resolve();
-  }
+export function holdBack(batch: CheckedBatch, options: HoldBackOptions): Promise<HeldBack | undefined> {
+  return withDecompressed(options.processor, batch.bytes, (section) => holdBackRecords(batch, section, options));
 }
 
 async function holdBackRecords(

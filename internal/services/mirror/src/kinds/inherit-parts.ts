@@ -1,3 +1,4 @@
+import { copiedPartsOf, partsKey } from '@streambus/broker-api';
 import { ClientError } from '@streambus/client/parts';
 import { schemasTopicName } from '@streambus/kafka';
 import {
@@ -13,7 +14,7 @@ import { extras, type MirrorDefinition, mirrorSettings } from '../definition/mir
 import { createTopicFilter, splitPatterns } from '../definition/name-patterns.ts';
 import { optionOf } from '../definition/parts.ts';
 import type { SourceCluster } from '../source/source-cluster.ts';
-import { copiedPartsOf, followsDelays, partsChange, partsKey } from '../topics/copied-parts.ts';
+import { followsDelays, partsChange } from '../topics/copied-parts.ts';
 import { topicMarks } from '../topics/topic-marks.ts';
 
 /** What a new mirror learns from the mirror that has copied its topics in the other direction. */

@@ -1,3 +1,4 @@
+import { copiedPartsOf } from '@streambus/broker-api';
 import { offsetsTopicName, transactionsTopicName } from '@streambus/kafka';
 import {
   type ConfigureTopicCommand,
@@ -9,7 +10,6 @@ import {
 } from '@streambus/metadata';
 import { delay, nameSome } from '@streambus/runtime';
 import type { MirrorDependencies, MirrorReport } from '../ports/dependencies.ts';
-import { copiedPartsOf } from '../topics/copied-parts.ts';
 import { transitions } from '../topics/topic-marks.ts';
 import { truncationObstacleOf, truncationProblemOf } from './find-returning.ts';
 import { findOlderBroker } from './legacy-brokers.ts';

@@ -1,3 +1,4 @@
+import { copiedPartsOf, partsKey } from '@streambus/broker-api';
 import { schemasTopicName } from '@streambus/kafka';
 import {
   type ConfigureTopicCommand,
@@ -12,25 +13,11 @@ import { createTopicFilter } from '../definition/name-patterns.ts';
 import type { MirrorDependencies } from '../ports/dependencies.ts';
 import { topicMarks } from './topic-marks.ts';
 
-/** The topic setting with {@link CopiedParts}. It remains after the mirror ends, for a failback. */
-export const partsKey = 'streambus.mirror.parts';
-
 /** The part of a topic whose schedules and delayed records are copies, which follow the source. */
 export const delaysPart = 'delays';
 
 /** Every topic has the value, so a long list of groups is left out. */
 const maxGroupsLength = 1000;
-
-/** What the last mirror of a topic copied besides its records. */
-export interface CopiedParts {
-  readonly parts: readonly string[];
-  readonly groups: string;
-}
-
-export function copiedPartsOf(configs: ConfigValues): CopiedParts {
-  const [, parts = '', groups = ''] = /^([^;]*);(.*)$/s.exec(configs.get(partsKey) ?? '') ?? [];
-  return { parts: parts.split(',').filter(Boolean), groups };
-}
 
 export const followsDelays = (configs: ConfigValues): boolean => copiedPartsOf(configs).parts.includes(delaysPart);
 

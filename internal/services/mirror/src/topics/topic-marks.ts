@@ -152,8 +152,20 @@ function decodeNote(member: string): Note | undefined {
   return { kind, partition: Number(first), fromOffset: Number(second), toOffset: Number(third) };
 }
 
-/** By kind, and by kind and partition. Each partition of a topic reads its notes for each response. */
-const decodedNotes = new WeakMap<ConfigValues, ReadonlyMap<string, readonly Note[]>>();
+/** Decodes a topic's settings once, because each of its partitions reads them for each response. */
+function cached<Decoded extends object>(
+  decode: (configs: ConfigValues) => Decoded,
+): (configs: ConfigValues) => Decoded {
+  const known = new WeakMap<ConfigValues, Decoded>();
+  return (configs) => {
+    const decoded = known.get(configs) ?? decode(configs);
+    known.set(configs, decoded);
+    return decoded;
+  };
+}
+
+/** By kind, and by kind and partition. */
+const indexedNotes = cached(indexNotes);
 
 function indexNotes(configs: ConfigValues): ReadonlyMap<string, readonly Note[]> {
   const members = configs.get(topicMarks.gaps)?.split(',') ?? [];
@@ -171,8 +183,7 @@ export function notesOf<Kind extends keyof NoteFields>(
   kind: Kind,
   partition?: number,
 ): readonly Note<Kind>[] {
-  const notes = decodedNotes.get(configs) ?? indexNotes(configs);
-  decodedNotes.set(configs, notes);
+  const notes = indexedNotes(configs);
   return (notes.get(partition === undefined ? kind : `${kind}:${partition}`) ?? []) as unknown as Note<Kind>[];
 }
 
@@ -192,21 +203,14 @@ export function transactionKey({ partition, epoch, offset }: TransactionNote): s
   return offset === undefined ? `${partition}:${epoch}` : `${partition}:${epoch}:${offset}`;
 }
 
-/** All partitions of a topic read the same setting for each response. */
-const decodedTransactions = new WeakMap<ConfigValues, ReadonlyMap<string, TransactionNote>>();
-
 /** By {@link transactionKey}. */
-export function transactionsOf(configs: ConfigValues): ReadonlyMap<string, TransactionNote> {
+export const transactionsOf: (configs: ConfigValues) => ReadonlyMap<string, TransactionNote> = cached((configs) => {
   const decode = (key: string): [string, TransactionNote] => {
     const [partition = -1, epoch = 0, offset] = key.split(':').map(Number);
     return [key, { partition, epoch, offset }];
   };
-  const notes =
-    decodedTransactions.get(configs) ??
-    new Map(configs.get(topicMarks.transactions)?.split(',').filter(Boolean).map(decode));
-  decodedTransactions.set(configs, notes);
-  return notes;
-}
+  return new Map(configs.get(topicMarks.transactions)?.split(',').filter(Boolean).map(decode));
+});
 
 export function transactionChanges(
   removedKeys: readonly string[],
