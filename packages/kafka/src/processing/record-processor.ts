@@ -4,11 +4,8 @@ import { checkOptions, checkValue } from '../codec/failures.ts';
 import { type Compression, type CompressionCodec, createCompression } from '../compression/compression.ts';
 import type { CompressionType } from '../compression/compression-type.ts';
 import { KafkaError } from '../errors/kafka-error.ts';
-import { batchCompression } from '../records/batch-header.ts';
 import type { RecordLimits, RecordSummary } from '../records/inspect-records.ts';
-import { inspectRecords } from '../records/inspect-records.ts';
 import type { TimestampedOffset } from '../records/records.ts';
-import { recordSection } from '../records/records.ts';
 import { maxUnpackedBytes } from '../records/size-limit.ts';
 import { RecordThreads } from './record-threads.ts';
 import {
@@ -161,8 +158,6 @@ class Processor implements RecordProcessor {
   }
 
   inspect(batch: Uint8Array, limits: RecordLimits = {}): RecordSummary | Promise<RecordSummary> {
-    const isPlain = batch.length <= quickPlainBytes && batchCompression(batch) === 'none';
-    if (isPlain) return inspectRecords(batch, recordSection(batch), limits);
     return this.#run<'inspect'>({ kind: 'inspect', bytes: batch, limits });
   }
 

@@ -111,6 +111,8 @@ export function encodeJournalGroup(
 
 export interface FoundGroup extends JournalGroup {
   readonly position: number;
+  /** The size in the file, with padding. */
+  readonly paddedBytes: number;
 }
 
 /**
@@ -124,8 +126,9 @@ export function* journalGroupsIn(file: Uint8Array, isSecret?: (bytes: Uint8Array
     const bytes = groupBytesAt(file, position);
     const isCandidate = bytes !== undefined && (isSecret === undefined || hasTrailer(bytes, isSecret));
     const group = isCandidate ? decodeGroup(bytes) : undefined;
-    if (group !== undefined) yield { ...group, position };
-    position += bytes === undefined || group === undefined ? journalBlockBytes : padded(bytes.length);
+    const paddedBytes = bytes === undefined || group === undefined ? journalBlockBytes : padded(bytes.length);
+    if (group !== undefined) yield { ...group, position, paddedBytes };
+    position += paddedBytes;
   }
 }
 

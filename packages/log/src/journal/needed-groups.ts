@@ -1,11 +1,5 @@
 import { journalIdOf } from './journal-files.ts';
-import {
-  type FoundGroup,
-  type JournalGroup,
-  journalEntryBytes,
-  journalGroupBytes,
-  journalGroupsIn,
-} from './journal-format.ts';
+import { type FoundGroup, type JournalGroup, journalGroupsIn } from './journal-format.ts';
 import { groupsWithoutSecret } from './legacy-groups.ts';
 
 /**
@@ -34,9 +28,9 @@ export function neededGroups(id: string, files: readonly Uint8Array[], onDamage?
  */
 function hasGapBefore(lastSequence: number, groups: readonly FoundGroup[]): boolean {
   let validBytes = 0;
-  for (const { sequence, position, entries } of groups) {
+  for (const { sequence, position, paddedBytes } of groups) {
     if (sequence === lastSequence) return validBytes < position;
-    validBytes += journalGroupBytes(entries.reduce((total, entry) => total + journalEntryBytes(entry), 0));
+    validBytes += paddedBytes;
   }
   return false;
 }

@@ -176,7 +176,7 @@ export class Replica implements Partition {
   }
 
   get earliestOffset(): number {
-    return this.#settings.local === undefined ? this.#log.startOffset : this.#remote.startOffset;
+    return this.#remote.startOffset;
   }
 
   get remoteEndOffset(): number | undefined {
