@@ -21,7 +21,7 @@ async function putBack(disk: Disk, files: ReadonlyMap<string, Uint8Array>): Prom
 }
 
 let machines: Machines;
-/** What broker 3 had when the cluster had just begun, and when it was stopped. */
+/** Broker 3's raft directory just after the cluster was founded, and its whole data directory when it stopped. */
 let early: ReadonlyMap<string, Uint8Array>;
 let whole: ReadonlyMap<string, Uint8Array>;
 
@@ -29,7 +29,7 @@ beforeAll(async () => {
   machines = new Machines();
   await Promise.all([1, 2, 3].map((id) => machines.start(id)));
   early = await filesIn(machines.diskOf(3), '/data/raft');
-  // Each start is written down by all.
+  // A restart adds entries to every broker's metadata log, so that the early copy is outdated.
   await machines.lose(2, 'none');
   await machines.start(2);
   await machines.lose(3, 'none');
@@ -49,7 +49,7 @@ it.each([
     },
     'an older copy',
   ],
-])('a broker whose raft directory %s does not vote, and names the way out', async (_, damage, why) => {
+])('a broker whose raft directory %s refuses to start, and names the remedy', async (_, damage, why) => {
   const disk = machines.diskOf(3);
   await damage(disk);
   const refusal = await machines.start(3).then(
@@ -65,6 +65,6 @@ it.each([
   await putBack(disk, whole);
 });
 
-it('and with what it had it is back', async () => {
-  await machines.start(3);
+it('the broker starts again once its data directory is restored', async () => {
+  await expect(machines.start(3)).resolves.toBeUndefined();
 });

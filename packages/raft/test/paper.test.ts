@@ -12,10 +12,10 @@ import {
 import { createMemoryCluster, type MemoryCluster, type MemoryNode } from '@streambus/raft/testing';
 import { describe, expect, it } from 'vitest';
 
-/**
- * By the sections of the extended Raft paper, what the other files, which go by the dissertation's, do not hold yet:
- * elections are in `election.test.ts`, logs in `replication.test.ts`, members and snapshots in `membership.test.ts`.
- */
+// These tests follow the sections of the extended Raft paper. They cover the rules that are not tested in
+// `election.test.ts`, `replication.test.ts` and `membership.test.ts`, which follow the dissertation.
+
+/** Raft as in the paper, without the dissertation's extensions. */
 const plain = { preVote: false, checkQuorum: false } as const;
 
 function createCluster(voters = 3, raft: object = plain): MemoryCluster {
@@ -26,7 +26,7 @@ function deliverAll(cluster: MemoryCluster): void {
   for (let left = cluster.inFlight.length; left > 0; left -= 1) cluster.deliver();
 }
 
-/** Steps a message into a node, and gives what it sends. */
+/** Steps a message into a node, and returns the messages that it sends. */
 function exchange(node: MemoryNode, fields: Parameters<typeof createMessage>[0]): readonly Message[] {
   node.raft.step(createMessage({ to: node.id, ...fields }));
   return node.raft.hasReady() ? node.processReady() : [];

@@ -36,6 +36,12 @@ const send = async (value: string): Promise<string> =>
   errorName((await produce(client, { topic: topic.name }, [{ value }])).errorCode);
 const values = async (): Promise<readonly (string | null)[]> => (await topic.records()).map(({ value }) => value);
 
+/** An open connection would respond to the request, so this fails at once, and not by the test's timeout. */
+async function expectClosed(): Promise<void> {
+  await expect(client.call(apis.metadata, 9, { topics: [] })).rejects.toThrow();
+  await client.ended;
+}
+
 /** Chooses the coordinator of a group. */
 const coordinate = (groupId: string): Promise<unknown> =>
   vi.waitFor(
@@ -105,7 +111,7 @@ describe('failRequests', () => {
       timeoutMs: 1000,
       topicData: [{ name: topic.name, partitionData: [{ index: 0, records: null }] }],
     });
-    await client.ended;
+    await expectClosed();
   });
 
   it('keeps the brokers in Metadata', async () => {
@@ -190,7 +196,7 @@ describe('slow and lost responses', () => {
 
   it('closes all connections', async () => {
     await broker.disconnectClients();
-    await client.ended;
+    await expectClosed();
   });
 
   it('sends no responses while it is paused', async () => {
