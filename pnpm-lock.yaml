@@ -814,6 +814,9 @@ importers:
       '@streambus/service':
         specifier: ^0.0.0
         version: link:../../kernel/service
+      '@streambus/settings':
+        specifier: ^0.0.0
+        version: link:../../kernel/settings
       hono:
         specifier: ^5.0.3
         version: 5.0.3
@@ -824,9 +827,6 @@ importers:
       '@streambus/client':
         specifier: workspace:^
         version: link:../../../packages/client
-      '@streambus/settings':
-        specifier: workspace:^
-        version: link:../../kernel/settings
 
   internal/tools/cli:
     dependencies:
