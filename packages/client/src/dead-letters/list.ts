@@ -1,14 +1,19 @@
+import { findOffsets } from '../admin/offsets.ts';
 import { topicName } from '../admin/topic-name.ts';
+import type { ClusterLink } from '../cluster/cluster-link.ts';
+import { linkOf } from '../cluster/link-of.ts';
 import type { Cluster } from '../cluster.ts';
 import type { RecordFrom } from '../consumer/read/received-record.ts';
 import { toTopic } from '../records/topics/subscription.ts';
+import { ClientError } from '../support/errors/client-error.ts';
 import { check, strictly } from '../support/options/schemas.ts';
 import { type AnyRecord, type DeadLetter, readDeadLetter } from './dead-letter.ts';
-import { clusterRule, type DeadLetterFilter, type NamedTopic, readListOptions, topicRule } from './options.ts';
+import { type DeadLetterFilter, type NamedTopic, readListOptions, topicRule } from './options.ts';
 import { Receipts } from './receipts.ts';
 
 /**
  * Lists the dead letters that have not been replayed, up to the current end of their topic, oldest first in each partition.
+ * It first waits for transactions that are open in that topic.
  *
  * ```ts
  * for await (const { source, message } of listDeadLetters(cluster, 'orders-failed')) console.log(source, message);
@@ -22,7 +27,7 @@ export function listDeadLetters<Letters extends NamedTopic>(
   topic: Letters,
   options?: DeadLetterFilter<RecordFrom<Letters>>,
 ): AsyncIterable<DeadLetter<RecordFrom<Letters>>> {
-  check('the cluster of listDeadLetters', cluster, clusterRule);
+  linkOf(cluster);
   check('the topic of listDeadLetters', topic, topicRule);
   const filter = strictly('listDeadLetters', readListOptions)(options as DeadLetterFilter<AnyRecord>);
   return selectDeadLetters(cluster, toTopic(topic), filter) as AsyncIterable<DeadLetter<RecordFrom<Letters>>>;
@@ -33,6 +38,7 @@ export async function* selectDeadLetters(
   topic: ReturnType<typeof toTopic>,
   { source, group, since, filter, includeReplayed, signal }: DeadLetterFilter<AnyRecord>,
 ): AsyncGenerator<DeadLetter<AnyRecord>> {
+  await awaitOpenTransactions(linkOf(cluster), topic.name, signal);
   const isReplayed = await new Receipts(cluster, topic.name).load(signal);
   const sourceName = source === undefined ? undefined : topicName(source);
   // Dead letters that expire meanwhile are gone, like those that expired before.
@@ -47,4 +53,17 @@ export async function* selectDeadLetters(
   }
   // An aborted read ends like a complete one.
   signal?.throwIfAborted();
+}
+
+/** A read ends at the first open transaction, which would hide the dead letters behind it. */
+async function awaitOpenTransactions(link: ClusterLink, topic: string, signal: AbortSignal | undefined): Promise<void> {
+  const ends = await findOffsets(link, topic, 'end');
+  const requireEnded = async (): Promise<void> => {
+    const stable = await findOffsets(link, topic, 'end', { committed: true });
+    const open = stable.find(({ partition, offset }) => offset < (ends[partition]?.offset ?? 0));
+    if (open === undefined) return;
+    const message = `a transaction is open at offset ${open.offset} of partition ${open.partition}`;
+    throw new ClientError('CLIENT_TIMEOUT', message, { retriable: true });
+  };
+  await link.retry(`read all of ${topic}`, requireEnded, { signal });
 }

@@ -6,7 +6,6 @@ import { isTopic } from '../records/topics/subscription.ts';
 import type { Topic } from '../records/topics/topic.ts';
 import { invalid } from '../support/errors/client-error.ts';
 import { optional, required } from '../support/options/schemas.ts';
-import { hasMethods } from '../support/options/values.ts';
 import type { AnyRecord, DeadLetter } from './dead-letter.ts';
 
 /** A topic name, or the result of `topic()`. */
@@ -45,9 +44,13 @@ export interface ReplayOptions<Item = ReceivedRecord> extends DeadLetterFilter<I
    * destination's settings are read, which needs the DescribeConfigs permission. Default false.
    */
   readonly overwrite?: boolean | undefined;
+  /**
+   * Completes a dead letter from its source offset even if it has nothing else to recognize its record by, as with a
+   * share group that copies only positions. Set it if `source` was not recreated or imported since. Default false.
+   */
+  readonly trustOffsets?: boolean | undefined;
 }
 
-export const clusterRule: Rule = [(value) => hasMethods(value, ['read', 'send']), 'the result of connect()'];
 export const topicRule: Rule = [isTopic, 'a topic name or the result of topic()'];
 const dateRule: Rule = [(value) => value instanceof Date && !Number.isNaN(value.getTime()), 'a valid Date'];
 
@@ -72,6 +75,7 @@ export const readReplayOptions: OptionsReader<ReplayOptions<AnyRecord>> = define
       source: required<NamedTopic>(topicRule),
       to: optional<NamedTopic>(topicRule),
       overwrite: optional<boolean>(is.boolean),
+      trustOffsets: optional<boolean>(is.boolean),
       ...selection(),
     }),
   invalid,

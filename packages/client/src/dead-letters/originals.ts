@@ -9,13 +9,30 @@ const maxGap = 2000;
 
 /**
  * Whether a dead letter has all of its record. One without a value may stand for a tombstone, for a record that was too
- * large, or for any record of a share group that copies only positions. Replaying it as it is could delete a key.
+ * large, or for any record of a share group that copies only positions, whose key is missing or made of the position.
+ * Replaying these as they are could delete a key.
  */
-export function isComplete({ record }: Letter): boolean {
-  return record.encoded.value !== null && record.header(`${headerPrefix}omitted`) === undefined;
+export function isComplete({ record, source, group }: Letter): boolean {
+  const { key, value } = record.encoded;
+  if (record.header(`${headerPrefix}omitted`) !== undefined) return false;
+  return (
+    value !== null ||
+    (key !== null && String(key) !== `${group}/${source?.topic}-${source?.partition}@${source?.offset}`)
+  );
 }
 
-/** Reads the failed records of these dead letters from `topic`. Those that are gone have no entry. */
+/**
+ * Whether the record at a dead letter's source offset is the one that failed, and not one of a recreated or imported
+ * topic. Undefined if the dead letter has nothing to tell by.
+ */
+export function isOriginal({ record }: Letter, found: AnyRecord): boolean | undefined {
+  const hasKey = record.header(`${headerPrefix}omitted`) === 'value';
+  if (hasKey && record.encoded.key?.toString('hex') !== found.encoded.key?.toString('hex')) return false;
+  const timestamp = record.header(`${headerPrefix}timestamp`);
+  return timestamp === undefined ? undefined : timestamp === String(found.timestamp);
+}
+
+/** Reads the records at the source offsets of these dead letters. Those that are gone have no entry. */
 export async function findOriginals(
   cluster: Cluster,
   topic: string,
@@ -29,8 +46,7 @@ export async function findOriginals(
       const found = await readOffsets(cluster, topic, partition, new Set(own.map(offsetOf)));
       for (const letter of own) {
         const original = found.get(offsetOf(letter));
-        // A record that is newer than its dead letter belongs to a recreated topic.
-        if (original !== undefined && original.timestamp <= letter.record.timestamp) originals.set(letter, original);
+        if (original !== undefined) originals.set(letter, original);
       }
     }
   } catch (thrown) {

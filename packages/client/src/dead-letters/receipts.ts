@@ -1,5 +1,5 @@
 import { isObject } from '@streambus/runtime';
-import { links } from '../cluster/link-of.ts';
+import { linkOf } from '../cluster/link-of.ts';
 import type { Cluster } from '../cluster.ts';
 import { receiptTopicOf } from '../records/topics/subscription.ts';
 import { ClientError, isTopicMissing } from '../support/errors/client-error.ts';
@@ -29,7 +29,7 @@ export class Receipts {
     const names = new Set<string>();
     try {
       // Until the first replay the topic is missing, and `read` would wait seconds for it to appear.
-      await links.get(this.#cluster.admin)?.topic(this.#topic, { newTopicMs: 0, signal });
+      await linkOf(this.#cluster).topic(this.#topic, { newTopicMs: 0, signal });
       for await (const receipt of this.#cluster.read(this.#topic, { until: 'end', signal }))
         for (const name of this.#parse(receipt)) names.add(name);
     } catch (thrown) {

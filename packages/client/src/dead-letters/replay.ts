@@ -1,5 +1,6 @@
 import { jobHeaders } from '@streambus/kafka';
 import { topicName } from '../admin/topic-name.ts';
+import { linkOf } from '../cluster/link-of.ts';
 import type { Cluster } from '../cluster.ts';
 import { DecodedRecord, type RecordFrom } from '../consumer/read/received-record.ts';
 import { deduplicateHeader } from '../records/delivery-options.ts';
@@ -9,8 +10,8 @@ import { ClientError, invalid } from '../support/errors/client-error.ts';
 import { check, strictly } from '../support/options/schemas.ts';
 import { type AnyRecord, type DeadLetter, headerPrefix } from './dead-letter.ts';
 import { selectDeadLetters } from './list.ts';
-import { clusterRule, type NamedTopic, type ReplayOptions, readReplayOptions, topicRule } from './options.ts';
-import { findOriginals, isComplete } from './originals.ts';
+import { type NamedTopic, type ReplayOptions, readReplayOptions, topicRule } from './options.ts';
+import { findOriginals, isComplete, isOriginal } from './originals.ts';
 import { Receipts } from './receipts.ts';
 
 /** What `replayDeadLetters` has done. */
@@ -38,8 +39,8 @@ const assumedOriginalBytes = 64 * 1024;
  * ```
  *
  * The topic `TOPIC.replayed` remembers what was sent, so a second call sends only the rest. After a crash up to 500
- * records are sent twice, and so may any record if two calls overlap. A dead letter without a value is completed from
- * the failed record, which needs the Read permission on `source`.
+ * records are sent twice, and so may any record if two calls overlap. A dead letter that lacks part of its
+ * record is completed from `source`, which needs the Read permission there.
  *
  * @param topic - a `deadLetterTopic`, or the dead-letter topic of a share group. Its codecs serve only `filter`
  * @throws ClientError `CLIENT_INVALID` for a compacted destination without `overwrite`; errors of `read` and `send`
@@ -49,7 +50,7 @@ export async function replayDeadLetters<Letters extends NamedTopic>(
   topic: Letters,
   options: ReplayOptions<RecordFrom<Letters>>,
 ): Promise<ReplayResult> {
-  check('the cluster of replayDeadLetters', cluster, clusterRule);
+  linkOf(cluster);
   check('the topic of replayDeadLetters', topic, topicRule);
   const checked = strictly('replayDeadLetters', readReplayOptions)(options as ReplayOptions<AnyRecord>);
   const letters = toTopic(topic);
@@ -75,15 +76,18 @@ class Replay {
   readonly #source: string;
   readonly #destination: string;
   readonly #mayOverwrite: boolean;
+  readonly #trustsOffsets: boolean;
   /** The number of the destination's partitions. Undefined before the first step. */
   #partitions: number | undefined;
 
-  constructor(cluster: Cluster, topic: string, { source, to = source, overwrite }: ReplayOptions<AnyRecord>) {
+  constructor(cluster: Cluster, topic: string, options: ReplayOptions<AnyRecord>) {
+    const { source, to = source, overwrite, trustOffsets } = options;
     this.#cluster = cluster;
     this.#receipts = new Receipts(cluster, topic);
     this.#source = topicName(source);
     this.#destination = topicName(to);
     this.#mayOverwrite = overwrite === true;
+    this.#trustsOffsets = trustOffsets === true;
     if (this.#destination === topic) throw invalid(`cannot replay ${topic} to itself; choose another destination`);
   }
 
@@ -106,8 +110,13 @@ class Replay {
   }
 
   /** @returns the reason why this record can never be sent, if there is one */
-  async #sendOne({ source }: Letter, content: AnyRecord | undefined): Promise<string | undefined> {
-    if (content === undefined) return `it has no value, and ${this.#source} no longer has the record that failed`;
+  async #sendOne(letter: Letter, content: AnyRecord | undefined): Promise<string | undefined> {
+    const { source } = letter;
+    const isRight = content !== undefined && (content === letter.record || isOriginal(letter, content));
+    if (content === undefined || isRight === false)
+      return `it has no value, and ${this.#source} no longer has the record that failed`;
+    if (isRight === undefined && !this.#trustsOffsets)
+      return `it has only the offset of its record; if ${this.#source} was not recreated since, replay it with trustOffsets (--trust-offsets)`;
     // The producer may have chosen the partition, or hashed the key differently.
     const isSamePartition = this.#destination === this.#source && (source?.partition ?? 0) < (this.#partitions ?? 0);
     try {

@@ -1,5 +1,6 @@
 import { apis } from '@streambus/kafka';
-import { reportIfProgrammingError } from '@streambus/runtime';
+import { fallbackTo, reportIfProgrammingError, warnOnce } from '@streambus/runtime';
+import { configTypes } from '../admin/operations/configs.ts';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { ClientError } from '../support/errors/client-error.ts';
 import { protocolError } from '../support/errors/protocol-error.ts';
@@ -31,6 +32,22 @@ export async function warnOfDeadLetterTopic(link: ClusterLink, name: string, sig
       ? error.message
       : `the deadLetterTopic ${name} does not exist; create it before a record fails, unless brokers create topics automatically`;
   warnOrRefuse(link.settings, new ClientError(error.code, message));
+}
+
+/** The dead-letter topics whose settings each client has asked for. */
+const checkedTopics = new WeakMap<ClusterLink, Set<string>>();
+
+/** Asks once, at the first dead letter, because a consumer does not need the DescribeConfigs permission. Never rejects. */
+export async function warnIfCompacted(link: ClusterLink, name: string): Promise<void> {
+  const checked = checkedTopics.get(link) ?? new Set();
+  if (checked.has(name)) return;
+  checkedTopics.set(link, checked.add(name));
+  const resources = [{ resourceType: configTypes.topic, resourceName: name, configurationKeys: ['cleanup.policy'] }];
+  const response = await link.callAnyBroker(apis.describeConfigs, { resources }).catch(fallbackTo(undefined));
+  if (response?.results[0]?.configs[0]?.value?.includes('compact'))
+    warnOnce(
+      `the deadLetterTopic ${name} is compacted, so it keeps only the last dead letter of each key; set its cleanup.policy to delete`,
+    );
 }
 
 /** The consumer's source handles other failures. */

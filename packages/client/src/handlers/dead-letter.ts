@@ -1,13 +1,16 @@
+import { topicName } from '../admin/topic-name.ts';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import type { DecodedRecord } from '../consumer/read/received-record.ts';
 import { loadCodec } from '../producer/compress.ts';
 import type { CompressedTopic } from '../producer/topic-sender.ts';
+import type { OutgoingHeaders } from '../records/outgoing-headers.ts';
 import type { OutgoingRecord } from '../records/outgoing-record.ts';
 import type { AnyCodec } from '../records/topics/codec.ts';
 import { raw } from '../records/topics/codecs.ts';
 import type { Topic } from '../records/topics/topic.ts';
 import { ClientError } from '../support/errors/client-error.ts';
 import { messageOf } from '../support/options/callbacks.ts';
+import { warnIfCompacted } from './dead-letter-topic.ts';
 
 /** Sends a record through the client, or in a transaction. */
 export type SendRecord = (topic: Topic, record: OutgoingRecord) => Promise<unknown>;
@@ -40,9 +43,16 @@ export function toDeadLetter(failed: FailedRecord, omitted: (typeof omissions)[n
     '__dlq.errors.message': messageOf(cause).slice(0, maxMessageLength),
   };
   const { key, value } = record.encoded;
-  if (omitted === undefined) return { key, value, headers: { ...record.headers, ...origin } };
-  const headers = { ...origin, '__dlq.errors.omitted': omitted };
-  if (omitted === 'value') return { key, value: null, headers: { ...record.headers, ...headers } };
+  const withOwn = (added: Readonly<Record<string, string>>): OutgoingHeaders => [
+    ...record.listHeaders().flatMap(({ key, value }) => (Object.hasOwn(added, key) ? [] : [[key, value] as const])),
+    ...Object.entries(added),
+  ];
+  // A replay must read what is missing from the source, and recognizes the record there by its timestamp.
+  const proof = { '__dlq.errors.timestamp': String(record.timestamp) };
+  if (omitted === undefined)
+    return { key, value, headers: withOwn((key ?? value) === null ? { ...origin, ...proof } : origin) };
+  const headers = { ...origin, ...proof, '__dlq.errors.omitted': omitted };
+  if (omitted === 'value') return { key, value: null, headers: withOwn(headers) };
   // A compacted topic refuses records without a key.
   return { key: `${record.topic}-${record.partition}-${record.offset}`, value: null, headers };
 }
@@ -52,6 +62,7 @@ export function toDeadLetter(failed: FailedRecord, omitted: (typeof omissions)[n
  * the record may have fitted its own topic only that way.
  */
 export async function toTarget(link: ClusterLink, topic: string | Topic<AnyCodec, AnyCodec>): Promise<CompressedTopic> {
+  void warnIfCompacted(link, topicName(topic));
   const batchCodec = link.settings.compression === 'none' ? await loadCodec('gzip') : undefined;
   return { ...(typeof topic === 'string' ? { name: topic } : topic), key: raw, value: raw, batchCodec };
 }

@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { assert, expect, it } from 'vitest';
 import {
   type Cluster,
   type DeadLetterFilter,
@@ -10,7 +10,7 @@ import {
   replayDeadLetters,
   topic,
 } from '../../src/index.ts';
-import { collect, isExternal, unique, useRealCluster } from '../support/real-cluster.ts';
+import { collect, collectWarnings, isExternal, unique, useRealCluster } from '../support/real-cluster.ts';
 
 const real = useRealCluster();
 
@@ -29,6 +29,11 @@ async function fail(records: readonly OutgoingRecord[], config = {}, deadConfig 
 }
 
 const all = (cluster: Cluster, name: string) => collect(cluster.read(name, { until: 'end' }));
+async function first(cluster: Cluster, name: string) {
+  const [record] = await all(cluster, name);
+  assert(record, `${name} is empty`);
+  return record;
+}
 const keys = async (cluster: Cluster, dead: string, filter?: DeadLetterFilter) =>
   (await collect(listDeadLetters(cluster, dead, filter))).map(({ record }) => String(record.key)).sort();
 const orders = ['ann', 'bob', 'cyd'].map((key, index) => ({ key, value: JSON.stringify({ total: index }) }));
@@ -67,7 +72,7 @@ it('replays bytes, headers and tombstones to their partitions, in order', async 
   for (const [partition, count] of [
     [0, 1],
     [1, 3],
-  ]) {
+  ] as const) {
     const own = read
       .filter((each) => each.partition === partition)
       .map(({ key, value, headers }) => ({ key, value, headers }));
@@ -106,7 +111,7 @@ it('keeps the receipts of finished steps when it is interrupted', async () => {
 
 it('does not take a dead letter of a recreated topic for a replayed one', async () => {
   const { cluster, source, dead } = await fail(orders.slice(0, 1));
-  const [letter] = await all(cluster, dead);
+  const letter = await first(cluster, dead);
   await replayDeadLetters(cluster, dead, { source });
   await cluster.admin.deleteTopic(dead);
   await cluster.admin.createTopic(dead, { partitions: 1 });
@@ -120,7 +125,7 @@ it('completes a shortened dead letter from its source, and never sends it as a t
     value: Buffer.from(crypto.getRandomValues(new Uint8Array(5000))),
     partition: 0,
   });
-  const records = [large('ann'), large('bob')];
+  const records = [large('ann'), large('bob')] as const;
   const { cluster, source, dead } = await fail(records, {}, { 'max.message.bytes': 2000 });
   await cluster.admin.deleteRecords([{ topic: source, partition: 0, offset: 1 }]);
   const { replayed, skipped } = await replayDeadLetters(cluster, dead, { source });
@@ -130,6 +135,48 @@ it('completes a shortened dead letter from its source, and never sends it as a t
   ]);
   expect((await all(cluster, source)).map(({ value }) => value)).toEqual([records[1].value, records[1].value]);
   expect(await keys(cluster, dead)).toEqual(['ann']);
+});
+
+it('completes a dead letter whose producer had a clock that was ahead', async () => {
+  const { cluster, source, dead } = await fail([{ value: null, timestamp: Date.now() + 60_000 }]);
+  expect(await replayDeadLetters(cluster, dead, { source })).toEqual({ replayed: 1, skipped: [] });
+});
+
+it('sends no other record that has come to stand at the offset of the one that failed', async () => {
+  const { cluster, source, dead } = await fail([{ value: null, partition: 0 }]);
+  await cluster.admin.deleteTopic(source);
+  await cluster.admin.createTopic(source, { partitions: 3 });
+  await cluster.send(source, { value: 'imported', partition: 0, timestamp: Date.now() - 60_000 });
+  const { replayed, skipped } = await replayDeadLetters(cluster, dead, { source, trustOffsets: true });
+  expect([replayed, skipped.length]).toEqual([0, 1]);
+});
+
+it('completes a dead letter that has only a position if it may trust offsets', async () => {
+  const [source, dead] = [await real.topic(), await real.topic()];
+  const cluster = real.connect();
+  await cluster.send(source, { value: 'coffee' });
+  const headers = { '__dlq.errors.topic': source, '__dlq.errors.partition': '0', '__dlq.errors.offset': '0' };
+  await cluster.send(dead, { value: null, headers });
+  expect((await replayDeadLetters(cluster, dead, { source })).skipped[0]?.reason).toContain('trustOffsets');
+  await replayDeadLetters(cluster, dead, { source, trustOffsets: true });
+  expect(await real.values(source)).toEqual(['coffee', 'coffee']);
+});
+
+it('does not end before the dead letters behind an open transaction', async () => {
+  const dead = await real.topic();
+  const cluster = real.connect();
+  await cluster.transaction(unique('id'), async (transaction) => {
+    await transaction.send(dead, { key: 'ann', value: '1' });
+    await cluster.send(dead, { key: 'bob', value: '2' });
+    await expect(keys(real.connect({ timeoutMs: 1000 }), dead)).rejects.toMatchObject({ code: 'CLIENT_TIMEOUT' });
+  });
+  expect(await keys(cluster, dead)).toEqual(['ann', 'bob']);
+});
+
+it('warns of a compacted dead-letter topic', async () => {
+  const warnings = collectWarnings();
+  const { dead } = await fail(orders, {}, { 'cleanup.policy': 'compact' });
+  await expect.poll(() => warnings.join()).toContain(`the deadLetterTopic ${dead} is compacted`);
 });
 
 it('overwrites the values of a compacted topic only on request', async () => {
@@ -142,14 +189,14 @@ it('overwrites the values of a compacted topic only on request', async () => {
 it('writes to no topic but the one that the caller names', async () => {
   const { cluster, source, dead } = await fail(orders.slice(0, 1));
   const other = await real.topic();
-  const [letter] = await all(cluster, dead);
+  const letter = await first(cluster, dead);
   await cluster.send(dead, { value: 'forged', headers: { ...letter.headers, '__dlq.errors.topic': other } });
   expect((await replayDeadLetters(cluster, dead, { source })).replayed).toBe(1);
   expect(await real.values(other)).toEqual([]);
 });
 
 it.skipIf(isExternal)('is not dropped as a duplicate of the record that failed', async () => {
-  const { cluster, source, dead } = await fail([{ ...orders[0], deduplicate: 'order-1' }], {
+  const { cluster, source, dead } = await fail([{ key: 'ann', value: 'coffee', deduplicate: 'order-1' }], {
     'streambus.delay.enable': 'true',
   });
   await replayDeadLetters(cluster, dead, { source });
