@@ -1,12 +1,13 @@
 import { useBroker } from '@streambus-testing/broker';
 import { beforeAll, expect, it } from 'vitest';
 
-const { run } = useBroker({ config: { autoCreateTopicsEnable: false } });
+const test = useBroker({ config: { autoCreateTopicsEnable: false } });
+const { run } = test;
 
 function letter(offset: number, value: string | null, message: string): string {
   const origin = { topic: 'orders', partition: '0', offset: `${offset}`, group: 'billing', message };
   const headers = Object.entries(origin).map(([name, text]) => ({ key: `__dlq.errors.${name}`, value: text }));
-  return `${JSON.stringify({ key: `k${offset}`, value, headers })}\n`;
+  return `${JSON.stringify({ key: value && `k${offset}`, value, headers })}\n`;
 }
 
 beforeAll(async () => {
@@ -38,6 +39,26 @@ it('lists and replays what a filter selects, and fails if a dead letter stays', 
   const consumed = await run(['consume', 'orders', '--from-beginning', '--exit-on-end', '--format', '%k %v [%h]\\n']);
   expect(consumed.stdout).toBe('k7 {"total":5} []\nk8 {"total":500} []\n');
   expect((await run(['dead-letters', 'list', 'failed'])).stdout).toMatch(/^POSITION.*\n0-2 .*orders-0@9.*\n$/);
+});
+
+it('filters records with a schema by their fields, and selects none that it cannot decode', async () => {
+  const schema = JSON.stringify({ type: 'record', name: 'Order', fields: [{ name: 'total', type: 'int' }] });
+  const registered = await fetch(`${test.broker.registryUrl}/subjects/orders-value/versions`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify({ schema }),
+  });
+  const { id } = (await registered.json()) as { id: number };
+  // The magic byte, the schema's id, and a small number in zigzag encoding.
+  const avro = (schemaId: number, total: number): string => String.fromCharCode(0, 0, 0, 0, schemaId, 2 * total);
+  await run(['topics', 'create', 'typed', '--partitions', '1']);
+  const values = [avro(id, 5), avro(id, 50), avro(99, 50)];
+  await run(['produce', 'typed', '--from-json'], values.map((value, offset) => letter(offset, value, 'x')).join(''));
+  const { stdout, stderr } = await run(['dead-letters', 'list', 'typed', '--filter', 'value.total != 50', '--json']);
+  expect(JSON.parse(stdout)).toMatchObject([{ offset: 0 }]);
+  expect(stderr).toContain('the value at offset 2');
+  const misspelled = await run(['dead-letters', 'list', 'typed', '--source', 'order']);
+  expect(misspelled.stdout).toBe('no dead letter is selected; typed has 3 of orders\n');
 });
 
 it('names a topic that does not exist', async () => {

@@ -24,10 +24,17 @@ export async function openCluster(
 }
 
 /** Opens the client that applications use. @param connection - from `requireBroker` */
-export async function openClient(connection: ClientConnection): Promise<Cluster> {
+export async function openClient(
+  connection: ClientConnection,
+  options: Pick<ConnectOptions, 'timeoutMs'>,
+): Promise<Cluster> {
   const { createCluster } = await import('@streambus/client');
   const { nodePorts } = await import('@streambus/client/tools');
-  return createCluster(connection.bootstrapBrokers, connectOptionsOf(connection), nodePorts(tlsOf(connection)));
+  return createCluster(
+    connection.bootstrapBrokers,
+    { ...connectOptionsOf(connection), ...options },
+    nodePorts(tlsOf(connection)),
+  );
 }
 
 function connectOptionsOf({

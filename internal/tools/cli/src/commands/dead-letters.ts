@@ -1,9 +1,11 @@
-import type { Cluster, DeadLetter, DeadLetterFilter, ReceivedRecord } from '@streambus/client';
+import type { Cluster, DeadLetter, DeadLetterFilter } from '@streambus/client';
+import { toError } from '@streambus/runtime';
 import type { Command } from 'commander';
 import type { CliContext } from '../base/context.ts';
 import { CliError } from '../base/errors.ts';
 import { addCommonOptions, type CommonOptions } from '../client/common-options.ts';
 import { readConnection } from '../client/connection.ts';
+import { createLetterMatcher, type LetterFilter, letterFilterOption } from '../client/dead-letter-filter.ts';
 import { requireBroker } from '../client/first-contact.ts';
 import { openClient } from '../client/open-cluster.ts';
 import { readTime } from '../client/start-position.ts';
@@ -11,10 +13,8 @@ import { createTransport } from '../client/transport.ts';
 import { explain, requireTopics } from '../client/unknown-topic.ts';
 import { countOption, onlyOnce } from '../options/options.ts';
 import { printResult } from '../output/result.ts';
-import { formatTable } from '../output/table.ts';
+import { formatTable, toCell } from '../output/table.ts';
 import { toJsonText } from '../records/json-notation.ts';
-import type { ConsumedRecord } from '../records/record.ts';
-import { filterOption, type RecordFilter } from '../records/record-filter.ts';
 
 const listExamples = `
   streambus dead-letters list orders-failed
@@ -33,14 +33,17 @@ what was sent, so a second replay sends only the rest.
 Examples:`;
 
 const maxShownCharacters = 60;
-/** The reasons that stderr shows; `--json` has all. */
-const maxShownSkips = 10;
+/** Of the reasons or the sources in one message. */
+const maxShownItems = 10;
+/** Longer than an election takes after a broker has crashed. */
+const timeoutMs = 15_000;
 
 interface SelectOptions extends CommonOptions {
   readonly source?: string;
   readonly group?: string;
   readonly since?: number;
-  readonly filter?: RecordFilter;
+  readonly filter?: LetterFilter;
+  readonly registry?: string;
   readonly includeReplayed?: true;
 }
 
@@ -48,6 +51,7 @@ interface ReplayCommandOptions extends SelectOptions {
   readonly source: string;
   readonly to?: string;
   readonly overwrite?: true;
+  readonly trustOffsets?: true;
 }
 
 /** `streambus dead-letters …`: records that consumers gave up on. */
@@ -69,7 +73,8 @@ export function define(command: Command, context: CliContext): void {
     .requiredOption('--source <TOPIC>', 'the topic in which the records failed');
   addSelection(replay, context)
     .option('--to <TOPIC>', 'send them to this topic instead, such as one that only the failed group reads')
-    .option('--overwrite', 'allow a compacted destination, where they replace newer values of their keys');
+    .option('--overwrite', 'allow a compacted destination, where they replace newer values of their keys')
+    .option('--trust-offsets', 'complete dead letters that have only an offset, if the source was not recreated');
   addCommonOptions(replay);
   replay.addHelpText('after', explanation + replayExamples);
   replay.action((topic: string, options: ReplayCommandOptions) => runReplay(topic, options, context));
@@ -85,8 +90,9 @@ function addSelection(command: Command, { clock }: CliContext): Command {
     .option(
       '--filter <EXPRESSION>',
       'only dead letters that match, such as "value.total > 100" or text of the error',
-      onlyOnce(filterOption),
+      onlyOnce(letterFilterOption),
     )
+    .option('--registry <URL>', 'the schema registry that decodes records for --filter (default: that of the brokers)')
     .option('--include-replayed', 'also dead letters that were replayed before');
 }
 
@@ -96,12 +102,86 @@ async function runList(
   context: CliContext,
 ): Promise<void> {
   const { listDeadLetters } = await import('@streambus/client');
-  const letters: ReturnType<typeof toJson>[] = [];
-  let total = 0;
-  await withClient(`cannot list the dead letters of ${topic}`, [topic], options, context, async (cluster) => {
-    for await (const letter of listDeadLetters(cluster, topic, toFilter(options, context)))
-      if (++total <= options.limit) letters.push(toJson(letter));
+  await withSelection(
+    `cannot list the dead letters of ${topic}`,
+    [topic],
+    options,
+    context,
+    async (cluster, selection) => {
+      const letters: ReturnType<typeof toJson>[] = [];
+      let total = 0;
+      for await (const letter of listDeadLetters(cluster, topic, selection))
+        if (++total <= options.limit) letters.push(toJson(letter));
+      printResult(context, options, letters, total === 0 ? await describeUnselected(cluster, topic) : toTable(letters));
+      if (total > options.limit)
+        context.stderr.write(`streambus: these are ${options.limit} of ${total} dead letters; --limit lists more\n`);
+    },
+  );
+}
+
+async function runReplay(topic: string, options: ReplayCommandOptions, context: CliContext): Promise<void> {
+  const { replayDeadLetters } = await import('@streambus/client');
+  const { source, to = source, overwrite, trustOffsets } = options;
+  await withSelection(`cannot replay ${topic}`, [topic, to], options, context, async (cluster, selection) => {
+    const result = await replayDeadLetters(cluster, topic, { ...selection, source, to, overwrite, trustOffsets });
+    const { replayed, skipped } = result;
+    const done = `replayed ${replayed} dead ${replayed === 1 ? 'letter' : 'letters'} to ${to}\n`;
+    printResult(
+      context,
+      options,
+      result,
+      replayed + skipped.length > 0 ? done : await describeUnselected(cluster, topic),
+    );
+    if (skipped.length === 0) return;
+    const reasons = skipped
+      .slice(0, maxShownItems)
+      .map((each) => `\n  ${each.partition}-${each.offset}: ${each.reason}`);
+    throw new CliError('CLI_FAILED', `${skipped.length} could not be replayed, and stay listed:${reasons.join('')}`);
   });
+}
+
+async function withSelection(
+  what: string,
+  topics: readonly string[],
+  options: SelectOptions,
+  context: CliContext,
+  use: (cluster: Cluster, selection: DeadLetterFilter) => Promise<void>,
+): Promise<void> {
+  const { source, group, since, filter, registry, includeReplayed } = options;
+  const connection = await requireBroker(await readConnection(options, context), what);
+  await requireTopics(createTransport(connection, what), what, topics);
+  const notice = (text: string): void => void context.stderr.write(`streambus: ${text}\n`);
+  using matcher = filter && createLetterMatcher(filter, registry, connection, notice);
+  await using cluster = await openClient(connection, { timeoutMs });
+  const signal = context.stopSignal();
+  const sinceDate = since === undefined ? undefined : new Date(since);
+  try {
+    await use(cluster, { source, group, since: sinceDate, filter: matcher?.matches, includeReplayed, signal });
+  } catch (thrown) {
+    if (signal.aborted) throw new CliError('CLI_FAILED', `${what}: interrupted by ${signal.reason} before the end`);
+    // Up to three topics are involved, and the client's message names the one.
+    const error = toError(thrown);
+    if ('code' in error && error.code === 'CLIENT_DENIED')
+      throw new CliError('CLI_FAILED', `${what}: ${error.message}`);
+    throw await explain(thrown, what, connection, topics);
+  }
+}
+
+/** Says what the topic has instead, which shows a misspelled source and an earlier replay. */
+async function describeUnselected(cluster: Cluster, topic: string): Promise<string> {
+  const { listDeadLetters } = await import('@streambus/client');
+  const counts = new Map<string, number>();
+  for await (const { source, isReplayed } of listDeadLetters(cluster, topic, { includeReplayed: true })) {
+    const kind = isReplayed
+      ? 'replayed before (--include-replayed)'
+      : `of ${toCell(source?.topic ?? 'an unknown source')}`;
+    counts.set(kind, (counts.get(kind) ?? 0) + 1);
+  }
+  const kinds = [...counts].slice(0, maxShownItems).map(([kind, count]) => `${count} ${kind}`);
+  return `no dead letter is selected; ${topic} has ${kinds.join(', ') || 'none'}\n`;
+}
+
+function toTable(letters: readonly ReturnType<typeof toJson>[]): string {
   const rows = letters.map(({ partition, offset, time, source, group, key, message, isReplayed }) => [
     `${partition}-${offset}${isReplayed ? ' (replayed)' : ''}`,
     time,
@@ -110,64 +190,7 @@ async function runList(
     cut(typeof key === 'string' ? key : (key?.base64 ?? '-')),
     cut(message ?? '-'),
   ]);
-  const table = formatTable(['POSITION', 'TIME', 'SOURCE', 'GROUP', 'KEY', 'ERROR'], rows);
-  printResult(context, options, letters, total === 0 ? 'no dead letter is selected\n' : table);
-  if (total > options.limit)
-    context.stderr.write(`streambus: these are ${options.limit} of ${total} dead letters; --limit lists more\n`);
-}
-
-async function runReplay(topic: string, options: ReplayCommandOptions, context: CliContext): Promise<void> {
-  const { replayDeadLetters } = await import('@streambus/client');
-  const { source, to = source, overwrite } = options;
-  const result = await withClient(`cannot replay ${topic}`, [topic, to], options, context, (cluster) =>
-    replayDeadLetters(cluster, topic, { ...toFilter(options, context), source, to, overwrite }),
-  );
-  const { replayed, skipped } = result;
-  const done = `replayed ${replayed} dead ${replayed === 1 ? 'letter' : 'letters'} to ${to}\n`;
-  printResult(context, options, result, replayed + skipped.length === 0 ? 'no dead letter is selected\n' : done);
-  if (skipped.length === 0) return;
-  const reasons = skipped.slice(0, maxShownSkips).map((each) => `\n  ${each.partition}-${each.offset}: ${each.reason}`);
-  throw new CliError('CLI_FAILED', `${skipped.length} could not be replayed, and stay listed:${reasons.join('')}`);
-}
-
-async function withClient<Result>(
-  what: string,
-  topics: readonly string[],
-  options: CommonOptions,
-  context: CliContext,
-  use: (cluster: Cluster) => Promise<Result>,
-): Promise<Result> {
-  const connection = await requireBroker(await readConnection(options, context), what);
-  await requireTopics(createTransport(connection, what), what, topics);
-  await using cluster = await openClient(connection);
-  try {
-    return await use(cluster);
-  } catch (thrown) {
-    const stop = context.stopSignal();
-    if (stop.aborted) throw new CliError('CLI_FAILED', `${what}: interrupted by ${stop.reason} before the end`);
-    throw await explain(thrown, what, connection, topics);
-  }
-}
-
-function toFilter(
-  { source, group, since, filter, includeReplayed }: SelectOptions,
-  context: CliContext,
-): DeadLetterFilter {
-  return {
-    source,
-    group,
-    since: since === undefined ? undefined : new Date(since),
-    filter: filter && (({ record }) => filter(toConsumed(record))),
-    includeReplayed,
-    signal: context.stopSignal(),
-  };
-}
-
-function toConsumed({ topic, partition, offset, timestamp, key, value, headers }: ReceivedRecord): ConsumedRecord {
-  const listed = Object.entries(headers).flatMap(([name, values]) =>
-    [values].flat().map((each) => [Buffer.from(name), each] as const),
-  );
-  return { topic, partition, offset: BigInt(offset), timestamp: BigInt(timestamp), key, value, headers: listed };
+  return formatTable(['POSITION', 'TIME', 'SOURCE', 'GROUP', 'KEY', 'ERROR'], rows);
 }
 
 function toJson({ record, source, group, attempts, message, isReplayed }: DeadLetter) {

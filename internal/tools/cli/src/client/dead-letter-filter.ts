@@ -1,0 +1,59 @@
+import type { DeadLetter } from '@streambus/client';
+import { readFrame } from '@streambus/schemas';
+import type { ConsumedRecord } from '../records/record.ts';
+import { filterOption, type RecordFilter } from '../records/record-filter.ts';
+import type { ClientConnection } from './client-connection.ts';
+import { createRecordDecoder } from './schemas/decode-records.ts';
+
+/** The value of `--filter`. */
+export interface LetterFilter {
+  readonly matches: RecordFilter;
+  /** The parts of which it reads fields, as `value.total` does. */
+  readonly structured: readonly ('key' | 'value')[];
+}
+
+export function letterFilterOption(expression: string): LetterFilter {
+  const structured = (['key', 'value'] as const).filter((part) => new RegExp(`\\b${part}[.[]`).test(expression));
+  return { matches: filterOption(expression), structured };
+}
+
+/**
+ * Applies a filter to decoded records, as the console does. A dead letter whose fields cannot be read is not selected:
+ * `value.status != cancelled` would hold for it, whatever its status.
+ */
+export function createLetterMatcher(
+  { matches, structured }: LetterFilter,
+  registry: string | undefined,
+  connection: ClientConnection,
+  notice: (text: string) => void,
+): { matches(letter: DeadLetter): Promise<boolean> } & Disposable {
+  if (matches.advice !== undefined) notice(matches.advice);
+  const decoder = createRecordDecoder(registry, connection, notice);
+  return {
+    async matches(letter) {
+      const raw = toConsumed(letter);
+      // A binary key often looks like a schema id, so it is decoded only for its fields.
+      const key = structured.includes('key') ? raw.key : null;
+      const [decoded = raw] = await decoder.decode([{ ...raw, key }]);
+      if (structured.some((part) => decoded[part] === raw[part] && hasSchema(raw, part))) return false;
+      return matches({ ...decoded, key: decoded.key ?? raw.key });
+    },
+    [Symbol.dispose]: () => decoder.close(),
+  };
+}
+
+function hasSchema(record: ConsumedRecord, part: 'key' | 'value'): boolean {
+  const bytes = record[part];
+  const header = record.headers.findLast(([name]) => name.toString() === `__${part}_schema_id`)?.[1];
+  return bytes !== null && readFrame(bytes, header) !== undefined;
+}
+
+/** Its topic is the source, whose settings name the context of the schema ids. */
+function toConsumed({ record, source }: DeadLetter): ConsumedRecord {
+  const { partition, offset, timestamp, key, value } = record;
+  const headers = Object.entries(record.headers).flatMap(([name, values]) =>
+    [values].flat().map((each) => [Buffer.from(name), each] as const),
+  );
+  const topic = source?.topic ?? record.topic;
+  return { topic, partition, offset: BigInt(offset), timestamp: BigInt(timestamp), key, value, headers };
+}
