@@ -1,9 +1,11 @@
 import { defer } from '@streambus/runtime';
-import { expect, it } from 'vitest';
+import { expect, test } from 'vitest';
 import { createCrashingPorts } from '../support/crashing-client.ts';
-import { collectWarnings, forever, unique, useRealCluster } from '../support/real-cluster.ts';
+import { collectWarnings, forever, isExternal, unique, useRealCluster } from '../support/real-cluster.ts';
 
 const real = useRealCluster();
+/** Apache Kafka does not count crashes, and has no queues. */
+const it = test.skipIf(isExternal);
 
 it.each([
   { maxCrashes: undefined, crashes: 3 },
