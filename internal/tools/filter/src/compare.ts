@@ -4,19 +4,26 @@ import { hasText } from './text.ts';
 /** A value that a field is compared with. */
 export type Literal = string | number | bigint | boolean | null;
 
-/** Whether a value of a record has a relation to the literal. */
-export type Compare = (found: unknown, wanted: Literal) => boolean;
+/** A literal, and its text as typed: `01` is the number 1, but does not begin `10115`. */
+export interface Operand {
+  readonly value: Literal;
+  readonly text: string;
+  readonly isQuoted?: true;
+}
+
+/** Whether a value of a record has a relation to the operand. */
+export type Compare = (found: unknown, wanted: Operand) => boolean;
 
 /** The operators of filters; `!=` is the opposite of `==`. Those with names ignore case. */
 export const comparisons: ReadonlyMap<string, Compare> = new Map<string, Compare>(
   Object.entries<Compare>({
-    '==': isEqual,
-    '<': (found, wanted) => order(found, wanted) < 0,
-    '<=': (found, wanted) => order(found, wanted) <= 0,
-    '>': (found, wanted) => order(found, wanted) > 0,
-    '>=': (found, wanted) => order(found, wanted) >= 0,
+    '==': (found, { value }) => isEqual(found, value),
+    '<': (found, { value }) => order(found, value) < 0,
+    '<=': (found, { value }) => order(found, value) <= 0,
+    '>': (found, { value }) => order(found, value) > 0,
+    '>=': (found, { value }) => order(found, value) >= 0,
     contains: (found, wanted) =>
-      Array.isArray(found) ? found.some((item) => isEqual(item, wanted)) : has(found, 'includes', wanted),
+      Array.isArray(found) ? found.some((item) => isEqual(item, wanted.value)) : has(found, 'includes', wanted),
     startswith: (found, wanted) => has(found, 'startsWith', wanted),
     endswith: (found, wanted) => has(found, 'endsWith', wanted),
   }),
@@ -58,6 +65,10 @@ function textOf(found: unknown): string {
   return typeof found === 'object' ? formatExactly(found) : String(found);
 }
 
-function has(found: unknown, method: Parameters<typeof hasText>[1], wanted: Literal): boolean {
-  return hasText(textOf(found ?? ''), method, textOf(wanted ?? ''));
+function has(found: unknown, method: Parameters<typeof hasText>[1], { text }: Operand): boolean {
+  if (hasText(textOf(found ?? ''), method, text)) return true;
+  if (typeof found !== 'number') return false;
+  // Parsing has dropped the final zeros of a number such as 9.50.
+  const padded = found.toFixed(/\.(\d{1,100})$/.exec(text)?.[1]?.length ?? 0);
+  return Number(padded) === found && hasText(padded, method, text);
 }

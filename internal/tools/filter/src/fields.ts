@@ -20,8 +20,16 @@ export interface Filterable {
 /** Reads something from a record: text, a number, a part of JSON. Only headers can yield several values. */
 export type ReadField = (record: Filterable) => readonly unknown[];
 
+/**
+ * The ways to read a path, because a dot may be part of a name. Each part has the names that begin with it, and the
+ * name at index N takes N further parts: `a.b` is `[['a', 'a.b'], ['b']]`.
+ */
+type Path = readonly (readonly string[])[];
+
 /** Larger JSON is scanned for the field, because parsing all of it would delay other work of the broker. */
 const maxJsonBytes = 1024 * 1024;
+/** Bounds the work for a long path. A name with more dots needs quotes. */
+const maxPartsOfName = 16;
 const numbers = ['partition', 'offset', 'size'] as const;
 const allowed = 'allowed: key, value, headers.NAME, partition, offset, time, size; put text in quotes';
 
@@ -45,7 +53,7 @@ export function isNumberField(word: string): boolean {
 
 /** Returns what reads the field that a word names, such as `value.customer.id`. @throws FilterError */
 export function fieldOf({ text, at }: Token): ReadField {
-  const [name = '', ...path] = partsOf(text);
+  const [[name = ''] = [], ...path] = pathOf(text);
   const [selector] = /\[(?:\*?|-\d+|\d*:\d*)\]/.exec(text.replace(/"[^"]*"/g, '')) ?? [];
   if (selector !== undefined)
     refuseFilter(`${selector} is not an index; allowed: [0], [1] and so on, or "contains" on the whole array`, at);
@@ -54,29 +62,38 @@ export function fieldOf({ text, at }: Token): ReadField {
   if (name === 'time' && path.length === 0) return ({ timeMs }) => [timeMs];
   const read = contentOf(path);
   if (name === 'key' || name === 'value') return (record) => [read(record[name])];
-  const [header, ...inner] = path;
-  if ((name === 'headers' || name === 'header') && header !== undefined) {
-    const readHeader = contentOf(inner);
-    return (record) => {
-      const found = record.headers(header);
-      return found.length === 0 ? [null] : found.map(readHeader);
-    };
-  }
+  if ((name === 'headers' || name === 'header') && path.length > 0) return headerOf(path);
   return refuseFilter(`${JSON.stringify(text)} is not a field; ${allowed}`, at);
 }
 
-/** Splits `headers."content type".a[0]` into `headers`, `content type`, `a` and `0`. */
-function partsOf(text: string): readonly string[] {
-  return Array.from(
-    text.matchAll(/"([^"]*)"|\[(\d+)\]|([^.[\]"]+)/gu),
-    ([, ...parts]) => parts.find((part) => part !== undefined) ?? '',
-  );
+/** Splits `headers."content type".a[0]` into `headers`, `content type`, `a` and `0`. Only unquoted parts are joined. */
+function pathOf(text: string): Path {
+  const parts = [...text.matchAll(/"([^"]*)"|\[(\d+)\]|([^.[\]"]+)/gu)];
+  return parts.map(({ 1: quoted, 2: index, index: start }, at) => {
+    const name = quoted ?? index;
+    if (name !== undefined) return [name];
+    const following = parts.slice(at, at + maxPartsOfName);
+    const end = following.findIndex((part) => part[3] === undefined);
+    return following.slice(0, end < 0 ? undefined : end).map((last) => text.slice(start, last.index + last[0].length));
+  });
+}
+
+/** `headers.app.source` is both the header `app.source` and the JSON field `source` of the header `app`. */
+function headerOf([names = [], ...rest]: Path): ReadField {
+  const readings = names.map((name, further) => ({ name, read: contentOf(rest.slice(further)) }));
+  return (record) => {
+    const found = readings.flatMap(({ name, read }) => {
+      const values = record.headers(name).map(read);
+      return values.some((value) => value !== null) ? values : [];
+    });
+    return found.length === 0 ? [null] : found;
+  };
 }
 
 /** Returns a function that extracts the text, or a part of its JSON. */
-function contentOf(path: readonly string[]): (bytes: Buffer | null) => unknown {
+function contentOf(path: Path): (bytes: Buffer | null) => unknown {
   if (path.length === 0) return (bytes) => bytes?.toString() ?? null;
-  const lastName = path.findLast((name) => !/^(?:\d+|length)$/.test(name));
+  const lastName = path.map(([name = '']) => name).findLast((name) => !/^(?:\d+|length)$/.test(name));
   return (bytes) => {
     const json = bytes && withoutByteOrderMark(bytes);
     if (json === null || !mayHave(json, lastName)) return null;
@@ -89,12 +106,15 @@ function contentOf(path: readonly string[]): (bytes: Buffer | null) => unknown {
 }
 
 /** @throws SyntaxError if it is not JSON */
-function extract(json: Buffer, path: readonly string[]): unknown {
-  const [name, ...rest] = path;
+function extract(json: Buffer, path: Path): unknown {
   if (json.length > maxJsonBytes && mayBeJson(json)) {
-    if (name === undefined) return json.toString().trim();
-    const member = findMember(json, name);
-    return member === undefined ? null : extract(member, rest);
+    if (path.length === 0) return json.toString().trim();
+    for (const [further, name] of (path[0] ?? []).entries()) {
+      const member = findMember(json, name);
+      const found = member === undefined ? null : extract(member, path.slice(further + 1));
+      if (found !== null) return found;
+    }
+    return null;
   }
   const text = json.toString();
   const found = follow(JSON.parse(text), path);
@@ -105,13 +125,17 @@ function withoutByteOrderMark(bytes: Buffer): Buffer {
   return bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf ? bytes.subarray(3) : bytes;
 }
 
-function follow(json: unknown, path: readonly string[]): unknown {
-  let found = json;
-  for (const name of path) {
-    if (typeof found !== 'object' || found === null || !Object.hasOwn(found, name)) return null;
-    found = (found as Readonly<Record<string, unknown>>)[name];
+/** A nested field comes before one with a dot in its name. */
+function follow(json: unknown, path: Path, at = 0): unknown {
+  const names = path[at];
+  if (names === undefined) return json;
+  if (typeof json !== 'object' || json === null) return null;
+  for (const [further, name] of names.entries()) {
+    if (!Object.hasOwn(json, name)) continue;
+    const found = follow((json as Readonly<Record<string, unknown>>)[name], path, at + further + 1);
+    if (found !== null) return found;
   }
-  return found;
+  return null;
 }
 
 /** Whether JSON with this name is possible. Finding that out takes a tenth of the time of `JSON.parse`. */

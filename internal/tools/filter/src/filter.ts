@@ -20,7 +20,8 @@ export function compileFilter(expression: string, { timeZone = 'UTC' }: FilterOp
 }
 
 /**
- * Explains an expression that may match more than its author expects, because `not` may be an operator or text.
+ * Explains an expression that may match other records than its author expects, such as one whose `not` may be an
+ * operator or text.
  *
  * @returns undefined if there is nothing to explain
  * @throws FilterError as {@link compileFilter} does
@@ -29,7 +30,5 @@ export function adviseOnFilter(expression: string): string | undefined {
   if (expression.trim() === '') return undefined;
   const parser = new Parser(expression, 'UTC');
   parser.parse();
-  const words = parser.ambiguousWords;
-  if (words === undefined) return undefined;
-  return `"not" is both an operator and text here; write "${words}" in quotes to find only that text, or not (WORD) to exclude a word`;
+  return parser.advice;
 }

@@ -1,6 +1,7 @@
-import { type Compare, comparisons, type Literal, readNumber } from './compare.ts';
+import { type Compare, comparisons, type Operand, readNumber } from './compare.ts';
 import { type Filterable, fieldOf, isField, isNumberField, isPath } from './fields.ts';
 import { refuseForeignSyntax, refuseOperator } from './foreign-syntax.ts';
+import { adviseOnOperand } from './operand-advice.ts';
 import { hasText } from './text.ts';
 import { timeOf } from './time.ts';
 import { isSymbol, isWord, quotingAdvice, refuseFilter, type Token, tokenize } from './tokens.ts';
@@ -19,8 +20,8 @@ interface Operator {
 
 /** Turns the tokens of one expression into a filter, by recursive descent. */
 export class Parser {
-  /** The first unquoted words that were read in two ways because of a `not` among them. */
-  ambiguousWords: string | undefined;
+  /** Explains the first part that may not mean what its author expects. */
+  advice: string | undefined;
   readonly #expression: string;
   readonly #tokens: readonly Token[];
   readonly #timeZone: string;
@@ -46,7 +47,7 @@ export class Parser {
     // Without `not`, a record that contains the words as typed matches anyway.
     if (!mayBeSentence || !words.some((word) => isWord(word, 'not'))) return filter;
     const typed = this.#expression.trim();
-    if (isWord(words[0], 'not')) this.ambiguousWords ??= typed;
+    if (isWord(words[0], 'not')) this.advice ??= adviseOnNot(typed);
     return anyOf([filter, search(typed)]);
   }
 
@@ -89,11 +90,11 @@ export class Parser {
     const last = this.#tokenAt(end - 1);
     const typed = this.#expression.slice(this.#tokenAt(first).at - 1, last.at - 1 + last.text.length);
     const hasNot = words.some((word) => isWord(word, 'not'));
-    if (hasNot) this.ambiguousWords ??= typed;
+    if (hasNot) this.advice ??= adviseOnNot(typed);
     const separate = [this.#condition()];
     if (operator !== undefined) separate.push(this.#phrase());
     while (this.#at < end) separate.push(this.#condition());
-    if (operator !== undefined) return anyOf([allOf(separate), comparison(subject, operator, [typed])]);
+    if (operator !== undefined) return anyOf([allOf(separate), comparison(subject, operator, [textOperand(typed)])]);
     return hasNot ? anyOf([allOf(separate), search(typed)]) : allOf(separate);
   }
 
@@ -163,24 +164,26 @@ export class Parser {
     fieldOf(subject);
     this.#at += 1 + operator.length;
     const wanted = operator.name === 'in' ? this.#list(subject) : this.#literal(subject, operator);
+    for (const operand of wanted.filter(({ isQuoted }) => !isQuoted))
+      this.advice ??= adviseOnOperand(subject.text, operator.name, operand);
     return comparison(subject, operator, wanted);
   }
 
-  #literal(subject: Token, { name }: Operator): readonly Literal[] {
+  #literal(subject: Token, { name }: Operator): readonly Operand[] {
     const token = this.#next;
     if (!isOperand(token)) this.#refuse('expected text, a number, true, false or null');
     this.#at++;
-    if (subject.text === 'time') return [timeOf(`${token.text}${this.#takeClock()}`, token.at, this.#timeZone)];
+    if (subject.text === 'time') return [this.#time({ ...token, text: `${token.text}${this.#takeClock()}` })];
     if (token.kind === 'word' && /[,;&|]$/.test(token.text) && this.#operatorAfter(this.#at) !== undefined)
       refuseOperator({ ...token, text: token.text.slice(-1), at: token.at + token.text.length - 1 });
     const isOrdered = name.startsWith('<') || name.startsWith('>');
     if (isNumberField(subject.text) && isOrdered && Number.isNaN(Number(token.text)))
       refuseFilter(`${subject.text} must be compared with a number, not with ${JSON.stringify(token.text)}`, token.at);
-    return literalsOf(token);
+    return operandsOf(token);
   }
 
   /** Reads `(a, "b c", 3)`. */
-  #list(subject: Token): readonly Literal[] {
+  #list(subject: Token): readonly Operand[] {
     const parts: Token[] = [];
     for (this.#at++; isOperand(this.#next); this.#at++) parts.push(...splitAtCommas(this.#next));
     const wrong = parts.find((part, index) => isWord(part, ',') !== (index % 2 === 1));
@@ -191,7 +194,11 @@ export class Parser {
     this.#at++;
     return parts
       .filter((part) => !isWord(part, ','))
-      .flatMap((item) => (subject.text === 'time' ? [timeOf(item.text, item.at, this.#timeZone)] : literalsOf(item)));
+      .flatMap((item) => (subject.text === 'time' ? [this.#time(item)] : operandsOf(item)));
+  }
+
+  #time({ text, at }: Token): Operand {
+    return { value: timeOf(text, at, this.#timeZone), text };
   }
 
   /** Times are displayed with a space between date and time, so accept that form. */
@@ -240,15 +247,23 @@ function splitAtCommas(token: Token): readonly Token[] {
   }));
 }
 
-function literalsOf({ kind, text, alternatives = [] }: Token): readonly Literal[] {
-  if (kind === 'text') return [text, ...alternatives];
-  if (text === 'null') return [null];
-  if (text === 'true' || text === 'false') return [text === 'true'];
-  return [/^-?(\d+(\.\d+)?|\.\d+)(e[+-]?\d+)?$/i.test(text) ? readNumber(text) : text];
+function operandsOf({ kind, text, alternatives = [] }: Token): readonly Operand[] {
+  if (kind === 'text') return [text, ...alternatives].map(textOperand);
+  if (text === 'null') return [{ value: null, text }];
+  if (text === 'true' || text === 'false') return [{ value: text === 'true', text }];
+  return [{ value: /^-?(\d+(\.\d+)?|\.\d+)(e[+-]?\d+)?$/i.test(text) ? readNumber(text) : text, text }];
+}
+
+function textOperand(text: string): Operand {
+  return { value: text, text, isQuoted: true };
+}
+
+function adviseOnNot(words: string): string {
+  return `"not" is both an operator and text here; write "${words}" in quotes to find only that text, or not (WORD) to exclude a word`;
 }
 
 /** Compares a field with each of the literals. */
-function comparison(subject: Token, { name, isNegated }: Operator, wanted: readonly Literal[]): Filter {
+function comparison(subject: Token, { name, isNegated }: Operator, wanted: readonly Operand[]): Filter {
   const read = fieldOf(subject);
   const compare = comparisons.get(name === 'in' ? '==' : name) as Compare;
   return (record) => read(record).some((found) => wanted.some((each) => compare(found, each))) !== isNegated;

@@ -85,6 +85,32 @@ describe('a search', () => {
       expect(adviseOnFilter(clear)).toBeUndefined();
   });
 
+  it('finds a number by the digits that it was written with', () => {
+    const found = (text: string) => ['9.50', '9.55', '9.499'].map((price) => finds(text, `{"price":${price}}`));
+    expect(found('value.price endsWith .50')).toEqual([true, false, false]);
+    expect(found('value.price contains 9.50')).toEqual([true, false, false]);
+  });
+
+  it('prefers a nested field to a name with a dot, and joins no quoted names', () => {
+    expect(finds('value.a.b == 1 and value."a.b" == 2', '{"a":{"b":1},"a.b":2}')).toBe(true);
+    expect(finds('value."a".b == null and value.a[0] == null', '{"a.b":2,"a.0":3}')).toBe(true);
+    expect(finds('value.a.b.c == 2', JSON.stringify({ a: 'x'.repeat(2 ** 20), 'a.b': { c: 2 } }))).toBe(true);
+  });
+
+  it.each([
+    ['time > 20200101', 'which is 1970-01-01T05:36:40.101Z'],
+    ['time < 4102444800', 'is read as Unix time in milliseconds'],
+    ['key == 007', 'also matches 7; write "007"'],
+    ['key in (1, 02)', 'also matches 2'],
+    ['value.total > 1,000', '1,000 is not a number'],
+    ['value.total <= 100€', '100€ is not a number'],
+  ])('advises on %s', (expression, advice) => expect(adviseOnFilter(expression)).toContain(advice));
+
+  it.each(['time > 1797794100000', 'time > 2026', 'key == "007"', 'key == 0', 'key > "1,0"', 'value.day > 2026-01-01'])(
+    'has no advice on %s',
+    (expression) => expect(adviseOnFilter(expression)).toBeUndefined(),
+  );
+
   it('finds fields behind a byte order mark, and in JSON of several megabytes', () => {
     expect(finds('value.total == 5', `\ufeff${json}`)).toBe(true);
     const padding = '"}],:\\'.repeat(200_000);
@@ -159,6 +185,33 @@ describe.each([0, 1, 2].map((index) => firstSeed + index))('random searches (TES
       }
     }
     expect(outcomes.size).toBe(2);
+  });
+
+  it('take the operand of a text operator as it is typed, whatever it looks like', () => {
+    const pieces = ['0', '1', '01', '.50', '5', '1e3', '-0', 'null', 'true', 'x', '9007199254740993'];
+    const methods = { contains: 'includes', startsWith: 'startsWith', endsWith: 'endsWith' } as const;
+    for (let round = 0; round < 1000; round++) {
+      const [text, operand] = [several(() => pick(pieces)).join(''), `${pick(pieces)}${pick(['', '', ...pieces])}`];
+      const [operator, method] = pick(Object.entries(methods));
+      const expression = `${pick(['key', 'value.text'])} ${operator} ${operand}`;
+      expect(finds(expression, JSON.stringify({ text }), text), `${expression} on ${text}`).toBe(text[method](operand));
+    }
+  });
+
+  it('find a header or field by its path, whichever of the dots are part of a name', () => {
+    for (let round = 0; round < 300; round++) {
+      const names = several(() => several(() => pick(['app', '__dlq', 'x-id', 'é', '0'])).join('.'));
+      const nest = ([name, ...inner]: readonly string[]): unknown => (name === undefined ? 7 : { [name]: nest(inner) });
+      const [header = '', ...inner] = names;
+      const content = Buffer.from(JSON.stringify(nest(inner)));
+      // A header with the beginning of the name must not hide it.
+      const headers = (name: string) =>
+        name === header ? [content] : header.startsWith(name) ? [Buffer.from('x')] : [];
+      const record = { ...recordOf(JSON.stringify(nest(names))), headers };
+      const field = `${pick(['headers', 'value'])}.${names.join('.')}`;
+      const results = ['== 7', '!= 7', '== 8', '== null'].map((test) => compileFilter(`${field} ${test}`)?.(record));
+      expect(results, `${field} on ${names}`).toEqual([true, false, false, false]);
+    }
   });
 
   it('find a sentence that a record contains, or refuse it', () => {
