@@ -72,6 +72,15 @@ describe('transactional ids that are not used', () => {
     expect(await init()).toMatchObject({ producerId: 1003, producerEpoch: 0 });
   });
 
+  it('expire after a failover, also if the new coordinator gets no request', async () => {
+    const { init, log } = await createFixture(options);
+    await init();
+    const { clock, coordinator } = await createFixture(options, { log: log.copy(), epoch: 8 });
+    expect(coordinator.statistics().transactionalIds).toBe(1);
+    await clock.advance(11_000);
+    expect(coordinator.statistics().transactionalIds).toBe(0);
+  });
+
   it('are kept if they are used while they expire', async () => {
     let release: () => void = () => undefined;
     let isHeld = false;
