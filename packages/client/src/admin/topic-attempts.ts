@@ -19,9 +19,14 @@ import type { AdminTransport, ChangeOptions } from './operations/transport.ts';
 /** @returns the errors by topic, without those that only say that an earlier attempt has succeeded */
 export type TopicAttempt = (transport: AdminTransport, mayBeApplied: boolean) => Promise<Errors<string>>;
 
-export function creationAttempt(wanted: readonly NewTopic[], options: ChangeOptions): TopicAttempt {
+export interface CreationAttempt extends TopicAttempt {
+  /** The id that the metadata had for this name before the creation. If that succeeds, it is of a deleted topic. */
+  earlierIdOf(name: string): string | undefined;
+}
+
+export function creationAttempt(wanted: readonly NewTopic[], options: ChangeOptions): CreationAttempt {
   let before: ClusterMetadata | undefined;
-  return async (transport, mayBeApplied) => {
+  const attempt: TopicAttempt = async (transport, mayBeApplied) => {
     const isRepeated = mayBeApplied && before !== undefined && !options.validateOnly;
     before ??= await lookUp(transport, wanted);
     const errors = new Map((await createTopics(transport, wanted, options)).errors);
@@ -32,6 +37,7 @@ export function creationAttempt(wanted: readonly NewTopic[], options: ChangeOpti
     }
     return errors;
   };
+  return Object.assign(attempt, { earlierIdOf: (name: string) => before?.topics.get(name)?.id });
 }
 
 /** Another client may have created the topic meanwhile, with other settings. */

@@ -61,16 +61,36 @@ export async function createTopic(
   { partitions, replicas, replicationFactor = replicas, ifNotExists, config = {} }: TopicOptions = {},
 ): Promise<void> {
   const topic = { name: checkTopicName(name), partitions, replicas: replicationFactor, configs: toEntries(config) };
-  await change(link, `create the topic ${name}`, creationAttempt([topic], optionsOf(link))).catch(async (thrown) => {
-    if (ifNotExists && kafkaErrorOf(thrown) === 'TOPIC_ALREADY_EXISTS') return;
-    if (!ifNotExists || !(thrown instanceof ClientError) || thrown.code !== 'CLIENT_DENIED') throw thrown;
-    // A broker checks the Create permission first, which an existing topic does not need.
-    await refreshCached(link, [name]);
-    await link.topic(name, { newTopicMs: 0 }).catch(() => Promise.reject(thrown));
-  });
+  const attempt = creationAttempt([topic], optionsOf(link));
+  let deletedId: string | undefined;
+  try {
+    await change(link, `create the topic ${name}`, attempt);
+    deletedId = attempt.earlierIdOf(name);
+  } catch (thrown) {
+    if (!ifNotExists) throw thrown;
+    if (kafkaErrorOf(thrown) !== 'TOPIC_ALREADY_EXISTS') await requireExisting(link, name, thrown);
+  }
   await refreshCached(link, [name]);
+  if (deletedId !== undefined) await awaitRemoval(link, name, deletedId);
   // The topic was created, so a slow metadata propagation is not an error.
   await link.topic(name, { newTopicMs: link.settings.requestTimeoutMs });
+}
+
+/** A broker checks the Create permission first, which an existing topic does not need. */
+async function requireExisting(link: ClusterLink, name: string, refusal: unknown): Promise<void> {
+  if (!(refusal instanceof ClientError) || refusal.code !== 'CLIENT_DENIED') throw refusal;
+  await refreshCached(link, [name]);
+  await link.topic(name, { newTopicMs: 0 }).catch(() => Promise.reject(refusal));
+}
+
+/** A broker that has yet to learn of a deletion acknowledges records for the deleted topic, and then removes them. */
+function awaitRemoval(link: ClusterLink, name: string, deletedId: string): Promise<void> {
+  return link.retry(`find the new topic ${name}`, async () => {
+    await link.follow([name], false);
+    if (link.view.topic(name)?.id !== deletedId) return;
+    const message = 'the metadata still has the deleted topic of that name';
+    throw new ClientError('CLIENT_TIMEOUT', message, { outcome: 'unknown', retriable: true });
+  });
 }
 
 export async function deleteTopic(link: ClusterLink, name: string): Promise<void> {

@@ -30,16 +30,15 @@ export async function sendFetch(
   session: FetchSession,
 ): Promise<ReadonlyMap<PartitionFetch, FetchResult> | ClientError> {
   try {
-    const { sessionId, sessionEpoch, changed, forgotten } = session.request(
-      partitions.map(({ topic, partition, offset, leaderEpoch }) => ({
-        topic,
-        topicId: link.view.topic(topic)?.id,
-        partition,
-        fetchOffset: offset,
-        currentLeaderEpoch: leaderEpoch,
-        partitionMaxBytes,
-      })),
-    );
+    const items = partitions.map(({ topic, partition, offset, leaderEpoch }) => ({
+      topic,
+      topicId: link.view.topic(topic)?.id,
+      partition,
+      fetchOffset: offset,
+      currentLeaderEpoch: leaderEpoch,
+      partitionMaxBytes,
+    }));
+    const { sessionId, sessionEpoch, changed, forgotten } = session.request(items);
     const hasIds =
       partitions.every(({ topic }) => link.view.topic(topic)?.id !== undefined) &&
       forgotten.every(({ topicId }) => topicId !== undefined);
@@ -56,7 +55,7 @@ export async function sendFetch(
     };
     const limits = hasIds ? {} : { maxVersion: lastVersionWithNames };
     const response = await link.call({ broker }, apis.fetch, request, { connectionId, ...limits });
-    if (session.accept(response.errorCode, response.sessionId)) return match(link, partitions, response);
+    if (session.accept(response.errorCode, response.sessionId)) return match(items, partitions, response);
     return protocolError('cannot read records', response.errorCode);
   } catch (thrown) {
     session.reset();
@@ -66,14 +65,16 @@ export async function sendFetch(
 }
 
 function match(
-  link: ClusterLink,
+  items: readonly FetchItem[],
   partitions: readonly PartitionFetch[],
   { responses }: FetchResponse,
 ): ReadonlyMap<PartitionFetch, FetchResult> {
   const asked = new Map(partitions.map((partition) => [`${partition.partition} ${partition.topic}`, partition]));
+  // The metadata may have a new id by now. The error for the old one must not be dropped, which would mean "no new records".
+  const names = new Map(items.map(({ topicId, topic }) => [topicId, topic]));
   const results = new Map<PartitionFetch, FetchResult>();
   for (const { topic, topicId, partitions: found } of responses) {
-    const name = topic === '' ? link.view.nameOf(topicId) : topic;
+    const name = topic === '' ? names.get(topicId) : topic;
     for (const response of found) {
       const partition = asked.get(`${response.partitionIndex} ${name}`);
       if (partition !== undefined) results.set(partition, response);
