@@ -1,4 +1,4 @@
-import { apis } from '@streambus/kafka';
+import { apis, errorCodes } from '@streambus/kafka';
 import { silentLogger } from '@streambus/runtime';
 import { expect, it } from 'vitest';
 import { json, nullable, text, topic } from '../../src/index.ts';
@@ -120,9 +120,26 @@ it('warns of a topic whose retention deletes keys, and refuses it if asked', asy
     code: 'CLIENT_INVALID',
     message: expect.stringContaining('not compacted'),
   });
+  await expect(real.connect({ strict: true }).table(name)).rejects.toThrow('not compacted');
   await cluster.table(name, { allowUncompacted: true });
   for (const config of [compact, { 'cleanup.policy': 'compact,delete' }, { 'retention.ms': -1 }])
     await cluster.table(await real.topic(1, config), refusing);
   await cluster.table(name);
   await expect.poll(() => warnings).toEqual([expect.stringContaining('allowUncompacted')]);
+});
+
+it('does not take a topic for compacted if its settings cannot be read', async () => {
+  const [warnings, prices, broker] = [collectWarnings(), await createPrices(), new Interceptor()];
+  const cluster = real.connect({}, { dial: broker.dial });
+  let errorCode: number = errorCodes.TOPIC_AUTHORIZATION_FAILED;
+  broker.on(apis.describeConfigs, (response) => {
+    const results = response.results.map((result) => ({ ...result, errorCode, configs: [] }));
+    if (errorCode === errorCodes.REQUEST_TIMED_OUT) broker.off(apis.describeConfigs);
+    return { ...response, results };
+  });
+  await expect(cluster.table(prices, { allowUncompacted: false })).rejects.toThrow('DescribeConfigs permission');
+  await cluster.table(prices);
+  await expect.poll(() => warnings).toEqual([expect.stringContaining('DescribeConfigs permission')]);
+  errorCode = errorCodes.REQUEST_TIMED_OUT;
+  await expect(cluster.table(await real.topic(), { allowUncompacted: false })).rejects.toThrow('is not compacted');
 });

@@ -15,7 +15,8 @@ export interface TableOptions extends Omit<ReadLimits, 'onMissing'> {
   readonly maxAgeMs?: number | undefined;
   /**
    * Accepts a topic that is not compacted, whose retention deletes keys that an open table still has. `false` refuses it.
-   * Default: one warning. The check needs the DescribeConfigs permission, and is skipped without it.
+   * Default: one warning, or `false` with `strict` of `connect`. Without the DescribeConfigs permission, a topic is
+   * treated as not compacted.
    */
   readonly allowUncompacted?: boolean | undefined;
 }

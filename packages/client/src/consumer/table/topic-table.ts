@@ -23,7 +23,7 @@ import { idOf } from './key-id.ts';
 import type { LiveTable, TableChange, TableOptions, TableStatus, TableWaitOptions } from './table.ts';
 import { TableAge } from './table-age.ts';
 import { TableContents, type Version } from './table-contents.ts';
-import { assumedRetention, readRetention } from './table-retention.ts';
+import { assumedRetention, readRetention, type TableRetention } from './table-retention.ts';
 
 /** A failover takes less time than this. */
 const defaultMaxAgeMs = 30_000;
@@ -83,7 +83,7 @@ export class TopicTable implements LiveTable<unknown, unknown> {
     await this.#loaded.promise;
     const checked = this.#checkRetention();
     // A warning is not worth another round trip before the table can be used.
-    if (this.#options.allowUncompacted === false)
+    if (this.#allowUncompacted === false)
       await checked.catch((thrown) => this.close().then(() => Promise.reject(thrown)));
   }
 
@@ -162,6 +162,11 @@ export class TopicTable implements LiveTable<unknown, unknown> {
   get #current(): ReadonlyMap<unknown, Version> {
     if (this.#failure !== undefined) throw this.#failure.thrown;
     return this.#contents.values;
+  }
+
+  /** Undefined: accepted with a warning. */
+  get #allowUncompacted(): boolean | undefined {
+    return this.#options.allowUncompacted ?? (this.#link.settings.strict ? false : undefined);
   }
 
   get #lastError(): unknown {
@@ -331,13 +336,22 @@ export class TopicTable implements LiveTable<unknown, unknown> {
     }
   }
 
-  /** @throws ClientError `CLIENT_INVALID` with `allowUncompacted: false` */
+  /** @throws ClientError with `allowUncompacted: false`, unless the topic is known to keep its keys */
   async #checkRetention(): Promise<void> {
     const { name } = this.#topic;
-    this.#retention = await readRetention(this.#link, name);
-    if (!this.#retention.losesKeys || this.#options.allowUncompacted) return;
+    const allowUncompacted = this.#allowUncompacted;
+    const read = (): Promise<TableRetention> => readRetention(this.#link, name);
+    try {
+      const isRequired = allowUncompacted === false;
+      this.#retention = await (isRequired ? this.#link.retry(`cannot read the settings of ${name}`, read) : read());
+    } catch (thrown) {
+      if (allowUncompacted === false) throw thrown;
+      const isDenied = thrown instanceof ClientError && thrown.kafkaError === 'TOPIC_AUTHORIZATION_FAILED';
+      if (isDenied && !allowUncompacted) warnOnce(thrown.message);
+    }
+    if (!this.#retention.losesKeys || allowUncompacted) return;
     const message = `the topic ${name} of a table is not compacted, so retention deletes keys that are not written again; set its cleanup.policy to compact, or pass allowUncompacted: true`;
-    if (this.#options.allowUncompacted === false) throw invalid(message);
+    if (allowUncompacted === false) throw invalid(message);
     warnOnce(message);
   }
 
