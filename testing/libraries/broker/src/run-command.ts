@@ -19,6 +19,8 @@ export interface CommandOptions {
   /** Whether the standard streams claim to be a terminal. */
   readonly isTerminal?: boolean;
   readonly disk?: Disk;
+  /** Runs at the first write to stdout, which is not complete before it resolves, as if the reader were slow. */
+  readonly onFirstOutput?: () => Promise<unknown>;
 }
 
 export interface RunningCommand {
@@ -34,18 +36,20 @@ export interface RunningCommand {
 /** Starts a `streambus` command in this process, from the sources. */
 export function startCommand(args: readonly string[], options: CommandOptions = {}): RunningCommand {
   const terminal = { isTTY: options.isTerminal === true };
-  const createOutput = () => {
+  const createOutput = (onFirst?: () => Promise<unknown>) => {
     const chunks: Buffer[] = [];
     const stream = new Writable({
       write(chunk: Buffer, _encoding, done) {
         // The writer may use its buffer again.
         chunks.push(Buffer.from(chunk));
-        done();
+        if (onFirst === undefined || chunks.length > 1) done();
+        else onFirst().then(() => done(), done);
       },
     });
     return { stream: Object.assign(stream, terminal), text: () => Buffer.concat(chunks).toString(options.encoding) };
   };
-  const [stdin, stdout, stderr] = [Object.assign(new PassThrough(), terminal), createOutput(), createOutput()];
+  const stdin = Object.assign(new PassThrough(), terminal);
+  const [stdout, stderr] = [createOutput(options.onFirstOutput), createOutput()];
   if (options.input !== undefined) stdin.end(options.input);
   const stop = new AbortController();
   const context = {

@@ -1,7 +1,7 @@
 import type { ClusterLink, GroupWork } from '@streambus/client/tools';
-import { delay } from '@streambus/runtime';
+import { delay, nameSome } from '@streambus/runtime';
 import type { ConsumedRecord, RecordSource } from '../records/record.ts';
-import { toConsumed } from './partition-source.ts';
+import { replacedError, toConsumed } from './partition-source.ts';
 
 export interface GroupSourceOptions {
   readonly cluster: ClusterLink;
@@ -15,8 +15,11 @@ export interface GroupSourceOptions {
   /** Ends at the offsets that the assigned partitions had at the start. */
   readonly exitOnEnd: boolean;
   readonly stop: AbortSignal;
-  /** Receives a message about records that no longer exist. */
   readonly notice: (text: string) => void;
+  /** Receives a message about records that no longer exist. */
+  readonly onSkipped: (problem: string) => void;
+  /** Receives a message about records that were written out, but whose offsets `close` could not commit. */
+  readonly onUncommitted: (problem: string) => void;
 }
 
 /** Records are written together up to this number. */
@@ -32,13 +35,14 @@ const assignmentMs = 5000;
  * written is read again by the next member.
  */
 export async function createGroupSource(options: GroupSourceOptions): Promise<RecordSource> {
-  const { cluster, topics, group, isolationLevel, fromBeginning, exitOnEnd, stop, notice } = options;
+  const { cluster, topics, group, isolationLevel, fromBeginning, exitOnEnd, stop, onSkipped } = options;
   const { edges, findPlaces, GroupConsumer, Subscription } = await import('@streambus/client/tools');
   const ends = new Map<string, ReadonlyMap<number, number>>();
   for (const topic of exitOnEnd ? topics : []) {
     const all = (cluster.view.topic(topic)?.partitions ?? []).map(({ index }) => index);
     ends.set(topic, await findPlaces(cluster, topic, all, { timestamp: edges.end, isolationLevel }));
   }
+  const endOf = (topic: string, partition: number): number => ends.get(topic)?.get(partition) ?? 0;
   const consumer = new GroupConsumer(cluster, new Subscription(topics), {
     // Use the classic protocol, so that joining briefly does not migrate the group to another protocol.
     isClassic: true,
@@ -47,16 +51,24 @@ export async function createGroupSource(options: GroupSourceOptions): Promise<Re
     from: fromBeginning ? 'beginning' : 'end',
     uncommitted: isolationLevel === 0,
     rebalanceTimeoutMs,
-    onMissing: ({ topic, partition, from, to }) =>
-      notice(`${topic}-${partition} continues after offset ${to - 1}: records from offset ${from} on are gone`),
+    onMissing({ topic, partition, reason, from, to }) {
+      // An offset beyond the end was committed for an earlier log.
+      if (exitOnEnd && reason === 'replaced' && to <= endOf(topic, partition))
+        throw replacedError({ topic, partition });
+      onSkipped(`${topic}-${partition} continues after offset ${to - 1}: records from offset ${from} on are gone`);
+    },
   });
   const { clock } = cluster.ports;
   const startedMs = clock.monotonicMs();
+  /** The partitions in which a record after the end has arrived. */
+  const passed = new Set<string>();
   const isAtEnd = (): boolean => {
     const { positions } = consumer;
     if (positions === undefined) return false;
     if (positions.length === 0) return clock.monotonicMs() - startedMs > assignmentMs;
-    return positions.every(({ topic, partition, offset = -1 }) => offset >= (ends.get(topic)?.get(partition) ?? 0));
+    return positions.every(
+      ({ topic, partition, offset = -1 }) => offset >= endOf(topic, partition) || passed.has(`${topic}-${partition}`),
+    );
   };
   const end = (): void => void consumer.close();
   stop.addEventListener('abort', end, { once: true });
@@ -70,7 +82,9 @@ export async function createGroupSource(options: GroupSourceOptions): Promise<Re
     while (exitOnEnd) {
       const found = await Promise.race([waiting, delay(clock, lookEveryMs).then(() => 'none' as const)]);
       if (found !== 'none') break;
-      if (isAtEnd()) return undefined;
+      if (!isAtEnd()) continue;
+      if (consumer.positions?.length === 0) options.notice(`other members of the group ${group} have all partitions`);
+      return undefined;
     }
     const work = await waiting;
     waiting = undefined;
@@ -79,8 +93,17 @@ export async function createGroupSource(options: GroupSourceOptions): Promise<Re
   return {
     async next() {
       const records: ConsumedRecord[] = [];
-      for (let work = await first(); work !== undefined; work = await consumer.next(false)) {
+      for (;;) {
+        const work = await (records.length === 0 ? first() : consumer.next(false));
+        if (work === undefined) break;
         const { topic, partition, offset, timestamp, encoded } = work.record;
+        if (exitOnEnd && offset >= endOf(topic, partition)) {
+          // The next run begins with this record.
+          consumer.partitions.setPaused([{ topic, partition }], true);
+          passed.add(`${topic}-${partition}`);
+          work.abandon();
+          continue;
+        }
         const record = toConsumed(topic, partition, {
           offset,
           timestamp,
@@ -100,8 +123,11 @@ export async function createGroupSource(options: GroupSourceOptions): Promise<Re
     async close() {
       stop.removeEventListener('abort', end);
       for (const work of works.values()) work.abandon();
-      await consumer.close();
+      const { uncommitted = [] } = await consumer.close();
       cluster.close();
+      if (uncommitted.length === 0) return;
+      const names = nameSome(uncommitted.map(({ topic, partition }) => `${topic}-${partition}`));
+      options.onUncommitted(`the offsets of ${names} were not committed, so the group ${group} may repeat records`);
     },
   };
 }

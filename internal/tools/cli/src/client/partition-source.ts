@@ -20,6 +20,8 @@ export interface PartitionSourceOptions extends StartDependencies {
   readonly stop: AbortSignal;
   /** Whether an offset is only in the remote storage. */
   readonly isRemote: (topic: string, partition: number, offset: number) => Promise<boolean>;
+  /** Receives a message about records that no longer exist. Default: `notice`. */
+  readonly onSkipped?: (problem: string) => void;
 }
 
 /** Fetched ahead while records are written. */
@@ -61,7 +63,8 @@ export async function createPartitionSource(options: PartitionSourceOptions): Pr
       const batch = fetcher.take();
       if (batch === undefined) break;
       const last = exitOnEnd ? open.get(batch.source)?.to : undefined;
-      report(batch, options.notice);
+      if (last !== undefined && batch.missing?.reason === 'replaced') throw replacedError(batch.source);
+      report(batch, options.onSkipped ?? options.notice);
       for (const record of await readBatch(batch)) if (last === undefined || record.offset < last) records.push(record);
       bytes += batch.bytes?.length ?? 0;
       reach(batch.source, batch.nextOffset);
@@ -125,6 +128,13 @@ function createWatch(clock: Clock): (partitions: Iterable<PartitionFetch>) => vo
         new Error(`${failing.topic}-${failing.partition} has no leader; see "streambus cluster status"`)
       );
   };
+}
+
+/** The end that a finite read waits for belongs to a log that no longer exists. */
+export function replacedError({ topic, partition }: { readonly topic: string; readonly partition: number }): Error {
+  return new Error(
+    `${topic}-${partition} was replaced before its end was read: the topic was created again, or a replica without its records became the leader`,
+  );
 }
 
 /** Retention may be faster than the reader. */

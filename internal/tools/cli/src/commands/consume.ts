@@ -176,7 +176,23 @@ function groupOption(text: string): string {
   throw new InvalidArgumentError('Allowed: a name.');
 }
 
+/** With `--strict`, a problem fails the command only at its end, so that a group gets past deleted records. */
 async function consume(topics: readonly string[], options: ConsumeOptions, context: CliContext): Promise<void> {
+  let failure: string | undefined;
+  await printRecords(topics, options, context, (problem) => {
+    if (options.strict) failure ??= problem;
+    else context.stderr.write(`streambus: ${toWarning(problem)}\n`);
+  });
+  if (failure !== undefined) throw new CliError('CLI_FAILED', failure);
+}
+
+/** @param onProblem - receives what makes the output or the commit incomplete */
+async function printRecords(
+  topics: readonly string[],
+  options: ConsumeOptions,
+  context: CliContext,
+  onProblem: (problem: string) => void,
+): Promise<void> {
   const from = readStart(options);
   const write = createWriter(options);
   const connection = await readConnection(options, context);
@@ -189,7 +205,7 @@ async function consume(topics: readonly string[], options: ConsumeOptions, conte
   const progress = createProgress(context, 'read', !(context.stdout instanceof Duplex));
   try {
     // Connecting may take long, and can be cancelled at any time because nothing has been read yet.
-    const opening = openSource(topics, { ...options, from }, connection, context, stop.signal);
+    const opening = openSource(topics, { ...options, from, onProblem }, connection, context, stop.signal);
     source = await Promise.race([opening, rejectionOf(stop.signal)]);
     if (options.decode === true) decoder = await openDecoder(options.registry, connection, context);
     if (isWaiting(options, from, context)) context.stderr.write(waitingHint);
@@ -212,10 +228,13 @@ async function consume(topics: readonly string[], options: ConsumeOptions, conte
   }
 }
 
+function hasEnd({ exitOnEnd, maxMessages, timeoutMs }: ConsumeOptions): boolean {
+  return [exitOnEnd, maxMessages, timeoutMs].some((end) => end !== undefined);
+}
+
 /** A signal is the ordinary end of an endless run, but it leaves the output of a finite one incomplete. */
 function rejectInterrupted(options: ConsumeOptions, signal: AbortSignal, printed: number): void {
-  const hasEnd = [options.exitOnEnd, options.maxMessages, options.timeoutMs].some((end) => end !== undefined);
-  if (signal.aborted && hasEnd)
+  if (signal.aborted && hasEnd(options))
     throw new CliError('CLI_FAILED', `interrupted by ${signal.reason} before the end (records printed: ${printed})`);
 }
 
@@ -290,13 +309,13 @@ function rejectionOf(signal: AbortSignal): Promise<never> {
 
 async function openSource(
   topics: readonly string[],
-  options: ConsumeOptions & { readonly from: StartPosition },
+  options: ConsumeOptions & { readonly from: StartPosition; readonly onProblem: (problem: string) => void },
   connection: ClientConnection,
   context: CliContext,
   stop: AbortSignal,
 ): Promise<RecordSource> {
   const reached = await requireBroker(connection, `cannot consume ${topics.join(', ')}`);
-  const { group, partition, from, until, checkCrcs } = options;
+  const { group, partition, from, until, checkCrcs, onProblem } = options;
   const isolationLevel = isolationLevels[options.isolationLevel];
   const exitOnEnd = options.exitOnEnd === true;
   const notice = (text: string): void => void context.stderr.write(`streambus: ${text}\n`);
@@ -308,10 +327,16 @@ async function openSource(
       if (problem !== undefined && options.strict) throw new CliError('CLI_FAILED', problem);
       if (problem !== undefined) notice(toWarning(problem));
     }
-    const common = { cluster, topics, isolationLevel, checkCrcs, exitOnEnd, stop, notice };
+    const onSkipped = hasEnd(options) ? onProblem : notice;
+    const common = { cluster, topics, isolationLevel, checkCrcs, exitOnEnd, stop, notice, onSkipped };
     return group === undefined
       ? await createPartitionSource({ ...common, partition, from, until, ...lookupsOf(reached) })
-      : await createGroupSource({ ...common, group, fromBeginning: from.kind === 'beginning' });
+      : await createGroupSource({
+          ...common,
+          group,
+          fromBeginning: from.kind === 'beginning',
+          onUncommitted: onProblem,
+        });
   } catch (thrown) {
     cluster.close();
     throw thrown;
