@@ -130,3 +130,11 @@ it.each([
 ])('refuses produce %s', async (options, message) => {
   expect(await run(`produce any ${options}`)).toMatchObject(saying(2, message));
 });
+
+it('sends nothing of a file that names a partition which the topic lacks', async () => {
+  await run('topics create narrow --partitions 1');
+  const file = fileWith('wide.json', linesOf({ partition: 0, value: 'a' }, { partition: 2, value: 'b' }));
+  const ended = await run(['produce', 'narrow', file, '--from-json']);
+  expect(ended).toMatchObject({ code: 1, stderr: expect.stringContaining('partition 2 does not exist') });
+  expect(await read('narrow')).toBe('');
+});

@@ -21,16 +21,24 @@ export interface ProduceRun {
 
 type FileOrders = ReadonlyMap<Input, FileOrder>;
 
+interface CheckedFiles {
+  readonly orders: FileOrders;
+  /** The highest partition that a record names; undefined if none does. */
+  readonly lastPartition: number | undefined;
+}
+
 /** A file is produced completely or not at all, as far as its content decides that. */
-export async function checkFiles(run: ProduceRun): Promise<FileOrders> {
+export async function checkFiles(run: ProduceRun): Promise<CheckedFiles> {
   const { inputs, options, review, context, stop } = run;
   const progress = createProgress(context, 'checked', true);
   const orders = new Map<Input, FileOrder>();
+  let lastPartition: number | undefined;
   try {
     for (const input of inputs.filter(({ isFile }) => isFile)) {
       const order = new FileOrder();
       const onRecord = (record: RecordContent): void => {
         progress.add(1, bytesOf(record));
+        if (record.partition !== undefined) lastPartition = Math.max(lastPartition ?? 0, record.partition);
         if (review === undefined) return;
         review.add(record);
         order.add(record);
@@ -43,7 +51,7 @@ export async function checkFiles(run: ProduceRun): Promise<FileOrders> {
     progress.end();
   }
   for (const [input, { direction }] of orders) if (direction === 'mixed') reportDisorder(input, run);
-  return orders;
+  return { orders, lastPartition };
 }
 
 export async function sendAll(run: ProduceRun, orders: FileOrders, sender: RecordSender): Promise<void> {

@@ -172,11 +172,13 @@ async function produce(
   try {
     const review = await openReview(topic, reading, connection, context);
     const run = { inputs, options: reading, review, context, stop };
-    const orders = await checkFiles(run);
+    const { orders, lastPartition } = await checkFiles(run);
     progress = createProgress(context, 'sent', !isTyped(files, context));
     const countPartitions = (): number => cluster.view.topic(topic)?.partitions.length ?? 0;
     const sender = createRecordSender(producer, topic, countPartitions, progress.add);
     await findTopic(cluster, topic, { mayCreate: true, partition });
+    if (lastPartition !== undefined && lastPartition >= countPartitions())
+      throw new RangeError(`partition ${lastPartition} does not exist; allowed: 0 to ${countPartitions() - 1}`);
     if (isTyped(files, context) && !options.whole && context.stderr.isTTY === true) context.stderr.write(typingHint);
     await sendAll(run, orders, sender);
   } catch (thrown) {

@@ -91,3 +91,22 @@ it('writes values that are JSON as JSON, digit by digit', () => {
   expect(valueIn('{"half')).toBe('"{\\"half"');
   expect(valueIn(null)).toBe('null');
 });
+
+describe('a line with an embedded JSON value', () => {
+  const lineOf = (value: string): Buffer => formatParsedLine({ ...record, value: Buffer.from(value) });
+
+  it.each(['"on"', 'on', '"42"', 'null', ' null\n', '{"base64":"aGk="}', '"\\u00e9"', '"\\ud800"', '""', ''])(
+    'restores the value %j',
+    (value) => expect(parseJsonLine(lineOf(value)).value).toEqual(Buffer.from(value)),
+  );
+
+  it.each(['42', 'true', '[]', '{"a":1}'])('is refused with the value %s, and has no further field', (value) => {
+    expect(() => parseJsonLine(lineOf(value))).toThrow('as "consume --json" writes');
+    expect(lineOf(value).toString()).not.toContain('valueText');
+  });
+
+  it('has the value that a program has put into it', () => {
+    const edited = JSON.stringify({ ...JSON.parse(lineOf('"on"').toString()), value: 'off' });
+    expect(parseJsonLine(Buffer.from(edited)).value).toEqual(Buffer.from('off'));
+  });
+});

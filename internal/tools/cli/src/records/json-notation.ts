@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { formatExactly, isJsonObject, toError } from '@streambus/runtime';
 import { didYouMean } from '@streambus/settings';
 import type { ConsumedRecord, RecordContent, RecordHeader, RecordOrigin } from './record.ts';
@@ -7,34 +8,40 @@ import type { ConsumedRecord, RecordContent, RecordHeader, RecordOrigin } from '
  * UTF-8 become `{"base64": …}`.
  */
 export function formatJsonLine(record: ConsumedRecord): Buffer {
-  return formatLine(record, (value) => JSON.stringify(toJsonText(value)));
+  return formatLine(record, JSON.stringify(toJsonText(record.value)));
 }
 
-/** Like {@link formatJsonLine}, but embeds a JSON value unquoted, for tools such as `jq`. */
+/**
+ * Like {@link formatJsonLine}, but embeds a JSON value unquoted, for tools such as `jq`. A JSON string, `null` and
+ * `{"base64": …}` then look like text, a tombstone and bytes, so their lines also have the original in `valueText`.
+ */
 export function formatParsedLine(record: ConsumedRecord): Buffer {
-  return formatLine(record, (value) => toJson(value) ?? JSON.stringify(toJsonText(value)));
+  const text = toJsonText(record.value);
+  const json = typeof text === 'string' ? parseJson(text) : undefined;
+  if (typeof text !== 'string' || json === undefined) return formatJsonLine(record);
+  const isAmbiguous = json === null || typeof json === 'string' || base64Of(json) !== undefined;
+  // The original text keeps the digits of numbers. In valid JSON, line breaks occur only between tokens.
+  const embedded = text.trim().replace(/[\r\n]+/g, ' ');
+  return formatLine(record, embedded, isAmbiguous ? `,"valueText":${JSON.stringify(text)}` : '');
 }
 
-function formatLine(record: ConsumedRecord, formatValue: (value: Buffer | null) => string): Buffer {
-  const { topic, partition, offset, timestamp, key, value } = record;
+function formatLine(record: ConsumedRecord, value: string, further = ''): Buffer {
+  const { topic, partition, offset, timestamp, key } = record;
   const headers = record.headers.map(([name, of]) => ({ key: toJsonText(name), value: toJsonText(of) }));
   // 64-bit numbers are inserted as text, because a JavaScript number would round them.
   const numbers = `"partition":${partition},"offset":${offset},"timestamp":${timestamp}`;
-  const texts = `"key":${JSON.stringify(toJsonText(key))},"value":${formatValue(value)}`;
-  return Buffer.from(`{"topic":${JSON.stringify(topic)},${numbers},${texts},"headers":${JSON.stringify(headers)}}\n`);
+  const texts = `"key":${JSON.stringify(toJsonText(key))},"value":${value}`;
+  const rest = `"headers":${JSON.stringify(headers)}${further}`;
+  return Buffer.from(`{"topic":${JSON.stringify(topic)},${numbers},${texts},${rest}}\n`);
 }
 
-/** Returns the original string, so that numbers keep their digits; undefined if it is not JSON. */
-function toJson(bytes: Buffer | null): string | undefined {
-  const text = toJsonText(bytes);
-  if (typeof text !== 'string') return undefined;
+/** Returns undefined if the text is not JSON. */
+function parseJson(text: string): unknown {
   try {
-    JSON.parse(text);
+    return JSON.parse(text);
   } catch {
     return undefined;
   }
-  // In valid JSON, line breaks occur only between tokens.
-  return text.trim().replace(/[\r\n]+/g, ' ');
 }
 
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
@@ -56,7 +63,7 @@ const ignored = ['topic', 'offset'];
 /** @throws Error whose message the caller appends to the name of the line */
 export function parseJsonLine(line: Buffer): RecordContent {
   const parsed = parseObject(line);
-  const fields = 'payload' in parsed && !('value' in parsed) ? fromKcat(parsed) : parsed;
+  const { valueText, ...fields } = 'payload' in parsed && !('value' in parsed) ? fromKcat(parsed) : parsed;
   const unknown = Object.keys(fields).find((name) => !written.includes(name) && !ignored.includes(name));
   if (unknown !== undefined) {
     const suggestion = didYouMean(unknown, written);
@@ -64,9 +71,11 @@ export function parseJsonLine(line: Buffer): RecordContent {
   }
   const { key = null, value, headers = [], partition, timestamp } = fields;
   if (value === undefined) throw new Error(`has no value; allowed: ${example}, and null as the value of a tombstone`);
+  // A value that was edited after the export no longer agrees with its original.
+  const isOriginal = typeof valueText === 'string' && isDeepStrictEqual(parseJson(valueText), value);
   return {
     key: toBytes('key', key),
-    value: toBytes('value', value),
+    value: toBytes('value', isOriginal ? valueText : value),
     headers: toHeaders(headers),
     ...(partition === undefined ? {} : { partition: toPartition(partition) }),
     ...(timestamp === undefined ? {} : { timestamp: toTimestamp(timestamp) }),
@@ -130,11 +139,16 @@ function show(value: unknown): string {
 function toBytes(name: string, value: unknown): Buffer | null {
   if (value === null) return null;
   if (typeof value === 'string' && value.isWellFormed()) return Buffer.from(value);
-  const base64 = isJsonObject(value) && Object.keys(value).length === 1 ? value['base64'] : undefined;
-  if (typeof base64 === 'string' && isBase64(base64)) return Buffer.from(base64, 'base64');
+  const base64 = base64Of(value);
+  if (base64 !== undefined && isBase64(base64)) return Buffer.from(base64, 'base64');
   throw new Error(
     `has ${show(value)} as its ${name}; allowed: a string, {"base64":"…"}, or null, as "consume --json" writes`,
   );
+}
+
+function base64Of(value: unknown): string | undefined {
+  const base64 = isJsonObject(value) && Object.keys(value).length === 1 ? value['base64'] : undefined;
+  return typeof base64 === 'string' ? base64 : undefined;
 }
 
 /** `Buffer.from` drops a last character that is too short for a byte, which only truncated text has. */

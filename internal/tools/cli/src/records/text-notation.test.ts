@@ -49,3 +49,11 @@ it('reads lines that lack a part only when told to', () => {
   const lenient = createTextReader(notation(['key', 'value'], { isLenient: true }));
   expect(lenient(line)).toEqual({ key: null, value: line, headers: [] });
 });
+
+it('takes a separator after the last header, and a header without a value only when told to', () => {
+  const headersIn = (line: string, isLenient: boolean) =>
+    createTextReader(notation(['headers', 'value'], { isLenient }))(Buffer.from(line)).headers;
+  expect(headersIn('h1:v1,\tv', false)).toEqual(record.headers.slice(0, 1));
+  expect(headersIn('h1:v1,h2\tv', true)).toEqual(record.headers);
+  expect(() => headersIn('h1:v1,h2\tv', false)).toThrow('has "h2" among its headers');
+});

@@ -62,14 +62,18 @@ export function createTextReader(notation: TextNotation): (line: Buffer) => Reco
 
 function readHeaders(
   bytes: Buffer,
-  { headerSeparator, headerKeySeparator }: TextNotation,
+  { headerSeparator, headerKeySeparator, isLenient }: TextNotation,
   orNull: (bytes: Buffer) => Buffer | null,
 ): readonly RecordHeader[] {
   const text = bytes.toString('latin1');
   if (text === noHeaders) return [];
   const latin1 = (of: string): string => Buffer.from(of).toString('latin1');
-  return text.split(latin1(headerSeparator)).map((header) => {
+  const headers = text.split(latin1(headerSeparator));
+  // A separator may follow the last header.
+  if (headers.length > 1 && headers.at(-1) === '') headers.pop();
+  return headers.map((header) => {
     const at = header.indexOf(latin1(headerKeySeparator));
+    if (at < 0 && isLenient) return [Buffer.from(header, 'latin1'), null];
     if (at < 0) {
       const shown = JSON.stringify(Buffer.from(header, 'latin1').toString());
       throw new Error(`has ${shown} among its headers; allowed: NAME${headerKeySeparator}VALUE`);
