@@ -9,8 +9,8 @@ import {
   type SocketAddress,
   toError,
 } from '@streambus/runtime';
-import { ClientIdentity } from './authentication/client-identity.ts';
 import type { BufferHolder } from './buffered-memory.ts';
+import { ClientIdentity } from './client-identity.ts';
 import type { ConnectionOptions, IdentifiedConnection, SharedDependencies } from './connection-options.ts';
 import { RequestError } from './errors.ts';
 import { explainForeignProtocol } from './foreign-protocol.ts';

@@ -1,15 +1,15 @@
 import { assert, formatAddress, type SocketAddress } from '@streambus/runtime';
 import type { Principal } from '@streambus/security';
-import type { ConnectionOptions, SharedDependencies } from '../connection-options.ts';
-import { RequestError } from '../errors.ts';
-import { explainForeignProtocol } from '../foreign-protocol.ts';
-import { createPending } from '../pending-request.ts';
-import type { RequestPipeline, RequestRoutes } from '../request-pipeline.ts';
-import type { RequestRouter } from '../request-router.ts';
-import type { AuthenticationRefusal, Session } from './authentication-steps.ts';
-import { type AuthenticatingConnection, ConnectionAuthenticator } from './connection-authenticator.ts';
-import type { LoginService } from './login-service.ts';
-import { type SessionConnection, SessionRoutes } from './session-routes.ts';
+import type { AuthenticationRefusal, Session } from './authentication/authentication-steps.ts';
+import { type AuthenticatingConnection, ConnectionAuthenticator } from './authentication/connection-authenticator.ts';
+import type { LoginService } from './authentication/login-service.ts';
+import { type SessionConnection, SessionRoutes } from './authentication/session-routes.ts';
+import type { ConnectionOptions, SharedDependencies } from './connection-options.ts';
+import { RequestError } from './errors.ts';
+import { explainForeignProtocol } from './foreign-protocol.ts';
+import { createPending } from './pending-request.ts';
+import type { RequestPipeline, RequestRoutes } from './request-pipeline.ts';
+import type { RequestRouter } from './request-router.ts';
 
 const defaultMaxLoginFrameBytes = 64 * 1024;
 
