@@ -1,9 +1,9 @@
 import type { DeadLetter } from '@streambus/client';
 import { readFrame } from '@streambus/schemas';
-import type { ConsumedRecord } from '../records/record.ts';
-import { filterOption, type RecordFilter } from '../records/record-filter.ts';
-import type { ClientConnection } from './client-connection.ts';
-import { createRecordDecoder } from './schemas/decode-records.ts';
+import type { ConsumedRecord } from '../../records/record.ts';
+import { filterOption, type RecordFilter } from '../../records/record-filter.ts';
+import type { ClientConnection } from '../client-connection.ts';
+import { createRecordDecoder } from './decode-records.ts';
 
 /** The value of `--filter`. */
 export interface LetterFilter {
