@@ -7,7 +7,7 @@ import { buildUnderTest } from './build-under-test.ts';
 /** A broker with 256 MiB, whose budgets a case fills. */
 export interface Subject {
   readonly bootstrap: string;
-  /** Runs a command. @throws Error if it fails */
+  /** Runs a command until it succeeds. */
   run(line: string): Promise<string>;
   /** Restarts the broker, with further settings from now on. */
   restart(...settings: readonly string[]): Promise<void>;
@@ -69,7 +69,7 @@ export const budgetCases: Readonly<Record<string, BudgetCase>> = {
     settings: [`job.index.bytes=${2 ** 22}`],
     items: 45_000,
     async prepare({ run }) {
-      for (const user of users) await run(`queues create ${user}`);
+      for (const user of users) await run(`queues create ${user} --if-not-exists`);
     },
     async add({ bootstrap }, user, count) {
       await using cluster = connect(bootstrap);
@@ -88,7 +88,8 @@ export const budgetCases: Readonly<Record<string, BudgetCase>> = {
       ? { settings: ['deduplication.max.ids=2500'], items: 2000 }
       : { items: 105_000 }),
     async prepare(subject) {
-      for (const user of users) await subject.run(`topics create ${user} --config streambus.delay.enable=true`);
+      for (const user of users)
+        await subject.run(`topics create ${user} --if-not-exists --config streambus.delay.enable=true`);
       // Without schemas, the ids would borrow a second part.
       await register(subject, 'any', '');
     },
@@ -138,7 +139,7 @@ export const budgetCases: Readonly<Record<string, BudgetCase>> = {
     loggedRefusal: 'new groups and offsets are refused',
     items: 700,
     async prepare(subject) {
-      await subject.run('topics create events');
+      await subject.run('topics create events --if-not-exists');
       await subject.run('consume events --group first --exit-on-end');
     },
     async add({ bootstrap }, user, count) {
@@ -153,7 +154,7 @@ export const budgetCases: Readonly<Record<string, BudgetCase>> = {
     async recover({ bootstrap, run }) {
       using kafka = await connectKafka(bootstrap);
       const names = (await kafka.call(apis.listGroups, 2, {})).groups.map(({ groupId }) => groupId);
-      while (names.length > 0) await run(`groups delete --yes ${names.splice(0, 250).join(' ')}`);
+      while (names.length > 0) await run(`groups delete --yes --if-exists ${names.splice(0, 250).join(' ')}`);
     },
   },
 
@@ -174,7 +175,8 @@ export const budgetCases: Readonly<Record<string, BudgetCase>> = {
   },
 
   security_entries: {
-    largestUser: 'access rules',
+    settings: ['authorizer.class.name=StandardAuthorizer', 'allow.everyone.if.no.acl.found=true'],
+    largestUser: 'ACLs',
     naming: 'access rules; it can have',
     withoutReserve: 'only administrators add entries',
     items: 160_000,

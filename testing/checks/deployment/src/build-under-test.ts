@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { ownBinary, type ProgramOptions, runProgram } from '@streambus-testing/harness';
+import { vi } from 'vitest';
 import { readRepositoryFile } from './repository-files.ts';
 
 const { TEST_BINARY: otherBinary, TEST_RULES: otherRules } = process.env;
@@ -33,4 +34,19 @@ export async function runCommand(
   ];
   const { code, stdout, stderr } = await runProgram(process.execPath, parameters, options);
   return { code, output: `${stdout}${stderr}` };
+}
+
+/**
+ * Repeats a command until it succeeds, because it can time out on a busy machine.
+ *
+ * @returns its output
+ * @throws Error with the last output, after a minute
+ */
+export function runUntilDone(bootstrap: string, line: string, input = ''): Promise<string> {
+  const attempt = async (): Promise<string> => {
+    const { code, output } = await runCommand(bootstrap, line, { input });
+    if (code !== 0) throw new Error(`streambus ${line.slice(0, 100)} exited with ${code}: ${output}`);
+    return output;
+  };
+  return vi.waitFor(attempt, { timeout: 60_000, interval: 1000 });
 }

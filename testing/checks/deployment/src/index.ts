@@ -1,4 +1,4 @@
-export { buildUnderTest, runCommand } from './build-under-test.ts';
+export { buildUnderTest, runCommand, runUntilDone } from './build-under-test.ts';
 export { dashboardQueries } from './dashboard.ts';
 export { LocalContainers } from './local-containers.ts';
 export { documentsOf, readRepositoryFile } from './repository-files.ts';

@@ -2,6 +2,7 @@ import { spawn } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { freePort } from '@streambus-testing/harness';
+import { startMetricsRelay } from './metrics-relay.ts';
 
 /** A result of a query: the labels of a series, and its value. */
 interface Sample {
@@ -29,11 +30,17 @@ export async function startPrometheus(
   targets: readonly string[],
   rules: string,
 ): Promise<Prometheus> {
+  await using cleanup = new AsyncDisposableStack();
   await writeFile(join(directory, 'rules.yml'), rules);
+  const relayed = [];
+  for (const instance of targets) {
+    const { address } = cleanup.use(await startMetricsRelay(instance));
+    relayed.push({ targets: [address], labels: { instance } });
+  }
   const config = {
     global: { scrape_interval: '1s', scrape_timeout: '1s', evaluation_interval: '1s' },
     rule_files: ['rules.yml'],
-    scrape_configs: [{ job_name: 'streambus', static_configs: [{ targets }] }],
+    scrape_configs: [{ job_name: 'streambus', static_configs: relayed }],
   };
   await writeFile(join(directory, 'prometheus.yml'), JSON.stringify(config));
   const port = await freePort();
@@ -47,6 +54,10 @@ export async function startPrometheus(
     { stdio: 'ignore' },
   );
   const ended = new Promise((resolve) => child.once('close', resolve));
+  cleanup.defer(async () => {
+    child.kill('SIGKILL');
+    await ended;
+  });
   const ask = async <Data>(path: string): Promise<Data> => {
     const response = await fetch(`http://127.0.0.1:${port}/api/v1/${path}`);
     const { status, data, error } = (await response.json()) as { status: string; data: Data; error?: string };
@@ -57,6 +68,7 @@ export async function startPrometheus(
     const { alerts } = await ask<{ readonly alerts: readonly (Alert & { readonly state: string })[] }>('alerts');
     return alerts.filter(({ state }) => state === 'firing');
   };
+  const owned = cleanup.move();
   return {
     async query(expression) {
       const data = await ask<{ readonly result: readonly Sample[] }>(`query?query=${encodeURIComponent(expression)}`);
@@ -64,9 +76,6 @@ export async function startPrometheus(
     },
     firing,
     alerts: async () => [...new Set((await firing()).map(({ labels }) => labels.alertname))].sort(),
-    [Symbol.asyncDispose]: async () => {
-      child.kill('SIGKILL');
-      await ended;
-    },
+    [Symbol.asyncDispose]: () => owned.disposeAsync(),
   };
 }

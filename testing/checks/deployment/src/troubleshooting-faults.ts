@@ -4,6 +4,7 @@ import { connect } from '@streambus/client';
 import { apis, errorName } from '@streambus/kafka';
 import { type BrokerProcesses, connectKafka, freePort } from '@streambus-testing/harness';
 import { vi } from 'vitest';
+import { runCommand } from './build-under-test.ts';
 
 /** Three healthy brokers. The topic `orders` has a record on all of them. */
 export interface FaultyCluster {
@@ -12,7 +13,7 @@ export interface FaultyCluster {
   readonly settings: string[];
   /** The data directory of broker 3. */
   readonly dataDir: string;
-  /** Runs a command. @throws Error if it fails */
+  /** Runs a command until it succeeds. */
   run(line: string, input?: string): Promise<string>;
 }
 
@@ -23,8 +24,8 @@ export interface Fault {
   readonly hasSingleReplicas?: boolean;
   inject(cluster: FaultyCluster): Promise<unknown>;
   readonly alerts: readonly string[];
-  /** Set if `cluster status --check` does not fail, with the reason. */
-  readonly withoutStatus?: string;
+  /** The words with which `cluster status --check` fails, or why it does not. */
+  readonly status: string | { readonly reason: string };
 }
 
 const polling = { timeout: 60_000, interval: 500 };
@@ -56,14 +57,17 @@ const definitions = {
       'StreamBusUnderMinIsrPartitions',
       'StreamBusUnderReplicatedPartitions',
     ],
+    status: 'without a leader;',
   },
   'a broker hangs': {
     inject: async ({ brokers }) => process.kill(brokers.of(3).pid, 'SIGSTOP'),
     alerts: ['StreamBusBrokerDown', 'StreamBusUnderReplicatedPartitions', 'StreamBusReplicaLag'],
+    status: 'needs attention: broker 3 is',
   },
   'the majority is down': {
     inject: ({ brokers }) => Promise.all([brokers.of(2).kill(), brokers.of(3).kill()]),
     alerts: ['StreamBusNoController'],
+    status: 'no controller is elected',
   },
   'the files of a replica cannot be opened': {
     inject: (cluster) =>
@@ -72,6 +76,7 @@ const definitions = {
         await writeFile(directory, '');
       }),
     alerts: ['StreamBusFailedReplicas', 'StreamBusUnderReplicatedPartitions'],
+    status: 'with a replica that is not in sync',
   },
   'the only replica loses its records': {
     hasSingleReplicas: true,
@@ -80,6 +85,7 @@ const definitions = {
         for (const segment of await segmentsIn(directory)) await rm(segment);
       }),
     alerts: ['StreamBusErrorLogged', 'StreamBusOfflinePartitions'],
+    status: 'replicas have lost records',
   },
   'a broker has another listener': {
     async inject({ brokers, settings }) {
@@ -92,19 +98,22 @@ const definitions = {
       await brokers.start(3);
     },
     alerts: ['StreamBusListenersDiffer'],
+    status: 'needs attention: the brokers have different listeners',
   },
   'a topic refuses a delayed record': {
     async inject({ brokers, run }) {
-      await run('topics create later --config streambus.delay.enable=true');
+      await run('topics create later --if-not-exists --config streambus.delay.enable=true');
       await using cluster = connect(brokers.bootstrap);
       await cluster.send('later', { value: 'x'.repeat(10_000), delayMs: 3_600_000 });
       await run('topics alter later --config max.message.bytes=1000');
       const [, id] = /\b(\d+-\d+)\b(?!-)/.exec(await run('delayed list later')) ?? [];
-      // The command reports the refusal too.
-      await run(`delayed deliver later ${id}`).catch(() => {});
+      const deliver = () => runCommand(brokers.bootstrap, `delayed deliver later ${id}`);
+      const isRefused = () =>
+        brokers.ids.some((each) => brokers.of(each).stderr().includes('refuses a delayed record'));
+      await vi.waitUntil(() => deliver().then(isRefused), polling);
     },
     alerts: ['StreamBusErrorLogged'],
-    withoutStatus: 'the cluster is healthy, and "delayed list" shows the record as overdue',
+    status: { reason: 'the cluster is healthy, and "delayed list" shows the record as overdue' },
   },
   'the owner of a schedule loses its permission': {
     settings: ['authorizer.class.name=StandardAuthorizer', 'allow.everyone.if.no.acl.found=true'],
@@ -114,14 +123,14 @@ const definitions = {
       await run('acls add ANONYMOUS --deny write --topic reports');
     },
     alerts: ['StreamBusSchedulesDenied'],
-    withoutStatus: 'the cluster is healthy, and "schedules list" shows the schedule as paused',
+    status: { reason: 'the cluster is healthy, and "schedules list" shows the schedule as paused' },
   },
   'a transaction stays open': {
     async inject({ brokers }) {
       await vi.waitFor(() => openTransaction(brokers), polling);
     },
     alerts: ['StreamBusOldTransaction'],
-    withoutStatus: 'the cluster is healthy, and "transactions list" shows the transaction',
+    status: { reason: 'the cluster is healthy, and "transactions list" shows the transaction' },
   },
 } satisfies Record<string, Fault>;
 

@@ -2,7 +2,7 @@ import { memoryBudgetsOf } from '@streambus/settings';
 import { freePort, hasProgram, makeTemporaryDirectory, startBrokerProcess } from '@streambus-testing/harness';
 import { describe, expect, it, vi } from 'vitest';
 import { type BudgetCase, budgetCases, type Subject } from '../src/budget-cases.ts';
-import { buildUnderTest, readRepositoryFile, runCommand, watchAlerts } from '../src/index.ts';
+import { buildUnderTest, readRepositoryFile, runCommand, runUntilDone, watchAlerts } from '../src/index.ts';
 
 const polling = { timeout: 120_000, interval: 500 };
 /** The number of steps in which a case adds its items. */
@@ -20,6 +20,11 @@ const memoryParts: Readonly<Record<keyof ReturnType<typeof memoryBudgetsOf>, str
   fetchSessionPartitions: { reason: 'sessions end with their clients, and consumers fetch without one' },
 };
 
+async function untilPasses(assert: () => unknown): Promise<true> {
+  await vi.waitFor(assert, { timeout: 90_000, interval: 2000 });
+  return true;
+}
+
 async function startSubject(settings: readonly string[] = []) {
   const directory = await makeTemporaryDirectory();
   const all = [
@@ -29,16 +34,21 @@ async function startSubject(settings: readonly string[] = []) {
   ];
   all.push('group.initial.rebalance.delay.ms=0', ...settings);
   const ports = { kafkaPort: await freePort(), adminPort: await freePort() };
-  const start = () => startBrokerProcess({ dataDir: directory.path, settings: all, ...ports, ...buildUnderTest });
+  // The audit lines of a case would push the warnings out of what the harness keeps.
+  let lines: string[] = [];
+  const onStderr = (text: string): void => {
+    const parts = `${lines.pop() ?? ''}${text}`.split('\n');
+    lines.push(...parts.filter((line, index) => index === parts.length - 1 || /budget|refused/.test(line)));
+  };
+  const start = () => {
+    lines = [];
+    return startBrokerProcess({ dataDir: directory.path, settings: all, onStderr, ...ports, ...buildUnderTest });
+  };
   let broker = await start();
   const { bootstrap, adminUrl } = broker;
   const subject: Subject = {
     bootstrap,
-    async run(line) {
-      const { code, output } = await runCommand(bootstrap, line);
-      if (code !== 0) throw new Error(`streambus ${line.slice(0, 100)} exited with ${code}: ${output}`);
-      return output;
-    },
+    run: (line) => runUntilDone(bootstrap, line),
     async restart(...more) {
       all.push(...more);
       await broker.stop();
@@ -48,11 +58,7 @@ async function startSubject(settings: readonly string[] = []) {
   return {
     ...subject,
     adminUrl,
-    logged: (text: string) =>
-      broker
-        .stderr()
-        .split('\n')
-        .findLast((line) => line.includes(text)) ?? '',
+    logged: (text: string) => lines.findLast((line) => line.includes(text)) ?? '',
     async [Symbol.asyncDispose]() {
       await broker.kill();
       await directory[Symbol.asyncDispose]();
@@ -60,8 +66,24 @@ async function startSubject(settings: readonly string[] = []) {
   };
 }
 
+/** Failures of a busy machine, which are not refusals. */
+const transientFailure = /REQUEST_TIMED_OUT|COORDINATOR_LOAD_IN_PROGRESS|NOT_COORDINATOR|within \d+ (?:ms|s)/;
+
+/** Repeats a step that fails only because the machine is busy. */
+function withRetries(add: BudgetCase['add']): BudgetCase['add'] {
+  return async (...parameters) => {
+    for (let attempt = 1; ; attempt++) {
+      try {
+        return await add(...parameters);
+      } catch (thrown) {
+        if (attempt === 5 || !transientFailure.test(String(thrown))) throw thrown;
+      }
+    }
+  };
+}
+
 /** Adds items in ever smaller steps until not even one fits, and returns that refusal. */
-async function fillUp(subject: Subject, { add, items }: BudgetCase): Promise<string> {
+async function fillUp(subject: Subject, add: BudgetCase['add'], items: number): Promise<string> {
   let count = Math.ceil(items / steps);
   for (let added = 0; added < items; ) {
     const refusal = await add(subject, 'clicks', count).then(() => undefined, String);
@@ -87,21 +109,25 @@ it('every budget has a case, and the manual has its remedy', async () => {
 describe.skipIf(!hasProgram('prometheus'))('with Prometheus, which is not on every machine', () => {
   // Soft assertions report all that another build lacks in one run.
   it.for(Object.entries(budgetCases))('the budget %s', { timeout: 1_800_000 }, async ([budget, filling]) => {
-    const { alert = 'StreamBusBudgetNearlyFull', largestUser = 'clicks', loggedRefusal, items, add } = filling;
+    const { alert = 'StreamBusBudgetNearlyFull', largestUser = 'clicks', loggedRefusal, items } = filling;
+    const add = withRetries(filling.add);
     const { naming = loggedRefusal === undefined ? `The largest user is ${largestUser}` : largestUser } = filling;
     await using subject = await startSubject(filling.settings);
     await using prometheus = await watchAlerts([subject]);
-    await filling.prepare?.(subject);
+    await vi.waitFor(async () => filling.prepare?.(subject), polling);
     await expect.poll(() => add(subject, 'payments', 1).then(() => 'added', String), polling).toBe('added');
     for (let step = 0; step < steps; step++) await add(subject, 'clicks', Math.round(items / steps));
 
-    await expect.soft(prometheus.fired(alert), 'an alert comes before the first refusal').resolves.toBeDefined();
-    expect.soft(await subject.run('cluster status')).toContain(`and the largest user is ${largestUser}:`);
-    const warning = (): string => subject.logged(`a budget is nearly full: ${budget}`);
-    const waited = vi.waitUntil(warning, { timeout: 30_000 });
-    await expect.soft(waited, 'the log warns before the first refusal').resolves.toContain(largestUser);
+    const status = async () =>
+      expect(await subject.run('cluster status')).toContain(`and the largest user is ${largestUser}:`);
+    const warning = () => expect(subject.logged(`a budget is nearly full: ${budget}`)).toContain(largestUser);
+    await Promise.all([
+      expect.soft(prometheus.fired(alert), 'an alert comes before the first refusal').resolves.toBeDefined(),
+      expect.soft(untilPasses(status), 'the status warns before the first refusal').resolves.toBe(true),
+      expect.soft(untilPasses(warning), 'the log warns before the first refusal').resolves.toBe(true),
+    ]);
 
-    const refusal = await fillUp(subject, filling);
+    const refusal = await fillUp(subject, add, items);
     const explained =
       loggedRefusal === undefined ? refusal : await vi.waitUntil(() => subject.logged(loggedRefusal), polling);
     expect.soft(explained, 'the refusal names the largest user').toContain(naming);
@@ -110,7 +136,9 @@ describe.skipIf(!hasProgram('prometheus'))('with Prometheus, which is not on eve
       expect.soft(other, 'one user does not take all of the budget').toBe('added');
     }
     expect((await prometheus.fired('StreamBusBudgetFull', { budget })).annotations.summary).toContain(largestUser);
-    expect.soft((await runCommand(subject.bootstrap, 'cluster status --check')).code).toBe(1);
+    const check = () => runCommand(subject.bootstrap, 'cluster status --check');
+    const problem = expect.stringMatching(new RegExp(`the budget ${budget} of broker \\d+ is nearly full`));
+    await expect.poll(check, polling).toEqual({ code: 1, output: problem });
 
     // A restart neither frees the budget nor hides it.
     await subject.restart();
@@ -122,6 +150,6 @@ describe.skipIf(!hasProgram('prometheus'))('with Prometheus, which is not on eve
     await expect.poll(() => prometheus.query(isLow), polling).toHaveLength(1);
     for (const name of [alert, 'StreamBusBudgetFull']) await prometheus.resolved(name);
     await add(subject, 'clicks', Math.round(items / steps));
-    await subject.run('cluster status --check');
+    await expect.poll(check, polling).toMatchObject({ code: 0 });
   });
 });

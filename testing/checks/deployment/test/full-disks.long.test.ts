@@ -3,11 +3,12 @@ import { join } from 'node:path';
 import { hasProgram } from '@streambus-testing/harness';
 import { mayMount, takeAllSpace } from '@streambus-testing/harness/small-disk';
 import { describe, expect, it, vi } from 'vitest';
+import { runUntilDone } from '../src/index.ts';
 import { replicated, type SmallDiskCluster, startOnSmallDisks } from '../src/small-disk-cluster.ts';
 
 const mebibyte = 1024 * 1024;
 const equalDisks = [32, 32, 32].map((size) => size * mebibyte);
-const waiting = { timeout: 60_000, interval: 250 };
+const waiting = { timeout: 60_000, interval: 1000 };
 
 async function untilHealthy({ run, prometheus }: SmallDiskCluster): Promise<void> {
   await vi.waitFor(async () => {
@@ -19,11 +20,15 @@ async function untilHealthy({ run, prometheus }: SmallDiskCluster): Promise<void
 
 /** Requires the alert and the failing status, each with the disk and its largest topic. */
 async function expectReportedFull(cluster: SmallDiskCluster, id: number): Promise<void> {
+  const path = cluster.pathOf(id);
+  // The status lacks the disk of a broker that responds too late.
+  await vi.waitFor(async () => {
+    const { code, output } = await cluster.run('cluster status');
+    expect(output).toMatch(new RegExp(`disk of broker ${id} \\(${path}\\) is full: .* topics are big \\(`));
+    expect(code).toBe(1);
+  }, waiting);
   const { annotations } = await cluster.prometheus.fired('StreamBusDiskFull', cluster.instanceOf(id));
-  expect(annotations.summary).toContain(`The largest topics in ${cluster.pathOf(id)}: big (`);
-  const { code, output } = await cluster.run('cluster status');
-  expect(output).toMatch(new RegExp(`disk of broker ${id} \\(${cluster.pathOf(id)}\\) is full: .* topics are big \\(`));
-  expect(code).toBe(1);
+  expect(annotations.summary).toContain(`The largest topics in ${path}: big (`);
 }
 
 /** Begins a transaction, a job and a group. @returns a function that completes them, which writes to the disks */
@@ -47,26 +52,39 @@ async function beginWork({ client }: SmallDiskCluster): Promise<() => Promise<vo
     await mayEnd.promise;
   });
   await Promise.all([started.promise, sent.promise]);
-  return async () => {
+  const complete = async (): Promise<void> => {
     mayEnd.resolve();
     await committed;
     // More than the last block of a file holds.
     for (let count = 0; count < 50; count++)
       await client.admin.setGroupOffsets('readers', [{ topic: 'small', partition: 0, offset: count % 2 }]);
     await vi.waitFor(async () => {
-      const read = await Array.fromAsync(client.read('payments', { until: 'end' }));
-      expect(read.map(({ value }) => String(value))).toEqual(['paid']);
+      const values: string[] = [];
+      for await (const { value } of client.read('payments', { until: 'end' })) values.push(String(value));
+      expect(values).toEqual(['paid']);
       expect(await queue.get('first')).toMatchObject({ state: 'completed' });
     }, waiting);
+  };
+  // The client has no timeout of its own.
+  return () => {
+    const completing = complete();
+    return vi.waitFor(() => completing, waiting);
   };
 }
 
 describe.skipIf(!hasProgram('prometheus') || !mayMount)('with Prometheus, and the right to mount', () => {
   it('producers fill three disks: an alert fires first, and a shorter retention heals the cluster', async () => {
     await using cluster = await startOnSmallDisks(equalDisks);
-    const { brokers, prometheus, run } = cluster;
+    const { brokers, prometheus } = cluster;
     while (cluster.freeShare(1) > 0.095) await cluster.write();
-    const { annotations } = await prometheus.fired('StreamBusDiskNearlyFull', cluster.instanceOf(1));
+    const warning = async (): Promise<string> =>
+      (await prometheus.fired('StreamBusDiskNearlyFull', cluster.instanceOf(1))).annotations.summary;
+    await warning();
+    // The forecast needs several measurements. Soft assertions report all that another build lacks in one run.
+    const forecast = /Records are refused in .* The largest topics in .*: big \(/;
+    await expect
+      .soft(vi.waitFor(async () => expect(await warning()).toMatch(forecast), waiting))
+      .resolves.toBeUndefined();
     expect(await prometheus.alerts()).not.toContain('StreamBusDiskFull');
     const completeWork = await beginWork(cluster);
 
@@ -74,19 +92,17 @@ describe.skipIf(!hasProgram('prometheus') || !mayMount)('with Prometheus, and th
     const producing = (async () => {
       for (let round = 0; round < 20; round++) await cluster.write();
     })();
-    const [full] = await vi.waitFor(async () => {
-      const samples = await prometheus.query('streambus_data_disk_full == 1');
-      expect(samples).not.toEqual([]);
-      return brokers.ids.filter((id) =>
-        samples.some(({ metric }) => metric['instance'] === cluster.instanceOf(id).instance),
-      );
-    }, waiting);
-    expect(annotations.summary).toMatch(/Records are refused in .* The largest topics in .*: big \(/);
-    await expectReportedFull(cluster, full ?? 0);
-    await completeWork();
+    // If the test fails before it waits for them, the client is closed under them.
+    producing.catch(() => {});
+    const findFull = () => brokers.ids.find((id) => /disk.* is full|ENOSPC/.test(brokers.of(id).stderr()));
+    const full = await vi.waitUntil(findFull, waiting);
+    await Promise.all([
+      expect.soft(expectReportedFull(cluster, full), 'the full disk is reported').resolves.toBeUndefined(),
+      expect.soft(completeWork(), 'work that has begun is completed').resolves.toBeUndefined(),
+    ]);
 
     // All records are in active segments.
-    expect(await run('topics alter big --config retention.bytes=200000')).toMatchObject({ code: 0 });
+    await runUntilDone(cluster.brokers.bootstrap, 'topics alter big --config retention.bytes=200000');
     await producing;
     await untilHealthy(cluster);
     await cluster.expectNoLoss();
@@ -95,7 +111,7 @@ describe.skipIf(!hasProgram('prometheus') || !mayMount)('with Prometheus, and th
 
   it('another program takes all space: offsets, jobs, a restart and a shorter retention still work', async () => {
     await using cluster = await startOnSmallDisks(equalDisks);
-    const { brokers, run } = cluster;
+    const { brokers } = cluster;
     while (cluster.freeShare(1) > 0.5) await cluster.write();
     const completeWork = await beginWork(cluster);
     const takeAll = (name: string) =>
@@ -109,7 +125,7 @@ describe.skipIf(!hasProgram('prometheus') || !mayMount)('with Prometheus, and th
     await brokers.start(3);
     const refused = cluster.write();
     await takeAll('even-more');
-    expect(await run('topics alter big --config retention.ms=1000')).toMatchObject({ code: 0 });
+    await runUntilDone(cluster.brokers.bootstrap, 'topics alter big --config retention.ms=1000');
     await refused;
     await untilHealthy(cluster);
     await cluster.expectNoLoss();
@@ -117,12 +133,12 @@ describe.skipIf(!hasProgram('prometheus') || !mayMount)('with Prometheus, and th
 
   it('one disk of three is full: the others take over, also new topics, and deleted records free it', async () => {
     await using cluster = await startOnSmallDisks([16 * mebibyte, 64 * mebibyte, 64 * mebibyte]);
-    const { client, run } = cluster;
+    const { client } = cluster;
     for (let round = 0; round < 65; round++) await cluster.write();
     await expectReportedFull(cluster, 1);
     await client.admin.createTopic('new', replicated);
     for (const partition of [0, 1, 2]) await client.send('new', { partition, value: 'served' });
-    expect(await run('records delete big --all --yes')).toMatchObject({ code: 0 });
+    await runUntilDone(cluster.brokers.bootstrap, 'records delete big --all --yes');
     await untilHealthy(cluster);
     await cluster.write();
     await cluster.expectNoLoss();
@@ -148,7 +164,7 @@ describe.skipIf(!hasProgram('prometheus') || !mayMount)('with Prometheus, and th
     await cluster.write();
     await rm(foreign);
     await untilHealthy(cluster);
-    expect((await run('cluster status')).output).toMatch(/^1 +active/m);
+    await expect.poll(async () => (await run('cluster status')).output, waiting).toMatch(/^1 +active/m);
     await cluster.expectNoLoss();
   });
 });

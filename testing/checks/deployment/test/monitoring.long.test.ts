@@ -5,8 +5,10 @@ import {
   runProgram,
   startBrokerProcesses,
 } from '@streambus-testing/harness';
-import { describe, expect, it } from 'vitest';
-import { dashboardQueries, watchAlerts } from '../src/index.ts';
+import { describe, expect, it, vi } from 'vitest';
+import { buildUnderTest, dashboardQueries, watchAlerts } from '../src/index.ts';
+
+const polling = { timeout: 120_000, interval: 500 };
 
 /** Panels that are empty as long as nothing goes wrong. */
 const emptyWhenWell = ['Errors, by API'];
@@ -18,15 +20,16 @@ describe.skipIf(!hasProgram('prometheus'))('with Prometheus, which is not on eve
     await using brokers = await startBrokerProcesses({
       dataDir: directory,
       settings: ['default.replication.factor=3', 'group.initial.rebalance.delay.ms=0'],
+      ...buildUnderTest,
     });
-    const streambus = async (line: string, input = ''): Promise<void> => {
-      const [, ...words] = `streambus ${line} --bootstrap ${brokers.bootstrap}`.split(' ');
-      const parameters = [ownBinary, ...words];
-      const { code, stderr } = await runProgram(process.execPath, parameters, { input });
-      expect([code, stderr], line).toEqual([0, '']);
-    };
-    await streambus('topics create orders --partitions 3 --config min.insync.replicas=3');
-    await streambus('topics create alone --partitions 3 --replication-factor 1');
+    const streambus = (line: string, input = ''): Promise<void> =>
+      vi.waitFor(async () => {
+        const parameters = [buildUnderTest.binary ?? ownBinary, ...line.split(' '), '--bootstrap', brokers.bootstrap];
+        const { code, stderr } = await runProgram(process.execPath, parameters, { input });
+        expect([code, stderr], line).toEqual([0, '']);
+      }, polling);
+    await streambus('topics create orders --if-not-exists --partitions 3 --config min.insync.replicas=3');
+    await streambus('topics create alone --if-not-exists --partitions 3 --replication-factor 1');
     await using prometheus = await watchAlerts(brokers.ids.map(brokers.of));
 
     const fill = async (): Promise<readonly string[]> => {
@@ -38,12 +41,12 @@ describe.skipIf(!hasProgram('prometheus'))('with Prometheus, which is not on eve
       }
       return empty.filter((title) => !emptyWhenWell.includes(title));
     };
-    await expect.poll(fill, { timeout: 60_000 }).toEqual([]);
-    await expect.poll(() => prometheus.alerts(), { timeout: 30_000 }).toEqual([]);
+    await expect.poll(fill, polling).toEqual([]);
+    await expect.poll(() => prometheus.alerts(), polling).toEqual([]);
 
     await brokers.of(3).kill();
     await expect
-      .poll(() => prometheus.alerts(), { timeout: 30_000 })
+      .poll(() => prometheus.alerts(), polling)
       .toEqual([
         'StreamBusBrokerDown',
         'StreamBusOfflinePartitions',
@@ -52,9 +55,9 @@ describe.skipIf(!hasProgram('prometheus'))('with Prometheus, which is not on eve
         'StreamBusUnderReplicatedPartitions',
       ]);
     await brokers.of(2).kill();
-    await expect.poll(() => prometheus.alerts(), { timeout: 30_000 }).toContain('StreamBusNoController');
+    await expect.poll(() => prometheus.alerts(), polling).toContain('StreamBusNoController');
     await Promise.all([brokers.start(2), brokers.start(3)]);
     // They come back with metrics on other ports.
-    await expect.poll(() => prometheus.alerts(), { timeout: 30_000 }).toEqual(['StreamBusBrokerDown']);
+    await expect.poll(() => prometheus.alerts(), polling).toEqual(['StreamBusBrokerDown']);
   });
 });

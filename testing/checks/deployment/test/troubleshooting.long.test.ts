@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { hasProgram, makeTemporaryDirectory, startBrokerProcesses } from '@streambus-testing/harness';
 import { describe, expect, it } from 'vitest';
-import { buildUnderTest, runCommand, watchAlerts } from '../src/index.ts';
+import { buildUnderTest, runCommand, runUntilDone, watchAlerts } from '../src/index.ts';
 import { faults } from '../src/troubleshooting-faults.ts';
 
 const polling = { timeout: 90_000, interval: 1000 };
@@ -13,29 +13,28 @@ describe.skipIf(!hasProgram('prometheus'))('with Prometheus, which is not on eve
     await using brokers = await startBrokerProcesses({
       dataDir: directory.path,
       settings: ['offsets.topic.num.partitions=1', 'transaction.state.log.num.partitions=1', ...(fault.settings ?? [])],
-      ownSettings: (id) => (id === 3 ? settings : []),
+      // A broker with `kafka.listen` serves the clients of any listener, so it never lacks one.
+      ownSettings: (id, port) => [`listeners=PLAINTEXT://127.0.0.1:${port}`, ...(id === 3 ? settings : [])],
       keepsAdminPorts: true,
       ...buildUnderTest,
     });
     const { bootstrap } = brokers.of(1);
-    const run = async (line: string, input = ''): Promise<string> => {
-      const { code, output } = await runCommand(bootstrap, line, { input });
-      if (code !== 0) throw new Error(`streambus ${line} exited with ${code}: ${output}`);
-      return output;
-    };
-    const status = async (): Promise<number | null> => (await runCommand(bootstrap, 'cluster status --check')).code;
+    const run = (line: string, input?: string) => runUntilDone(bootstrap, line, input);
     await using prometheus = await watchAlerts(brokers.ids.map(brokers.of));
-    await run('topics create orders --replication-factor 3 --config min.insync.replicas=3');
+    await run('topics create orders --if-not-exists --replication-factor 3 --config min.insync.replicas=3');
     await run('produce orders', 'one\n');
-    await expect.poll(status, polling).toBe(0);
+    await run('cluster status --check');
     if (fault.hasSingleReplicas === true) {
-      await run('topics create single --partitions 3 --replication-factor 1');
+      await run('topics create single --if-not-exists --partitions 3 --replication-factor 1');
       for (const partition of [0, 1, 2]) await run(`produce single --partition ${partition}`, 'one\n');
     }
     for (const alert of fault.alerts) await prometheus.resolved(alert);
 
     await fault.inject({ brokers, settings, dataDir: join(directory.path, 'broker-3'), run });
     for (const alert of fault.alerts) await prometheus.fired(alert);
-    if (fault.withoutStatus === undefined) await expect.poll(status, polling).toBe(1);
+    if (typeof fault.status !== 'string') return;
+    await expect
+      .poll(() => runCommand(bootstrap, 'cluster status --check'), polling)
+      .toEqual({ code: 1, output: expect.stringContaining(fault.status) });
   });
 });
