@@ -22,7 +22,8 @@ interface Scenario {
 
 /** Processes `count` records, each with its offset in seconds as timestamp. @returns the committed results */
 async function run(count: number, { handle, onError }: Scenario, broker = new Interceptor()): Promise<number[]> {
-  const [name, results, group] = [await real.topic(), await real.topic(), unique('g')];
+  // Retention would delete records with timestamps of 1970 at its next check.
+  const [name, results, group] = [await real.topic(1, { 'retention.ms': -1 }), await real.topic(), unique('g')];
   const cluster = real.connect({}, { dial: broker.dial });
   await cluster.sendAll(
     name,
