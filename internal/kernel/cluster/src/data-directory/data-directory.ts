@@ -33,6 +33,8 @@ export interface DirectoryIdentity {
   readonly knowsReplicas: boolean;
   /** Last known addresses of the other brokers, needed to find them before the metadata can be read. */
   readonly peers: readonly PeerAddress[];
+  /** Entries of the setting `peers` whose brokers have moved since. Absent if there are none. */
+  readonly outdatedPeers?: readonly PeerAddress[];
 }
 
 /** The identity to write into a new data directory. */
@@ -76,7 +78,7 @@ export interface DataDirectory extends IncarnationRecord {
   /** Saves that {@link highWatermarksFile} is complete from now on. */
   markReplicasKnown(): Promise<void>;
   /** Saves the addresses of the other brokers. */
-  savePeers(peers: readonly PeerAddress[]): Promise<void>;
+  savePeers(peers: readonly PeerAddress[], outdatedPeers?: readonly PeerAddress[]): Promise<void>;
   freeBytes(): Promise<number>;
   /** Unlocks the directory. */
   release(): Promise<void>;
@@ -133,7 +135,7 @@ export async function openDataDirectory(
       async markReplicasKnown() {
         if (!identity.knowsReplicas) await update({ knowsReplicas: true });
       },
-      savePeers: (peers) => update({ peers }),
+      savePeers: (peers, outdatedPeers = []) => update({ peers, outdatedPeers }),
       async saveIncarnation(incarnation) {
         await update({ incarnations: [...(identity.incarnations ?? []), incarnation].slice(-keptIncarnations) });
       },
@@ -218,12 +220,12 @@ function parse(text: string): DirectoryIdentity | undefined {
       joined = false,
       knowsReplicas,
       peers,
+      outdatedPeers,
     } = value as Record<string, unknown>;
     if (version !== formatVersion && version !== recoveredFormatVersion) return undefined;
     if (!isTexts(recoveries) || !recoveries.every(isRecoveryId)) return undefined;
     if (typeof clusterId !== 'string' || typeof nodeId !== 'number') return undefined;
     if (typeof formed !== 'boolean' || !(incarnations === undefined || isTexts(incarnations))) return undefined;
-    const known = isTexts(peers) ? peers.flatMap((text) => parsePeerAddress(text) ?? []) : [];
     return {
       clusterId,
       recoveries,
@@ -232,11 +234,16 @@ function parse(text: string): DirectoryIdentity | undefined {
       incarnations,
       joined: joined === true,
       knowsReplicas: knowsReplicas === true,
-      peers: known,
+      peers: parsePeers(peers),
+      ...(outdatedPeers !== undefined && { outdatedPeers: parsePeers(outdatedPeers) }),
     };
   } catch {
     return undefined;
   }
+}
+
+function parsePeers(value: unknown): readonly PeerAddress[] {
+  return isTexts(value) ? value.flatMap((text) => parsePeerAddress(text) ?? []) : [];
 }
 
 function isTexts(value: unknown): value is readonly string[] {
@@ -247,11 +254,12 @@ function isTexts(value: unknown): value is readonly string[] {
 export async function writeIdentity(
   disk: Disk,
   path: string,
-  { recoveries, ...identity }: DirectoryIdentity,
+  { recoveries, outdatedPeers = [], ...identity }: DirectoryIdentity,
 ): Promise<void> {
   const peers = identity.peers.map(formatPeerAddress);
   const head = recoveries.length === 0 ? { version: formatVersion } : { version: recoveredFormatVersion, recoveries };
-  const text = `${JSON.stringify({ ...head, ...identity, peers })}\n`;
+  const outdated = outdatedPeers.length === 0 ? {} : { outdatedPeers: outdatedPeers.map(formatPeerAddress) };
+  const text = `${JSON.stringify({ ...head, ...identity, peers, ...outdated })}\n`;
   await replaceFile(disk, `${path}/${identityFile}`, new TextEncoder().encode(text));
 }
 

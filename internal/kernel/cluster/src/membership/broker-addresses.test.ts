@@ -23,6 +23,8 @@ class Bench {
   /** As the transport was told, each time. */
   readonly set: string[] = [];
   readonly noted: string[] = [];
+  /** The fields of the identity for the next start. */
+  saved: object = {};
   readonly asked: string[] = [];
   readonly removals: string[] = [];
   answer: JoinResponse | Error = new Error('planted');
@@ -31,15 +33,18 @@ class Bench {
   connected: readonly number[] = [2, 3];
   #listener: RaftNodeListener = () => {};
 
-  constructor(configured: readonly PeerAddress[] = [], formed = false) {
+  constructor(configured: readonly PeerAddress[] = [], formed = false, saved: object = {}) {
     const stateMachine = createMetadataStateMachine();
     const { clock } = this;
     const proposer = createLocalProposer(stateMachine);
     this.store = createMetadataStore({}, { proposer, stateMachine, clock, random: createSeededRandom(1) });
     const identity = { nodeId: 1, clusterId: 'orders', recoveries: [], formed, peers: [at(1), at(2), at(3)] };
     const dataDirectory = {
-      identity: identity as never,
-      savePeers: async (peers: readonly PeerAddress[]) => void this.noted.push(texts(peers)),
+      identity: { ...identity, ...saved } as never,
+      savePeers: async (peers: readonly PeerAddress[], outdatedPeers?: readonly PeerAddress[]) => {
+        this.noted.push(texts(peers));
+        this.saved = { peers, outdatedPeers };
+      },
     };
     this.directory = new BrokerAddresses({ dataDirectory, configured, clock, logger: silentLogger });
     const check = new MembershipCheck({
@@ -115,6 +120,24 @@ describe('addresses of the other brokers', () => {
       '1@noted 2@registered 3@registered 4@registered',
     ]);
     expect(bench.noted).toEqual(bench.set);
+  });
+
+  it('outlast a restart with outdated entries in the configuration, but not with edited ones', async () => {
+    const configured = [at(1), at(2), at(3)];
+    const before = new Bench(configured, true);
+    for (const id of [1, 2]) await before.register(id);
+    const restart = (peers: readonly PeerAddress[]) => texts(new Bench(peers, true, before.saved).directory.peers);
+    expect(restart(configured)).toBe('1@noted 2@registered 3@noted');
+    expect(restart([at(1), at(2, 'edited'), at(3)])).toBe('1@noted 2@edited 3@noted');
+  });
+
+  it('are found again when the brokers have moved back to the configured ones', async () => {
+    const saved = { peers: [at(1), at(2, 'moved')], outdatedPeers: [at(2)] };
+    const bench = new Bench([at(1), at(2)], true, saved);
+    bench.leader = 0;
+    bench.answer = { type: 'later', responder: { clusterId: 'orders', nodeId: 2 } } as JoinResponse;
+    await bench.clock.advance(3000);
+    expect([bench.asked, bench.set]).toEqual([['2@moved', '2@noted'], ['1@noted 2@noted']]);
   });
 
   it('are removed for brokers that are neither registered nor members', async () => {

@@ -8,7 +8,7 @@ import { memberAddresses } from './members.ts';
 
 export interface BrokerAddressesDependencies extends Pick<BrokerPorts, 'clock' | 'logger'> {
   readonly dataDirectory: Pick<DataDirectory, 'identity' | 'savePeers'>;
-  /** Addresses from the configuration. Registered addresses override them. */
+  /** Addresses from the configuration. Registered addresses override them, and so do saved ones that are newer. */
   readonly configured: readonly PeerAddress[];
 }
 
@@ -23,7 +23,22 @@ export class BrokerAddresses {
   constructor(dependencies: BrokerAddressesDependencies) {
     this.#dependencies = dependencies;
     const { dataDirectory, configured } = dependencies;
-    this.#known = new Map([...dataDirectory.identity.peers, ...configured].map(({ id, address }) => [id, address]));
+    const { peers: saved, outdatedPeers = [] } = dataDirectory.identity;
+    // Any other entry that differs from the saved address was edited since, so it is the newer one.
+    const outdated = new Set(outdatedPeers.map(formatPeerAddress));
+    const current = configured.filter((peer) => !outdated.has(formatPeerAddress(peer)));
+    this.#known = new Map([...configured, ...saved, ...current].map(({ id, address }) => [id, address]));
+  }
+
+  /** The configured addresses of other brokers that have moved since. They may have moved back. */
+  get outdated(): readonly PeerAddress[] {
+    const { dataDirectory, configured } = this.#dependencies;
+    return configured.filter((peer) => {
+      const { id } = peer;
+      const address = this.#known.get(id);
+      if (id === dataDirectory.identity.nodeId || address === undefined) return false;
+      return formatPeerAddress({ id, address }) !== formatPeerAddress(peer);
+    });
   }
 
   /** Sorted by id. */
@@ -81,7 +96,7 @@ export class BrokerAddresses {
     if (peers.map(formatPeerAddress).join() === before) return;
     const { dataDirectory, logger } = this.#dependencies;
     this.#discovery?.setMembers(peers);
-    dataDirectory.savePeers(peers).catch((err: unknown) => {
+    dataDirectory.savePeers(peers, this.outdated).catch((err: unknown) => {
       reportIfProgrammingError(err);
       logger.warn({ err }, 'cannot save the addresses of the brokers: after a restart this broker may not find them');
     });

@@ -21,7 +21,7 @@ import type { JoinResponse, SendJoinRequest } from './join-protocol.ts';
 
 export interface MembershipCheckDependencies {
   readonly dataDirectory: Pick<DataDirectory, 'identity'>;
-  readonly addresses: Pick<BrokerAddresses, 'add' | 'addressOf' | 'peers'>;
+  readonly addresses: Pick<BrokerAddresses, 'add' | 'addressOf' | 'outdated' | 'peers'>;
   /** The setting `join`, which may have the only current address of another broker. */
   readonly join: SocketAddress | undefined;
   /** Addresses of this broker. */
@@ -38,7 +38,7 @@ export type CheckedTransport = Pick<Transport, 'connectedPeers' | 'metrics' | 's
 /** The longest delay of a start by peers that do not respond. */
 const heardWithinMs = 1_000;
 
-/** An address to ask. The id is unknown for `join`. */
+/** An address to ask. The id is unknown for `join` and for an outdated address. */
 interface Contact {
   readonly id?: number | undefined;
   readonly address: SocketAddress;
@@ -135,11 +135,12 @@ export class MembershipCheck {
     });
   }
 
-  /** The next known broker, and `join` if that is a new address. */
+  /** The next known or outdated address, and `join` if that is a new address. */
   #nextContacts(): readonly Contact[] {
     const { dataDirectory, addresses, join } = this.#dependencies;
     const others = addresses.peers.filter(({ id }) => id !== dataDirectory.identity.nodeId);
-    const next = others[this.#asked++ % others.length];
+    const contacts = [...others, ...addresses.outdated.map(({ address }) => ({ address }))];
+    const next = contacts[this.#asked++ % contacts.length];
     const isNew =
       join !== undefined && !others.some(({ address }) => formatSocketAddress(address) === formatSocketAddress(join));
     return [...(next === undefined ? [] : [next]), ...(isNew ? [{ address: join }] : [])];
