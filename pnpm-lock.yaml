@@ -982,6 +982,9 @@ importers:
       '@streambus/object-store':
         specifier: ^0.2.0
         version: link:../../../packages/object-store
+      '@streambus/partitions':
+        specifier: ^0.0.0
+        version: link:../../kernel/partitions
       '@streambus/runtime':
         specifier: ^0.2.0
         version: link:../../../packages/runtime

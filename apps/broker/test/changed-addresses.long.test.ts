@@ -1,3 +1,4 @@
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { runCommand } from '@streambus-testing/broker';
 import { type RunningBroker, type StartBrokerOptions, startBroker } from 'streambus';
@@ -58,4 +59,32 @@ it('a second survivor can be recovered on its own and read, beside the recovered
   await produceNumbers(kept.bootstrap, 'orders', 10, 5);
   expect(await numbersIn(kept.bootstrap, 'orders')).toHaveLength(15);
   expect(await numbersIn(other.bootstrap, 'orders')).toHaveLength(10);
+});
+
+it('brokers that have moved one at a time find each other after a restart, with outdated entries in peers', async () => {
+  using directory = makeDirectory();
+  const ids = [1, 2];
+  const startAt = (nodeId: number, base: number) => {
+    const peers = ids.map((id) => ({ id, address: addressOf((id === nodeId ? base : 40) + id) }));
+    return start(directory.path, nodeId, base, { join: undefined, peers, clusterId: 'moving' });
+  };
+  await using brokers = new AsyncDisposableStack();
+  const running = await Promise.all(ids.map(async (id) => brokers.use(await startAt(id, 40))));
+  for (const [index, id] of ids.entries()) {
+    await running[index]?.close();
+    running[index] = brokers.use(await startAt(id, 50));
+  }
+  await Promise.all(running.map((broker) => broker.close()));
+  for (const { bootstrap } of await Promise.all(ids.map(async (id) => brokers.use(await startAt(id, 50)))))
+    expect(await ask(bootstrap, 'cluster', 'status')).toMatchObject({ waitsFor: null });
+});
+
+it('cluster recover does not call a replica in sync whose files are gone', async () => {
+  using directory = makeDirectory();
+  await growAndStop(directory.path, 60);
+  const dataDir = join(directory.path, 'data-1');
+  const recover = async () => (await runCommand(['cluster', 'recover', '--data-dir', dataDir])).stdout;
+  expect(await recover()).toMatch(/orders +0 +(in sync|MAY LACK RECORDS: not in sync)/);
+  rmSync(join(dataDir, 'topics/orders'), { recursive: true });
+  expect(await recover()).toMatch(/orders +0 +ALL LOST: its files are missing.*has lost files/s);
 });

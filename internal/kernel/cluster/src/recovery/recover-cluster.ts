@@ -8,12 +8,21 @@ import { BrokerError } from '@streambus/broker-api';
 import { encodeMetadataStatePieces } from '@streambus/codec';
 import { idForOutside } from '@streambus/metadata';
 import { foundCluster } from '@streambus/raft-node';
-import { type Clock, type Disk, type DiskLock, type Random, readFileIfPresent, replaceFile } from '@streambus/runtime';
+import {
+  type Clock,
+  type Disk,
+  type DiskLock,
+  mapLimited,
+  partitionKey,
+  type Random,
+  readFileIfPresent,
+  replaceFile,
+} from '@streambus/runtime';
 import { type DirectoryIdentity, readIdentity, writeIdentity } from '../data-directory/data-directory.ts';
 import { quorumIdOf, raftDirectoryOf } from '../data-directory/recoveries.ts';
 import { UnsyncedRecords } from '../data-directory/unsynced-records.ts';
 import { readMetadata, type StoredMetadata } from './read-metadata.ts';
-import { recoveredMetadata, type Survivor } from './recovered-metadata.ts';
+import { type FilesProblem, recoveredMetadata, type Survivor } from './recovered-metadata.ts';
 import { createRecoveryReport, type RecoveryReport } from './recovery-report.ts';
 
 export type { PartitionCondition } from './recovered-metadata.ts';
@@ -31,6 +40,19 @@ export interface RecoveryDependencies {
   readonly disk: Disk;
   readonly clock: Clock;
   readonly random: Random;
+  /** Returns a function that checks the files of a replica in this data directory, and changes nothing. */
+  inspectReplicas(
+    directory: { readonly path: string; readonly knowsReplicas: boolean; readonly mayLackTail: boolean },
+    ports: Ports,
+  ): Promise<(replica: Replica) => Promise<FilesProblem | undefined>>;
+}
+
+type Ports = Pick<RecoveryDependencies, 'clock' | 'disk' | 'random'>;
+
+interface Replica {
+  readonly name: string;
+  readonly topicId: string;
+  readonly partition: number;
 }
 
 export interface RecoveryResult {
@@ -47,9 +69,10 @@ interface LocalBroker extends Survivor {
 type LocalBrokers = readonly [LocalBroker, ...LocalBroker[]];
 
 const reportFile = 'recovery.json';
+const maxConcurrentInspections = 16;
 
 /**
- * Founds a new metadata quorum beside the old one. It touches no partition and deletes nothing. The last write, of the
+ * Founds a new metadata quorum beside the old one. It changes no partition and deletes nothing. The last write, of the
  * first broker's identity, makes it take effect, so an interrupted call can be repeated.
  *
  * @throws DiskError `DISK_LOCKED` while a broker runs; BrokerError, RaftNodeError if the directory has no usable metadata
@@ -101,7 +124,10 @@ async function recoverLocked(
     const why = 'it was removed, or has never received the metadata; recover from another broker, or restore a backup';
     throw unusable(`broker ${idForOutside(first.brokerId)} is not registered in the metadata in ${first.path}: ${why}`);
   }
-  const survivors: LocalBrokers = [first, ...further.filter(({ brokerId }) => metadata.latest.brokers.has(brokerId))];
+  const survivors: [LocalBroker, ...LocalBroker[]] = [await inspect(first, metadata, dependencies)];
+  for (const broker of further) {
+    if (metadata.latest.brokers.has(broker.brokerId)) survivors.push(await inspect(broker, metadata, dependencies));
+  }
   const report = createRecoveryReport(clusterId, metadata, survivors);
   if (report.lostBrokers.length === 0 && !hasOtherMembers(metadata, survivors)) {
     const saved = await readFileIfPresent(
@@ -114,6 +140,28 @@ async function recoverLocked(
   if (!acceptsLoss) return { outcome: 'unchanged', report };
   await foundQuorum(survivors, metadata, report, dependencies);
   return { outcome: 'recovered', report };
+}
+
+/** The event that has destroyed the other brokers may have damaged this one too. */
+async function inspect(
+  broker: LocalBroker,
+  { committed, latest }: StoredMetadata,
+  { inspectReplicas, ...ports }: RecoveryDependencies,
+): Promise<LocalBroker> {
+  const { path, brokerId, identity, mayLackTail } = broker;
+  const check = await inspectReplicas({ path, knowsReplicas: identity.knowsReplicas, mayLackTail }, ports);
+  const own = new Map<string, Replica>();
+  for (const { name, topicId, partitions } of [...committed.topics.values(), ...latest.topics.values()]) {
+    for (const [partition, { replicas }] of partitions.entries()) {
+      if (replicas.includes(brokerId)) own.set(partitionKey(topicId, partition), { name, topicId, partition });
+    }
+  }
+  const filesProblems = new Map<string, FilesProblem>();
+  await mapLimited(ports.clock, [...own], maxConcurrentInspections, async ([key, replica]) => {
+    const problem = await check(replica);
+    if (problem !== undefined) filesProblems.set(key, problem);
+  });
+  return { ...broker, filesProblems };
 }
 
 /** An initial voter may be lost before it has registered. */
@@ -139,15 +187,17 @@ async function foundQuorum(
   survivors: LocalBrokers,
   metadata: StoredMetadata,
   report: RecoveryReport,
-  dependencies: RecoveryDependencies,
+  { disk, clock, random }: Ports,
 ): Promise<void> {
-  const { disk, random } = dependencies;
   const [first, ...further] = survivors;
   const { clusterId, nodeId } = first.identity;
   const recoveries = [...first.identity.recoveries, Buffer.from(random.bytes(8)).toString('hex')];
   const directory = raftDirectoryOf(first.path, recoveries);
   const state = encodeMetadataStatePieces(recoveredMetadata(metadata, survivors));
-  await foundCluster({ clusterId: quorumIdOf({ clusterId, recoveries }), nodeId, directory, state }, dependencies);
+  await foundCluster(
+    { clusterId: quorumIdOf({ clusterId, recoveries }), nodeId, directory, state },
+    { disk, clock, random },
+  );
   await replaceFile(disk, `${directory}/${reportFile}`, new TextEncoder().encode(`${JSON.stringify(report)}\n`));
   const peers = first.identity.peers.filter(({ id }) => survivors.some(({ brokerId }) => brokerId === id));
   // These join the new quorum. Their incarnations prove that they still have their records.

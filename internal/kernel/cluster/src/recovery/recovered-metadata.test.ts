@@ -63,6 +63,14 @@ it('a power failure with unflushed records puts an in-sync replica in doubt', ()
   expect(conditionsOf(state, state, [{ ...incarnationOf(1), mayLackTail: true }])).toEqual(['unsynced', 'no-replica']);
 });
 
+it.each(['files-missing', 'damaged', 'unverified'] as const)('an in-sync replica can be %s', (problem) => {
+  const state = stateAfter();
+  const first = { ...survivors[0], filesProblems: new Map([[`${topicId}/0`, problem]]) };
+  expect(conditionsOf(state, state, [first])).toEqual([problem, 'no-replica']);
+  const second = { ...incarnationOf(2), mayLackTail: false };
+  expect(conditionsOf(state, state, [first, second])).toEqual(['in-sync', 'in-sync']);
+});
+
 it.each([
   ['false', [1, 1]],
   ['true', [1, undefined]],

@@ -12,7 +12,7 @@ import {
   stateFromContent,
   type Topic,
 } from '@streambus/metadata';
-import { assert } from '@streambus/runtime';
+import { assert, partitionKey } from '@streambus/runtime';
 
 /**
  * The lost majority may have continued without the survivors, and clients, mirrors and the backup remember its leader
@@ -38,7 +38,16 @@ export interface Survivor {
   readonly incarnation: string | undefined;
   /** Whether a power failure may have cost it acknowledged records. */
   readonly mayLackTail: boolean;
+  /** The replicas whose files may lack records that they had, by `partitionKey`. */
+  readonly filesProblems?: ReadonlyMap<string, FilesProblem>;
 }
+
+/**
+ * - `files-missing`: the replica had records, and has none.
+ * - `damaged`: its files are unreadable, or end before its saved high watermark.
+ * - `unverified`: the saved high watermarks or the journal are unreadable, so missing records would not show.
+ */
+export type FilesProblem = 'files-missing' | 'damaged' | 'unverified';
 
 /** The brokers of one machine, the first process first. */
 export type Survivors = readonly [Survivor, ...Survivor[]];
@@ -51,7 +60,7 @@ export type Survivors = readonly [Survivor, ...Survivor[]];
  * - `unsynced`: an in-sync replica, whose latest records a power failure may have cost.
  * - `in-sync`: all acknowledged records, unless the cluster has continued without the survivors.
  */
-export type PartitionCondition = 'no-replica' | 'out-of-sync' | 'unsynced' | 'in-sync';
+export type PartitionCondition = 'no-replica' | FilesProblem | 'out-of-sync' | 'unsynced' | 'in-sync';
 
 const isComplete = ({ isr, eligibleReplicas }: Partition, brokerId: number): boolean =>
   isr.includes(brokerId) || eligibleReplicas.includes(brokerId);
@@ -68,17 +77,21 @@ export function assessPartition(
   const versions = [topic, ...(earlier?.topicId === topic.topicId ? [earlier] : [])].flatMap(
     ({ partitions }) => partitions[index] ?? [],
   );
-  const complete = survivors.find(({ brokerId }) => versions.every((version) => isComplete(version, brokerId)));
+  const problemOf = ({ filesProblems }: Survivor) => filesProblems?.get(partitionKey(topic.topicId, index));
+  const intactFirst = survivors.toSorted(
+    (one, other) => Number(problemOf(one) !== undefined) - Number(problemOf(other) !== undefined),
+  );
+  const complete = intactFirst.find(({ brokerId }) => versions.every((version) => isComplete(version, brokerId)));
   if (complete !== undefined) {
-    return { brokerId: complete.brokerId, condition: complete.mayLackTail ? 'unsynced' : 'in-sync' };
+    const condition = problemOf(complete) ?? (complete.mayLackTail ? 'unsynced' : 'in-sync');
+    return { brokerId: complete.brokerId, condition };
   }
   const holder =
-    survivors.find(({ brokerId }) => versions.some((version) => isComplete(version, brokerId))) ??
-    survivors.find(({ brokerId }) => versions.some(({ replicas }) => replicas.includes(brokerId)));
-  return {
-    brokerId: (holder ?? survivors[0]).brokerId,
-    condition: holder === undefined ? 'no-replica' : 'out-of-sync',
-  };
+    intactFirst.find(({ brokerId }) => versions.some((version) => isComplete(version, brokerId))) ??
+    intactFirst.find(({ brokerId }) => versions.some(({ replicas }) => replicas.includes(brokerId)));
+  if (holder === undefined) return { brokerId: survivors[0].brokerId, condition: 'no-replica' };
+  const problem = problemOf(holder) ?? 'unverified';
+  return { brokerId: holder.brokerId, condition: problem === 'unverified' ? 'out-of-sync' : problem };
 }
 
 /**

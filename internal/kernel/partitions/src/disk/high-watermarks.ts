@@ -111,7 +111,7 @@ export class HighWatermarks {
     known: Iterable<KnownReplica> = [],
   ): Promise<HighWatermarks> {
     const opened = new HighWatermarks(file, dependencies);
-    const content = isValid ? await contentOf(dependencies, file) : undefined;
+    const content = isValid ? await readHighWatermarksFile(dependencies, file) : undefined;
     if (content !== undefined) await opened.#read(content);
     else await opened.#replaceWith(known);
     return opened;
@@ -345,7 +345,10 @@ function linesOf({ key, highWatermark, epoch }: Entry): string {
 }
 
 /** @returns undefined if the file is missing or has another format */
-async function contentOf({ disk, logger }: HighWatermarksDependencies, file: string): Promise<Uint8Array | undefined> {
+export async function readHighWatermarksFile(
+  { disk, logger }: HighWatermarksDependencies,
+  file: string,
+): Promise<Uint8Array | undefined> {
   const consequence = 'partitions with missing files are treated as new';
   try {
     const content = await readWholeFile(disk, file);

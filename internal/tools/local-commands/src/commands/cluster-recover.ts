@@ -33,8 +33,9 @@ async function run(options: RecoverOptions, context: LocalContext): Promise<void
   const { dataDir, acceptLoss: acceptsLoss = false } = options;
   const { disk, clock } = context;
   // Every "streambus cluster" command loads this file, and no other one needs broker code.
-  const [{ recoverCluster }, { processDirectory }, { describeRecovery }] = await Promise.all([
+  const [{ recoverCluster }, { inspectReplicas }, { processDirectory }, { describeRecovery }] = await Promise.all([
     import('@streambus/cluster/recovery'),
+    import('@streambus/partitions/inspection'),
     import('@streambus/supervisor'),
     import('../recovery/describe-recovery.ts'),
   ]);
@@ -42,12 +43,15 @@ async function run(options: RecoverOptions, context: LocalContext): Promise<void
     throw new CliError('CLI_FAILED', `--data-dir ${dataDir} does not exist`);
   const names = (await disk.list(dataDir)).map(({ name }) => name).filter((name) => processDirectory.test(name));
   const furtherDirs = names.sort().map((name) => `${dataDir}/${name}`);
-  const result = await recoverCluster({ dataDir, furtherDirs, acceptsLoss }, { disk, clock, random: nodeRandom }).catch(
-    (thrown: unknown) => {
-      if (!(thrown instanceof DiskError && thrown.code === 'DISK_LOCKED')) throw thrown;
-      throw new CliError('CLI_FAILED', `${dataDir} is in use; stop its broker first: ${thrown.message}`);
-    },
-  );
+  const dependencies = { disk, clock, random: nodeRandom, inspectReplicas };
+  const result = await recoverCluster({ dataDir, furtherDirs, acceptsLoss }, dependencies).catch((thrown: unknown) => {
+    if (thrown instanceof DiskError && thrown.code === 'DISK_FULL') {
+      const remedy = `free space for two copies of the metadata, for instance by removing ${dataDir}/reserve, and repeat the command`;
+      throw new CliError('CLI_FAILED', `the disk is full; ${remedy}: ${thrown.message}`);
+    }
+    if (!(thrown instanceof DiskError && thrown.code === 'DISK_LOCKED')) throw thrown;
+    throw new CliError('CLI_FAILED', `${dataDir} is in use; stop its broker first: ${thrown.message}`);
+  });
   const { outcome, report } = result;
   if (outcome === 'not-needed') {
     throw new CliError(

@@ -12,6 +12,9 @@ import { manualPage } from '@streambus/runtime';
 
 const conditions: Readonly<Record<PartitionCondition, string>> = {
   'no-replica': 'ALL LOST: no replica here',
+  'files-missing': 'ALL LOST: its files are missing here',
+  damaged: 'DAMAGED: files are missing, cut short or unreadable',
+  unverified: 'MAY LACK RECORDS: its files cannot be verified',
   'out-of-sync': 'MAY LACK RECORDS: not in sync',
   unsynced: 'MAY LACK RECORDS: unflushed at a power failure',
   'in-sync': 'in sync, as far as this broker knows',
@@ -34,6 +37,7 @@ export function describeRecovery({ outcome, report }: RecoveryResult): string {
       ? ''
       : formatTable(['TOPIC', 'PARTITIONS', 'RECORDS'], report.topics.flatMap(rowsOf)).trimEnd(),
     report.topics.flatMap(describeEffect).join('\n'),
+    describeDamage(report),
     describeUnknown(report),
     outcome === 'unchanged' ? '' : describeNextSteps(report, outcome === 'recovered-before'),
   ];
@@ -70,6 +74,17 @@ function describeEffect({ name, isQueue, hasRemoteStorage, partitions }: TopicRe
   }
   const effect = isQueue ? 'jobs. Those that are missing never run' : effects.get(name);
   return effect === undefined ? [] : [`${name} holds ${effect}.`];
+}
+
+function describeDamage({ topics }: RecoveryReport): string {
+  const isDamaged = topics.some(
+    ({ partitions }) => partitions.includes('files-missing') || partitions.includes('damaged'),
+  );
+  if (!isDamaged) return '';
+  return [
+    'This data directory has lost files. Prefer another survivor, or put the files back, and keep the other disks.',
+    'Otherwise those partitions stay offline until "streambus cluster elect-leader --unclean" accepts the loss.',
+  ].join('\n');
 }
 
 function describeUnknown({ uncommittedEntries, deletedTopics }: RecoveryReport): string {
