@@ -1,5 +1,5 @@
 import type { MetadataStore } from '@streambus/metadata';
-import { ClusterDisks, SpaceMonitor, type SpaceMonitorDependencies } from '@streambus/partitions';
+import { ClusterDisks, measureSetAside, SpaceMonitor, type SpaceMonitorDependencies } from '@streambus/partitions';
 import type { Foundation } from './foundation.ts';
 
 /**
@@ -8,12 +8,19 @@ import type { Foundation } from './foundation.ts';
  * @returns undefined if the disk has no size, as in memory
  */
 export function watchDisks(
-  { config, ports: { clock }, loggers, peers, reserve, closers }: Foundation,
+  { config, ports: { clock, disk }, loggers, peers, reserve, closers }: Foundation,
   store: MetadataStore,
-  sources: Pick<SpaceMonitorDependencies, 'dataDir' | 'replicas'>,
+  sources: Pick<SpaceMonitorDependencies, 'replicas'> & {
+    readonly dataDir: Omit<SpaceMonitorDependencies['dataDir'], 'inodes' | 'setAsideSizes'>;
+  },
 ): ClusterDisks | undefined {
   if (reserve === undefined) return undefined;
-  const monitor = new SpaceMonitor(config, { ...sources, reserve, clock, logger: loggers.logs });
+  const dataDir = {
+    ...sources.dataDir,
+    inodes: async () => disk.inodes?.(config.dataDir),
+    setAsideSizes: () => measureSetAside(disk, config.dataDir),
+  };
+  const monitor = new SpaceMonitor(config, { ...sources, dataDir, reserve, clock, logger: loggers.logs });
   closers.add(() => monitor.stop());
   reserve.onDiskFull = () => void monitor.measure();
   return new ClusterDisks(config.nodeId, { monitor, store, peers, clock });

@@ -13,22 +13,43 @@ export function formatBytes(bytes: number): string {
   return `${Number((bytes / 1000 ** power).toPrecision(3))} ${units[power]}`;
 }
 
-/** Whether an operator should be told about a disk. */
-export function needsAttention({ isFull, isLow, fullInMs }: DiskReport): boolean {
-  return isFull || isLow || (fullInMs >= 0 && fullInMs < soonMs);
+/** Whether producers get errors because of a disk. */
+export function refusesRecords({ isFull, isRejecting }: DiskReport): boolean {
+  return isFull || isRejecting;
 }
 
-/** Names a disk, its free space, when it will be full, and its largest topics. */
+/** Whether an operator should be told about a disk. */
+export function needsAttention(disk: DiskReport): boolean {
+  const { isLow, fullInMs } = disk;
+  return refusesRecords(disk) || isLow || (fullInMs >= 0 && fullInMs < soonMs);
+}
+
+/** Names a disk, its free space, when it will be full, and what takes the space. */
 export function describeDisk(disk: DiskReport): string {
-  const { brokerId, path, freeBytes, totalBytes, floorBytes, isFull, fullInMs, topics } = disk;
+  const { brokerId, path, freeBytes, totalBytes, floorBytes, freeInodes, totalInodes, fullInMs, topics } = disk;
+  const hasFewInodes = totalInodes > 0 && freeInodes / totalInodes < freeBytes / totalBytes;
+  const inodes = hasFewInodes ? `; ${freeInodes} of ${totalInodes} inodes are free, and each file needs one` : '';
+  const isUnexplained = disk.isRejecting && (totalInodes === 0 || freeInodes > 0);
+  const quota = isUnexplained ? '; writes fail for lack of space, perhaps because of a disk quota' : '';
   const forecast = fullInMs < 0 ? 'is almost full' : `will be full in about ${formatTime(fullInMs)}`;
   const floor = floorBytes > 0 ? `, and the floor is ${formatBytes(floorBytes)} (disk.free.min.bytes)` : '';
   const largest = topics.slice(0, namedTopics).map(({ name, sizeBytes }) => `${name} (${formatBytes(sizeBytes)})`);
   return (
-    `the disk of broker ${brokerId} (${path}) ${isFull ? 'is full' : forecast}: ` +
-    `${formatBytes(freeBytes)} of ${formatBytes(totalBytes)} are free${floor}` +
-    (largest.length > 0 ? `; its largest topics are ${largest.join(', ')}` : '')
+    `the disk of broker ${brokerId} (${path}) ${refusesRecords(disk) ? 'is full' : forecast}: ` +
+    `${formatBytes(freeBytes)} of ${formatBytes(totalBytes)} are free${floor}${inodes}${quota}` +
+    (largest.length > 0 ? `; its largest topics are ${largest.join(', ')}` : '') +
+    describeSetAside(disk)
   );
+}
+
+function describeSetAside({ path, orphanBytes, damagedBytes }: DiskReport): string {
+  const places = [
+    ...(orphanBytes > 0 ? [`${formatBytes(orphanBytes)} of deleted or unknown topics in ${path}/orphans`] : []),
+    ...(damagedBytes > 0
+      ? [`${formatBytes(damagedBytes)} in .lost and .damaged directories below ${path}/topics`]
+      : []),
+  ];
+  return places.length === 0 ? '' : `; no retention frees ${places.join(' and ')}, so remove what you do not need`;
 }
 
 /** The reason for refusing records, with the remedy. */

@@ -130,6 +130,10 @@ export function createNodeDisk(): Disk {
       const stats = await readSpace(path);
       return stats.blocks * blockBytes(stats);
     },
+    async inodes(path) {
+      const { ffree: free, files: total } = await readSpace(path);
+      return total > 0 ? { free, total } : undefined;
+    },
     async blockBytes(path) {
       const stats = process.platform === 'linux' ? await readSpace(path).catch(() => undefined) : undefined;
       return stats !== undefined && writesInPlace.includes(stats.type) ? blockBytes(stats) : undefined;

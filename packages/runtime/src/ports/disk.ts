@@ -198,6 +198,8 @@ export interface Disk {
   freeBytes(path: string): Promise<number>;
   /** Total size of the file system of `path`. Optional. */
   totalBytes?(path: string): Promise<number>;
+  /** The inodes of the file system of `path`; each file takes one. Undefined if it has no such limit. Optional. */
+  inodes?(path: string): Promise<{ readonly free: number; readonly total: number } | undefined>;
   /**
    * The unit in which the file system of `path` allocates space, if a file can grow to the end of its last block on a
    * full disk. Undefined if that is not known, or writes are copied to new blocks. Never rejects. Optional.

@@ -11,14 +11,23 @@ const disks = {
     freeBytes: { type: 'int64', versions: '0+' },
     /** The free space below which records are refused; 0 if they never are. */
     floorBytes: { type: 'int64', versions: '0+' },
-    /** Whether the broker refuses records. */
+    /** Both 0 if the file system does not limit the number of files. */
+    totalInodes: { type: 'int64', versions: '0+' },
+    freeInodes: { type: 'int64', versions: '0+' },
+    /** Whether the broker refuses records because the free space is below the floor. */
     isFull: { type: 'boolean', versions: '0+' },
-    /** Whether the free space is near the floor, or below `disk.free.warning.percent`. */
+    /** Whether writes fail above the floor: no inode is free, or the disk has just refused one, as under a quota. */
+    isRejecting: { type: 'boolean', versions: '0+' },
+    /** Whether the free space is near the floor, or it or the free inodes are below `disk.free.warning.percent`. */
     isLow: { type: 'boolean', versions: '0+' },
     /** Whether the free space is far enough above the floor to take over from a full disk. */
     hasAmpleSpace: { type: 'boolean', versions: '0+' },
     /** Time until the floor is reached at the recent rate; -1 if the free space does not shrink, or it is too early to say. */
     fullInMs: { type: 'int64', versions: '0+' },
+    /** Size of `orphans/`. Like the next, it is measured only while the disk needs attention, and is otherwise 0. */
+    orphanBytes: { type: 'int64', versions: '0+' },
+    /** Size of the `.lost` and `.damaged` directories of partitions. */
+    damagedBytes: { type: 'int64', versions: '0+' },
     /** The largest topics on the disk, the largest first. */
     topics: {
       type: 'array',
@@ -43,7 +52,12 @@ export const describeDisks = {
   versions: '0',
   flexible: 'none',
   request: {},
-  response: { errorCode: { type: 'int16', versions: '0+' }, disks: disks as Disks },
+  response: {
+    errorCode: { type: 'int16', versions: '0+' },
+    /** False if the receiving broker has no disk to measure, as with storage in memory. */
+    isMeasured: { type: 'boolean', versions: '0+' },
+    disks: disks as Disks,
+  },
 } as const;
 
 /** A broker that does not support this metadata level logs a warning for each ExchangeDisks and DescribeProgress. */

@@ -12,9 +12,14 @@ export function describeDisksHandler(services: Services): Handler<typeof describ
     api: describeDisks,
     async handle(_request, context) {
       const refusal = clusterRefusal(services, context, 'describe');
-      if (refusal !== undefined) return { errorCode: refusal.errorCode, disks: [] };
+      const isMeasured = services.disks !== undefined;
+      if (refusal !== undefined) return { errorCode: refusal.errorCode, isMeasured, disks: [] };
       const disks = (await services.disks?.exchange()) ?? [];
-      return { errorCode: errorCode('NONE'), disks: disks.map((disk) => visibleTo(services, context, disk)) };
+      return {
+        errorCode: errorCode('NONE'),
+        isMeasured,
+        disks: disks.map((disk) => visibleTo(services, context, disk)),
+      };
     },
   };
 }

@@ -31,7 +31,7 @@ function measure(coordinator: object): Pick<Budget, 'unit' | 'limit' | 'used' | 
 /** Each kind of entry has the whole limit, so the most numerous kind stands for all. */
 function securityBudget(state: MetadataState): Budget {
   const largest = findLargestUser([
-    ['access rules', state.accessRules.size],
+    ['ACLs', state.accessRules.size],
     ['users', state.scramCredentials.size],
     ['client quotas', state.clientQuotas.size],
     ['delegation tokens', state.delegationTokens.size],

@@ -1,4 +1,4 @@
-import type { DiskReport } from '@streambus/broker-api';
+import { type DiskReport, needsAttention, refusesRecords } from '@streambus/broker-api';
 import { declareMetric, type MetricFamily } from '@streambus/runtime';
 
 /** As many as an alert can name. */
@@ -33,8 +33,21 @@ export function diskFloorMetrics({ diskFloor }: DiskFloorSources): readonly Metr
     }),
     gauge(
       'streambus_data_disk_full',
-      '1 while the broker refuses records because the free space is below the floor; otherwise 0.',
-      ({ isFull }) => Number(isFull),
+      '1 while the broker refuses records because the free space is below the floor, no inode is free or a quota is reached; otherwise 0.',
+      (report) => Number(refusesRecords(report)),
+    ),
+    gauge(
+      'streambus_data_disk_inodes',
+      'Inodes of the data disk; absent if it has no such limit.',
+      ({ totalInodes }) => (totalInodes > 0 ? totalInodes : undefined),
+    ),
+    gauge('streambus_data_disk_free_inodes', 'Free inodes of the data disk.', ({ freeInodes, totalInodes }) =>
+      totalInodes > 0 ? freeInodes : undefined,
+    ),
+    gauge(
+      'streambus_data_disk_set_aside_bytes',
+      'Size of orphans/ and of the .lost and .damaged directories, which no retention frees; absent while the disk has enough space.',
+      (report) => (needsAttention(report) ? report.orphanBytes + report.damagedBytes : undefined),
     ),
     gauge(
       'streambus_data_disk_floor_bytes',

@@ -1,7 +1,9 @@
-import { replaceFile, silentLogger } from '@streambus/runtime';
+import { type DiskReport, describeDisk } from '@streambus/broker-api';
+import { makeDurableDirectory, replaceFile, silentLogger } from '@streambus/runtime';
 import { createManualClock, createMemoryDisk, createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { withReserve } from './reserve-disk.ts';
+import { measureSetAside } from './set-aside.ts';
 import { automaticFloorBytes, wantedReserveBytes } from './space-limits.ts';
 import { SpaceMonitor } from './space-monitor.ts';
 import { SpaceReserve } from './space-reserve.ts';
@@ -15,7 +17,14 @@ async function setUp(diskFreeMinBytes = -1, totalBytes: number | undefined = 100
   const disk = createMemoryDisk({ directories: ['/data/raft', '/data/topics'], capacityBytes: 50 * mebibyte });
   const ports = { disk, clock, logger: silentLogger, random: createSeededRandom(1) };
   const reserve = new SpaceReserve('/data', ports);
-  const dataDir = { path: '/data', freeBytes: () => disk.freeBytes('/data'), totalBytes: async () => totalBytes };
+  const inodes = { free: 1000, total: 1000 };
+  const dataDir = {
+    path: '/data',
+    freeBytes: () => disk.freeBytes('/data'),
+    totalBytes: async () => totalBytes,
+    inodes: async () => inodes,
+    setAsideSizes: () => measureSetAside(disk, '/data'),
+  };
   const replicas = () => [
     { topic: 'small', sizeBytes: 30 },
     { topic: 'big', sizeBytes: 20 },
@@ -31,7 +40,7 @@ async function setUp(diskFreeMinBytes = -1, totalBytes: number | undefined = 100
     disk.setCapacity(disk.usedBytes + freeBytes);
     await clock.advance(1000);
   };
-  return { clock, disk, reserve, monitor, leave, guarded: withReserve(disk, '/data', reserve) };
+  return { clock, disk, reserve, monitor, leave, inodes, guarded: withReserve(disk, '/data', reserve) };
 }
 
 describe('the floor', () => {
@@ -94,6 +103,64 @@ describe('the floor', () => {
       { name: 'big', sizeBytes: 40 },
       { name: 'small', sizeBytes: 30 },
     ]);
+  });
+});
+
+describe('the report', () => {
+  it('warns of few inodes, and has the disk as rejecting while there are none', async () => {
+    const { monitor, clock, inodes } = await setUp();
+    const states: unknown[] = [];
+    for (const free of [100, 99, 0, 500]) {
+      inodes.free = free;
+      await clock.advance(1000);
+      const report = monitor.report() as DiskReport;
+      states.push([report.isLow, report.isRejecting]);
+      if (free === 0) expect(describeDisk(report)).toMatch(/is full: .*0 of 1000 inodes are free/);
+    }
+    expect(states).toEqual([
+      [false, false],
+      [true, false],
+      [true, true],
+      [false, false],
+    ]);
+  });
+
+  it('has the disk as rejecting for a minute after a write has failed above the floor', async () => {
+    const { monitor, clock, reserve } = await setUp();
+    await reserve.release('partitions');
+    expect(monitor.report()?.isRejecting).toBe(false);
+    while (await reserve.release('partitions'));
+    expect(describeDisk(monitor.report() as DiskReport)).toMatch(/is full: .*disk quota/);
+    await clock.advance(60_000);
+    expect(monitor.report()?.isRejecting).toBe(false);
+  });
+
+  it('is healthy as soon as a disk that was below the floor has space', async () => {
+    const { monitor, reserve, leave } = await setUp();
+    await leave(0);
+    while (await reserve.release('partitions'));
+    await leave(20 * mebibyte);
+    expect(monitor.report()).toMatchObject({ isFull: false, isRejecting: false, isLow: false });
+  });
+
+  it('names the files that no retention frees, until they are removed', async () => {
+    const { monitor, disk, leave, clock } = await setUp();
+    const sizes = {
+      'orphans/big/id/0': 3000,
+      'topics/a/id/0': 7,
+      'topics/a/id/0.lost.1': 20,
+      'topics/a/id/1.damaged': 100,
+    };
+    for (const [directory, bytes] of Object.entries(sizes)) {
+      await makeDurableDirectory(disk, `/data/${directory}`);
+      await replaceFile(disk, `/data/${directory}/file`, new Uint8Array(bytes));
+    }
+    await leave(0);
+    await clock.advance(1000);
+    expect(describeDisk(monitor.report() as DiskReport)).toMatch(/3 kB .* in \/data\/orphans and 120 B in .lost/);
+    await disk.remove('/data/orphans');
+    await clock.advance(12_000);
+    expect(monitor.report()).toMatchObject({ orphanBytes: 0, damagedBytes: 120 });
   });
 });
 

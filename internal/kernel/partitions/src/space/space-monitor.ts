@@ -1,6 +1,7 @@
-import { type DiskReport, describeFullDisk } from '@streambus/broker-api';
+import { type DiskReport, describeFullDisk, needsAttention } from '@streambus/broker-api';
 import type { Partition } from '@streambus/replication';
 import { type Clock, Listeners, type Logger, reportIfProgrammingError, type Timer } from '@streambus/runtime';
+import type { SetAsideSizes } from './set-aside.ts';
 import { SpaceForecast } from './space-forecast.ts';
 import { automaticFloorBytes, type DiskUse, wantedReserveBytes } from './space-limits.ts';
 import type { SpaceReserve } from './space-reserve.ts';
@@ -19,6 +20,11 @@ const resumeFactor = 1.25;
 /** A disk with this multiple of the floor can take over from a full one. */
 const ampleFactor = 2;
 const recountAfterMs = 30_000;
+/** Only failed writes show a disk quota. They count for this long, so that a scrape of the metrics sees them. */
+const failureCountsMs = 60_000;
+/** The interval between measurements of the files that were moved aside, while the disk needs attention. */
+const setAsideIntervalMs = 10_000;
+const nothingSetAside: SetAsideSizes = { orphanBytes: 0, damagedBytes: 0 };
 /** Without this minimum, a short burst on a roomy disk would be reported as a trend. */
 const minForecastSpanMs = 600_000;
 const minLowForecastSpanMs = 2000;
@@ -37,16 +43,18 @@ export interface SpaceMonitorDependencies {
     readonly path: string;
     freeBytes(): Promise<number>;
     totalBytes(): Promise<number | undefined>;
+    inodes(): Promise<{ readonly free: number; readonly total: number } | undefined>;
+    setAsideSizes(): Promise<SetAsideSizes>;
   };
-  readonly reserve: Pick<SpaceReserve, 'grow' | 'load' | 'releasedBytes' | 'remove' | 'sizeBytes'>;
+  readonly reserve: Pick<SpaceReserve, 'failedMs' | 'grow' | 'load' | 'releasedBytes' | 'remove' | 'sizeBytes'>;
   readonly replicas: () => Iterable<Pick<Partition, 'topic' | 'sizeBytes'>>;
   readonly clock: Clock;
   readonly logger: Logger;
 }
 
-interface Measurement {
-  readonly freeBytes: number;
-  readonly totalBytes: number;
+type Space = Pick<DiskReport, 'freeBytes' | 'freeInodes' | 'totalBytes' | 'totalInodes'>;
+
+interface Measurement extends Space {
   readonly floorBytes: number;
 }
 
@@ -70,6 +78,10 @@ export class SpaceMonitor {
   #measuredMs: number;
   #count: Count | undefined;
   #isFull = false;
+  /** Until this time, the floor or the lack of inodes explains a failed write. */
+  #explainedUntilMs = Number.NEGATIVE_INFINITY;
+  #setAside = nothingSetAside;
+  #setAsideDueMs = Number.NEGATIVE_INFINITY;
   /** Bytes that may be written before the next measurement. */
   #creditBytes = Number.POSITIVE_INFINITY;
   #measuring: Promise<void> | undefined;
@@ -149,20 +161,30 @@ export class SpaceMonitor {
   report(): DiskReport | undefined {
     const measured = this.#measured;
     if (measured === undefined || this.#isStale) return undefined;
-    const { freeBytes, totalBytes, floorBytes } = measured;
-    const hasAmpleSpace = !this.#isFull && freeBytes >= ampleFactor * floorBytes;
-    const isLow = !hasAmpleSpace || 100 * freeBytes < this.#options.diskFreeWarningPercent * totalBytes;
+    const { freeBytes, totalBytes, floorBytes, freeInodes, totalInodes } = measured;
+    const isRejecting = !this.#isFull && (lacksInodes(measured) || this.#hasUnexplainedFailure);
+    const hasAmpleSpace = !this.#isFull && !isRejecting && freeBytes >= ampleFactor * floorBytes;
+    const isScarce = (free: number, total: number): boolean =>
+      100 * free < this.#options.diskFreeWarningPercent * total;
+    const isLow = !hasAmpleSpace || isScarce(freeBytes, totalBytes) || isScarce(freeInodes, totalInodes);
     const fullInMs = this.#forecast.untilMs(floorBytes, isLow ? minLowForecastSpanMs : minForecastSpanMs);
     return {
       ...measured,
+      ...this.#setAside,
       brokerId: this.#options.nodeId,
       path: this.#dependencies.dataDir.path,
       isFull: this.#isFull,
+      isRejecting,
       isLow,
       hasAmpleSpace,
       fullInMs: this.#isFull ? 0 : (fullInMs ?? -1),
       topics: this.#count?.topics ?? [],
     };
+  }
+
+  get #hasUnexplainedFailure(): boolean {
+    const { reserve, clock } = this.#dependencies;
+    return reserve.failedMs > this.#explainedUntilMs && clock.monotonicMs() - reserve.failedMs < failureCountsMs;
   }
 
   get #intervalMs(): number {
@@ -173,15 +195,35 @@ export class SpaceMonitor {
   async #read(): Promise<void> {
     const { dataDir, logger } = this.#dependencies;
     try {
-      const [freeBytes, totalBytes = 0] = await Promise.all([dataDir.freeBytes(), dataDir.totalBytes()]);
-      if (totalBytes > 0 && !this.#isStopped) this.#assess(freeBytes, totalBytes);
+      const [freeBytes, totalBytes = 0, inodes] = await Promise.all([
+        dataDir.freeBytes(),
+        dataDir.totalBytes(),
+        dataDir.inodes(),
+      ]);
+      if (totalBytes === 0 || this.#isStopped) return;
+      this.#assess({ freeBytes, totalBytes, freeInodes: inodes?.free ?? 0, totalInodes: inodes?.total ?? 0 });
+      this.#measureSetAside().catch(reportIfProgrammingError);
     } catch (thrown) {
       reportIfProgrammingError(thrown);
       logger.debug({ err: thrown }, 'cannot read the free space of the data directory');
     }
   }
 
-  #assess(freeBytes: number, totalBytes: number): void {
+  /** This reads the directory of every topic, so a disk with enough space is spared. */
+  async #measureSetAside(): Promise<void> {
+    const { dataDir, clock } = this.#dependencies;
+    const report = this.report();
+    if (report === undefined || !needsAttention(report)) {
+      this.#setAside = nothingSetAside;
+    } else if (clock.monotonicMs() >= this.#setAsideDueMs) {
+      this.#setAsideDueMs = Number.POSITIVE_INFINITY;
+      this.#setAside = await dataDir.setAsideSizes();
+      this.#setAsideDueMs = clock.monotonicMs() + setAsideIntervalMs;
+    }
+  }
+
+  #assess(space: Space): void {
+    const { freeBytes, totalBytes } = space;
     const { clock, reserve } = this.#dependencies;
     const { diskFreeMinBytes } = this.#options;
     const nowMs = clock.monotonicMs();
@@ -189,7 +231,8 @@ export class SpaceMonitor {
     const floorBytes = diskFreeMinBytes < 0 ? automaticFloorBytes(use) : diskFreeMinBytes;
     // After a stale measurement, the disk becomes full again.
     const wasFull = this.isFull;
-    this.#measured = { freeBytes, totalBytes, floorBytes };
+    this.#measured = { ...space, floorBytes };
+    if (this.#isFull || lacksInodes(space)) this.#explainedUntilMs = nowMs + nearIntervalMs;
     this.#measuredMs = nowMs;
     this.#forecast.add({ atMs: nowMs, freeBytes });
     if (floorBytes === 0) return;
@@ -231,4 +274,8 @@ export class SpaceMonitor {
     else logger.info({ ...this.#measured }, 'the disk has space again: records are accepted');
     this.#listeners.tell((listener) => listener());
   }
+}
+
+function lacksInodes({ freeInodes, totalInodes }: Space): boolean {
+  return totalInodes > 0 && freeInodes === 0;
 }

@@ -40,6 +40,7 @@ export class SpaceReserve {
   /** The largest size that the file has had. */
   #peakBytes = 0;
   #releasedMs = Number.NEGATIVE_INFINITY;
+  #failedMs = Number.NEGATIVE_INFINITY;
   /** Writes that fail together share one release. */
   readonly #releases: Partial<Record<ReserveUser, Promise<boolean> | undefined>> = {};
 
@@ -57,6 +58,11 @@ export class SpaceReserve {
     return this.#peakBytes - this.#sizeBytes;
   }
 
+  /** The monotonic time at which a write has last failed because the reserve had nothing left for it. */
+  get failedMs(): number {
+    return this.#failedMs;
+  }
+
   /** Reads the size of the file that an earlier process has left. */
   load(): Promise<void> {
     return this.#changes.run(async () =>
@@ -70,6 +76,10 @@ export class SpaceReserve {
     this.#releases[user] ??= this.#changes
       .run(() => this.#release(user))
       .catch(fallbackTo(false))
+      .then((isReleased) => {
+        if (!isReleased) this.#failedMs = this.#dependencies.clock.monotonicMs();
+        return isReleased;
+      })
       .finally(() => {
         this.#releases[user] = undefined;
       });

@@ -15,17 +15,25 @@ export interface BudgetDescription {
   readonly remedy: string;
 }
 
-/** Asks the running brokers for their budgets that need attention. Brokers of earlier versions report none. */
+/**
+ * Asks the running brokers for their budgets that need attention.
+ *
+ * @returns those budgets, and the brokers that did not respond, such as those of earlier versions
+ */
 export async function findTightBudgets(
   transport: CommandTransport,
   brokers: readonly Pick<BrokerDescription, 'id' | 'status'>[],
-): Promise<readonly BudgetDescription[]> {
-  const read = async (broker: number): Promise<readonly BudgetDescription[]> => {
+): Promise<{ readonly budgets: readonly BudgetDescription[]; readonly unknown: readonly number[] }> {
+  const read = async (broker: number): Promise<readonly BudgetDescription[] | undefined> => {
     const response = await transport.call({ broker }, describeBudgets, { name: null }).catch(ignoreRefusal);
-    return response?.budgets.map((budget) => ({ broker, ...budget, used: budget.used < 0 ? null : budget.used })) ?? [];
+    return response?.budgets.map((budget) => ({ broker, ...budget, used: budget.used < 0 ? null : budget.used }));
   };
   const running = brokers.filter(({ status }) => status === 'active' || status === 'draining');
-  return (await Promise.all(running.map(({ id }) => read(id)))).flat();
+  const found = await Promise.all(running.map(({ id }) => read(id)));
+  return {
+    budgets: found.flatMap((budgets) => budgets ?? []),
+    unknown: running.filter((_, index) => found[index] === undefined).map(({ id }) => id),
+  };
 }
 
 /** One line for each budget that is nearly full. State is loaded after every change of leaders, which is no warning. */

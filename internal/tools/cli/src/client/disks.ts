@@ -1,4 +1,4 @@
-import { type DiskReport, describeDisk, describeDisks, needsAttention } from '@streambus/broker-api';
+import { type DiskReport, describeDisk, describeDisks, needsAttention, refusesRecords } from '@streambus/broker-api';
 import { manualPage } from '@streambus/runtime';
 import { CliError } from '../base/errors.ts';
 import type { BrokerDescription } from './described-cluster.ts';
@@ -16,23 +16,33 @@ export interface DiskDescription
   readonly problem: string | null;
 }
 
-/** Describes the disks, also without a controller. Brokers that are down, too old, or without a disk are left out. */
-export async function readDisks(transport: CommandTransport): Promise<readonly DiskDescription[]> {
+/**
+ * Describes the disks, also without a controller.
+ *
+ * @returns the reported disks, and the running brokers whose disk is unknown
+ */
+export async function readDisks(
+  transport: CommandTransport,
+  brokers: readonly Pick<BrokerDescription, 'id' | 'status'>[],
+): Promise<{ readonly disks: readonly DiskDescription[]; readonly unknown: readonly number[] }> {
   const response = await transport.call('any', describeDisks, {}).catch(ignoreRefusal);
-  return (response?.disks ?? []).map((disk) => {
-    const { brokerId: broker, path, totalBytes, freeBytes, floorBytes, isFull, fullInMs, topics } = disk;
+  const disks = (response?.disks ?? []).map((disk) => {
+    const { brokerId: broker, path, totalBytes, freeBytes, floorBytes, fullInMs, topics } = disk;
     return {
       broker,
       path,
       totalBytes,
       freeBytes,
       floorBytes,
-      isFull,
+      isFull: refusesRecords(disk),
       fullInMs: fullInMs < 0 ? null : fullInMs,
       largestTopics: topics,
       problem: needsAttention(disk) ? describeDisk(disk) : null,
     };
   });
+  if (response?.isMeasured === false) return { disks, unknown: [] };
+  const running = brokers.filter(({ status }) => status === 'active' || status === 'draining').map(({ id }) => id);
+  return { disks, unknown: running.filter((id) => disks.every(({ broker }) => broker !== id)) };
 }
 
 /** One line for each disk that is full, or soon will be. */
@@ -42,11 +52,8 @@ export function formatDiskProblems(disks: readonly DiskDescription[]): string {
     .join('');
 }
 
-/** Names the running brokers without a report. Says nothing if no broker has one, as with storage in memory. */
-export function formatUnknownDisks(disks: readonly DiskDescription[], brokers: readonly BrokerDescription[]): string {
-  const running = brokers.filter(({ status }) => status === 'active' || status === 'draining').map(({ id }) => id);
-  const unknown = running.filter((id) => disks.every(({ broker }) => broker !== id));
-  if (disks.length === 0 || unknown.length === 0) return '';
+export function formatUnknownDisks(unknown: readonly number[]): string {
+  if (unknown.length === 0) return '';
   return `warning: the free disk space of broker ${unknown.join(', ')} is unknown: the disk or the broker does not respond, or it runs an earlier version\n`;
 }
 

@@ -69,14 +69,15 @@ function defineStatus(command: Command, context: CliContext): void {
     const listenerProblem = compareListeners(await readListeners(transport))?.message ?? null;
     const text =
       formatCluster(cluster) + formatSingleReplicas(cluster) + (listenerProblem === null ? '' : `${listenerProblem}\n`);
-    const budgets = await findTightBudgets(transport, cluster.brokers);
-    const disks = await readDisks(transport);
+    const { budgets, unknown: unknownBudgets } = await findTightBudgets(transport, cluster.brokers);
+    const { disks, unknown: unknownDisks } = await readDisks(transport, cluster.brokers);
     const status = { ...cluster, listenerProblem, budgets, disks };
-    const diskProblems = formatDiskProblems(disks) + formatUnknownDisks(disks, cluster.brokers);
+    // Without any report, the cluster may be of an earlier version, or Apache Kafka.
+    const diskProblems = formatDiskProblems(disks) + formatUnknownDisks(disks.length === 0 ? [] : unknownDisks);
     printResult(context, options, status, text + diskProblems + formatBudgets(budgets));
     if (cluster.waitsFor !== null) throw new CliError('CLI_FAILED', describeMissingController(cluster.waitsFor));
     requireDiskSpace(disks);
-    if (options.check === true) requireHealthy(status);
+    if (options.check === true) requireHealthy({ ...status, unknownBudgets, unknownDisks });
   });
 }
 

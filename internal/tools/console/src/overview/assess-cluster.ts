@@ -1,4 +1,4 @@
-import { describeDisk, needsAttention } from '@streambus/broker-api';
+import { describeDisk, needsAttention, refusesRecords } from '@streambus/broker-api';
 import type { BrokerHealth, MirrorHealth, Overview } from '../schemas/overview.ts';
 import { counted, type Findings, minutes, named } from './findings.ts';
 import type { TopicState } from './read-activity.ts';
@@ -97,10 +97,10 @@ export function assessDisks(findings: Findings, { brokers, diskReports = [] }: C
   const remedy = 'Lower retention.ms or retention.bytes of the largest topics, or enlarge the disk.';
   const reported = diskReports.filter(needsAttention);
   for (const report of reported) {
-    const isCritical = report.isFull || report.freeBytes < fullDiskFraction * report.totalBytes;
+    const isCritical = refusesRecords(report) || report.freeBytes < fullDiskFraction * report.totalBytes;
     findings.add(isCritical ? 'critical' : 'warning', {
       summary: describeDisk(report).replace(/^the/, 'The'),
-      remedy: report.isFull ? `The broker refuses records. ${remedy}` : remedy,
+      remedy: refusesRecords(report) ? `The broker refuses records. ${remedy}` : remedy,
       section: 'topics',
     });
   }

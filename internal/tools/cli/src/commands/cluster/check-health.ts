@@ -8,6 +8,9 @@ interface ClusterStatus extends ClusterDescription {
   readonly listenerProblem: string | null;
   readonly budgets: readonly BudgetDescription[];
   readonly disks: readonly DiskDescription[];
+  /** The running brokers that have not reported theirs. */
+  readonly unknownBudgets: readonly number[];
+  readonly unknownDisks: readonly number[];
 }
 
 /** Implements `cluster status --check`. A topic with one replica is a choice, not a problem. @throws CliError */
@@ -21,6 +24,8 @@ export function requireHealthy(status: ClusterStatus): void {
     ...(lostReplicas.length > 0 ? ['replicas have lost records'] : []),
     ...(listenerProblem === null ? [] : ['the brokers have different listeners']),
     ...disks.flatMap(({ broker, problem }) => (problem === null ? [] : `the disk of broker ${broker} is filling up`)),
+    ...status.unknownDisks.map((broker) => `broker ${broker} has not reported its disk`),
+    ...status.unknownBudgets.map((broker) => `broker ${broker} has not reported its budgets`),
     ...budgets.map(
       ({ broker, name, used }) =>
         `the budget ${name} of broker ${broker} is ${used === null ? 'not measured' : 'nearly full'}`,
