@@ -11,6 +11,9 @@ spec:
   podMetricsEndpoints:
     - port: admin
       scheme: https
+      # The alerts group by this label, so each cluster in one Prometheus needs its own value.
+      relabelings:
+        - { sourceLabels: [__meta_kubernetes_namespace], targetLabel: broker_cluster }
       basicAuth:
         username: { name: streambus-prometheus, key: username }
         password: { name: streambus-prometheus, key: password }

@@ -13,3 +13,5 @@ scrape_configs:
       password_file: prometheus.password
     static_configs:
       - targets: ["10.0.0.1:9644", "10.0.0.2:9644", "10.0.0.3:9644"]
+        # The alerts group by this label. Give each further cluster, such as a standby, an entry with another value.
+        labels: { broker_cluster: primary }

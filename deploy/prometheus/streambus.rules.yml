@@ -1,4 +1,5 @@
 # Alerts for StreamBus. "critical" means that clients are affected or that records are at risk.
+# The target label broker_cluster separates the clusters of one Prometheus. A single cluster does not need it.
 groups:
   - name: streambus
     rules:
@@ -11,13 +12,19 @@ groups:
           summary: The broker {{ $labels.instance }} does not respond.
           action: Start it again. Its log says why it stopped.
 
+      # Service discovery drops the targets of a lost cluster, so a named cluster is remembered for a day.
       - alert: StreamBusClusterDown
-        expr: absent(up{job="streambus"} == 1)
+        expr: >-
+          (
+            group by (broker_cluster) (up{job="streambus"} or max_over_time(up{job="streambus",broker_cluster!=""}[1d]))
+            unless on (broker_cluster) up{job="streambus"} == 1
+          )
+          or on () absent(up{job="streambus"} == 1)
         for: 1m
         labels:
           severity: critical
         annotations:
-          summary: No broker responds.
+          summary: No broker{{ with $labels.broker_cluster }} of the cluster {{ . }}{{ end }} responds.
           action: Start the brokers. If they run, check the scrape configuration.
 
       - alert: StreamBusProgrammingError
@@ -37,7 +44,7 @@ groups:
           action: Read its log. docs/reference/troubleshooting.md explains the messages.
 
       - alert: StreamBusListenersDiffer
-        expr: max(streambus_cluster_listeners_differ) > 0
+        expr: max by (broker_cluster) (streambus_cluster_listeners_differ) > 0
         for: 15m
         labels:
           severity: warning
@@ -46,7 +53,7 @@ groups:
           action: Give all brokers the same listeners. "streambus cluster status" names the difference.
 
       - alert: StreamBusCertificateExpires
-        expr: min by (instance, listener) (streambus_certificate_expiry_timestamp_seconds) - time() < 14 * 86400
+        expr: min by (broker_cluster, instance, listener) (streambus_certificate_expiry_timestamp_seconds) - time() < 14 * 86400
         labels:
           severity: warning
         annotations:
@@ -54,7 +61,7 @@ groups:
           action: Renew it with streambus certs renew, and copy the file to the broker.
 
       - alert: StreamBusCaExpires
-        expr: min by (instance, listener) (streambus_ca_expiry_timestamp_seconds) - time() < 60 * 86400
+        expr: min by (broker_cluster, instance, listener) (streambus_ca_expiry_timestamp_seconds) - time() < 60 * 86400
         labels:
           severity: warning
         annotations:
@@ -62,7 +69,7 @@ groups:
           action: '"streambus doctor" names it. Renew it with "streambus certs renew --authority", or replace it, and give it to brokers and clients.'
 
       - alert: StreamBusBackupBehind
-        expr: max by (instance) (streambus_backup_lag_seconds) > 600
+        expr: max by (broker_cluster, instance) (streambus_backup_lag_seconds) > 600
         for: 5m
         labels:
           severity: warning
@@ -80,7 +87,7 @@ groups:
           action: Run "streambus backup status", which has the object store's error.
 
       - alert: StreamBusBrokerWithoutBackup
-        expr: (streambus_partitions{role="leader"} > 0 unless on (instance) streambus_backup_failing) and on (job) streambus_backup_failing
+        expr: (streambus_partitions{role="leader"} > 0 unless on (broker_cluster, instance) streambus_backup_failing) and on (broker_cluster, job) streambus_backup_failing
         for: 5m
         labels:
           severity: warning
@@ -107,7 +114,7 @@ groups:
           action: Run "streambus backup status". The disk fills until the uploads catch up.
 
       - alert: StreamBusMirrorBehind
-        expr: max by (mirror) (streambus_mirror_lag_seconds) > 300
+        expr: max by (broker_cluster, mirror) (streambus_mirror_lag_seconds) > 300
         for: 1m
         labels:
           severity: warning
@@ -116,7 +123,7 @@ groups:
           action: Run "streambus mirror status". The mirror may be paused, catching up, or cut off from a source broker.
 
       - alert: StreamBusMirrorFailedPartitions
-        expr: sum by (mirror) (streambus_mirror_failed_partitions) > 0
+        expr: sum by (broker_cluster, mirror) (streambus_mirror_failed_partitions) > 0
         for: 5m
         labels:
           severity: warning
@@ -125,7 +132,7 @@ groups:
           action: Run "streambus mirror status", which has the reasons.
 
       - alert: StreamBusOfflinePartitions
-        expr: max(streambus_cluster_offline_partitions) > 0
+        expr: max by (broker_cluster) (streambus_cluster_offline_partitions) > 0
         for: 1m
         labels:
           severity: critical
@@ -134,7 +141,7 @@ groups:
           action: Run "streambus cluster elect-leader --unclean --dry-run", which names the brokers to start.
 
       - alert: StreamBusUnderMinIsrPartitions
-        expr: max(streambus_cluster_under_min_isr_partitions) > 0
+        expr: max by (broker_cluster) (streambus_cluster_under_min_isr_partitions) > 0
         for: 1m
         labels:
           severity: critical
@@ -143,16 +150,19 @@ groups:
           action: Start the missing brokers. /health/cluster names the partitions.
 
       - alert: StreamBusNoController
-        expr: sum(streambus_active_controller) != 1
+        expr: sum by (broker_cluster) (streambus_active_controller) != 1
         for: 1m
         labels:
           severity: critical
         annotations:
           summary: "The metadata quorum has no leader: no topic can change and no partition gets a new leader."
-          action: Start brokers until a majority of the voters runs.
+          action: Start brokers until a majority of the voters runs. If Prometheus scrapes several clusters, give each its own target label broker_cluster.
 
+      # increase() misses what a counter has counted before its first scrape.
       - alert: StreamBusUncleanLeaderElection
-        expr: increase(streambus_leader_elections_total{cause="unclean"}[10m]) > 0
+        expr: >-
+          increase(streambus_leader_elections_total{cause="unclean"}[10m]) > 0
+          or (streambus_leader_elections_total{cause="unclean"} > 0 and on (broker_cluster, instance) time() - process_start_time_seconds{job="streambus"} < 600)
         labels:
           severity: critical
         annotations:
@@ -175,8 +185,9 @@ groups:
         annotations:
           summary: >-
             The data disk of {{ $labels.instance }} is full, and the broker refuses records.{{ with printf "sort_desc(streambus_data_disk_topic_bytes{instance='%s'})" $labels.instance | query }}
-            The largest topics in {{ first . | label "path" }}:{{ range . }} {{ .Labels.topic }} ({{ humanize .Value }}B){{ end }}.{{ end }}
-          action: Lower retention.ms or retention.bytes of the largest topics, delete records, or enlarge the disk.
+            The largest topics in {{ first . | label "path" }}:{{ range . }} {{ .Labels.topic }} ({{ humanize .Value }}B){{ end }}.{{ end }}{{ with printf "streambus_data_disk_set_aside_bytes{instance='%s'} > 0" $labels.instance | query }}
+            No retention frees {{ first . | value | humanize }}B in orphans/ and in .lost and .damaged directories.{{ end }}
+          action: Lower retention.ms or retention.bytes of the largest topics, delete records, or enlarge the disk. "streambus cluster status" says if inodes or a quota are the cause.
 
       - alert: StreamBusDiskSpaceUnknown
         expr: streambus_data_disk_unknown == 1
@@ -197,7 +208,8 @@ groups:
           summary: >-
             At the rate of the last hour, the data disk of {{ $labels.instance }} is full within four hours.{{ with printf "streambus_data_disk_full_in_seconds{instance='%s'} < Inf" $labels.instance | query }}
             Records are refused in {{ first . | value | humanizeDuration }}.{{ end }}{{ with printf "sort_desc(streambus_data_disk_topic_bytes{instance='%s'})" $labels.instance | query }}
-            The largest topics in {{ first . | label "path" }}:{{ range . }} {{ .Labels.topic }} ({{ humanize .Value }}B){{ end }}.{{ end }}
+            The largest topics in {{ first . | label "path" }}:{{ range . }} {{ .Labels.topic }} ({{ humanize .Value }}B){{ end }}.{{ end }}{{ with printf "streambus_data_disk_set_aside_bytes{instance='%s'} > 0" $labels.instance | query }}
+            No retention frees {{ first . | value | humanize }}B in orphans/ and in .lost and .damaged directories.{{ end }}
           action: Lower retention.ms or retention.bytes of the largest topics, or enlarge the disk.
 
       - alert: StreamBusDiskNearlyFull
@@ -209,11 +221,21 @@ groups:
           summary: >-
             The data disk of {{ $labels.instance }} has less than 10 % free space, or less than twice its floor.{{ with printf "streambus_data_disk_full_in_seconds{instance='%s'} < Inf" $labels.instance | query }}
             Records are refused in {{ first . | value | humanizeDuration }}.{{ end }}{{ with printf "sort_desc(streambus_data_disk_topic_bytes{instance='%s'})" $labels.instance | query }}
-            The largest topics in {{ first . | label "path" }}:{{ range . }} {{ .Labels.topic }} ({{ humanize .Value }}B){{ end }}.{{ end }}
+            The largest topics in {{ first . | label "path" }}:{{ range . }} {{ .Labels.topic }} ({{ humanize .Value }}B){{ end }}.{{ end }}{{ with printf "streambus_data_disk_set_aside_bytes{instance='%s'} > 0" $labels.instance | query }}
+            No retention frees {{ first . | value | humanize }}B in orphans/ and in .lost and .damaged directories.{{ end }}
           action: Lower retention.ms or retention.bytes of the largest topics, or enlarge the disk.
 
+      - alert: StreamBusDiskFewInodes
+        expr: streambus_data_disk_free_inodes / streambus_data_disk_inodes < 0.1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: The data disk of {{ $labels.instance }} has only {{ $value | humanizePercentage }} free inodes. Without them the broker cannot create segments.
+          action: Remove the files of other programs, lower the retention, or raise segment.bytes.
+
       - alert: StreamBusUnderReplicatedPartitions
-        expr: max(streambus_cluster_under_replicated_partitions) > 0
+        expr: max by (broker_cluster) (streambus_cluster_under_replicated_partitions) > 0
         for: 10m
         labels:
           severity: warning
@@ -222,7 +244,7 @@ groups:
           action: See which broker is down or slow, with StreamBusBrokerDown and StreamBusReplicaLag.
 
       - alert: StreamBusReplicaLag
-        expr: max by (follower) (streambus_replica_lag_seconds) > 60
+        expr: max by (broker_cluster, follower) (streambus_replica_lag_seconds) > 60
         for: 5m
         labels:
           severity: warning
@@ -231,7 +253,7 @@ groups:
           action: Check its disk, its network and the throttle follower.replication.throttled.rate.
 
       - alert: StreamBusHangingTransaction
-        expr: max by (instance) (streambus_open_transaction_silence_seconds) > 1800
+        expr: max by (broker_cluster, instance) (streambus_open_transaction_silence_seconds) > 1800
         for: 5m
         labels:
           severity: warning
@@ -240,7 +262,7 @@ groups:
           action: Find it with "streambus transactions list" and abort it.
 
       - alert: StreamBusOldTransaction
-        expr: max by (instance) (streambus_transaction_oldest_open_seconds) > 1000
+        expr: max by (broker_cluster, instance) (streambus_transaction_oldest_open_seconds) > 1000
         labels:
           severity: warning
         annotations:
@@ -248,7 +270,7 @@ groups:
           action: Run "streambus transactions list". A partition without a leader keeps it from ending.
 
       - alert: StreamBusConsumerLag
-        expr: sum by (group, topic) (streambus_group_lag_records) > 100000
+        expr: sum by (broker_cluster, group, topic) (streambus_group_lag_records) > 100000
         for: 10m
         labels:
           severity: warning
@@ -257,7 +279,7 @@ groups:
           action: Add consumers, or choose a limit that suits the topic.
 
       - alert: StreamBusJobsFailed
-        expr: sum by (queue) (streambus_jobs{state="failed"}) > 0
+        expr: sum by (broker_cluster, queue) (streambus_jobs{state="failed"}) > 0
         for: 10m
         labels:
           severity: warning
@@ -266,7 +288,7 @@ groups:
           action: Read their errors and fix the cause. Then retry or delete them.
 
       - alert: StreamBusSchedulesDenied
-        expr: sum(streambus_schedules_denied) > 0
+        expr: sum by (broker_cluster) (streambus_schedules_denied) > 0
         for: 1m
         labels:
           severity: warning
@@ -275,7 +297,7 @@ groups:
           action: Find them with "streambus schedules list", and resume them as a user who has the permission.
 
       - alert: StreamBusJobsWaiting
-        expr: max by (queue) (streambus_jobs_oldest_waiting_seconds) > 900 unless max by (queue) (streambus_jobs_paused) == 1
+        expr: max by (broker_cluster, queue) (streambus_jobs_oldest_waiting_seconds) > 900 unless max by (broker_cluster, queue) (streambus_jobs_paused) == 1
         for: 5m
         labels:
           severity: warning
@@ -319,7 +341,7 @@ groups:
           severity: critical
         annotations:
           summary: >-
-            The budget {{ $labels.budget }} of {{ $labels.instance }} is full, so clients are refused.{{ range printf "streambus_budget_largest_user{instance='%s',budget='%s'}" $labels.instance $labels.budget | query }} The largest user is {{ .Labels.user }}.{{ end }}
+            The budget {{ $labels.budget }} of {{ $labels.instance }} is at {{ $value | humanizePercentage }} of its limit. Clients are refused when it is full.{{ range printf "streambus_budget_largest_user{instance='%s',budget='%s'}" $labels.instance $labels.budget | query }} The largest user is {{ .Labels.user }}.{{ end }}
           action: '"streambus cluster status" says how to free or raise it.'
 
       - alert: StreamBusBudgetNotMeasured
@@ -332,7 +354,7 @@ groups:
           action: Its log says what it cannot load.
 
       - alert: StreamBusJobResultsEvicted
-        expr: sum by (queue) (increase(streambus_jobs_evicted_total[15m])) > 0
+        expr: sum by (broker_cluster, queue) (increase(streambus_jobs_evicted_total[15m])) > 0
         labels:
           severity: warning
         annotations:

@@ -62,7 +62,8 @@ describe('the pages on metrics, and what is under deploy', () => {
     expect(grouped.length).toBeGreaterThan(5);
     for (const [, labels = '', name = ''] of grouped) {
       const found = known.get(name) ?? known.get(name.replace(/_bucket$/, ''));
-      for (const label of labels.split(', ')) expect([...(found ?? []), 'le', 'instance'], name).toContain(label);
+      for (const label of labels.split(', '))
+        expect([...(found ?? []), 'le', 'instance', 'broker_cluster'], name).toContain(label);
     }
   });
 });

@@ -21,6 +21,7 @@ export function scaleRules(rules: string, speed: number): string {
     rule.expr = rule.expr
       .replaceAll(/\[(\d+[smhd])\]/g, (_, range: string) => `[${shorten(range)}]`)
       .replaceAll(/(predict_linear\([^\]]*\]), ([^)]*)\)/g, `$1, ($2) / ${speed})`)
+      .replaceAll(/time\(\) - process_start_time_seconds\{[^}]*\}/g, `($&) * ${speed}`)
       .replaceAll(durationMetric, `($& * ${speed})`);
   }
   return stringify(file);

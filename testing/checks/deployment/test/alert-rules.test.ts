@@ -1,0 +1,61 @@
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { hasProgram, makeTemporaryDirectory, runProgram } from '@streambus-testing/harness';
+import { describe, expect, it } from 'vitest';
+import { parse } from 'yaml';
+import { readRepositoryFile } from '../src/repository-files.ts';
+
+const text = readRepositoryFile('deploy/prometheus/streambus.rules.yml');
+const rules: readonly { readonly alert: string; readonly expr: string }[] = parse(text).groups[0].rules;
+
+it('no alert combines the series of two clusters', () => {
+  const combining = /\b(?:sum|min|max|avg|count|group)\s*(?:by \([^)]*\)|\()|\bon \([^)]+\)/g;
+  const clauses = rules.flatMap(({ alert, expr }) =>
+    (expr.match(combining) ?? []).map((found) => `${alert}: ${found}`),
+  );
+  expect(clauses.length).toBeGreaterThan(20);
+  expect(clauses.filter((clause) => !clause.includes('broker_cluster'))).toEqual([]);
+});
+
+describe.skipIf(!hasProgram('promtool'))('with promtool, which is not on every machine', () => {
+  const broker = (cluster: string, metric: string, values: string, labels = '') => ({
+    series: `${metric}{job="streambus",broker_cluster="${cluster}",instance="${cluster}-1"${labels}}`,
+    values,
+  });
+  const controller = (cluster: string, up: string, active: string) => [
+    broker(cluster, 'up', up),
+    broker(cluster, 'streambus_active_controller', active),
+  ];
+  const election = (startedSeconds: number) => [
+    broker('primary', 'streambus_leader_elections_total', '_x14 1x5', ',cause="unclean"'),
+    broker('primary', 'process_start_time_seconds', `_x14 ${startedSeconds}x5`),
+  ];
+
+  it.each([
+    ['is healthy', controller('primary', '1x20', '1x20'), undefined],
+    ['does not respond', controller('primary', '1x4 0x15', '1x4 stale'), 'StreamBusClusterDown'],
+    ['is no longer discovered', controller('primary', '1x4 stale', '1x4 stale'), 'StreamBusClusterDown'],
+    ['has no controller', controller('primary', '1x20', '1x4 0x15'), 'StreamBusNoController'],
+    ['had an unclean election before its first scrape', election(13 * 60), 'StreamBusUncleanLeaderElection'],
+    ['had an unclean election long before its first scrape', election(0), undefined],
+  ])('the critical alerts are right beside a healthy standby when the primary %s', async (_, series, alert) => {
+    await using temporary = await makeTemporaryDirectory();
+    const labels = `{alertname="${alert}",broker_cluster="primary"}`;
+    const test = {
+      interval: '1m',
+      input_series: [...controller('standby', '1x20', '1x20'), ...series],
+      promql_expr_test: [
+        {
+          expr: 'count by (alertname, broker_cluster) (ALERTS{severity="critical",alertstate="firing"})',
+          eval_time: '17m',
+          exp_samples: alert === undefined ? [] : [{ labels, value: 1 }],
+        },
+      ],
+    };
+    const path = join(temporary.path, 'tests.yml');
+    await writeFile(join(temporary.path, 'rules.yml'), text);
+    await writeFile(path, JSON.stringify({ rule_files: ['rules.yml'], tests: [test] }));
+    const { code, stderr } = await runProgram('promtool', ['test', 'rules', path]);
+    expect([code, stderr]).toEqual([0, '']);
+  });
+});
