@@ -18,7 +18,7 @@ export const memoryShares: Readonly<Record<BudgetKey | 'jobs' | 'schemaProcesses
   schemaProcesses: 3 / 8,
 };
 
-/** The most that the state which clients create may take. It is part of that rest. */
+/** The most that each kind of state which clients create may take. Their sum exceeds that rest, so not all can be full. */
 const stateShares = { schemas: 1 / 16, groups: 1 / 16, transactionalIds: 1 / 32, deduplication: 1 / 8 } as const;
 
 /** V8's heap stops growing with the machine at 4 GiB. A budget of heap objects must be full before the heap is. */
