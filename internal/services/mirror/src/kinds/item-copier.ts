@@ -111,6 +111,7 @@ export function compareKinds(
 /**
  * Copies the items of all kinds once.
  *
+ * @param confirmAcls - copies the ACLs, and resolves with whether this cluster has all of them. New users wait for that.
  * @returns why this cluster has refused some; empty if it has not
  * @throws ClientError, MetadataError
  */
@@ -118,6 +119,7 @@ export async function copyKinds(
   dependencies: ItemDependencies,
   definition: MirrorDefinition,
   source: SourceCluster,
+  confirmAcls: () => Promise<boolean>,
 ): Promise<string> {
   const { clock, store } = dependencies;
   const { name: mirror } = definition;
@@ -127,8 +129,12 @@ export async function copyKinds(
   // Afterwards, so that the identity is not that of a cluster which was replaced meanwhile.
   await source.refresh();
   const refusals: string[] = [];
-  for (const [kind, there] of read) {
-    if ('message' in there) continue;
+  for (const [kind, all] of read) {
+    if ('message' in all) continue;
+    const gated = kind.grantsAccess === true ? plan(dependencies, mirror, kind, all, source.identity).add : [];
+    const held = new Set(gated.length === 0 || (await confirmAcls()) ? [] : gated);
+    if (held.size > 0) refusals.push(`new ${kind.title} are not copied until the ACLs are`);
+    const there = new Map([...all].filter(([name]) => !held.has(name)));
     const { add, replace, remove, obstacle, stored, marks } = plan(dependencies, mirror, kind, there, source.identity);
     if (obstacle !== undefined || add.length + replace.length + remove.length + Number(marks !== stored) === 0)
       continue;

@@ -20,6 +20,8 @@ export type ItemDependencies = Pick<MirrorDependencies, 'clock' | 'store' | 'sup
 export interface ItemKind {
   /** The permission on the source cluster that its listing needs. */
   readonly permission: string;
+  /** Whether a new item gets access that ACLs may have to restrict. */
+  readonly grantsAccess?: boolean;
   /** Lists the items of one source broker. @throws ClientError unless the list is complete */
   there(broker: AdminTransport, source: SourceCluster, here: Items): Promise<SourceItems>;
   here(state: MetadataState): Items;

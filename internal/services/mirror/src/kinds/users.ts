@@ -29,6 +29,7 @@ const denied: Unreadable = {
 /** The SCRAM credentials of users. A super user of this cluster keeps its own, so an operator can always authenticate. */
 export const users: ItemKind = {
   permission: 'Describe',
+  grantsAccess: true,
   async there(broker, source) {
     const hasExport = await hasExports(source);
     const exported = hasExport ? await readCredentials(broker) : undefined;

@@ -1,5 +1,5 @@
 import type { Topic } from '@streambus/metadata';
-import { SerialQueue } from '@streambus/runtime';
+import { fallbackTo, SerialQueue } from '@streambus/runtime';
 import { copyRules } from '../acls/rule-copier.ts';
 import type { MirrorDefinition } from '../definition/mirror-definition.ts';
 import { copyKinds } from '../kinds/item-copier.ts';
@@ -95,10 +95,19 @@ export class ClusterWork {
     const following = topics().filter(({ configs }) => phaseOf(configs) === 'following');
     if (also.includes('settings')) await this.#topics.copySettings(following);
     await this.#topics.noteRetentions(following);
+    const copyAcls = async (): Promise<string> =>
+      also.includes('acls') ? copyRules(name, this.#source, this.#dependencies) : '';
+    const acls = copyAcls();
+    // The first pass may have read the ACLs before a new user and its deny ACLs were created.
+    const confirmAcls = (): Promise<boolean> =>
+      acls
+        .then(copyAcls)
+        .then((problem) => problem === '')
+        .catch(fallbackTo(false));
     // A kind that cannot be read must not hold back the others.
     const results = await Promise.allSettled([
-      also.includes('acls') ? copyRules(name, this.#source, this.#dependencies) : '',
-      copyKinds(this.#dependencies, this.#definition, this.#source),
+      acls,
+      copyKinds(this.#dependencies, this.#definition, this.#source, confirmAcls),
       shareRestorePoints(this.#dependencies, this.#source, following, this.#dependencies.report),
     ]);
     const problems = results.map((result) => (result.status === 'fulfilled' ? result.value : ''));
