@@ -40,7 +40,7 @@ describe('a full disk', () => {
       disk.setCapacity(disk.usedBytes + (rooms-- === 2 ? 1 : 3) * frameBytes);
       return true;
     };
-    const { log } = await open({}, { disk, resources: createLogResources({ disk, makeRoom }) });
+    const { log } = await open({}, { resources: createLogResources({ disk, makeRoom }) });
     appendFrames(log, 5);
     await clock.until(log.flush());
     await clock.settle();

@@ -94,12 +94,10 @@ export class QueueClient {
     while (open.length > 0) {
       const asked = { topicIds: [...this.known].filter((topicId) => topicIds?.has(topicId) ?? true) };
       const responses = await Promise.all(
-        open
-          .splice(0, this.#hasLargePages ? maxLargePages : open.length)
-          .map(async ({ queue, fromOffset }) => ({
-            queue,
-            ...(await this.#ask(action, queue, { ...asked, fromOffset })),
-          })),
+        open.splice(0, this.#hasLargePages ? maxLargePages : open.length).map(async ({ queue, fromOffset }) => ({
+          queue,
+          ...(await this.#ask(action, queue, { ...asked, fromOffset })),
+        })),
       );
       for (const { queue, items, nextOffset } of responses) {
         if (since !== undefined && markOf(items[0])?.instance !== since[queue]?.instance)
