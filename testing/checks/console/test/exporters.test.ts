@@ -10,11 +10,11 @@ type Command = Awaited<ReturnType<typeof buildWholeProgram>>;
 
 const root = join(import.meta.dirname, '../../../..');
 
-/** Commands that print JSON or are named like an exporter, and options that write files. */
+/** Commands that print JSON or are named like an exporter, and options that write files or another form of JSON. */
 function exportersIn(command: Command, path: readonly string[]): readonly string[] {
   const flags = command.options.map(({ long = '' }) => long);
   const prints = flags.includes('--json') || /export|dump|save/.test(command.name());
-  const writing = flags.filter((flag) => /^--(?:save|export|dump|out)/.test(flag));
+  const writing = flags.filter((flag) => /^--(?:save|export|dump|out|json-)/.test(flag));
   return [
     ...(prints ? [path.join(' ')] : []),
     ...writing.map((flag) => [...path, flag].join(' ')),
@@ -35,7 +35,9 @@ const exporters = [
   ...routes.filter(({ method }) => method === 'GET').map(({ path }) => `GET ${path}`),
   ...downloadButtons(),
 ];
-const paired = Object.keys(trips).map((title) => title.replace(/(?: --.*?)? → .*/, ''));
+const paired = Object.keys(trips).flatMap((title) =>
+  [/ → .*/, /(?: --.*?)? → .*/].map((rest) => title.replace(rest, '')),
+);
 const listed = [...Object.keys(checkedElsewhere), ...Object.values(withoutPartner).flat()];
 
 it('finds the exporters among commands, routes and buttons', () => {

@@ -3,7 +3,7 @@ import { batchBaseOffset } from '@streambus/kafka';
 import type { ClusterClient } from '../cluster/cluster-client.ts';
 import type { FoundRecord } from '../schemas/records.ts';
 import { type DecodeDependencies, type LocatedRecord, visitRecords } from './decode-batches.ts';
-import { type ReadPartition, readBatches } from './read-batches.ts';
+import { type Batches, type ReadPartition, readBatches } from './read-batches.ts';
 
 /** Options shared by all partitions of a search. */
 export interface ScanOptions {
@@ -13,6 +13,8 @@ export interface ScanOptions {
   readonly filter: Filter | undefined;
   readonly limit: number;
   readonly previewBytes: number;
+  /** Called when the records at an offset were deleted after the search began. */
+  readonly onDeleted: ((partition: number, offset: number) => void) | undefined;
 }
 
 /** The part of a log that is read. */
@@ -86,9 +88,16 @@ export class PartitionScan {
     await (this.#options.direction === 'older' ? this.#readOlder() : this.#readNewer());
   }
 
+  async #read(offset: number): Promise<Batches | undefined> {
+    const { cluster, decode, onDeleted } = this.#options;
+    const batches = await readBatches(cluster, decode.clock, this.partition, offset, this.#bytes);
+    if (batches === undefined) onDeleted?.(this.partition.partition, offset);
+    return batches;
+  }
+
   async #readNewer(): Promise<void> {
-    const { cluster, decode, limit } = this.#options;
-    const batches = await readBatches(cluster, decode.clock, this.partition, this.#position, this.#bytes);
+    const { decode, limit } = this.#options;
+    const batches = await this.#read(this.#position);
     this.#bytes = Math.min(4 * this.#bytes, maxBytes);
     if (batches === undefined || batches.bytes.length === 0) {
       this.#isDone = true;
@@ -107,7 +116,7 @@ export class PartitionScan {
   }
 
   async #readOlder(): Promise<void> {
-    const { cluster, decode, limit, filter } = this.#options;
+    const { decode, limit, filter } = this.#options;
     const to = this.#position;
     let from = Math.max(this.range.start, to - this.#span);
     const found: FoundRecord[] = [];
@@ -116,7 +125,7 @@ export class PartitionScan {
     let firstTimeMs: number | undefined;
     let keptFrom: number | undefined;
     for (let at = from; at < to; ) {
-      const batches = await readBatches(cluster, decode.clock, this.partition, at, this.#bytes);
+      const batches = await this.#read(at);
       if (batches === undefined || batches.bytes.length === 0) break;
       readBytes += batches.bytes.length;
       // A search reads the whole batch now, as it would have to unpack it again for the next piece.

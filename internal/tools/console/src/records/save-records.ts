@@ -42,8 +42,9 @@ export async function findOmissions(cluster: ClusterClient, topic: string, saved
  * Yields the content of a file with all matching records, up to the end offsets at the start of the export. Each part
  * takes 0.1 s to find, and may be empty.
  *
- * @throws ConsoleError also when a partition has no leader any more, or the topic was created again: the file would
- *   look complete. In a strict export, also when more records match than the limit allows.
+ * @throws ConsoleError also when a partition has no leader any more, the topic was created again, or deleted records
+ *   leave a gap: the file would look complete. In a strict export, also when more records match than the limit allows,
+ *   or the oldest ones are deleted before they are read.
  */
 export async function* saveRecords(
   cluster: ClusterClient,
@@ -59,26 +60,65 @@ export async function* saveRecords(
     previewBytes: Number.POSITIVE_INFINITY,
   };
   let ends: ReadonlyMap<number, number> | undefined;
-  let topicId: string | undefined;
+  let first: RecordPage | undefined;
+  const begun = new Set<number>();
   // One more record proves that the limit cuts the file short.
   for (let missing = strict === 'true' ? limit + 1 : limit; missing > 0; ) {
-    const page = await searchRecords(cluster, decode, topic, { ...search, limit: Math.min(missing, recordsAtOnce) });
+    const deleted = new Map<number, number>();
+    const part = { ...search, limit: Math.min(missing, recordsAtOnce) };
+    const page = await searchRecords(cluster, decode, topic, part, (id, at) => deleted.set(id, at));
     requireAll(topic, page);
-    topicId ??= page.topicId;
-    if (page.topicId !== topicId) throw new ConsoleError(404, 'UNKNOWN_TOPIC_ID', `topic ${topic} was deleted`);
+    first ??= page;
+    if (page.topicId !== first.topicId) throw new ConsoleError(404, 'UNKNOWN_TOPIC_ID', `topic ${topic} was deleted`);
     const text = ends === undefined ? [format.head] : [];
     ends ??= new Map(page.partitions.map((each) => [each.partition, each.endOffset ?? 0]));
+    const isLast = isOver(page, search.from, ends);
+    // A file that lacks only the oldest records of a partition is like one that was begun later.
+    const isGap = (id: number): boolean => page.next.direction === 'newer' && begun.has(id);
+    const matters = (id: number): boolean => strict === 'true' || isGap(id);
+    requireUndeleted(topic, findPassed(first, search.from, page), ends, matters);
     for (const record of page.records) {
       if (record.offset >= (ends.get(record.partition) ?? 0)) continue;
       text.push(format.format(record));
+      begun.add(record.partition);
       missing--;
     }
+    const isCutShort = isLast && page.next.direction === 'newer';
+    requireUndeleted(topic, [...deleted], ends, (id) => isCutShort || matters(id));
     if (strict === 'true' && missing === 0)
       throw new ConsoleError(409, 'INCOMPLETE_EXPORT', `more than ${limit} records match; raise limit`);
     yield text.join('');
-    if (isOver(page, search.from, ends)) return;
+    if (isLast) return;
     search = { ...search, from: page.next };
   }
+}
+
+/** Finds the partitions whose log start has passed unread records since the previous page, with the first such offset. */
+function findPassed(
+  first: RecordPage,
+  from: z.infer<typeof recordSearch>['from'],
+  page: RecordPage,
+): readonly (readonly [partition: number, offset: number])[] {
+  if (typeof from !== 'object' || !('positions' in from)) return [];
+  const firstStarts = new Map(first.partitions.map(({ partition, startOffset }) => [partition, startOffset ?? 0]));
+  return page.partitions.flatMap(({ partition, startOffset }) => {
+    const position = from.positions[partition] ?? 0;
+    const [unreadFrom, unreadTo] =
+      from.direction === 'newer' ? [position, Number.POSITIVE_INFINITY] : [firstStarts.get(partition) ?? 0, position];
+    return unreadFrom < Math.min(unreadTo, startOffset ?? 0) ? [[partition, unreadFrom] as const] : [];
+  });
+}
+
+function requireUndeleted(
+  topic: string,
+  deleted: readonly (readonly [partition: number, offset: number])[],
+  ends: ReadonlyMap<number, number>,
+  matters: (partition: number) => boolean,
+): void {
+  const found = deleted.find(([partition, offset]) => offset < (ends.get(partition) ?? 0) && matters(partition));
+  if (found === undefined) return;
+  const message = `the records of ${topic}-${found[0]} at offset ${found[1]} were deleted before they were read`;
+  throw new ConsoleError(409, 'INCOMPLETE_EXPORT', message);
 }
 
 function requireAll(topic: string, { partitions }: RecordPage): void {
@@ -87,7 +127,7 @@ function requireAll(topic: string, { partitions }: RecordPage): void {
   throw new ConsoleError(503, 'LEADER_NOT_AVAILABLE', `partition ${lost.partition} of ${topic} has no leader`);
 }
 
-/** Records may be deleted during the export, so a page can end before the planned end offsets. */
+/** The last offsets may have no records, so a page can end before the planned end offsets. */
 function isOver({ next, isAtEnd }: RecordPage, from: unknown, ends: ReadonlyMap<number, number>): boolean {
   if (next.direction === 'older') return isAtEnd;
   const hasAll = Object.entries(next.positions).every(([id, position]) => position >= (ends.get(Number(id)) ?? 0));

@@ -22,11 +22,12 @@ export async function searchRecords(
   decode: DecodeDependencies,
   topic: string,
   search: Search,
+  onDeleted?: ScanOptions['onDeleted'],
 ): Promise<RecordPage> {
   const filter = compileFilter(search.filter, search);
   const partitions = await choosePartitions(cluster, topic, search);
   const direction = directionOf(search.from);
-  const options: ScanOptions = { ...search, cluster, decode, direction, filter };
+  const options: ScanOptions = { ...search, cluster, decode, direction, filter, onDeleted };
   const [starts, ends, positions] = await findRanges(cluster, partitions, search.from);
   const scans = partitions.flatMap((partition) => {
     const [start, end] = [starts.get(partitionName(partition)), ends.get(partitionName(partition))];

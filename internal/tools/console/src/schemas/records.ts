@@ -130,7 +130,9 @@ export const savedRecords = z.strictObject({
   strict: z
     .enum(['true', 'false'])
     .default('false')
-    .describe('`true`: fail if more than `limit` records match, or if an open transaction hides later records'),
+    .describe(
+      '`true`: fail if more than `limit` records match, an open transaction hides some, or some are deleted meanwhile',
+    ),
 });
 
 export const recordPage = z.object({

@@ -1,4 +1,5 @@
 import { writeFile } from 'node:fs/promises';
+import { apis } from '@streambus/kafka';
 import { expect } from 'vitest';
 import { awkwardRecord, awkwardTopic, dayMs, oddBytes, oddName, utf8 } from './awkward-state.ts';
 import type { Trip, Trips } from './installation.ts';
@@ -18,6 +19,26 @@ async function consume({ source, name }: Trip, ...options: readonly string[]): P
 
 async function download({ source, name }: Trip): Promise<Buffer> {
   return Buffer.from(await (await source.request('GET', `/topics/${name}/records`)).arrayBuffer());
+}
+
+/** Exports many pages, and deletes most records when the first bytes have arrived. */
+async function downloadWhileDeleted({ source, name, random }: Trip, query: string): Promise<unknown> {
+  const count = 60;
+  await createTopic(source, name);
+  for (let offset = 0; offset < count; offset++)
+    await append(source, name, [[{ ...awkwardRecord(random), value: 'x'.repeat(1_000_000) }]]);
+  const response = await source.request('GET', `/topics/${name}/records?${query}`);
+  const topics = [{ name, partitions: [{ partitionIndex: 0, offset: count - 1 }] }];
+  await source.client.call(apis.deleteRecords, 2, { topics, timeoutMs: 30_000 });
+  return response.text().then(
+    (text) => `${text.split('\n').length - 1} of ${count} records`,
+    () => 'failed',
+  );
+}
+
+/** The import refuses these when `--json-values` has embedded them. */
+function isRefusedJson(value: string | null): boolean {
+  return /^(?:[\d.]+|true|false|\[\s*\]|\{\s*\})$/.test(value?.trim() ?? '') && !/^0\d/.test(value ?? '');
 }
 
 /** Each returns the lines of JSON that `produce --from-json` reads. */
@@ -48,6 +69,30 @@ const jsonTrips = Object.entries(exporters).flatMap(([exporter, save]) =>
 /** Records leave one cluster and enter another. */
 export const recordTrips: Trips = {
   ...Object.fromEntries(jsonTrips),
+
+  async 'consume --json-values → produce --from-json'(trip) {
+    const { target, name, random } = trip;
+    const lookalikes = ['"on"', 'null', '{"base64":"aGk="}'].map((value) => ({ ...awkwardRecord(random), value }));
+    const content = awkwardTopic(random).map((records) => [
+      ...records.filter(({ value }) => !isRefusedJson(value)),
+      ...lookalikes,
+    ]);
+    await fill(trip, content);
+    await target.run(['produce', name, '--from-json', '--strict'], await consume(trip, '--json-values'));
+    expect(await readTopic(target, name)).toEqual(content);
+  },
+
+  async 'GET /topics/:topic/records → no file, if a deletion leaves a gap in it'(trip) {
+    expect(await downloadWhileDeleted(trip, 'from=oldest')).toBe('failed');
+  },
+
+  async 'GET /topics/:topic/records → no file, if it is strict and its oldest records are deleted'(trip) {
+    expect(await downloadWhileDeleted(trip, 'strict=true')).toBe('failed');
+  },
+
+  async 'GET /topics/:topic/records → a shorter file, if only its oldest records are deleted'(trip) {
+    expect(await downloadWhileDeleted(trip, 'from=newest')).toMatch(/^[1-5]?\d of 60 records$/);
+  },
 
   async 'button Save as JSON → produce --from-json FILE'(trip) {
     const { target, name, file } = trip;
