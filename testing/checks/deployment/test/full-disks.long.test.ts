@@ -82,9 +82,8 @@ describe.skipIf(!hasProgram('prometheus') || !mayMount)('with Prometheus, and th
     await warning();
     // The forecast needs several measurements. Soft assertions report all that another build lacks in one run.
     const forecast = /Records are refused in .* The largest topics in .*: big \(/;
-    await expect
-      .soft(vi.waitFor(async () => expect(await warning()).toMatch(forecast), waiting))
-      .resolves.toBeUndefined();
+    const hasForecast = async (): Promise<boolean> => forecast.test(await warning());
+    await expect.soft(vi.waitUntil(hasForecast, waiting), 'the alert has a forecast').resolves.toBe(true);
     expect(await prometheus.alerts()).not.toContain('StreamBusDiskFull');
     const completeWork = await beginWork(cluster);
 
