@@ -139,6 +139,7 @@ it('does not take a topic for compacted if its settings cannot be read', async (
   });
   await expect(cluster.table(prices, { allowUncompacted: false })).rejects.toThrow('DescribeConfigs permission');
   await cluster.table(prices);
+  await real.connect({ strict: true }, { dial: broker.dial }).table(prices);
   await expect.poll(() => warnings).toEqual([expect.stringContaining('DescribeConfigs permission')]);
   errorCode = errorCodes.REQUEST_TIMED_OUT;
   await expect(cluster.table(await real.topic(), { allowUncompacted: false })).rejects.toThrow('is not compacted');

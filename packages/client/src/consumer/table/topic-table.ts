@@ -345,7 +345,8 @@ export class TopicTable implements LiveTable<unknown, unknown> {
       const isRequired = allowUncompacted === false;
       this.#retention = await (isRequired ? this.#link.retry(`cannot read the settings of ${name}`, read) : read());
     } catch (thrown) {
-      if (allowUncompacted === false) throw thrown;
+      // A `strict` client whose user may only read has made no mistake.
+      if (this.#options.allowUncompacted === false) throw thrown;
       const isDenied = thrown instanceof ClientError && thrown.kafkaError === 'TOPIC_AUTHORIZATION_FAILED';
       if (isDenied && !allowUncompacted) warnOnce(thrown.message);
     }
