@@ -33,16 +33,17 @@ async function run(options: RecoverOptions, context: LocalContext): Promise<void
   const { dataDir, acceptLoss: acceptsLoss = false } = options;
   const { disk, clock } = context;
   // Every "streambus cluster" command loads this file, and no other one needs broker code.
-  const [{ recoverCluster }, { inspectReplicas }, { processDirectory }, { describeRecovery }] = await Promise.all([
-    import('@streambus/cluster/recovery'),
-    import('@streambus/partitions/inspection'),
-    import('@streambus/supervisor'),
-    import('../recovery/describe-recovery.ts'),
-  ]);
+  const [{ recoverCluster }, { inspectReplicas }, { findFurtherDirectories }, { describeRecovery }] = await Promise.all(
+    [
+      import('@streambus/cluster/recovery'),
+      import('@streambus/partitions/inspection'),
+      import('../recovery/further-directories.ts'),
+      import('../recovery/describe-recovery.ts'),
+    ],
+  );
   if ((await disk.stat(dataDir)) === undefined)
     throw new CliError('CLI_FAILED', `--data-dir ${dataDir} does not exist`);
-  const names = (await disk.list(dataDir)).map(({ name }) => name).filter((name) => processDirectory.test(name));
-  const furtherDirs = names.sort().map((name) => `${dataDir}/${name}`);
+  const furtherDirs = await findFurtherDirectories(disk, dataDir);
   const dependencies = { disk, clock, random: nodeRandom, inspectReplicas };
   const result = await recoverCluster({ dataDir, furtherDirs, acceptsLoss }, dependencies).catch((thrown: unknown) => {
     if (thrown instanceof DiskError && thrown.code === 'DISK_FULL') {
