@@ -85,7 +85,9 @@ describe.skipIf(!hasProgram('prometheus') || !mayMount)('with Prometheus, and th
     const hasForecast = async (): Promise<boolean> => forecast.test(await warning());
     await expect.soft(vi.waitUntil(hasForecast, waiting), 'the alert has a forecast').resolves.toBe(true);
     expect(await prometheus.alerts()).not.toContain('StreamBusDiskFull');
-    const completeWork = await beginWork(cluster);
+    const begun = beginWork(cluster);
+    await expect.soft(begun, 'work begins').resolves.toBeDefined();
+    const completeWork = async (): Promise<void> => (await begun)();
 
     // More than fits: the producers wait at the floor.
     const producing = (async () => {
