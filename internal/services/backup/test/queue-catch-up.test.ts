@@ -23,7 +23,8 @@ import { saveEverything } from './save-everything.ts';
 import { SimulatedLog } from './simulated-cluster.ts';
 import { clusterId, metadataOf, topicId } from './simulated-metadata.ts';
 
-const recentBytes = 3 * 1024 * 1024;
+/** More than one object of recent records takes. */
+const recentBytes = 9 * 1024 * 1024;
 
 function queueMetadata(changes: Partial<Partition>): MetadataState {
   const state = metadataOf(changes, 1);

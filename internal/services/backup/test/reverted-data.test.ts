@@ -59,7 +59,7 @@ it.each([
 });
 
 it('a backup is reported as incomplete until its replacement is uploaded', async () => {
-  const large = 'x'.repeat(150_000);
+  const large = 'x'.repeat(500_000);
   const world = await revertedTwice(false, [large, large, large]);
   let uploads = 0;
   const before = (request: string, key: string): void => {

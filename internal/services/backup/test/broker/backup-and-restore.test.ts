@@ -36,7 +36,8 @@ it('restores records, offsets and settings, also of a topic that was deleted sin
   using directory = makeDirectory();
   const [backup, data] = [join(directory.path, 'backup'), join(directory.path, 'data')];
   mkdirSync(backup);
-  const location = { backupLocation: `file:${backup}`, backupMaxDelayMs: 1000 };
+  // Each stop uploads the rest. With a short delay, a slow stop would look like an outage before `untilMs`.
+  const location = { backupLocation: `file:${backup}`, backupMaxDelayMs: 60_000 };
   const first = await start(data, location);
   const topicId = await createTopic(first.client, 'orders', 1, { 'retention.ms': '-1' });
   await produceValues(first.client, 'orders', ['a', 'b', 'c']);
