@@ -19,5 +19,5 @@ it.each([
   ['tested-broker.cjs', true],
 ])('%s has the code of faults: %s', (program, hasFaults) => {
   expect(codeOf(program).size).toBeGreaterThan(10);
-  expect([...codeOf(program).values()].some((code) => code.includes('RequestFaults = class'))).toBe(hasFaults);
+  expect([...codeOf(program).values()].some((code) => /RequestFaults ?= ?class/.test(code))).toBe(hasFaults);
 });

@@ -38,6 +38,8 @@ function shownCommands(): ReadonlyMap<string, ReadonlySet<string>> {
       'mirror',
       'backup',
       'delayed',
+      'records',
+      'dead-letters',
       'schedules',
     ].includes(command)
       ? `${command} ${second}`

@@ -34,9 +34,12 @@ export function describeDisk(disk: DiskReport): string {
   const forecast = fullInMs < 0 ? 'is almost full' : `will be full in about ${formatTime(fullInMs)}`;
   const floor = floorBytes > 0 ? `, and the floor is ${formatBytes(floorBytes)} (disk.free.min.bytes)` : '';
   const largest = topics.slice(0, namedTopics).map(({ name, sizeBytes }) => `${name} (${formatBytes(sizeBytes)})`);
+  const which = `${brokerId} (${path})`;
+  const state = refusesRecords(disk)
+    ? `the disk of broker ${which} is full`
+    : `the disk of broker ${which} ${forecast}`;
   return (
-    `the disk of broker ${brokerId} (${path}) ${refusesRecords(disk) ? 'is full' : forecast}: ` +
-    `${formatBytes(freeBytes)} of ${formatBytes(totalBytes)} are free${floor}${inodes}${quota}` +
+    `${state}: ${formatBytes(freeBytes)} of ${formatBytes(totalBytes)} are free${floor}${inodes}${quota}` +
     (largest.length > 0 ? `; its largest topics are ${largest.join(', ')}` : '') +
     describeSetAside(disk)
   );

@@ -119,6 +119,8 @@ export const kindsByOwner: Readonly<Record<string, readonly StateKind[]>> = {
       ...copied,
     },
   ],
+  // It only reports on the state of the others.
+  budgets: [],
   balancer: [
     {
       name: 'placement',

@@ -1,7 +1,7 @@
 import { connect } from '@streambus/client';
 import { errorName, jobHeaders, manageSchedules, scheduleActions } from '@streambus/kafka';
 import { createTopic, fresh, useBroker } from '@streambus-testing/broker';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 
 const test = useBroker();
 const queueConfig = { 'streambus.queue.enable': 'true' };
@@ -9,7 +9,18 @@ const queueConfig = { 'streambus.queue.enable': 'true' };
 async function create(topic: string, headers: Readonly<Record<string, string>>, cron = '@every 100ms') {
   const list = Object.entries(headers).map(([key, value]) => ({ key, value: Buffer.from(value) }));
   const request = { name: topic, topic, cron, value: Buffer.from('1'), headers: list, sendsMissed: false };
-  return test.client.call(manageSchedules, 1, { ...request, action: scheduleActions.indexOf('create') });
+  // The first schedule waits for the topic of all schedules, which a client does by retrying.
+  return await vi.waitFor(
+    async () => {
+      const response = await test.client.call(manageSchedules, 1, {
+        ...request,
+        action: scheduleActions.indexOf('create'),
+      });
+      expect(errorName(response.errorCode)).not.toMatch(/^COORDINATOR_/);
+      return response;
+    },
+    { timeout: 120_000 },
+  );
 }
 
 it('a schedule with an id skips runs while one is unfinished, and one with a key makes them wait', async () => {
@@ -24,6 +35,7 @@ it('a schedule with an id skips runs while one is unfinished, and one with a key
   const workers = [skips, waits].map((queue) => queue.work({ concurrency: 5 }, handle));
   await Promise.all(workers.map(({ ready }) => ready));
   const created = await create(skips.name, { [jobHeaders.id]: 'sync', trace: 'abc' });
+  expect(errorName(created.errorCode)).toBe('NONE');
   expect(created.schedules[0]?.headers.map(({ key, value }) => `${key}=${value && Buffer.from(value)}`)).toEqual([
     'streambus.job.id=sync',
     'trace=abc',

@@ -77,7 +77,7 @@ export const troubleshootingCases: Readonly<Record<string, Coverage>> = {
   'a partition is offline: its files cannot be opened': { fault: 'the files of a replica cannot be opened' },
 
   'a budget is nearly full, a budget is full': { file: 'budgets.long.test.ts' },
-  'a CA of listener … expires': { file: 'alerts.long.test.ts' },
+  '… of listener … expires (CA)': { file: 'alerts.long.test.ts' },
   'the journal keeps the records of a failed log': { reason: 'it follows a failed replica, which has its own case' },
   'closed a connection': ofClient,
   'truncated the incomplete end of a log': repaired,

@@ -21,10 +21,10 @@ export class BudgetWatch {
     const reached = [thresholds.full, thresholds.nearlyFull].find((threshold) => share > threshold) ?? 0;
     if (reached <= (this.#logged.get(name) ?? 0)) return;
     this.#logged.set(name, reached);
-    const state = reached === thresholds.full ? 'full' : 'nearly full';
+    const state = reached === thresholds.full ? 'a budget is full' : 'a budget is nearly full';
     this.#logger.warn(
       { budget: name, used, limit, unit, largestUser: largestUser()?.name },
-      `a budget is ${state}: ${name} is at ${Math.round(100 * share)} % of its limit; ${remedy}`,
+      `${state}: ${name} is at ${Math.round(100 * share)} % of its limit; ${remedy}`,
     );
   }
 }
