@@ -1,3 +1,4 @@
+import { is } from '@streambus/runtime';
 import { findOffsets } from '../admin/offsets.ts';
 import { topicName } from '../admin/topic-name.ts';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
@@ -49,7 +50,10 @@ export async function* selectDeadLetters(
     if (sourceName !== undefined && letter.source?.topic !== sourceName) continue;
     if (group !== undefined && letter.group !== group) continue;
     if (since !== undefined && record.timestamp < since.getTime()) continue;
-    if (filter === undefined || (await filter(letter))) yield letter;
+    const isSelected = filter === undefined || (await filter(letter));
+    // A filter that forgets to return would otherwise select nothing, and report success.
+    check('the result of filter', isSelected, is.boolean);
+    if (isSelected) yield letter;
   }
   // An aborted read ends like a complete one.
   signal?.throwIfAborted();

@@ -38,6 +38,11 @@ await Promise.all(['parcels', 'tips'].map((name) => own.send(name, record)));
 await own.admin.deleteRecords([{ ...first, offset: 1 }]);
 const missing = { from: { 0: 0 }, onMissing() {} };
 
+for (const name of ['failed', 'replayed']) await own.admin.createTopic(name, { partitions: 1 });
+const origin = { '__dlq.errors.topic': 'tips', '__dlq.errors.partition': '0', '__dlq.errors.offset': '0' };
+await own.send('failed', { ...record, headers: origin });
+const selection = { source: 'tips', since: new Date(0), includeReplayed: true };
+
 async function created(t: Trial): Promise<string> {
   const name = t.unique();
   await own.admin.createTopic(name, { partitions: 1 });
@@ -97,7 +102,7 @@ const clusters = new WeakMap<Trial, Cluster>();
 const acl = { principal: 'User:ann', permission: 'allow', operation: 'read', resource: 'topic', name: 'orders' };
 
 await misuse('@streambus/client', {
-  opaque: ['OpenTelemetryApi', 'StandardSchema', 'ClientPorts', 'Codec', 'AnyCodec'],
+  opaque: ['Cluster', 'OpenTelemetryApi', 'StandardSchema', 'ClientPorts', 'Codec', 'AnyCodec'],
   examples: {
     connect: {
       args: () => [bootstrap, { strict: true }],
@@ -112,8 +117,8 @@ await misuse('@streambus/client', {
     json: { args: () => [], use: roundTrip },
     nullable: { args: () => [text], use: roundTrip },
     RetryAfter: () => [100],
-    listDeadLetters: { args: () => [own, 'orders', { source: 'tips', since: new Date(0) }], complete: firstOf },
-    replayDeadLetters: () => [own, 'orders', { source: 'tips', since: new Date(0) }],
+    listDeadLetters: { args: () => [own, 'failed', selection], complete: firstOf },
+    replayDeadLetters: () => [own, 'failed', { ...selection, to: 'replayed' }],
     'connect().ping': () => [],
     'connect().send': () => ['parcels', { ...record, headers: { source: 'web' } }],
     'connect().sendAll': () => ['parcels', [record]],

@@ -70,6 +70,7 @@ await misuse('@streambus/coordinator', {
       use: (allocator: ProducerIdAllocator) => allocator.allocate(),
     },
   },
+  documented: { [reasons.notCalled]: ['*(options.mayLackEpochs: throws)', '*(options.mayLackEpochs: re*)'] },
   exempt: {
     [reasons.errorClass]: 'CoordinatorError',
     [reasons.pure]: 'decodeTransactionRecord transactionRecord markerEpoch committedBeyond sharedBeyond noTopics',

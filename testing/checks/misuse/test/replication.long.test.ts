@@ -53,6 +53,8 @@ await misuse('@streambus/replication', {
       '*(options.remote: re*)',
       '*(dependencies.exemptsNewRecords: throws)',
       '*(dependencies.exemptsNewRecords: re*)',
+      '*(dependencies.refuseCopies: throws)',
+      '*(dependencies.refuseCopies: re*)',
       '*(dependencies.find: throws)',
       '*(dependencies.find: re*)',
       '*(dependencies.stream: throws)',

@@ -83,7 +83,7 @@ export class TopicTable implements LiveTable<unknown, unknown> {
     await this.#loaded.promise;
     const checked = this.#checkRetention();
     // A warning is not worth another round trip before the table can be used.
-    if (this.#allowUncompacted === false)
+    if (this.#options.allowUncompacted === false)
       await checked.catch((thrown) => this.close().then(() => Promise.reject(thrown)));
   }
 
@@ -162,11 +162,6 @@ export class TopicTable implements LiveTable<unknown, unknown> {
   get #current(): ReadonlyMap<unknown, Version> {
     if (this.#failure !== undefined) throw this.#failure.thrown;
     return this.#contents.values;
-  }
-
-  /** Undefined: accepted with a warning. */
-  get #allowUncompacted(): boolean | undefined {
-    return this.#options.allowUncompacted ?? (this.#link.settings.strict ? false : undefined);
   }
 
   get #lastError(): unknown {
@@ -339,14 +334,13 @@ export class TopicTable implements LiveTable<unknown, unknown> {
   /** @throws ClientError with `allowUncompacted: false`, unless the topic is known to keep its keys */
   async #checkRetention(): Promise<void> {
     const { name } = this.#topic;
-    const allowUncompacted = this.#allowUncompacted;
+    const { allowUncompacted } = this.#options;
     const read = (): Promise<TableRetention> => readRetention(this.#link, name);
     try {
       const isRequired = allowUncompacted === false;
       this.#retention = await (isRequired ? this.#link.retry(`cannot read the settings of ${name}`, read) : read());
     } catch (thrown) {
-      // A `strict` client whose user may only read has made no mistake.
-      if (this.#options.allowUncompacted === false) throw thrown;
+      if (allowUncompacted === false) throw thrown;
       const isDenied = thrown instanceof ClientError && thrown.kafkaError === 'TOPIC_AUTHORIZATION_FAILED';
       if (isDenied && !allowUncompacted) warnOnce(thrown.message);
     }
