@@ -25,6 +25,7 @@ import { memoryBudgetsOf } from '@streambus/settings';
 import { LeaderHints } from '../responses/leader-hints.ts';
 import { noTopicId } from '../responses/topic-id.ts';
 import type { BrokerServices } from '../services/services.ts';
+import { catchUpWithElections } from './catch-up.ts';
 import {
   type FetchedPartition,
   type FetchPlan,
@@ -67,6 +68,8 @@ interface Requester {
   /** Whether the client's connection can send records directly from files. */
   readonly toSend: boolean;
   mayRead(topic: string): boolean;
+  /** See {@link catchUpWithElections}. It runs at most once for a request. */
+  catchUp(): Promise<boolean>;
 }
 
 /** The result of reading all requested partitions once. */
@@ -130,7 +133,9 @@ async function fetch(
   const isCommitted = request.isolationLevel === readCommitted;
   const reader: FetchReader = { kind: 'consumer', readsFromFollowers, ...(isCommitted && { isolation: 'committed' }) };
   const mayRead = (topic: string): boolean => services.authorizer.allows(context, 'read', 'topic', topic);
-  const requester: Requester = { rackId, reader, isCommitted, toSend: context.sendsFiles === true, mayRead };
+  let caughtUp: Promise<boolean> | undefined;
+  const catchUp = (): Promise<boolean> => (caughtUp ??= catchUpWithElections(services));
+  const requester: Requester = { rackId, reader, isCommitted, toSend: context.sendsFiles === true, mayRead, catchUp };
   const deadlineMs = services.clock.monotonicMs() + Math.max(0, request.maxWaitMs);
   let hurry: AbortSignal | undefined;
   for (;;) {
@@ -345,24 +350,33 @@ type Found = Exclude<PartitionFetchAnswer, { kind: 'refused' }>;
 async function readOne(
   partition: Partition,
   request: PartitionRequest,
-  { reader, toSend }: Requester,
+  { reader, toSend, catchUp }: Requester,
   remainingBytes: number,
   isFirst: boolean,
 ): Promise<Found | ErrorName> {
   const { currentLeaderEpoch, fetchOffset, lastFetchedEpoch } = request;
   const maxBytes = Math.min(request.partitionMaxBytes, Math.max(0, remainingBytes));
+  const wanted = {
+    reader,
+    // Any negative number means none.
+    currentLeaderEpoch: Math.max(currentLeaderEpoch, -1),
+    fetchOffset,
+    lastFetchedEpoch,
+    maxBytes: Math.max(maxBytes, 0),
+    minOneBatch: isFirst,
+    toSend,
+  };
   try {
-    const fetched = partition.fetch({
-      reader,
-      // Any negative number means none.
-      currentLeaderEpoch: Math.max(currentLeaderEpoch, -1),
-      fetchOffset,
-      lastFetchedEpoch,
-      maxBytes: Math.max(maxBytes, 0),
-      minOneBatch: isFirst,
-      toSend,
-    });
-    const response = fetched instanceof Promise ? await fetched : fetched;
+    const fetched = partition.fetch(wanted);
+    let response = fetched instanceof Promise ? await fetched : fetched;
+    if (
+      response.kind === 'refused' &&
+      response.error === 'OFFSET_OUT_OF_RANGE' &&
+      fetchOffset > response.highWatermark
+    ) {
+      if (!(await catchUp())) return 'NOT_LEADER_OR_FOLLOWER';
+      response = await partition.fetch(wanted);
+    }
     if (response.kind === 'refused') return response.error;
     return response;
   } catch (thrown) {
