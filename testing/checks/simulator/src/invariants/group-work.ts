@@ -13,6 +13,8 @@ export const groupWork: CreateInvariant = (violated) => {
   const joining = new Map<string, number>();
   /** By group and partition: everything below was handled by some member. */
   const handled = new Map<string, number>();
+  /** By group and partition: the records above that which some member has finished. The next member skips them. */
+  const finished = new Map<string, Set<number>>();
   return {
     name: 'Group Work',
     source: 'Kafka, design, section 4.5: each partition is consumed by exactly one consumer of a group; KIP-62',
@@ -37,6 +39,21 @@ export const groupWork: CreateInvariant = (violated) => {
       const before = handled.get(key) ?? 0;
       if (fromOffset > before) violated(`${group} goes on at ${fromOffset} of ${partition}; it has handled ${before}`);
       handled.set(key, Math.max(before, endOffset));
+    },
+    onBegun(group, partition, offset, unfinished) {
+      const key = `${group}/${partition}`;
+      let missing = handled.get(key) ?? 0;
+      while (missing < offset && (unfinished.has(missing) || finished.get(key)?.has(missing))) missing++;
+      if (missing < offset) violated(`${group} goes on at ${offset} of ${partition}; nobody has handled ${missing}`);
+    },
+    onFinished(group, partition, offset) {
+      const key = `${group}/${partition}`;
+      let next = handled.get(key) ?? 0;
+      if (offset < next) return;
+      const ahead = (finished.get(key) ?? new Set<number>()).add(offset);
+      while (ahead.delete(next)) next++;
+      finished.set(key, ahead);
+      handled.set(key, next);
     },
   };
 };

@@ -160,4 +160,11 @@ export interface KafkaObserver {
   onAccepted(acceptance: Acceptance): void;
   /** A member of a group has handled the records from one offset to before another, and is about to commit that. */
   onHandled(group: string, partition: string, fromOffset: number, endOffset: number): void;
+  /**
+   * A member that works on several records at a time begins one. It begins them in order, and finishes them in any.
+   *
+   * @param unfinished - the offsets that this member has begun and not finished
+   */
+  onBegun(group: string, partition: string, offset: number, unfinished: ReadonlySet<number>): void;
+  onFinished(group: string, partition: string, offset: number): void;
 }

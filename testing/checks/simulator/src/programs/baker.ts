@@ -8,7 +8,6 @@ import {
   leaveWithin,
   type ProgramParts,
 } from './client-program.ts';
-import { HandledRecords } from './handled-records.ts';
 
 const group = 'bakers';
 const maxStayMs = 10_000;
@@ -40,7 +39,7 @@ export class Baker {
     const { client, observer, note, isAbandoned } = this.#parts;
     const { random, clock } = client.parts.process;
     const { signal } = leaveWithin(maxStayMs, this.#parts);
-    const handled = new HandledRecords((partition, from, to) => observer.onHandled(group, partition, from, to));
+    const unfinishedByPartition = new Map<number, Set<number>>();
     const concurrency = 1 + random.below(4);
     note(() => `works on ${topic}, on ${concurrency} records at a time`);
     const options = {
@@ -57,10 +56,13 @@ export class Baker {
       },
     };
     await cluster.run(topic, options, async ({ partition, offset }) => {
-      const finish = handled.begin(`${topic}-${partition}`, offset);
+      const unfinished = unfinishedByPartition.get(partition) ?? new Set<number>();
+      unfinishedByPartition.set(partition, unfinished.add(offset));
+      observer.onBegun(group, `${topic}-${partition}`, offset, unfinished);
       if (random.below(10) === 0) await delay(clock, random.below(50));
       if (random.below(100) < failurePercent) throw new Error('the oven is cold');
-      finish();
+      unfinished.delete(offset);
+      observer.onFinished(group, `${topic}-${partition}`, offset);
     });
     note(() => `leaves ${topic}`);
   }

@@ -125,6 +125,15 @@ export class BrokerChecker implements KafkaObserver {
     for (const invariant of this.#holding(partition)) invariant.onHandled?.(group, partition, fromOffset, endOffset);
   }
 
+  onBegun(group: string, partition: string, offset: number, unfinished: ReadonlySet<number>): void {
+    if (this.#replicas.areOffsetsAbandoned) return;
+    for (const invariant of this.#holding(partition)) invariant.onBegun?.(group, partition, offset, unfinished);
+  }
+
+  onFinished(group: string, partition: string, offset: number): void {
+    for (const invariant of this.#holding(partition)) invariant.onFinished?.(group, partition, offset);
+  }
+
   onQueues(node: NodeWatch, queues: Iterable<BrokerQueue>): void {
     const all = [...queues];
     for (const invariant of this.#invariants) invariant.onQueues?.(node, all);
