@@ -1,6 +1,15 @@
-import { type LogFields, StreamBusError } from '@streambus/runtime';
+import { DiskError, type LogFields, StreamBusError } from '@streambus/runtime';
 import type { Blemishes } from '../cluster/node-watch.ts';
 import type { CreateInvariant } from './invariant.ts';
+
+/** How a broker reports files that are missing, damaged or older than they should be. */
+const codesOfLosses: readonly string[] = [
+  'BROKER_METADATA_LOST',
+  'RAFT_NODE_IDENTITY_MISSING',
+  'RAFT_NODE_STORAGE_DAMAGED',
+  'PARTITION_DAMAGED',
+  'LOG_DAMAGED',
+];
 
 /**
  * A broker ends its work, could not begin it, or logs an error, only for what was done to its disk. That it cannot begin because the others do not respond
@@ -10,8 +19,7 @@ export const noTroubleWithoutAFault: CreateInvariant = (violated) => ({
   name: 'No Trouble Without a Fault',
   source: 'CONTRIBUTING: an error line is for what a person has to look at',
   onBrokerFailed({ id, blemishes }, error) {
-    if (blemishes.errors + blemishes.losses > 0 || (error instanceof StreamBusError && error.retriable)) return;
-    violated(`broker ${id} fails: ${error.message}`);
+    if (!isExplained(blemishes, error)) violated(`broker ${id} fails: ${error.message}`);
   },
   onErrorLine({ id, blemishes }, message, fields) {
     if (isExcused(blemishes, fields)) return;
@@ -20,10 +28,24 @@ export const noTroubleWithoutAFault: CreateInvariant = (violated) => ({
   },
 });
 
-function isExcused({ errors, stalls, losses }: Blemishes, { err, why, waitingFor }: LogFields): boolean {
-  if (losses > 0) return true;
+function isExcused(blemishes: Blemishes, { err, why, waitingFor }: LogFields): boolean {
+  if (err !== undefined) return isExplained(blemishes, err);
+  const { errors, stalls, losses } = blemishes;
   // A leader of the metadata says why it gives up; other lines without an error tell of what no disk can do.
   if (waitingFor !== undefined) return stalls > 0;
-  if (err === undefined) return why !== undefined && errors + stalls > 0;
-  return err instanceof StreamBusError && (errors > 0 || err.retriable);
+  return losses > 0 || (why !== undefined && errors + stalls > 0);
+}
+
+/** Whether the error passes by itself, or has a cause of the kind that was injected. A programming error never has. */
+function isExplained({ errors, losses }: Blemishes, error: unknown): boolean {
+  const causes = causesOf(error);
+  if (!causes.every((cause) => cause instanceof StreamBusError)) return false;
+  if (causes[0]?.retriable === true) return true;
+  return causes.some(
+    (cause) => (errors > 0 && cause instanceof DiskError) || (losses > 0 && codesOfLosses.includes(cause.code)),
+  );
+}
+
+function causesOf(error: unknown): readonly unknown[] {
+  return error instanceof Error && error.cause !== undefined ? [error, ...causesOf(error.cause)] : [error];
 }
