@@ -20,6 +20,7 @@ const { values } = parseArgs({
     'warm-up-seconds': { type: 'string', default: '60' },
     rate: { type: 'string' },
     flush: { type: 'string' },
+    'no-backup': { type: 'boolean', default: false },
     out: { type: 'string', default: join(tmpdir(), `streambus-bench-sustained-${Date.now()}`) },
     draw: { type: 'string' },
   },
@@ -30,7 +31,8 @@ const givenRate = values.rate === undefined ? undefined : readNumber('rate', val
 const plans = readParts('systems', values.systems, systems).flatMap((system) => {
   const defaultFlush = system === 'kafka' ? 'os' : 'acked';
   const chosen = readParts('flush', values.flush ?? defaultFlush, flushes);
-  return chosen.map((flush) => ({ system, flush, warmUpSeconds, durationSeconds }));
+  const hasBackup = system === 'streambus' && !values['no-backup'];
+  return chosen.map((flush) => ({ system, flush, hasBackup, warmUpSeconds, durationSeconds }));
 });
 const maxProbeSeconds = 30;
 

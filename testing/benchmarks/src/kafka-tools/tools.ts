@@ -3,7 +3,8 @@ import { javaLibraries } from '@streambus-testing/ecosystem';
 import { runProgram } from '@streambus-testing/harness';
 import { whenInSync } from '../broker/cluster-calls.ts';
 import { cpuTimeMs } from '../broker/process-usage.ts';
-import { type Contender, deleteMeasuredTopic } from '../cluster/contender.ts';
+import { type Contender, deleteMeasuredTopic, setFlush } from '../cluster/contender.ts';
+import { flushes } from '../cluster/plan.ts';
 
 export const recordBytes = 1000;
 const latencyRecords = 3000;
@@ -19,13 +20,24 @@ export const titles = {
 
 export type Figures = Readonly<Record<keyof typeof titles, number>>;
 
+/** With `default`, StreamBus syncs and Apache Kafka does not. */
+export const durabilities = ['default', ...flushes] as const;
+
+/** The tools that can be left out. The producer always runs. */
+export const optionalTools = ['consume', 'latency'] as const;
+
+export interface Task {
+  readonly topic: string;
+  readonly partitions: number;
+  readonly records: number;
+  readonly flush: (typeof durabilities)[number];
+  /** Their figures are NaN. */
+  readonly skipped: readonly (typeof optionalTools)[number][];
+}
+
 /** Runs Kafka's three performance tools on a new topic that has a replica on every broker. @throws MissingError */
-export async function runTools(
-  contender: Contender,
-  topic: string,
-  partitions: number,
-  records: number,
-): Promise<Figures> {
+export async function runTools(contender: Contender, task: Task): Promise<Figures> {
+  const { topic, partitions, records, flush, skipped } = task;
   const { name, bootstrap, pids } = contender;
   const classPath = `${await javaLibraries('tools.xml')}/*`;
   const brokersMs = (): number => pids.reduce((sum, pid) => sum + cpuTimeMs(pid), 0);
@@ -46,23 +58,29 @@ export async function runTools(
   await using cluster = connect(bootstrap);
   await cluster.admin.createTopic(topic, { partitions, replicas: pids.length });
   await whenInSync(bootstrap.split(',')[0] ?? bootstrap, topic);
+  if (flush !== 'default') await setFlush(contender, topic, flush);
+  const notMeasured = [Number.NaN, Number.NaN] as const;
   const [produced, produceCpuUs] = await run(
     'ProducerPerformance',
     `--num-records ${records} --record-size ${recordBytes} --throughput -1`,
     // Only the final line has percentiles.
     /^(?<count>\d+) records sent, (?<figure>[\d.]+) records\/sec.* 99th/m,
   );
-  const [consumed, consumeCpuUs] = await run(
-    'ConsumerPerformance',
-    `--num-records ${records} --timeout 60000`,
-    // The fifth column is `data.consumed.in.nMsg`. The last one, `fetch.nMsg.sec`, leaves out joining the group.
-    /^(?:[^,\n]+, ){4}(?<count>\d+), .*, (?<figure>[\d.]+)$/m,
-  );
-  const [endToEndMs] = await run(
-    'EndToEndLatency',
-    `--num-records ${Math.min(records, latencyRecords)} --producer-acks all --record-size ${recordBytes}`,
-    /^Avg latency: (?<figure>[\d.]+)/m,
-  );
+  const [consumed, consumeCpuUs] = skipped.includes('consume')
+    ? notMeasured
+    : await run(
+        'ConsumerPerformance',
+        `--num-records ${records} --timeout 60000`,
+        // The fifth column is `data.consumed.in.nMsg`. The last one, `fetch.nMsg.sec`, leaves out joining the group.
+        /^(?:[^,\n]+, ){4}(?<count>\d+), .*, (?<figure>[\d.]+)$/m,
+      );
+  const [endToEndMs] = skipped.includes('latency')
+    ? notMeasured
+    : await run(
+        'EndToEndLatency',
+        `--num-records ${Math.min(records, latencyRecords)} --producer-acks all --record-size ${recordBytes}`,
+        /^Avg latency: (?<figure>[\d.]+)/m,
+      );
   await deleteMeasuredTopic(contender, topic);
   await runProgram('sync', []);
   return { produced, produceCpuUs, consumed, consumeCpuUs, endToEndMs };

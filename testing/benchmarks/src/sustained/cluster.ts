@@ -18,10 +18,10 @@ export interface TlsCluster extends Contender {
 /** With the default of five minutes, the disk would be full before the first check. */
 const retentionCheckMs = 10_000;
 
-/** Starts a cluster that ends with `stack`. StreamBus backs up to `backup`; Apache Kafka has no backup. */
+/** Starts a cluster that ends with `stack`. StreamBus backs up to `backup`, if given; Apache Kafka has no backup. */
 export async function startTlsCluster(
   system: System,
-  { directory, backup }: { readonly directory: string; readonly backup: string },
+  { directory, backup }: { readonly directory: string; readonly backup: string | undefined },
   stack: AsyncDisposableStack,
 ): Promise<TlsCluster> {
   const { ca, keystore } = await writeCertificates(directory);
@@ -39,7 +39,11 @@ export async function startTlsCluster(
     const settings = { ...common, 'inter.broker.listener.name': 'SSL' };
     return { ...(await startKafka(stack, { directory, listener, settings })), clients, adminUrls: [] };
   }
-  const settings = { ...common, 'peer.tls': 'required', 'backup.location': `file:${backup}` };
+  const settings = {
+    ...common,
+    'peer.tls': 'required',
+    ...(backup !== undefined && { 'backup.location': `file:${backup}` }),
+  };
   const cluster = await startStreamBus(stack, {
     dataDir: directory,
     settings: Object.entries(settings).map(([name, value]) => `${name}=${value}`),

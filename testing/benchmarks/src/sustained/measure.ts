@@ -24,6 +24,7 @@ export interface Second {
 export interface Plan {
   readonly system: System;
   readonly flush: Flush;
+  readonly hasBackup: boolean;
   /** Records per second; 0 for as many as possible. */
   readonly rate: number;
   readonly warmUpSeconds: number;
@@ -48,7 +49,9 @@ export async function measure(plan: Plan, program: string, owner: AsyncDisposabl
   await using stack = owner.use(new AsyncDisposableStack());
   const directory = stack.use(await makeTemporaryDirectory()).path;
   // Like a bucket, it does not share the brokers' disk.
-  const backup = stack.adopt(await mkdtemp('/dev/shm/streambus-backup-'), (path) => rm(path, { recursive: true }));
+  const backup = plan.hasBackup
+    ? stack.adopt(await mkdtemp('/dev/shm/streambus-backup-'), (path) => rm(path, { recursive: true }))
+    : undefined;
   const cluster = await startTlsCluster(plan.system, { directory, backup }, stack);
   const retention = { 'segment.bytes': 64 * mebibyte, 'retention.bytes': 128 * mebibyte };
   await createMeasuredTopic(cluster, topic, partitions, plan.flush, retention);
@@ -87,6 +90,7 @@ export async function measure(plan: Plan, program: string, owner: AsyncDisposabl
       peakDiskBytes = Math.max(peakDiskBytes, Number.parseInt(stdout.toString(), 10) * 1024);
       const { bavail, bsize } = await statfs(directory);
       if (bavail * bsize < minFreeBytes) throw new Error(`less than ${minFreeBytes / 1e9} GB are free in ${directory}`);
+      if (backup === undefined) continue;
       await freeBackupBlocks(backup);
       backupLagSeconds = Math.max(backupLagSeconds, ...(await readMetric(cluster, 'streambus_backup_lag_seconds')));
     }
@@ -101,8 +105,10 @@ export async function measure(plan: Plan, program: string, owner: AsyncDisposabl
     'consumed, MB': consumedBytes / 1e6,
     'peak on disk, MB': peakDiskBytes / 1e6,
     'read by compaction, MB': await megabytes('streambus_compacted_bytes_total'),
-    'written to the backup, MB': await megabytes('streambus_backup_saved_bytes_total'),
-    'longest backup lag, s': backupLagSeconds,
+    ...(plan.hasBackup && {
+      'written to the backup, MB': await megabytes('streambus_backup_saved_bytes_total'),
+      'longest backup lag, s': backupLagSeconds,
+    }),
   };
   return { ...plan, seconds: seconds.slice(plan.warmUpSeconds), work };
 }

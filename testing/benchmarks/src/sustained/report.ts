@@ -2,8 +2,8 @@ import { median } from '../statistics.ts';
 import { formatNumber, printTable } from '../table.ts';
 import type { Result, Second } from './measure.ts';
 
-function describe({ system, flush, rate }: Result): string {
-  const name = system === 'kafka' ? 'Apache Kafka, which has no backup' : 'StreamBus with a backup';
+function describe({ system, flush, hasBackup, rate }: Result): string {
+  const name = `${system === 'kafka' ? 'Apache Kafka' : 'StreamBus'} ${hasBackup ? 'with' : 'without'} a backup`;
   return `${name}, ${flush === 'acked' ? 'synced' : 'not synced'}, ${formatNumber(rate)} records/s`;
 }
 
@@ -22,9 +22,13 @@ export function printSummary(results: readonly Result[]): void {
       ...work,
     };
   });
-  const names = Object.keys(summaries[0] ?? {});
-  const rows = names.map((name) => [name, ...summaries.map((summary) => summary[name] ?? Number.NaN)]);
-  printTable('From the planned time of a send to its acknowledgement', ['', ...results.map((one) => one.system)], rows);
+  const hasRatio = results.length === 2;
+  const rows = [...new Set(summaries.flatMap(Object.keys))].map((name) => {
+    const figures = summaries.map((summary) => summary[name] ?? Number.NaN);
+    return [name, ...figures, ...(hasRatio ? [figures.reduce((first, second) => first / second)] : [])];
+  });
+  const headings = ['', ...results.map(({ system, flush }) => `${system}, ${flush}`), ...(hasRatio ? ['ratio'] : [])];
+  printTable('From the planned time of a send to its acknowledgement', headings, rows);
   for (const result of results) {
     const worst = [...result.seconds.entries()].toSorted(([, a], [, b]) => b.worstMs - a.worstMs).slice(0, 10);
     const cells = worst.map(([second, { p99Ms, worstMs }]) => [`${second}`, p99Ms, worstMs]);
