@@ -36,7 +36,7 @@ jobs:
       matrix:
         shard: ${{ fromJSON(needs.shards.outputs.names) }}
     steps:
-      # The upgrade tests build earlier releases from the history.
+      # The upgrade tests and the benchmark build earlier releases from the history.
       - uses: actions/checkout@v5
         with:
           fetch-depth: 0

@@ -13,7 +13,8 @@
  * A number of partitions may follow: records go to each of them in turn, and come from all of them. Default: 1. For `paced`, `through` and `sustain`
  * the records per second may follow it.
  *
- * CLIENT_PROPERTIES in the environment has further properties of librdkafka, `key=value`, one on each line.
+ * CLIENT_PROPERTIES in the environment has further properties of librdkafka, `key=value`, one on each line. They override those of the mode.
+ * RECORD_VALUES names a file from which `produce` and `paced` cut their values in turn. Without it, all bytes of a value are the same.
  *
  * librdkafka sends a request for each partition. Without idempotence it has any number of them in flight, and Apache Kafka handles one of a connection
  * at a time, so that they queue for seconds at a thousand records per second. An idempotent producer has at most five in flight, and larger batches.
@@ -27,6 +28,7 @@
 #include <time.h>
 
 #define MAX_SAMPLES 4000000
+#define MAX_VALUES 10000
 
 static double samples[MAX_SAMPLES];
 static size_t sample_count;
@@ -126,14 +128,28 @@ static void *read_along(void *reader) {
   return NULL;
 }
 
+/* Returns the values that a producer sends in turn, and sets their number. */
+static char *load_values(size_t record_bytes, size_t *count) {
+  const char *path = getenv("RECORD_VALUES");
+  *count = path == NULL ? 1 : MAX_VALUES;
+  char *values = malloc(*count * record_bytes);
+  if (values == NULL) die("malloc", "no memory");
+  if (path == NULL) return memset(values, 'x', record_bytes);
+  FILE *file = fopen(path, "rb");
+  if (file == NULL) die(path, "cannot be opened");
+  *count = fread(values, record_bytes, *count, file);
+  if (*count == 0) die(path, "is shorter than a record");
+  fclose(file);
+  return values;
+}
+
 /* interval_ms: between two records; 0 for none. reader: NULL for none; records have 8 bytes or more for one. */
 static int produce(rd_kafka_t *client, const char *topic, size_t record_bytes, double duration_ms, double interval_ms,
                    rd_kafka_t *reader) {
-  char *value = malloc(record_bytes);
-  if (value == NULL) die("malloc", "no memory");
-  memset(value, 'x', record_bytes);
+  size_t value_count;
+  char *values = load_values(record_bytes, &value_count);
   /* The first records find the brokers and the partitions' leaders: the clock starts after them. They stay in the topic, so a reader meets them. */
-  for (int partition = 0; partition < partitions; partition++) give(client, topic, partition, value, record_bytes);
+  for (int partition = 0; partition < partitions; partition++) give(client, topic, partition, values, record_bytes);
   rd_kafka_flush(client, 30000);
   pthread_t thread;
   if (reader != NULL) {
@@ -146,6 +162,7 @@ static int produce(rd_kafka_t *client, const char *topic, size_t record_bytes, d
   for (size_t count = 0; now_ms() - started < duration_ms; count++) {
     /* Who is late is late: the next records are not put off. */
     while (now_ms() - started < (double)count * interval_ms) rd_kafka_poll(client, 1);
+    char *value = values + count % value_count * record_bytes;
     if (reader != NULL) {
       double sent = now_ms();
       memcpy(value, &sent, sizeof sent);
@@ -168,7 +185,7 @@ static int produce(rd_kafka_t *client, const char *topic, size_t record_bytes, d
          delivered, failed, elapsed, processor, percentile(samples, sample_count, 0.5),
          percentile(samples, sample_count, 0.99), percentile(samples, sample_count, 0.999),
          percentile(read_samples, read_count, 0.5), percentile(read_samples, read_count, 0.99));
-  free(value);
+  free(values);
   return failed == 0 ? 0 : 1;
 }
 
@@ -281,6 +298,11 @@ static int consume(rd_kafka_t *client, const char *topic, size_t records, double
 }
 
 static rd_kafka_t *open_client(rd_kafka_type_t type, rd_kafka_conf_t *conf) {
+  if (getenv("CLIENT_PROPERTIES") != NULL) {
+    char *properties = strdup(getenv("CLIENT_PROPERTIES"));
+    set_all(conf, properties);
+    free(properties);
+  }
   char error[512];
   rd_kafka_t *client = rd_kafka_new(type, conf, error, sizeof error);
   if (client == NULL) die("rd_kafka_new", error);
@@ -290,11 +312,6 @@ static rd_kafka_t *open_client(rd_kafka_type_t type, rd_kafka_conf_t *conf) {
 static rd_kafka_conf_t *configure(const char *bootstrap) {
   rd_kafka_conf_t *conf = rd_kafka_conf_new();
   set(conf, "bootstrap.servers", bootstrap);
-  if (getenv("CLIENT_PROPERTIES") != NULL) {
-    char *properties = strdup(getenv("CLIENT_PROPERTIES"));
-    set_all(conf, properties);
-    free(properties);
-  }
   return conf;
 }
 

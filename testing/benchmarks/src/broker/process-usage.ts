@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 
 /** Linux counts CPU time in these, whatever the kernel's own clock is. */
 const tickMs = 10;
@@ -13,6 +13,33 @@ export function cpuTimeMs(pid: number): number {
     return (Number(fields[11]) + Number(fields[12])) * tickMs;
   } catch {
     return Number.NaN;
+  }
+}
+
+/**
+ * Returns a function that reads the CPU time of a process since its last call, in milliseconds. Unlike {@link cpuTimeMs}
+ * it does not round to ticks, so it suits short windows. It misses the last work of a thread that ends, and needs Linux.
+ */
+export function watchCpuTime(pid: number): () => number {
+  const seenNs = new Map<string, number>();
+  return () => {
+    let spentNs = 0;
+    for (const thread of readdirSync(`/proc/${pid}/task`)) {
+      const totalNs = threadTimeNs(pid, thread);
+      if (totalNs === undefined) continue;
+      spentNs += totalNs - (seenNs.get(thread) ?? 0);
+      seenNs.set(thread, totalNs);
+    }
+    return spentNs / 1e6;
+  };
+}
+
+/** Undefined if the thread has just ended. */
+function threadTimeNs(pid: number, thread: string): number | undefined {
+  try {
+    return Number.parseInt(readFileSync(`/proc/${pid}/task/${thread}/schedstat`, 'utf8'), 10);
+  } catch {
+    return undefined;
   }
 }
 

@@ -1,0 +1,24 @@
+import { isMainThread } from 'node:worker_threads';
+
+/* Preloaded as `planted-slowdown.ts?percent=15`, this blocks the event loop for that share of the process's other CPU time. */
+
+const share = Number(new URL(import.meta.url).searchParams.get('percent')) / 100;
+/** Long blocks would also change how requests are batched. */
+const intervalMs = 2;
+let wastedMs = 0;
+
+function readCpuTime(): { readonly processMs: number; readonly threadMs: number } {
+  const toMs = ({ user, system }: NodeJS.CpuUsage): number => (user + system) / 1000;
+  // Linux updates a thread's time at each tick, and when the time of its process is read.
+  return { processMs: toMs(process.cpuUsage()), threadMs: toMs(process.threadCpuUsage()) };
+}
+
+function waste(): void {
+  const before = readCpuTime();
+  const endMs = performance.now() + share * (before.processMs - wastedMs) - wastedMs;
+  while (performance.now() < endMs);
+  wastedMs += readCpuTime().threadMs - before.threadMs;
+}
+
+// Worker threads inherit the options of Node.
+if (isMainThread) setInterval(waste, intervalMs).unref();
