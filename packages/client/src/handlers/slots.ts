@@ -1,4 +1,7 @@
-/** The calls in progress, in reused places: a `Set` would cost a fifth of the CPU time of a quick handler. */
+/**
+ * Short-lived items in reused places. A `Set` would cost a fifth of the CPU time of a quick handler. It would also keep
+ * deleted items until a full garbage collection: each table that it has outgrown refers to its items and to the next table.
+ */
 export class Slots<Item> {
   readonly #items: (Item | undefined)[] = [];
   readonly #free: number[] = [];

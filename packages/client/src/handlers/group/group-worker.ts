@@ -34,7 +34,7 @@ export abstract class GroupWorker<Options extends RunOptions | BatchOptions> {
   readonly #concurrency: number;
   readonly #calls = new Slots<{ readonly tasks: Tasks; readonly attempt: CurrentAttempt }>();
   /** The tasks that are not in a call. They must not delay a revocation. */
-  readonly #waiting = new Set<Task>();
+  readonly #waiting = new Slots<Task>();
   /** The waiting tasks that need only a free slot. */
   readonly #ready: Task[] = [];
   /** The waiting tasks that need the end of a backoff or, without a timer, of a pause. */
@@ -78,12 +78,17 @@ export abstract class GroupWorker<Options extends RunOptions | BatchOptions> {
 
   /** Notes a task that cannot start yet. */
   protected hold(task: Task): void {
-    this.#waiting.add(task);
+    task.waitingSlot ??= this.#waiting.add(task);
+  }
+
+  #endWait(task: Task): void {
+    if (task.waitingSlot !== undefined) this.#waiting.delete(task.waitingSlot);
+    task.waitingSlot = undefined;
   }
 
   /** Starts a task by itself when a slot is free. */
   protected enqueue(task: Task): void {
-    this.#waiting.add(task);
+    this.hold(task);
     this.#ready.push(task);
   }
 
@@ -103,7 +108,7 @@ export abstract class GroupWorker<Options extends RunOptions | BatchOptions> {
       while (this.#calls.size < this.#concurrency && !this.consumer.yieldIfDue()) {
         const tasks = this.#next();
         if (tasks === undefined) break;
-        if (this.#waiting.size > 0) for (const task of tasks) this.#waiting.delete(task);
+        if (this.#waiting.size > 0) for (const task of tasks) this.#endWait(task);
         if (tasks.every(mayStart)) void this.#call(tasks);
         else for (const task of tasks) this.#putAside(task);
       }
@@ -208,7 +213,7 @@ export abstract class GroupWorker<Options extends RunOptions | BatchOptions> {
   }
 
   #park(task: Task, timer: Timer | undefined): void {
-    this.#waiting.add(task);
+    this.hold(task);
     this.#parked.set(task, timer);
   }
 
@@ -232,7 +237,7 @@ export abstract class GroupWorker<Options extends RunOptions | BatchOptions> {
       for (const { work } of tasks) if (work.held.isAbandoned) attempt.abort(abandonedError(work.held));
     for (const [task, timer] of this.#parked)
       if (task.work.isObsolete || (timer === undefined && task.mayStart)) this.#unpark(task);
-    for (const task of this.#waiting) if (task.work.isObsolete) task.abandon();
+    for (const task of this.#waiting.items) if (task.work.isObsolete) task.abandon();
   }
 }
 

@@ -12,6 +12,8 @@ export class Task extends Retries {
   /** What it adds to the backlog of its partition. */
   bytes = 0;
   isRetrying = false;
+  /** Its place among the waiting tasks of its worker. */
+  waitingSlot: number | undefined;
   /** The work that its unprocessed records belong to, in their order, each with the number of those records. */
   #parts: { readonly work: GroupWork; count: number }[] | undefined;
   #isUsed = false;
