@@ -2,6 +2,7 @@ import { basename, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { makeTemporaryDirectory, startBrokerProcess } from '@streambus-testing/harness';
 import { bulkClients, clientNames, javaScriptClients } from '../src/clients/driven-client.ts';
+import { measureDistant } from '../src/clients/speed/distant.ts';
 import { measureSpeed, type SpeedTask, speedMeasures, type Window } from '../src/clients/speed/measure.ts';
 import { unpackClient } from '../src/clients/speed/unpack.ts';
 import type { Contender } from '../src/cluster/contender.ts';
@@ -26,8 +27,8 @@ const { values } = parseArgs({
     seconds: { type: 'string', default: '5' },
   },
 });
-const wanted = readParts('brokers', values.brokers, ['streambus', 'kafka']);
 const tarballs = new Map(values.packed.map((file) => [basename(file, '.tgz'), file]));
+const parts = readParts('only', values.only, [...speedMeasures, 'distant']);
 const plan = {
   clients: readParts('clients', values.clients, clients).flatMap((client) =>
     client.startsWith('streambus') && tarballs.size > 0
@@ -35,11 +36,14 @@ const plan = {
       : client,
   ),
   nodeFlags: values['node-flag'],
-  measures: readParts('only', values.only, speedMeasures),
+  measures: parts.filter((part) => part !== 'distant'),
   recordSizes: readNumbers('record-bytes', values['record-bytes']),
   rounds: readNumber('rounds', values.rounds),
   windowMs: readNumber('seconds', values.seconds, 0.1) * 1000,
 };
+const brokers = readParts('brokers', values.brokers, ['streambus', 'kafka']);
+// The part `distant` starts its own brokers.
+const wanted = plan.measures.length > 0 ? brokers : [];
 const program = await compileWithLibrdkafka('librdkafka-bench');
 if (typeof program === 'string') throw new Error(program);
 await using stack = new AsyncDisposableStack();
@@ -72,6 +76,7 @@ await measureSpeed({ ...plan, packed, contenders, program: program.path }, (task
   console.log(`${name}: ${JSON.stringify(window)}`);
 });
 for (const measure of speedMeasures) print(measure);
+if (parts.includes('distant') && brokers.includes('streambus')) await measureDistant(stack, { ...plan, packed });
 printMachine();
 
 function print(measure: SpeedTask['measure']): void {

@@ -77,6 +77,7 @@ export class BrokerConnection {
   #lastActivityMs = 0;
   /** Whether the broker has responded to a request that requires authentication. */
   #isTrusted = false;
+  #roundTripMs = Number.POSITIVE_INFINITY;
 
   private constructor(address: string, connection: Connection, settings: ConnectionSettings, ports: ClientPorts) {
     this.address = address;
@@ -172,6 +173,11 @@ export class BrokerConnection {
     return this.#pendingCalls === 0 ? 0 : this.#ports.clock.monotonicMs() - this.#lastActivityMs;
   }
 
+  /** The time of the fastest response so far, which is mostly that of the network. */
+  get roundTripMs(): number {
+    return this.#roundTripMs;
+  }
+
   get closed(): Promise<void> {
     return this.#client.closed;
   }
@@ -203,13 +209,15 @@ export class BrokerConnection {
     }
     const body = typeof request === 'function' ? (request as (version: number) => RequestInputOf<A>)(version) : request;
     const { clock } = this.#ports;
-    if (this.#pendingCalls++ === 0) this.#lastActivityMs = clock.monotonicMs();
+    const beganMs = clock.monotonicMs();
+    if (this.#pendingCalls++ === 0) this.#lastActivityMs = beganMs;
     const publish = requestChannel.hasSubscribers ? this.#observe(api, version) : undefined;
     try {
       const response = await this.#client.call(api, version, body, limits.timeoutMs);
       this.#throttle.observe(response);
       this.#isTrusted = true;
       this.#lastActivityMs = clock.monotonicMs();
+      this.#roundTripMs = Math.min(this.#roundTripMs, this.#lastActivityMs - beganMs);
       publish?.(response, undefined);
       return response;
     } catch (thrown) {
@@ -262,11 +270,13 @@ export class BrokerConnection {
     const names = { clientSoftwareName: softwareName, clientSoftwareVersion: '1' };
     const ask = (version: number): Promise<ResponseOf<typeof apis.apiVersions>> =>
       this.#client.call(apis.apiVersions, version, names, timeoutMs);
+    const beganMs = this.#ports.clock.monotonicMs();
     // An older broker rejects this version with a version 0 response (KIP-511), which may fail to decode.
     const response = await ask(apiVersionsVersion).catch((thrown) => {
       if (thrown instanceof KafkaError && !this.isClosed) return undefined;
       throw thrown;
     });
+    this.#roundTripMs = this.#ports.clock.monotonicMs() - beganMs;
     const isUnderstood = response !== undefined && response.errorCode !== errorCodes.UNSUPPORTED_VERSION;
     const { apiKeys, finalizedFeatures } = isUnderstood ? response : await ask(0);
     this.#versions = offeredVersions(apiKeys, finalizedFeatures);

@@ -16,6 +16,7 @@ import { type Batch, recordOverheadBytes } from './core/batch.ts';
 import type { ProducerIdentity } from './core/partition-queue.ts';
 import { Partitioner } from './core/partitioner.ts';
 import { bufferFull, type ProduceAction, ProducerCore } from './core/producer-core.ts';
+import type { ResponseTime } from './core/request-slots.ts';
 import { DelaySupport } from './delay-support.ts';
 import { requestProducerId } from './identify.ts';
 import { PromiseReceipt, type Receipt } from './receipt.ts';
@@ -75,7 +76,7 @@ export class Producer {
     this.#transaction = transaction;
     this.#acks = acks;
     this.#outage = new Outage(link.ports, 'send records', transaction?.outages);
-    const limits = endsAtFailure === true ? { ...link.settings, endsAtFailure } : link.settings;
+    const limits = { ...link.settings, acks, endsAtFailure: endsAtFailure === true };
     this.#core = new ProducerCore(limits, link.view, link.ports.random, transaction !== undefined);
     this.#partitioner = new Partitioner(this.#core, link.ports.random);
     this.#loop = new PlanLoop(link.ports, () => this.#run());
@@ -325,14 +326,18 @@ export class Producer {
       connectionId: 'requests',
       led: request.batches,
     });
+    let time: ResponseTime | undefined;
     const responses = await sendProduce(this.#link, request, {
       encode,
+      onResponse: (measured) => {
+        time = measured;
+      },
       delays: this.delays,
       transaction: this.#transaction,
       acks: this.#acks,
     });
     endWatch();
-    this.#core.endRequest(request.broker);
+    this.#core.endRequest(request.broker, time);
     const nowMs = this.#link.ports.clock.monotonicMs();
     for (const [batch, response] of responses) this.#core.handleResponse(batch, response, nowMs);
     this.#run();

@@ -4,6 +4,7 @@ import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { ClientError } from '../support/errors/client-error.ts';
 import type { Batch } from './core/batch.ts';
 import type { BatchResult, ProduceAction } from './core/producer-core.ts';
+import type { ResponseTime } from './core/request-slots.ts';
 import type { DelaySupport } from './delay-support.ts';
 import type { Receipt as RecordReceipt } from './receipt.ts';
 
@@ -35,6 +36,8 @@ export type Acks = -1 | 1;
 
 export interface ProduceDependencies<Receipt> {
   encode(batch: Batch<Receipt>): Uint8Array | Promise<Uint8Array>;
+  /** Called if the broker responds. */
+  onResponse(time: ResponseTime): void;
   readonly delays: DelaySupport;
   readonly transaction: TransactionOfBatches | undefined;
   /** Default -1. */
@@ -45,7 +48,7 @@ export interface ProduceDependencies<Receipt> {
 export async function sendProduce<Receipt extends RecordReceipt>(
   link: ClusterLink,
   { broker, batches }: ProduceAction<Receipt>,
-  { encode, delays, transaction, acks = -1 }: ProduceDependencies<Receipt>,
+  { encode, onResponse, delays, transaction, acks = -1 }: ProduceDependencies<Receipt>,
 ): Promise<BatchResults<Receipt>> {
   const all = (lost: ClientError): BatchResults<Receipt> => new Map(batches.map((batch) => [batch, { lost }]));
   try {
@@ -76,7 +79,10 @@ export async function sendProduce<Receipt extends RecordReceipt>(
     };
     const newest = transaction?.isImplicit === false ? lastExplicitVersion : Number.POSITIVE_INFINITY;
     const limits = { maxVersion: hasIds ? newest : Math.min(newest, lastVersionWithNames) };
-    return match(link, batches, await connection.call(apis.produce, request, limits));
+    const sentMs = link.ports.clock.monotonicMs();
+    const response = await connection.call(apis.produce, request, limits);
+    onResponse({ tookMs: link.ports.clock.monotonicMs() - sentMs, roundTripMs: connection.roundTripMs });
+    return match(link, batches, response);
   } catch (thrown) {
     reportIfProgrammingError(thrown);
     if (thrown instanceof ClientError) return all(thrown);

@@ -55,7 +55,9 @@ export async function runSeed(seed: number): Promise<void> {
   const random = createSeededRandom(seed);
   const clock = createManualClock();
   const network = createMemoryNetwork({ clock });
-  const brokers = new SimulatedBrokers({ clock, random, network }, 1 + random.below(4));
+  // Distant brokers get several batches of a partition at once, if records are sent often enough.
+  const [distanceMs, maxGapMs] = seed % 2 === 0 ? [100, 100] : [0, 500];
+  const brokers = new SimulatedBrokers({ clock, random, network, distanceMs }, 1 + random.below(4));
   const { topic, partitions, addresses } = brokers;
   await clock.until(brokers.start());
   const open = (timeoutMs: number): Cluster =>
@@ -80,7 +82,7 @@ export async function runSeed(seed: number): Promise<void> {
   while (clock.monotonicMs() < troubleMs) {
     for (let left = random.below(6); left > 0; left--)
       sent.send(topic, random.below(partitions.length), random.below(400));
-    await clock.advance(random.below(500));
+    await clock.advance(random.below(maxGapMs));
   }
   await clock.until(Promise.all([trouble, ...sent.answers]));
   await clock.until(sender.close());

@@ -43,6 +43,8 @@ export interface SimulatedBrokersDependencies {
   readonly coordinator?: SimulatedCoordinator;
   /** How long a fetch without records waits. Default 200. */
   readonly emptyFetchMs?: number;
+  /** Delays each request on its way, without delaying the next one. Default 0. */
+  readonly distanceMs?: number;
 }
 
 /** Three brokers with one topic, which die, lose connections and answers, refuse, and are slow, until they are healed. */
@@ -123,12 +125,16 @@ export class SimulatedBrokers {
   }
 
   #accept(broker: Broker, connection: Connection): void {
+    const { clock, distanceMs = 0 } = this.#parts;
     const cutter = createFrameCutter({ copies: true });
     broker.connections.add(connection);
     let last = Promise.resolve();
     connection.start({
       onData: (chunk) => {
-        for (const frame of cutter.push(chunk)) last = last.then(() => this.#serve(broker, connection, frame));
+        for (const frame of cutter.push(chunk)) {
+          const arrived = distanceMs === 0 ? last : Promise.all([last, delay(clock, distanceMs)]);
+          last = arrived.then(() => this.#serve(broker, connection, frame));
+        }
       },
       onClose: () => broker.connections.delete(connection),
     });

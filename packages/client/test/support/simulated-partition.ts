@@ -36,6 +36,10 @@ export class SimulatedPartition {
     return this.#batches.at(-1)?.end ?? 0;
   }
 
+  get batchCount(): number {
+    return this.#batches.length;
+  }
+
   /** As leaders do it for idempotent producers. */
   append(records: Uint8Array): Appended {
     const [producer, epoch, sequence] = [

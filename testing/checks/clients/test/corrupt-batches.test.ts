@@ -1,9 +1,8 @@
 import { connect, ShareConsumer, type ShareError } from '@streambus/client';
 import { Kafka, logLevel } from '@streambus/kafkajs';
-import { freePort, streambusOutput } from '@streambus-testing/harness';
+import { freePort, startTcpProxy, streambusOutput } from '@streambus-testing/harness';
 import { startBroker } from 'streambus';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { startTcpProxy } from './support/tcp-proxy.ts';
 
 const resources = new AsyncDisposableStack();
 const complaint = 'the batch at offset 1 of partition 0 of orders has a wrong checksum';

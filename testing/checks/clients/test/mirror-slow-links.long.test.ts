@@ -4,11 +4,11 @@ import {
   makeTemporaryDirectory,
   startBrokerProcess,
   startBrokerProcesses,
+  startTcpProxy,
   streambusOutput,
 } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
 import { waitOptions } from './support/mirrored-clusters.ts';
-import { startTcpProxy } from './support/tcp-proxy.ts';
 
 const delayMs = 150;
 

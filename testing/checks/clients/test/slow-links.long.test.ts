@@ -1,9 +1,14 @@
 import { type Cluster, connect, ShareConsumer } from '@streambus/client';
-import { freePort, makeTemporaryDirectory, runStreambus, startBrokerProcess } from '@streambus-testing/harness';
+import {
+  freePort,
+  makeTemporaryDirectory,
+  runStreambus,
+  startBrokerProcess,
+  startTcpProxy,
+} from '@streambus-testing/harness';
 import kafkajs from 'kafkajs';
 import { startFakeS3 } from 'streambus/internal';
 import { afterAll, beforeAll, describe, type ExpectStatic, it } from 'vitest';
-import { startTcpProxy } from './support/tcp-proxy.ts';
 
 /** In each direction. */
 const linkDelayMs = 300;

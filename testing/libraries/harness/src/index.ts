@@ -41,3 +41,4 @@ export {
   spawnBroker,
 } from './spawn-broker.ts';
 export { runStreambus, streambusOutput } from './streambus-command.ts';
+export { startTcpProxy, type TcpProxy } from './tcp-proxy.ts';

@@ -6,6 +6,7 @@ import {
   type RecordInput,
   stampProducer,
 } from '@streambus/kafka';
+import { assert } from '@streambus/runtime';
 import { isDeliveryHeader } from '../../records/delivery-options.ts';
 import type { ClientError } from '../../support/errors/client-error.ts';
 
@@ -21,6 +22,19 @@ export interface BatchIdentity {
   readonly baseSequence: number;
 }
 
+/** The response for one batch. */
+export type BatchResult =
+  | { readonly baseOffset: number; readonly appendTimeMs: number; readonly duplicates?: readonly number[] }
+  | {
+      readonly kafkaCode: number;
+      readonly message: string | null;
+      /** The records that the broker refused, if it named them. */
+      readonly refused?: ReadonlyMap<number, string | null>;
+    }
+  | { readonly lost: ClientError }
+  /** The batch was not sent, because these records must not be written. */
+  | { readonly invalid: ClientError; readonly indexes: ReadonlySet<number> };
+
 /** Records of one partition that are sent together. */
 export class Batch<Receipt> {
   readonly topic: string;
@@ -33,6 +47,13 @@ export class Batch<Receipt> {
   receipts: (Receipt | undefined)[] = [];
   /** An attempt may have written the batch, although no broker has said so. */
   isMaybeWritten = false;
+  /**
+   * The batch was in flight with others when one failed, and one behind that may have been written. It keeps its
+   * records and its {@link identity}, because under another sequence number it could be stored twice or out of order.
+   */
+  isPinned = false;
+  /** The identity of the latest attempt. */
+  identity: BatchIdentity | undefined;
   lastError: ClientError | undefined;
   /** Whether the records without a receipt must be removed before the batch is sent. */
   hasWithdrawn = false;
@@ -42,7 +63,8 @@ export class Batch<Receipt> {
   /** By index, when the records of other batches were taken. */
   #takenMs: number[] | undefined;
   #finished: Uint8Array | undefined;
-  #identity: BatchIdentity | undefined;
+  /** The identity that `#finished` has in its header. */
+  #stamped: BatchIdentity | undefined;
 
   constructor(
     topic: string,
@@ -113,13 +135,15 @@ export class Batch<Receipt> {
   }
 
   /** Returns the bytes to send. The first call seals the batch. */
-  encode(identity: BatchIdentity, isTransactional: boolean, codec: CompressionCodec | undefined): Uint8Array {
+  encode(isTransactional: boolean, codec: CompressionCodec | undefined): Uint8Array {
+    const { identity } = this;
+    assert(identity !== undefined, 'a batch is encoded after it was taken for a request');
     if (this.#finished === undefined) {
       this.#finished = this.#builder.finish({ ...identity, isTransactional, ...(codec && { codec }) });
-    } else if (this.#identity !== identity) {
+    } else if (this.#stamped !== identity) {
       stampProducer(this.#finished, identity);
     }
-    this.#identity = identity;
+    this.#stamped = identity;
     return this.#finished;
   }
 

@@ -1,4 +1,5 @@
 import { errorByCode, errorCodes } from '@streambus/kafka';
+import type { BatchResult } from './batch.ts';
 
 /**
  * What to do after an error of a partition in a Produce response.
@@ -47,9 +48,11 @@ const afterWriting: ReadonlySet<number> = new Set([
   errorCodes.UNKNOWN_SERVER_ERROR,
 ]);
 
-/** Whether the batch may have been written despite this error. */
-export function mayBeWritten(kafkaCode: number): boolean {
-  return afterWriting.has(kafkaCode);
+/** Whether the attempt with this result may have written its batch. */
+export function mayBeWritten(result: BatchResult): boolean {
+  if ('lost' in result) return result.lost.outcome === 'unknown';
+  if ('kafkaCode' in result) return afterWriting.has(result.kafkaCode) || classifyError(result.kafkaCode) === 'written';
+  return 'baseOffset' in result;
 }
 
 export function classifyError(kafkaCode: number): ErrorAction {

@@ -4,10 +4,13 @@ import { retryBounds } from '../../cluster/retry-deadline.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
 import { asNeverSent, asUnknown, ClientError, noLeaderError } from '../../support/errors/client-error.ts';
 import { protocolError } from '../../support/errors/protocol-error.ts';
-import { Batch, recordOverheadBytes } from './batch.ts';
-import { classifyError, mayBeWritten } from './classify-error.ts';
+import { Batch, type BatchResult, recordOverheadBytes } from './batch.ts';
+import { classifyError } from './classify-error.ts';
 import { PartitionQueue, type ProducerIdentity } from './partition-queue.ts';
+import { RequestSlots, type ResponseTime } from './request-slots.ts';
 import { RequestWave } from './request-wave.ts';
+
+export type { BatchResult };
 
 /** The metadata that the core needs. */
 export interface Leaders {
@@ -25,20 +28,9 @@ export interface ProducerLimits {
   readonly timeoutMs: number;
   /** When a batch fails, also fails the later batches queued for its partition, to preserve order. Default false. */
   readonly endsAtFailure?: boolean;
+  /** Default -1. With 1, an acknowledged batch can be lost, and the next leader may not know its producer. */
+  readonly acks?: -1 | 1 | undefined;
 }
-
-/** The response for one batch. */
-export type BatchResult =
-  | { readonly baseOffset: number; readonly appendTimeMs: number; readonly duplicates?: readonly number[] }
-  | {
-      readonly kafkaCode: number;
-      readonly message: string | null;
-      /** The records that the broker refused, if it named them. */
-      readonly refused?: ReadonlyMap<number, string | null>;
-    }
-  | { readonly lost: ClientError }
-  /** The batch was not sent, because these records must not be written. */
-  | { readonly invalid: ClientError; readonly indexes: ReadonlySet<number> };
 
 /** The final result of some records: written, not written, or unknown. */
 export interface Settlement<Receipt> {
@@ -72,8 +64,8 @@ export interface ProducerPlan<Receipt> {
   readonly wakeAtMs: number;
 }
 
-/** The limit on in-flight requests per broker. A broker handles the requests of a connection sequentially. */
-const maxRequestsPerBroker = 5;
+/** With more bytes buffered, a distant broker gets no additional requests: on a thin link they would time out. */
+const maxLightBytes = 1024 * 1024;
 /**
  * While a broker has a free request slot, a request takes no more batches beyond this size. The broker then writes one
  * request while the client fills the next; with one large request they would take turns.
@@ -87,6 +79,8 @@ const maxBatchAgeMs = 1000;
 const maxPlannedPartitions = 2000;
 /** Wake-up times are rounded to multiples of this, so that waiting partitions are checked together. */
 const gridMs = 16;
+
+type Refusal = Extract<BatchResult, { readonly kafkaCode: number }>;
 
 interface OpenRequest<Receipt> extends ProduceAction<Receipt> {
   readonly batches: Batch<Receipt>[];
@@ -124,10 +118,12 @@ export class ProducerCore<Receipt> {
   /** No record expires before this time. */
   #expiryMs = Number.POSITIVE_INFINITY;
   #leadersVersion: number | undefined;
-  readonly #requests = new Map<number, number>();
+  readonly #slots = new Map<number, RequestSlots>();
   readonly #wave = new RequestWave();
   #settled: Settlement<Receipt>[] = [];
   readonly #isTransactional: boolean;
+  /** Whether a partition may have several batches in flight. */
+  readonly #mayPipeline: boolean;
   #producer: ProducerIdentity | undefined;
   /** The partitions in the transaction. Undefined if brokers add them implicitly. */
   #registered: Set<PartitionQueue<Receipt>> | undefined;
@@ -137,6 +133,7 @@ export class ProducerCore<Receipt> {
 
   constructor(limits: ProducerLimits, leaders: Leaders, random: Random, isTransactional = false) {
     this.#isTransactional = isTransactional;
+    this.#mayPipeline = !isTransactional && limits.endsAtFailure !== true && limits.acks !== 1;
     this.#limits = limits;
     this.#leaders = leaders;
     this.#random = random;
@@ -157,7 +154,7 @@ export class ProducerCore<Receipt> {
   /** Why a partition's records are being retried, if any are. */
   get retryError(): ClientError | undefined {
     for (const { failures, inFlight, waiting, topic, partition } of this.#active)
-      if (failures > 0) return (inFlight ?? waiting[0])?.lastError ?? noLeaderError({ topic, partition });
+      if (failures > 0) return (inFlight[0]?.batch ?? waiting[0])?.lastError ?? noLeaderError({ topic, partition });
     return undefined;
   }
 
@@ -208,7 +205,7 @@ export class ProducerCore<Receipt> {
     batch.add(record, receipt, maxBytes);
     queue.waiting.push(batch);
     this.#active.add(queue);
-    if (queue.inFlight === undefined) this.#ready.add(queue);
+    if (queue.inFlight.length === 0 || queue.distantMs > 0) this.#ready.add(queue);
     this.#expiryMs = Math.min(this.#expiryMs, onGrid(nowMs + this.#limits.timeoutMs));
     this.#bufferedBytes += batch.bufferedBytes;
   }
@@ -300,8 +297,8 @@ export class ProducerCore<Receipt> {
       if (topic !== undefined && (queue.topic !== topic || queue.partition < fromPartition)) continue;
       count += queue.pendingRecords;
       for (const batch of queue.waiting.splice(0)) this.#fail(queue, batch, asNeverSent(error));
-      if (queue.inFlight !== undefined)
-        this.#rejectRecords(queue.inFlight, this.#isTransactional ? error : asUnknown(error, maybeWritten));
+      for (const { batch } of queue.inFlight)
+        this.#rejectRecords(batch, this.#isTransactional ? error : asUnknown(error, maybeWritten));
       this.#ready.add(queue);
     }
     return count;
@@ -327,18 +324,18 @@ export class ProducerCore<Receipt> {
       this.#prepareNext(queue);
       const [batch] = queue.waiting;
       if (queue.isIdle) this.#forget(queue);
-      if (batch === undefined || queue.inFlight !== undefined) continue;
+      if (batch === undefined || !this.#maySend(queue, nowMs)) continue;
       const leader = this.#findLeader(queue, nowMs);
       if (leader === undefined) this.#delayed.add(queue);
       else if (this.#producer === undefined) this.#unidentified.add(queue);
       else if (this.#registered?.has(queue) === false) this.#unregistered.add(queue);
       else {
-        const request = this.#openRequest(queue, leader.id, batch.byteLength, requests);
+        const request = this.#openRequest(queue, leader.id, batch.byteLength, requests, nowMs);
         if (request === undefined) continue;
         request.batches.push(batch);
         request.bytes += batch.byteLength;
         records += batch.count;
-        this.#markInFlight(queue, leader.epoch, this.#producer);
+        this.#markInFlight(queue, leader, this.#producer, nowMs);
       }
     }
     if (requests.length > 0) this.#wave.begin(requests, records, nowMs);
@@ -372,16 +369,17 @@ export class ProducerCore<Receipt> {
   }
 
   /** The bytes of a batch that {@link plan} has returned. */
-  encode(batch: Batch<Receipt>, codec: Parameters<Batch<Receipt>['encode']>[2]): Uint8Array {
-    const queue = this.#queueOf(batch.topic, batch.partition);
-    return batch.encode(queue.identityFor(this.#producer ?? noProducer), this.#isTransactional, codec);
+  encode(batch: Batch<Receipt>, codec: CompressionCodec | undefined): Uint8Array {
+    return batch.encode(this.#isTransactional, codec);
   }
 
-  /** Called when a request ends, in addition to {@link answer} for each of its batches. */
-  endRequest(broker: number): void {
-    const left = (this.#requests.get(broker) ?? 0) - 1;
-    if (left > 0) this.#requests.set(broker, left);
-    else this.#requests.delete(broker);
+  /**
+   * Called when a request ends, in addition to {@link handleResponse} for each of its batches.
+   *
+   * @param time - undefined if the request got no response
+   */
+  endRequest(broker: number, time?: ResponseTime): void {
+    this.#slotsOf(broker).release(time);
     const blocked = this.#blocked.get(broker);
     this.#blocked.delete(broker);
     if (blocked !== undefined) this.#release(blocked);
@@ -390,18 +388,32 @@ export class ProducerCore<Receipt> {
   /** Handles the response for a batch, or the reason why there is none. */
   handleResponse(batch: Batch<Receipt>, response: BatchResult, nowMs: number): void {
     const queue = this.#queueOf(batch.topic, batch.partition);
-    queue.inFlight = undefined;
+    const wasPinned = batch.isPinned;
+    queue.noteResult(batch, response);
     this.#ready.add(queue);
-    if ('baseOffset' in response) {
-      this.#succeed(queue, batch, response);
-    } else if ('lost' in response) {
-      batch.isMaybeWritten ||= response.lost.outcome === 'unknown';
-      if (response.lost.retriable) this.#repeat(queue, batch, response.lost, nowMs);
-      else this.#fail(queue, batch, response.lost);
-    } else if ('invalid' in response) {
-      this.#failSome(queue, batch, response.indexes, response.invalid);
+    for (let next = queue.takeAnswered(); next !== undefined; next = queue.takeAnswered())
+      this.#handleResult(queue, next.batch, next.result, wasPinned, nowMs);
+  }
+
+  /** @param wasPinned - whether the result is that of a pinned batch's own attempt, with no other batch in flight */
+  #handleResult(
+    queue: PartitionQueue<Receipt>,
+    batch: Batch<Receipt>,
+    result: BatchResult,
+    wasPinned: boolean,
+    nowMs: number,
+  ): void {
+    if ('baseOffset' in result) {
+      this.#succeed(queue, batch, result, nowMs);
+    } else if ('lost' in result) {
+      if (result.lost.retriable) this.#repeat(queue, batch, result.lost, nowMs);
+      else this.#fail(queue, batch, result.lost);
+    } else if ('invalid' in result) {
+      this.#failSome(queue, batch, result.indexes, result.invalid);
+    } else if (batch.isPinned) {
+      this.#handlePinnedError(queue, batch, result, wasPinned, nowMs);
     } else {
-      this.#handleBatchError(queue, batch, response, nowMs);
+      this.#handleBatchError(queue, batch, result, nowMs);
     }
   }
 
@@ -411,11 +423,13 @@ export class ProducerCore<Receipt> {
    */
   #prepareNext(queue: PartitionQueue<Receipt>): void {
     const { waiting } = queue;
-    for (let [batch] = waiting; batch?.hasWithdrawn; [batch] = waiting) {
+    for (let [batch] = waiting; batch?.hasWithdrawn || batch?.receipts.length === 0; [batch] = waiting) {
       waiting.shift();
-      this.#replace(queue, batch, () => true);
+      // A batch without receipts has timed out while it was in flight behind one that failed.
+      if (batch.receipts.length === 0) this.#drop(queue, batch);
+      else this.#replace(queue, batch, () => true);
     }
-    if (queue.failures > 0 || queue.inFlight !== undefined) return;
+    if (queue.failures > 0 || queue.inFlight.length > 0) return;
     const maxBytes = Math.min(this.#limits.maxBatchBytes, queue.maxBatchBytes);
     for (let [batch, next] = waiting; batch !== undefined && next !== undefined; [, next] = waiting) {
       const before = batch.bufferedBytes + next.bufferedBytes;
@@ -437,6 +451,30 @@ export class ProducerCore<Receipt> {
   #release(queues: Set<PartitionQueue<Receipt>>): void {
     for (const queue of queues) this.#ready.add(queue);
     queues.clear();
+  }
+
+  /** Whether the partition's next batch need not wait for those in flight. */
+  #maySend(queue: PartitionQueue<Receipt>, nowMs: number): boolean {
+    if (queue.inFlight.length === 0) return true;
+    if (queue.distantMs === 0 || !this.#isLight) return false;
+    const atMs = queue.followsAtMs(this.#leaders.leaderOf(queue.topic, queue.partition)?.epoch, nowMs);
+    if (atMs > nowMs && atMs < Number.POSITIVE_INFINITY) this.#delay(queue, atMs);
+    return atMs <= nowMs;
+  }
+
+  #delay(queue: PartitionQueue<Receipt>, untilMs: number): void {
+    this.#delayed.add(queue);
+    this.#retryAtMs = Math.min(this.#retryAtMs, untilMs);
+  }
+
+  get #isLight(): boolean {
+    return this.#bufferedBytes < maxLightBytes;
+  }
+
+  #slotsOf(broker: number): RequestSlots {
+    const slots = this.#slots.get(broker) ?? new RequestSlots();
+    this.#slots.set(broker, slots);
+    return slots;
   }
 
   /** @returns undefined if there is no leader, or the partition is in backoff */
@@ -461,37 +499,51 @@ export class ProducerCore<Receipt> {
     broker: number,
     byteLength: number,
     requests: OpenRequest<Receipt>[],
+    nowMs: number,
   ): OpenRequest<Receipt> | undefined {
     const { maxRequestBytes = defaultRequestBytes } = this.#limits;
     const open = requests.findLast((request) => request.broker === broker);
-    const count = this.#requests.get(broker) ?? 0;
-    const maxBytes = count < maxRequestsPerBroker ? Math.min(pipelinedRequestBytes, maxRequestBytes) : maxRequestBytes;
+    const slots = this.#slotsOf(broker);
+    const hasFree = slots.hasFree(this.#isLight);
+    const maxBytes = hasFree ? Math.min(pipelinedRequestBytes, maxRequestBytes) : maxRequestBytes;
     if (open !== undefined && open.bytes + byteLength <= maxBytes) return open;
-    if (count >= maxRequestsPerBroker) {
+    if (!hasFree) {
       const blocked = this.#blocked.get(broker) ?? new Set();
       this.#blocked.set(broker, blocked.add(queue));
       return undefined;
     }
-    this.#requests.set(broker, count + 1);
+    const atMs = slots.nextMs(this.#isLight, nowMs);
+    if (atMs > nowMs) {
+      this.#delay(queue, atMs);
+      return undefined;
+    }
+    slots.take(nowMs);
     const request: OpenRequest<Receipt> = { broker, batches: [], bytes: 0 };
     requests.push(request);
     return request;
   }
 
-  #handleBatchError(
+  /** A pinned batch is repeated as it is, or fails as a whole. */
+  #handlePinnedError(
     queue: PartitionQueue<Receipt>,
     batch: Batch<Receipt>,
-    response: Extract<BatchResult, { readonly kafkaCode: number }>,
+    response: Refusal,
+    wasPinned: boolean,
     nowMs: number,
   ): void {
-    const { topic, partition, count, byteLength } = batch;
-    const { kafkaCode, message, refused } = response;
-    const what = count === 1 ? `a record of ${byteLength} bytes` : `${count} records`;
-    const error = protocolError(`cannot write ${what} to ${topic}-${partition}`, kafkaCode, message);
-    batch.isMaybeWritten ||= mayBeWritten(kafkaCode);
+    const error = refusalError(batch, response);
+    const action = classifyError(response.kafkaCode);
+    // The first error may only mean that the batch has overtaken the one before it, which was still being compressed.
+    if (action === 'moved' || action === 'retry' || !wasPinned) this.#repeat(queue, batch, error, nowMs);
+    else this.#fail(queue, batch, error);
+  }
+
+  #handleBatchError(queue: PartitionQueue<Receipt>, batch: Batch<Receipt>, response: Refusal, nowMs: number): void {
+    const { kafkaCode, refused } = response;
+    const error = refusalError(batch, response);
     const action = classifyError(kafkaCode);
     if (action === 'written') {
-      this.#succeed(queue, batch, { baseOffset: -1, appendTimeMs: -1 });
+      this.#succeed(queue, batch, { baseOffset: -1, appendTimeMs: -1 }, nowMs);
     } else if (action === 'moved' || action === 'retry') {
       this.#repeat(queue, batch, error, nowMs);
     } else if ((action === 'restart' || action === 'renew') && !this.#isTransactional) {
@@ -517,7 +569,7 @@ export class ProducerCore<Receipt> {
     indexes: ReadonlySet<number>,
     error: ClientError,
   ): void {
-    if (indexes.size === 0 || indexes.size >= batch.receipts.length) {
+    if (indexes.size === 0 || indexes.size >= batch.receipts.length || batch.isPinned) {
       this.#fail(queue, batch, error);
       return;
     }
@@ -549,12 +601,14 @@ export class ProducerCore<Receipt> {
     if (this.#producer?.producerId === producerId) this.#producer = undefined;
   }
 
-  #markInFlight(queue: PartitionQueue<Receipt>, leaderEpoch: number, producer: ProducerIdentity): void {
-    // Another partition may cause the producer id to be replaced before this batch is encoded.
-    queue.identityFor(producer);
-    queue.inFlight = queue.waiting.shift();
-    queue.lastBatchBytes = queue.inFlight?.byteLength ?? 0;
-    queue.triedEpoch = leaderEpoch;
+  #markInFlight(
+    queue: PartitionQueue<Receipt>,
+    leader: { readonly id: number; readonly epoch: number },
+    producer: ProducerIdentity,
+    nowMs: number,
+  ): void {
+    queue.send(producer, leader.epoch, nowMs);
+    queue.distantMs = this.#mayPipeline ? this.#slotsOf(leader.id).distantMs : 0;
   }
 
   #postpone(queue: PartitionQueue<Receipt>, nowMs: number): void {
@@ -578,8 +632,9 @@ export class ProducerCore<Receipt> {
     queue: PartitionQueue<Receipt>,
     batch: Batch<Receipt>,
     written: { readonly baseOffset: number; readonly appendTimeMs: number },
+    nowMs: number,
   ): void {
-    queue.advance(batch.count);
+    queue.advance(batch, nowMs);
     queue.failures = 0;
     queue.retryAtMs = 0;
     this.#bufferedBytes -= batch.bufferedBytes;
@@ -627,15 +682,15 @@ export class ProducerCore<Receipt> {
     const { inFlight, waiting } = queue;
     const isDue = (takenMs: number): boolean => nowMs >= takenMs + timeoutMs;
     // The batch stays in flight, because only its response shows how the sequence continues.
-    if (inFlight !== undefined && isDue(inFlight.createdMs))
-      this.#rejectRecords(inFlight, expired(inFlight, timeoutMs, true), isDue);
+    for (const { batch } of inFlight)
+      if (isDue(batch.createdMs)) this.#rejectRecords(batch, expired(batch, timeoutMs, true), isDue);
     for (let [batch] = waiting; batch !== undefined && isDue(batch.createdMs); [batch] = waiting) {
       const error = expired(batch, timeoutMs, batch.isMaybeWritten);
       if (!this.#isTransactional && !this.#limits.endsAtFailure) this.#rejectRecords(batch, error, isDue);
       batch.hasWithdrawn = !batch.isMaybeWritten;
       if (isDue(batch.createdMs)) this.#fail(queue, waiting.shift() ?? batch, error);
     }
-    const next = inFlight !== undefined && inFlight.receipts.length > 0 ? inFlight : waiting[0];
+    const next = inFlight.find(({ batch }) => batch.receipts.length > 0)?.batch ?? waiting[0];
     return next === undefined ? Number.POSITIVE_INFINITY : next.createdMs + timeoutMs;
   }
 
@@ -665,6 +720,12 @@ function onGrid(ms: number): number {
 export function bufferFull(maxBufferedBytes: number): ClientError {
   const message = `the records that wait to be sent have reached maxBufferedBytes (${maxBufferedBytes}); wait for earlier ones, or raise it`;
   return new ClientError('CLIENT_BUFFER_FULL', message, { retriable: true });
+}
+
+function refusalError<Receipt>(batch: Batch<Receipt>, { kafkaCode, message }: Refusal): ClientError {
+  const { topic, partition, count, byteLength } = batch;
+  const what = count === 1 ? `a record of ${byteLength} bytes` : `${count} records`;
+  return protocolError(`cannot write ${what} to ${topic}-${partition}`, kafkaCode, message);
 }
 
 function expired<Receipt>(batch: Batch<Receipt>, timeoutMs: number, isUnknown: boolean): ClientError {

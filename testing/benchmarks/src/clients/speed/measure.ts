@@ -118,7 +118,8 @@ async function measureClients(
 
 const driver = fileURLToPath(new URL('./drive.ts', import.meta.url));
 
-async function run<Result>(
+/** Runs a driver, with the packed client in this directory if one is given. @returns the JSON that it prints */
+export async function run<Result>(
   program: string,
   parameters: readonly (string | number)[],
   packed?: string,
