@@ -231,6 +231,7 @@ class SocketTransport implements BuiltInTransport {
     // A peer with a lower id connects to this node's listener.
     if (delivering.length > 0) await Promise.all(delivering);
     await Promise.all([this.#acceptor.close(), ...stopping, ...this.#leaving]);
+    assert(this.#acceptor.handshakesInProgress === 0, 'a stopped transport has no handshake');
     await this.#links.untilAllClosed();
   }
 

@@ -74,6 +74,26 @@ describe.each(['sockets', 'memory'] as const)('a messenger on a transport of %s'
     expect(await failure(one.messenger.request(2, any, 1))).toMatchObject({ code: 'MESSENGER_HANDLER_FAILED' });
   });
 
+  it('frees the bytes of a request whose handler has transferred them', async () => {
+    const large = defineRequest({ name: 'large', request: bytesCodec, response: bytesCodec, maxOpenBytes: 250_000 });
+    const { clock, start } = createWorld();
+    const [one, two] = [await start(1, { channels: [large] }), await start(2, { channels: [large] })];
+    const finish = Promise.withResolvers<void>();
+    const started: number[] = [];
+    two.messenger.handle(large, async (_from, bytes) => {
+      started.push(bytes.length);
+      if (started.length === 1) structuredClone(bytes, { transfer: [bytes.buffer as ArrayBuffer] });
+      else await finish.promise;
+      return new Uint8Array();
+    });
+    await clock.until(one.messenger.request(2, large, new Uint8Array(200_000)));
+    const calls = range(2).map(() => one.messenger.request(2, large, new Uint8Array(100_000)));
+    await clock.advance(100);
+    expect(started).toEqual([200_000, 100_000, 100_000]);
+    finish.resolve();
+    await clock.until(Promise.all(calls));
+  });
+
   it('matches responses in any order, from a peer and from itself, without a warning', async () => {
     const warn = vi.spyOn(process, 'emitWarning');
     onTestFinished(() => warn.mockRestore());

@@ -188,6 +188,8 @@ export class PeerConnection implements FrameSink {
   }
 
   onMessage(channel: number, bytes: Uint8Array): void {
+    // Such a message could arrive after newer ones on the next connection.
+    assert(!this.#closed, 'a closed connection delivers no message');
     const receiver = this.#receiverOf[channel];
     if (receiver === undefined) return;
     if (receiver === 'carrier') {

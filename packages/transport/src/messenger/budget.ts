@@ -1,3 +1,5 @@
+import { assert } from '@streambus/runtime';
+
 /** A limit on the number of messages and their bytes. A single message always fits, whatever its size. */
 export class Budget {
   readonly #maxMessages: number;
@@ -10,6 +12,10 @@ export class Budget {
     this.#maxBytes = maxBytes;
   }
 
+  get isEmpty(): boolean {
+    return this.#messages === 0;
+  }
+
   /** Counts a message. @returns false, without counting it, if it does not fit */
   tryAdd(bytes: number): boolean {
     const fits = this.#messages === 0 || (this.#messages < this.#maxMessages && this.#bytes + bytes <= this.#maxBytes);
@@ -20,7 +26,9 @@ export class Budget {
   }
 
   remove(bytes: number): void {
+    assert(this.#messages > 0, 'a budget gets back only the messages that it has counted');
     this.#messages--;
     this.#bytes -= bytes;
+    assert(this.#messages > 0 || this.#bytes === 0, 'a budget gets back the bytes that it has counted');
   }
 }

@@ -71,6 +71,7 @@ class TransportMessenger implements Messenger {
   readonly #transport: MessengerTransport;
   readonly #requests: ReadonlySet<AnyRequest>;
   readonly #handlers = new Map<AnyRequest, MessengerHandler<unknown, unknown>>();
+  /** An entry lasts until the transport removes its node, or for one call if the transport does not have it. */
   readonly #peers = new Map<NodeId, PeerRoutes>();
   readonly #peerDependencies: PeerRoutesDependencies;
   #isStopped = false;
@@ -94,7 +95,7 @@ class TransportMessenger implements Messenger {
       onRoom: (id, channel) => this.#peers.get(id)?.onRoom(channel),
       onPeerDown: (id) => this.#peers.get(id)?.onDisconnected(),
       onConnectFailed: (id, { failure, detail }) => {
-        this.#peer(id).connectFailure = `${failure}: ${detail}`;
+        this.#knownPeer(id).connectFailure = `${failure}: ${detail}`;
       },
       onPeerRemoved: (id) => this.#remove(id),
       onStop: () => this.stop(),
@@ -123,7 +124,12 @@ class TransportMessenger implements Messenger {
   ): Promise<Response> {
     this.#checkRequest(definition);
     const payload = this.#prepare('request', to, definition, definition.request, request, options);
-    return (await this.#peer(to).exchange(definition).requester.request(payload, options)) as Response;
+    try {
+      return (await this.#peer(to).exchange(definition).requester.request(payload, options)) as Response;
+    } catch (thrown) {
+      this.#forgetIfUnknown(to);
+      throw thrown;
+    }
   }
 
   async write<Message>(
@@ -141,6 +147,7 @@ class TransportMessenger implements Messenger {
     try {
       await this.#peer(to).writer(channel).write(message, payload, options);
     } catch (thrown) {
+      this.#forgetIfUnknown(to);
       if (!(thrown instanceof TransportError && thrown.code === 'TRANSPORT_INVALID_OPTION')) throw thrown;
       const reason = "it is not among the channels of this node's transport";
       throw toMessengerError(subjectOf('message', channel, to), { code: 'MESSENGER_UNKNOWN_REQUEST', reason }, false);
@@ -214,7 +221,7 @@ class TransportMessenger implements Messenger {
   }
 
   #onEnvelope(from: NodeId, definition: AnyRequest, { kind, id, chunks }: Envelope): void {
-    const { requester, responder } = this.#peer(from).exchange(definition);
+    const { requester, responder } = this.#knownPeer(from).exchange(definition);
     const body = chunks[0] as Uint8Array;
     if (kind === 'request') responder.onRequest(id, body);
     else if (kind === 'cancel') responder.onCancel(id);
@@ -242,6 +249,17 @@ class TransportMessenger implements Messenger {
       this.#peers.set(id, peer);
     }
     return peer;
+  }
+
+  #knownPeer(id: NodeId): PeerRoutes {
+    const peer = this.#peer(id);
+    peer.isKnown = true;
+    return peer;
+  }
+
+  /** Calls to a node that the transport does not have fail at once, and no event would ever remove its routes. */
+  #forgetIfUnknown(id: NodeId): void {
+    if (this.#peers.get(id)?.isKnown === false) this.#peers.delete(id);
   }
 
   #remove(id: NodeId): void {

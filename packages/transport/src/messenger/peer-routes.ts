@@ -37,6 +37,8 @@ export function subjectOf(kind: 'request' | 'message', channel: AnyChannel, to: 
 export class PeerRoutes {
   /** Why the latest attempt to connect failed. */
   connectFailure: string | undefined;
+  /** Whether the transport has shown that it has this node, and so will report its removal. */
+  isKnown = false;
   readonly #id: NodeId;
   readonly #dependencies: PeerRoutesDependencies;
   readonly #queues = new Map<AnyChannel, SendQueue>();
@@ -110,6 +112,7 @@ export class PeerRoutes {
       deadlines: this.#dependencies.deadlines,
       trySend: (message, chunks) => {
         lastResult = this.#dependencies.trySend(this.#id, channel, message, chunks);
+        if (lastResult !== 'unknown-peer' && lastResult !== 'stopped') this.isKnown = true;
         return lastResult;
       },
       describeWait: () => {

@@ -1,4 +1,4 @@
-import { toError } from '@streambus/runtime';
+import { assert, toError } from '@streambus/runtime';
 import type { SendResult } from '../api/transport.ts';
 import { decodeMessage } from '../connection/receivers.ts';
 import { LinkedList, type ListEntry } from '../tools/linked-list.ts';
@@ -15,7 +15,7 @@ import type { Outgoing } from './send-queue.ts';
 /** Where a call is: behind the limit of open requests, in the send queue, or with the transport or the peer. */
 type CallState =
   | { readonly name: 'waiting'; readonly entry: ListEntry<Call> }
-  | { readonly name: 'queued'; entry?: ListEntry<Outgoing> }
+  | { readonly name: 'queued'; readonly entry: ListEntry<Outgoing> }
   | { readonly name: 'sent' | 'ended' };
 
 const sent: CallState = { name: 'sent' };
@@ -23,6 +23,8 @@ const ended: CallState = { name: 'ended' };
 
 interface Call extends Expiring {
   readonly id: number;
+  /** Its position in the order of the calls. Unlike the id, it does not wrap around. */
+  readonly sequence: number;
   readonly payload: Payload;
   state: CallState;
   unwatch(): void;
@@ -46,6 +48,8 @@ export class Requester {
   /** The calls that are queued or sent. */
   readonly #open: Budget;
   #lastId = 0;
+  #lastCalled = 0;
+  #lastSent = 0;
   #isAdmitting = false;
 
   /** @param subject - names these calls in errors */
@@ -65,6 +69,7 @@ export class Requester {
     return new Promise((resolve, reject) => {
       const call: Call = {
         id: this.#nextId(),
+        sequence: ++this.#lastCalled,
         payload,
         state: ended,
         unwatch: () => {},
@@ -137,16 +142,23 @@ export class Requester {
   }
 
   #send(call: Call): void {
-    const queued: CallState = { name: 'queued' };
-    call.state = queued;
-    queued.entry = this.#route.queue.add({
+    const { queue } = this.#route;
+    const entry = queue.push({
       waitsForConnection: !this.#definition.failFast,
-      trySend: () => this.#trySend({ kind: 'request', id: call.id, chunks: call.payload.chunks }),
+      trySend: () => {
+        // Otherwise a handler could run for a call that has failed with the outcome `rejected`.
+        assert(call.state.name === 'queued', 'a call that was sent or has ended is not sent');
+        return this.#trySend({ kind: 'request', id: call.id, chunks: call.payload.chunks });
+      },
       onSent: () => {
-        call.state = sent;
+        assert(call.sequence > this.#lastSent, 'requests are sent once, in the order of their calls');
+        this.#lastSent = call.sequence;
+        if (call.state !== ended) call.state = sent;
       },
       onFailed: (failure) => this.#fail(call, sendFailures[failure]),
     });
+    call.state = { name: 'queued', entry };
+    queue.flushIfFirst(entry);
   }
 
   #trySend(envelope: Envelope): SendResult {
@@ -177,13 +189,16 @@ export class Requester {
 
   #end(call: Call): void {
     const { state, payload } = call;
+    // The codec of the response may have aborted the call's signal.
+    if (state === ended) return;
     call.state = ended;
     call.unwatch();
     this.#calls.delete(call.id);
     this.#pending.remove(payload.length);
     if (state.name === 'waiting') this.#waiting.remove(state.entry);
     else this.#open.remove(payload.length);
-    if (state.name === 'queued' && state.entry !== undefined) this.#route.queue.withdraw(state.entry);
+    assert(this.#calls.size > 0 || this.#open.isEmpty, 'only pending calls count as open');
+    if (state.name === 'queued') this.#route.queue.withdraw(state.entry);
     this.#admit();
   }
 

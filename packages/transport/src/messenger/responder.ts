@@ -1,4 +1,4 @@
-import { type Logger, silentLogger, toError, warnOnce } from '@streambus/runtime';
+import { assert, type Logger, silentLogger, toError, warnOnce } from '@streambus/runtime';
 import { decodeMessage } from '../connection/receivers.ts';
 import { LinkedList, type ListEntry } from '../tools/linked-list.ts';
 import { Budget } from './budget.ts';
@@ -27,6 +27,8 @@ const ended: RequestState = { name: 'ended' };
 
 interface OpenRequest {
   readonly id: number;
+  /** Its position in the order of arrival. The peer chooses the id, so that shows no order. */
+  readonly sequence: number;
   /** Undefined if the request was refused, and does not count towards the limits. */
   readonly acceptedBytes: number | undefined;
   state: RequestState;
@@ -61,6 +63,8 @@ export class Responder {
   readonly #waiting = new LinkedList<Waiting>();
   readonly #accepted: Budget;
   readonly #running: Budget;
+  #lastArrived = 0;
+  #lastStarted = 0;
 
   constructor(route: Route<Envelope>, definition: AnyRequest, dependencies: ResponderDependencies) {
     this.#route = route;
@@ -75,7 +79,8 @@ export class Responder {
     if (this.#open.has(id) || this.#open.size >= protocolMaxOpenRequests) return;
     const isStopped = this.#dependencies.isStopped();
     const isAccepted = !isStopped && this.#accepted.tryAdd(body.length);
-    const request: OpenRequest = { id, acceptedBytes: isAccepted ? body.length : undefined, state: ended };
+    const acceptedBytes = isAccepted ? body.length : undefined;
+    const request: OpenRequest = { id, sequence: ++this.#lastArrived, acceptedBytes, state: ended };
     this.#open.set(id, request);
     if (!isAccepted) {
       this.#reject(request, isStopped ? { type: 'stopping', message: '' } : this.#busy());
@@ -120,17 +125,26 @@ export class Responder {
   }
 
   async #run({ request, body }: Waiting): Promise<void> {
+    assert(request.state.name === 'waiting', 'a handler starts only for a request that waits');
+    assert(request.sequence > this.#lastStarted, 'handlers start once, in the order of their requests');
+    this.#lastStarted = request.sequence;
+    // The handler may transfer the body's memory to another thread, which sets its length to 0.
+    const bytes = body.length;
     const controller = new AbortController();
     const running: RequestState = { name: 'running', controller };
     request.state = running;
     const result = await this.#callHandler(body, controller.signal);
-    this.#running.remove(body.length);
+    this.#running.remove(bytes);
     // Otherwise the request was cancelled, which is also the likely cause of an error.
     if (request.state === running) {
       request.state = ended;
       if ('response' in result) this.#respond(request, result.response);
       else this.#fail(request, result.type, result.thrown);
     }
+    assert(
+      request.state.name === 'responding' || this.#open.get(request.id) !== request,
+      'a request whose handler has returned has a response, or has ended',
+    );
     this.#startHandlers();
   }
 
@@ -218,6 +232,7 @@ export class Responder {
     if (this.#open.get(request.id) !== request) return;
     this.#open.delete(request.id);
     if (request.acceptedBytes !== undefined) this.#accepted.remove(request.acceptedBytes);
+    assert(this.#open.size > 0 || this.#accepted.isEmpty, 'only open requests count towards the limits');
     this.#enter(request, ended);
   }
 

@@ -26,10 +26,19 @@ export class SendQueue {
 
   /** Its callbacks may run before this returns. @returns its position, for {@link withdraw} */
   add(message: Outgoing): ListEntry<Outgoing> {
-    const wasEmpty = this.isEmpty;
-    const entry = this.#waiting.push(message);
-    if (wasEmpty) this.flush();
+    const entry = this.push(message);
+    this.flushIfFirst(entry);
     return entry;
+  }
+
+  /** The first half of {@link add}, for a caller that needs the position even if the transport throws. */
+  push(message: Outgoing): ListEntry<Outgoing> {
+    return this.#waiting.push(message);
+  }
+
+  /** The second half of {@link add}. A message behind others waits for the event that they wait for. */
+  flushIfFirst(entry: ListEntry<Outgoing>): void {
+    if (this.#waiting.first === entry) this.flush();
   }
 
   /** Removes a message unless it was already sent. */

@@ -1,4 +1,5 @@
 import {
+  assert,
   Backoff,
   type Clock,
   type Deferred,
@@ -86,7 +87,8 @@ export interface RemotePeerDependencies {
  *
  * `stop` leads from every state to stopped. After `deliverAndStop` has set `#lastConnection`, so does every step that
  * would lead to connected: that connection only sends the queued messages. The circuit breaker ({@link Outage}) runs
- * beside dialling and waiting, and decides only whether `send` queues or drops.
+ * beside dialling and waiting, and decides only whether `send` queues or drops. `#assertState` checks the fields after
+ * each step.
  *
  * These are separate fields because an aborted attempt ends later, and so outlives its state. Example on node 2:
  *
@@ -197,7 +199,7 @@ export class RemotePeer {
    */
   async stop(reason: 'removed' | 'local-stop'): Promise<void> {
     this.#running = false;
-    this.#retry?.cancel();
+    this.#cancelRetry();
     this.#outage.end();
     this.#attempt?.abort();
     const connection = this.#connection;
@@ -208,6 +210,7 @@ export class RemotePeer {
     }
     if (this.outbox.dropAll()) this.#noteLastLoss();
     await this.#attemptDone;
+    this.#assertState();
   }
 
   send(channelNumber: number, channel: AnyChannel, message: unknown): SendResult {
@@ -259,6 +262,7 @@ export class RemotePeer {
     if (this.#dialRequest === undefined || !isRestarted(this.#dialRequest, hello)) this.#dialRequest = hello;
     this.#backoff.reset();
     this.#tryNow();
+    this.#assertState();
   }
 
   /** The handshake of an accepted connection is complete. */
@@ -276,6 +280,7 @@ export class RemotePeer {
     }
     this.#attempt?.abort();
     this.#establish(link, hello);
+    this.#assertState();
   }
 
   /** The peer has dialled and refused this node. */
@@ -318,19 +323,46 @@ export class RemotePeer {
       this.#attemptAgain = true;
       return;
     }
-    this.#retry?.cancel();
+    this.#cancelRetry();
     this.#attemptDone = this.#try();
   }
 
   #tryLater(delayMs: number): void {
-    this.#retry?.cancel();
+    this.#cancelRetry();
     // A listener may have removed the peer.
     if (!this.#running) return;
-    this.#retry = this.#dependencies.clock.setTimer(delayMs, () => this.#tryNow());
+    this.#retry = this.#dependencies.clock.setTimer(delayMs, () => {
+      this.#retry = undefined;
+      this.#tryNow();
+      this.#assertState();
+    });
+  }
+
+  #cancelRetry(): void {
+    this.#retry?.cancel();
+    this.#retry = undefined;
+  }
+
+  /** Checks that the fields form exactly one of the states in the table above. */
+  #assertState(): void {
+    const isDialling = this.#attempt?.signal.aborted === false;
+    const isWaiting = this.#retry !== undefined;
+    if (!this.#running) {
+      assert(this.#connection === undefined, 'a stopped peer has no connection');
+      assert(!isDialling && !isWaiting, 'a stopped peer is not dialled');
+    } else if (this.#connection !== undefined) {
+      assert(!isDialling && !isWaiting, 'a connected peer is not dialled');
+      assert(!this.#outage.breakerIsOpen, 'the breaker of a connected peer is closed');
+    } else {
+      const dialsAfterAbort = this.#attempt !== undefined && this.#attemptAgain;
+      assert(isDialling || isWaiting || dialsAfterAbort, 'a peer without a connection will be dialled');
+      assert(!(isDialling && isWaiting), 'no retry is scheduled during an attempt');
+    }
   }
 
   async #try(): Promise<void> {
     if (!this.#running || this.#connection !== undefined) return;
+    assert(this.#attempt === undefined, 'one attempt to connect runs at a time');
     const attempt = new AbortController();
     this.#attempt = attempt;
     this.#attemptAgain = false;
@@ -341,12 +373,13 @@ export class RemotePeer {
       if (result.type === 'connected') result.link.destroy();
       // The attempt was cancelled for another connection, which may be lost by now.
       if (this.#attemptAgain) this.#tryNow();
-      return;
-    }
-    if (result.type === 'connected') {
+    } else if (result.type === 'connected') {
       this.#noteRival(result.hello);
-      this.#establish(result.link, result.hello);
+      // The logger may have stopped this node.
+      if (this.#running) this.#establish(result.link, result.hello);
+      else result.link.destroy();
     } else this.#attemptFailed(result, dialled);
+    this.#assertState();
   }
 
   /** Remembers a second process that uses the peer's id. Otherwise each of its attempts would disconnect the first. */
@@ -381,7 +414,8 @@ export class RemotePeer {
   }
 
   #establish(link: Link, hello: Hello): void {
-    this.#retry?.cancel();
+    assert(this.#connection === undefined, 'a peer has at most one connection');
+    this.#cancelRetry();
     this.#outage.end();
     this.lastFailure = undefined;
     this.#reportedFailures.clear();
@@ -442,6 +476,7 @@ export class RemotePeer {
     const expected = reason === 'stopped' || reason === 'removed' || reason === 'local-stop';
     this.#dependencies.logger[expected ? 'info' : 'warn']({ peer: this.id, reason, detail }, 'peer disconnected');
     if (this.#running) this.#reconnect(connection, reason);
+    this.#assertState();
     this.#dependencies.events.onDown(this.id, reason);
   }
 
@@ -458,6 +493,8 @@ export class RemotePeer {
   }
 
   #openBreaker(): void {
+    // Dropping the queues could cut off a message that is partly sent.
+    assert(this.#connection === undefined, 'the breaker opens only without a connection');
     this.#dependencies.logger.info(
       { peer: this.id },
       'a peer is unavailable: messages for it are dropped until it is connected',

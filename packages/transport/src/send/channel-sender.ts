@@ -1,4 +1,4 @@
-import { createHistogram, type Histogram } from '@streambus/runtime';
+import { assert, createHistogram, type Histogram } from '@streambus/runtime';
 import type { AnyChannel } from '../api/channel.ts';
 import type { ChannelPlace } from '../api/channel-places.ts';
 import { type SendDropCause, sendDropCauses } from '../api/reasons.ts';
@@ -42,6 +42,8 @@ export class ChannelSender {
   #roomWanted = false;
   /** Bytes of the oldest message that are already sent. */
   #headSentBytes = 0;
+  /** The message to which those bytes belong. */
+  #partlySent: QueuedMessage | undefined;
 
   constructor(channel: AnyChannel, place: ChannelPlace, load: ChannelLoad = { queuedMessages: 0, wantingRoom: 0 }) {
     this.channel = channel;
@@ -52,6 +54,10 @@ export class ChannelSender {
   /** Whether a partly sent message blocks the other channels that share this channel's carrier. */
   get holdsCarrier(): boolean {
     return this.place.prefix !== undefined && this.#headSentBytes > 0;
+  }
+
+  get hasPartlySentMessage(): boolean {
+    return this.#headSentBytes > 0;
   }
 
   /** Whether it has a frame to write. A pause lets a partly sent message finish, because that may hold a carrier. */
@@ -74,8 +80,7 @@ export class ChannelSender {
       this.#wantRoom(true);
       return false;
     }
-    this.#queue.push(message, nowMs);
-    this.#count();
+    this.#push(message, nowMs);
     return true;
   }
 
@@ -87,14 +92,14 @@ export class ChannelSender {
       this.drops['queue-full']++;
       return 'dropped-newest';
     }
-    this.#queue.push(message, nowMs);
-    this.#count();
+    this.#push(message, nowMs);
     return 'dropped-oldest';
   }
 
   /** Writes the next frame, with at most `maxChunkBytes` of a message. @returns its size */
   writeFrame(batch: WriteBatch, nowMs: number): number {
     const message = this.#queue.head();
+    assert(this.#headSentBytes === 0 || message === this.#partlySent, 'the chunks of a message are consecutive');
     if (message === undefined) return 0;
     if (message.length <= maxChunkBytes) {
       batch.header(frameKind.message, this.place.number, message.length);
@@ -108,6 +113,7 @@ export class ChannelSender {
   /** Call after a lost connection, so that a partly sent message is resent from its start. */
   rewind(): void {
     this.#headSentBytes = 0;
+    this.#partlySent = undefined;
   }
 
   /** Drops all messages. @returns their number */
@@ -116,7 +122,7 @@ export class ChannelSender {
     this.drops[cause] += dropped;
     this.#queue.clear();
     this.#count();
-    this.#headSentBytes = 0;
+    this.rewind();
     return dropped;
   }
 
@@ -140,6 +146,15 @@ export class ChannelSender {
   #withPrefix(message: QueuedMessage): QueuedMessage {
     const { prefix } = this.place;
     return prefix === undefined ? message : withPrefix(prefix, message);
+  }
+
+  #push(message: QueuedMessage, nowMs: number): void {
+    const queue = this.#queue;
+    const isAlone = queue.length === 0;
+    assert(isAlone || queue.length < this.channel.maxQueuedMessages, 'a queue keeps maxQueuedMessages');
+    queue.push(message, nowMs);
+    assert(isAlone || queue.bytes <= this.channel.maxQueuedBytes, 'a queue keeps maxQueuedBytes');
+    this.#count();
   }
 
   #count(): void {
@@ -189,6 +204,7 @@ export class ChannelSender {
     if (from === 0) batch.uint32(message.length);
     appendPart(batch, message, from, to);
     this.#headSentBytes = to;
+    this.#partlySent = message;
     if (to === message.length) this.#sent(batch, message, nowMs);
     return frameHeaderBytes + prefixBytes + bytes;
   }
@@ -200,7 +216,7 @@ export class ChannelSender {
     this.timeInQueueMs.observe(nowMs - this.#queue.headTimeMs());
     this.sentMessages++;
     this.sentBytes += message.length;
-    this.#headSentBytes = 0;
+    this.rewind();
     this.#queue.shift();
     this.#count();
   }

@@ -1,3 +1,4 @@
+import { assert } from '@streambus/runtime';
 import type { AnyChannel, ChannelPriority } from '../api/channel.ts';
 import { type ChannelPlace, placeChannels } from '../api/channel-places.ts';
 import type { SendDropCause } from '../api/reasons.ts';
@@ -59,6 +60,7 @@ export class Outbox {
     let dropped: SendDropCause | undefined;
     const names = new Set(peer.channelNames);
     for (const sender of this.senders) {
+      assert(!sender.hasPartlySentMessage && !sender.paused, 'a connection inherits no state of the previous one');
       sender.known = names.has(sender.place.listedName);
       if (!sender.known && sender.dropAll('no-such-channel') > 0) dropped ??= 'no-such-channel';
       if (sender.dropTooLarge(this.#maxMessageBytes) > 0) dropped ??= 'too-large';
@@ -185,6 +187,7 @@ class SenderRing {
   }
 
   #pass(): void {
+    assert(this.#senders[this.#at]?.holdsCarrier !== true, 'the chunks on a carrier are consecutive');
     this.#at = (this.#at + 1) % this.#senders.length;
     this.#turnLeftBytes = maxChunkBytes;
   }
