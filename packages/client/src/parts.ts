@@ -6,6 +6,7 @@
 export { listAccessRules } from './admin/access-rules.ts';
 export { deleteRecords, findOffsets } from './admin/offsets.ts';
 export { refreshCached } from './admin/refresh-cached.ts';
+export { awaitRemoval } from './admin/topics.ts';
 export { ClusterLink, type Target } from './cluster/cluster-link.ts';
 export type { PartitionView } from './cluster/cluster-view.ts';
 export { Outage } from './cluster/outage.ts';

@@ -84,7 +84,7 @@ async function requireExisting(link: ClusterLink, name: string, refusal: unknown
 }
 
 /** A broker that has yet to learn of a deletion acknowledges records for the deleted topic, and then removes them. */
-function awaitRemoval(link: ClusterLink, name: string, deletedId: string): Promise<void> {
+export function awaitRemoval(link: ClusterLink, name: string, deletedId: string): Promise<void> {
   return link.retry(`find the new topic ${name}`, async () => {
     await link.follow([name], false);
     if (link.view.topic(name)?.id !== deletedId) return;

@@ -1,5 +1,5 @@
 import * as operations from '@streambus/client/admin';
-import { type ClusterLink, edges } from '@streambus/client/parts';
+import { awaitRemoval, type ClusterLink, edges } from '@streambus/client/parts';
 import { checkArray, checkNonEmptyArray, checkString, checkTopics } from '../arguments/check.ts';
 import { fromString, toNumber } from '../arguments/with-defaults.ts';
 import { describeCode, protocolErrorOf } from '../errors/convert-error.ts';
@@ -48,16 +48,24 @@ export async function createTopics(link: ClusterLink, options: Options<'createTo
   const names = checkArray(topics, 'topics').map(({ topic }) => topic);
   checkTopics(names);
   const wanted = topics.map(toNewTopic);
-  const refused = await changeTopics(link, `create the topics ${names.join(', ')}`, wanted, (pending) =>
-    operations.creationAttempt(pending, { timeoutMs, validateOnly }),
-  );
+  const attempts = new Map<string, ReturnType<typeof operations.creationAttempt>>();
+  const refused = await changeTopics(link, `create the topics ${names.join(', ')}`, wanted, (pending) => {
+    const attempt = operations.creationAttempt(pending, { timeoutMs, validateOnly });
+    for (const { name } of pending) attempts.set(name, attempt);
+    return attempt;
+  });
   const reasons = [...refused.values()];
   if (reasons.some((error) => kafkaErrorOf(error) !== 'TOPIC_ALREADY_EXISTS')) {
     const errors = Array.from(refused, ([name, error]) => new KafkaJSCreateTopicError(describeError(error), name));
     throw new KafkaJSAggregateError(reasons.map(({ message }) => message).join('; '), errors);
   }
+  if (validateOnly) return refused.size === 0;
+  for (const [name, attempt] of attempts) {
+    const deletedId = refused.has(name) ? undefined : attempt.earlierIdOf(name);
+    if (deletedId !== undefined) await awaitRemoval(link, name, deletedId);
+  }
   if (refused.size > 0) return false;
-  if (waitForLeaders && !validateOnly) await Promise.all(names.map((topic) => link.topic(topic)));
+  if (waitForLeaders) await Promise.all(names.map((topic) => link.topic(topic)));
   return true;
 }
 
