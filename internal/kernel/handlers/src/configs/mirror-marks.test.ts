@@ -1,6 +1,6 @@
 import type { ConfigChange } from '@streambus/metadata';
 import { expect, it } from 'vitest';
-import { requireNotCopied, withoutMarks } from './mirror-marks.ts';
+import { remoteSettingsAtRisk, requireNotCopied, withoutMarks } from './mirror-marks.ts';
 
 const set = (key: string, value: string) => ({ operation: 'set', key, value }) as const;
 
@@ -36,4 +36,20 @@ it('refuses only the changes that a mirror would undo', () => {
   expect(change({ ...copy, 'streambus.mirror.parts': 'acls;settings' }, pause)).not.toThrow();
   // The list of parts remains after a stop.
   expect(change({ ...copy, 'mirror.name': '' }, pause)).not.toThrow();
+});
+
+it('names the settings of remote storage that a mirror of everything may undo, and refuses none', () => {
+  const copyOf = (parts: string) =>
+    new Map(
+      Object.entries({ 'mirror.name': 'spare', 'streambus.mirror.parts': parts, 'remote.storage.enable': 'true' }),
+    );
+  const changes = [
+    set('local.retention.ms', '1000'),
+    set('remote.storage.enable', 'true'),
+    set('remote.log.delete.on.disable', 'true'),
+  ];
+  const wanted = { replace: false, changes };
+  expect(remoteSettingsAtRisk(wanted, copyOf('settings,all;*'))).toEqual(['local.retention.ms']);
+  expect(remoteSettingsAtRisk(wanted, copyOf('settings;*'))).toEqual([]);
+  expect(() => requireNotCopied('mails', wanted, copyOf('settings,all;*'))).not.toThrow();
 });

@@ -25,18 +25,33 @@ export function withoutMarks({ replace, changes }: ConfigChanges, present: Confi
 }
 
 /** The settings that the target of a mirror keeps for itself. */
-const ownSetting = /^(remote|local|(leader|follower)\.replication\.throttled)\./;
+const ownSetting = /^((leader|follower)\.replication\.throttled\.|remote\.log\.delete\.on\.disable$)/;
+const remoteSetting = /^(remote|local)\./;
 
 /** @throws MetadataError if a mirror that copies the topic's settings would undo a change */
-export function requireNotCopied(name: string, { changes }: ConfigChanges, present: ConfigValues): void {
-  const mirror = present.get('mirror.name');
-  if (!mirror || !copiedPartsOf(present).parts.includes('settings')) return;
-  for (const change of changes) {
+export function requireNotCopied(name: string, changes: ConfigChanges, present: ConfigValues): void {
+  const key = changedWhileCopied(changes, present, 'settings').find((changed) => !remoteSetting.test(changed));
+  if (key === undefined) return;
+  const message = `setting ${key} of ${name} is read-only while the mirror ${present.get('mirror.name')} copies it; change it in the source cluster, or after "streambus mirror stop"`;
+  throw new MetadataError('INVALID_CONFIG', message);
+}
+
+/**
+ * The changed settings of remote storage that a mirror with `--all` undoes if the source topic has remote storage. This
+ * broker does not know whether it has, and otherwise the change lasts, so it must not be refused.
+ */
+export function remoteSettingsAtRisk(changes: ConfigChanges, present: ConfigValues): readonly string[] {
+  return changedWhileCopied(changes, present, 'all').filter((key) => remoteSetting.test(key));
+}
+
+/** The settings that get another value while a mirror copies this part of the topic. */
+function changedWhileCopied({ changes }: ConfigChanges, present: ConfigValues, part: string): readonly string[] {
+  if (!present.get('mirror.name') || !copiedPartsOf(present).parts.includes(part)) return [];
+  return changes.flatMap((change) => {
     const value = change.operation === 'delete' ? undefined : change.value;
-    if (ownSetting.test(change.key) || (change.operation !== 'subtract' && value === present.get(change.key))) continue;
-    const message = `setting ${change.key} of ${name} is read-only while the mirror ${mirror} copies it; change it in the source cluster, or after "streambus mirror stop"`;
-    throw new MetadataError('INVALID_CONFIG', message);
-  }
+    const isSame = change.operation !== 'subtract' && value === present.get(change.key);
+    return isSame || ownSetting.test(change.key) ? [] : [change.key];
+  });
 }
 
 /** Removes the mirror settings from those of a new topic. @throws MetadataError if one has a value */

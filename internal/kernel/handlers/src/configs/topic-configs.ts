@@ -18,7 +18,7 @@ import {
   refused,
   submitChange,
 } from './config-resource.ts';
-import { requireNotCopied, withoutMarks } from './mirror-marks.ts';
+import { remoteSettingsAtRisk, requireNotCopied, withoutMarks } from './mirror-marks.ts';
 import { requireQueueChange } from './queue-settings.ts';
 import { requireRemoteChange } from './remote-storage.ts';
 import { requireRoomForSchemas, schemasTopicError, storesSchemas } from './schemas-topic.ts';
@@ -78,6 +78,13 @@ export const alterTopicConfigs: AlterResource = async (services, { resourceName:
   if (converted !== undefined) await (await import('./queue-conversion.ts')).requireFewRecords(services, converted);
   await submitChange(services, command, validateOnly);
   if (validateOnly) return;
+  const settings = remoteSettingsAtRisk(changes, present ?? new Map());
+  if (settings.length > 0) {
+    services.logger.warn(
+      { topic: name, settings, mirror: present?.get('mirror.name') },
+      'the mirror undoes this change if the source topic has remote storage; change it in the source cluster',
+    );
+  }
   const set = changes.changes.flatMap((change) =>
     change.operation === 'set' ? [[change.key, change.value] as const] : [],
   );
