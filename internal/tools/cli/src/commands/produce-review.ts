@@ -7,6 +7,7 @@ import { subjectPath } from '../client/schemas/registered-versions.ts';
 import { schemaPath } from '../client/schemas/registry-client.ts';
 import { createTransport } from '../client/transport.ts';
 import type { RecordContent } from '../records/record.ts';
+import { schemaHeaderOf } from '../records/schema-header.ts';
 
 type Part = 'key' | 'value';
 
@@ -131,10 +132,6 @@ async function findSchema(
   for (const subject of new Set([`${record.origin?.topic}-${part}`, `${topic}-${part}`]))
     if ((await ask(`${subjectPath(subject)}/versions/latest`)) !== undefined) return `the subject ${subject}`;
   return undefined;
-}
-
-function schemaHeaderOf({ headers }: RecordContent, part: Part): Buffer | undefined {
-  return headers.findLast(([name]) => name.toString() === `__${part}_schema_id`)?.[1] ?? undefined;
 }
 
 /** This runs for each record until one is JSON, so most other content is ruled out without an exception. */

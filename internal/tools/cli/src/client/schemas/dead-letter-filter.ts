@@ -2,6 +2,7 @@ import type { DeadLetter } from '@streambus/client';
 import { readFrame } from '@streambus/schemas';
 import type { ConsumedRecord } from '../../records/record.ts';
 import { filterOption, type RecordFilter } from '../../records/record-filter.ts';
+import { schemaHeaderOf } from '../../records/schema-header.ts';
 import type { ClientConnection } from '../client-connection.ts';
 import { createRecordDecoder } from './decode-records.ts';
 
@@ -44,8 +45,7 @@ export function createLetterMatcher(
 
 function hasSchema(record: ConsumedRecord, part: 'key' | 'value'): boolean {
   const bytes = record[part];
-  const header = record.headers.findLast(([name]) => name.toString() === `__${part}_schema_id`)?.[1];
-  return bytes !== null && readFrame(bytes, header) !== undefined;
+  return bytes !== null && readFrame(bytes, schemaHeaderOf(record, part)) !== undefined;
 }
 
 /** Its topic is the source, whose settings name the context of the schema ids. */

@@ -4,6 +4,7 @@ import { formatRecord, openFrame, readFrame, type Schema, SchemaError, type Sche
 import { readRegistered } from '@streambus/schemas/registry';
 import { CliError } from '../../base/errors.ts';
 import type { ConsumedRecord } from '../../records/record.ts';
+import { schemaHeaderOf } from '../../records/schema-header.ts';
 import type { ClientConnection } from '../client-connection.ts';
 import { createTransport } from '../transport.ts';
 import { openRegistry } from './open-registry.ts';
@@ -42,8 +43,7 @@ export function createRecordDecoder(
   };
   const decodePart = async (record: ConsumedRecord, part: 'key' | 'value'): Promise<Buffer | null> => {
     const bytes = record[part];
-    const header = record.headers.findLast(([name]) => name.toString() === `__${part}_schema_id`)?.[1];
-    const frame = bytes === null ? undefined : readFrame(bytes, header);
+    const frame = bytes === null ? undefined : readFrame(bytes, schemaHeaderOf(record, part));
     if (frame === undefined) return bytes;
     const schema = await find(frame.id, record.topic);
     let problem: string;

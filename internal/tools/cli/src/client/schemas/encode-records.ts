@@ -5,6 +5,7 @@ import { CliError } from '../../base/errors.ts';
 import { toWarning } from '../../options/strict.ts';
 import type { CsvRow } from '../../records/csv-notation.ts';
 import type { RecordContent } from '../../records/record.ts';
+import { schemaHeaderName } from '../../records/schema-header.ts';
 import type { ClientConnection } from '../client-connection.ts';
 import { createKeyConverter, createRowConverter } from './convert-rows.ts';
 import { openRegistry } from './open-registry.ts';
@@ -203,6 +204,6 @@ function encode(
   const text = record[part];
   if (encodePart === undefined || text === null) return record;
   // A copied record may still name its former schema in a header.
-  const headers = record.headers.filter(([name]) => name.toString() !== `__${part}_schema_id`);
+  const headers = record.headers.filter(([name]) => name.toString() !== schemaHeaderName(part));
   return { ...record, [part]: encodePart(text, origin), headers };
 }

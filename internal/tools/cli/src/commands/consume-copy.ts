@@ -1,0 +1,60 @@
+import type { CliContext } from '../base/context.ts';
+import type { RecordDecoder } from '../client/schemas/decode-records.ts';
+import type { ConsumedRecord, RecordSource } from '../records/record.ts';
+import { schemaHeaderOf } from '../records/schema-header.ts';
+import type { ConsumeOptions } from './consume-options.ts';
+import type { RecordOutput } from './consume-output.ts';
+
+export async function copyRecords(
+  { source, decoder }: { readonly source: RecordSource; readonly decoder: RecordDecoder | undefined },
+  output: RecordOutput,
+  { maxMessages = Number.POSITIVE_INFINITY, timeoutMs, exitOnEnd, filter }: ConsumeOptions,
+  context: CliContext,
+  onWritten: (records: number, bytes: number) => void,
+): Promise<void> {
+  let left = maxMessages;
+  if (filter?.advice !== undefined) context.stderr.write(`streambus: warning: --filter: ${filter.advice}\n`);
+  let mayNeedDecoding = filter !== undefined && decoder === undefined;
+  while (left > 0) {
+    const next = source.next();
+    const records = await (timeoutMs === undefined ? next : within(next, timeoutMs, context));
+    if (records === timedOut && exitOnEnd === true)
+      throw new Error(`no record arrived for ${timeoutMs} ms (--timeout-ms), and the end was not reached`);
+    if (records === undefined || records === timedOut) return;
+    const shown = decoder === undefined ? records : await decoder.decode(records);
+    if (mayNeedDecoding && records.some(hasSchema)) {
+      context.stderr.write('streambus: records have a schema; add --decode, so that --filter sees their fields\n');
+      mayNeedDecoding = false;
+    }
+    const matching = (filter === undefined ? shown : shown.filter(filter)).slice(0, left);
+    const bytes = matching.length === 0 ? 0 : await output(matching);
+    if (bytes === undefined) return;
+    left -= matching.length;
+    onWritten(matching.length, bytes);
+    const last = matching.at(-1);
+    // A group resumes after the last record that was printed.
+    await source.done(left === 0 && last !== undefined ? records.slice(0, shown.indexOf(last) + 1) : records);
+  }
+}
+
+/** Serializers write a zero and the schema's id before the value, or the id in a header. */
+function hasSchema(record: ConsumedRecord): boolean {
+  const { value } = record;
+  return (value?.[0] === 0 && value.length >= 5) || schemaHeaderOf(record, 'value') !== undefined;
+}
+
+const timedOut = Symbol('timed out');
+
+async function within<Value>(
+  value: Promise<Value>,
+  timeoutMs: number,
+  { clock }: CliContext,
+): Promise<Value | typeof timedOut> {
+  const late = Promise.withResolvers<typeof timedOut>();
+  const timer = clock.setTimer(timeoutMs, () => late.resolve(timedOut));
+  try {
+    return await Promise.race([value, late.promise]);
+  } finally {
+    timer.cancel();
+  }
+}
