@@ -5,6 +5,7 @@ import { workspaceDirectories } from './workspace.ts';
 /** The fields of a package.json that tell what a bundle contains. */
 export interface Manifest {
   readonly name: string;
+  readonly version?: string;
   readonly private?: boolean;
   readonly files?: readonly string[];
   readonly dependencies?: Readonly<Record<string, string>>;

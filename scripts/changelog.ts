@@ -1,19 +1,101 @@
-// How `changeset version` writes the entries of a CHANGELOG. .changeset/config.json names this file.
-import standard from '@changesets/cli/changelog';
+// How the text of changesets becomes a release in a CHANGELOG. RELEASING.md describes the labels.
 import { hasBehaviorLine, unchanged } from './behavior-line.ts';
 
-/** The reason for a change of behavior is a paragraph of its own. That nothing changes goes without saying. */
-export function entryOf(summary: string): string {
-  const lines = summary.trim().split('\n');
-  const last = hasBehaviorLine(summary) ? lines.pop() : undefined;
-  const reason = last === undefined || last === unchanged ? '' : last.replace(/^[^:]+:/, '**$&**');
-  const paragraphs = [lines.join('\n').trim(), reason].filter((text) => text !== '');
-  return `- ${paragraphs.join('\n\n').replaceAll(/\n(?=.)/g, '\n  ')}`;
+/** The sections of a release, in their order. */
+const sections = ['Security', 'Safety', 'Changed', 'Added', 'Fixed'] as const;
+type Section = (typeof sections)[number];
+
+/** One item of a CHANGELOG. */
+export interface Entry {
+  readonly section: Section;
+  /** The entries of a section are grouped by it, such as "Jobs". */
+  readonly subject?: string | undefined;
+  readonly text: string;
+  /** Why behavior changes: what was wrong before, or what works again. */
+  readonly reason?: string | undefined;
 }
 
-const changelog: typeof standard = {
-  getReleaseLine: async ({ summary }) => entryOf(summary),
-  getDependencyReleaseLine: standard.getDependencyReleaseLine,
-};
+/** A new version of a package that the released one depends on or contains. */
+export interface UpdatedPackage {
+  readonly name: string;
+  readonly version: string;
+  /** The path of its CHANGELOG, relative to this one. */
+  readonly changelog: string;
+  /** Its entries, if the released package is a bundle that contains it. */
+  readonly bundledEntries: readonly Entry[];
+}
 
-export default changelog;
+/** A new version of one package. */
+export interface Release {
+  readonly version: string;
+  readonly date: string;
+  readonly entries: readonly Entry[];
+  readonly updated: readonly UpdatedPackage[];
+}
+
+const label = new RegExp(`^(${sections.join('|')})(?: \\(([^)]+)\\))?: `);
+
+/**
+ * Splits the text of a changeset at the lines that begin with a label. The reason for a change of behavior belongs to
+ * the last entry.
+ *
+ * @param isFeature - whether it asks for more than a patch
+ */
+export function entriesOf(summary: string, isFeature: boolean): Entry[] {
+  const lines = summary.trim().split('\n');
+  const behavior = (hasBehaviorLine(summary) ? lines.pop() : undefined) ?? unchanged;
+  const texts: string[] = [];
+  for (const line of lines) texts.push(texts.length === 0 || label.test(line) ? line : `${texts.pop()}\n${line}`);
+  return texts.map((labelled, index) => {
+    const [prefix = '', section, subject] = label.exec(labelled) ?? [];
+    return {
+      section: sections.find((name) => name === section) ?? defaultSection(behavior, isFeature),
+      subject,
+      text: labelled.slice(prefix.length).trim(),
+      reason: index === texts.length - 1 && behavior !== unchanged ? describeReason(behavior) : undefined,
+    };
+  });
+}
+
+function defaultSection(behavior: string, isFeature: boolean): Section {
+  if (behavior.startsWith('Hole:')) return 'Security';
+  if (behavior !== unchanged) return 'Fixed';
+  return isFeature ? 'Added' : 'Changed';
+}
+
+/** "Hole" and "Wrong result" are the contributors' terms. Both describe the earlier release. */
+function describeReason(behavior: string): string {
+  return behavior.replace(/^(Hole|Wrong result):/, '_Before:_').replace(/^Restores:/, '_Restores:_');
+}
+
+/** Returns the CHANGELOG with the release below its title. */
+export function withRelease(changelog: string, { version, date, entries, updated }: Release): string {
+  // The user of a bundle must not have to follow a link to learn that an upgrade is urgent. The fault tells that;
+  // the rest describes an API that this user does not call.
+  const urgent = updated.flatMap(({ name, bundledEntries }) =>
+    bundledEntries
+      .filter(({ section }) => section === 'Security' || section === 'Safety')
+      .map(({ section, text, reason }) => ({ section, subject: `In \`${name}\``, text: reason ?? text })),
+  );
+  const blocks = [`## ${version} - ${date}`];
+  for (const section of sections) {
+    const isInSection = (entry: Entry): boolean => entry.section === section;
+    const items = [...entries.filter(isInSection).sort(bySubject), ...urgent.filter(isInSection)];
+    if (items.length > 0) blocks.push(`### ${section}`, items.map(formatEntry).join('\n'));
+  }
+  const links = updated.map(({ name, version, changelog }) => `- [${name} ${version}](${changelog})`);
+  if (links.length > 0) blocks.push('### Updated packages', links.join('\n'));
+  const [title, ...earlier] = changelog.trimEnd().split(/\n+(?=## )/);
+  return `${[title, ...blocks, ...earlier].join('\n\n')}\n`;
+}
+
+/** Entries without a subject come last. */
+function bySubject({ subject: one }: Entry, { subject: other }: Entry): number {
+  if (one === undefined || other === undefined) return Number(one === undefined) - Number(other === undefined);
+  return one.localeCompare(other, 'en');
+}
+
+function formatEntry({ subject, text, reason }: Entry): string {
+  const paragraphs = reason === undefined ? text : `${text}\n\n${reason}`;
+  return `- ${subject === undefined ? '' : `**${subject}:** `}${paragraphs.replaceAll(/\n(?=.)/g, '\n  ')}`;
+}

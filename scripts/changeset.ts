@@ -1,13 +1,14 @@
 // pnpm changeset [COMMAND]: runs changesets. It releases the dependents of a package, but a bundle has its contents as devDependencies,
-// which do not count. So before `version` and `status`, each changeset is rewritten to name the bundles too.
+// which do not count. So during `version` and `status`, each changeset names the bundles too. `version` also writes the CHANGELOGs.
 // After a changeset is added, it asks for the last line, which says whether behavior changes.
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { readChangesets } from '@changesets/read';
 import { askForBehaviorLine, behaviorLineHelp, hasBehaviorLine } from './behavior-line.ts';
 import { contentsOf, isBundle, readManifests } from './bundles.ts';
+import { writeChangelogs } from './write-changelogs.ts';
 
 const bumps = ['none', 'patch', 'minor', 'major'] as const;
 type Bump = (typeof bumps)[number];
@@ -25,8 +26,11 @@ const bundles = [...manifests.values()]
 
 const args = process.argv.slice(2);
 const waiting = await readChangesets(root);
+/** By file name, because a prerelease moves its changesets to `pre/`. */
+const originals = new Map<string, string>();
 if (args.includes('version') || args.includes('status')) {
   for (const { id, releases, summary } of waiting) {
+    originals.set(basename(id), readFileSync(fileOf(id), 'utf8'));
     const lines = [...withBundles(releases)].map(([name, bump]) => `"${name}": ${bump}\n`);
     writeFileSync(fileOf(id), `---\n${lines.join('')}---\n\n${summary}\n`);
   }
@@ -34,7 +38,15 @@ if (args.includes('version') || args.includes('status')) {
 const changesets = fileURLToPath(import.meta.resolve('@changesets/cli/bin.js'));
 process.exitCode = spawnSync(process.execPath, [changesets, ...args], { stdio: 'inherit' }).status ?? 1;
 
-for (const { id, summary } of await readChangesets(root)) {
+const remaining = await readChangesets(root);
+if (args.includes('version')) {
+  const released = waiting.filter(({ id }) => !remaining.some((other) => other.id === id));
+  writeChangelogs(root, manifests, released);
+}
+
+for (const { id, summary } of remaining) {
+  const original = originals.get(basename(id));
+  if (original !== undefined) writeFileSync(fileOf(id), original);
   if (waiting.some((earlier) => earlier.id === id) || hasBehaviorLine(summary)) continue;
   const line = process.stdin.isTTY ? await askForBehaviorLine() : undefined;
   if (line === undefined) console.log(`Add a last line to .changeset/${id}.md. ${behaviorLineHelp}`);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { entryOf } from '../../../../scripts/changelog.ts';
+import { entriesOf, withRelease } from '../../../../scripts/changelog.ts';
 import { checkChangesets } from '../src/changeset-rules.ts';
 import { describeViolations } from '../src/repository.ts';
 import { smallRepository } from './fixture.ts';
@@ -22,12 +22,41 @@ describe('the last line of a changeset', () => {
   );
 });
 
-describe('an entry of the changelog', () => {
-  it('does not say that behavior is unchanged', () => {
-    expect(entryOf('A new option.\n\nBehavior: unchanged.')).toBe('- A new option.');
+describe('the entries of a changeset', () => {
+  it.each([
+    ['Behavior: unchanged.', true, 'Added', undefined],
+    ['Behavior: unchanged.', false, 'Changed', undefined],
+    ['Wrong result: a stall.', true, 'Fixed', '_Before:_ a stall.'],
+    ['Restores: retries.', true, 'Fixed', '_Restores:_ retries.'],
+    ['Hole: a leak.', false, 'Security', '_Before:_ a leak.'],
+  ])('without a label, follow from %j and from whether it is a feature (%s)', (last, isFeature, section, reason) => {
+    expect(entriesOf(`Text.\n\n${last}`, isFeature)).toEqual([{ section, text: 'Text.', reason }]);
   });
 
-  it('has the reason for a change as a paragraph of its own', () => {
-    expect(entryOf('Two fixes:\n- one\nHole: a leak.')).toBe('- Two fixes:\n  - one\n\n  **Hole:** a leak.');
+  it('begin at each label, and the last one has the reason', () => {
+    expect(entriesOf('Added (Jobs): One.\nMore.\n\nSafety: Two.\n\nWrong result: a loss.', true)).toEqual([
+      { section: 'Added', subject: 'Jobs', text: 'One.\nMore.' },
+      { section: 'Safety', text: 'Two.', reason: '_Before:_ a loss.' },
+    ]);
   });
+});
+
+it('a release is dated, begins with security and safety, and repeats only those of a bundled package', () => {
+  const entries = entriesOf(
+    'Fixed: A.\nAdded: B.\nAdded (Jobs): C:\n- c\nChanged: D.\nSecurity: E.\nHole: a leak.',
+    true,
+  );
+  const bundledEntries = entriesOf('Added: F.\nSafety: G.\nWrong result: a loss.', true);
+  const updated = [{ name: 'log', version: '1.0.1', changelog: '../log/CHANGELOG.md', bundledEntries }];
+  const release = { version: '1.1.0', date: '2030-01-02', entries, updated };
+  expect(withRelease('# app\n\n## 1.0.0\n\nFirst.\n', release).split('\n\n')).toEqual([
+    ...['# app', '## 1.1.0 - 2030-01-02'],
+    ...['### Security', '- E.', '  _Before:_ a leak.'],
+    ...['### Safety', '- **In `log`:** _Before:_ a loss.'],
+    ...['### Changed', '- D.'],
+    ...['### Added', '- **Jobs:** C:\n  - c\n- B.'],
+    ...['### Fixed', '- A.'],
+    ...['### Updated packages', '- [log 1.0.1](../log/CHANGELOG.md)'],
+    ...['## 1.0.0', 'First.\n'],
+  ]);
 });

@@ -1,14 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import {
-  cpSync,
-  existsSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -40,10 +31,6 @@ describe('pnpm changeset version', () => {
       for (const file of ['package.json', 'pnpm-workspace.yaml', '.changeset/config.json', ...manifests]) {
         cpSync(join(root, file), join(copy, file));
       }
-      symlinkSync(join(root, 'scripts'), join(copy, 'tools'));
-      const config = join(copy, '.changeset/config.json');
-      // Under its own name, the directory would be a package of the copy.
-      writeFileSync(config, readFileSync(config, 'utf8').replace('../scripts/', '../tools/'));
       for (const [name, text] of Object.entries(changesets)) writeFileSync(join(copy, '.changeset', name), text);
       const [, ...script] = `${repository.rootManifest.scripts?.['changeset']}`.split(' ');
       const args = [...script.map((file) => join(root, file)), 'version'];
@@ -65,7 +52,11 @@ describe('pnpm changeset version', () => {
         const text = readFileSync(changelog, 'utf8');
         expect(manifest.version).not.toBe(pkg.manifest.version);
         expect(text).not.toContain('Behavior: unchanged.');
-        released[manifest.name] = { bump: `${/^### (\w+)/m.exec(text)?.[1]}`, isDescribed: text.includes(summary) };
+        expect(text).toMatch(
+          new RegExp(`^# ${manifest.name}\n\n## ${manifest.version} - \\d{4}-\\d\\d-\\d\\d\n\n### `),
+        );
+        const bump = `${manifest.version}`.endsWith('.0') ? 'Minor' : 'Patch';
+        released[manifest.name] = { bump, isDescribed: text.includes(summary) };
       }
       return { ...pkg, manifest };
     });
@@ -81,8 +72,9 @@ describe('pnpm changeset version', () => {
     return released;
   }
 
+  /** A safety fix, which the bundles repeat. */
   const rehearseChange = (...lines: readonly string[]): Record<string, Released> =>
-    rehearse({ 'change.md': `---\n${lines.join('\n')}\n---\n\n${summary}\n\nBehavior: unchanged.\n` });
+    rehearse({ 'change.md': `---\n${lines.join('\n')}\n---\n\nSafety: ${summary}\n\nBehavior: unchanged.\n` });
 
   it('releases a patched library with its dependents and the broker', () => {
     expect(rehearseChange('"@streambus/transport": patch')).toEqual({
@@ -106,6 +98,13 @@ describe('pnpm changeset version', () => {
   it('releases the broker in place of a private package, also one that it contains indirectly', () => {
     expect(rehearseChange('"@streambus/filter": minor', '"streambus": patch')).toEqual({
       streambus: described('Minor'),
+    });
+  });
+
+  it("leaves a library's other changes to its own changelog", () => {
+    expect(rehearse({ 'change.md': `---\n"@streambus/transport": patch\n---\n\n${summary}\n` })).toMatchObject({
+      '@streambus/transport': described('Patch'),
+      streambus: { bump: 'Patch', isDescribed: false },
     });
   });
 
