@@ -7,8 +7,8 @@ import { startWith } from './start-with.ts';
 const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
 const sample = /^streambus_census_topics (\d+)$/m;
 
-it.each(['service.ts', 'census.ts'])('CONTRIBUTING.md shows %s as it is tested here', (name) => {
-  expect(read('../../../../CONTRIBUTING.md')).toContain(read(`./census/${name}`));
+it.each(['service.ts', 'census.ts'])('the recipe shows %s as it is tested here', (name) => {
+  expect(read('../../../../docs/internals/recipes/add-a-service.md')).toContain(read(`./census/${name}`));
 });
 
 it('starts at the first request, runs its task, and reports its metric', async () => {
