@@ -15,6 +15,9 @@ export const miniSearch: NonNullable<DefaultTheme.LocalSearchOptions['miniSearch
   searchOptions: {
     boostDocument: (id: string, term, section = {}) => {
       const { title = '', titles = [] }: { title?: string; titles?: readonly string[] } = section;
+      // A type's name leads to its page, and not to the guides that link to it. A single word, such as `Queue`, may mean a task.
+      const isTypeName = titles.length === 0 && /[a-z][A-Z]/.test(title) && title.toLowerCase().split(/\W/)[0] === term;
+      if (isTypeName && id.includes('/api/')) return 2;
       // Those who search mostly have a task. Generated pages would win otherwise, because their headings are single words.
       const weights: [pages: RegExp, weight: number][] = [
         [/\/guides\//, 3],
