@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { type Version, versions } from './releases.ts';
 
 /** Why a test of a release may fail. `exceptions.txt` explains each kind. */
-const kinds = ['wrong result', 'hole', 'opposite', 'strict', 'addition', 'wording', 'not public', 'open'];
+const kinds = ['wrong result', 'hole', 'opposite', 'strict', 'addition', 'wording', 'timing', 'not public', 'open'];
 
 /** Tests of a release that do not run. */
 export interface Exception {
