@@ -8,7 +8,7 @@ import {
   startBrokerProcess,
   startBrokerProcesses,
 } from '@streambus-testing/harness';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFailed } from 'vitest';
 
 /** A record that a broker has acknowledged. */
 interface Acknowledged {
@@ -91,7 +91,11 @@ it('a cluster whose brokers were killed in turn and then all lost is restored fr
   await mkdir(`${directory.path}/backup`);
   const location = `file:${directory.path}/backup`;
   const settings = [`backup.location=${location}`, 'backup.max.delay.ms=2000', 'offsets.topic.num.partitions=3'];
-  await using brokers = await startBrokerProcesses({ dataDir: `${directory.path}/lost`, settings });
+  // A wait that times out does not say what the brokers were doing, and a restart replaces a broker's own log.
+  const log: string[] = [];
+  onTestFailed(() => console.error(log.slice(-200).join('')));
+  const onStderr = (id: number, text: string): void => void log.push(`broker ${id}: ${text}`);
+  await using brokers = await startBrokerProcesses({ dataDir: `${directory.path}/lost`, settings, onStderr });
   const cluster = connect(brokers.bootstrap);
   for (const name of ['orders', 'left', 'right', 'reborn']) {
     await cluster.admin.createTopic(name, { partitions: 3, replicas: 3 });
