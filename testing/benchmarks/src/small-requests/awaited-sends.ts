@@ -26,7 +26,7 @@ export async function measureAwaitedSends(
   const candidates = await findCandidates(plan, directory);
   const samples: Sample[] = [];
   for (let round = 1; round <= plan.rounds; round++) {
-    for (const { system, cells, start } of candidates) {
+    for (const { system, cells, start } of round % 2 === 1 ? candidates : candidates.toReversed()) {
       // Otherwise this system's syncs would wait for what the previous one wrote.
       await runProgram('sync', []);
       await using stack = owner.use(new AsyncDisposableStack());

@@ -45,7 +45,7 @@ export async function measureSingleBroker(
       if (index === 0) await load(server, plan.firstWarmUpMs * (server.name === 'kafka' ? kafkaWarmUpFactor : 1), 0);
     }
     for (let round = 1; round <= plan.rounds; round++) {
-      for (const server of servers) {
+      for (const server of round % 2 === 1 ? servers : servers.toReversed()) {
         const { requestsPerSecond, p50Ms, p99Ms, processorUs } = await load(server, plan.warmUpMs, plan.windowMs);
         const sample = {
           system: server.name,
