@@ -8,7 +8,7 @@ import {
   startBrokerProcesses,
 } from '@streambus-testing/harness';
 import { Kafka, logLevel, Partitioners } from 'kafkajs';
-import { expect, type TestContext } from 'vitest';
+import { expect, type TestContext, vi } from 'vitest';
 import { leaderOf, readPartition } from '../../src/wire-calls.ts';
 import { consumeOnce, joinOnce } from './consumer-protocol.ts';
 
@@ -100,8 +100,10 @@ export async function expectRollingUpgrade(release: Release, context: TestContex
   const port = cluster.of(1).port;
   await expect.poll(() => consumeOnce(port, topic, partitionCount), { timeout: 120_000 }).toBe('committed');
   for (const [partition, values] of sent.entries()) {
-    const leader = await leaderOf(port, topic, partition);
-    const { records } = await readPartition(cluster.of(leader).port, topic, partition);
+    // The broker that started last gets its leaderships back at any time.
+    const readFromLeader = async () =>
+      readPartition(cluster.of(await leaderOf(port, topic, partition)).port, topic, partition);
+    const { records } = await vi.waitFor(readFromLeader, { timeout: 60_000 });
     expect(records.map(({ value }) => value)).toEqual(values);
   }
   await expect.poll(() => sent.flat().filter((value) => !read.has(value)), { timeout: 120_000 }).toEqual([]);
