@@ -45,6 +45,8 @@ class Run {
   /** Whether small writes go to a journal first. */
   readonly hasJournal: boolean;
   readonly wantsUnsyncedFrames: boolean;
+  /** With them, the log delays more than its last block. */
+  readonly reservedBytes: number;
   /** By default, each sync of `interval` and `os` saves a checkpoint. */
   readonly checkpoints: LogSettings;
   journal: Journal | undefined;
@@ -73,6 +75,7 @@ class Run {
     this.isOneOfMany = this.random.below(2) === 0;
     this.hasJournal = this.isOneOfMany && this.random.below(3) > 0;
     this.wantsUnsyncedFrames = seed % 2 === 0;
+    this.reservedBytes = seed % 7 < 4 ? 65_536 : 0;
     this.checkpoints = seed % 5 < 2 ? {} : { checkpointBytes: 900 };
     this.bench = createBench(seed, {
       syncsOnKill: false,
@@ -121,7 +124,8 @@ class Run {
     if (!this.isOneOfMany) return {};
     const disk = diskOfOneLife(this.bench.disk);
     if (this.hasJournal && this.journal === undefined) this.journal = await this.openJournal(disk);
-    return { resources: createLogResources({ disk, ...(this.journal && { journal: this.journal }) }) };
+    const reservedBytes = (): number => this.reservedBytes;
+    return { resources: createLogResources({ disk, reservedBytes, ...(this.journal && { journal: this.journal }) }) };
   }
 
   async openJournal(disk: Disk): Promise<Journal> {

@@ -163,7 +163,13 @@ export async function startPartitions(
 /** Opens the journal and the other resources that all partitions share. */
 async function openResources(
   { nodeId, storage, journalMaxBytes, tailCacheBytes: maxTailCacheBytes }: PartitionsConfig,
-  { dataDirectory: { journalDirectory, topicsDirectory }, quorum: { store }, ports, reserve }: PartitionsDependencies,
+  {
+    dataDirectory: { journalDirectory, topicsDirectory },
+    quorum: { store },
+    ports,
+    reserve,
+    disks,
+  }: PartitionsDependencies,
   closers: Closers,
 ): Promise<{ readonly journal: Journal; readonly resources: LogResources }> {
   const totalBytes = (await ports.disk.totalBytes?.(topicsDirectory).catch(fallbackTo(0))) || Number.POSITIVE_INFINITY;
@@ -173,7 +179,11 @@ async function openResources(
   const journal = await usingReserve(reserve, 'metadata', () =>
     openPartitionJournal({ nodeId, journalDirectory, topicsDirectory, maxBytes }, { ...ports, store }, closers),
   );
-  const shared = { disk: ports.disk, journal, ...(reserve && { makeRoom: () => reserve.release('partitions') }) };
+  const space = reserve && {
+    makeRoom: (isReserved: boolean) => reserve.release(isReserved ? 'delayed' : 'partitions'),
+    reservedBytes: () => disks?.monitor.delayableBytes ?? 0,
+  };
+  const shared = { disk: ports.disk, journal, ...space };
   return { journal, resources: createLogResources(shared, { maxOpenFiles, maxTailCacheBytes }) };
 }
 

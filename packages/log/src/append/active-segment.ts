@@ -122,6 +122,8 @@ export class ActiveSegment {
 
   /** Truncates what a rejected write left behind, and syncs the file so that it does not reappear after a crash. */
   async cutBack({ segment, isSyncedByWrite }: WriteTarget): Promise<void> {
+    // Otherwise the truncation would extend the file over blocks that have no space.
+    if (segment.unwritten?.isReserved === true) await this.#syncer.sync();
     const lease = await this.#context.resources.files.acquire(segment.path, this.#modeOf(segment, isSyncedByWrite));
     try {
       await lease.file.truncate(segment.sizeBytes);

@@ -1,18 +1,17 @@
 import { assert, DiskError, reportIfProgrammingError, type Timer, toError } from '@streambus/runtime';
 import { LogError } from '../context/errors.ts';
 import type { LogContext } from '../context/log-context.ts';
+import type { FileLease } from '../resources/file-pool.ts';
 import type { Segment } from '../segment/segment.ts';
 import type { LogState } from '../state/log-state.ts';
 
 /** Syncs that no client waits for are made in steps of this size. A large one would delay those of clients. */
 export const backgroundSyncBytes: number = 1024 * 1024;
 
-export interface LogSyncerEvents {
+export interface SyncProgress {
   /** `durableEndOffset` has increased. */
   onDurable(): void;
   onSync(durationMs: number, bytes: number): void;
-  /** A sync failed, so the contents of the disk are unknown. */
-  onFailed(error: LogError): void;
 }
 
 /** The end of the log when a sync started. */
@@ -22,19 +21,24 @@ interface Covered extends Pick<LogState, 'durable' | 'journaled' | 'writtenBytes
 export class LogSyncer {
   readonly #context: LogContext;
   readonly #state: LogState;
-  readonly #events: LogSyncerEvents;
+  readonly #progress: SyncProgress;
+  readonly #onFailed: (error: LogError) => void;
   /** Segments that were written to since their last sync, oldest first. */
   readonly #unsynced = new Set<Segment>();
+  /** A member of the set, so that most writes need not look into it. */
+  #lastUnsynced: Segment | undefined;
   #running: Promise<void> | undefined;
   #timer: Timer | undefined;
   /** Set from the first unwritten byte until all are written. */
   #writeTimer: Timer | undefined;
   #isStopped = false;
 
-  constructor(context: LogContext, state: LogState, events: LogSyncerEvents) {
+  /** @param onFailed - a sync failed, so the contents of the disk are unknown */
+  constructor(context: LogContext, state: LogState, progress: SyncProgress, onFailed: (error: LogError) => void) {
     this.#context = context;
     this.#state = state;
-    this.#events = events;
+    this.#progress = progress;
+    this.#onFailed = onFailed;
   }
 
   /** Whether everything written is synced and no sync is running. */
@@ -44,7 +48,9 @@ export class LogSyncer {
   }
 
   noteWritten(segment: Segment): void {
+    if (segment === this.#lastUnsynced) return;
     this.#unsynced.add(segment);
+    this.#lastUnsynced = segment;
   }
 
   /** Writes the unwritten bytes of segments after a delay, unless a sync or another write does it first. */
@@ -52,17 +58,27 @@ export class LogSyncer {
     if (this.#isStopped) return;
     this.#writeTimer ??= this.#context.clock.setTimer(delayMs, () => {
       this.#writeTimer = undefined;
-      if (this.#running !== undefined) this.writeLater(delayMs);
-      // The observer has already been notified of any failure.
-      else if (this.#state.failure === undefined) this.#run(this.#writeAll(delayMs)).catch(() => {});
+      this.#startWriting(delayMs);
     });
+  }
+
+  /** Writes the unwritten bytes of segments when no sync is running. @param retryMs - the delay of further attempts */
+  writeSoon(retryMs: number): void {
+    void this.idle().then(() => this.#startWriting(retryMs));
+  }
+
+  #startWriting(retryMs: number): void {
+    if (this.#isStopped) return;
+    if (this.#running !== undefined) this.writeLater(retryMs);
+    // The observer has already been notified of any failure.
+    else if (this.#state.failure === undefined) this.#run(this.#writeAll(retryMs)).catch(() => {});
   }
 
   /** Records a write that needed no separate sync. Everything before it is durable in the segments or in a journal. */
   noteDurable(startedMs: number, bytes: number): void {
     this.#state.durableEndOffset = this.#state.writtenEndOffset;
-    this.#events.onSync(this.#context.clock.monotonicMs() - startedMs, bytes);
-    this.#events.onDurable();
+    this.#progress.onSync(this.#context.clock.monotonicMs() - startedMs, bytes);
+    this.#progress.onDurable();
   }
 
   /** Records a synchronous write that finished while {@link isIdle}, so everything written is durable. */
@@ -72,8 +88,10 @@ export class LogSyncer {
 
   /** Forgets segments that are no longer part of the log. */
   forget(segments: readonly Segment[]): void {
+    this.#lastUnsynced = undefined;
     for (const segment of segments) {
       this.#unsynced.delete(segment);
+      segment.unwritten?.release();
       segment.unsyncedLease?.release();
       segment.unsyncedLease = undefined;
     }
@@ -134,13 +152,17 @@ export class LogSyncer {
     try {
       for (const segment of [...this.#unsynced]) {
         const lease = segment.unsyncedLease?.share();
-        if (lease !== undefined) await segment.writeRest(lease.file).finally(() => lease.release());
+        if (lease !== undefined) await this.#writeRest(segment, lease).finally(() => lease.release());
       }
     } catch (thrown) {
-      // A block that a copy of the file shares needs space after all. The journal keeps the bytes meanwhile.
+      // Another program has taken the reserved space, or a copy of the file shares the block. The journal keeps the bytes.
       if (!(thrown instanceof DiskError && thrown.code === 'DISK_FULL')) throw this.#fail('a write to', thrown);
       this.writeLater(delayMs);
     }
+  }
+
+  #writeRest(segment: Segment, { file }: FileLease): Promise<void> {
+    return this.#context.resources.delays.write(() => segment.writeRest(file));
   }
 
   #fail(operation: string, thrown: unknown): LogError {
@@ -148,7 +170,7 @@ export class LogSyncer {
     const cause = toError(thrown);
     const message = `${operation} the log in ${this.#context.directory} failed; frames from offset ${this.#state.durableEndOffset} on may be lost: ${cause.message}`;
     const error = new LogError('LOG_FAILED', message, { outcome: 'unknown', cause });
-    this.#events.onFailed(error);
+    this.#onFailed(error);
     return error;
   }
 
@@ -157,6 +179,7 @@ export class LogSyncer {
     const { cuts } = this.#state;
     const unsynced = [...this.#unsynced];
     this.#unsynced.clear();
+    this.#lastUnsynced = undefined;
     const startedMs = this.#context.clock.monotonicMs();
     try {
       for (const segment of unsynced) await this.#syncSegment(segment);
@@ -181,8 +204,8 @@ export class LogSyncer {
     this.#state.durableBytes = writtenBytes;
     this.#state.journaled = journaled;
     this.#state.durableEndOffset = Math.max(this.#state.durableEndOffset, writtenEndOffset);
-    this.#events.onSync(this.#context.clock.monotonicMs() - startedMs, bytes);
-    this.#events.onDurable();
+    this.#progress.onSync(this.#context.clock.monotonicMs() - startedMs, bytes);
+    this.#progress.onDurable();
   }
 
   async #syncSegment(segment: Segment): Promise<void> {
@@ -192,7 +215,7 @@ export class LogSyncer {
     const mode = segment.unwritten === undefined ? 'read' : 'write';
     const lease = kept ?? (await this.#context.resources.files.acquire(segment.path, mode));
     try {
-      if (lease.mode !== 'read') await segment.writeRest(lease.file);
+      if (lease.mode !== 'read') await this.#writeRest(segment, lease);
       await lease.file.sync();
     } finally {
       lease.release();

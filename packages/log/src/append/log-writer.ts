@@ -24,21 +24,26 @@ import { ActiveSegment, type WriteTarget } from './active-segment.ts';
 import { admitFrame } from './admit-frame.ts';
 import { BatchWrite, type BatchWriteOwner } from './batch-write.ts';
 import type { LogSyncer } from './log-syncer.ts';
+import { WriteDelays } from './write-delays.ts';
 
 export interface LogWriterDependencies {
   readonly syncer: LogSyncer;
   readonly checkpoints: CheckpointWriter;
   /** This log's interface to the journal. */
   readonly journaledLog: JournaledLog;
+  readonly progress: WriteProgress;
 }
 
-export interface LogWriterEvents {
+export interface WriteProgress {
   /** See `LogObserver.wantsUnsyncedFrames`. */
   wantsUnsyncedFrames(): boolean;
   /** `offeredEndOffset` has increased. */
   onOffered(): void;
   /** `writtenEndOffset` has increased, and `durableEndOffset` has not. */
   onWritten(): void;
+}
+
+export interface LogWriterEvents {
   /** The queued frames have to be dropped; the log continues. */
   onRejected(error: LogError): void;
   /** A write failed, so the contents of the disk are unknown. */
@@ -49,15 +54,17 @@ export interface LogWriterEvents {
  * Queues frames and writes them. All frames that arrive during one turn of the event loop, or during the previous
  * write, are written with one vectored write.
  */
-export class LogWriter {
+export class LogWriter implements BatchWriteOwner {
   /** Held during each write, and by every operation that changes segments at the end of the log. */
   readonly turn: Mutex = new Mutex();
+  readonly log: JournaledLog;
   readonly #context: LogContext;
   readonly #state: LogState;
   readonly #active: ActiveSegment;
+  readonly #delays: WriteDelays;
   readonly #syncer: LogSyncer;
   readonly #checkpoints: CheckpointWriter;
-  readonly #owner: BatchWriteOwner;
+  readonly #progress: WriteProgress;
   readonly #events: LogWriterEvents;
   #journalName: Uint8Array | undefined;
   /** `scheduled`: frames are queued, and are written at the end of this turn. */
@@ -69,13 +76,11 @@ export class LogWriter {
     this.#context = context;
     this.#state = state;
     this.#active = new ActiveSegment(context, state, parts.syncer, parts.checkpoints);
+    this.#delays = new WriteDelays(context, parts.syncer);
     this.#syncer = parts.syncer;
     this.#checkpoints = parts.checkpoints;
-    this.#owner = {
-      log: parts.journaledLog,
-      onSegmentWritten: (write) => this.#onSegmentWritten(write),
-      onJournaled: (write, isDurable) => this.#onJournaled(write, isDurable),
-    };
+    this.log = parts.journaledLog;
+    this.#progress = parts.progress;
     this.#events = events;
   }
 
@@ -183,7 +188,7 @@ export class LogWriter {
       return;
     }
     tail.beginWrite(count);
-    const write = new BatchWrite(this.#owner, target, joinAdjacent(chunks), count);
+    const write = new BatchWrite(this, target, joinAdjacent(chunks), count);
     write.startedMs = this.#context.clock.monotonicMs();
     write.followsDurable = this.#state.isDurable;
     if (!this.#writeToJournal(write)) void this.#writeAlone(write);
@@ -192,33 +197,33 @@ export class LogWriter {
   /** @returns false if the journal does not take the write */
   #writeToJournal(write: BatchWrite): boolean {
     const { journal } = this.#context.resources;
-    const { lease, position, sizeBytes } = write;
+    const { lease, sizeBytes } = write;
     if (journal === undefined || lease.mode !== 'write' || !write.isSyncedByWrite) return false;
-    this.#journalName ??= journal.nameOf(this.#owner.log);
+    this.#journalName ??= journal.nameOf(this.log);
     if (this.#journalName === undefined || !journal.accepts(sizeBytes, write.startedMs)) return false;
     write.name = this.#journalName;
     write.obsoleteUpTo = this.#state.journaled?.upTo ?? 0;
-    write.isAwaited = this.#events.wantsUnsyncedFrames();
-    write.isDelayed = write.followsDurable && UnwrittenBytes.fits(position, sizeBytes, journal.blockBytes);
+    write.isAwaited = this.#progress.wantsUnsyncedFrames();
+    write.isDelayed = write.followsDurable && this.#delays.admit(write, journal);
     if (!write.isDelayed) write.toSegment = write.withUnwritten();
     journal.append(write);
     if (write.isDelayed && write.isAwaited) {
       this.#state.offeredEndOffset = this.#state.tail.waitingFrame(write.count - 1).nextOffset;
-      this.#events.onOffered();
+      this.#progress.onOffered();
     }
     return true;
   }
 
-  #onSegmentWritten(write: BatchWrite): void {
+  onSegmentWritten(write: BatchWrite): void {
     const { segment, lease, position } = write;
     segment.unwritten?.markWritten(position);
     this.#keepUntilSynced(segment, lease);
     if (!write.isAwaited) return;
     this.#commit(write);
-    this.#events.onWritten();
+    this.#progress.onWritten();
   }
 
-  #onJournaled(write: BatchWrite, isDurable: boolean): void {
+  onJournaled(write: BatchWrite, isDurable: boolean): void {
     const { segment, lease, position, chunks, failure } = write;
     const { journal } = this.#context.resources;
     if (failure !== undefined) {
@@ -240,9 +245,10 @@ export class LogWriter {
 
   async #writeAlone(write: BatchWrite): Promise<void> {
     const { file, chunks, position } = write.withUnwritten();
+    // A write may block the event loop on a hung disk only if the sync policy acknowledges before the sync.
+    const attempt = (): Promise<void> => file.write(chunks, position, !write.isSyncedByWrite);
     try {
-      // A write may block the event loop on a hung disk only if the sync policy acknowledges before the sync.
-      await file.write(chunks, position, !write.isSyncedByWrite);
+      await (write.isDelayed ? this.#context.resources.delays.write(attempt) : attempt());
     } catch (thrown) {
       return this.#failWrite(write, toError(thrown));
     }
@@ -259,6 +265,7 @@ export class LogWriter {
   /** @param isDurable - whether the bytes are durable, in the segment or in the journal */
   #endWrite(write: BatchWrite, isDurable: boolean): void {
     const { segment, lease, sizeBytes, startedMs, followsDurable } = write;
+    if (segment.unwritten !== undefined) segment.unwritten.isExpecting = false;
     if (!write.isCommitted) this.#commit(write);
     if (lease.mode === 'durable' && this.#syncer.isIdle) this.#syncer.noteSynced(startedMs);
     else if (isDurable && followsDurable) this.#syncer.noteDurable(startedMs, sizeBytes);
@@ -286,7 +293,7 @@ export class LogWriter {
 
   #noteUnsynced(segment: Segment, lease: FileLease): void {
     this.#keepUntilSynced(segment, lease);
-    this.#events.onWritten();
+    this.#progress.onWritten();
   }
 
   #keepUntilSynced(segment: Segment, lease: FileLease): void {
@@ -354,10 +361,12 @@ export class LogWriter {
       if (cause.code !== 'DISK_FULL' && cause.code !== 'DISK_TOO_MANY_FILES') throw cause;
       // The journal or other replicas may have delayed frames, so different ones must not get their offsets.
       if (write?.isDelayed === true) throw cause;
+      const { delays, makeRoom } = this.#context.resources;
+      if (cause.code === 'DISK_FULL') delays.noteDiskFull();
       if (write !== undefined) await this.#active.cutBack(write);
-      const { makeRoom } = this.#context.resources;
       // The frames are still queued, so the next turn writes them again.
-      if (cause.code === 'DISK_FULL' && makeRoom !== undefined && (await makeRoom().catch(fallbackTo(false)))) return;
+      if (cause.code === 'DISK_FULL' && makeRoom !== undefined && (await makeRoom(false).catch(fallbackTo(false))))
+        return;
       const doing = `the log in ${directory} cannot be written, and dropped the frames from offset ${this.#state.writtenEndOffset} on`;
       this.#reject(toLogError(cause, doing, { outcome: 'rejected' }));
     } catch (thrown) {
@@ -377,19 +386,28 @@ export class LogWriter {
 /** Serves its users in order. Unlike a `SerialQueue`, it creates no promise while it is free. */
 class Mutex {
   #isLocked = false;
-  readonly #waiting: (() => void)[] = [];
+  #waiting: (() => void)[] | undefined;
 
   /** @returns a promise if the caller has to wait for the lock */
   lock(): Promise<void> | undefined {
-    if (this.#isLocked) return new Promise((resolve) => this.#waiting.push(resolve));
+    if (this.#isLocked) return new Promise((resolve) => this.#enqueue(resolve));
     this.#isLocked = true;
     return undefined;
   }
 
   unlock(): void {
-    const next = this.#waiting.shift();
-    if (next === undefined) this.#isLocked = false;
-    else next();
+    const next = this.#waiting?.shift();
+    if (next !== undefined) {
+      next();
+      return;
+    }
+    this.#waiting = undefined;
+    this.#isLocked = false;
+  }
+
+  #enqueue(resume: () => void): void {
+    this.#waiting ??= [];
+    this.#waiting.push(resume);
   }
 
   async run<T>(task: () => Promise<T>): Promise<T> {

@@ -40,8 +40,17 @@ export interface LogResourcesDependencies {
   /**
    * Called when frames cannot be written because the disk is full. If it resolves with true, because it has freed
    * space, the write is repeated; otherwise the frames are rejected. Default: they are rejected at once.
+   *
+   * @param isReserved - whether the frames are durable in the journal, and may use the space of {@link reservedBytes}.
+   * They cannot be rejected, so their log fails if it has to sync them and gets no space.
    */
-  readonly makeRoom?: () => Promise<boolean>;
+  readonly makeRoom?: (isReserved: boolean) => Promise<boolean>;
+  /**
+   * How much space {@link makeRoom} can free on the journal's disk. With `segmentWriteDelayMs`, all logs together then
+   * delay this many bytes beyond their last blocks, in at most a quarter of `maxTailCacheBytes` of further memory.
+   * Default: none.
+   */
+  readonly reservedBytes?: () => number;
 }
 
 /** Creates resources for many logs on the same disk. They hold no files or memory once the logs are closed. */
@@ -54,7 +63,11 @@ export function createLogResources(
     disk: is.optional(is.disk),
     journal: is.optional(isJournal),
     makeRoom: is.optional(is.function),
+    reservedBytes: is.optional(is.function),
   });
-  const { disk = defaultDisk(), journal, makeRoom } = dependencies;
-  return new SharedResources(disk, readOptions(options), journal as LogJournal | undefined, makeRoom);
+  const { disk = defaultDisk(), journal, makeRoom, reservedBytes } = dependencies;
+  return new SharedResources(disk, readOptions(options), journal as LogJournal | undefined, {
+    makeRoom,
+    reservedBytes,
+  });
 }

@@ -41,8 +41,8 @@ export interface JournalOptions {
    */
   readonly maxWriteBytes?: number;
   /**
-   * How long a journaled write that needs no free space may be missing in its segment file, so that several take one
-   * system call. Only the log that made it can read it meanwhile, not a read-only log on the same directory. It needs
+   * How long a journaled write that needs no free space, or only that of `reservedBytes`, may be missing in its segment
+   * file, so that several take one system call. Only the log that made it can read it meanwhile, not a read-only log on the same directory. It needs
    * `Disk.blockBytes` (ext4, XFS or tmpfs), and has no effect elsewhere. Default 0: segments are written first.
    */
   readonly segmentWriteDelayMs?: number;

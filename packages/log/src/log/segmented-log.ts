@@ -1,5 +1,4 @@
 import {
-  assert,
   assertSafeCount,
   callListener,
   checkArgument,
@@ -37,6 +36,7 @@ import { LogTruncator } from '../truncation/log-truncator.ts';
 import type { RetainOptions } from '../truncation/retention.ts';
 import { type FollowOptions, followLog, readFollowOptions } from './follow-log.ts';
 import type { DestroyOptions, DiskLog, LogObserver } from './log.ts';
+import { LogProgress } from './log-progress.ts';
 import { LogReader } from './log-reader.ts';
 import { removeLog } from './remove-log.ts';
 
@@ -46,6 +46,7 @@ export class SegmentedLog implements DiskLog {
   readonly #observer: LogObserver;
   readonly #state: LogState;
   readonly #checkpoints: CheckpointWriter;
+  readonly #progress: LogProgress;
   readonly #syncer: LogSyncer;
   readonly #writer: LogWriter;
   readonly #reader: LogReader;
@@ -61,8 +62,6 @@ export class SegmentedLog implements DiskLog {
   #lock: DiskLock | undefined;
   /** Why accepted frames were lost, if neither an observer nor a waiting call has heard of it. */
   #unreported: LogError | undefined;
-  /** Set during {@link startWriting}. */
-  #isStarting = false;
   /** Whether everything is synced, and nothing will be written. */
   #isSettled = false;
 
@@ -77,21 +76,16 @@ export class SegmentedLog implements DiskLog {
     this.#state = new LogState({ segments: new SegmentList(segments), tail, startOffset, endOffset });
     this.#state.journaled = context.resources.journal?.mark();
     this.#checkpoints = new CheckpointWriter(context, this.#state, saved);
-    this.#syncer = new LogSyncer(context, this.#state, {
-      onDurable: () => this.#onDurable(),
-      onSync: (durationMs, bytes) => this.#onSync(durationMs, bytes),
-      onFailed: (error) => this.#onFailed(error),
-    });
+    const progress = new LogProgress(this, context, this.#state, this.#checkpoints, observer);
+    this.#progress = progress;
+    this.#syncer = new LogSyncer(context, this.#state, progress, (error) => this.#onFailed(error));
     const journaledLog = {
       directory: context.directory,
       syncSegments: () => this.#syncSegments(),
       needsReplay: () => this.#state.failure !== undefined && !this.#destroying,
     };
-    const parts = { checkpoints: this.#checkpoints, syncer: this.#syncer, journaledLog };
+    const parts = { checkpoints: this.#checkpoints, syncer: this.#syncer, journaledLog, progress };
     this.#writer = new LogWriter(context, this.#state, parts, {
-      wantsUnsyncedFrames: () => this.#notify(() => this.#observer.wantsUnsyncedFrames?.()) === true,
-      onOffered: () => this.#onOffered(),
-      onWritten: () => this.#onWritten(),
       onRejected: (error) => this.#onRejected(error),
       onFailed: (error) => this.#onFailed(error),
     });
@@ -228,9 +222,9 @@ export class SegmentedLog implements DiskLog {
   }
 
   startWriting(): void {
-    this.#isStarting = true;
+    this.#progress.isStarting = true;
     this.#writer.start();
-    this.#isStarting = false;
+    this.#progress.isStarting = false;
   }
 
   whenWritten(offset: number): Promise<void> {
@@ -483,40 +477,6 @@ export class SegmentedLog implements DiskLog {
   /** A failure of the observer is logged, and interrupts no write or sync. */
   #notify(call: () => unknown): unknown {
     return callListener('the observer of a log', call, this.#context.logger);
-  }
-
-  #onOffered(): void {
-    if (this.#isStarting) queueMicrotask(() => this.#onOffered());
-    else this.#notify(() => this.#observer.onAdvanced?.(this));
-  }
-
-  #onWritten(): void {
-    this.#state.writtenWaiters.resolveUpTo(this.#state.writtenEndOffset);
-    this.#state.followers.wake();
-    this.#notify(() => this.#observer.onAdvanced?.(this));
-  }
-
-  /**
-   * After the recovery point, damage looks like a lost write unless writes are synced in order, and recovery would
-   * truncate it. So the recovery point follows each sync.
-   */
-  #onSync(durationMs: number, bytes: number): void {
-    const { sync, checkpointBytes = 1 } = this.#context.settings;
-    const isDue = sync.kind !== 'acked' && !this.#state.closing && this.#checkpoints.unsavedBytes >= checkpointBytes;
-    if (isDue) this.#checkpoints.saveInBackground();
-    this.#notify(() => this.#observer.onSync?.(durationMs, bytes));
-  }
-
-  #onDurable(): void {
-    const { durableEndOffset, writtenEndOffset } = this.#state;
-    assert(
-      durableEndOffset <= writtenEndOffset,
-      () => `durable to ${durableEndOffset}, written to ${writtenEndOffset}`,
-    );
-    this.#state.writtenWaiters.resolveUpTo(writtenEndOffset);
-    this.#state.durableWaiters.resolveUpTo(durableEndOffset);
-    this.#state.followers.wake();
-    this.#notify(() => this.#observer.onAdvanced?.(this));
   }
 
   #onRejected(error: LogError): void {

@@ -23,6 +23,9 @@ export class CheckpointWriter {
   #invalidations = 0;
   #coveredInvalidations = 0;
   #saved: SavedCheckpoint | undefined;
+  /** Copies from the saved checkpoint, which every write needs. */
+  #savedOrder: boolean | undefined;
+  #savedLastBaseOffset: number | undefined;
   /** The checksum of the checkpoint that was there when the log was opened. A valid closing mark refers to it. */
   #foundChecksum: string | undefined;
 
@@ -30,7 +33,7 @@ export class CheckpointWriter {
   constructor(context: LogContext, state: LogState, saved: SavedCheckpoint | undefined) {
     this.#context = context;
     this.#state = state;
-    this.#saved = saved;
+    if (saved !== undefined) this.#setSaved(saved);
     this.#savedDurableBytes = -(saved?.bytesAfter ?? 0);
     this.#foundChecksum = saved?.checksum;
   }
@@ -60,7 +63,7 @@ export class CheckpointWriter {
    * none.
    */
   get savedOrder(): boolean | undefined {
-    return this.#saved?.checkpoint.syncedInOrder;
+    return this.#savedOrder;
   }
 
   /**
@@ -68,7 +71,7 @@ export class CheckpointWriter {
    * reports damage.
    */
   names({ baseOffset }: SegmentSummary): boolean {
-    return this.#saved?.checkpoint.segments.at(-1)?.baseOffset === baseOffset;
+    return this.#savedLastBaseOffset === baseOffset;
   }
 
   /** Saves the state of the log at the time when the save starts, which is not before this call. */
@@ -143,7 +146,13 @@ export class CheckpointWriter {
     this.#context.directoryState.mayBeUnsynced = false;
     this.#coveredInvalidations = invalidations;
     this.#savedDurableBytes = durableBytes;
-    this.#saved = { checkpoint, checksum };
+    this.#setSaved({ checkpoint, checksum });
+  }
+
+  #setSaved(saved: SavedCheckpoint): void {
+    this.#saved = saved;
+    this.#savedOrder = saved.checkpoint.syncedInOrder;
+    this.#savedLastBaseOffset = saved.checkpoint.segments.at(-1)?.baseOffset;
   }
 
   #snapshot(): Checkpoint {

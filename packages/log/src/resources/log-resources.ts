@@ -1,6 +1,7 @@
 import type { Clock, Disk } from '@streambus/runtime';
 import type { LogJournal } from '../journal/log-journal.ts';
 import { BlockPool } from './block-pool.ts';
+import { DelayBudget, type SpaceOwner } from './delay-budget.ts';
 import { FilePool } from './file-pool.ts';
 import { MemoryBudget } from './memory-budget.ts';
 
@@ -55,18 +56,15 @@ export class SharedResources implements LogResources {
 
   readonly journal: LogJournal | undefined;
   /** See `LogResourcesDependencies.makeRoom`. */
-  readonly makeRoom: (() => Promise<boolean>) | undefined;
+  readonly makeRoom: SpaceOwner['makeRoom'];
+  readonly delays: DelayBudget;
 
-  constructor(
-    disk: Disk,
-    options: Required<LogResourcesOptions>,
-    journal?: LogJournal,
-    makeRoom?: () => Promise<boolean>,
-  ) {
+  constructor(disk: Disk, options: Required<LogResourcesOptions>, journal?: LogJournal, space: SpaceOwner = {}) {
     const { maxOpenFiles, maxTailCacheBytes, maxIndexCacheBytes, maxReadAheadBytes } = options;
     this.disk = disk;
     this.journal = journal;
-    this.makeRoom = makeRoom;
+    this.makeRoom = space.makeRoom;
+    this.delays = new DelayBudget(space, maxTailCacheBytes / 4);
     this.dueWrites = new DueWrites(journal);
     this.files = new FilePool(disk, maxOpenFiles);
     this.tails = new MemoryBudget(maxTailCacheBytes);

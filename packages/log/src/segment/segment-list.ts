@@ -4,9 +4,12 @@ import type { Segment } from './segment.ts';
 /** The segments of a log, oldest first. */
 export class SegmentList {
   #segments: Segment[];
+  /** Every write needs it. */
+  #last: Segment | undefined;
 
   constructor(segments: Segment[]) {
     this.#segments = segments;
+    this.#last = segments.at(-1);
   }
 
   get length(): number {
@@ -18,7 +21,7 @@ export class SegmentList {
   }
 
   get last(): Segment | undefined {
-    return this.#segments.at(-1);
+    return this.#last;
   }
 
   get sizeBytes(): number {
@@ -32,6 +35,7 @@ export class SegmentList {
   add(segment: Segment): void {
     assert(segment.baseOffset >= (this.last?.endOffset ?? 0), () => `segment ${segment.baseOffset} out of order`);
     this.#segments.push(segment);
+    this.#last = segment;
   }
 
   /** The first segment that ends after `offset`. It contains the offset unless there is a gap. */
@@ -51,21 +55,22 @@ export class SegmentList {
     const first = this.#segments.indexOf(replaced[0] as Segment);
     assert(first >= 0, () => `segment ${segment.baseOffset} replaces none`);
     this.#segments = this.#segments.toSpliced(first, replaced.length, segment);
-    markRemoved([...replaced]);
+    this.#noteRemoved([...replaced]);
   }
 
   removeFirst(count: number): Segment[] {
-    return markRemoved(this.#segments.splice(0, count));
+    return this.#noteRemoved(this.#segments.splice(0, count));
   }
 
   removeLastWhile(test: (segment: Segment) => boolean): Segment[] {
     let kept = this.#segments.length;
     while (kept > 0 && test(this.#segments[kept - 1] as Segment)) kept--;
-    return markRemoved(this.#segments.splice(kept));
+    return this.#noteRemoved(this.#segments.splice(kept));
   }
-}
 
-function markRemoved(segments: Segment[]): Segment[] {
-  for (const segment of segments) segment.removed = true;
-  return segments;
+  #noteRemoved(segments: Segment[]): Segment[] {
+    this.#last = this.#segments.at(-1);
+    for (const segment of segments) segment.removed = true;
+    return segments;
+  }
 }

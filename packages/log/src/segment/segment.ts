@@ -70,7 +70,9 @@ export class Segment implements SegmentSummary {
   /** Writes the bytes that the file does not have now, and frees their memory. */
   async writeRest(file: DiskFile): Promise<void> {
     await this.unwritten?.writeTo(file);
-    if (this.unwritten?.isEmpty === true) this.unwritten = undefined;
+    if (this.unwritten?.isEmpty !== true || this.unwritten.isExpecting) return;
+    this.unwritten.release();
+    this.unwritten = undefined;
   }
 
   summary(): SegmentSummary {

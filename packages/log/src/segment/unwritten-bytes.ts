@@ -1,17 +1,22 @@
-import type { DiskFile } from '@streambus/runtime';
+import { assert, type DiskFile } from '@streambus/runtime';
 
 /**
- * The end of a segment while it is durable in a journal and not yet in the file. The bytes lie within the file's last
- * block, so writing them needs no free space (docs/internals/decisions/0100).
+ * The end of a segment while it is durable in a journal and not yet in the file. A full disk cannot refuse the
+ * bytes: they lie within the file's last block, or space is reserved for them (docs/internals/decisions/0100).
  */
 export class UnwrittenBytes {
-  /** Each byte has its place in the block. */
-  readonly #block: Uint8Array;
+  #memory: Uint8Array;
+  /** The file position of the first byte of the memory. */
+  #start = 0;
   #from = 0;
   #to = 0;
+  /** Set while space is reserved for the whole memory. */
+  #giveBack: (() => void) | undefined;
+  /** Whether a running write counts on the reserved space. */
+  isExpecting = false;
 
-  constructor(blockBytes: number) {
-    this.#block = new Uint8Array(blockBytes);
+  constructor(capacityBytes: number) {
+    this.#memory = new Uint8Array(capacityBytes);
   }
 
   /**
@@ -35,16 +40,44 @@ export class UnwrittenBytes {
 
   /** A view that is valid until the next call of {@link add}. */
   get bytes(): Uint8Array {
-    const start = this.#from % this.#block.length;
-    return this.#block.subarray(start, start + this.#to - this.#from);
+    return this.#memory.subarray(this.#from - this.#start, this.#to - this.#start);
   }
 
-  /** Copies bytes that continue the segment, and for which {@link fits} is true. */
+  get isReserved(): boolean {
+    return this.#giveBack !== undefined;
+  }
+
+  /** Allows this many bytes, until {@link release} calls `giveBack`. */
+  reserve(capacityBytes: number, giveBack: () => void): void {
+    assert(this.#giveBack === undefined, 'space is reserved twice for one segment');
+    this.#giveBack = giveBack;
+    if (capacityBytes <= this.#memory.length) return;
+    const memory = new Uint8Array(capacityBytes);
+    memory.set(this.#memory);
+    this.#memory = memory;
+  }
+
+  release(): void {
+    this.#giveBack?.();
+    this.#giveBack = undefined;
+  }
+
+  /** Announces bytes that continue the segment. @returns whether they fit into the reserved space */
+  expect(position: number, sizeBytes: number): boolean {
+    this.isExpecting = position + sizeBytes - (this.isEmpty ? position : this.#start) <= this.#memory.length;
+    return this.isExpecting;
+  }
+
+  /** Copies bytes that continue the segment, and for which {@link fits} or {@link expect} is true. */
   add(position: number, chunks: readonly Uint8Array[]): void {
-    if (this.isEmpty) this.#from = position;
+    assert(this.isEmpty || position === this.#to, 'delayed bytes do not continue the earlier ones');
+    if (this.isEmpty) {
+      this.#start = position;
+      this.#from = position;
+    }
     this.#to = position;
     for (const chunk of chunks) {
-      this.#block.set(chunk, this.#to % this.#block.length);
+      this.#memory.set(chunk, this.#to - this.#start);
       this.#to += chunk.length;
     }
   }

@@ -12,23 +12,26 @@ export interface Follower {
 }
 
 export class Followers {
-  readonly #followers = new Set<Follower>();
+  /** Absent in most logs. */
+  #followers: Set<Follower> | undefined;
 
   add(follower: Follower): void {
+    this.#followers ??= new Set();
     this.#followers.add(follower);
   }
 
   delete(follower: Follower): void {
-    this.#followers.delete(follower);
+    this.#followers?.delete(follower);
   }
 
   wake(): void {
+    if (this.#followers === undefined) return;
     for (const { wake } of this.#followers) wake?.();
   }
 
   /** The log was truncated to end at `endOffset`. */
   truncated(endOffset: number): void {
-    for (const follower of this.#followers) {
+    for (const follower of this.#followers ?? []) {
       if (follower.nextOffset <= endOffset) continue;
       follower.truncatedTo = Math.min(follower.truncatedTo ?? endOffset, endOffset);
     }

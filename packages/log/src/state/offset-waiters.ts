@@ -1,38 +1,59 @@
 import { type Deferred, defer } from '@streambus/runtime';
 
+interface Waiter {
+  readonly offset: number;
+  readonly deferred: Deferred<void>;
+  next: Waiter | undefined;
+}
+
 /** Promises that resolve when the log reaches an offset. */
 export class OffsetWaiters {
-  /** Sorted by offset, then by age. */
-  #waiters: { readonly offset: number; readonly deferred: Deferred<void> }[] = [];
+  /** A linked list, sorted by offset, then by age. An array would be allocated again each time that it ran empty. */
+  #first: Waiter | undefined;
+  #last: Waiter | undefined;
 
   get isEmpty(): boolean {
-    return this.#waiters.length === 0;
+    return this.#first === undefined;
   }
 
   /** The highest offset that is waited for; -1 if there is none. */
   get lastOffset(): number {
-    return this.#waiters.at(-1)?.offset ?? -1;
+    return this.#last?.offset ?? -1;
   }
 
   wait(offset: number): Promise<void> {
-    const deferred = defer<void>();
-    let index = this.#waiters.length;
-    while (index > 0 && (this.#waiters[index - 1]?.offset ?? 0) > offset) index--;
-    if (index === this.#waiters.length) this.#waiters.push({ offset, deferred });
-    else this.#waiters.splice(index, 0, { offset, deferred });
-    return deferred.promise;
+    const before = this.#lastUpTo(offset);
+    const waiter = { offset, deferred: defer<void>(), next: before === undefined ? this.#first : before.next };
+    if (before === undefined) this.#first = waiter;
+    else before.next = waiter;
+    if (waiter.next === undefined) this.#last = waiter;
+    return waiter.deferred.promise;
   }
 
   resolveUpTo(offset: number): void {
-    if (this.#waiters.length === 0) return;
-    const later = this.#waiters.findIndex((waiter) => waiter.offset > offset);
-    const reached = this.#waiters.splice(0, later < 0 ? this.#waiters.length : later);
-    for (const { deferred } of reached) deferred.resolve();
+    for (let waiter = this.#first; waiter !== undefined && waiter.offset <= offset; waiter = this.#first) {
+      this.#first = waiter.next;
+      if (waiter.next === undefined) this.#last = undefined;
+      // A waiter that has reached the old generation would keep all later ones from being collected.
+      waiter.next = undefined;
+      waiter.deferred.resolve();
+    }
   }
 
   rejectAbove(offset: number, error: Error): void {
-    const first = this.#waiters.findIndex((waiter) => waiter.offset > offset);
-    if (first < 0) return;
-    for (const { deferred } of this.#waiters.splice(first)) deferred.reject(error);
+    const kept = this.#lastUpTo(offset);
+    const first = kept === undefined ? this.#first : kept.next;
+    if (kept === undefined) this.#first = undefined;
+    else kept.next = undefined;
+    this.#last = kept;
+    for (let waiter = first; waiter !== undefined; waiter = waiter.next) waiter.deferred.reject(error);
+  }
+
+  #lastUpTo(offset: number): Waiter | undefined {
+    if (this.lastOffset <= offset) return this.#last;
+    let found: Waiter | undefined;
+    for (let waiter = this.#first; waiter !== undefined && waiter.offset <= offset; waiter = waiter.next)
+      found = waiter;
+    return found;
   }
 }

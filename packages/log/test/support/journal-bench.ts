@@ -38,6 +38,8 @@ export class Bench {
   /** Without it, a test can abandon a process and start the next one, as after a kill. */
   lock = false;
   segmentWriteDelayMs = 0;
+  reservedBytes = 0;
+  makeRoom: (isReserved: boolean) => Promise<boolean> = async () => false;
   expectsLog: (name: string) => boolean = () => false;
   onAdvanced: (log: Log) => void = () => {};
   /** What the start wrote back. */
@@ -79,7 +81,15 @@ export class Bench {
     const opened = await clock.until(openJournal(options, { disk, clock, logger, random: this.#random }));
     this.journal = opened.journal;
     this.recovery = opened.recovery;
-    this.#resources = createLogResources({ disk, journal: opened.journal }, { maxOpenFiles: this.maxOpenFiles });
+    this.#resources = createLogResources(
+      {
+        disk,
+        journal: opened.journal,
+        makeRoom: (isReserved) => this.makeRoom(isReserved),
+        reservedBytes: () => this.reservedBytes,
+      },
+      { maxOpenFiles: this.maxOpenFiles },
+    );
     this.journal.start();
     return this;
   }

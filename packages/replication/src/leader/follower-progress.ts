@@ -10,13 +10,16 @@ export interface FollowerProgress {
   readonly lastFetchMs: number;
   /** The end of the leader's log at that time. */
   readonly leaderEndOffsetAtLastFetch: number;
-  /** An earlier end offset of the leader's log that the follower had not yet reached; see {@link afterFetch}. */
+  /** An earlier end offset of the leader's log that the follower had not yet reached; see {@link noteFetch}. */
   readonly markedEndOffset: number;
   /** When {@link markedEndOffset} was recorded. */
   readonly markedMs: number;
   /** The last time at which the follower is known to have had all of the leader's records. */
   readonly lastCaughtUpMs: number;
 }
+
+/** The leader's own record. It changes in place: a copy for each report would outlive the young generation. */
+export type TrackedProgress = { -readonly [Name in keyof FollowerProgress]: FollowerProgress[Name] };
 
 /** The position that a fetch or a report of a follower contains. */
 export interface FollowerPosition {
@@ -31,7 +34,7 @@ export interface FollowerPosition {
  * A follower that has not fetched in this leader epoch. @param caughtUpMs - for members of the ISR, the start of the
  * epoch
  */
-export function unseenFollower(brokerId: number, caughtUpMs: number): FollowerProgress {
+export function unseenFollower(brokerId: number, caughtUpMs: number): TrackedProgress {
   return {
     brokerId,
     brokerEpoch: -1,
@@ -56,29 +59,26 @@ export function unseenFollower(brokerId: number, caughtUpMs: number): FollowerPr
  * Example: the leader's log ended at 100 at the last mark, and ends at 120 now. A report of 90 changes nothing. A
  * report of 100 shows that the follower was caught up at the time of the mark; the next mark is 120.
  */
-export function afterFetch(
-  before: FollowerProgress,
-  position: FollowerPosition,
+export function noteFetch(
+  progress: TrackedProgress,
+  { brokerId, brokerEpoch, endOffset, logStartOffset }: FollowerPosition,
   leaderEndOffset: number,
   nowMs: number,
-): FollowerProgress {
-  const { brokerId, brokerEpoch, endOffset, logStartOffset } = position;
-  const isSameProcess = before.brokerEpoch === brokerEpoch || before.brokerEpoch === -1;
-  const known = isSameProcess ? before : unseenFollower(brokerId, Number.NEGATIVE_INFINITY);
+): void {
+  const isSameProcess = progress.brokerEpoch === brokerEpoch || progress.brokerEpoch === -1;
+  if (!isSameProcess) Object.assign(progress, unseenFollower(brokerId, Number.NEGATIVE_INFINITY));
   const isCaughtUp = endOffset >= leaderEndOffset;
-  const isAtMark = endOffset >= known.markedEndOffset;
-  const caughtUpMs = isCaughtUp ? nowMs : isAtMark ? known.markedMs : Number.NEGATIVE_INFINITY;
-  return {
-    brokerId,
-    brokerEpoch,
-    endOffset,
-    logStartOffset,
-    lastFetchMs: nowMs,
-    leaderEndOffsetAtLastFetch: leaderEndOffset,
-    markedEndOffset: isAtMark ? leaderEndOffset : known.markedEndOffset,
-    markedMs: isAtMark ? nowMs : known.markedMs,
-    lastCaughtUpMs: Math.max(known.lastCaughtUpMs, caughtUpMs),
-  };
+  const isAtMark = endOffset >= progress.markedEndOffset;
+  const caughtUpMs = isCaughtUp ? nowMs : isAtMark ? progress.markedMs : Number.NEGATIVE_INFINITY;
+  progress.brokerEpoch = brokerEpoch;
+  progress.endOffset = endOffset;
+  progress.logStartOffset = logStartOffset;
+  progress.lastFetchMs = nowMs;
+  progress.leaderEndOffsetAtLastFetch = leaderEndOffset;
+  progress.lastCaughtUpMs = Math.max(progress.lastCaughtUpMs, caughtUpMs);
+  if (!isAtMark) return;
+  progress.markedEndOffset = leaderEndOffset;
+  progress.markedMs = nowMs;
 }
 
 /** Whether a member of the ISR keeps up: it has all records, or had them at most `lagTimeMaxMs` ago. */

@@ -1,9 +1,10 @@
 import { assert } from '@streambus/runtime';
 import {
-  afterFetch,
   type FollowerPosition,
   type FollowerProgress,
   keepsUp,
+  noteFetch,
+  type TrackedProgress,
   unseenFollower,
 } from './follower-progress.ts';
 import { IsrState } from './isr-state.ts';
@@ -80,7 +81,7 @@ export class LeaderState {
   readonly #seed: LeaderStateSeed;
   readonly #isr: IsrState;
   /** In the order of the replicas. */
-  #followers: FollowerProgress[] = [];
+  #followers: TrackedProgress[] = [];
   #highWatermark: number;
   /** All records below this offset are as durable here as the sync policy requires. */
   #safeEndOffset = -1;
@@ -127,7 +128,7 @@ export class LeaderState {
 
   /** The followers in the order of the replicas. */
   *followers(): Generator<FollowerProgress> {
-    yield* this.#followers;
+    for (const progress of this.#followers) yield { ...progress };
   }
 
   isReplica(brokerId: number): boolean {
@@ -174,11 +175,10 @@ export class LeaderState {
    */
   fetched(position: FollowerPosition, nowMs: number): readonly LeaderEffect[] {
     const { brokerId, brokerEpoch } = position;
-    const index = this.#indexOf(brokerId);
-    const before = this.#followers[index];
+    const progress = this.#followers[this.#indexOf(brokerId)];
     const registeredEpoch = this.#seed.brokers.find(brokerId)?.brokerEpoch ?? -1;
-    if (before === undefined || brokerEpoch < Math.max(before.brokerEpoch, registeredEpoch)) return none;
-    this.#followers[index] = afterFetch(before, position, this.#readableEndOffset, nowMs);
+    if (progress === undefined || brokerEpoch < Math.max(progress.brokerEpoch, registeredEpoch)) return none;
+    noteFetch(progress, position, this.#readableEndOffset, nowMs);
     return joined(this.#maybeRaiseHighWatermark(), this.#maybeExpand(nowMs));
   }
 
@@ -210,11 +210,8 @@ export class LeaderState {
    * ISR for that.
    */
   #noteCaughtUp(nowMs: number): void {
-    for (let index = 0; index < this.#followers.length; index++) {
-      const progress = this.#followers[index] as FollowerProgress;
-      if (progress.endOffset >= this.#readableEndOffset)
-        this.#followers[index] = { ...progress, lastCaughtUpMs: nowMs };
-    }
+    for (const progress of this.#followers)
+      if (progress.endOffset >= this.#readableEndOffset) progress.lastCaughtUpMs = nowMs;
   }
 
   #indexOf(brokerId: number): number {

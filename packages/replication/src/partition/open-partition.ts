@@ -1,5 +1,5 @@
 import { type Compression, compressionTypes } from '@streambus/kafka';
-import { type Log, openLog, type RecoveryReport } from '@streambus/log';
+import { type Log, type LogError, type LogObserver, openLog, type RecoveryReport } from '@streambus/log';
 import { checkFields, directoryOf, is } from '@streambus/runtime';
 import { partitionErrorOf } from '../errors/partition-error.ts';
 import { recordBatchFormatWith } from '../records/record-batch-format.ts';
@@ -68,6 +68,7 @@ export async function openPartition(
   const logger = dependencies.logger.child({ topic, partition });
   let opened: Log | undefined;
   let replica: Replica | undefined;
+  const events = new LogEvents(observer);
   let partitionState: PartitionState | undefined;
   try {
     const { log, recovery } = await openLog(
@@ -83,12 +84,7 @@ export async function openPartition(
         clock,
         logger,
         ...(resources && { resources }),
-        observer: {
-          onAdvanced: () => replica?.advanced(),
-          wantsUnsyncedFrames: () => (replica?.registration?.replicas.length ?? 0) > 1,
-          onRejected: (_log, error) => replica?.rejected(error),
-          onSync: (durationMs, bytes) => observer?.onSync?.(durationMs, bytes),
-        },
+        observer: events,
       },
     );
     opened = log;
@@ -108,6 +104,7 @@ export async function openPartition(
     }
     const missing = missingRecords(log, memory);
     replica = new Replica({ ...options, directory }, dependencies, { log, partitionState, logger });
+    events.passTo(replica);
     // Compacted topics need to decompress every batch to check its keys, so the codecs are loaded before the first
     // append.
     if (settings.compacted && !('inspect' in compression)) await loadCodecs(compression);
@@ -115,6 +112,36 @@ export async function openPartition(
   } catch (thrown) {
     await opened?.close();
     throw partitionErrorOf(`${topic}-${partition}`, thrown);
+  }
+}
+
+/** Passes the events of a log to its replica, once that exists. */
+class LogEvents implements LogObserver {
+  #replica: Replica | undefined;
+  readonly #observer: PartitionDependencies['observer'];
+
+  constructor(observer: PartitionDependencies['observer']) {
+    this.#observer = observer;
+  }
+
+  passTo(replica: Replica): void {
+    this.#replica = replica;
+  }
+
+  onAdvanced(): void {
+    this.#replica?.advanced();
+  }
+
+  wantsUnsyncedFrames(): boolean {
+    return (this.#replica?.registration?.replicas.length ?? 0) > 1;
+  }
+
+  onRejected(_log: Log, error: LogError): void {
+    this.#replica?.rejected(error);
+  }
+
+  onSync(durationMs: number, bytes: number): void {
+    this.#observer?.onSync?.(durationMs, bytes);
   }
 }
 

@@ -1,4 +1,5 @@
-import { rm, writeFile } from 'node:fs/promises';
+import { globSync } from 'node:fs';
+import { rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { errorCodes, errorTable } from '@streambus/kafka';
 import { makeTemporaryDirectory, startBrokerProcess } from '@streambus-testing/harness';
@@ -98,5 +99,52 @@ it.skipIf(!mayMount)(
     expect((await readPartition(broker.port, 'empty', 0)).records).toMatchObject([
       { offset: 0, value: 'there is room' },
     ]);
+  },
+);
+
+it.skipIf(!mayMount).each(['runs', 'is killed'])(
+  'records that only the journal has reach their segments when another program takes all space and the broker %s',
+  async (fate) => {
+    await using directory = await makeTemporaryDirectory();
+    await using mounted = await mountSmallDisk(join(directory.path, 'disk'), 8 * diskBytes);
+    await using stack = new AsyncDisposableStack();
+    const dataDir = join(mounted.path, 'data');
+    let broker = await startBrokerProcess({ dataDir });
+    stack.defer(() => broker.kill());
+    await createTopic(broker.port, 'held', 4);
+    using connection = await openWireConnection(broker.port);
+    const partitions = [0, 1, 2, 3].map((index) => ({ index, records: 0, bytes: 0 }));
+    const write = async (partition: (typeof partitions)[number], count: number): Promise<void> => {
+      const batch = encodeSequenced(-1, -1, batchValues.slice(0, count));
+      await produce(connection, 'held', partition.index, batch);
+      partition.records += count;
+      partition.bytes += batch.length;
+    };
+    const missingBytes = async ({ index, bytes }: (typeof partitions)[number]): Promise<number> => {
+      const [segment = ''] = globSync(`${dataDir}/topics/held/*/${index}/*.log`);
+      return bytes - (await stat(segment)).size;
+    };
+
+    // The reserve for such records grows with the broker's data, at the next measurement of the disk.
+    for (const partition of partitions) for (let batch = 0; batch < 5; batch++) await write(partition, 64);
+    const fillPartitions = async (): Promise<void> => {
+      for (const partition of partitions) if ((await missingBytes(partition)) < 32_768) await write(partition, 8);
+      expect(Math.min(...(await Promise.all(partitions.map(missingBytes))))).toBeGreaterThanOrEqual(32_768);
+    };
+    await vi.waitFor(fillPartitions, { timeout: 60_000 });
+
+    if (fate === 'is killed') await broker.kill();
+    await takeAllSpace(join(mounted.path, 'rest'));
+    if (fate === 'is killed') broker = await startBrokerProcess({ dataDir });
+    const allWritten = async (): Promise<void> =>
+      expect(await Promise.all(partitions.map(missingBytes))).toEqual([0, 0, 0, 0]);
+    await vi.waitFor(allWritten, { timeout: 60_000 });
+
+    await rm(join(mounted.path, 'rest'));
+    for (const { index, records } of partitions) {
+      expect((await readPartition(broker.port, 'held', index)).records).toHaveLength(records);
+      using again = await openWireConnection(broker.port);
+      expect(await produce(again, 'held', index, encodeSequenced(-1, -1, ['next']))).toBe(records);
+    }
   },
 );

@@ -99,7 +99,12 @@ await misuse('@streambus/log', {
     parseSegmentFileName: () => ['lock'],
   },
   documented: {
-    [reasons.notCalled]: ['*(dependencies.makeRoom: throws)', '*(dependencies.makeRoom: re*)'],
+    [reasons.notCalled]: [
+      '*(dependencies.makeRoom: throws)',
+      '*(dependencies.makeRoom: re*)',
+      '*(dependencies.reservedBytes: throws)',
+      '*(dependencies.reservedBytes: re*)',
+    ],
     'null counts as absent, with a warning': ['openLog(options.*: null)', 'openLog(dependencies.*: null)'],
     'framesIn only reads headers': ['verify', 'verifyResized', 'correct', 'isSendable', 'mend', 'encode'].flatMap(
       (name) => [`framesIn(format.${name}: throws)`, `framesIn(format.${name}: re*)`],

@@ -41,6 +41,47 @@ interface Entry {
   state: 'saved' | 'risen' | 'replaced';
 }
 
+interface EntryTable {
+  get(key: string): Entry | undefined;
+  set(key: string, highWatermark: number | undefined): Promise<void>;
+  raise(entry: Entry, highWatermark: number, epoch: EpochStart | undefined): void;
+}
+
+/** One replica's view of the file. */
+class SavedReplica implements ReplicaMemory {
+  readonly #key: string;
+  readonly #table: EntryTable;
+  /** Kept, because the high watermark rises with every batch. */
+  #entry: Entry | undefined;
+
+  constructor(key: string, table: EntryTable) {
+    this.#key = key;
+    this.#table = table;
+  }
+
+  get highWatermark(): number | undefined {
+    return this.#table.get(this.#key)?.highWatermark;
+  }
+
+  get epoch(): ReplicaMemory['epoch'] {
+    const found = this.#table.get(this.#key);
+    return found?.epoch && { ...found.epoch, endOffset: found.highWatermark };
+  }
+
+  begin(): Promise<void> {
+    return this.#table.set(this.#key, 0);
+  }
+
+  raise(highWatermark: number, epoch?: EpochStart): void {
+    if (this.#entry === undefined || this.#entry.state === 'replaced') this.#entry = this.#table.get(this.#key);
+    if (this.#entry !== undefined) this.#table.raise(this.#entry, highWatermark, epoch);
+  }
+
+  lower(endOffset: number): Promise<void> {
+    return this.#table.set(this.#key, endOffset === 0 ? undefined : endOffset);
+  }
+}
+
 interface Pending {
   readonly text: string;
   /** Undefined where no operation waits for the write. */
@@ -82,6 +123,11 @@ export class HighWatermarks {
   readonly #file: string;
   readonly #dependencies: HighWatermarksDependencies;
   readonly #entries = new Map<string, Entry>();
+  readonly #table: EntryTable = {
+    get: (key) => this.#entries.get(key),
+    set: (key, highWatermark) => this.#set(key, highWatermark),
+    raise: (entry, highWatermark, epoch) => this.#raise(entry, highWatermark, epoch),
+  };
   /** Oldest first. */
   readonly #risen: Entry[] = [];
   #pending: Pending[] = [];
@@ -119,25 +165,7 @@ export class HighWatermarks {
 
   /** The saved high watermark of one replica. */
   of(topicId: string, partition: number): ReplicaMemory {
-    const key = partitionKey(topicId, partition);
-    const entries = this.#entries;
-    // Kept, because the high watermark rises with every batch.
-    let entry: Entry | undefined;
-    return {
-      get highWatermark() {
-        return entries.get(key)?.highWatermark;
-      },
-      get epoch() {
-        const found = entries.get(key);
-        return found?.epoch && { ...found.epoch, endOffset: found.highWatermark };
-      },
-      begin: () => this.#set(key, 0),
-      raise: (highWatermark, epoch) => {
-        if (entry === undefined || entry.state === 'replaced') entry = entries.get(key);
-        if (entry !== undefined) this.#raise(entry, highWatermark, epoch);
-      },
-      lower: (endOffset) => this.#set(key, endOffset === 0 ? undefined : endOffset),
-    };
+    return new SavedReplica(partitionKey(topicId, partition), this.#table);
   }
 
   /** Removes replicas of deleted topics. */

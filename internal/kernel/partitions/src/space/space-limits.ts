@@ -22,3 +22,8 @@ export function wantedReserveBytes({ totalBytes, dataBytes, replicaCount }: Disk
   const neededBytes = Math.max(dataBytes / 16 + replicaCount * 8 * kibibyte, 512 * kibibyte);
   return Math.floor(Math.min(neededBytes, totalBytes / 25, 64 * mebibyte));
 }
+
+/** A further part of the reserve, for records that only the journal has. A busy replica holds back up to 64 KiB. */
+export function wantedDelayBytes({ totalBytes, dataBytes, replicaCount }: DiskUse): number {
+  return Math.floor(Math.min(replicaCount * 64 * kibibyte, dataBytes / 4, totalBytes / 100, 8 * mebibyte));
+}

@@ -12,7 +12,7 @@ const mebibyte = 1024 ** 2;
 const gibibyte = 1024 ** 3;
 const reserveBytes = mebibyte / 2;
 
-async function setUp(diskFreeMinBytes = -1, totalBytes: number | undefined = 100 * mebibyte) {
+async function setUp(diskFreeMinBytes = -1, totalBytes: number | undefined = 100 * mebibyte, bigBytes = 20) {
   const clock = createManualClock();
   const disk = createMemoryDisk({ directories: ['/data/raft', '/data/topics'], capacityBytes: 50 * mebibyte });
   const ports = { disk, clock, logger: silentLogger, random: createSeededRandom(1) };
@@ -27,8 +27,8 @@ async function setUp(diskFreeMinBytes = -1, totalBytes: number | undefined = 100
   };
   const replicas = () => [
     { topic: 'small', sizeBytes: 30 },
-    { topic: 'big', sizeBytes: 20 },
-    { topic: 'big', sizeBytes: 20 },
+    { topic: 'big', sizeBytes: bigBytes },
+    { topic: 'big', sizeBytes: bigBytes },
   ];
   const monitor = new SpaceMonitor(
     { nodeId: 1, diskFreeMinBytes, diskFreeWarningPercent: 10 },
@@ -179,6 +179,34 @@ describe('the reserve', () => {
     await write('/data/raft/peers', reserveBytes / 2);
     expect(reserve.sizeBytes).toBe(0);
     await expect(write('/data/raft/other', 1)).rejects.toMatchObject({ code: 'DISK_FULL' });
+  });
+
+  it.each([
+    [
+      ['partitions', 'delayed', 'metadata'],
+      [256, 192, 256],
+    ],
+    [
+      ['delayed', 'partitions', 'metadata'],
+      [448, 0, 256],
+    ],
+  ] as const)('keeps a part for delayed writes when it is used by %j', async (users, kibibytes) => {
+    const { reserve, monitor } = await setUp(-1, 100 * mebibyte, mebibyte);
+    expect(monitor.delayableBytes).toBe(192 * 1024);
+    const released: number[] = [];
+    for (const user of users) {
+      const before = reserve.sizeBytes;
+      while (await reserve.release(user));
+      released.push((before - reserve.sizeBytes) / 1024);
+      expect(monitor.delayableBytes).toBe(0);
+    }
+    expect(released).toEqual(kibibytes);
+  });
+
+  it('allows no delayed writes near the floor', async () => {
+    const { monitor, leave } = await setUp(-1, 100 * mebibyte, mebibyte);
+    await leave(2 * mebibyte);
+    expect([monitor.isFull, monitor.delayableBytes]).toEqual([false, 0]);
   });
 
   it('is not taken by records after a release, and is restored when there is space', async () => {

@@ -3,7 +3,7 @@ import type { Partition } from '@streambus/replication';
 import { type Clock, Listeners, type Logger, reportIfProgrammingError, type Timer } from '@streambus/runtime';
 import type { SetAsideSizes } from './set-aside.ts';
 import { SpaceForecast } from './space-forecast.ts';
-import { automaticFloorBytes, type DiskUse, wantedReserveBytes } from './space-limits.ts';
+import { automaticFloorBytes, type DiskUse, wantedDelayBytes, wantedReserveBytes } from './space-limits.ts';
 import type { SpaceReserve } from './space-reserve.ts';
 
 /** The intervals between measurements near the floor, and far from it. */
@@ -46,7 +46,10 @@ export interface SpaceMonitorDependencies {
     inodes(): Promise<{ readonly free: number; readonly total: number } | undefined>;
     setAsideSizes(): Promise<SetAsideSizes>;
   };
-  readonly reserve: Pick<SpaceReserve, 'failedMs' | 'grow' | 'load' | 'releasedBytes' | 'remove' | 'sizeBytes'>;
+  readonly reserve: Pick<
+    SpaceReserve,
+    'delayBytes' | 'failedMs' | 'grow' | 'load' | 'releasedBytes' | 'remove' | 'sizeBytes'
+  >;
   readonly replicas: () => Iterable<Pick<Partition, 'topic' | 'sizeBytes'>>;
   readonly clock: Clock;
   readonly logger: Logger;
@@ -112,6 +115,13 @@ export class SpaceMonitor {
 
   get reserveBytes(): number {
     return this.#dependencies.reserve.sizeBytes;
+  }
+
+  /** How many acknowledged bytes may be missing in segment files. The free space does not show them, so none near the floor. */
+  get delayableBytes(): number {
+    const { delayBytes } = this.#dependencies.reserve;
+    const { freeBytes = 0, floorBytes = 0 } = this.#measured ?? {};
+    return !this.#isStale && freeBytes >= ampleFactor * (floorBytes + delayBytes) ? delayBytes : 0;
   }
 
   /** Resolves after the first measurement. */
@@ -241,10 +251,12 @@ export class SpaceMonitor {
     const isFull = usableBytes < (this.#isFull ? resumeFactor * floorBytes : floorBytes);
     if (isFull !== wasFull || isFull !== this.#isFull) this.#setFull(isFull);
     this.#creditBytes = Math.max((usableBytes - floorBytes) / 4, floorBytes / 8);
-    this.#growing ??= reserve.grow(wantedReserveBytes(use), freeBytes - floorBytes).then((hasGrown) => {
-      this.#growing = undefined;
-      if (hasGrown) void this.measure();
-    });
+    this.#growing ??= reserve
+      .grow(wantedReserveBytes(use), freeBytes - floorBytes, wantedDelayBytes(use))
+      .then((hasGrown) => {
+        this.#growing = undefined;
+        if (hasGrown) void this.measure();
+      });
   }
 
   /** There may be 100,000 replicas, so they are counted again only when the result may have changed noticeably. */

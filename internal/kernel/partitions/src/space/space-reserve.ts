@@ -19,8 +19,11 @@ const partsPerReserve = 16;
 /** Free space does not show a disk quota, so the reserve must not take back at once what it has released. */
 const restoreAfterMs = 10_000;
 
-/** Who needs space. Partitions get half of the reserve, so that they cannot use up that of the metadata. */
-export type ReserveUser = 'metadata' | 'partitions';
+/**
+ * Who needs space. Acknowledged records whose writes to segments were `delayed` have a part of their own. Of the rest,
+ * they and other writes of partitions get half, so that they cannot use up the space of the metadata.
+ */
+export type ReserveUser = 'metadata' | 'delayed' | 'partitions';
 
 export interface SpaceReserveDependencies {
   readonly disk: Disk;
@@ -39,6 +42,9 @@ export class SpaceReserve {
   #sizeBytes = 0;
   /** The largest size that the file has had. */
   #peakBytes = 0;
+  /** The part of {@link #peakBytes} for delayed writes, and how much they have been given. */
+  #delayBytes = 0;
+  #releasedDelayBytes = 0;
   #releasedMs = Number.NEGATIVE_INFINITY;
   #failedMs = Number.NEGATIVE_INFINITY;
   /** Writes that fail together share one release. */
@@ -56,6 +62,11 @@ export class SpaceReserve {
   /** Bytes that were released and are not restored yet. */
   get releasedBytes(): number {
     return this.#peakBytes - this.#sizeBytes;
+  }
+
+  /** The space that is there for delayed writes. It is 0 from a release until the reserve is restored. */
+  get delayBytes(): number {
+    return this.releasedBytes > 0 ? 0 : this.#delayBytes;
   }
 
   /** The monotonic time at which a write has last failed because the reserve had nothing left for it. */
@@ -90,12 +101,20 @@ export class SpaceReserve {
    * Grows the file toward a size, and restores what was released.
    *
    * @param spareBytes - the most that it may take now
+   * @param delayBytes - the part for delayed writes, in addition to `wantedBytes`
    * @returns whether it has grown
    */
-  grow(wantedBytes: number, spareBytes: number): Promise<boolean> {
+  grow(wantedBytes: number, spareBytes: number, delayBytes = 0): Promise<boolean> {
     return this.#changes.run(async () => {
       if (this.#dependencies.clock.monotonicMs() - this.#releasedMs < restoreAfterMs) return false;
-      const missingBytes = (): number => Math.max(wantedBytes, this.#peakBytes) - this.#sizeBytes;
+      if (this.releasedBytes <= 0) this.#releasedDelayBytes = 0;
+      // The part never shrinks, because writes may have been delayed for it.
+      this.#delayBytes = Math.max(
+        this.#delayBytes,
+        roundDown(Math.min(delayBytes, this.#peakBytes - roundDown(wantedBytes))),
+      );
+      const totalBytes = wantedBytes + Math.max(roundDown(delayBytes), this.#delayBytes);
+      const missingBytes = (): number => Math.max(totalBytes, this.#peakBytes) - this.#sizeBytes;
       const growthBytes = (): number => roundDown(Math.min(missingBytes(), spareBytes, maxGrowthBytes));
       if (growthBytes() <= 0) return false;
       try {
@@ -119,7 +138,7 @@ export class SpaceReserve {
     const { disk, clock, logger } = this.#dependencies;
     if ((await disk.stat(this.#path)) === undefined) return false;
     return this.#withFile(async (file) => {
-      const keptBytes = user === 'metadata' ? 0 : roundDown(this.#peakBytes / 2);
+      const keptBytes = this.#keptFrom(user);
       const partBytes = Math.max(unitBytes, roundDown(this.#peakBytes / partsPerReserve));
       const sizeBytes = Math.max(keptBytes, this.#sizeBytes - partBytes);
       if (sizeBytes >= this.#sizeBytes) return false;
@@ -127,10 +146,18 @@ export class SpaceReserve {
       // Some file systems reuse blocks only when their release is durable.
       await file.sync();
       if (this.releasedBytes === 0) logger.warn({ file: this.#path }, 'the disk is full: using the reserve of space');
+      if (user === 'delayed') this.#releasedDelayBytes += this.#sizeBytes - sizeBytes;
       this.#sizeBytes = sizeBytes;
       this.#releasedMs = clock.monotonicMs();
       return true;
     });
+  }
+
+  /** The size below which this user gets nothing. */
+  #keptFrom(user: ReserveUser): number {
+    if (user === 'metadata') return 0;
+    const ofMetadata = roundDown((this.#peakBytes - this.#delayBytes) / 2);
+    return user === 'delayed' ? ofMetadata : ofMetadata + Math.max(0, this.#delayBytes - this.#releasedDelayBytes);
   }
 
   async #append(file: DiskFile, bytes: number): Promise<void> {
