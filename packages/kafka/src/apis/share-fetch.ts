@@ -88,6 +88,11 @@ export const shareFetch = {
     clientPort: { type: 'int32', versions: '0+', tag: 10_013, tagged: '0+', default: 0, optional: true },
     /** A StreamBus extension for queues: `HOST:PID` of the member. Its jobs show it in brackets after the client id. */
     processName: { type: 'string', versions: '0+', tag: 10_014, tagged: '0+', default: '', optional: true },
+    /**
+     * A StreamBus extension, for a request with `maxRecords` 0: the broker waits up to `maxWaitMs` until a partition has
+     * records for the member, and acquires none. Send it only to a broker that has responded with `isIdle`.
+     */
+    watches: { type: 'boolean', versions: '0+', tag: 10_015, tagged: '0+', default: false, optional: true },
   },
   response: {
     throttleTimeMs: { type: 'int32', versions: '0+' },
@@ -172,6 +177,8 @@ export const shareFetch = {
     hasLeases: { type: 'boolean', versions: '0+', tag: 10_003, tagged: '0+', default: false },
     /** A StreamBus extension, sent with `hasLeases`: queues support `output` and `holds` in acknowledgements. */
     hasJobFeatures: { type: 'boolean', versions: '0+', tag: 10_004, tagged: '0+', default: false, optional: true },
+    /** A StreamBus extension: no partition of the session has records or an error, and the broker supports `watches`. */
+    isIdle: { type: 'boolean', versions: '0+', tag: 10_005, tagged: '0+', default: false, optional: true },
   },
 } as const;
 

@@ -35,6 +35,8 @@ export interface AcquiredPartition {
   /** The number of records that were deleted before the group had finished them. */
   removedRecords?: number;
   isRateLimited?: boolean;
+  /** Undefined if the partition cannot be read. */
+  readonly share?: SharedPartition;
 }
 
 /** A partition of the session that can be read. */
@@ -101,6 +103,39 @@ export async function acquireForMember(
     const waitMs = isLoading ? Math.min(retryMs, remainingMs) : remainingMs;
     await waitForRecords(shares, services, waitMs, [hurry, context.signal, stopping]);
   }
+}
+
+/**
+ * Waits until a partition of the session has records or an error, or until the request's wait time expires. It acquires
+ * nothing, so a member that freezes or loses its network during a long wait holds up no record.
+ */
+export async function watchForMember(
+  services: ShareServices,
+  session: ShareSession,
+  request: ShareFetchRequest,
+  context: RequestContext,
+): Promise<readonly AcquiredPartition[]> {
+  const { clock, stopping } = services;
+  const deadlineMs = clock.monotonicMs() + request.maxWaitMs;
+  const signals = [hurrySignal(context), context.signal, stopping];
+  forgetEnded(session);
+  for (;;) {
+    const { readable, failed } = await load(services, session, request, context);
+    const found = [...readable, ...failed];
+    const remainingMs = deadlineMs - clock.monotonicMs();
+    const shares = readable.map(({ share }) => share);
+    if (!isIdle(found) || remainingMs <= 0 || session.state !== 'open' || signals.some(({ aborted }) => aborted)) {
+      // This member may never fetch the records.
+      for (const share of shares) share.wakeNext();
+      return found;
+    }
+    await waitForRecords(shares, services, remainingMs, signals);
+  }
+}
+
+/** Whether a member has nothing to act on in any of these partitions. */
+export function isIdle(found: readonly AcquiredPartition[]): boolean {
+  return found.every(({ share, acquired }) => acquired.length === 0 && share?.hasRecords === false && !share.isOver);
 }
 
 /** A session must not keep the state of earlier leader epochs in memory. */

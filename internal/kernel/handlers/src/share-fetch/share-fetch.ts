@@ -9,7 +9,7 @@ import type { Handler, RequestContext } from '@streambus/server';
 import { hasJobFeatures, hasManagedGroups } from '../cluster/features.ts';
 import { LeaderHints } from '../responses/leader-hints.ts';
 import { acknowledgeAll } from './acknowledge.ts';
-import { type AcquiredPartition, acquireForMember, modes } from './acquire-for-member.ts';
+import { type AcquiredPartition, acquireForMember, isIdle, modes, watchForMember } from './acquire-for-member.ts';
 import { updatePartitions } from './session-partitions.ts';
 import { emptyResponse, noLeader, type ShareServices } from './share-services.ts';
 import { partitionKey, type ShareSession, sessionEpochs } from './share-sessions.ts';
@@ -71,7 +71,8 @@ async function fetch(
   session.isBehindProxy = clientPort > 0 && clientPort !== context.remoteAddress.port;
   const acknowledged = acknowledgeAll(services, { ...session, renews: request.isRenewAck }, request.topics, context);
   const fetchesNothing = isFinal || request.isRenewAck;
-  const acquired = fetchesNothing ? [] : await acquireForMember(services, session, request, context);
+  const acquire = request.watches && request.maxRecords <= 0 ? watchForMember : acquireForMember;
+  const acquired = fetchesNothing ? [] : await acquire(services, session, request, context);
   const outcomes = await Promise.all(acknowledged);
   if (isFinal) services.sessions.close(session, 'left');
 
@@ -108,6 +109,7 @@ async function fetch(
     maxReleaseDelayMs: request.reportsAttempts ? releaseDelayMaxMs : 0,
     hasLeases,
     hasJobFeatures: hasLeases && hasJobFeatures(services.store.state),
+    isIdle: hasLeases && !fetchesNothing && isIdle(acquired),
   };
 }
 

@@ -90,7 +90,6 @@ export class SharePartition implements SharedPartition {
     return !this.deliveries.hasVolatileState;
   }
 
-  /** Whether records may be available. */
   get hasRecords(): boolean {
     const { nextOffset } = this.deliveries;
     return nextOffset !== undefined && nextOffset < this.records.readableEnd;

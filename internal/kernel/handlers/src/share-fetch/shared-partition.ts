@@ -32,6 +32,8 @@ export interface SharedPartition {
   claim?(memberId: string, offsets: readonly number[], nowMs: number): void;
   /** Whether the partition has to be looked up again. */
   readonly isOver: boolean;
+  /** Whether records may be available, loaded or not. */
+  readonly hasRecords: boolean;
   /** Whether the remote storage did not respond in time to the last read. */
   readonly isLate?: boolean;
   /** Whether a rate limit counts each acquired record as started. Default false. */

@@ -89,6 +89,10 @@ export class Dispatcher implements SharedPartition {
     return rateLimit.max > 0 || Number.isFinite(maxActiveJobs);
   }
 
+  get hasRecords(): boolean {
+    return this.#next() !== undefined;
+  }
+
   get hasWaitingFetch(): boolean {
     return this.#waiting.size > 0;
   }
@@ -192,7 +196,7 @@ export class Dispatcher implements SharedPartition {
   }
 
   wakeNext(): void {
-    if (this.#waiting.size === 0 || this.#next() === undefined) return;
+    if (this.#waiting.size === 0 || !this.hasRecords) return;
     for (const [fetch, seen] of this.#waiting) {
       if (seen === this.#changes) continue;
       fetch.wake();

@@ -37,6 +37,8 @@ const newFields = new Set([
   'holds',
   'hasProgress',
   'hasJobFeatures',
+  'watches',
+  'isIdle',
 ]);
 
 function withoutNewFields<Message>(message: Message): Message {
@@ -78,6 +80,8 @@ export class Brokers {
   readonly owners = new Map<number, string>();
   /** The leader epoch in which a process last asked for an offset, by `${name} ${offset}`. */
   readonly epochs = new Map<string, number>();
+  /** The name of the API of each request so far. */
+  readonly requests: string[] = [];
   readonly groupSettings = { ...defaultGroupSettings.share, autoOffsetReset: 'earliest' };
   leader = 1;
   /** The error of every heartbeat. */
@@ -165,6 +169,7 @@ export class Brokers {
     await new Promise<void>((resolve) => this.#world.whenRunning(resolve));
     const { apiKey, apiVersion, correlationId, bodyStart } = decodeRequestHeader(frame);
     const api = served.find(({ key }) => key === apiKey) as Api;
+    this.requests.push(api.name);
     const context = {
       signal: peer.closed.signal,
       clientId: peer.name,

@@ -23,6 +23,7 @@ import {
 import { LeaderLink } from './leader-link.ts';
 import { awaitResults, LeasedPartition, type LeaseHost } from './leased-partition.ts';
 import { type Assignment, Membership } from './membership.ts';
+import { MetadataPoll } from './metadata-poll.ts';
 import type { Demand, RecordStore } from './record-store.ts';
 import type { Partitions, RecordTaker } from './record-taker.ts';
 import { ShareError } from './share-error.ts';
@@ -208,6 +209,15 @@ export class GroupReader implements RecordTaker {
     return this.#isFixingStart && this.#lacksStart(partitions) && !this.#options.store.hasReserved;
   }
 
+  beginWatch(): (() => void) | undefined {
+    const { store, cluster } = this.#options;
+    return store.isSuspended ? undefined : MetadataPoll.of(cluster).subscribe(this.#followLeaders);
+  }
+
+  readonly #followLeaders = (): void => {
+    if (this.#link.view.version !== this.#connectedVersion) this.#connect();
+  };
+
   #lacksStart(partitions: Iterable<SharedPartition>): boolean {
     return [...partitions].some((partition) => !this.#fetched.has(partition));
   }
@@ -218,7 +228,7 @@ export class GroupReader implements RecordTaker {
     this.#noteSuccess();
     // A leader that is cut off from its controller was replaced without knowing it, and responds without an error.
     this.#options.cluster.keepFresh();
-    if (this.#link.view.version !== this.#connectedVersion) this.#connect();
+    this.#followLeaders();
   }
 
   /** An outage is over when the coordinator, the metadata and all leaders work. */
@@ -386,6 +396,7 @@ export class GroupReader implements RecordTaker {
       memberId: this.#memberId,
       isQueue: this.#host.isQueue,
       maxCrashes,
+      requestTimeoutMs: this.#options.cluster.settings.requestTimeoutMs,
       processName: this.#host.isQueue ? this.#link.ports.processName?.() : undefined,
       address,
       link: this.#link,

@@ -1,5 +1,6 @@
 import { apis, errorCodes, errorNameOf, type ShareGroupHeartbeatResponse } from '@streambus/kafka';
 import { Backoff, delay, fallbackTo, toError } from '@streambus/runtime';
+import { alignWait } from './align-wait.ts';
 import { ShareError, unsupported } from './share-error.ts';
 import type { ShareLink } from './share-link.ts';
 
@@ -121,7 +122,7 @@ export class Membership {
         new Map(assignment.topicPartitions.map(({ topicId, partitions }) => [topicId, partitions])),
       );
     }
-    if (this.#hasPartitions) return heartbeatIntervalMs;
+    if (this.#hasPartitions) return alignWait(this.#options.link.ports.clock, heartbeatIntervalMs);
     this.#quickBeatMs = Math.min(this.#quickBeatMs * 2, heartbeatIntervalMs);
     return this.#quickBeatMs;
   }

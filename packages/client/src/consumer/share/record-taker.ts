@@ -13,6 +13,12 @@ export interface RecordTaker {
   unreserve(count: number): void;
   /** Whether to fetch from these partitions although no records are wanted, to fix the start of a new group. */
   needsEmptyFetch(partitions: Partitions): boolean;
+  /**
+   * Called before a session waits for long until its partitions have records.
+   *
+   * @returns a function to call at the end of the wait; undefined if the consumer is paused or stopping
+   */
+  beginWatch(): (() => void) | undefined;
   /** Called when a broker has fetched from partitions without an error. */
   onFetched(partitions: Partitions): void;
   /** Called with the group's current limit, by brokers that count only failed attempts. */

@@ -13,6 +13,7 @@ import { byTopicId } from '../../records/by-topic.ts';
 import { corruptBatchError } from '../../support/errors/corrupt-batch.ts';
 import { acknowledgeTypes } from './acknowledgements.ts';
 import { readAcquiredRecords } from './acquired-records.ts';
+import { alignWait } from './align-wait.ts';
 import { Delivery } from './delivery.ts';
 import { batchesOf, find, type LeasedPartition, leaseLost, type Outgoing } from './leased-partition.ts';
 import type { Demand } from './record-store.ts';
@@ -26,6 +27,7 @@ export interface ShareSessionOptions {
   readonly memberId: string;
   readonly isQueue: boolean;
   readonly maxCrashes: number;
+  readonly requestTimeoutMs: number;
   readonly processName?: string | undefined;
   readonly connection: BrokerConnection;
   readonly compression: Compression;
@@ -41,6 +43,8 @@ const maxWaitMs = 500;
 const minWaitMs = 10;
 /** The fetch wait while other brokers wait for their turn. */
 const scarceWaitMs = 100;
+/** A session that has had no records for `afterMs` stops polling, and watches for at most `maxMs` at a time. */
+const watch = { afterMs: 1000, maxMs: 15_000 };
 /** How long the results of jobs wait for the open fetch to return, so that the next one can carry them. */
 const lingerMs = 5;
 /** On a slow link, a round trip of waiting for the previous acknowledgement would let leases expire. */
@@ -58,7 +62,12 @@ const noDemand: Demand = { count: 0, isScarce: false };
 type PartitionResponse = ShareFetchResponse['responses'][number]['partitions'][number];
 type Acknowledged = Pick<PartitionResponse, 'errorCode' | 'errorMessage' | 'lostOffsets'>;
 
-/** The share session on a connection to one broker: it fetches records, and carries their acknowledgements. */
+/**
+ * The share session on a connection to one broker: it fetches records, and carries their acknowledgements.
+ *
+ * A fetch that acquires records waits only briefly: their leases count from its sending, and would go to a worker that has
+ * frozen since. An idle session watches instead, with a long fetch that only reports when there are records.
+ */
 export class ShareSession {
   /** The reason for which the session has closed its connection. */
   failure: ShareError | undefined;
@@ -81,6 +90,9 @@ export class ShareSession {
   #isHealthy: boolean | undefined;
   /** Whether the last response took so long that its leases had no use. Fetches are empty then, to cause no crashes. */
   #isTooSlow = false;
+  /** Since when all responses were idle. Infinite if the last one was not, or the broker supports no watch. */
+  #idleSinceMs = Number.POSITIVE_INFINITY;
+  #isWatching = false;
   #takesBack = false;
   #isScheduled = false;
   #retryTimer: Timer | undefined;
@@ -114,7 +126,8 @@ export class ShareSession {
   /** Fetches from these partitions from now on. */
   assign(partitions: Partitions): void {
     this.#partitions = partitions;
-    this.poke();
+    if (!this.#isWatching) this.poke();
+    else if (!this.#hasFetchedAll()) this.hurry();
   }
 
   /** Asks for records if some are wanted, and sends acknowledgements. Those of one event loop turn share a request. */
@@ -137,6 +150,12 @@ export class ShareSession {
     const partitions = this.#partitions;
     if (connection.isClosed || this.#stop.signal.aborted || this.#fetching !== undefined || partitions.size === 0)
       return;
+    const endWatch = this.#mayWatch() ? taker.beginWatch() : undefined;
+    if (endWatch !== undefined) {
+      this.#isWatching = true;
+      this.#fetching = this.#fetch(noDemand).finally(endWatch);
+      return;
+    }
     const mustClaim = [...partitions].some((each) => each.keepsLeases && each.session !== this);
     // Results from before a claim, and hand-backs, must arrive before their records can be fetched again.
     const isEarly = mustClaim
@@ -166,6 +185,17 @@ export class ShareSession {
     for (this.#send(); this.#sending !== undefined; this.#send()) await this.#sending;
     if (this.#epoch > 0 && !connection.isClosed) await this.#acknowledge(epochs.final, []);
     connection.close();
+  }
+
+  /** Nothing may be pending that a response would confirm, or that would keep {@link hurry} from sending. */
+  #mayWatch(): boolean {
+    if (this.#options.clock.monotonicMs() - this.#idleSinceMs < watch.afterMs) return false;
+    if (this.#isTooSlow || this.#sending !== undefined || this.#retryTimer !== undefined) return false;
+    return this.#hasFetchedAll() && this.#attached().every(({ isEmpty, toSend }) => isEmpty && toSend === 'nothing');
+  }
+
+  #hasFetchedAll(): boolean {
+    return [...this.#partitions].every((each) => this.#fetched.has(each) && each.session === this);
   }
 
   #attached(): LeasedPartition[] {
@@ -293,6 +323,7 @@ export class ShareSession {
       }
       hasRecords = await this.#onFetched(response, sentAtMs);
     });
+    this.#isWatching = false;
     // A partition that fails must not throttle the others.
     if (this.#isHealthy || hasRecords || connection.isClosed) this.#fetchBackoff.reset();
     else await delay(clock, this.#fetchBackoff.next(), this.#stop.signal).catch(() => {});
@@ -302,7 +333,7 @@ export class ShareSession {
   }
 
   #request({ count, isScarce }: Demand, carried: readonly Outgoing[]): Promise<ShareFetchResponse> {
-    const { groupId, memberId, connection, isQueue, maxCrashes } = this.#options;
+    const { groupId, memberId, connection, isQueue, maxCrashes, requestTimeoutMs, clock } = this.#options;
     const before = this.#fetched;
     this.#fetched = this.#partitions;
     const added = new Set([...this.#fetched].filter((each) => !before.has(each) || each.session !== this));
@@ -322,7 +353,10 @@ export class ShareSession {
       groupId,
       memberId,
       shareSessionEpoch: this.#nextEpoch(),
-      maxWaitMs: Math.min(isScarce ? scarceWaitMs : maxWaitMs, ...waits),
+      maxWaitMs: this.#isWatching
+        ? alignWait(clock, Math.min(watch.maxMs, Math.floor(requestTimeoutMs / 2)))
+        : Math.min(isScarce ? scarceWaitMs : maxWaitMs, ...waits),
+      watches: this.#isWatching,
       minBytes: 1,
       maxBytes: this.#responseSize.limitBytes,
       maxRecords: count,
@@ -369,7 +403,8 @@ export class ShareSession {
     }
     if (durationMs > late.afterMs && deliveries.length > 0) await delay(clock, late.waitMs);
     this.#isHealthy = isHealthy;
-    this.#isTooSlow = durationMs > leaseMs * (1 - transferShare);
+    this.#idleSinceMs = response.isIdle ? Math.min(this.#idleSinceMs, clock.monotonicMs()) : Number.POSITIVE_INFINITY;
+    this.#isTooSlow = !this.#isWatching && durationMs > leaseMs * (1 - transferShare);
     this.#responseSize.onResponse(bytes, durationMs, maxWaitMs + leaseMs * transferShare);
     this.#waitMs = deliveries.length > 0 ? minWaitMs : Math.min(this.#waitMs * 2, maxWaitMs);
     // Another session has claimed the partition's leases without these, or they have ended with the connection.
