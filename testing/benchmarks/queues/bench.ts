@@ -9,6 +9,7 @@ import { startBullMq } from '../src/queues/bullmq.ts';
 import { type DueOrderFigures, measureDueOrder, measureIdleQueues } from '../src/queues/cache.ts';
 import type { Contender, WorkQueue } from '../src/queues/contender.ts';
 import { type Backlog, backlogs, measureFullQueue, measureOtherKeys } from '../src/queues/full-queue.ts';
+import { measureIdleWorkers } from '../src/queues/idle-workers.ts';
 import {
   type Load,
   measureBacklog,
@@ -34,13 +35,14 @@ const { values } = parseArgs({
     seconds: { type: 'string', default: '5' },
     rounds: { type: 'string', default: '3' },
     'warm-up-seconds': { type: 'string', default: '5' },
+    'settle-seconds': { type: 'string', default: '30' },
     callers: { type: 'string', default: '50' },
     concurrency: { type: 'string', default: '100' },
     'retry-seconds': { type: 'string', default: '1' },
     rate: { type: 'string', default: '200' },
     'delayed-jobs': { type: 'string', default: '1000000' },
-    queues: { type: 'string', default: '500' },
-    workers: { type: 'string', default: '1,10,100' },
+    queues: { type: 'string' },
+    workers: { type: 'string' },
     batch: { type: 'string', default: '1,100' },
     jobs: { type: 'string' },
     backlogs: { type: 'string' },
@@ -63,6 +65,8 @@ const cells = readParts('cells', values.cells, [
   'fairness',
   'scattered',
   'idle',
+  'idle-workers',
+  'new-broker',
   'share-groups',
 ]);
 const rounds = readNumber('rounds', values.rounds);
@@ -140,6 +144,15 @@ async function compare(
     ['product', ...headings, 'times the best durable peer'],
     rows.map(({ contender, figures }) => [contender.name, ...figures, advantage(figures)]),
   );
+  const [own, other] = [streamBus, baseline].map((each) => measured.find(({ subject }) => subject === each));
+  printRatio(own?.columns[0], other?.columns[0]);
+}
+
+/** Prints how the first figure compares with the baseline's, if there is one. */
+function printRatio(own: readonly number[] | undefined, other: readonly number[] | undefined): void {
+  if (own === undefined || other === undefined) return;
+  const each = own.map((figure, round) => (figure / (other[round] ?? Number.NaN)).toFixed(2)).join(', ');
+  console.log(`StreamBus divided by the baseline: ${medianRatio(own, other).toFixed(2)}, the median of ${each}`);
 }
 
 /** Compares share groups, filled with batches of several sizes, with the peers' queues. */
@@ -158,7 +171,7 @@ async function compareShareGroups(): Promise<void> {
     }));
   });
   const rows: (string | number)[][] = [];
-  for (const workers of readNumbers('workers', values.workers)) {
+  for (const workers of readNumbers('workers', values.workers ?? '1,10,100')) {
     for (const { name, callers, open } of entries) {
       const measure = async (round: string, jobs: number): Promise<number> => {
         await using queue = await open(`drain-${rows.length}-${round}`);
@@ -235,6 +248,39 @@ async function printFairness(): Promise<void> {
   );
 }
 
+/** Runs plain jobs on a broker that has just started, in each round. */
+async function compareNewBrokers(): Promise<void> {
+  const versions = otherVersion === undefined ? [undefined] : [undefined, otherVersion];
+  const measured = await alternate(versions, async (version) => {
+    await using own = await makeTemporaryDirectory();
+    await using broker = await startStreamBus(own.path, version);
+    const { jobsPerSecond, serverUsPerJob, clientUsPerJob } = await measureThroughput(broker, plan, 'plain');
+    return [jobsPerSecond, serverUsPerJob, clientUsPerJob];
+  });
+  printTable(
+    `The first ${plan.seconds} seconds of a broker`,
+    ['version', 'jobs/s', ...cpuHeadings],
+    measured.map(({ subject, columns }) => [subject === undefined ? 'this' : 'baseline', ...columns.map(median)]),
+  );
+  printRatio(measured[0]?.columns[0], measured[1]?.columns[0]);
+}
+
+async function compareIdleWorkers(): Promise<void> {
+  const workers = readNumber('workers', values.workers ?? 300);
+  const queues = Math.min(workers, readNumber('queues', values.queues ?? workers));
+  const idlePlan = { workers, queues, settleSeconds: readNumber('settle-seconds', values['settle-seconds'], 0) };
+  const subjects = [streamBus, baseline].filter((each) => each !== undefined);
+  const measured = await alternate(subjects, async (broker) => {
+    const { clientPercent, brokerPercent, startMs } = await measureIdleWorkers(broker, idlePlan);
+    return [clientPercent, brokerPercent, startMs];
+  });
+  printTable(
+    `${workers} idle workers of ${queues} queues`,
+    ['product', 'client, % of a core', 'broker, % of a core', 'from add to handler, p50, ms'],
+    measured.map(({ subject, columns }) => [subject.name, ...columns.map(median)]),
+  );
+}
+
 const titles: Readonly<Record<Load, string>> = {
   plain: 'Jobs without ids',
   ids: 'Jobs with ids',
@@ -252,8 +298,10 @@ for (const cell of cells) {
   else if (cell === 'scattered') await compareDueOrders();
   else if (cell === 'full') await compareFullQueues();
   else if (cell === 'fairness') await printFairness();
+  else if (cell === 'idle-workers') await compareIdleWorkers();
+  else if (cell === 'new-broker') await compareNewBrokers();
   else if (cell === 'idle') {
-    const queues = readNumber('queues', values.queues);
+    const queues = readNumber('queues', values.queues ?? 500);
     const [one, all] = await measureIdleQueues(queues);
     printTable(
       'Idle queues with workers',
