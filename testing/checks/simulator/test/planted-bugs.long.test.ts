@@ -34,6 +34,7 @@ const knownSeeds: Readonly<Record<string, number>> = {
   'older-copy-votes': 146,
   'journal-not-read': 1,
   'journal-reused-early': 8,
+  'reserved-delay-not-synced': 5,
   'delivery-limit-ignored': 1,
   'assignment-before-durable': 10,
 };
@@ -81,6 +82,7 @@ const brokenInvariants: Readonly<Record<string, readonly string[]>> = {
   'older-copy-votes': ['Election Safety', 'Leader Completeness', 'Committed Entries Stay', ...lostRecords],
   'journal-not-read': ['Replicas Agree', ...lostRecords],
   'journal-reused-early': ['Replicas Agree', ...lostRecords],
+  'reserved-delay-not-synced': ['Replicas Agree', ...lostRecords],
   'marker-lost': brokenTransactions,
   'stable-offset-too-high': brokenTransactions,
   'aborted-ranges-forgotten': brokenTransactions,

@@ -9,12 +9,14 @@ import {
 import type { SimulatedProcess } from '../world/simulated-process.ts';
 import type { World } from '../world/world.ts';
 
-/** How long a disk takes. */
+/** How long a disk takes, and how large it is. */
 export interface DiskTraits {
   readonly operationUs: number;
   readonly syncUs: number;
   /** Of a hundred syncs so many take ten to a hundred times as long. */
   readonly slowSyncPercent: number;
+  /** A broker whose disk has a size keeps a floor of free space and a reserve, and delays more of its writes. */
+  readonly totalBytes?: number;
 }
 
 /** With blocks, brokers delay writes to segments. Small ones make that frequent in short logs. */
@@ -59,16 +61,24 @@ export class SimulatedDisk {
     this.memory = createMemoryDisk({
       random: ofMemory,
       blockBytes: blockSizes[ofMemory.below(blockSizes.length)],
+      capacityBytes: this.capacityBytes,
       syncsOnKill: false,
       beforeOperation: (operation) => this.#take(operation),
     });
+  }
+
+  /** Its capacity while no other program has filled it. */
+  get capacityBytes(): number {
+    return this.#traits.totalBytes ?? 2 ** 40;
   }
 
   /** The disk as a process sees it. */
   portOf(process: SimulatedProcess): Disk {
     const calls = new ProcessCalls((operation, onResponse) => this.#respond(process, operation, onResponse));
     const { memory } = this;
+    const { totalBytes } = this.#traits;
     return {
+      ...(totalBytes !== undefined && { totalBytes: () => calls.other(Promise.resolve(totalBytes)) }),
       activity: calls.activity,
       open: async (path, mode) => fileOf(calls, await calls.read('open', path, memory.open(path, mode))),
       list: (path) => calls.read('list', path, memory.list(path)),

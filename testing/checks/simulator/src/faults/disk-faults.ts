@@ -32,10 +32,10 @@ export const diskFull: Fault = (context) => {
   const member = context.anyAlive();
   if (member === undefined) return;
   context.injected('disk full', `of node ${member.id}`);
-  const { memory } = member.disk;
+  const { memory, capacityBytes } = member.disk;
   member.blemishes.errors++;
   memory.setCapacity(memory.usedBytes + context.random.below(500));
-  context.undoAfter(context.durationUs(15_000), () => memory.setCapacity(2 ** 40));
+  context.undoAfter(context.durationUs(15_000), () => memory.setCapacity(capacityBytes));
 };
 
 /**

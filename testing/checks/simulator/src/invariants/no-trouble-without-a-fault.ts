@@ -28,9 +28,10 @@ export const noTroubleWithoutAFault: CreateInvariant = (violated) => ({
   },
 });
 
-function isExcused(blemishes: Blemishes, { err, why, waitingFor }: LogFields): boolean {
+function isExcused(blemishes: Blemishes, { err, why, waitingFor, floorBytes }: LogFields): boolean {
   if (err !== undefined) return isExplained(blemishes, err);
   const { errors, stalls, losses } = blemishes;
+  if (floorBytes !== undefined) return errors > 0;
   // A leader of the metadata says why it gives up; other lines without an error tell of what no disk can do.
   if (waitingFor !== undefined) return stalls > 0;
   return losses > 0 || (why !== undefined && errors + stalls > 0);

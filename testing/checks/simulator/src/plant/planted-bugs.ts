@@ -144,6 +144,14 @@ export const plantedBugs: Readonly<Record<string, PlantedBug>> = {
     subject: 'brokers',
     focus: 'journal',
   },
+  'reserved-delay-not-synced': {
+    what: 'a sync of a segment leaves out the bytes that were delayed for reserved space',
+    file: 'packages/log/src/append/log-syncer.ts',
+    right: "if (lease.mode !== 'read') await this.#writeRest(segment, lease);",
+    wrong: "if (lease.mode !== 'read' && !segment.unwritten?.isReserved) await this.#writeRest(segment, lease);",
+    subject: 'brokers',
+    focus: 'journal',
+  },
   'marker-lost': {
     what: 'a marker counts as written when the broker that was to write it has not responded',
     file: 'internal/kernel/coordination/src/transactions/transaction-markers.ts',

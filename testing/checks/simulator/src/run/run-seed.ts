@@ -84,6 +84,7 @@ export async function runSeed(
     cluster.boot();
     load.start();
     if (configuration.focus !== 'everything') await world.runUntil(() => hasRecords(checker), maxIdleUs);
+    if (configuration.warmUpMs !== undefined) await world.run(configuration.warmUpMs * 1000);
     nemesis.start();
     await world.run(configuration.breakMs * 1000);
     nemesis.heal();

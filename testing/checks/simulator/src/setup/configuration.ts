@@ -48,6 +48,8 @@ export interface Configuration {
   readonly size: number;
   /** Machines with the ids after those, which changes of the membership may bring in. */
   readonly spares: number;
+  /** How long clients write before the first fault. */
+  readonly warmUpMs?: number;
   readonly breakMs: number;
   /** How long clients go on after everything was healed. */
   readonly calmMs: number;

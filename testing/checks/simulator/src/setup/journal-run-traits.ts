@@ -10,7 +10,7 @@ const powerLosses: readonly FaultKind[] = ['power loss', 'power loss between two
 export function drawJournalRun(random: SeededRandom): ShortRunTraits {
   const others = ([...powerLosses, 'kill', 'disk full'] as const).filter(() => random.below(100) < 30);
   const isLying = random.below(3) === 0;
-  return {
+  const run: ShortRunTraits = {
     size: 3,
     breakMs: 800,
     outagePercent: 5,
@@ -20,6 +20,19 @@ export function drawJournalRun(random: SeededRandom): ShortRunTraits {
     network: { delayUs: 200, jitterUs: 200, splitPercent: 0, transitBytes: 262_144 },
     disk: { operationUs: 20, syncUs: pick(random, [100, 1000]), slowSyncPercent: pick(random, [0, 5]) },
     brokers: drawBrokers(random, isLying),
+  };
+  return !isLying && random.below(6) === 0 ? withReserve(run) : run;
+}
+
+/** A broker reserves space for delayed writes once it has 256 KiB of records, and has measured its disk twice. */
+function withReserve(run: ShortRunTraits): ShortRunTraits {
+  return {
+    ...run,
+    warmUpMs: 2000,
+    breakMs: 1200,
+    faults: new Set([...run.faults, 'disk full']),
+    disk: { ...run.disk, totalBytes: 2 ** 30 },
+    brokers: { ...run.brokers, clients: { ...run.brokers.clients, thinkMs: 20, maxRecords: 2, maxValueBytes: 5000 } },
   };
 }
 

@@ -7,7 +7,16 @@ import { pick } from './pick.ts';
 /** What is drawn for a short run of whole brokers. */
 export type ShortRunTraits = Pick<
   Configuration,
-  'size' | 'breakMs' | 'outagePercent' | 'calmMs' | 'faults' | 'faultEveryMs' | 'brokers' | 'network' | 'disk'
+  | 'size'
+  | 'warmUpMs'
+  | 'breakMs'
+  | 'outagePercent'
+  | 'calmMs'
+  | 'faults'
+  | 'faultEveryMs'
+  | 'brokers'
+  | 'network'
+  | 'disk'
 >;
 
 /** Draws a small cluster with many short transactions, in which something goes wrong all the time. */
