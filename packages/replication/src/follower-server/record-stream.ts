@@ -1,5 +1,5 @@
 import { endOffsetOfBatches } from '@streambus/kafka';
-import { type Clock, createTurns, type Timer } from '@streambus/runtime';
+import { assert, type Clock, createTurns, type Timer } from '@streambus/runtime';
 import type { PartitionEnds, PartitionFetchAnswer } from '../fetch/partition-fetch.ts';
 import type {
   FollowerMessage,
@@ -231,7 +231,11 @@ export class RecordStream {
       const response = this.#next(entry, maxMessageBytes - sizeBytes, sizeBytes === 0);
       if (response === undefined) continue;
       const { highWatermark, logStartOffset, sizeBytes: size, chunks } = response;
-      if (size > 0) entry.nextOffset = endOffsetOfBatches(chunks.at(-1) as Uint8Array);
+      if (size > 0) {
+        const endOffset = endOffsetOfBatches(chunks.at(-1) as Uint8Array);
+        assert(endOffset > entry.nextOffset, 'a stream sends each record once, in order');
+        entry.nextOffset = endOffset;
+      }
       if (entry.nextOffset < entry.partition.logEndOffset) later.push(entry);
       if (size === 0 && logStartOffset === entry.toldLogStartOffset) continue;
       this.#rememberSentEnds(entry, response);
@@ -279,6 +283,7 @@ export class RecordStream {
 
   /** An out-of-sync follower that needs a disk read must fetch instead, because fetches limit the disk load. */
   #readLater(entry: Entry, maxBytes: number, response: Promise<PartitionFetchAnswer>): void {
+    assert(entry.read === undefined, 'a streamed partition has one read at a time');
     entry.read = 'running';
     this.#readingBytes += maxBytes;
     const isInSync = entry.partition.isInSync(this.#parts.brokerId);

@@ -1,3 +1,4 @@
+import { assert } from '@streambus/runtime';
 import type { IsrAnswer, IsrProposal, PartitionRegistration } from './registration.ts';
 
 /**
@@ -80,6 +81,12 @@ export class IsrState {
   }
 
   propose(proposal: IsrProposal): void {
+    const { leaderEpoch, partitionEpoch } = this.#registration;
+    assert(this.#pending === undefined, 'only one change of the ISR is proposed at a time');
+    assert(
+      proposal.leaderEpoch === leaderEpoch && proposal.partitionEpoch === partitionEpoch,
+      'a change of the ISR is proposed for the current leader epoch and partition epoch',
+    );
     this.#pending = proposal;
   }
 

@@ -382,6 +382,7 @@ export class ReplicaRoleDriver {
 
   #raise(highWatermark: number): void {
     if (highWatermark <= this.#highWatermark) return;
+    assert(highWatermark <= this.#log.writtenEndOffset, 'the high watermark covers only records that are written');
     this.#highWatermark = highWatermark;
     this.#highWatermarkSinceMs = this.#nowMs;
     this.#remembered.raised(highWatermark, this.#parts.partitionState.epochs.startBefore(highWatermark - 1));

@@ -97,7 +97,13 @@ export class LeaderEpochs {
   }
 
   #set(starts: EpochStart[]): void {
+    assert(starts.every(isAfterPrevious), 'leader epochs and their start offsets increase');
     this.#starts = starts;
     this.#last = starts.at(-1);
   }
+}
+
+function isAfterPrevious({ epoch, startOffset }: EpochStart, index: number, starts: readonly EpochStart[]): boolean {
+  const previous = starts[index - 1];
+  return previous === undefined || (previous.epoch < epoch && previous.startOffset < startOffset);
 }

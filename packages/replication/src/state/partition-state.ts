@@ -1,5 +1,5 @@
 import type { Log } from '@streambus/log';
-import { type Clock, type Disk, type Logger, reportIfProgrammingError } from '@streambus/runtime';
+import { assert, type Clock, type Disk, type Logger, reportIfProgrammingError } from '@streambus/runtime';
 import { PartitionError } from '../errors/partition-error.ts';
 import type { Marker } from '../records/read-marker.ts';
 import { EpochReplay, type RememberedEpoch, withoutImpossible } from './epoch-replay.ts';
@@ -159,6 +159,9 @@ export class PartitionState {
 
   /** Applies an appended batch. */
   record({ batch, marker, firstOffset, endOffset, leaderEpoch, timestampMs, sizeBytes }: AppendedBatch): void {
+    // Either would make the state differ from a replay of the log.
+    assert(!this.#isStale, 'no batch is appended while the state is restored');
+    assert(endOffset <= this.#log.endOffset, 'only batches that are in the log are recorded');
     this.#epochs.assign(leaderEpoch, firstOffset);
     if (batch.producerId >= 0 || marker !== undefined) {
       const stored = { firstOffset, lastOffset: endOffset - 1, timestampMs };

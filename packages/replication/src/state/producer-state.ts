@@ -54,7 +54,8 @@ interface RememberedBatch extends StoredBatch {
  * Invariants (kept by `record` and `end`, assumed by `check`):
  * 1. `batches` has 0 to {@link rememberedBatches} elements, oldest first, all of `epoch`. It is empty only after a
  *    marker, or if the records are those of a coordinator, which have no sequence numbers.
- * 2. The sequence numbers of consecutive batches are contiguous, and wrap around. Their offsets increase.
+ * 2. The offsets of consecutive batches increase. Their sequence numbers are contiguous and wrap around, unless
+ *    compaction removed a batch before this replica read it.
  */
 interface ProducerState {
   epoch: number;
@@ -196,6 +197,8 @@ export class ProducerStateTable {
     const state = this.#recordActivity(batch, stored.timestampMs, nowMs);
     state.marker = undefined;
     if (batch.firstSequence >= 0) {
+      const previousOffset = state.batches.at(-1)?.lastOffset ?? -1;
+      assert(previousOffset < stored.firstOffset, 'the batches of a producer are recorded in the order of the log');
       state.batches.push({
         firstSequence: batch.firstSequence,
         lastSequence: batch.lastSequence,
@@ -206,6 +209,8 @@ export class ProducerStateTable {
       if (state.batches.length > rememberedBatches) state.batches.shift();
     }
     if (batch.isTransactional && state.openSinceOffset < 0) {
+      // The first of the open transactions determines the last stable offset.
+      assert((this.firstOpenOffset ?? -1) <= stored.firstOffset, 'transactions are opened in the order of the log');
       state.openSinceOffset = stored.firstOffset;
       this.#idle.delete(batch.producerId);
       this.#open.set(batch.producerId, state);
@@ -219,6 +224,7 @@ export class ProducerStateTable {
     state.coordinatorEpoch = marker.coordinatorEpoch;
     if (state.openSinceOffset < 0) return undefined;
     const { openSinceOffset } = state;
+    assert(openSinceOffset < stored.lastOffset, 'a marker follows the transaction that it ends');
     state.openSinceOffset = -1;
     this.#open.delete(marker.producerId);
     this.#addIdle(marker.producerId, state);
