@@ -58,11 +58,15 @@ export class WriteDelays {
     return unwritten.expect(position, sizeBytes);
   }
 
-  /** A log's directory may be a mount point. A `Disk` does not name file systems, so their sizes have to tell. */
+  /** A log's directory may be a link or a mount point, or have a quota of its own, which shows as its size. */
   async #compareDisks(journal: LogJournal): Promise<void> {
     this.#isOnJournalDisk = false;
-    const { disk, directory } = this.#context;
-    const sizes = Promise.all([directory, journal.paths.directory].map((path) => disk.totalBytes?.(path)));
-    this.#isOnJournalDisk = await sizes.then(([own, ofJournal]) => own === ofJournal, fallbackTo(false));
+    const { directory, resources } = this.#context;
+    const { disk } = resources;
+    if (disk.deviceId === undefined) return;
+    const identify = async (path: string): Promise<string> =>
+      `${await disk.deviceId?.(path)} ${await disk.totalBytes?.(path)}`;
+    const both = Promise.all([identify(directory), identify(journal.paths.directory)]);
+    this.#isOnJournalDisk = await both.then(([own, ofJournal]) => own === ofJournal, fallbackTo(false));
   }
 }

@@ -48,7 +48,7 @@ export interface LogResourcesDependencies {
   /**
    * How much space {@link makeRoom} can free on the journal's disk. With `segmentWriteDelayMs`, all logs together then
    * delay this many bytes beyond their last blocks, in at most a quarter of `maxTailCacheBytes` of further memory.
-   * Default: none.
+   * Logs on another file system get none of it, nor does any if the disk has no `deviceId`. Default: none.
    */
   readonly reservedBytes?: () => number;
 }

@@ -130,6 +130,10 @@ export function createNodeDisk(): Disk {
       const stats = await readSpace(path);
       return stats.blocks * blockBytes(stats);
     },
+    async deviceId(path) {
+      const stats = await tracked<fs.BigIntStats>(reads, 'stat', path, (done) => fs.stat(path, { bigint: true }, done));
+      return String(stats.dev);
+    },
     async inodes(path) {
       const { ffree: free, files: total } = await readSpace(path);
       return total > 0 ? { free, total } : undefined;

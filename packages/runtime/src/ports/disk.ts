@@ -198,6 +198,8 @@ export interface Disk {
   freeBytes(path: string): Promise<number>;
   /** Total size of the file system of `path`. Optional. */
   totalBytes?(path: string): Promise<number>;
+  /** Identifies the file system of `path` while it is mounted, following symbolic links. Optional. */
+  deviceId?(path: string): Promise<string>;
   /** The inodes of the file system of `path`; each file takes one. Undefined if it has no such limit. Optional. */
   inodes?(path: string): Promise<{ readonly free: number; readonly total: number } | undefined>;
   /**

@@ -268,6 +268,10 @@ class DiskOfMemory implements MemoryDisk {
     });
   }
 
+  async deviceId(): Promise<string> {
+    return 'memory';
+  }
+
   async blockBytes(): Promise<number | undefined> {
     return this.#blockBytes;
   }

@@ -1,5 +1,5 @@
 import { globSync } from 'node:fs';
-import { rm, stat, writeFile } from 'node:fs/promises';
+import { cp, rm, stat, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { errorCodes, errorTable } from '@streambus/kafka';
 import { makeTemporaryDirectory, startBrokerProcess } from '@streambus-testing/harness';
@@ -148,3 +148,34 @@ it.skipIf(!mayMount).each(['runs', 'is killed'])(
     }
   },
 );
+
+it.skipIf(!mayMount)('a topic on another disk of the same size delays no write for the reserve', async () => {
+  await using directory = await makeTemporaryDirectory();
+  await using first = await mountSmallDisk(join(directory.path, 'first'), 8 * diskBytes);
+  await using second = await mountSmallDisk(join(directory.path, 'second'), 8 * diskBytes);
+  await using stack = new AsyncDisposableStack();
+  const dataDir = join(first.path, 'data');
+  let broker = await startBrokerProcess({ dataDir });
+  stack.defer(() => broker.kill());
+  for (const topic of ['near', 'far']) await createTopic(broker.port, topic, 1);
+  await broker.stop();
+  await cp(join(dataDir, 'topics/far'), join(second.path, 'far'), { recursive: true });
+  await rm(join(dataDir, 'topics/far'), { recursive: true });
+  await symlink(join(second.path, 'far'), join(dataDir, 'topics/far'));
+
+  broker = await startBrokerProcess({ dataDir });
+  using connection = await openWireConnection(broker.port);
+  const sentBytes = { near: 0, far: 0 };
+  /** @returns how many bytes the topic's segment lacks afterwards */
+  const write = async (topic: 'near' | 'far', count: number): Promise<number> => {
+    const batch = encodeSequenced(-1, -1, batchValues.slice(0, count));
+    await produce(connection, topic, 0, batch);
+    sentBytes[topic] += batch.length;
+    const [segment = ''] = globSync(`${topic === 'far' ? second.path : `${dataDir}/topics`}/${topic}/*/0/*.log`);
+    return sentBytes[topic] - (await stat(segment)).size;
+  };
+  // Enough data for a reserve with a share for each of them.
+  for (let batch = 0; batch < 20; batch++) await write('near', 64);
+  await vi.waitFor(async () => expect(await write('near', 8)).toBeGreaterThan(8000), { timeout: 60_000 });
+  for (let batch = 0; batch < 20; batch++) expect(await write('far', 8)).toBe(0);
+});

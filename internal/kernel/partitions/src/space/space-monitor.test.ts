@@ -169,6 +169,17 @@ describe('the reserve', () => {
     expect(wantedReserveBytes({ totalBytes: 1000 * gibibyte, dataBytes: 5000, replicaCount: 3 })).toBe(reserveBytes);
   });
 
+  it('allows no delayed writes after it was deleted, until it is restored', async () => {
+    const { reserve, monitor, disk, leave } = await setUp(-1, 100 * mebibyte, mebibyte);
+    const { sizeBytes, delayBytes } = reserve;
+    expect(delayBytes).toBeGreaterThan(0);
+    await disk.remove('/data/reserve');
+    await leave(0);
+    expect([reserve.sizeBytes, reserve.delayBytes]).toEqual([0, 0]);
+    await leave(20 * mebibyte);
+    expect([(await disk.stat('/data/reserve'))?.sizeBytes, monitor.delayableBytes]).toEqual([sizeBytes, delayBytes]);
+  });
+
   it('gives half of its space to partitions, and the rest only to the metadata', async () => {
     const { guarded, leave, reserve } = await setUp();
     await leave(0);

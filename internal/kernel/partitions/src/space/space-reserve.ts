@@ -76,9 +76,7 @@ export class SpaceReserve {
 
   /** Reads the size of the file that an earlier process has left. */
   load(): Promise<void> {
-    return this.#changes.run(async () =>
-      this.#noteSize((await this.#dependencies.disk.stat(this.#path))?.sizeBytes ?? 0),
-    );
+    return this.#changes.run(() => this.#readSize());
   }
 
   /** Frees a part of the reserve after a write has found the disk full. @returns whether to try the write again */
@@ -106,6 +104,8 @@ export class SpaceReserve {
    */
   grow(wantedBytes: number, spareBytes: number, delayBytes = 0): Promise<boolean> {
     return this.#changes.run(async () => {
+      // An operator may have deleted the file, and no write must be delayed for space that is gone.
+      await this.#readSize().catch(fallbackTo(undefined));
       if (this.#dependencies.clock.monotonicMs() - this.#releasedMs < restoreAfterMs) return false;
       if (this.releasedBytes <= 0) this.#releasedDelayBytes = 0;
       // The part never shrinks, because writes may have been delayed for it.
@@ -162,10 +162,10 @@ export class SpaceReserve {
 
   async #append(file: DiskFile, bytes: number): Promise<void> {
     if (bytes <= 0) return;
-    // A file system that compresses would allocate nothing for zeros.
-    const unit = this.#dependencies.random.bytes(unitBytes);
+    // A file system that compresses would allocate less for zeros, or for bytes that repeat.
+    const units = Array.from({ length: bytes / unitBytes }, () => this.#dependencies.random.bytes(unitBytes));
     try {
-      await file.write(new Array<Uint8Array>(bytes / unitBytes).fill(unit), this.#sizeBytes);
+      await file.write(units, this.#sizeBytes);
     } catch (thrown) {
       await file.truncate(this.#sizeBytes);
       throw thrown;
@@ -186,6 +186,10 @@ export class SpaceReserve {
     } finally {
       await file.close();
     }
+  }
+
+  async #readSize(): Promise<void> {
+    this.#noteSize((await this.#dependencies.disk.stat(this.#path))?.sizeBytes ?? 0);
   }
 
   #noteSize(sizeBytes: number): void {

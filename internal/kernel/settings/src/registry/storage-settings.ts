@@ -90,7 +90,7 @@ export const storageSettings = {
     unit: 'bytes',
     default: '67108864',
     documentation:
-      'Maximum size of the journal, which makes small batches of all partitions durable with one write. At least 131072 bytes are used; 0 turns it off, and each partition syncs its own file.',
+      'Maximum size of the journal, which makes small batches of all partitions durable with one write. It takes at least 131072 bytes and at most a sixteenth of the disk, always in data.dir; 0 turns it off, and each partition syncs its own file.',
     atLimit: 'partitions sync their own files until the older half of the journal is free',
   },
   'tail.cache.bytes': {

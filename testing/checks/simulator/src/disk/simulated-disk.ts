@@ -92,6 +92,7 @@ export class SimulatedDisk {
         return { release: () => calls.other(lock.release()) };
       },
       freeBytes: (path) => calls.read('freeBytes', path, memory.freeBytes(path)),
+      deviceId: () => calls.other(Promise.resolve('simulated')),
       blockBytes: (path) => calls.other(Promise.resolve(memory.blockBytes?.(path))),
       bootId: () => calls.other(memory.bootId()),
     };
