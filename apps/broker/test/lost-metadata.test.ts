@@ -1,5 +1,5 @@
 import { type Disk, readWholeFile, replaceFile } from '@streambus/runtime';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { Machines } from './machines.ts';
 
 /** The files under a directory, by path. */
@@ -32,6 +32,15 @@ beforeAll(async () => {
   // A restart adds entries to every broker's metadata log, so that the early copy is outdated.
   await machines.lose(2, 'none');
   await machines.start(2);
+  // The others recognize the copy by a mark that it lacks, and a node adds one only every two seconds.
+  const marksFile = '/data/raft/peers-marks';
+  const earlyMarks = Buffer.from(early.get(marksFile) ?? []).toString();
+  const knowsLaterMark = async (id: number): Promise<boolean> => {
+    const marks = Buffer.from(await readWholeFile(machines.diskOf(id), marksFile)).toString();
+    const [, mark] = /"3":("[^"]+")/.exec(marks) ?? [];
+    return mark !== undefined && !earlyMarks.includes(mark);
+  };
+  for (const id of [1, 2]) await vi.waitFor(async () => expect(await knowsLaterMark(id)).toBe(true), 120_000);
   await machines.lose(3, 'none');
   whole = await filesIn(machines.diskOf(3), '/data');
 });
