@@ -78,6 +78,8 @@ export class BrokerConnection {
   /** Whether the broker has responded to a request that requires authentication. */
   #isTrusted = false;
   #roundTripMs = Number.POSITIVE_INFINITY;
+  /** When the last response to a Produce request arrived. */
+  #lastProducedMs = Number.NEGATIVE_INFINITY;
 
   private constructor(address: string, connection: Connection, settings: ConnectionSettings, ports: ClientPorts) {
     this.address = address;
@@ -88,7 +90,8 @@ export class BrokerConnection {
       clock: ports.clock,
       timeoutMs: settings.requestTimeoutMs,
       mayArriveSlowly: ({ name }) => slowApis.has(name),
-      throttledUntilMs: () => this.#throttle.untilMs,
+      // A request behind a Produce waits for its upload, which may take most of the timeout on a slow link.
+      throttledUntilMs: () => Math.max(this.#throttle.untilMs, this.#lastProducedMs),
       onCall: ports.observeRequests?.(address),
     });
     void this.#client.closed.then(() => this.#throttle.end());
@@ -217,6 +220,7 @@ export class BrokerConnection {
       this.#throttle.observe(response);
       this.#isTrusted = true;
       this.#lastActivityMs = clock.monotonicMs();
+      if (api.key === apis.produce.key) this.#lastProducedMs = this.#lastActivityMs;
       this.#roundTripMs = Math.min(this.#roundTripMs, this.#lastActivityMs - beganMs);
       publish?.(response, undefined);
       return response;

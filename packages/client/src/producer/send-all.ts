@@ -3,9 +3,14 @@ import { asUnknown, type ClientError } from '../support/errors/client-error.ts';
 import { isThenable } from '../support/options/callbacks.ts';
 import { onAbort } from '../support/options/on-abort.ts';
 import type { Receipt } from './receipt.ts';
+import { SendWindow } from './send-window.ts';
 
 export interface SendAllDependencies<Item> {
   readonly clock: Clock;
+  /** The timeout of a record. */
+  readonly timeoutMs: number;
+  /** The size of all records that the client holds. */
+  bufferedBytes(): number;
   /** Whether the buffer is too full to take more records. */
   isFull(): boolean;
   /** Must not throw. @param wallTimeMs - the current time, if it was just read */
@@ -39,7 +44,7 @@ class BulkSend<Item> implements Receipt {
   timestamp = -1;
   readonly #dependencies: SendAllDependencies<Item>;
   #count = 0;
-  #pending = 0;
+  readonly #window: SendWindow;
   #failure: ClientError | undefined;
   /** The number of records that were certainly not written. */
   #rejected = 0;
@@ -53,11 +58,12 @@ class BulkSend<Item> implements Receipt {
   constructor(dependencies: SendAllDependencies<Item>) {
     this.#dependencies = dependencies;
     this.#turnBeganMs = dependencies.clock.monotonicMs();
+    this.#window = new SendWindow(dependencies.timeoutMs, this.#turnBeganMs);
   }
 
   async run(records: Iterable<Item | PromiseLike<Item>> | AsyncIterable<Item>): Promise<number> {
     const [taken] = await Promise.allSettled([this.#takeAll(records)]);
-    while (this.#pending > 0) await this.#nextResult();
+    while (this.#window.pending > 0) await this.#nextResult();
     // The error of the source alone tells the caller that all earlier records were written.
     if (this.#failure !== undefined)
       throw this.#rejected === this.#count
@@ -68,7 +74,7 @@ class BulkSend<Item> implements Receipt {
   }
 
   written(): void {
-    this.#pending--;
+    this.#window.settle();
     if (this.#wake === undefined) return;
     this.#wake();
     this.#wake = undefined;
@@ -151,19 +157,26 @@ class BulkSend<Item> implements Receipt {
 
   #take(record: Item, wallTimeMs?: number): void {
     if (this.#isOver) return;
-    const { add, isFull, clock } = this.#dependencies;
-    this.#pending++;
+    const { add, bufferedBytes, clock } = this.#dependencies;
+    const beforeBytes = bufferedBytes();
+    this.#window.take();
     add(record, this, wallTimeMs);
+    this.#window.addBytes(bufferedBytes() - beforeBytes);
     const isTurnOver = ++this.#count % recordsPerClockRead === 0 && clock.monotonicMs() - this.#turnBeganMs > maxTurnMs;
-    this.#mayContinue = !isTurnOver && !isFull();
+    this.#mayContinue = !isTurnOver && !this.#isFull;
+  }
+
+  get #isFull(): boolean {
+    return this.#window.isFull || this.#dependencies.isFull();
   }
 
   async #pause(): Promise<void> {
-    const { isFull, clock } = this.#dependencies;
+    const { clock } = this.#dependencies;
     await nextTurn(clock);
-    while (isFull() && this.#pending > 0 && !this.#isOver) await this.#nextResult();
+    while (this.#isFull && this.#window.pending > 0 && !this.#isOver) await this.#nextResult();
     this.#mayContinue = true;
     this.#turnBeganMs = clock.monotonicMs();
+    this.#window.advance(this.#turnBeganMs);
   }
 
   #nextResult(): Promise<void> {

@@ -88,7 +88,8 @@ export class TopicSender {
       const add = (record: AnyRecord, receipt: Receipt, wallTimeMs: number | undefined): void =>
         this.#add(ownTopic, record, receipt, wallTimeMs, inject);
       try {
-        return await sendAll({ clock: ports.clock, isFull, add, signal }, ownRecords);
+        const buffer = { timeoutMs: settings.timeoutMs, bufferedBytes: () => this.#bufferedBytes, isFull };
+        return await sendAll({ ...buffer, clock: ports.clock, add, signal }, ownRecords);
       } catch (thrown) {
         throw signal?.aborted && thrown === signal.reason ? abortedError(signal, 'unknown') : thrown;
       }

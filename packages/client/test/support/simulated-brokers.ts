@@ -45,6 +45,8 @@ export interface SimulatedBrokersDependencies {
   readonly emptyFetchMs?: number;
   /** Delays each request on its way, without delaying the next one. Default 0. */
   readonly distanceMs?: number;
+  /** The bandwidth of each connection to a broker. Default: no limit. */
+  readonly uploadBytesPerMs?: number;
 }
 
 /** Three brokers with one topic, which die, lose connections and answers, refuse, and are slow, until they are healed. */
@@ -125,14 +127,17 @@ export class SimulatedBrokers {
   }
 
   #accept(broker: Broker, connection: Connection): void {
-    const { clock, distanceMs = 0 } = this.#parts;
+    const { clock, distanceMs = 0, uploadBytesPerMs = Number.POSITIVE_INFINITY } = this.#parts;
     const cutter = createFrameCutter({ copies: true });
     broker.connections.add(connection);
     let last = Promise.resolve();
+    let uploadedMs = 0;
     connection.start({
       onData: (chunk) => {
         for (const frame of cutter.push(chunk)) {
-          const arrived = distanceMs === 0 ? last : Promise.all([last, delay(clock, distanceMs)]);
+          uploadedMs = Math.max(uploadedMs, clock.monotonicMs()) + frame.length / uploadBytesPerMs;
+          const wayMs = distanceMs + Math.ceil(uploadedMs - clock.monotonicMs());
+          const arrived = wayMs === 0 ? last : Promise.all([last, delay(clock, wayMs)]);
           last = arrived.then(() => this.#serve(broker, connection, frame));
         }
       },
