@@ -24,6 +24,13 @@ export interface ClusterDisksDependencies {
   readonly clock: Clock;
 }
 
+interface FullDisk {
+  readonly report: DiskReport;
+  readonly atMs: number;
+  /** The broker's process. One that starts with enough space reports nothing, so a restart must end the report. */
+  readonly incarnation: string | undefined;
+}
+
 /**
  * Knows which brokers have a full disk. A partition takes records only while all of its in-sync replicas have space,
  * because followers must store whatever their leader accepts. Brokers exchange reports directly, without a controller.
@@ -34,7 +41,7 @@ export class ClusterDisks {
   readonly #dependencies: ClusterDisksDependencies;
   readonly #nodeId: number;
   /** The other brokers with a full disk. */
-  readonly #full = new Map<number, { readonly report: DiskReport; readonly atMs: number }>();
+  readonly #full = new Map<number, FullDisk>();
   #isOwnFull = false;
   #refusedMs = Number.NEGATIVE_INFINITY;
 
@@ -73,8 +80,8 @@ export class ClusterDisks {
       this.#refusedMs = nowMs;
       return this.monitor.report();
     }
-    for (const [brokerId, { report, atMs }] of this.#full) {
-      if (nowMs - atMs >= forgetAfterMs) this.#full.delete(brokerId);
+    for (const [brokerId, { report, atMs, incarnation }] of this.#full) {
+      if (nowMs - atMs >= forgetAfterMs || incarnation !== this.#incarnationOf(brokerId)) this.#full.delete(brokerId);
       else if (registration?.isr.includes(brokerId) === true) return report;
     }
     return undefined;
@@ -121,7 +128,12 @@ export class ClusterDisks {
   }
 
   #note(brokerId: number, report: DiskReport | undefined): void {
-    if (report?.isFull === true) this.#full.set(brokerId, { report, atMs: this.#dependencies.clock.monotonicMs() });
+    const atMs = this.#dependencies.clock.monotonicMs();
+    if (report?.isFull === true) this.#full.set(brokerId, { report, atMs, incarnation: this.#incarnationOf(brokerId) });
     else this.#full.delete(brokerId);
+  }
+
+  #incarnationOf(brokerId: number): string | undefined {
+    return this.#dependencies.store.state.brokers.get(brokerId)?.incarnation;
   }
 }
