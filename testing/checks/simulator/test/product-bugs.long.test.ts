@@ -12,15 +12,30 @@ vi.setConfig({ testTimeout: 900_000 });
 const knownSeeds: Readonly<Record<string, number>> = {
   'empty-listing-expires': 320,
   'empty-abort-hides': 34,
-  'stop-at-stable-offset': 25,
+  'stop-at-stable-offset': 58,
   'cleaning-by-old-metadata': 10_346,
   'marker-repeated': 489,
   'journal-trusts-values': 34,
-  'stop-aborts-committed': 209,
-  'failover-reuses-schema-ids': 2466,
+  'stop-aborts-committed': 58,
+  'failover-reuses-schema-ids': 50,
   'new-disk-restarts-at-zero': 2246,
   'deleted-tail-unsaved': 57,
   'failback-repeats-runs': 212,
+};
+
+/** How each bug must show. Any other violation, such as a crash of the planted code, says nothing about the checks. */
+const brokenInvariants: Readonly<Record<string, readonly string[]>> = {
+  'empty-listing-expires': ['Committed Records Stay'],
+  'empty-abort-hides': ['Committed Records Stay'],
+  'stop-at-stable-offset': ['Success Is True'],
+  'cleaning-by-old-metadata': ['Operations Complete', 'Committed Records Stay', 'Copies Are Complete'],
+  'marker-repeated': ['One Marker per Transaction'],
+  'journal-trusts-values': ['Only Committed Records Are Read'],
+  'stop-aborts-committed': ['Committed Records Stay'],
+  'failover-reuses-schema-ids': ['Schemas Keep Their Ids'],
+  'new-disk-restarts-at-zero': ['Committed Records Stay'],
+  'deleted-tail-unsaved': ['Copies Are Complete'],
+  'failback-repeats-runs': ['Each Run Is Sent Once'],
 };
 const withinSeeds = 20_000;
 const common = { from: testSeed, maxMs: Number.POSITIVE_INFINITY, workers: 1, stopAtFirst: true } as const;
@@ -38,6 +53,7 @@ it.each(Object.entries(productBugs).map(([name, { what }]) => ({ name, what })))
     const [first] = failed;
     console.log(`${name}: run ${runs}, seed ${first?.seed}: ${first?.violation?.message}`);
     expect(failed, `TEST_SEED=${testSeed}`).toHaveLength(1);
+    expect(brokenInvariants[name], `TEST_SEED=${testSeed}, seed ${first?.seed}`).toContain(first?.violation?.invariant);
     // This is what a bug looks like that cannot be planted in a module which is loaded on demand.
     expect(first?.violation?.message).not.toContain('cannot be planted');
     for (const { seed } of failed) found.add(seed);
