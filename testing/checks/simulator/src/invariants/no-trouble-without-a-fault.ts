@@ -5,6 +5,8 @@ import type { CreateInvariant } from './invariant.ts';
 /** How a broker reports files that are missing, damaged or older than they should be. */
 const codesOfLosses: readonly string[] = [
   'BROKER_METADATA_LOST',
+  // The cluster knows the broker with the data directory that it has lost.
+  'BROKER_NOT_ADMITTED',
   'RAFT_NODE_IDENTITY_MISSING',
   'RAFT_NODE_STORAGE_DAMAGED',
   'PARTITION_DAMAGED',
