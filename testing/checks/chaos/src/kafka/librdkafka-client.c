@@ -131,10 +131,26 @@ static void begin_closing(rd_kafka_t *client) {
   is_closing = 1;
 }
 
+/*
+ * Gives each partition its committed offset, or 0, so that librdkafka need not ask for the beginning. If such a request waits
+ * for a dead leader, librdkafka asks again when the outdated response comes, and moves a partition that it is reading back.
+ */
+static void find_starts(rd_kafka_t *client, rd_kafka_topic_partition_list_t *partitions) {
+  if (is_closing || partitions->cnt == 0) return;
+  int has_failed = rd_kafka_committed(client, partitions, 5000) != RD_KAFKA_RESP_ERR_NO_ERROR;
+  for (int i = 0; i < partitions->cnt; i++) {
+    rd_kafka_topic_partition_t *one = &partitions->elems[i];
+    if (has_failed || one->err) one->offset = RD_KAFKA_OFFSET_STORED;
+    else if (one->offset < 0) one->offset = 0;
+    one->err = RD_KAFKA_RESP_ERR_NO_ERROR;
+  }
+}
+
 /* The newer protocol moves single partitions. */
 static void on_incremental(rd_kafka_t *client, int is_assigned, rd_kafka_topic_partition_list_t *partitions) {
   if (is_assigned) {
     note("assigned", partitions);
+    find_starts(client, partitions);
     rd_kafka_error_destroy(rd_kafka_incremental_assign(client, partitions));
     return;
   }
@@ -157,6 +173,7 @@ static void on_rebalance(rd_kafka_t *client, rd_kafka_resp_err_t error, rd_kafka
   }
   /* Before it asks where the group has committed. */
   note("assigned", partitions);
+  find_starts(client, partitions);
   rd_kafka_assign(client, partitions);
 }
 
@@ -202,7 +219,7 @@ static void join(rd_kafka_t *client, int is_alone) {
   for (int i = 0; i < place_count; i++) {
     int32_t partition = is_alone ? places[i].partition : RD_KAFKA_PARTITION_UA;
     if (!is_alone && places[i].partition > 0) continue;
-    rd_kafka_topic_partition_list_add(wanted, places[i].topic, partition)->offset = RD_KAFKA_OFFSET_BEGINNING;
+    rd_kafka_topic_partition_list_add(wanted, places[i].topic, partition)->offset = 0;
   }
   if (is_alone) note("assigned", wanted);
   rd_kafka_resp_err_t error = is_alone ? rd_kafka_assign(client, wanted) : rd_kafka_subscribe(client, wanted);
