@@ -53,6 +53,7 @@ it('ends backoffs, and leaves an active job with its worker', async () => {
   await expect.poll(() => attempts).toEqual([1, 2]);
   await broker.advanceTime(30 * dayMs);
   await expect(broker.drain('hooks', { timeoutMs: 0 })).rejects.toThrow('still has 0 waiting and 1 active jobs');
+  await expect(broker.drain('hooks', { timeoutMs: 0 })).rejects.toThrow('pass { timeoutMs } to drain');
   response.resolve();
   await broker.drain('hooks');
   expect(attempts).toEqual([1, 2]);

@@ -42,7 +42,7 @@ function refuseKey(rule: string, argument: unknown): void {
       .join() !== 'key'
   )
     return;
-  throw invalid(`${rule}, so it has done nothing for the argument ${showValue(argument)}`);
+  throw invalid(`${rule}; the call with { key } has done nothing, because it would apply to every key`);
 }
 
 /** A further argument of `clear` probably selects some jobs, as in BullMQ's `clean`, and all would be deleted. */
@@ -52,7 +52,7 @@ export function checkClearArguments(settings: Settings, state: string, extra: re
   if (Array.isArray(extra[1]) && extra[1][extra[0] as number] === state) return;
   const filter = extra.find(maySelect);
   if (filter === undefined) reportExtra(settings, extra, rule);
-  else throw invalid(`${rule}, so it has removed none for the argument ${showValue(filter)}`);
+  else throw invalid(`${rule}; it has removed none, because a further argument is ${showValue(filter)}`);
 }
 
 function maySelect(argument: unknown): boolean {

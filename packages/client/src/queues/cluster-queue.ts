@@ -275,7 +275,10 @@ export class ClusterQueue implements QueueWithResults {
   }
 
   async retryFailed(...extra: unknown[]): Promise<number> {
-    this.#reportExtra(extra, 'retryFailed takes no argument, and retries all failed jobs; for one, call its retry()');
+    this.#reportExtra(
+      extra,
+      'retryFailed takes no argument, and retries all failed jobs; for one, call retry() on the job that get(id) returns',
+    );
     return await this.#calls.call('retry the failed jobs of', (transport) => retryFailedJobs(transport, this.name));
   }
 

@@ -53,10 +53,10 @@ export interface AddedJob {
 }
 
 export interface JobTimes {
-  /** When the broker stored the job. */
+  /** The `Date` at which the broker stored the job. */
   readonly addedAt?: AlwaysPresent<Date>;
   /**
-   * The time for which the job was planned: that of its schedule's run, `runAt`, or `addedAt` plus any `delayMs`.
+   * The `Date` for which the job was planned: that of its schedule's run, `runAt`, or `addedAt` plus any `delayMs`.
    * Retries and `promote` do not change it.
    */
   readonly scheduledAt?: AlwaysPresent<Date>;
@@ -71,7 +71,7 @@ export interface Job<Data = unknown, Progress = unknown> extends JobTimes {
   readonly attempt: number;
   /** The maximum number of attempts. */
   readonly maxAttempts: number;
-  /** When this attempt began, by the worker's clock. */
+  /** The `Date` at which this attempt began, by the worker's clock. */
   readonly startedAt?: AlwaysPresent<Date>;
   /** The name of the schedule that added the job, if one did. */
   readonly schedule: string | undefined;
@@ -182,6 +182,12 @@ export interface QueuedJob<Data = unknown, Progress = unknown> extends JobTimes 
   readonly worker?: string | undefined;
   /** What a delayed job holds until `runAt`, at the request of a `RetryAfter`. */
   readonly hold?: 'key' | 'queue' | undefined;
+  /** When a failed job failed. */
+  readonly failedAt?: Date | undefined;
+  /** Only a failed job has it: see {@link FailedJob.retry}. */
+  retry?(): Promise<'retried' | 'id-taken' | 'not-found'>;
+  /** Only a failed job has it: see {@link FailedJob.delete}. */
+  delete?(): Promise<'deleted' | 'not-found'>;
 }
 
 /** A job in any state, as the broker has it. */
@@ -202,6 +208,7 @@ export interface FailedJob<Data = unknown, Progress = unknown> extends QueuedJob
   readonly error: JobError;
   /** Makes the job wait again, with all of its attempts. `id-taken`: a newer job has its id. */
   retry(): Promise<'retried' | 'id-taken' | 'not-found'>;
+  /** Removes the job. */
   delete(): Promise<'deleted' | 'not-found'>;
 }
 

@@ -190,6 +190,7 @@ it('refuses a key where a call would apply to all keys', async () => {
   for (const method of ['pause', 'resume', 'retryFailed', 'counts', 'status'] as const)
     await expect(Reflect.apply(queue[method], queue, [{ key: 'acme' }])).rejects.toMatchObject({
       code: 'CLIENT_INVALID',
+      message: expect.stringContaining('the call with { key } has done nothing'),
     });
   expect(await queue.status()).toMatchObject({ isPaused: false });
 });

@@ -116,6 +116,27 @@ it('shows the success of an id that has failed before', async () => {
   expect([await reports.result('a'), await reports.retryFailed()]).toEqual(['new', 0]);
 });
 
+it('retries or deletes one failed job through get', async () => {
+  const { broker, cluster } = await startJobBroker();
+  const reports = cluster.queue('reports', { keepMs: hourMs, attempts: 1 });
+  let isDown = true;
+  reports.work(quiet, () => (isDown ? Promise.reject(new Error('down')) : 'done'));
+  const ids = ['retried', 'deleted', 'untouched'];
+  for (const id of ids) await reports.add({}, { id });
+  await drain(broker, reports);
+  isDown = false;
+  const getAll = () => Promise.all(ids.map((id) => reports.get(id)));
+  const [retried, deleted] = await getAll();
+  expect(retried?.failedAt).toBeInstanceOf(Date);
+  expect([await retried?.retry?.(), await deleted?.delete?.()]).toEqual(['retried', 'deleted']);
+  await drain(broker, reports);
+  expect((await getAll()).map((job) => [job?.state, typeof job?.retry])).toEqual([
+    ['completed', 'undefined'],
+    [undefined, 'undefined'],
+    ['failed', 'function'],
+  ]);
+});
+
 it('keeps the result although the connection closes before or after its acknowledgement', async () => {
   const { broker, cluster } = await startJobBroker();
   const reports = cluster.queue('reports', { keepMs: hourMs });

@@ -112,6 +112,7 @@ export class BrokerCalls {
     timeoutMs: number,
     attempt: () => Promise<T | undefined>,
     explain: () => string,
+    advice = '',
   ): Promise<NonNullable<T>> {
     const endMs = this.clock.monotonicMs() + timeoutMs;
     for (let retryAfterMs = firstRetryAfterMs; ; retryAfterMs = Math.min(2 * retryAfterMs, lastRetryAfterMs)) {
@@ -121,7 +122,7 @@ export class BrokerCalls {
         throw thrown;
       });
       if (result !== undefined && result !== null) return result;
-      if (this.clock.monotonicMs() >= endMs) throw new Error(`${explain()} after ${timeoutMs} ms`);
+      if (this.clock.monotonicMs() >= endMs) throw new Error(`${explain()} after ${timeoutMs} ms${advice}`);
       await delay(this.clock, retryAfterMs);
     }
   }

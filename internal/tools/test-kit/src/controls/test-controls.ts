@@ -284,6 +284,7 @@ async function drainQueue(calls: BrokerCalls, name: string, timeoutMs: number): 
       return last.counts.waiting - (last.heldJobs ?? 0) + last.counts.active === 0 || undefined;
     },
     () => explain(name, last),
+    '; to wait longer, pass { timeoutMs } to drain',
   );
 }
 

@@ -35,7 +35,11 @@ export function partitionError(from: SharedPartition, errorCode: number, errorMe
     return new ShareError('SHARE_ACCESS_DENIED', `the user may not read the topic ${from.topic}`);
   if (isMovedLeader(errorCode))
     return new ShareError('SHARE_UNREACHABLE', `the leader of ${name} changes: ${explain(errorCode, errorMessage)}`);
-  return new ShareError('SHARE_BROKER_FAILED', `${name} cannot be read: ${explain(errorCode, errorMessage)}`);
+  const problem =
+    errorCode === errorCodes.OFFSET_NOT_AVAILABLE
+      ? 'is not ready yet, as after a restart or a failover, and the worker keeps trying'
+      : 'cannot be read';
+  return new ShareError('SHARE_BROKER_FAILED', `${name} ${problem}: ${explain(errorCode, errorMessage)}`);
 }
 
 function explain(errorCode: number, errorMessage: string | null): string {
