@@ -182,6 +182,15 @@ export const plans: Readonly<Record<string, PagePlan>> = {
           console.log(await (await fetch('http://localhost:3000/' + id)).text());`,
         until: 'completed',
       },
+      'function press': {
+        within: client(`const reports = cluster.queue('pressed', { attempts: 1 });
+          EXCERPT
+          await reports.add({}, { id: 'a' });
+          const worker = await reports.work({ onError() {} }, () => Promise.reject(new Error('down'))).ready;
+          await reports.result('a').catch(() => worker.close());
+          const results = [await press('retry', 'a'), await press('retry', 'a'), await press('cancel', 'a')];
+          if (results.join() !== 'retried,not-failed,cancelled') throw new Error(results.join());`),
+      },
       'the report is at': {
         within: client(
           "const reports = cluster.queue('reports', { keepMs: 60_000 });\nreports.work(() => ({ url: '/' }));\nEXCERPT",
@@ -193,6 +202,7 @@ export const plans: Readonly<Record<string, PagePlan>> = {
   'docs/guides/job-keys.md': {
     steps: {
       'z.csv': { until: 'acme imports c.csv' },
+      idOf: { within: client('EXCERPT'), until: 'not-found' },
       thumbnails: { within: client('EXCERPT') },
       newsletter: { within: client('EXCERPT') },
     },
@@ -222,7 +232,16 @@ export const plans: Readonly<Record<string, PagePlan>> = {
   'docs/guides/set-up-a-standby.md': ofInventory,
   'docs/guides/long-jobs.md': {
     steps: {
-      exportPage: {
+      isCancelled: {
+        within: client(`EXCERPT
+          const isCancelled = () => true;
+          const queue = cluster.queue('cancelled');
+          queue.work({ onError() {} }, exportPages);
+          const { id } = await queue.add({ pages: 3 });
+          await queue.result(id).catch(({ job }) => console.log(job.error.message, 'in attempt', job.failedAttempts));`),
+        until: 'cancelled in attempt 1',
+      },
+      'exportPage(': {
         within: client(
           "const exportPage = (_, page) => page < 2 || console.log('exported');\nEXCERPT\nawait new Promise(() => {});",
         ),
@@ -331,6 +350,12 @@ export const plans: Readonly<Record<string, PagePlan>> = {
     setUp: '',
     steps: {
       takeOrder: { within: testBroker("const takeOrder = (topic) => cluster.send(topic, { value: 'tea' });\nEXCERPT") },
+      'restart-data': {
+        within: `import assert from 'node:assert/strict';
+          import { connect } from '@streambus/client';
+          import { startBroker } from 'streambus/testing';
+          EXCERPT`,
+      },
       advanceTime: { within: testBroker("const mails = cluster.queue('mails');\nmails.work({}, () => {});\nEXCERPT") },
     },
   },
