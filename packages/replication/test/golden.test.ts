@@ -41,7 +41,7 @@ const goldenFiles: Readonly<Record<string, Uint8Array>> = Object.fromEntries([
   ...Object.entries({
     'log-checkpoint': `a3741d31\n{"version":1,${log}}\n`,
     'log-closed': `6500a51f\n{"version":1,"after":"a3741d31","checkpoint":{${log}},"note":${JSON.stringify(closingSnapshot)}}\n`,
-    'partition-state.json': snapshot,
+    'partition-state.json': `${snapshot.slice(0, -1)},"checksum":"374481c9"}`,
   }).map(([name, text]) => [name, Buffer.from(text)] as const),
 ]);
 
@@ -86,12 +86,17 @@ it('writes the bytes that are written down', async () => {
 it.each([
   ['after a clean stop', []],
   ['after a crash, from the snapshot and the batches behind it', ['log-closed']],
+  [
+    'after a crash of 0.2.0, whose snapshot has no checksum',
+    ['log-closed'],
+    { 'partition-state.json': Buffer.from(snapshot) },
+  ],
   ['from the batches alone', ['log-closed', 'partition-state.json']],
-])('opens the bytes that are written down: %s', async (_, missing: readonly string[]) => {
+])('opens the bytes that are written down: %s', async (_, missing: readonly string[], earlierFiles = {}) => {
   const disk = createMemoryDisk({ directories: ['/data'] });
   const clock = createManualClock({ wallTimeMs: timestamp });
   await disk.makeDirectory(directory);
-  for (const [name, bytes] of Object.entries(goldenFiles)) {
+  for (const [name, bytes] of Object.entries({ ...goldenFiles, ...earlierFiles })) {
     if (missing.includes(name)) continue;
     const file = await disk.open(`${directory}/${name}`, 'create');
     await file.write([bytes], 0);

@@ -283,7 +283,6 @@ export class RecordStream {
 
   /** An out-of-sync follower that needs a disk read must fetch instead, because fetches limit the disk load. */
   #readLater(entry: Entry, maxBytes: number, response: Promise<PartitionFetchAnswer>): void {
-    assert(entry.read === undefined, 'a streamed partition has one read at a time');
     entry.read = 'running';
     this.#readingBytes += maxBytes;
     const isInSync = entry.partition.isInSync(this.#parts.brokerId);

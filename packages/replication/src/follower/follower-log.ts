@@ -168,7 +168,9 @@ export class FollowerLog {
 
   /** @returns the appended bytes; undefined if there were batches and not even the first one was accepted */
   #append(batches: readonly ReceivedBatch[]): number | undefined {
-    const { log, partitionState, logger, name } = this.#parts;
+    const { log, partitionState, gate, logger, name } = this.#parts;
+    // A truncation or a restart leaves the gate shut if the state could not be restored afterwards.
+    if (batches.length > 0 && !gate.isOpen) return undefined;
     let sizeBytes = 0;
     for (const batch of batches) {
       const { bytes, firstOffset, endOffset, leaderEpoch, maxTimestampMs } = batch;

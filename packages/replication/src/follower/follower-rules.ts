@@ -48,8 +48,9 @@ export function followerStep(ends: FollowerEnds, response: LeaderAnswer): Follow
  * ```
  *
  * One epoch has one leader, so two logs with the same epoch at an offset are equal up to there. Truncating to the
- * leader's 5 in the first round would keep the record at offset 4, which the leader never had. Truncating to the
- * follower's own high watermark would need no round trip, but that value lags, and acknowledged records could be lost.
+ * leader's 5 in the first round would keep a record of epoch 3, so the next fetch would get the same response, forever.
+ * Truncating to the follower's own high watermark would need no round trip, but that value lags, and acknowledged
+ * records could be lost.
  * `divergence` in `fetch-rules.ts` is the leader's side.
  */
 function commonEndOffset({ logEndOffset, epochEndOffset }: FollowerEnds, epoch: number, endOffset: number): number {

@@ -103,7 +103,11 @@ export class LeaderEpochs {
   }
 }
 
-function isAfterPrevious({ epoch, startOffset }: EpochStart, index: number, starts: readonly EpochStart[]): boolean {
+export function isAfterPrevious(
+  { epoch, startOffset }: EpochStart,
+  index: number,
+  starts: readonly EpochStart[],
+): boolean {
   const previous = starts[index - 1];
   return previous === undefined || (previous.epoch < epoch && previous.startOffset < startOffset);
 }

@@ -59,7 +59,7 @@ export class PartitionState {
 
   constructor(directory: string, log: Log, dependencies: PartitionStateDependencies) {
     const { disk, clock, logger, highWatermark, rememberedEpoch } = dependencies;
-    this.#files = new StateFiles(disk, directory);
+    this.#files = new StateFiles(disk, directory, logger);
     this.#log = log;
     this.#clock = clock;
     this.#logger = logger;

@@ -5,7 +5,7 @@ import { assert } from '@streambus/runtime';
  * Number of batches that are remembered per producer: the maximum number of requests that a client may have in flight
  * (KIP-98).
  */
-const rememberedBatches = 5;
+export const rememberedBatches = 5;
 
 const maxSequence = 0x7fff_ffff;
 

@@ -1,12 +1,13 @@
 import type { Log } from '@streambus/log';
-import { type Disk, readFileIfPresent, replaceFile } from '@streambus/runtime';
+import { type Disk, type Logger, readFileIfPresent, replaceFile } from '@streambus/runtime';
 import type { AbortedBlock } from './aborted-block.ts';
 import { AbortedTransactionsFile } from './aborted-transactions-file.ts';
 import {
   type ClosingSnapshot,
   closingSnapshotOf,
   decodeAbortedBlocks,
-  parseSnapshot,
+  decodeSnapshotFile,
+  encodeSnapshotFile,
   type StateSnapshot,
 } from './state-snapshot.ts';
 
@@ -33,10 +34,12 @@ export interface LoadedState {
 export class StateFiles {
   readonly #disk: Disk;
   readonly #directory: string;
+  readonly #logger: Logger;
   readonly #aborted: AbortedTransactionsFile;
 
-  constructor(disk: Disk, directory: string) {
+  constructor(disk: Disk, directory: string, logger: Logger) {
     this.#disk = disk;
+    this.#logger = logger;
     this.#directory = directory;
     this.#aborted = new AbortedTransactionsFile(disk, directory);
   }
@@ -83,7 +86,7 @@ export class StateFiles {
       await this.#disk.rename(path, `${this.#directory}/${earlierFileName}`);
     }
     const snapshot: StateSnapshot = { ...state, ...lastOf(aborted) };
-    await replaceFile(this.#disk, path, new TextEncoder().encode(JSON.stringify(snapshot)));
+    await replaceFile(this.#disk, path, encodeSnapshotFile(snapshot));
     await this.#aborted.shrink(aborted);
   }
 
@@ -118,8 +121,13 @@ export class StateFiles {
 
   /** @returns undefined if the file is missing or invalid */
   async #read(name: string): Promise<StateSnapshot | undefined> {
-    const bytes = await readFileIfPresent(this.#disk, `${this.#directory}/${name}`);
-    return bytes && parseSnapshot(new TextDecoder().decode(bytes));
+    const path = `${this.#directory}/${name}`;
+    const bytes = await readFileIfPresent(this.#disk, path);
+    if (bytes === undefined) return undefined;
+    const snapshot = decodeSnapshotFile(bytes);
+    if (snapshot === undefined)
+      this.#logger.warn({ path }, 'a state file is damaged, and is rebuilt from the records; check the disk');
+    return snapshot;
   }
 
   async #remove(name: string): Promise<void> {

@@ -1,9 +1,10 @@
 import type { Log } from '@streambus/log';
 import { isJsonObject } from '@streambus/runtime';
+import { crc32c } from '@streambus/runtime/crc32c';
 import { type AbortedBlock, readAbortedBlock } from './aborted-block.ts';
 import type { EndedTransaction } from './ended-transactions.ts';
-import type { EpochStart } from './leader-epochs.ts';
-import type { StoredProducer } from './producer-state.ts';
+import { type EpochStart, isAfterPrevious } from './leader-epochs.ts';
+import { rememberedBatches, type StoredProducer } from './producer-state.ts';
 
 /**
  * The derived state of a partition at one offset. All of it can be rebuilt from the batches. docs/internals/formats/replicas.md
@@ -28,11 +29,43 @@ export interface StateSnapshot {
   readonly lastAbortedOffset?: number;
 }
 
+/** The fields of files that were written before there was a checksum. */
+const uncheckedFields: readonly string[] = [
+  'endOffset',
+  'highWatermark',
+  'compactedOffset',
+  'tombstonesFromOffset',
+  'epochs',
+  'producers',
+  'endedTransactions',
+  'lastAbortedOffset',
+] satisfies (keyof StateSnapshot)[];
+
+/** Encodes a snapshot file. Its checksum is the last field, so that earlier versions read the file and ignore it. */
+export function encodeSnapshotFile(snapshot: StateSnapshot): Uint8Array {
+  const fields = Buffer.from(JSON.stringify(snapshot).slice(0, -1));
+  return Buffer.concat([fields, checksumField(fields)]);
+}
+
+/** @returns undefined if the file is damaged */
+export function decodeSnapshotFile(bytes: Uint8Array): StateSnapshot | undefined {
+  const snapshot = parseSnapshot(new TextDecoder().decode(bytes));
+  if (snapshot === undefined) return undefined;
+  // A field whose name is damaged would count as absent, which for example means that no transaction was aborted.
+  if (Object.keys(snapshot).every((field) => uncheckedFields.includes(field))) return snapshot;
+  const fieldsEnd = bytes.length - checksumField(new Uint8Array(0)).length;
+  return checksumField(bytes.subarray(0, fieldsEnd)).equals(bytes.subarray(fieldsEnd)) ? snapshot : undefined;
+}
+
+function checksumField(fields: Uint8Array): Buffer {
+  return Buffer.from(`,"checksum":"${crc32c(fields).toString(16).padStart(8, '0')}"}`);
+}
+
 /** @returns undefined if the text is not a valid snapshot */
-export function parseSnapshot(text: string): StateSnapshot | undefined {
+function parseSnapshot(text: string): StateSnapshot | undefined {
   try {
     const value: unknown = JSON.parse(text);
-    return isSnapshot(value) ? value : undefined;
+    return isSnapshot(value) && isConsistent(value) ? value : undefined;
   } catch {
     return undefined;
   }
@@ -64,6 +97,19 @@ export function closingSnapshotOf(log: Pick<Log, 'note' | 'endOffset'>): Closing
 export function decodeAbortedBlocks(encoded: readonly string[]): readonly AbortedBlock[] | undefined {
   const blocks = encoded.map((text) => readAbortedBlock(Buffer.from(text, 'base64'), 0));
   return blocks.every((block) => block !== undefined) ? blocks : undefined;
+}
+
+/** Whether a log can have had this state. The replay of the later batches asserts that they continue it. */
+function isConsistent({ endOffset, epochs, producers }: StateSnapshot): boolean {
+  return (
+    epochs.every(isAfterPrevious) &&
+    producers.every(
+      ({ batches, openSinceOffset = -1 }) =>
+        openSinceOffset < endOffset &&
+        batches.length <= rememberedBatches &&
+        batches.every(({ lastOffset }) => lastOffset < endOffset),
+    )
+  );
 }
 
 function isSnapshot(value: unknown): value is StateSnapshot {

@@ -47,13 +47,20 @@ export const loseSegment: PartitionDamage = async (disk, directory, below, canTe
   return { text: path, isThere: async () => (await disk.stat(path)) === undefined };
 };
 
-/** A file is gone that says what is in the segments. */
+/** A file that describes the segments is gone, or has a flipped bit. */
 export const loseIndex: PartitionDamage = async (disk, directory, below) => {
   const names = (await namesIn(disk, directory)).filter((name) => !name.endsWith('.log'));
   const name = names[below(Math.max(1, names.length))];
   if (name === undefined) return undefined;
-  await removeForGood(disk, `${directory}/${name}`);
-  return { text: `${directory}/${name}` };
+  const path = `${directory}/${name}`;
+  const sizeBytes = (await disk.stat(path))?.sizeBytes ?? 0;
+  if (sizeBytes === 0 || below(2) === 0) {
+    await removeForGood(disk, path);
+    return { text: path };
+  }
+  const position = below(sizeBytes);
+  await flipByte(disk, path, position, 1 << below(8));
+  return { text: `${path} at ${position}` };
 };
 
 /** A segment ends early. */
