@@ -69,7 +69,7 @@ export interface RemotePeerDependencies {
  * Both sides dial, but only the attempts of the lower id become the connection. An attempt of the higher id asks the
  * other side to dial at once, and shows whether the other side listens.
  *
- * The state follows from the fields; the first row that applies counts:
+ * The state follows from the fields. The first row that applies counts, and an aborted attempt does not count:
  *
  * ```text
  * state       field         event                                    next state

@@ -150,10 +150,10 @@ export class ChannelSender {
 
   #push(message: QueuedMessage, nowMs: number): void {
     const queue = this.#queue;
-    const isAlone = queue.length === 0;
-    assert(isAlone || queue.length < this.channel.maxQueuedMessages, 'a queue keeps maxQueuedMessages');
     queue.push(message, nowMs);
-    assert(isAlone || queue.bytes <= this.channel.maxQueuedBytes, 'a queue keeps maxQueuedBytes');
+    const { length, bytes } = queue;
+    const { maxQueuedMessages, maxQueuedBytes } = this.channel;
+    assert(length === 1 || (length <= maxQueuedMessages && bytes <= maxQueuedBytes), 'a queue keeps its limits');
     this.#count();
   }
 
