@@ -8,8 +8,6 @@ it('registers and metadata keep every invariant under every kind of fault', asyn
     ...absentFaults,
     ...zerosOf(figures),
   ]);
-  // Rare enough that it hides nothing.
-  expect(tally.stuck.length, `seeds ${tally.stuck}`).toBeLessThan(tally.runs / 50);
   expect(tally.shortestMs).toBeGreaterThan(60_000);
   for (const subject of ['registers', 'metadata'] as const)
     expect(tally.subjects[subject]).toBeGreaterThan(tally.runs / 3);

@@ -6,7 +6,6 @@ import type { Configuration } from '../setup/configuration.ts';
 import type { Trace } from '../setup/trace.ts';
 import type { World } from '../world/world.ts';
 import type { Checker } from './checker.ts';
-import { waitsForARemovedVoter } from './removed-voter.ts';
 
 /** What is to converge. */
 export interface ConvergenceParts {
@@ -25,10 +24,10 @@ const lookEveryUs = 20_000;
  * Waits until all nodes are there, follow one leader, have applied the same, and no operation is pending; then demands that every node takes
  * a proposal at once, that leadership does not change without a cause, and that nothing is left in any queue.
  *
- * @returns the virtual milliseconds that it took to converge; undefined when it never will, as {@link waitsForARemovedVoter}
+ * @returns the virtual milliseconds that it took to converge
  * @throws Violation when it takes too long
  */
-export async function awaitConvergence(parts: ConvergenceParts): Promise<number | undefined> {
+export async function awaitConvergence(parts: ConvergenceParts): Promise<number> {
   const { world, cluster, configuration, trace } = parts;
   const beganUs = world.nowUs;
   const limitMs = convergenceLimitMs(configuration);
@@ -47,10 +46,6 @@ export async function awaitConvergence(parts: ConvergenceParts): Promise<number 
         JSON.stringify(node.status(), (_key, value) => (value instanceof Map ? [...value] : value)),
       );
     }
-  }
-  if (!converged && cluster.leader === undefined && waitsForARemovedVoter(cluster.lives)) {
-    trace.line('run', 'waits for the vote of one that was removed');
-    return undefined;
   }
   if (!converged) throw new Violation(name, `${limitMs} ms after it was healed ${whyNotConverged(parts)}`);
   const tookMs = (world.nowUs - beganUs) / 1000;

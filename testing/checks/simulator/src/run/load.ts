@@ -36,7 +36,7 @@ export interface Load {
    * @returns the virtual milliseconds that it took; undefined when it never will, in a way that is known and kept
    * @throws Violation when it takes too long
    */
-  converge(): Promise<number | undefined>;
+  converge(): Promise<number>;
   /** The nodes that belong to the cluster in the end. */
   members(): readonly NodeWatch[];
 }

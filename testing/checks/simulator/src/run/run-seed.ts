@@ -26,8 +26,6 @@ export interface RunReport {
   readonly faults: Readonly<Record<FaultKind, number>>;
   /** Virtual time from the healing to convergence. */
   readonly convergedAfterMs: number;
-  /** It can never converge, in a way that is known and kept: see `removed-voter.ts`. */
-  readonly isStuck: boolean;
   /** What did not hold. */
   readonly violation: { readonly invariant: string; readonly message: string; readonly atMs: number } | undefined;
 }
@@ -78,7 +76,7 @@ export async function runSeed(
     checker.assertNoViolation();
   };
   checker.superviseWith(cluster, random.fork());
-  let convergedAfterMs: number | undefined = 0;
+  let convergedAfterMs = 0;
   let violation: RunReport['violation'];
   try {
     cluster.boot();
@@ -93,7 +91,7 @@ export async function runSeed(
     await world.run(configuration.calmMs * 1000);
     load.stop();
     convergedAfterMs = await load.converge();
-    checker.atEnd(convergedAfterMs === undefined ? [] : load.members());
+    checker.atEnd(load.members());
   } catch (thrown) {
     const invariant = thrown instanceof Violation ? thrown.invariant : 'No Uncaught Error';
     const message = thrown instanceof Error ? (thrown.stack ?? thrown.message) : String(thrown);
@@ -113,8 +111,7 @@ export async function runSeed(
     figures: checker.figures,
     brokerFigures: checker.brokers.figures,
     faults: nemesis.counts,
-    convergedAfterMs: convergedAfterMs ?? 0,
-    isStuck: convergedAfterMs === undefined,
+    convergedAfterMs,
     violation,
   };
 }

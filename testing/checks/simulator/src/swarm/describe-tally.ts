@@ -22,9 +22,6 @@ export function describeTally(tally: Tally, tookMs: number): string {
     `entries committed ${figures.committed}, transfers of leadership done ${figures.transfersDone}`,
     `snapshots taken ${figures.snapshotsTaken}, restored ${figures.snapshotsRestored}, received from a leader ${figures.snapshotsReceived}`,
     `converged after at most ${Math.round(tally.slowestConvergenceMs)} virtual ms`,
-    ...(tally.stuck.length === 0
-      ? []
-      : [`waits for the vote of one that was removed, known and kept: seeds ${tally.stuck}`]),
     ...tally.failed.map(describeFailure),
   ].join('\n');
 }

@@ -41,8 +41,6 @@ export class Tally {
     FaultKind,
     number
   >;
-  /** Seeds of clusters that wait for the vote of one that was removed: known and kept. */
-  readonly stuck: number[] = [];
   readonly failed: FailedRun[] = [];
 
   add(report: RunReport): void {
@@ -60,7 +58,6 @@ export class Tally {
       this.brokerFigures[name] += brokerFigures[name];
     }
     for (const kind of faultKinds) this.faults[kind] += faults[kind];
-    if (report.isStuck) this.stuck.push(seed);
     if (violation !== undefined)
       this.failed.push({ seed, subject: configuration.subject, focus: configuration.focus, ...violation });
   }
