@@ -59,7 +59,8 @@ function fileOf(id: string): string {
 
 /**
  * A private package has no releases of its own, so its bundles take its place and its bump. A published package gives them a patch,
- * as it does to its dependents: a change of its API is not a change of theirs.
+ * as it does to its dependents: a change of its API is not a change of theirs. A peer's new minor version is one for its
+ * dependents too: `^0.2.0` must not select a patch that needs the runtime 0.3.0 beside the program's own 0.2.0.
  */
 function withBundles(releases: readonly Release[]): Map<string, Bump> {
   const result = new Map<string, Bump>();
@@ -70,6 +71,10 @@ function withBundles(releases: readonly Release[]): Map<string, Bump> {
     // An unknown name stays, so that changesets refuses it.
     const isPrivate = manifests.get(name)?.private === true;
     if (!isPrivate) raise(name, type);
+    for (const dependent of manifests.values()) {
+      if (type === 'minor' && dependent.private !== true && dependent.peerDependencies?.[name] !== undefined)
+        raise(dependent.name, 'minor');
+    }
     for (const bundle of bundles) {
       if (bundle.contents.has(name)) raise(bundle.name, isPrivate || type === 'none' ? type : 'patch');
     }

@@ -50,7 +50,8 @@ jobs:
       # As root, because tests cut networks and mount small disks.
       - run: sudo --preserve-env env "PATH=$PATH" .ci/nightly ${{ matrix.shard }}
         env:
-          TEST_SEED: ${{ inputs.seed }}
+          # The number stays when a job is repeated, so that a repeat cannot pass by drawing another seed.
+          TEST_SEED: ${{ inputs.seed || format('{0}00000', github.run_number) }}
           REQUIRE_ALL_TESTS: ${{ inputs.require-all-tests }}
 
   node:

@@ -88,6 +88,7 @@ describe('pnpm changeset version', () => {
     expect(rehearseChange('"@streambus/metadata": minor', '"@streambus/runtime": minor')).toMatchObject({
       '@streambus/metadata': described('Minor'),
       '@streambus/runtime': described('Minor'),
+      '@streambus/security': { bump: 'Minor', isDescribed: false },
       '@streambus/client': described('Patch'),
       '@streambus/kafkajs': described('Patch'),
       '@streambus/outbox': described('Patch'),
