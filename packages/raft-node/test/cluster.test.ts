@@ -221,7 +221,9 @@ describe('a node that is added', () => {
       code: 'RAFT_NODE_NOT_CAUGHT_UP',
       outcome: 'rejected',
       retriable: true,
-      message: expect.stringMatching(/learner 2 has not responded yet: it has 0 of \d+ committed entries/),
+      message: expect.stringMatching(
+        /learner 2 has not responded yet: it has 0 of \d+ committed entries, .* must be running/,
+      ),
     });
     await cluster.clock.until(node.propose(encode('goes on')));
     await cluster.restart(2, { onNewDisk: true, joins: true });

@@ -32,7 +32,8 @@ it('the wait is bounded, and ends with the signal; either way the proposal is in
     code: 'RAFT_NODE_NOT_LEADER',
     outcome: 'rejected',
     retriable: true,
-    message: 'no leader is known, after 2000 ms (maxLeaderWaitMs)',
+    message:
+      'no leader is known, after 2000 ms (maxLeaderWaitMs); of the voters 1, 2, 3, node 3 is not connected to 1, 2',
   });
   expect(cluster.clock.monotonicMs() - sinceMs).toBeGreaterThanOrEqual(2000);
   const controller = new AbortController();
@@ -43,6 +44,27 @@ it('the wait is bounded, and ends with the signal; either way the proposal is in
   await cluster.restart(1);
   await cluster.clock.until(node.readBarrier());
   expect(cluster.member(3).machine.entries).toEqual([]);
+});
+
+it('a call that ends without a majority names the missing voters once', async () => {
+  await using cluster = await startTestCluster(createJournal, { maxLeaderWaitMs: 2000 });
+  for (const id of [1, 2]) await cluster.kill(id);
+  await cluster.clock.advance(5000);
+  const { node } = cluster.member(3);
+  const controller = new AbortController();
+  const { signal } = controller;
+  const calls = [
+    node.readBarrier({ signal }),
+    node.proposeOnce(encode('repeated'), { signal }),
+    node.changeMembership([{ type: 'remove', id: 1 }]),
+    node.changeMembership([{ type: 'promote', id: 1 }]),
+  ].map((call) => call.then(String, String));
+  await cluster.clock.advance(3000);
+  controller.abort();
+  for (const message of await cluster.clock.until(Promise.all(calls))) {
+    expect(message.match(/no leader is known/g), message).toHaveLength(1);
+    expect(message.match(/of the voters 1, 2, 3, node 3 is not connected to 1, 2/g), message).toHaveLength(1);
+  }
 });
 
 it.each([

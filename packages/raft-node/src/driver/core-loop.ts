@@ -128,6 +128,7 @@ export class CoreLoop {
     });
     this.#router = new ProposalRouter({
       ...parts,
+      voters: () => this.members.voters,
       awaited: () => this.#founding.awaited,
       correction: () => this.#founding.correction,
       refusalOf: (sender) => this.#refusalOf(sender),

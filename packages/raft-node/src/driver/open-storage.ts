@@ -54,7 +54,7 @@ export async function restoreOrClose(
     });
     if (restored === undefined) return await initialState?.open(storage.view.lastIndex() > initialIndex);
     const { metadata, sizeBytes } = restored;
-    const restoreMs = clock.monotonicMs() - startMs;
+    const restoreMs = Math.round(clock.monotonicMs() - startMs);
     logger.info({ index: metadata.index, sizeBytes, restoreMs }, 'restored the state machine from a snapshot');
   } catch (thrown) {
     await storage.close();

@@ -286,7 +286,9 @@ export class Replica implements RaftNode {
       if (!(thrown instanceof RaftNodeError) || thrown.code !== 'RAFT_NODE_ABORTED' || problem === undefined)
         throw thrown;
       const { code, message, cause, outcome } = thrown;
-      throw new RaftNodeError(code, `${message}; ${problem}`, { cause, outcome });
+      // The message may quote a refused attempt, which has the same explanation.
+      const news = problem.split('; ').filter((clause) => !message.includes(clause));
+      throw new RaftNodeError(code, [message, ...news].join('; '), { cause, outcome });
     });
   }
 

@@ -25,7 +25,7 @@ export async function catchUp(parts: CatchUpDependencies, signal: AbortSignal | 
       timer = clock.setTimer(Math.max(maxLeaderWaitMs, tickIntervalMs), check);
       return;
     }
-    const message = `${problem}, after ${maxLeaderWaitMs} ms (maxLeaderWaitMs)`;
+    const message = `${problem}; waited for ${maxLeaderWaitMs} ms (maxLeaderWaitMs)`;
     leaderless.abort(new RaftNodeError('RAFT_NODE_NOT_LEADER', message, { retriable: true }));
   };
   let timer = clock.setTimer(maxLeaderWaitMs, check);

@@ -82,7 +82,8 @@ export class LeaderAppender {
     const lagEntries = commit - match;
     if (hasResponded && lagEntries <= maxPromotionLagEntries) return undefined;
     const state = match === 0 ? 'has not responded yet' : hasResponded ? 'has not caught up' : 'is not connected';
-    const message = `learner ${id} ${state}: it has ${match} of ${commit} committed entries, and a voter may lack at most ${maxPromotionLagEntries}`;
+    const rule = hasResponded ? `may lack at most ${maxPromotionLagEntries}` : 'must be running and connected';
+    const message = `learner ${id} ${state}: it has ${match} of ${commit} committed entries, and a new voter ${rule}`;
     return new RaftNodeError('RAFT_NODE_NOT_CAUGHT_UP', message, { retriable: true });
   }
 

@@ -20,6 +20,7 @@ export interface ProposalRouterDependencies {
   readonly waitsForOutcome?: boolean | undefined;
   /** Random bytes of this run. */
   readonly incarnation: Uint8Array;
+  readonly voters: () => readonly NodeId[];
   /** The first voters that the first election waits for. */
   readonly awaited: () => readonly number[];
   /** How to correct the first voters. */
@@ -111,7 +112,14 @@ export class ProposalRouter {
     const why =
       awaited &&
       `; a new cluster starts when all its nodes run and are new, and waits for node ${awaited}${failures}${this.#parts.correction()}`;
-    return `${state}${waited}${why}`;
+    return `${state}${waited}${why || this.#describeMissingVoters()}`;
+  }
+
+  #describeMissingVoters(): string {
+    const { raft, network } = this.#parts;
+    const voters = this.#parts.voters();
+    const away = voters.filter((id) => id !== raft.id && network?.isConnected(id) !== true).join(', ');
+    return away && `; of the voters ${voters.join(', ')}, node ${raft.id} is not connected to ${away}`;
   }
 
   #reachesLeader(): boolean {

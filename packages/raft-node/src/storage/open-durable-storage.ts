@@ -152,11 +152,11 @@ class Stopwatch {
     this.#sinceMs = clock.monotonicMs();
   }
 
-  /** Milliseconds since the last call. */
+  /** Whole milliseconds since the last call. */
   lap(): number {
     const sinceMs = this.#sinceMs;
     this.#sinceMs = this.#clock.monotonicMs();
-    return this.#sinceMs - sinceMs;
+    return Math.round(this.#sinceMs - sinceMs);
   }
 }
 
