@@ -72,6 +72,8 @@ export const packagePlans: Readonly<Record<string, PagePlan>> = {
   },
   'docs/tutorials/replicated-store.md': { setUp: '', steps: { startStore: { saveAs: 'bank.mjs' } } },
   'docs/guides/raft-store.md': { setUp: '' },
+  'docs/guides/deploy-a-raft-store.md': { setUp: '', steps: { startStore: { saveAs: 'service.ts' } } },
+  'docs/guides/operate-raft-node.md': { setUp: '' },
   'docs/guides/back-up-a-raft-store.md': { setUp: '' },
   'docs/reference/client-options.md': {
     setUp: '',
