@@ -50,3 +50,9 @@ it('logs neither defaults nor unknown settings, which may be secrets', () => {
   const secret = entry('my.plugin.password', { value: 'hunter2', source: 'dynamicCluster' });
   expect(report(makeBrokerConfig(), { ...secret, type: undefined })).toEqual([]);
 });
+
+it("does not suggest undoing the controller's own setting", () => {
+  expect(report(makeBrokerConfig(), entry('balance.share.given', { value: 'true', source: 'dynamicBroker' }))).toEqual(
+    [],
+  );
+});

@@ -21,6 +21,8 @@ export function reportSettings(config: BrokerConfig, settings: readonly BrokerCo
     const [first] = values;
     // The value of an unknown setting may be a password.
     if (first === undefined || isImplied || type === undefined) continue;
+    // The controller sets this one, so it is not a change that an operator may want to undo.
+    if (name === 'balance.share.given') continue;
     const { value, source } = first;
     if (source !== 'dynamicBroker' && source !== 'dynamicCluster') continue;
     const configured = given.find(({ key }) => key === name);

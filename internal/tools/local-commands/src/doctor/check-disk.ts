@@ -1,5 +1,14 @@
 import { formatBytes } from '@streambus/broker-api';
-import { type Clock, type Disk, DiskError, parentDirectory, randomUuid, toError } from '@streambus/runtime';
+import {
+  type Clock,
+  type Disk,
+  DiskError,
+  fallbackTo,
+  manualPage,
+  parentDirectory,
+  randomUuid,
+  toError,
+} from '@streambus/runtime';
 import { nodeRandom } from '@streambus/runtime/node';
 import type { BrokerConfig } from '@streambus/settings';
 import { refuseKafkaDirectory } from '../serve/kafka-directory.ts';
@@ -30,6 +39,7 @@ export async function checkDisk(
     const speed = await measure(`${directory}/streambus-doctor-${randomUuid(nodeRandom)}`, disk, clock);
     return [
       await checkContents(dataDir, where, disk),
+      ...(await checkJournal(dataDir, disk)),
       ...checkFileSystem(facts),
       await checkSpace(directory, diskFreeWarningPercent, disk),
       checkSpeed(speed),
@@ -49,10 +59,21 @@ async function checkContents(dataDir: string, where: string, disk: Disk): Promis
   }
 }
 
+async function checkJournal(dataDir: string, disk: Disk): Promise<readonly Finding[]> {
+  const entries = await disk.list(dataDir).catch(fallbackTo([]));
+  if (!entries.some(({ name, kind }) => name === 'journal' && kind === 'other')) return [];
+  const message = `${dataDir}/journal is a link, which the broker replaces with a directory`;
+  return [warning('data folder', message, 'to use the other disk, move the whole data directory there')];
+}
+
 function describeFailure(thrown: unknown, directory: string, where: string): Finding {
   const code = thrown instanceof DiskError ? thrown.code : undefined;
   if (code === 'DISK_FULL')
-    return problem('disk space', `the disk of ${directory} is full`, 'free space, or use a larger disk');
+    return problem(
+      'disk space',
+      `the disk of ${directory} is full`,
+      `free space, or use a larger disk; see ${manualPage('guides/disk-full')}`,
+    );
   if (code !== 'DISK_DENIED') {
     return problem('data folder', `${where}, but a test failed: ${toError(thrown).message}`, 'check the disk');
   }

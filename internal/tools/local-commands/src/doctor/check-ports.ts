@@ -52,7 +52,7 @@ export async function checkPorts(config: BrokerConfig, ports: Ports): Promise<Ch
     } else {
       isRunning ??= await isDirectoryInUse(config.dataDir, ports.disk);
       if (isRunning) {
-        holder ??= await findPortHolder(address.port, ports.clock);
+        holder ??= await findPortHolder(address, ports.clock);
         findings.push(ok('ports', `${text} is used by ${holder ?? 'a broker'}, which runs with this data directory`));
       } else findings.push(await explainTaken(key, address, ports.clock));
     }

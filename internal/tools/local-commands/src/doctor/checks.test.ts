@@ -48,6 +48,15 @@ it('says what is wrong with a directory', async () => {
   expect(await found('DISK_IO')).toBe('/data, but a test failed: open /data/x: failed');
 });
 
+it('warns of a link in place of the journal', async () => {
+  const disk = createMemoryDisk({ directories: ['/data/journal'] });
+  const config = { dataDir: '/data', diskFreeWarningPercent: 10 };
+  const check = async () => summary(await checkDisk(config, facts, { disk, clock: nodeClock }));
+  expect(await check()).not.toContain('data folder: warning');
+  vi.spyOn(disk, 'list').mockResolvedValue([{ name: 'journal', kind: 'other' }]);
+  expect(await check()).toContain('data folder: warning');
+});
+
 it('compares limits with what the settings allow', () => {
   const config = makeBrokerConfig({ maxConnections: 10_000 });
   expect(summary(checkLimits(config, facts, 8e9))).toEqual(['open files: ok', 'memory: ok']);

@@ -35,7 +35,7 @@ interface TakenPort {
 
 /** Like {@link explainPortInUse}, for a known setting. */
 export async function describePortInUse({ key, address, first }: TakenPort, clock: Clock): Promise<string> {
-  const holder = (await findPortHolder(address.port, clock)) ?? 'another process';
+  const holder = (await findPortHolder(address, clock)) ?? 'another process';
   const other = formatSocketAddress({ ...first, port: otherPort(first.port) });
   return `${key} is ${formatSocketAddress(address)}, and ${holder} already listens there; stop that process, or choose another port, such as ${flagOf(key)} ${other}`;
 }
