@@ -149,9 +149,11 @@ describe.skipIf(!hasProgram('prometheus') || !mayMount)('with Prometheus, and th
     await using cluster = await startOnSmallDisks(equalDisks);
     const { client, run } = cluster;
     await cluster.write();
-    await rm(join(cluster.pathOf(1), 'reserve'), { force: true });
     const foreign = join(cluster.pathOf(1), 'foreign');
     await takeAllSpace(foreign);
+    // The broker would restore a reserve that is removed while there is space above the floor.
+    await rm(join(cluster.pathOf(1), 'reserve'), { force: true });
+    await takeAllSpace(join(cluster.pathOf(1), 'more'));
     // More than the last block of the metadata's log holds.
     for (let count = 0; count < 10; count++)
       await client.admin.createTopic(`${count}`.padEnd(249, 'x'), { ...replicated, partitions: 1 });
