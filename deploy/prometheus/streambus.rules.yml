@@ -186,7 +186,7 @@ groups:
           summary: >-
             The data disk of {{ $labels.instance }} is full, and the broker refuses records.{{ with printf "sort_desc(streambus_data_disk_topic_bytes{instance='%s'})" $labels.instance | query }}
             The largest topics in {{ first . | label "path" }}:{{ range . }} {{ .Labels.topic }} ({{ humanize .Value }}B){{ end }}.{{ end }}{{ with printf "streambus_data_disk_set_aside_bytes{instance='%s'} > 0" $labels.instance | query }}
-            No retention frees {{ first . | value | humanize }}B in orphans/ and in .lost and .damaged directories.{{ end }}
+            No retention frees {{ first . | value | humanize }}B in orphans/, in .lost and .damaged directories and in .kept files.{{ end }}
           action: Lower retention.ms or retention.bytes of the largest topics, delete records, or enlarge the disk. "streambus cluster status" says if inodes or a quota are the cause.
 
       - alert: StreamBusDiskSpaceUnknown
@@ -209,7 +209,7 @@ groups:
             At the rate of the last hour, the data disk of {{ $labels.instance }} is full within four hours.{{ with printf "streambus_data_disk_full_in_seconds{instance='%s'} < Inf" $labels.instance | query }}
             Records are refused in {{ first . | value | humanizeDuration }}.{{ end }}{{ with printf "sort_desc(streambus_data_disk_topic_bytes{instance='%s'})" $labels.instance | query }}
             The largest topics in {{ first . | label "path" }}:{{ range . }} {{ .Labels.topic }} ({{ humanize .Value }}B){{ end }}.{{ end }}{{ with printf "streambus_data_disk_set_aside_bytes{instance='%s'} > 0" $labels.instance | query }}
-            No retention frees {{ first . | value | humanize }}B in orphans/ and in .lost and .damaged directories.{{ end }}
+            No retention frees {{ first . | value | humanize }}B in orphans/, in .lost and .damaged directories and in .kept files.{{ end }}
           action: Lower retention.ms or retention.bytes of the largest topics, or enlarge the disk.
 
       - alert: StreamBusDiskNearlyFull
@@ -222,7 +222,7 @@ groups:
             The data disk of {{ $labels.instance }} has less than 10 % free space, or less than twice its floor.{{ with printf "streambus_data_disk_full_in_seconds{instance='%s'} < Inf" $labels.instance | query }}
             Records are refused in {{ first . | value | humanizeDuration }}.{{ end }}{{ with printf "sort_desc(streambus_data_disk_topic_bytes{instance='%s'})" $labels.instance | query }}
             The largest topics in {{ first . | label "path" }}:{{ range . }} {{ .Labels.topic }} ({{ humanize .Value }}B){{ end }}.{{ end }}{{ with printf "streambus_data_disk_set_aside_bytes{instance='%s'} > 0" $labels.instance | query }}
-            No retention frees {{ first . | value | humanize }}B in orphans/ and in .lost and .damaged directories.{{ end }}
+            No retention frees {{ first . | value | humanize }}B in orphans/, in .lost and .damaged directories and in .kept files.{{ end }}
           action: Lower retention.ms or retention.bytes of the largest topics, or enlarge the disk.
 
       - alert: StreamBusDiskFewInodes

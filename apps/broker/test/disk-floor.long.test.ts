@@ -4,7 +4,7 @@ import { silentLogger } from '@streambus/runtime';
 import { createMemoryDisk, type MemoryDisk } from '@streambus/runtime/testing';
 import { makeBrokerConfig } from '@streambus/settings';
 import { connectClient, createTopic, errorName, produce, produceValues, valuesFrom } from '@streambus-testing/broker';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { runBroker } from '../src/broker/start.ts';
 
 const totalBytes = 64 * 1024 * 1024;
@@ -38,6 +38,51 @@ it('below the floor a record is refused with the disk, its space, the floor and 
   );
   disk.setCapacity(totalBytes);
   await produceValues(client, 'orders', ['accepted at once']);
+});
+
+it('just above the floor, deleted records in the active segment are freed too', async () => {
+  const disk = createSizedDisk();
+  await using broker = await start(disk);
+  await using client = await connectClient(broker.bootstrap);
+  await createTopic(client, 'orders', 1);
+  const values = Array.from({ length: 10 }, (_, index) => `${index}`.padEnd(50_000));
+  for (const value of values) await produceValues(client, 'orders', [value]);
+  disk.setCapacity(disk.usedBytes + 1_500_000);
+  const readDisk = async () => (await client.call(describeDisks, 0, {})).disks[0];
+  expect(await readDisk()).toMatchObject({ isFull: false, hasAmpleSpace: false });
+  const topics = [{ name: 'orders', partitions: [{ partitionIndex: 0, offset: 9 }] }];
+  await client.call(apis.deleteRecords, 2, { topics, timeoutMs: 60_000 });
+  await vi.waitFor(async () => expect((await readDisk())?.freeBytes).toBeGreaterThan(1_800_000), {
+    timeout: 30_000,
+    interval: 200,
+  });
+});
+
+it.each([
+  [0, 1],
+  [1, 0],
+])('the space that partition %d frees lets the rest of partition %d be copied', async (emptied, shortened) => {
+  const disk = createSizedDisk();
+  await using broker = await start(disk);
+  await using client = await connectClient(broker.bootstrap);
+  await createTopic(client, 'orders', 2);
+  for (const partition of [0, 1]) {
+    for (let count = 0; count < 6; count++)
+      await produce(client, { topic: 'orders', partition }, [{ value: 'x'.repeat(500_000) }]);
+  }
+  const readFreeBytes = async () => (await client.call(describeDisks, 0, {})).disks[0]?.freeBytes;
+  const partitions = [
+    { partitionIndex: emptied, offset: 5 },
+    { partitionIndex: shortened, offset: 4 },
+  ];
+  await client.call(apis.deleteRecords, 2, { topics: [{ name: 'orders', partitions }], timeoutMs: 60_000 });
+  // Lets the reserve reach its size.
+  await readFreeBytes();
+  disk.setCapacity(disk.usedBytes + 1_800_000);
+  await vi.waitFor(async () => expect(await readFreeBytes()).toBeGreaterThan(5_500_000), {
+    timeout: 30_000,
+    interval: 200,
+  });
 });
 
 it('a broker starts on a full disk after a power failure, with all acknowledged records', async () => {

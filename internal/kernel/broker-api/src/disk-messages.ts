@@ -6,6 +6,17 @@ const namedTopics = 3;
 /** As the alert StreamBusDiskFullSoon. */
 const soonMs = 4 * 3_600_000;
 
+/** Records are accepted again at this multiple of the floor, so that the state does not flap. */
+export const resumeFactor = 1.25;
+
+/**
+ * The most that a broker copies of a segment to free the rest of it. A full disk leaves half of its free space for the
+ * metadata and the offsets; on any other, the copy must not cause records to be refused.
+ */
+export function copyLimitBytes(disk: Pick<DiskReport, 'floorBytes' | 'freeBytes' | 'isFull'>): number {
+  return Math.min(disk.freeBytes / 2, disk.isFull ? disk.freeBytes : disk.freeBytes - disk.floorBytes);
+}
+
 /** `1.5 GB`, as the makers of disks count. */
 export function formatBytes(bytes: number): string {
   const units = ['B', 'kB', 'MB', 'GB', 'TB'];
@@ -33,23 +44,37 @@ export function describeDisk(disk: DiskReport): string {
   const quota = isUnexplained ? '; writes fail for lack of space, perhaps because of a disk quota' : '';
   const forecast = fullInMs < 0 ? 'is almost full' : `will be full in about ${formatTime(fullInMs)}`;
   const floor = floorBytes > 0 ? `, and the floor is ${formatBytes(floorBytes)} (disk.free.min.bytes)` : '';
+  const resumeBytes = resumeFactor * floorBytes;
+  const resume =
+    disk.isFull && freeBytes < resumeBytes ? `; it takes records again with ${formatBytes(resumeBytes)} free` : '';
   const largest = topics.slice(0, namedTopics).map(({ name, sizeBytes }) => `${name} (${formatBytes(sizeBytes)})`);
   const which = `${brokerId} (${path})`;
   const state = refusesRecords(disk)
     ? `the disk of broker ${which} is full`
     : `the disk of broker ${which} ${forecast}`;
   return (
-    `${state}: ${formatBytes(freeBytes)} of ${formatBytes(totalBytes)} are free${floor}${inodes}${quota}` +
+    `${state}: ${formatBytes(freeBytes)} of ${formatBytes(totalBytes)} are free${floor}${resume}${inodes}${quota}` +
     (largest.length > 0 ? `; its largest topics are ${largest.join(', ')}` : '') +
+    describeOtherUse(disk) +
     describeSetAside(disk)
   );
+}
+
+/** Keeps an operator from deleting records when another program has filled the disk. A report may lack topics. */
+function describeOtherUse({ totalBytes, freeBytes, orphanBytes, damagedBytes, topics }: DiskReport): string {
+  const knownBytes = topics.reduce((sum, { sizeBytes }) => sum + sizeBytes, orphanBytes + damagedBytes);
+  const otherBytes = totalBytes - freeBytes - knownBytes;
+  if (topics.length === 0 || otherBytes <= knownBytes) return '';
+  return `; most of the space (${formatBytes(otherBytes)}) is taken by other files or topics`;
 }
 
 function describeSetAside({ path, orphanBytes, damagedBytes }: DiskReport): string {
   const places = [
     ...(orphanBytes > 0 ? [`${formatBytes(orphanBytes)} of deleted or unknown topics in ${path}/orphans`] : []),
     ...(damagedBytes > 0
-      ? [`${formatBytes(damagedBytes)} in .lost and .damaged directories below ${path}/topics`]
+      ? [
+          `${formatBytes(damagedBytes)} in .lost and .damaged directories below ${path}/topics or .kept files in ${path}/journal`,
+        ]
       : []),
   ];
   return places.length === 0 ? '' : `; no retention frees ${places.join(' and ')}, so remove what you do not need`;

@@ -46,7 +46,15 @@ export { resumeSessions } from './apis/resume-sessions.ts';
 export { shareStates } from './apis/share-states.ts';
 export { withdrawReplicas } from './apis/withdraw-replicas.ts';
 export { copiedPartsOf, partsKey } from './copied-parts.ts';
-export { describeDisk, describeFullDisk, formatBytes, needsAttention, refusesRecords } from './disk-messages.ts';
+export {
+  copyLimitBytes,
+  describeDisk,
+  describeFullDisk,
+  formatBytes,
+  needsAttention,
+  refusesRecords,
+  resumeFactor,
+} from './disk-messages.ts';
 export { BrokerError, type BrokerErrorCode, brokerErrorCodes } from './errors.ts';
 export { type BrokerListeners, compareListeners, type ListenerDifference, refuseListeners } from './listeners.ts';
 export { callPeer, commonVersion, dispatchToPeerHandlers, type PeerHandler } from './rpc/peer-handlers.ts';

@@ -26,7 +26,7 @@ const disks = {
     fullInMs: { type: 'int64', versions: '0+' },
     /** Size of `orphans/`. Like the next, it is measured only while the disk needs attention, and is otherwise 0. */
     orphanBytes: { type: 'int64', versions: '0+' },
-    /** Size of the `.lost` and `.damaged` directories of partitions. */
+    /** Size of the `.lost` and `.damaged` directories of partitions, and of the journal's `.kept` files. */
     damagedBytes: { type: 'int64', versions: '0+' },
     /** The largest topics on the disk, the largest first. */
     topics: {

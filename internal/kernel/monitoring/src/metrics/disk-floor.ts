@@ -46,7 +46,7 @@ export function diskFloorMetrics({ diskFloor }: DiskFloorSources): readonly Metr
     ),
     gauge(
       'streambus_data_disk_set_aside_bytes',
-      'Size of orphans/ and of the .lost and .damaged directories, which no retention frees; absent while the disk has enough space.',
+      'Size of orphans/ and of what ends in .lost, .damaged or .kept, which no retention frees; absent while the disk has enough space.',
       (report) => (needsAttention(report) ? report.orphanBytes + report.damagedBytes : undefined),
     ),
     gauge(

@@ -1,3 +1,4 @@
+import { copyLimitBytes } from '@streambus/broker-api';
 import type { MetadataStore } from '@streambus/metadata';
 import { type Clock, createTurns, delay, type Logger, reportIfProgrammingError } from '@streambus/runtime';
 import type { ConfirmSettings } from '../cleaning/confirm-settings.ts';
@@ -21,20 +22,69 @@ export interface DiskReliefDependencies {
   readonly logger: Logger;
 }
 
-/**
- * Does what a broker must do while its disk is full: it tells the other brokers, hands over the partitions that they
- * can continue, and frees all space that retention and deletions allow. Resolves when the disk has space again, or the
- * signal is aborted.
- */
-export async function relieveFullDisk(dependencies: DiskReliefDependencies, signal: AbortSignal): Promise<void> {
-  const { disks, clock, logger } = dependencies;
-  const replicas = new FullReplicas(dependencies);
-  const ended = new AbortController();
-  const until = AbortSignal.any([signal, ended.signal]);
-  const stopListening = disks.monitor.onChange(() => ended.abort());
-  const repeat = async (intervalMs: number, failure: string, step: () => Promise<unknown>): Promise<void> => {
+interface Schedule {
+  readonly intervalMs: number;
+  readonly isNeeded: () => boolean;
+  readonly until: AbortSignal;
+}
+
+/** Does what a broker must do while its disk is full, or nearly so. */
+export class DiskRelief {
+  readonly #dependencies: DiskReliefDependencies;
+  readonly #replicas: FullReplicas;
+
+  constructor(dependencies: DiskReliefDependencies) {
+    this.#dependencies = dependencies;
+    this.#replicas = new FullReplicas(dependencies);
+  }
+
+  /**
+   * Tells the other brokers of the full disk, and hands over the partitions that they can continue. Resolves when the
+   * disk has space again, or the signal is aborted.
+   */
+  async handOver(signal: AbortSignal): Promise<void> {
+    const { disks } = this.#dependencies;
+    const ended = new AbortController();
+    const until = AbortSignal.any([signal, ended.signal]);
+    const stopListening = disks.monitor.onChange(() => ended.abort());
+    const schedule = { intervalMs: announceEveryMs, isNeeded: () => disks.monitor.isFull, until };
+    // Separate loops, because the reports must go on while a step waits for a controller.
+    await Promise.all([
+      this.#repeat(schedule, 'cannot report the full disk to the other brokers', () => disks.exchange()),
+      this.#repeat(schedule, 'cannot hand over the partitions of the full disk yet', async () =>
+        this.#replicas.update(await disks.exchange(), until),
+      ),
+    ]);
+    stopListening();
+    if (signal.aborted) return;
+    this.#replicas.resumeAll();
+    await disks.exchange();
+  }
+
+  /**
+   * Frees all space that retention and deletions allow, while the disk is near the floor. Equal disks stop filling when
+   * the first is full, so the others need this although they are just above the floor.
+   */
+  freeSpace(signal: AbortSignal): Promise<void> {
+    const { monitor } = this.#dependencies.disks;
+    const schedule = { intervalMs: reclaimEveryMs, isNeeded: () => monitor.isNearFloor, until: signal };
+    // A round is completed even if its first partitions free enough, or the disk would be full again at once.
+    const round = () => reclaim(this.#dependencies, this.#replicas, signal);
+    return this.#repeat(schedule, 'cannot free space', async () => {
+      await round();
+      // The copies that did not fit at the start of the round fit now.
+      if (!monitor.isNearFloor && !signal.aborted) await round();
+    });
+  }
+
+  async #repeat(
+    { intervalMs, isNeeded, until }: Schedule,
+    failure: string,
+    step: () => Promise<unknown>,
+  ): Promise<void> {
+    const { clock, logger } = this.#dependencies;
     let isFailing = false;
-    while (disks.monitor.isFull && !until.aborted) {
+    while (isNeeded() && !until.aborted) {
       try {
         await step();
         isFailing = false;
@@ -45,23 +95,7 @@ export async function relieveFullDisk(dependencies: DiskReliefDependencies, sign
       }
       await delay(clock, intervalMs, until).catch(() => {});
     }
-  };
-  // A round is completed even if its first partitions free enough, or the disk would be full again at once.
-  const reclaiming = repeat(reclaimEveryMs, 'cannot free space', () => reclaim(dependencies, replicas, signal));
-  // Separate loops, because the reports must go on while a step waits for a controller.
-  await Promise.all([
-    repeat(announceEveryMs, 'cannot report the full disk to the other brokers', () => disks.exchange()),
-    repeat(announceEveryMs, 'cannot hand over the partitions of the full disk yet', async () =>
-      replicas.update(await disks.exchange(), until),
-    ),
-  ]);
-  stopListening();
-  ended.abort();
-  if (!signal.aborted) {
-    replicas.resumeAll();
-    await disks.exchange();
   }
-  await reclaiming;
 }
 
 async function reclaim(dependencies: DiskReliefDependencies, { paused }: FullReplicas, signal: AbortSignal) {
@@ -80,8 +114,8 @@ async function reclaim(dependencies: DiskReliefDependencies, { paused }: FullRep
       const start = Math.min(leaderStarts.get(`${topic}-${partition}`) ?? 0, replica.highWatermark);
       const isBehind = paused.has(replica) && replica.leaderEpoch < 0 && start > replica.logStartOffset;
       if (isBehind && settings.local === undefined) await replica.deleteRecordsBefore(start);
-      // The other half of the free space is left for the metadata and the offsets.
-      const maxCopyBytes = (disks.monitor.report()?.freeBytes ?? 0) / 2;
+      const report = disks.monitor.report();
+      const maxCopyBytes = report === undefined ? 0 : copyLimitBytes(report);
       await replica.reclaim?.({ neededOffset: partitions.neededOffset(replica), maxCopyBytes });
       if (replica.sizeBytes < sizeBytes) await disks.monitor.measure();
     } catch (thrown) {

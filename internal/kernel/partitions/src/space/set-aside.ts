@@ -4,15 +4,18 @@ import { type Disk, fallbackTo } from '@streambus/runtime';
 /** Sizes of the files that a broker has moved aside. No retention frees them. */
 export type SetAsideSizes = Pick<DiskReport, 'damagedBytes' | 'orphanBytes'>;
 
-/** Measures `orphans/`, and the `.lost` and `.damaged` directories of partitions. Unreadable files count as empty. */
+/**
+ * Measures `orphans/`, the `.lost` and `.damaged` directories of partitions, and the `.kept` files of the journal.
+ * Unreadable files count as empty.
+ */
 export async function measureSetAside(disk: Disk, dataDir: string): Promise<SetAsideSizes> {
   const list = (path: string) => disk.list(path).catch(fallbackTo([]));
+  const sizeOfFile = async (path: string) => (await disk.stat(path).catch(fallbackTo(undefined)))?.sizeBytes ?? 0;
   const sizeOf = async (directory: string): Promise<number> => {
     let bytes = 0;
     for (const { name, kind } of await list(directory)) {
       const path = `${directory}/${name}`;
-      if (kind === 'directory') bytes += await sizeOf(path);
-      else bytes += (await disk.stat(path).catch(fallbackTo(undefined)))?.sizeBytes ?? 0;
+      bytes += await (kind === 'directory' ? sizeOf(path) : sizeOfFile(path));
     }
     return bytes;
   };
@@ -24,6 +27,9 @@ export async function measureSetAside(disk: Disk, dataDir: string): Promise<SetA
         if (/^\d+\.(damaged|lost)/.test(name)) damagedBytes += await sizeOf(`${directory}/${name}`);
       }
     }
+  }
+  for (const { name } of await list(`${dataDir}/journal`)) {
+    if (name.endsWith('.kept')) damagedBytes += await sizeOfFile(`${dataDir}/journal/${name}`);
   }
   return { orphanBytes: await sizeOf(`${dataDir}/orphans`), damagedBytes };
 }

@@ -1,4 +1,4 @@
-import { type DiskReport, describeDisk } from '@streambus/broker-api';
+import { copyLimitBytes, type DiskReport, describeDisk } from '@streambus/broker-api';
 import { makeDurableDirectory, replaceFile, silentLogger } from '@streambus/runtime';
 import { createManualClock, createMemoryDisk, createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
@@ -60,6 +60,21 @@ describe('the floor', () => {
       states.push(monitor.isFull);
     }
     expect(states).toEqual([false, true, true, false]);
+  });
+
+  it('is near below twice its value, where a copy may take only the space above it', async () => {
+    const { monitor, leave } = await setUp(4 * mebibyte);
+    const changes: unknown[] = [];
+    monitor.onChange(() =>
+      changes.push([monitor.isNearFloor, copyLimitBytes(monitor.report() as DiskReport) / mebibyte]),
+    );
+    for (const free of [8, 5, 4.5, 3, 7, 8]) await leave(free * mebibyte);
+    expect(changes).toEqual([
+      [true, 1],
+      [true, 1.5],
+      [true, 3],
+      [false, 4],
+    ]);
   });
 
   it('is noticed between two periodic measurements when much is written', async () => {
@@ -141,6 +156,30 @@ describe('the report', () => {
     while (await reserve.release('partitions'));
     await leave(20 * mebibyte);
     expect(monitor.report()).toMatchObject({ isFull: false, isRejecting: false, isLow: false });
+  });
+
+  it('says how much space a full disk needs', async () => {
+    const { monitor, leave } = await setUp(4_000_000);
+    await leave(0);
+    await leave(4_500_000);
+    expect(describeDisk(monitor.report() as DiskReport)).toMatch(/is full: 4.5 MB .* records again with 5 MB free/);
+  });
+
+  it.each([
+    [10, true],
+    [40, false],
+  ])('with two replicas of %d MiB on 100 MiB, blames other files: %s', async (mebibytes, isBlamed) => {
+    const { monitor, leave } = await setUp(-1, 100 * mebibyte, mebibytes * mebibyte);
+    await leave(0);
+    const blame = /most of the space \(.* MB\) is taken by other files/;
+    expect(blame.test(describeDisk(monitor.report() as DiskReport))).toBe(isBlamed);
+  });
+
+  it('counts the files that were kept of a damaged journal', async () => {
+    const disk = createMemoryDisk({ directories: ['/data/journal'] });
+    await replaceFile(disk, '/data/journal/83cb1ea0a65a85bb.0.kept', new Uint8Array(300));
+    await replaceFile(disk, '/data/journal/4f70cfd5791b850e.0', new Uint8Array(50));
+    expect(await measureSetAside(disk, '/data')).toEqual({ orphanBytes: 0, damagedBytes: 300 });
   });
 
   it('names the files that no retention frees, until they are removed', async () => {

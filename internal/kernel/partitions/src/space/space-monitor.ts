@@ -1,4 +1,4 @@
-import { type DiskReport, describeFullDisk, needsAttention } from '@streambus/broker-api';
+import { type DiskReport, describeFullDisk, needsAttention, resumeFactor } from '@streambus/broker-api';
 import type { Partition } from '@streambus/replication';
 import { type Clock, Listeners, type Logger, reportIfProgrammingError, type Timer } from '@streambus/runtime';
 import type { SetAsideSizes } from './set-aside.ts';
@@ -15,8 +15,6 @@ const farBytes = 8 * 1024 ** 3;
 const responseTimeoutMs = 1000;
 /** An older measurement says nothing about the disk. */
 const staleAfterMs = 3 * farIntervalMs;
-/** Records are accepted again at this multiple of the floor, so that the state does not flap. */
-const resumeFactor = 1.25;
 /** A disk with this multiple of the floor can take over from a full one. */
 const ampleFactor = 2;
 const recountAfterMs = 30_000;
@@ -104,6 +102,12 @@ export class SpaceMonitor {
     return this.#isFull && !this.#isStale;
   }
 
+  /** Whether the disk is full, or has too little space above the floor to take over from a full one. */
+  get isNearFloor(): boolean {
+    const { freeBytes = 0, floorBytes = 0 } = this.#measured ?? {};
+    return !this.#isStale && (this.#isFull || freeBytes < ampleFactor * floorBytes);
+  }
+
   get #isStale(): boolean {
     return this.#dependencies.clock.monotonicMs() - this.#measuredMs >= staleAfterMs;
   }
@@ -138,7 +142,7 @@ export class SpaceMonitor {
     await this.#growing;
   }
 
-  /** Calls the listener when {@link isFull} has changed. @returns a function that removes it */
+  /** Calls the listener when {@link isFull} or {@link isNearFloor} has changed. @returns a function that removes it */
   onChange(listener: () => void): () => void {
     return this.#listeners.add(listener);
   }
@@ -240,7 +244,7 @@ export class SpaceMonitor {
     const use = { ...this.#countReplicas(freeBytes, nowMs), totalBytes };
     const floorBytes = diskFreeMinBytes < 0 ? automaticFloorBytes(use) : diskFreeMinBytes;
     // After a stale measurement, the disk becomes full again.
-    const wasFull = this.isFull;
+    const { isFull: wasFull, isNearFloor: wasNearFloor } = this;
     this.#measured = { ...space, floorBytes };
     if (this.#isFull || lacksInodes(space)) this.#explainedUntilMs = nowMs + nearIntervalMs;
     this.#measuredMs = nowMs;
@@ -250,6 +254,7 @@ export class SpaceMonitor {
     const usableBytes = freeBytes - reserve.releasedBytes;
     const isFull = usableBytes < (this.#isFull ? resumeFactor * floorBytes : floorBytes);
     if (isFull !== wasFull || isFull !== this.#isFull) this.#setFull(isFull);
+    else if (this.isNearFloor !== wasNearFloor) this.#listeners.tell((listener) => listener());
     this.#creditBytes = Math.max((usableBytes - floorBytes) / 4, floorBytes / 8);
     this.#growing ??= reserve
       .grow(wantedReserveBytes(use), freeBytes - floorBytes, wantedDelayBytes(use))

@@ -1,35 +1,41 @@
 import { reportIfProgrammingError } from '@streambus/runtime';
-import type { DiskReliefDependencies } from './disk-relief.ts';
+import type { DiskRelief, DiskReliefDependencies } from './disk-relief.ts';
 
 /**
- * Relieves the disk whenever it is full. The code for that is loaded at the first need.
+ * Relieves the disk whenever it is full or near the floor. The code for that is loaded at the first need.
  *
  * @returns a function that stops it, and resolves when nothing is running
  */
 export function startDiskRelief(dependencies: DiskReliefDependencies): () => Promise<void> {
   const { disks, logger } = dependencies;
   const stopping = new AbortController();
-  let running: Promise<void> | undefined;
-  const relieve = async (): Promise<void> => {
-    const { relieveFullDisk } = await import('./disk-relief.ts');
-    while (disks.monitor.isFull && !stopping.signal.aborted) await relieveFullDisk(dependencies, stopping.signal);
+  const running = new Map<'freeSpace' | 'handOver', Promise<void>>();
+  let relief: DiskRelief | undefined;
+  const runWhile = (task: 'freeSpace' | 'handOver', isNeeded: () => boolean): void => {
+    if (!isNeeded() || running.has(task)) return;
+    const run = async (): Promise<void> => {
+      const { DiskRelief } = await import('./disk-relief.ts');
+      relief ??= new DiskRelief(dependencies);
+      while (isNeeded() && !stopping.signal.aborted) await relief[task](stopping.signal);
+    };
+    const ended = run().catch((thrown: unknown) => {
+      reportIfProgrammingError(thrown);
+      logger.error({ err: thrown }, 'cannot relieve the full disk');
+    });
+    running.set(
+      task,
+      ended.finally(() => running.delete(task)),
+    );
   };
   const check = (): void => {
-    if (!disks.monitor.isFull) return;
-    running ??= relieve()
-      .catch((thrown: unknown) => {
-        reportIfProgrammingError(thrown);
-        logger.error({ err: thrown }, 'cannot relieve the full disk');
-      })
-      .finally(() => {
-        running = undefined;
-      });
+    runWhile('freeSpace', () => disks.monitor.isNearFloor);
+    runWhile('handOver', () => disks.monitor.isFull);
   };
   const stopListening = disks.monitor.onChange(check);
   check();
   return async () => {
     stopListening();
     stopping.abort();
-    await running;
+    await Promise.all(running.values());
   };
 }

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { CliError } from '../base/errors.ts';
 import { requireHealthy } from '../commands/cluster/check-health.ts';
 import { findTightBudgets } from './budgets.ts';
-import { readDisks } from './disks.ts';
+import { type DiskDescription, readDisks, requireDiskSpace } from './disks.ts';
 
 const brokers = [{ id: 1, status: 'active' }] as const;
 
@@ -22,4 +22,27 @@ it('--check fails when disks or budgets are unknown', async () => {
 
 it('--check passes for a broker without a disk', async () => {
   await expect(check(async () => ({ isMeasured: false, disks: [], budgets: [] }))).resolves.toBeUndefined();
+});
+
+const fullDisk = (freeBytes: number, topicBytes: number): DiskDescription => ({
+  broker: 1,
+  path: '/data',
+  totalBytes: 400_000_000,
+  freeBytes,
+  floorBytes: 20_000_000,
+  isFull: true,
+  fullInMs: 0,
+  largestTopics: [{ name: 'orders', sizeBytes: topicBytes }],
+  problem: 'full',
+});
+
+it('says how little of a partition must be kept on a disk that records have filled', () => {
+  expect(() => requireDiskSpace([fullDisk(16_000_000, 380_000_000)])).toThrow('keep less than 8 MB of one partition');
+});
+
+it.each([
+  ['other files have filled the disk', fullDisk(0, 40_000_000)],
+  ['writes fail far above the floor', fullDisk(100_000_000, 290_000_000)],
+])('does not say so if %s', (_, disk) => {
+  expect(() => requireDiskSpace([disk])).toThrow('or delete records; see');
 });

@@ -1,4 +1,13 @@
-import { type DiskReport, describeDisk, describeDisks, needsAttention, refusesRecords } from '@streambus/broker-api';
+import {
+  copyLimitBytes,
+  type DiskReport,
+  describeDisk,
+  describeDisks,
+  formatBytes,
+  needsAttention,
+  refusesRecords,
+  resumeFactor,
+} from '@streambus/broker-api';
 import { manualPage } from '@streambus/runtime';
 import { CliError } from '../base/errors.ts';
 import type { BrokerDescription } from './described-cluster.ts';
@@ -59,11 +68,23 @@ export function formatUnknownDisks(unknown: readonly number[]): string {
 
 /** @throws CliError if a broker refuses records */
 export function requireDiskSpace(disks: readonly DiskDescription[]): void {
-  const full = disks.filter(({ isFull }) => isFull).map(({ broker }) => broker);
+  const fullDisks = disks.filter(({ isFull }) => isFull);
+  const full = fullDisks.map(({ broker }) => broker);
   if (full.length === 0) return;
   const subject = full.length === 1 ? `broker ${full[0]} refuses` : `brokers ${full.join(', ')} refuse`;
+  const limits = fullDisks.filter(isFilledByTopics).map(copyLimitBytes);
+  const hint =
+    limits.length === 0
+      ? ''
+      : `. If deleting frees nothing, keep less than ${formatBytes(Math.min(...limits))} of one partition`;
   throw new CliError(
     'CLI_FAILED',
-    `${subject} records because the disk is full: shorten the retention of the largest topics, delete records, or enlarge the disk; see ${manualPage('guides/disk-full')}`,
+    `${subject} records because the disk is full: remove other files, enlarge the disk, shorten the retention of the largest topics, or delete records${hint}; see ${manualPage('guides/disk-full')}`,
   );
+}
+
+/** Whether records have taken the disk below its floor, rather than other files, a quota or a lack of inodes. */
+function isFilledByTopics({ totalBytes, freeBytes, floorBytes, largestTopics }: DiskDescription): boolean {
+  const topicBytes = largestTopics.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
+  return freeBytes < resumeFactor * floorBytes && 2 * topicBytes >= totalBytes - freeBytes;
 }
