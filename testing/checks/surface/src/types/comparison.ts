@@ -67,6 +67,11 @@ export class Comparison {
     if (old === undefined || now === undefined || old.id === now.id || isOpen(old)) return [];
     // The parameters of a callback that is passed to an `any` have no type, which `noImplicitAny` refuses.
     if (flow === 'received' && (now.flags & TypeFlags.Any) !== 0) return [' is now any'];
+    // A program may receive either branch of a conditional type.
+    if (flow === 'received' && (now.flags & TypeFlags.Conditional) !== 0) {
+      const branches = this.#checker.getBaseConstraintOfType(now);
+      return branches === undefined || isOpen(branches) ? [] : this.#compare(old, branches, flow);
+    }
     if (isOpen(now)) return [];
     const pair = { old, now, flow };
     const known = this.#known.get(keyOf(pair));
