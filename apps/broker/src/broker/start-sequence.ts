@@ -1,7 +1,13 @@
 import { openPeerTls } from '@streambus/authentication';
 import { openRemoteStorage } from '@streambus/backup/service';
 import type { PeerHandler } from '@streambus/broker-api';
-import { clusterFinder, clusterIdOf, openDataDirectory, waitForMetadataLevel } from '@streambus/cluster';
+import {
+  clusterFinder,
+  clusterIdOf,
+  explainRemoval,
+  openDataDirectory,
+  waitForMetadataLevel,
+} from '@streambus/cluster';
 import type { MetadataStore } from '@streambus/metadata';
 import { observeBroker, observeReplicas, watchProgrammingErrors } from '@streambus/monitoring';
 import { registry } from '@streambus/registry/service';
@@ -26,12 +32,15 @@ export async function runStartSequence(foundation: Foundation, observer: BrokerO
   closers.add(watchProgrammingErrors(metrics.programmingErrors, ports));
   const { dataDirectory, listeners, security } = await acquireResources(foundation);
 
-  const quorum = await joinQuorum(foundation, dataDirectory, security, listeners.clients.endpoints);
+  const rethrow = (thrown: unknown): never => {
+    throw explainRemoval(thrown, dataDirectory.identity);
+  };
+  const quorum = await joinQuorum(foundation, dataDirectory, security, listeners.clients.endpoints).catch(rethrow);
   const { store } = quorum;
   observer.onQuorum?.(quorum);
   const watch = observeReplicas(quorum, metrics.replication, ports);
   closers.add(() => watch.stop());
-  const member = await register(foundation, dataDirectory, quorum);
+  const member = await register(foundation, dataDirectory, quorum).catch(rethrow);
 
   const { path, identity } = dataDirectory;
   const remote = await openRemoteStorage(

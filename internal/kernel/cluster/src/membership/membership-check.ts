@@ -18,6 +18,7 @@ import type { DataDirectory, DirectoryIdentity } from '../data-directory/data-di
 import { supersedes } from '../data-directory/recoveries.ts';
 import type { BrokerAddresses } from './broker-addresses.ts';
 import type { JoinResponse, SendJoinRequest } from './join-protocol.ts';
+import { describeRemoval } from './removal.ts';
 
 export interface MembershipCheckDependencies {
   readonly dataDirectory: Pick<DataDirectory, 'identity'>;
@@ -221,7 +222,7 @@ function whyNotMember(
     return `broker ${nodeId} forms cluster ${clusterId}, but ${other} at ${formatSocketAddress(address)} belongs to cluster ${response.clusterId}; to join that cluster, start it with --join instead of --peers and with an empty data.dir`;
   }
   if (response.isMember) return undefined;
-  return `broker ${nodeId} was removed from cluster ${clusterId}, according to ${other}; to add it again, start it with --join and an empty data.dir`;
+  return describeRemoval({ nodeId, clusterId }, other);
 }
 
 /** Whether this broker is a member and has a connection to the leader. */
