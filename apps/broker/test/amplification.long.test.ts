@@ -195,7 +195,9 @@ it.skipIf(process.platform !== 'linux')(
       for (let round = 0; round < 100 && !broker.log().includes(refusal); round++)
         await Promise.all(times(50, (index) => create(`${round}-${index}`.padEnd(30_000, 'x'))));
       expect(broker.log()).toContain(refusal);
-      expect(await create('y'.repeat(30_000))).toBe('COORDINATOR_NOT_AVAILABLE');
+      expect(await create('100-0'.padEnd(30_000, 'x'))).toBe('COORDINATOR_NOT_AVAILABLE');
+      // Names with another prefix may use the reserve.
+      expect(await create('y'.repeat(30_000))).toBe('NONE');
       expect(await create('first')).toBe('NONE');
     }
     let text = '{"id":';
