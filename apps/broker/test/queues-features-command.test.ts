@@ -131,6 +131,9 @@ it('warns before an id retries or discards a superseded failure, and names its r
     stderr: expect.stringContaining('skipped 1 job'),
   });
   const [{ ref }] = JSON.parse((await run('jobs', name, '--state', 'failed', '--json')).stdout);
+  expect((await run('jobs', name, '--state', 'failed')).stdout).toMatch(
+    new RegExp(`SUPERSEDED +REF\\n.* yes +${ref}\\n`),
+  );
   const stderr = expect.stringMatching(`superseded.* its ref ${ref}`);
   for (const verb of ['retry', 'discard'])
     expect(await run(verb, name, 'a', '--strict')).toMatchObject({ code: 2, stdout: '', stderr });

@@ -7,11 +7,8 @@ import { warnOrRefuse } from '../support/options/strict.ts';
 type Settings = Pick<ClientSettings, 'strict'>;
 
 /** Returns the signal among the last arguments of a call. Anything else there is reported, since it has no effect. */
-export function signalIn(
-  settings: Settings,
-  method: string,
-  [options, ...rest]: readonly unknown[],
-): AbortSignal | undefined {
+export function signalIn(settings: Settings, method: string, extra: readonly unknown[]): AbortSignal | undefined {
+  const [options, ...rest] = withoutIteration(extra);
   const report = (message: string): void => warnOrRefuse(settings, invalid(message));
   if (rest.some((each) => each !== undefined)) report(`${method} of a queue takes no argument after its options`);
   if (options === undefined) return undefined;
@@ -29,8 +26,18 @@ export function signalIn(
 
 /** Reports the arguments that a call ignores. @param rule - such as `pause takes no argument` */
 export function reportExtra(settings: Settings, extra: readonly unknown[], rule: string): void {
-  for (const each of extra) refuseKey(rule, each);
-  if (extra.some((each) => each !== undefined)) warnOrRefuse(settings, invalid(rule));
+  const ignored = withoutIteration(extra);
+  for (const each of ignored) refuseKey(rule, each);
+  if (ignored.some((each) => each !== undefined)) warnOrRefuse(settings, invalid(rule));
+}
+
+/** Removes the index or key, and the collection, that `map` and `forEach` pass to a callback after the element. */
+function withoutIteration(extra: readonly unknown[]): readonly unknown[] {
+  const [key, collection] = extra.slice(-2);
+  const isIteration = Array.isArray(collection)
+    ? typeof key === 'number' && key in collection
+    : (collection instanceof Set || collection instanceof Map) && collection.has(key);
+  return isIteration ? extra.slice(0, -2) : extra;
 }
 
 /** A call that is meant for the jobs of one tenant must not affect or return those of all. */

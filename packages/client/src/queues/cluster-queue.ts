@@ -1,4 +1,4 @@
-import { backoffMs, delay, fallbackTo, is, showValue } from '@streambus/runtime';
+import { backoffMs, delay, fallbackTo, is, showValue, warnOnce } from '@streambus/runtime';
 import {
   cancelJobs,
   cancelNamedJob,
@@ -8,7 +8,7 @@ import {
   getNamedJob,
   listJobs,
   promoteNamedJob,
-  retryFailedJobs,
+  retryAndCountSkipped,
   retryJob,
   type StoredJob,
 } from '../admin/operations/jobs.ts';
@@ -279,7 +279,13 @@ export class ClusterQueue implements QueueWithResults {
       extra,
       'retryFailed takes no argument, and retries all failed jobs; for one, call retry() on the job that get(id) returns',
     );
-    return await this.#calls.call('retry the failed jobs of', (transport) => retryFailedJobs(transport, this.name));
+    const retry = (transport: AdminTransport) => retryAndCountSkipped(transport, this.name);
+    const { changed, skipped } = await this.#calls.call('retry the failed jobs of', retry);
+    if (skipped > 0)
+      warnOnce(
+        `retryFailed has skipped failed jobs of the queue ${this.name} whose id a later job has used; failed() lists them, each with retry() and delete()`,
+      );
+    return changed;
   }
 
   async clear(state: Exclude<JobStatus['state'], 'active'>, ...extra: unknown[]): Promise<number> {
@@ -333,6 +339,7 @@ export class ClusterQueue implements QueueWithResults {
       ...job,
       state,
       failedAt: new Date(failedMs ?? addedMs),
+      ...(stored.isSuperseded && { isSuperseded: true }),
       error: job.error ?? { name: 'Error', message: 'the worker has reported no error', stack: undefined },
       // Cached metadata may be that of a deleted queue, whose refs would then name the jobs of its successor.
       retry: () => this.#calls.callForJob('retry a job of', (_, uncached) => retryJob(uncached, this.name, ref)),

@@ -206,6 +206,8 @@ export interface FailedJob<Data = unknown, Progress = unknown> extends QueuedJob
   readonly state: 'failed';
   readonly failedAt: Date;
   readonly error: JobError;
+  /** Set if a later job with its id has completed or failed. `get` and `retryFailed` then skip this one. */
+  readonly isSuperseded?: boolean | undefined;
   /** Makes the job wait again, with all of its attempts. `id-taken`: a newer job has its id. */
   retry(): Promise<'retried' | 'id-taken' | 'not-found'>;
   /** Removes the job. */
@@ -266,6 +268,9 @@ export interface QueueStatus {
  *
  * A position such as `@0-42` is the id of a job that was added without one, and names no other job.
  *
+ * A method with {@link QueueCallOptions} also has a signature without them, so that it can be a callback, as in
+ * `ids.map(queue.cancel.bind(queue))`.
+ *
  * The calls of one client for the same id or schedule take effect in their order, even if they are not awaited.
  *
  * @typeParam Input - the data that `add` takes
@@ -291,8 +296,10 @@ export interface Queue<Input = unknown, Output = Input, Result = unknown, Progre
    * that waits for that job is removed.
    */
   cancel(id: string, options?: QueueCallOptions): Promise<'cancelled' | 'active' | 'not-found'>;
+  cancel(id: string): Promise<'cancelled' | 'active' | 'not-found'>;
   /** Makes a delayed job due now. */
   promote(id: string, options?: QueueCallOptions): Promise<'promoted' | 'not-found'>;
+  promote(id: string): Promise<'promoted' | 'not-found'>;
   /** The latest job with this id, if it is unfinished, has failed, or has completed within its `keepMs`. */
   get(id: string, options: QueueCallOptions | undefined): Promise<JobStatus<Input, Result, Progress> | undefined>;
   /** The same, typed for a queue that keeps no completed jobs. */
@@ -325,15 +332,20 @@ export interface Queue<Input = unknown, Output = Input, Result = unknown, Progre
   /** Deletes a schedule. @returns whether it existed */
   unschedule(name: string): Promise<boolean>;
   schedules(options?: QueueCallOptions): Promise<QueueSchedule[]>;
+  schedules(): Promise<QueueSchedule[]>;
   counts(options?: QueueCallOptions): Promise<JobCounts>;
+  counts(): Promise<JobCounts>;
   status(options?: QueueCallOptions): Promise<QueueStatus>;
+  status(): Promise<QueueStatus>;
   /** Lists the jobs in a state. Jobs that change their state meanwhile may be missing; above 500,000, one may appear twice. */
   jobs(state: JobState, options?: QueueCallOptions): AsyncIterable<QueuedJob<Input, Progress>>;
   jobs(state: JobState | 'completed', options?: QueueCallOptions): AsyncIterable<JobStatus<Input, Result, Progress>>;
+  jobs(state: JobState): AsyncIterable<QueuedJob<Input, Progress>>;
   failed(options?: QueueCallOptions): AsyncIterable<FailedJob<Input, Progress>>;
+  failed(): AsyncIterable<FailedJob<Input, Progress>>;
   /**
    * Retries the failed jobs, except those whose id is taken, or was used by a later job that has run to its end. Below metadata level 16, it retries the last
-   * failure of each free id. @returns the number of retried jobs
+   * failure of each free id. It warns once if it skips any. @returns the number of retried jobs
    */
   retryFailed(): Promise<number>;
   /** Removes all jobs in a state. It refuses a further argument that may select only some. @returns their number */

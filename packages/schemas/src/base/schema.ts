@@ -102,4 +102,6 @@ export interface Schema {
    * @param name - the type name to use if the schema has none
    */
   formatTypes(name?: string, options?: TypeOptions): string;
+  /** The same without options, so that it can be a callback of `map`. */
+  formatTypes(name?: string): string;
 }

@@ -116,7 +116,9 @@ export class JsonSchema implements Schema {
     return createJsonExample(this.root);
   }
 
-  formatTypes(name = 'Value', options: TypeOptions = {}): string {
+  formatTypes(name = 'Value', optionsOrIndex: TypeOptions | number = {}): string {
+    // `map` passes an index.
+    const options = typeof optionsOrIndex === 'number' ? {} : optionsOrIndex;
     checkFields('formatTypes', options, {
       message: is.optional(is.string),
       requireDefaults: is.optional(is.boolean),

@@ -129,3 +129,8 @@ it('plainNumbers leaves out bigint, except for integers that may be large', () =
   );
   expect(schema.formatTypes('Order')).toContain('price?: number | bigint;');
 });
+
+it('formatTypes can be a callback of map', () => {
+  const schema = parseSchema('JSON', '{"type":"string"}');
+  expect(['Name'].map(schema.formatTypes.bind(schema))).toEqual([schema.formatTypes('Name')]);
+});

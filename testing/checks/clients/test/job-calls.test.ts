@@ -3,7 +3,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { type Attempt, connect, RetryAfter } from '@streambus/client';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, expectTypeOf, it } from 'vitest';
 import { collect, collectWarnings, createHeldHandler, noJobs, quiet, startJobBroker } from './support/job-queues.ts';
 
 const call = (target: object, method: string, ...args: unknown[]): Promise<unknown> =>
@@ -33,6 +33,25 @@ describe('arguments that a call ignores', () => {
       await call(lenient, method, ...args);
     }
     expect(warnings).toEqual(mistakes.map(([, , message]) => expect.stringContaining(message)));
+  });
+
+  it('do not include what map and forEach pass to a method', async () => {
+    const { cluster } = await startJobBroker({ strict: true });
+    const mails = cluster.queue('mails');
+    const ids = ['a', 'b'];
+    for (const id of ids) await mails.add(1, { id, delayMs: 3_600_000 });
+    expect(await Promise.all(ids.map(mails.get.bind(mails)))).toMatchObject([{ id: 'a' }, { id: 'b' }]);
+    expect(await Promise.all(ids.map(mails.promote.bind(mails)))).toEqual(['promoted', 'promoted']);
+    const listings = (['waiting', 'failed'] as const).map(mails.jobs.bind(mails));
+    expect(await Promise.all(listings.map(collect))).toMatchObject([{ length: 2 }, []]);
+    expect(await Promise.all(ids.map(mails.unschedule.bind(mails)))).toEqual([false, false]);
+    expect(await Promise.all(['a'].map(mails.cancel.bind(mails)))).toEqual(['cancelled']);
+    new Set(['b']).forEach(mails.cancel.bind(mails));
+    expect(await mails.get('b')).toBeUndefined();
+    await expect(Promise.all(ids.map(mails.retryFailed.bind(mails)))).rejects.toThrow('takes no argument');
+    for (const method of [mails.counts, mails.status, mails.schedules, mails.failed])
+      expectTypeOf(method).toExtend<(value: string) => unknown>();
+    await expect(call(mails, 'cancel', { id: 'a' })).rejects.toThrow('the id of the job is an object;');
   });
 
   it('make clear delete nothing if they may select some jobs', async () => {

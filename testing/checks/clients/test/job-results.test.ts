@@ -1,6 +1,15 @@
 import { JobResultError } from '@streambus/client';
 import { expect, it } from 'vitest';
-import { collect, createHeldHandler, drain, hourMs, noJobs, quiet, startJobBroker } from './support/job-queues.ts';
+import {
+  collect,
+  collectWarnings,
+  createHeldHandler,
+  drain,
+  hourMs,
+  noJobs,
+  quiet,
+  startJobBroker,
+} from './support/job-queues.ts';
 
 it('keeps a completed job and its result for keepMs, outside the counts', async () => {
   const { broker, cluster, connect } = await startJobBroker();
@@ -113,7 +122,10 @@ it('shows the success of an id that has failed before', async () => {
     await reports.add(data, { id: 'a' });
     await drain(broker, reports);
   }
+  const warnings = collectWarnings();
   expect([await reports.result('a'), await reports.retryFailed()]).toEqual(['new', 0]);
+  expect(warnings).toEqual([expect.stringContaining('retryFailed has skipped failed jobs of the queue reports')]);
+  expect(await collect(reports.failed())).toMatchObject([{ data: 'old', isSuperseded: true }]);
 });
 
 it('retries or deletes one failed job through get', async () => {

@@ -10,7 +10,7 @@ import {
   type StoredJobState,
   storedJobStates,
 } from '@streambus/kafka';
-import { warnOnce } from '@streambus/runtime';
+import { showValue, warnOnce } from '@streambus/runtime';
 import { ClientError, invalid } from '../../support/errors/client-error.ts';
 import type { TopicMetadata } from './metadata.ts';
 import { callQueue, findQueue, type QueuePartition, type QueueResponse, requireJobFeatures } from './queues.ts';
@@ -215,6 +215,11 @@ export function retryFailedJobs(transport: AdminTransport, name: string): Promis
   return changeAll(transport, name, 'retry', 'failed');
 }
 
+/** Like {@link retryFailedJobs}, and also counts the failed jobs that it leaves. */
+export function retryAndCountSkipped(transport: AdminTransport, name: string): Promise<ChangeCounts> {
+  return changeAndCount(transport, name, 'retry', 'failed');
+}
+
 /** @returns the number of deleted jobs */
 export function deleteFailedJobs(transport: AdminTransport, name: string): Promise<number> {
   return changeAll(transport, name, 'delete', 'failed');
@@ -252,7 +257,7 @@ async function changeFailed(
 ): Promise<Change> {
   const change = await changeOne(transport, name, action, { id, isExact: !String(id).startsWith('@') });
   if (change.changed || change.superseded === undefined) return change;
-  const message = `a later job has superseded the failed job ${JSON.stringify(id)} of ${name}, so its data may be outdated; to ${action} it anyway, name it by its ref ${change.superseded}`;
+  const message = `a later job has superseded the failed job ${JSON.stringify(id)} of ${name}, so its data may be outdated; its ref ${change.superseded} names it without this check`;
   if (options?.onProblem) options.onProblem(invalid(message));
   else warnOnce(`an id has named a superseded failure of the queue ${name}; name such a job by its ref`);
   return await changeOne(transport, name, action, { id });
@@ -283,20 +288,30 @@ async function changeOne(transport: AdminTransport, name: string, action: QueueA
   throw new ClientError(code, message, { cause, outcome: 'unknown', retriable, kafkaCode, kafkaMessage });
 }
 
-async function changeAll(
+interface ChangeCounts {
+  changed: number;
+  skipped: number;
+}
+
+async function changeAll(...call: Parameters<typeof changeAndCount>): Promise<number> {
+  return (await changeAndCount(...call)).changed;
+}
+
+async function changeAndCount(
   transport: AdminTransport,
   name: string,
   action: QueueAction,
   state: StoredJobState,
-): Promise<number> {
+): Promise<ChangeCounts> {
   const code = codeOf(state);
   const queue = await findQueue(transport, name);
   if (state === 'completed') requireJobFeatures(queue, 'completed jobs');
-  let total = 0;
+  const total = { changed: 0, skipped: 0 };
   for (const led of queue.partitions) {
     for (let fromOffset = 0; fromOffset >= 0; ) {
-      const { changed, nextOffset } = await callQueue(transport, led, action, { state: code, fromOffset });
-      total += changed;
+      const { changed, skipped, nextOffset } = await callQueue(transport, led, action, { state: code, fromOffset });
+      total.changed += changed;
+      total.skipped += skipped;
       fromOffset = nextOffset;
     }
   }
@@ -312,7 +327,7 @@ interface JobLocation {
 
 /** An id may be in any partition, because producers choose it. */
 async function locate(transport: AdminTransport, name: string, { id, isExact = false }: JobName): Promise<JobLocation> {
-  if (typeof id !== 'string') throw invalid(`the id of the job is ${String(id)}; it must be a string`);
+  if (typeof id !== 'string') throw invalid(`the id of the job is ${showValue(id)}; it must be a string`);
   const queue = await findQueue(transport, name);
   const [, idOrPosition = id, mark = markOf(queue)] = /^(@\d+-\d+)-([^-]{8})$/.exec(id) ?? [];
   const position = parseJobRef(idOrPosition);

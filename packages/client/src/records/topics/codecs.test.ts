@@ -38,7 +38,7 @@ it.each([
 });
 
 it('names an invalid option, and ignores the index that map passes', () => {
-  expect([z.string()].map(json as (schema: StandardSchema) => unknown)).toHaveLength(1);
+  expect([z.string()].map(json)).toHaveLength(1);
   expect(() => json(z.string(), { strip: 'no' as never })).toThrow('strip of json is "no"');
 });
 

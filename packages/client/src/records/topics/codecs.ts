@@ -66,13 +66,13 @@ const readJsonOptions = defineOptions<JsonOptions>(
  * is sent unchanged, with one warning. With `strict` or `strip: true` it is refused.
  *
  * @param schema - any Standard Schema. Without one, `json<Order>()` only names the type
+ * @param options - a number is ignored, because `schemas.map(json)` passes an index
  */
 export function json<Output = unknown, Input = Output>(
   schema?: StandardSchema<Input, Output>,
-  options?: JsonOptions,
+  options?: JsonOptions | number,
 ): Codec<Input, Output> {
-  // `schemas.map(json)` passes an index.
-  const own = readJsonOptions(isIndex(options) ? undefined : options);
+  const own = readJsonOptions(isIndex(options) ? undefined : (options as JsonOptions | undefined));
   if (schema === undefined)
     return {
       encode(value, context) {

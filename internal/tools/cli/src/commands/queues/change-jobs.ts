@@ -121,7 +121,7 @@ async function explainSkipped({ stderr }: CliContext, transport: AdminTransport,
   const { failed } = (await describeQueue(transport, queue)).counts;
   if (failed > 0)
     stderr.write(
-      `streambus: warning: skipped ${countJobs(failed)} whose id a later job has used; retry or discard such a job by its ref\n`,
+      `streambus: warning: skipped ${countJobs(failed)} whose id a later job has used; retry or discard such a job by its ref, which "queues jobs --state failed" shows\n`,
     );
 }
 

@@ -71,6 +71,7 @@ function pageReader(queue: string, { state, byTime, search }: JobsOptions): Read
 
 /** Further columns come last, and only if a job has a value for them. */
 function columnsOf(state: StoredJobState, jobs: readonly ShownJob[]): readonly Column[] {
+  const hasSuperseded = jobs.some(({ isSuperseded }) => isSuperseded);
   const optional: readonly Column[] = [
     ['CAUSE', ({ error }) => cut(error?.cause)],
     ['KEY', ({ key }) => key],
@@ -79,6 +80,8 @@ function columnsOf(state: StoredJobState, jobs: readonly ShownJob[]): readonly C
     ['HOLD', ({ hold, isHeld }) => (hold === null ? (isHeld ? 'held' : null) : `holds its ${hold}`)],
     ['CRASHES', ({ crashes }) => (crashes ? String(crashes) : null)],
     ['WORKER', workerOf],
+    ['SUPERSEDED', ({ isSuperseded }) => (isSuperseded ? 'yes' : null)],
+    ['REF', ({ ref }) => (hasSuperseded ? ref : null)],
   ];
   return [
     ['ID', ({ id }) => id],
