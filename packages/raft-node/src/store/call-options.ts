@@ -1,5 +1,6 @@
 import { type Clock, checkArgument, is, type Rule } from '@streambus/runtime';
 import { optionalSignal } from '../api/call-options.ts';
+import { RaftNodeError } from '../errors/errors.ts';
 import type { StoreCallOptions } from './api.ts';
 import type { Wait } from './calls.ts';
 
@@ -28,13 +29,26 @@ export function withDeadline<Result>(
 ): Promise<Result> {
   if (timeoutMs === Number.POSITIVE_INFINITY || signal?.aborted) return run(signal === undefined ? {} : { signal });
   const controller = new AbortController();
-  const timer = clock.setTimer(timeoutMs, () =>
-    controller.abort(new DOMException(`${timeoutMs} ms (timeoutMs) have passed`, 'TimeoutError')),
-  );
+  let timeout: DOMException | undefined;
+  const timer = clock.setTimer(timeoutMs, () => {
+    timeout = new DOMException(`${timeoutMs} ms (timeoutMs) have passed`, 'TimeoutError');
+    controller.abort(timeout);
+  });
+  const nameTimeout = (thrown: unknown): never => {
+    if (timeout === undefined || !(thrown instanceof RaftNodeError) || thrown.cause !== timeout) throw thrown;
+    const { code, message, retriable, outcome, cause } = thrown;
+    throw new RaftNodeError(code, `timed out after ${timeoutMs} ms (timeoutMs): ${message}`, {
+      retriable,
+      outcome,
+      cause,
+    });
+  };
   const onAbort = (): void => controller.abort(signal?.reason);
   signal?.addEventListener('abort', onAbort);
-  return run({ signal: controller.signal }).finally(() => {
-    timer.cancel();
-    signal?.removeEventListener('abort', onAbort);
-  });
+  return run({ signal: controller.signal })
+    .catch(nameTimeout)
+    .finally(() => {
+      timer.cancel();
+      signal?.removeEventListener('abort', onAbort);
+    });
 }

@@ -401,7 +401,14 @@ it('calls end after timeoutMs, and refuse options that they would ignore', async
       store.export(options),
     ]);
   const cases = [
-    [{ timeoutMs: 200 }, { code: 'RAFT_NODE_ABORTED', cause: { name: 'TimeoutError' } }],
+    [
+      { timeoutMs: 200 },
+      {
+        code: 'RAFT_NODE_ABORTED',
+        message: expect.stringContaining('timed out after 200 ms'),
+        cause: { name: 'TimeoutError' },
+      },
+    ],
     [{ timeout: 200 }, { message: expect.stringContaining('has no option timeout;') }],
     [new AbortController().signal, { message: expect.stringContaining('pass { signal }') }],
   ];
