@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { PassThrough } from 'node:stream';
 import { runCommand, startCommand, useBroker } from '@streambus-testing/broker';
 import { afterAll, describe, expect, it } from 'vitest';
 import { makeDirectory } from './cli-process.ts';
@@ -64,7 +65,8 @@ describe('a warning, and an error with --strict', () => {
     command.stdin.write('one\n');
     await expect.poll(() => read(topic)).toBe('one\n');
     command.stop('SIGTERM');
-    expect(await command.ended).toMatchObject({ code, stderr: expect.stringContaining('interrupted by SIGTERM') });
+    const stderr = expect.stringMatching(/interrupted by SIGTERM.*records sent( before)?: 1/);
+    expect(await command.ended).toMatchObject({ code, stderr });
   });
 
   it('a script that removes the ACLs of all users; a terminal is asked', async () => {
@@ -133,4 +135,35 @@ it('mirror status fails without a mirror, and names --allow-none, with which it 
   expect(await run('mirror status --json')).toEqual(failure);
   expect(await run('mirror status --json --allow-none')).toEqual({ code: 0, stdout: '[]\n', stderr: '' });
   expect(await run('mirror status --allow-none')).toEqual({ code: 0, stdout: 'there are no mirrors\n', stderr: '' });
+});
+
+it.each([
+  ['waiting', [], 'one\n', 'two\n'],
+  ['half-a-line', [], 'one\ntw', ''],
+  ['half-a-row', ['--csv'], 'name\none\n"two\n', ''],
+])('produce fails if a signal leaves input of its pipe unsent: %s', async (topic, options, before, after) => {
+  const command = startCommand(['produce', topic, ...options, '--bootstrap', test.broker.bootstrap]);
+  command.stdin.write(before);
+  await expect.poll(() => read(topic)).toContain('one');
+  command.stop('SIGTERM');
+  command.stdin.end(after);
+  const stderr = expect.stringContaining('interrupted by SIGTERM while reading stdin (records sent before: 1)');
+  expect(await command.ended).toMatchObject({ code: 1, stderr });
+  expect(await read(topic)).not.toContain('tw');
+});
+
+it('produce fails if a signal drops the records that it holds to reverse them', async () => {
+  const command = startCommand(['produce', 'held', '--from-json', '--bootstrap', test.broker.bootstrap]);
+  const lines = [2, 1].map((offset) => `${JSON.stringify({ partition: 0, offset, value: 'a' })}\n`);
+  command.stdin.write(lines.join(''));
+  await expect.poll(() => (command.stdin as PassThrough).readableLength).toBe(0);
+  command.stop('SIGTERM');
+  expect(await command.ended).toMatchObject({ code: 1, stderr: expect.stringContaining('records sent before: 0') });
+});
+
+it('acls add warns of a "*" that is not a wildcard, and refuses it with --strict', async () => {
+  const add = 'acls add api --allow write --transactional-id';
+  expect(await run(`${add} api-* --strict`)).toMatchObject({ code: 2 });
+  expect(await run(`${add} api-*`)).toMatchObject({ code: 0, stderr: expect.stringContaining('--prefixed') });
+  for (const name of ['*', 'api- --prefixed']) expect(await run(`${add} ${name} --strict`)).toMatchObject({ code: 0 });
 });

@@ -75,7 +75,7 @@ it('shows what each replica of a partition without a leader has, and elects the 
   expect(rows).toContainEqual(['orders-0', `${complete}`, 'fenced', 'all acknowledged', '?', '?']);
   expect(rows).toContainEqual([
     ...['orders-0', `${behind}`, 'active', 'may lack some', '0', '2'],
-    'would lead; loses no record that is known, and what only others have',
+    'would lead; loses the acknowledged records that only unreachable replicas have',
   ]);
   expect(plan).toContain(`broker ${complete} has every acknowledged record of 1 partition: start it`);
 
@@ -158,6 +158,7 @@ it('says which brokers to start while there are too few for a controller', async
   const reason = /no controller is elected.*; the cluster waits for 2 of 3 voters: .*broker 3 at \S+ is not running/;
   const status = await run(['cluster', 'status']);
   expect([status.code, status.stderr]).toEqual([1, expect.stringMatching(reason)]);
+  expect(status.stderr).toContain('streambus cluster recover');
   expect(status.stdout).toMatch(/controller=none\n.*^1 +active .*^2 +unreachable .*^3 +unreachable /ms);
   expect(JSON.parse((await run(['cluster', 'status', '--json'])).stdout)).toMatchObject({
     controller: -1,

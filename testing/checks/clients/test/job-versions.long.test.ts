@@ -7,6 +7,7 @@ import {
   lastRelease,
   makeTemporaryDirectory,
   runProgram,
+  runStreambus,
   skipMissing,
   startBrokerProcess,
   startBrokerProcesses,
@@ -142,4 +143,52 @@ it('an old standby refuses a queue with completed jobs, serves a plain one, and 
   const reports = standby.queue('reports');
   expect(await vi.waitFor(() => reports.result('done'), { timeout: 120_000, interval: 200 })).toBe('sent');
   expect(await reports.counts()).toEqual({ ...noJobs, waiting: 1 });
+});
+
+it('the mirror commands report the queues that an old standby cannot load, and an upgrade at level 15 repairs them', async (context) => {
+  const binary = await buildRelease(lastRelease).catch((thrown: unknown) => skipMissing(context, thrown));
+  const { broker: source, cluster } = await startJobBroker();
+  const queues = ['mails', 'reports', 'invoices'].map((name) => cluster.queue(name));
+  for (const queue of queues) await queue.add(1, { id: 'next', delayMs: hourMs });
+  await using directory = await makeTemporaryDirectory();
+  const settings = ['upgrade.auto.finalize=false'];
+  await using old = await startBrokerProcess({ dataDir: directory.path, binary });
+  const on =
+    ({ bootstrap }: { readonly bootstrap: string }) =>
+    (...args: string[]) =>
+      runStreambus([...args, '--bootstrap', bootstrap]);
+  const waitOptions = { timeout: 120_000, interval: 500 };
+  await on(old)('mirror', 'create', 'spare', '--from', source.bootstrap, '--all');
+  expect(await vi.waitFor(() => on(old)('mirror', 'status'), waitOptions)).toContain('is complete');
+
+  for (const queue of queues.slice(1)) {
+    await using _worker = queue.work(() => 'sent');
+    await queue.add(2, { id: 'done', keepMs: hourMs, key: 'a' });
+    await expect.poll(() => queue.get('done')).toMatchObject({ state: 'completed' });
+  }
+  const status = await on(old)('mirror', 'status').catch(String);
+  expect(status).toMatch(/exited with 1: mirror spare is incomplete.*cannot load the queue reports.*upgrade/s);
+  expect(status).not.toContain('the queue mails');
+  await on(old)('mirror', 'stop', 'spare', '--topics', 'mails');
+  await expect(on(old)('mirror', 'stop', 'spare', '--topics', 'invoices')).rejects.toThrow(
+    /exited with 1: stopped 1 of 1 .*not all queues can be used.*cannot load the queue invoices/s,
+  );
+
+  await old.stop();
+  await using upgraded = await startBrokerProcess({ dataDir: directory.path, settings });
+  expect(JSON.parse(await on(upgraded)('cluster', 'upgrade', 'status', '--json'))).toMatchObject({ level: 15 });
+  expect(await vi.waitFor(() => on(upgraded)('mirror', 'status'), waitOptions)).toContain('is complete');
+  expect(await on(upgraded)('mirror', 'stop', 'spare')).toContain('all records were copied');
+  await using standby = connect(upgraded.bootstrap);
+  for (const queue of ['reports', 'invoices'].map((name) => standby.queue(name))) {
+    const ran: string[] = [];
+    queue.work(({ id }) => ran.push(id));
+    await queue.promote('next');
+    await expect.poll(() => queue.counts()).toEqual(noJobs);
+    expect(ran).toEqual(['next']);
+  }
+  await on(upgraded)('cluster', 'upgrade', 'finalize');
+  await using finalized = connect(upgraded.bootstrap);
+  const reports = finalized.queue('reports', { keepMs: hourMs });
+  expect(await vi.waitFor(() => reports.result('done'), waitOptions)).toBe('sent');
 });

@@ -23,7 +23,7 @@ import { addConnectionOptions, type ConnectionOptions, readConnection } from '..
 import { failAs } from '../client/refusals.ts';
 import { createTransport } from '../client/transport.ts';
 import { textsOption } from '../options/options.ts';
-import { toWarning } from '../options/strict.ts';
+import { toWarning, warnOrRefuse } from '../options/strict.ts';
 import { type ConfirmOption, confirm } from '../output/confirm.ts';
 import { printResult, type ResultOptions } from '../output/result.ts';
 import { formatTable } from '../output/table.ts';
@@ -79,12 +79,22 @@ function defineAdd(command: Command, context: CliContext): void {
     if (principalOf(user) === 'User:')
       throw new CliError('CLI_USAGE', "the user name is empty; '*' stands for all users");
     const rules = readRules(principalOf(user), options);
+    const starred = rules.find(hasOrdinaryStar);
+    if (starred !== undefined) {
+      const problem = `the "*" of ${JSON.stringify(starred.resourceName)} is not a wildcard, and matches only itself`;
+      warnOrRefuse(context, options, `${problem}; for a prefix, leave it out and add --prefixed`);
+    }
     const transport = createTransport(await readConnection(options, context), 'cannot add ACLs');
     await createAcls(transport, rules).catch(failAs('cannot add ACLs'));
     printResult(context, options, rules, formatRules(rules));
     const note = await noteOnRules(transport, principalOf(user));
     if (note !== undefined) context.stderr.write(`streambus: ${note}\n`);
   });
+}
+
+/** Only the literal name `*` is a wildcard. Unlike topics, other resources may have that character in their names. */
+function hasOrdinaryStar({ resourceName, pattern }: AccessRule): boolean {
+  return resourceName.includes('*') && (resourceName !== '*' || pattern !== 'literal');
 }
 
 function defineList(command: Command, context: CliContext): void {

@@ -75,7 +75,11 @@ function defineStatus(command: Command, context: CliContext): void {
     // Without any report, the cluster may be of an earlier version, or Apache Kafka.
     const diskProblems = formatDiskProblems(disks) + formatUnknownDisks(disks.length === 0 ? [] : unknownDisks);
     printResult(context, options, status, text + diskProblems + formatBudgets(budgets));
-    if (cluster.waitsFor !== null) throw new CliError('CLI_FAILED', describeMissingController(cluster.waitsFor));
+    if (cluster.waitsFor !== null) {
+      // Without a reason, an election is running.
+      const recover = `\nonly if a majority of the voters is lost for good, use "streambus cluster recover": ${manualPage('guides/lost-majority')}`;
+      throw new CliError('CLI_FAILED', describeMissingController(cluster.waitsFor) + (cluster.waitsFor && recover));
+    }
     requireDiskSpace(disks);
     if (options.check === true) requireHealthy({ ...status, unknownBudgets, unknownDisks });
   });

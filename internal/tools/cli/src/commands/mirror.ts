@@ -15,10 +15,12 @@ import {
   isStopped,
   type Mirror,
   type Response,
+  unusableQueue,
   withMessages,
 } from './mirror/output.ts';
 import { call } from './mirror/requests.ts';
 import { formatTopics } from './mirror/topic-table.ts';
+import { withUnusableQueues } from './mirror/unusable-queues.ts';
 import { durationOption } from './queues/control.ts';
 
 const examples = `
@@ -250,8 +252,11 @@ function defineStatus(command: Command, context: CliContext): void {
   addCommonOptions(command);
   command.action(async (name: string | undefined, options: StatusOptions) => {
     const request = { name: name ?? '', settings: [{ key: catchUpOption, value: String(catchUpMs) }] };
-    const { mirrors } = await call(options, context, 'list', 'cannot list mirrors', request);
-    const unhealthy = mirrors.filter((mirror) => !isHealthy(mirror, options.maxLag, context.clock.wallTimeMs()));
+    const listed = await call(options, context, 'list', 'cannot list mirrors', request);
+    const listedMs = context.clock.wallTimeMs();
+    const mirrors: Mirror[] = [];
+    for (const mirror of listed.mirrors) mirrors.push(await withUnusableQueues(options, context, mirror));
+    const unhealthy = mirrors.filter((mirror) => !isHealthy(mirror, options.maxLag, listedMs));
     const text = mirrors
       .map((mirror) => describeStatus(mirror, !unhealthy.includes(mirror)) + formatTopics(mirror))
       .join('');
@@ -293,7 +298,9 @@ function defineStop(command: Command, context: CliContext): void {
   command.action(async (name: string, options: StopOptions) => {
     const topics = options.topics?.split(',').map((topic) => topic.trim()) ?? [];
     const { acceptLoss = false } = options;
-    const { mirror, advice: leftOut } = await stop(options, context, { name, topics, acceptLoss });
+    const { mirror: reported, advice: leftOut } = await stop(options, context, { name, topics, acceptLoss });
+    // Such a queue loses nothing by the stop, so it does not keep the other topics from being written.
+    const mirror = isStopped(reported) ? await withUnusableQueues(options, context, reported) : reported;
     const unverified = options.json ? await findUnverified(options, context, mirror) : [];
     printResult(
       context,
@@ -301,6 +308,8 @@ function defineStop(command: Command, context: CliContext): void {
       { ...mirror, unverified, advice: leftOut },
       describeStop(mirror) + describeFindings({ uncopied: [], advice: leftOut }),
     );
+    if (!acceptLoss && mirror.missing?.some(({ kind }) => kind === unusableQueue))
+      throw new CliError('CLI_FAILED', 'the topics are stopped, but this cluster cannot load all of their queues');
     if (isStopped(mirror)) return;
     const advice =
       acceptLoss || mirror.missing?.length === 0

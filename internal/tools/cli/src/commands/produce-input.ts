@@ -48,6 +48,8 @@ interface Reading {
   readonly onRecord: (record: RecordContent & { readonly line: number }) => Promise<void> | void;
   /** @param kind - of the warnings of one kind, only the first is printed */
   readonly warn?: (text: string, kind?: string) => void;
+  /** Is called whenever the lines that have arrived are used up. @param isOpen - whether a record needs further ones */
+  readonly onLinesUsed?: (isOpen: boolean) => void;
   readonly stop: AbortSignal;
 }
 
@@ -68,7 +70,8 @@ function sourceOf({ name }: Input): string {
   return name === '' ? 'stdin' : `the file ${name}`;
 }
 
-async function readByLine(input: Input, options: ReadOptions, { onRecord, warn, stop }: Reading): Promise<void> {
+async function readByLine(input: Input, options: ReadOptions, reading: Reading): Promise<void> {
+  const { onRecord, onLinesUsed, warn, stop } = reading;
   const { name } = input;
   const { skipLines = 0 } = options;
   const { read, end, isOpen, skippedRows } = createRecordReader(
@@ -120,6 +123,7 @@ async function readByLine(input: Input, options: ReadOptions, { onRecord, warn, 
       for (const record of records) await emit(record);
     }
     if (stop.aborted) return;
+    onLinesUsed?.(isOpen() || joiner.isOpen());
   }
   for (const record of toRecords(() => joiner.end())) await emit(record);
   atLine(place, end);

@@ -3,6 +3,7 @@ import { CliError } from '../base/errors.ts';
 import type { OutgoingRecord, RecordSender } from '../client/record-sender.ts';
 import { toWarning } from '../options/strict.ts';
 import type { Input } from '../records/input.ts';
+import { toLiveInput } from '../records/live-input.ts';
 import { createProgress } from '../records/progress.ts';
 import { bytesOf, type RecordContent } from '../records/record.ts';
 import { type ReadOptions, readRecords } from './produce-input.ts';
@@ -44,7 +45,7 @@ export async function checkFiles(run: ProduceRun): Promise<CheckedFiles> {
         order.add(record);
       };
       await readRecords(input, options, { onRecord, stop });
-      reportInterruption(input, run);
+      rejectInterruption(input, run);
       orders.set(input, order);
     }
   } finally {
@@ -54,28 +55,65 @@ export async function checkFiles(run: ProduceRun): Promise<CheckedFiles> {
   return { orders, lastPartition };
 }
 
-export async function sendAll(run: ProduceRun, orders: FileOrders, sender: RecordSender): Promise<void> {
+/** What was read from the inputs, and has not been passed to the sender. */
+interface Unsent {
+  records: number;
+  /** Whether the lines so far end inside a record, such as an indented JSON document. */
+  hasOpenRecord: boolean;
+}
+
+/**
+ * @returns whether a signal has ended an idle pipe on stdin, all of whose input is sent
+ * @throws CliError if a signal has left input unsent
+ */
+export async function sendAll(run: ProduceRun, orders: FileOrders, sender: RecordSender): Promise<boolean> {
+  const { options, context, stop } = run;
+  let wasIdle = false;
   try {
     await run.review?.report();
     for (const input of run.inputs) {
-      await sendInput(input, orders.get(input), run, sender).catch((thrown) => {
+      const isPipe = input.name === '' && context.stdin.isTTY !== true && context.isStdinFile?.() !== true;
+      const live = isPipe && !options.whole && !options.strict ? toLiveInput(input, context.clock) : undefined;
+      const unsent = { records: 0, hasOpenRecord: false };
+      await sendInput(live ?? input, orders.get(input), run, sender, unsent).catch((thrown) => {
         // A signal ends the reading with an error, and what was read is still sent. The sender repeats its own errors.
-        if (!run.stop.aborted) throw thrown;
+        if (!stop.aborted) throw thrown;
       });
-      reportInterruption(input, run);
+      wasIdle = live?.wasIdle() === true && unsent.records === 0 && !unsent.hasOpenRecord;
+      if (!wasIdle) rejectInterruption(input, run);
     }
   } finally {
     await sender.finish();
   }
+  return wasIdle;
 }
 
-function sendInput(input: Input, order: FileOrder | undefined, run: ProduceRun, sender: RecordSender): Promise<void> {
+function sendInput(
+  input: Input,
+  order: FileOrder | undefined,
+  run: ProduceRun,
+  sender: RecordSender,
+  unsent: Unsent,
+): Promise<void> {
   const { inputs, options, review, context, stop } = run;
   const warn = createWarner(context);
   const source = input.name || 'stdin';
   const read: ReadInput = (onRecord, done) =>
-    readRecords(input, options, { onRecord, warn, stop: done === undefined ? stop : AbortSignal.any([stop, done]) });
-  const send: RecordSender['add'] = (record) => sender.add(inputs.length > 1 ? { ...record, source } : record);
+    readRecords(input, options, {
+      onRecord(record) {
+        unsent.records++;
+        return onRecord(record);
+      },
+      onLinesUsed(isOpen) {
+        unsent.hasOpenRecord = isOpen;
+      },
+      warn,
+      stop: done === undefined ? stop : AbortSignal.any([stop, done]),
+    });
+  const send: RecordSender['add'] = (record) => {
+    unsent.records--;
+    return sender.add(inputs.length > 1 ? { ...record, source } : record);
+  };
   if (review === undefined) return read(send);
   const onReversed = (): void =>
     warn(`${source} is newest first, so it is sent from its last line to its first; --as-is keeps its order`, 'order');
@@ -104,13 +142,10 @@ export function reportProblem({ options, context }: Pick<ProduceRun, 'options' |
   context.stderr.write(`streambus: ${toWarning(problem)}\n`);
 }
 
-/** A signal is an ordinary end of typing, and the only end of a pipe such as that of `tail -f`. It leaves a file incomplete. */
-function reportInterruption({ name }: Input, run: ProduceRun): void {
-  const { context, stop } = run;
+/** A signal is an ordinary end of typing. It leaves any other input incomplete. */
+function rejectInterruption({ name }: Input, { context, stop }: ProduceRun): void {
   if (!stop.aborted || (name === '' && context.stdin.isTTY === true)) return;
-  const problem = `interrupted by ${stop.reason} while reading ${name || 'stdin'}`;
-  if (name !== '' || context.isStdinFile?.() === true) throw new CliError('CLI_FAILED', problem);
-  reportProblem(run, problem);
+  throw new CliError('CLI_FAILED', `interrupted by ${stop.reason} while reading ${name || 'stdin'}`);
 }
 
 /** Prints only the first warning of each kind. */

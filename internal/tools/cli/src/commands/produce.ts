@@ -28,6 +28,9 @@ array. Files are parsed completely before the first record is sent.
 Records without a key are spread over the partitions. A key is placed by its
 Murmur2 hash, as in Java. librdkafka (kcat, Python, .NET) uses CRC32 by default:
 for its keys, and their tombstones, name the --partition.
+A signal ends the command with exit code 1, and the number of records sent. The
+code is 0 on a terminal, and if a pipe on stdin was idle and all its input is
+sent, as with tail -f. With --strict, a signal is a failure for every pipe.
 
 Examples:
   echo '{"id":1}' | streambus produce orders
@@ -180,7 +183,10 @@ async function produce(
     if (lastPartition !== undefined && lastPartition >= countPartitions())
       throw new RangeError(`partition ${lastPartition} does not exist; allowed: 0 to ${countPartitions() - 1}`);
     if (isTyped(files, context) && !options.whole && context.stderr.isTTY === true) context.stderr.write(typingHint);
-    await sendAll(run, orders, sender);
+    const wasIdle = await sendAll(run, orders, sender);
+    progress.end();
+    if (wasIdle)
+      reportProblem(run, `interrupted by ${stop.reason} while stdin was idle; records sent: ${progress.total.records}`);
   } catch (thrown) {
     progress.end();
     const cause = thrown instanceof UndeliveredError ? thrown.cause : thrown;
@@ -191,7 +197,7 @@ async function produce(
       [topic],
       [{ operation: 'write', type: 'topic', name: topic }],
     );
-    throw new CliError('CLI_FAILED', `${message}${whatWasSent(thrown, progress)}`, { cause: thrown });
+    throw new CliError('CLI_FAILED', `${message}${whatWasSent(thrown, progress, stop)}`, { cause: thrown });
   } finally {
     progress.end();
     await producer.close();
@@ -244,8 +250,8 @@ async function openEncoder(
 }
 
 /** Reports what was sent, so that the user can resend the rest without duplicates. */
-function whatWasSent(thrown: unknown, { total }: Progress): string {
-  const sent = total.records === 0 ? [] : [`records sent before: ${total.records}`];
+function whatWasSent(thrown: unknown, { total }: Progress, stop: AbortSignal): string {
+  const sent = total.records === 0 && !stop.aborted ? [] : [`records sent before: ${total.records}`];
   const first = thrown instanceof UndeliveredError ? [`first line not acknowledged: ${lineOf(thrown)}`] : [];
   const parts = [...sent, ...first];
   return parts.length === 0 ? '' : ` (${parts.join('; ')})`;

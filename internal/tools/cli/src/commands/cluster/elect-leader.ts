@@ -139,9 +139,10 @@ function lossOf(leader: Replica, replicas: readonly Replica[]): string {
   if (leader.logEndOffset < 0) return 'would lead; what it has is not known';
   const known = Math.max(...replicas.map(({ highWatermark }) => highWatermark)) - leader.logEndOffset;
   const unknown = replicas.some(({ logEndOffset }) => logEndOffset < 0);
-  const uncounted = leader.records === 'everything' ? 'loses all earlier records' : 'loses no record that is known';
-  const lost = known > 0 ? `loses ${known} records` : uncounted;
-  return `would lead; ${lost}${unknown ? ', and what only others have' : ''}`;
+  if (known > 0)
+    return `would lead; loses ${known} records${unknown ? ', and any that only unreachable replicas have' : ''}`;
+  if (leader.records === 'everything') return 'would lead; loses all earlier records';
+  return `would lead; ${unknown ? 'loses the acknowledged records that only unreachable replicas have' : 'no loss is known'}`;
 }
 
 function adviceFor(elections: readonly UncleanElection[]): string {

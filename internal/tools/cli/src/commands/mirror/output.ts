@@ -6,6 +6,9 @@ export type Response = ResponseOf<typeof manageMirrors> & { readonly version: nu
 export type Mirror = Response['mirrors'][number];
 type Missing = NonNullable<Mirror['missing']>[number];
 
+/** The kind of a queue whose records are copied, but which this cluster cannot load. */
+export const unusableQueue = 'queue';
+
 const shownLines = 30;
 const notCompared = 'the broker has an earlier version that does not compare the clusters; upgrade it';
 
@@ -38,6 +41,8 @@ export function describeStop(mirror: Mirror): string {
   if (stopped === 0 && !isStopped(mirror))
     return `mirror ${name} is not stopped${recordsUntil(mirror)}\n${list(describeMissing(mirror, remedies), shownLines)}`;
   const done = `stopped ${stopped} of ${partitions.length} partitions of mirror ${name}`;
+  if (missing?.length && missing.every(({ kind }) => kind === unusableQueue))
+    return `${done}, but not all queues can be used\n${list(describeMissing(mirror))}`;
   if (missing?.length !== 0) return `${done} with a loss${recordsUntil(mirror)}\n${list(describeMissing(mirror))}`;
   if (!isStopped(mirror) || stopped === 0) return `${done}\n`;
   return `${done}; all records were copied${completeUntilMs < 0 ? '' : `, complete${until(completeUntilMs)}`}\n`;
