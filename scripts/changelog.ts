@@ -2,7 +2,7 @@
 import { hasBehaviorLine, unchanged } from './behavior-line.ts';
 
 /** The sections of a release, in their order. */
-const sections = ['Security', 'Safety', 'Changed', 'Added', 'Fixed'] as const;
+const sections = ['Before you upgrade', 'Security', 'Safety', 'Changed', 'Added', 'Fixed'] as const;
 type Section = (typeof sections)[number];
 
 /** One item of a CHANGELOG. */
@@ -33,6 +33,7 @@ export interface Release {
   readonly updated: readonly UpdatedPackage[];
 }
 
+const before = '_Before:_';
 const label = new RegExp(`^(${sections.join('|')})(?: \\(([^)]+)\\))?: `);
 
 /**
@@ -63,20 +64,16 @@ function defaultSection(behavior: string, isFeature: boolean): Section {
   return isFeature ? 'Added' : 'Changed';
 }
 
-/** "Hole" and "Wrong result" are the contributors' terms. Both describe the earlier release. */
+/** "Hole", "Wrong result" and "Restores" are the contributors' terms. The first two describe the earlier release. */
 function describeReason(behavior: string): string {
-  return behavior.replace(/^(Hole|Wrong result):/, '_Before:_').replace(/^Restores:/, '_Restores:_');
+  return behavior
+    .replace(/^(Hole|Wrong result):/, before)
+    .replace(/^Restores:/, '_Compatibility with earlier releases:_');
 }
 
 /** Returns the CHANGELOG with the release below its title. */
 export function withRelease(changelog: string, { version, date, entries, updated }: Release): string {
-  // The user of a bundle must not have to follow a link to learn that an upgrade is urgent. The fault tells that;
-  // the rest describes an API that this user does not call.
-  const urgent = updated.flatMap(({ name, bundledEntries }) =>
-    bundledEntries
-      .filter(({ section }) => section === 'Security' || section === 'Safety')
-      .map(({ section, text, reason }) => ({ section, subject: `In \`${name}\``, text: reason ?? text })),
-  );
+  const urgent = updated.flatMap(urgentFixesOf);
   const blocks = [`## ${version} - ${date}`];
   for (const section of sections) {
     const isInSection = (entry: Entry): boolean => entry.section === section;
@@ -87,6 +84,22 @@ export function withRelease(changelog: string, { version, date, entries, updated
   if (links.length > 0) blocks.push('### Updated packages', links.join('\n'));
   const [title, ...earlier] = changelog.trimEnd().split(/\n+(?=## )/);
   return `${[title, ...blocks, ...earlier].join('\n\n')}\n`;
+}
+
+/**
+ * The user of a bundle must not have to follow a link to learn that an upgrade is urgent. The fault tells that; the
+ * rest of an entry describes an API that this user does not call.
+ */
+function urgentFixesOf({ name, bundledEntries }: UpdatedPackage): Entry[] {
+  return (['Security', 'Safety'] as const).flatMap((section) => {
+    const items = bundledEntries
+      .filter((entry) => entry.section === section)
+      .map(({ text, reason }) =>
+        formatEntry({ section, text: reason?.startsWith(before) ? reason.replace(before, '_Fixed fault:_') : text }),
+      );
+    const text = [`**Fixes in \`${name}\`, which this package contains:**`, ...items].join('\n');
+    return items.length === 0 ? [] : { section, text };
+  });
 }
 
 /** Entries without a subject come last. */

@@ -9,6 +9,7 @@ const entries = {
   outbox: 'packages/outbox/src/index.ts',
   schemas: 'packages/schemas/src/index.ts',
   'raft-node': 'packages/raft-node/src/index.ts',
+  'raft-node-testing': 'packages/raft-node/src/testing/index.ts',
   log: 'packages/log/src/index.ts',
   transport: 'packages/transport/src/index.ts',
 };
@@ -27,9 +28,9 @@ export async function writeApiPages(root: string, target: string): Promise<ApiPa
   const addresses = new Map<string, string>();
   for (const [name, source] of Object.entries(entries)) {
     const options: TypeDocOptions & Partial<PluginOptions> = {
-      name: name === 'testing' ? 'streambus/testing' : `@streambus/${name}`,
+      name: name === 'testing' ? 'streambus/testing' : `@streambus/${name.replace('-testing', '/testing')}`,
       entryPoints: [join(root, source)],
-      tsconfig: join(root, source, '../../tsconfig.json'),
+      tsconfig: join(root, source.replace(/src\/.*/, 'tsconfig.json')),
       plugin: ['typedoc-plugin-markdown'],
       out: join(target, 'api', name),
       entryFileName: 'index',

@@ -27,7 +27,9 @@ export function copyPages(root: string, target: string, apiPages: ApiPages): voi
 
 function toPage(file: string, text: string, apiPages: ApiPages): string {
   const plain = text.replaceAll(/^<!--[\s\S]*?-->\n/gm, '').replaceAll(/```(hex|promql)/g, '```text');
-  const body = mapLinks(plain, (link) => addressOf(file, link, apiPages));
+  // The title of a changelog is only its package's name, like that of the README.
+  const titled = file.endsWith('/CHANGELOG.md') ? plain.replace(/^# /, '# Changelog of ') : plain;
+  const body = mapLinks(titled, (link) => addressOf(file, link, apiPages));
   // Search results are for users.
   const isSearched = !pageOf(file)?.startsWith('internals/');
   return `---\nsource: ${file}\nsearch: ${isSearched}\n---\n${body}`;

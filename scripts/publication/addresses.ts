@@ -15,6 +15,8 @@ export function pageOf(file: string): string | undefined {
   if (/^(ARCHITECTURE|CONTRIBUTING|SECURITY)\.md$/.test(file)) return `internals/${file.toLowerCase()}`;
   const [, name] = /^packages\/([^/]+)\/README\.md$/.exec(file) ?? [];
   if (name !== undefined) return `packages/${name}.md`;
+  const [, released] = /^(?:apps|packages)\/([^/]+)\/CHANGELOG\.md$/.exec(file) ?? [];
+  if (released !== undefined) return `changelogs/${released}.md`;
   if (/^docs\/.*\.(md|avif|gif|jpe?g|png|svg|webp)$/.test(file))
     return file.slice('docs/'.length).replace(/README\.md$/, 'index.md');
   return undefined;

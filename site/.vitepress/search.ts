@@ -21,6 +21,8 @@ export const miniSearch: NonNullable<DefaultTheme.LocalSearchOptions['miniSearch
       // Those who search mostly have a task. Generated pages would win otherwise, because their headings are single words.
       const weights: [pages: RegExp, weight: number][] = [
         [/\/guides\//, 3],
+        // A changelog mentions every subject, and much of it is outdated.
+        [/\/changelogs\//, 0.02],
         [/\/(tutorials|concepts)\//, 2],
         [/\/reference\/(commands|console-api)\b/, 0.4],
         // The top of a type's page is found by its name, but its many members stay behind the manual.

@@ -27,7 +27,7 @@ describe('the entries of a changeset', () => {
     ['Behavior: unchanged.', true, 'Added', undefined],
     ['Behavior: unchanged.', false, 'Changed', undefined],
     ['Wrong result: a stall.', true, 'Fixed', '_Before:_ a stall.'],
-    ['Restores: retries.', true, 'Fixed', '_Restores:_ retries.'],
+    ['Restores: retries.', true, 'Fixed', '_Compatibility with earlier releases:_ retries.'],
     ['Hole: a leak.', false, 'Security', '_Before:_ a leak.'],
   ])('without a label, follow from %j and from whether it is a feature (%s)', (last, isFeature, section, reason) => {
     expect(entriesOf(`Text.\n\n${last}`, isFeature)).toEqual([{ section, text: 'Text.', reason }]);
@@ -41,18 +41,19 @@ describe('the entries of a changeset', () => {
   });
 });
 
-it('a release is dated, begins with security and safety, and repeats only those of a bundled package', () => {
+it('a release is dated, begins with the steps of an upgrade, security and safety, and repeats only those of a bundled package', () => {
   const entries = entriesOf(
-    'Fixed: A.\nAdded: B.\nAdded (Jobs): C:\n- c\nChanged: D.\nSecurity: E.\nHole: a leak.',
+    'Fixed: A.\nAdded: B.\nAdded (Jobs): C:\n- c\nChanged: D.\nBefore you upgrade: U.\nSecurity: E.\nHole: a leak.',
     true,
   );
-  const bundledEntries = entriesOf('Added: F.\nSafety: G.\nWrong result: a loss.', true);
+  const bundledEntries = entriesOf('Added: F.\nSafety: H.\nSafety: G.\nWrong result: a loss.', true);
   const updated = [{ name: 'log', version: '1.0.1', changelog: '../log/CHANGELOG.md', bundledEntries }];
   const release = { version: '1.1.0', date: '2030-01-02', entries, updated };
   expect(withRelease('# app\n\n## 1.0.0\n\nFirst.\n', release).split('\n\n')).toEqual([
     ...['# app', '## 1.1.0 - 2030-01-02'],
+    ...['### Before you upgrade', '- U.'],
     ...['### Security', '- E.', '  _Before:_ a leak.'],
-    ...['### Safety', '- **In `log`:** _Before:_ a loss.'],
+    ...['### Safety', '- **Fixes in `log`, which this package contains:**\n  - H.\n  - _Fixed fault:_ a loss.'],
     ...['### Changed', '- D.'],
     ...['### Added', '- **Jobs:** C:\n  - c\n- B.'],
     ...['### Fixed', '- A.'],

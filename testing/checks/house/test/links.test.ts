@@ -66,6 +66,11 @@ describe('the site', () => {
     expect(exportOf(file, link)).toBe(expected);
   });
 
+  it('has the changelogs', () => {
+    expect(siteAddressOf('docs/guides/upgrade.md', '../../apps/broker/CHANGELOG.md')).toBe('/changelogs/broker.md');
+    expect(siteAddressOf('apps/broker/CHANGELOG.md', '../../packages/log/CHANGELOG.md')).toBe('/changelogs/log.md');
+  });
+
   it('has generated pages in place of the sections of the API reference', () => {
     expect(siteAddressOf('docs/guides/queues.md', '../reference/api.md#client')).toBe('/api/client/');
   });
