@@ -1,7 +1,8 @@
 import { apis, type ErrorName, errorCode, type IncrementalAlterConfigsRequest } from '@streambus/kafka';
 import { type ConfigChange, MetadataError } from '@streambus/metadata';
-import { mapInTurns, toError } from '@streambus/runtime';
+import { toError } from '@streambus/runtime';
 import type { Handler, RequestContext } from '@streambus/server';
+import { mapElements } from '../responses/map-elements.ts';
 import { metadataErrorName } from '../responses/metadata-errors.ts';
 import { alterBrokerConfigs } from './broker-configs.ts';
 import { alterClientMetrics } from './client-metrics-configs.ts';
@@ -28,7 +29,7 @@ export function alterConfigsHandler(services: ConfigServices): Handler<typeof ap
     api: apis.alterConfigs,
     async handle(request, context) {
       const repeated = repeatedResources(request.resources);
-      const responses = await mapInTurns(services.clock, request.resources, (resource) =>
+      const responses = await mapElements(services.clock, request.resources, (resource) =>
         alter(services, context, resource, repeated, request.validateOnly, () => {
           requireClearChanges(resource.configs);
           const changes = resource.configs.map(({ name, value }) => configChange({ name, value, configOperation: 0 }));
@@ -46,7 +47,7 @@ export function incrementalAlterConfigsHandler(services: ConfigServices): Handle
     api: apis.incrementalAlterConfigs,
     async handle(request, context) {
       const repeated = repeatedResources(request.resources);
-      const responses = await mapInTurns(services.clock, request.resources, (resource) =>
+      const responses = await mapElements(services.clock, request.resources, (resource) =>
         alter(services, context, resource, repeated, request.validateOnly, () => {
           requireClearChanges(resource.configs);
           return { replace: false, changes: resource.configs.map(configChange) };
@@ -60,9 +61,8 @@ export function incrementalAlterConfigsHandler(services: ConfigServices): Handle
 /** Responds once this broker's partitions use the new settings, so that the client's next request sees them. */
 async function respond(
   { partitions }: ConfigServices,
-  altered: readonly Promise<AlteredResource>[],
+  responses: AlteredResource[],
 ): Promise<{ readonly throttleTimeMs: number; readonly responses: AlteredResource[] }> {
-  const responses = await Promise.all(altered);
   await partitions.opened([]);
   return { throttleTimeMs: 0, responses };
 }

@@ -1,10 +1,10 @@
 import { apis, type CreatePartitionsResponseInput, type ErrorName, errorCode, isInternalTopic } from '@streambus/kafka';
 import { isQueue, MetadataError, type MetadataState } from '@streambus/metadata';
-import { mapInTurns } from '@streambus/runtime';
 import type { Handler } from '@streambus/server';
 import { schemasTopicError, storesSchemas } from '../configs/schemas-topic.ts';
 import { exceedsMutationQuota, mutationRefusal } from '../quotas/mutation-quota.ts';
 import { changeTimeout } from '../responses/change-timeout.ts';
+import { mapElements } from '../responses/map-elements.ts';
 import {
   distinctNames,
   maxPartitionsPerRequest,
@@ -30,7 +30,7 @@ export function createPartitionsHandler(services: TopicServices): Handler<typeof
       const call = { timeoutMs: changeTimeout(request.timeoutMs) };
       const refusal = growthRefusal(services, request.topics.filter(mayAlter));
       let current: Promise<MetadataState> | undefined;
-      const growths = await mapInTurns(
+      const results = await mapElements(
         services.clock,
         distinctNames(request.topics),
         async ({ name, count, assignments }): Promise<GrownTopic> => {
@@ -56,7 +56,7 @@ export function createPartitionsHandler(services: TopicServices): Handler<typeof
           }
         },
       );
-      return { throttleTimeMs: 0, results: await Promise.all(growths) };
+      return { throttleTimeMs: 0, results };
     },
   };
 }
