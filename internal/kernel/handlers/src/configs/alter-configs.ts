@@ -23,21 +23,22 @@ const alterers: ReadonlyMap<number, AlterResource> = new Map([
   [resourceType.group, alterGroupConfigs],
 ]);
 
+/**
+ * The server sends no more messages than this. Each may list all settings, so those of a large request would fill the
+ * heap before the server leaves them out.
+ */
+const maxMessagesCharacters = 2 ** 20;
+
 /** Replaces all settings of a resource; settings that are not named return to their defaults. */
 export function alterConfigsHandler(services: ConfigServices): Handler<typeof apis.alterConfigs> {
   return {
     api: apis.alterConfigs,
-    async handle(request, context) {
-      const repeated = repeatedResources(request.resources);
-      const responses = await mapElements(services.clock, request.resources, (resource) =>
-        alter(services, context, resource, repeated, request.validateOnly, () => {
-          requireClearChanges(resource.configs);
-          const changes = resource.configs.map(({ name, value }) => configChange({ name, value, configOperation: 0 }));
-          return { replace: true, changes };
-        }),
-      );
-      return respond(services, responses);
-    },
+    handle: (request, context) =>
+      alterAll(services, context, request, ({ configs }) => {
+        requireClearChanges(configs);
+        const changes = configs.map(({ name, value }) => configChange({ name, value, configOperation: 0 }));
+        return { replace: true, changes };
+      }),
   };
 }
 
@@ -45,25 +46,30 @@ export function alterConfigsHandler(services: ConfigServices): Handler<typeof ap
 export function incrementalAlterConfigsHandler(services: ConfigServices): Handler<typeof apis.incrementalAlterConfigs> {
   return {
     api: apis.incrementalAlterConfigs,
-    async handle(request, context) {
-      const repeated = repeatedResources(request.resources);
-      const responses = await mapElements(services.clock, request.resources, (resource) =>
-        alter(services, context, resource, repeated, request.validateOnly, () => {
-          requireClearChanges(resource.configs);
-          return { replace: false, changes: resource.configs.map(configChange) };
-        }),
-      );
-      return respond(services, responses);
-    },
+    handle: (request, context) =>
+      alterAll(services, context, request, ({ configs }) => {
+        requireClearChanges(configs);
+        return { replace: false, changes: configs.map(configChange) };
+      }),
   };
 }
 
 /** Responds once this broker's partitions use the new settings, so that the client's next request sees them. */
-async function respond(
-  { partitions }: ConfigServices,
-  responses: AlteredResource[],
+async function alterAll<Item extends Resource>(
+  services: ConfigServices,
+  context: RequestContext,
+  { resources, validateOnly }: { readonly resources: readonly Item[]; readonly validateOnly: boolean },
+  changesOf: (resource: Item) => ConfigChanges,
 ): Promise<{ readonly throttleTimeMs: number; readonly responses: AlteredResource[] }> {
-  await partitions.opened([]);
+  const repeated = repeatedResources(resources);
+  let characters = 0;
+  const responses = await mapElements(services.clock, resources, async (resource) => {
+    const altered = await alter(services, context, resource, repeated, validateOnly, () => changesOf(resource));
+    const isKept = characters < maxMessagesCharacters;
+    characters += altered.errorMessage?.length ?? 0;
+    return isKept ? altered : { ...altered, errorMessage: null };
+  });
+  await services.partitions.opened([]);
   return { throttleTimeMs: 0, responses };
 }
 
