@@ -102,7 +102,7 @@ export const plans: Readonly<Record<string, PagePlan>> = {
     setUp: `${withTls}; export STREAMBUS_COMMAND_CONFIG=tls/streambus-certs/admin/client.properties`,
     steps: {
       '/health/': healthCheck,
-      'cluster drain': {
+      '# other brokers lead its partitions': {
         before: `stop; unset STREAMBUS_COMMAND_CONFIG; streambus certs create --brokers 3; broker --brokers 4; ${orders}; echo {} > broker.json`,
       },
       '3001': { skip: 'needs a machine with several processes' },
@@ -116,6 +116,7 @@ export const plans: Readonly<Record<string, PagePlan>> = {
     steps: {
       'value.total > 100': { until: 'ann' },
       '--last 10': { until: 'ann' },
+      '--offset 4200': { replace: { orders: 'numbers' }, before: 'seq 5000 | streambus produce numbers --partition 0' },
       // Without a terminal, jq prints only at the end of its input.
       '--json-values': { replace: { '--json-values': '--json-values --from-beginning --max-messages 1' } },
       'doctor --config': { before: ownConfig, replace: configFile },

@@ -73,6 +73,15 @@ export const packagePlans: Readonly<Record<string, PagePlan>> = {
   'docs/tutorials/replicated-store.md': { setUp: '', steps: { startStore: { saveAs: 'bank.mjs' } } },
   'docs/guides/raft-store.md': { setUp: '' },
   'docs/guides/deploy-a-raft-store.md': { setUp: '', steps: { startStore: { saveAs: 'service.ts' } } },
+  'docs/guides/requests-between-nodes.md': {
+    setUp: '',
+    steps: {
+      startStore: {
+        run: (file) => `node ${file} 1 & node ${file} 2 & node ${file} 3`,
+        until: 'the leader has run for',
+      },
+    },
+  },
   'docs/guides/operate-raft-node.md': { setUp: '' },
   'docs/guides/back-up-a-raft-store.md': { setUp: '' },
   'docs/reference/client-options.md': {
