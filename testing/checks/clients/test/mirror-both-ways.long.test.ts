@@ -57,8 +57,9 @@ it('two clusters that mirror each other copy each topic once, and none comes bac
   expect(again).toContain('western is copied by the mirror west');
   expect(await there('mirror', 'stop', 'west')).toContain('eastern: not copied: it is a copy itself');
   await here('topics', 'delete', 'eastern', '--yes');
-  expect(await there('mirror', 'stop', 'west')).toContain('all records were copied');
-  expect(await here('mirror', 'stop', 'east')).toContain('stopped 1 of 1 partitions');
+  // The restarted broker regains its partitions, and a stop at that moment asks to be repeated.
+  await expect.poll(() => there('mirror', 'stop', 'west'), waitOptions).toContain('all records were copied');
+  await expect.poll(() => here('mirror', 'stop', 'east'), waitOptions).toContain('stopped 1 of 1 partitions');
 });
 
 it('a topic that two mirrors name is copied by one of them, and the other one says so', async () => {
