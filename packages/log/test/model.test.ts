@@ -313,6 +313,7 @@ const operations: Record<string, Operation> = {
     if (run.crashed) return;
     expect(run.log.startOffset).toBeGreaterThanOrEqual(run.start);
     run.start = run.log.startOffset;
+    for (const earlier of run.unconfirmed) earlier.start = run.start;
     run.maxStart = maxStart;
     if (run.frames.every(({ nextOffset }) => nextOffset <= run.start)) run.base = run.end;
   },
@@ -484,6 +485,9 @@ const truncatedToItsCheckpoint: [number, string[]] = [
   ],
 ];
 
+/** Retention moves the start, and then a power failure undoes the truncation of a killed process. */
+const retainedBeforeAnUndoneTruncation = 1194654391;
+
 const numRuns = Number(process.env['LOG_MODEL_RUNS'] ?? 50);
 
 describe('the log against an array', () => {
@@ -495,6 +499,9 @@ describe('the log against an array', () => {
   });
 
   it('holds through a loss of power after processes were killed', async () => {
-    await fc.assert(fc.asyncProperty(fc.noShrink(fc.nat()), playKills), { numRuns });
+    await fc.assert(fc.asyncProperty(fc.noShrink(fc.nat()), playKills), {
+      numRuns,
+      examples: [[retainedBeforeAnUndoneTruncation]],
+    });
   });
 });
