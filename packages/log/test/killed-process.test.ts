@@ -173,6 +173,28 @@ it('does not replay a journal that a killed process has removed without a sync',
   expect(await bench.offsets(await (await bench.start()).open('a', { verify: 'all' }))).toEqual([0, 1]);
 });
 
+it('has all frames or none after a reset was killed, and the next start has lost its power', async () => {
+  const bench = await new Bench().start();
+  const log = await bench.open('a');
+  await bench.append(log, 5);
+  const isKilled = new Promise<void>((resolve) => {
+    bench.onOperation = ({ kind }) => {
+      if (kind !== 'syncDirectory') return undefined;
+      resolve();
+      return new Promise(() => {});
+    };
+  });
+  log.reset(100).catch(() => {});
+  await bench.clock.until(isKilled);
+  bench.onOperation = () => {};
+
+  // This start skips the entries of the log, and removes the journal.
+  await bench.start();
+  bench.disk.crash('unsynced');
+  const { startOffset, endOffset } = await (await bench.start()).open('a');
+  expect([startOffset, endOffset]).toEqual([100, 100]);
+});
+
 describe.each(['dense', 'sparse'] as const)('with %s offsets', (offsets) => {
   it.each([0, 1, 2])('leaves no gap if a truncation at %i is killed before compacted segments', async (offset) => {
     for (let step = 0; ; step++) {

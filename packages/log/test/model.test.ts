@@ -312,8 +312,9 @@ const operations: Record<string, Operation> = {
     await run.attempt(() => run.log.retain({ nowMs: run.bench.clock.wallTimeMs(), retentionBytes }));
     if (run.crashed) return;
     expect(run.log.startOffset).toBeGreaterThanOrEqual(run.start);
+    // Retention that deletes nothing confirms nothing.
+    if (run.log.startOffset > run.start) for (const earlier of run.unconfirmed) earlier.start = run.log.startOffset;
     run.start = run.log.startOffset;
-    for (const earlier of run.unconfirmed) earlier.start = run.start;
     run.maxStart = maxStart;
     if (run.frames.every(({ nextOffset }) => nextOffset <= run.start)) run.base = run.end;
   },

@@ -56,7 +56,11 @@ export async function restoreLog(
 ): Promise<RestoredLog> {
   const mayBeOtherCopy = doubt === 'replaced';
   const checkpoint = await readCheckpoint(disk, directory);
-  if (checkpoint?.resetting === true) return { bytes: 0, unfound: [] };
+  if (checkpoint?.resetting === true) {
+    // A killed process may not have synced this checkpoint. The previous one needs the entries that are dropped now.
+    await disk.syncDirectory(directory);
+    return { bytes: 0, unfound: [] };
+  }
   const live = withoutObsolete(entries).filter((entry) => !isMarked(checkpoint, entry));
   // The checkpoint of another copy, or one that a repair has shortened, does not prove that a segment was removed.
   const needed = mayBeOtherCopy ? live : live.filter((entry) => isListed(checkpoint, entry));
