@@ -34,7 +34,7 @@ async function writePartition(): Promise<MemoryDisk> {
       isTransactional,
     });
     const guard = isTransactional ? partition.verifyTransaction(producerId, 0, baseSequence) : undefined;
-    return stored(partition.append(batch, { guard }));
+    return stored(partition.append(batch, guard && { guard }));
   };
   const end = (producerId: number, committed: boolean): Promise<void> =>
     stored(partition.endTransaction({ producerId, producerEpoch: 0, coordinatorEpoch: 0, committed }));
@@ -108,7 +108,7 @@ it('fails the response if a follower cannot read its state after it has restarte
   const follower = await open(disk);
   follower.becomeFollower({ leaderEpoch: 1, leader: 2 });
   const ends = { highWatermark: 4, logStartOffset: 2, divergingEpoch: { epoch: -1, endOffset: -1 } };
-  const take = (errorCode: number, records?: Uint8Array) =>
+  const take = (errorCode: number, records: Uint8Array | null = null) =>
     clock.until(follower.takeAnswer(follower.nextFetch() ?? expect.unreachable(), { ...ends, errorCode, records }));
   // The leader's log starts inside its first batch.
   await take(1);

@@ -92,7 +92,7 @@ it.each([
     { 'partition-state.json': Buffer.from(snapshot) },
   ],
   ['from the batches alone', ['log-closed', 'partition-state.json']],
-])('opens the bytes that are written down: %s', async (_, missing: readonly string[], earlierFiles = {}) => {
+])('opens the bytes that are written down: %s', async (_, missing: readonly string[], earlierFiles: object = {}) => {
   const disk = createMemoryDisk({ directories: ['/data'] });
   const clock = createManualClock({ wallTimeMs: timestamp });
   await disk.makeDirectory(directory);

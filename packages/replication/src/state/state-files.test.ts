@@ -1,3 +1,4 @@
+import { silentLogger } from '@streambus/runtime';
 import { createMemoryDisk, type MemoryDisk } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import { AbortedTransactions } from './aborted-transactions.ts';
@@ -23,7 +24,7 @@ async function sizeOf(disk: MemoryDisk): Promise<number> {
 
 it('appends only new aborted transactions, however many there are', async () => {
   const disk = createMemoryDisk({ directories: [directory] });
-  const files = new StateFiles(disk, directory);
+  const files = new StateFiles(disk, directory, silentLogger);
   const aborted = new AbortedTransactions();
   abortUpTo(aborted, 1_000_000);
   await files.save(snapshot(1_000_000), aborted.blocks(), false);
@@ -31,19 +32,23 @@ it('appends only new aborted transactions, however many there are', async () => 
   abortUpTo(aborted, 1_000_100);
   await files.save(snapshot(1_000_100), aborted.blocks(), false);
   expect((await sizeOf(disk)) - before).toBeLessThan(100);
-  const loaded = await new StateFiles(disk, directory).load({ note: undefined, startOffset: 0, endOffset: 1_000_100 });
+  const loaded = await new StateFiles(disk, directory, silentLogger).load({
+    note: undefined,
+    startOffset: 0,
+    endOffset: 1_000_100,
+  });
   expect(loaded?.aborted).toEqual(aborted.blocks());
 });
 
 it('keeps the latest aborted transactions in the closing mark, without a write to their file', async () => {
   const disk = createMemoryDisk({ directories: [directory] });
-  const files = new StateFiles(disk, directory);
+  const files = new StateFiles(disk, directory, silentLogger);
   const aborted = new AbortedTransactions();
   const reopen = async (fileEndOffset: number): Promise<void> => {
     const endOffset = aborted.lastOffset + 1;
     const since = { fileEndOffset, bytesSinceFile: 5 };
     const note = files.encodeClosing({ ...snapshot(endOffset), ...since }, aborted.blocks());
-    const loaded = await new StateFiles(disk, directory).load({ note, startOffset: 0, endOffset });
+    const loaded = await new StateFiles(disk, directory, silentLogger).load({ note, startOffset: 0, endOffset });
     expect(loaded).toMatchObject({ aborted: aborted.blocks(), ...since });
   };
   abortUpTo(aborted, 5000);
@@ -59,7 +64,7 @@ it('keeps the latest aborted transactions in the closing mark, without a write t
 
 it('gives the place of deleted transactions back', async () => {
   const disk = createMemoryDisk({ directories: [directory] });
-  const files = new StateFiles(disk, directory);
+  const files = new StateFiles(disk, directory, silentLogger);
   const aborted = new AbortedTransactions();
   abortUpTo(aborted, 1_000_000);
   await files.save(snapshot(1_000_000), aborted.blocks(), false);
@@ -70,13 +75,13 @@ it('gives the place of deleted transactions back', async () => {
   abortUpTo(aborted, 1_100_000);
   await files.save(snapshot(1_100_000), aborted.blocks(), false);
   const log = { note: undefined, startOffset: 900_000, endOffset: 1_100_000 };
-  const loaded = await new StateFiles(disk, directory).load(log);
+  const loaded = await new StateFiles(disk, directory, silentLogger).load(log);
   expect(loaded?.aborted).toEqual(aborted.blocks());
 });
 
 it('does not use a snapshot whose aborted transactions are missing', async () => {
   const disk = createMemoryDisk({ directories: [directory] });
-  const files = new StateFiles(disk, directory);
+  const files = new StateFiles(disk, directory, silentLogger);
   const aborted = new AbortedTransactions();
   abortUpTo(aborted, 100);
   await files.save(snapshot(100), aborted.blocks(), false);
