@@ -259,16 +259,16 @@ importers:
         specifier: ^2.1.13
         version: 2.1.13(hono@5.0.3)
       '@streambus/metadata':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/metadata
       '@streambus/runtime':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/runtime
       '@streambus/security':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/security
       '@streambus/server':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/server
       hono:
         specifier: ^5.0.3
@@ -289,16 +289,16 @@ importers:
         specifier: ^0.0.0
         version: link:../handlers
       '@streambus/metadata':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/metadata
       '@streambus/runtime':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/runtime
       '@streambus/security':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/security
       '@streambus/server':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/server
       '@streambus/settings':
         specifier: ^0.0.0
@@ -310,13 +310,13 @@ importers:
   internal/kernel/broker-api:
     dependencies:
       '@streambus/kafka':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/kafka
       '@streambus/runtime':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/runtime
       '@streambus/transport':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/transport
 
   internal/kernel/certificates:
@@ -334,31 +334,31 @@ importers:
         specifier: ^0.0.0
         version: link:../broker-api
       '@streambus/codec':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/codec
       '@streambus/kafka':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/kafka
       '@streambus/metadata':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/metadata
       '@streambus/raft-node':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/raft-node
       '@streambus/runtime':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/runtime
       '@streambus/security':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/security
       '@streambus/server':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/server
       '@streambus/settings':
         specifier: ^0.0.0
         version: link:../settings
       '@streambus/transport':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/transport
 
   internal/kernel/coordination:
@@ -370,22 +370,22 @@ importers:
         specifier: ^0.0.0
         version: link:../cluster
       '@streambus/coordinator':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/coordinator
       '@streambus/kafka':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/kafka
       '@streambus/metadata':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/metadata
       '@streambus/partitions':
         specifier: ^0.0.0
         version: link:../partitions
       '@streambus/replication':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/replication
       '@streambus/runtime':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/runtime
       '@streambus/settings':
         specifier: ^0.0.0
@@ -403,31 +403,31 @@ importers:
         specifier: ^0.0.0
         version: link:../coordination
       '@streambus/coordinator':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/coordinator
       '@streambus/kafka':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/kafka
       '@streambus/metadata':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/metadata
       '@streambus/partitions':
         specifier: ^0.0.0
         version: link:../partitions
       '@streambus/raft-node':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/raft-node
       '@streambus/replication':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/replication
       '@streambus/runtime':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/runtime
       '@streambus/security':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/security
       '@streambus/server':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/server
       '@streambus/settings':
         specifier: ^0.0.0
@@ -439,10 +439,10 @@ importers:
   internal/kernel/logging:
     dependencies:
       '@streambus/metadata':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/metadata
       '@streambus/runtime':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/runtime
       '@streambus/settings':
         specifier: ^0.0.0
@@ -470,34 +470,34 @@ importers:
         specifier: ^0.0.0
         version: link:../cluster
       '@streambus/coordinator':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/coordinator
       '@streambus/handlers':
         specifier: ^0.0.0
         version: link:../handlers
       '@streambus/kafka':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/kafka
       '@streambus/metadata':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/metadata
       '@streambus/partitions':
         specifier: ^0.0.0
         version: link:../partitions
       '@streambus/raft-node':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/raft-node
       '@streambus/replication':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/replication
       '@streambus/runtime':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/runtime
       '@streambus/security':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/security
       '@streambus/server':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/server
       '@streambus/service':
         specifier: ^0.0.0
@@ -506,7 +506,7 @@ importers:
         specifier: ^0.0.0
         version: link:../settings
       '@streambus/transport':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/transport
 
   internal/kernel/partitions:
@@ -515,19 +515,19 @@ importers:
         specifier: ^0.0.0
         version: link:../broker-api
       '@streambus/kafka':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/kafka
       '@streambus/log':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/log
       '@streambus/metadata':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/metadata
       '@streambus/replication':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/replication
       '@streambus/runtime':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/runtime
       '@streambus/settings':
         specifier: ^0.0.0
@@ -548,22 +548,22 @@ importers:
         specifier: ^0.0.0
         version: link:../handlers
       '@streambus/kafka':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/kafka
       '@streambus/metadata':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/metadata
       '@streambus/replication':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/replication
       '@streambus/runtime':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/runtime
       '@streambus/security':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/security
       '@streambus/server':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/server
       '@streambus/settings':
         specifier: ^0.0.0
@@ -576,16 +576,16 @@ importers:
   internal/kernel/settings:
     dependencies:
       '@streambus/kafka':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/kafka
       '@streambus/metadata':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/metadata
       '@streambus/runtime':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/runtime
       '@streambus/security':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/security
 
   internal/services/backup:
@@ -594,34 +594,34 @@ importers:
         specifier: ^0.0.0
         version: link:../../kernel/broker-api
       '@streambus/codec':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/codec
       '@streambus/coordinator':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/coordinator
       '@streambus/kafka':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/kafka
       '@streambus/log':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/log
       '@streambus/metadata':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/metadata
       '@streambus/object-store':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/object-store
       '@streambus/raft-node':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/raft-node
       '@streambus/replication':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/replication
       '@streambus/runtime':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/runtime
       '@streambus/security':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/security
       '@streambus/service':
         specifier: ^0.0.0
@@ -646,19 +646,19 @@ importers:
         specifier: ^0.0.0
         version: link:../../kernel/handlers
       '@streambus/kafka':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/kafka
       '@streambus/metadata':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/metadata
       '@streambus/partitions':
         specifier: ^0.0.0
         version: link:../../kernel/partitions
       '@streambus/replication':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/replication
       '@streambus/runtime':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/runtime
       '@streambus/service':
         specifier: ^0.0.0
@@ -680,19 +680,19 @@ importers:
         specifier: ^0.0.0
         version: link:../../kernel/cluster
       '@streambus/kafka':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/kafka
       '@streambus/metadata':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/metadata
       '@streambus/replication':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/replication
       '@streambus/runtime':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/runtime
       '@streambus/security':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/security
       '@streambus/service':
         specifier: ^0.0.0
@@ -711,28 +711,28 @@ importers:
         specifier: ^0.0.0
         version: link:../../kernel/broker-api
       '@streambus/client':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/client
       '@streambus/handlers':
         specifier: ^0.0.0
         version: link:../../kernel/handlers
       '@streambus/kafka':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/kafka
       '@streambus/metadata':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/metadata
       '@streambus/partitions':
         specifier: ^0.0.0
         version: link:../../kernel/partitions
       '@streambus/replication':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/replication
       '@streambus/runtime':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/runtime
       '@streambus/security':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/security
       '@streambus/service':
         specifier: ^0.0.0
@@ -748,25 +748,25 @@ importers:
   internal/services/queues:
     dependencies:
       '@streambus/coordinator':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/coordinator
       '@streambus/handlers':
         specifier: ^0.0.0
         version: link:../../kernel/handlers
       '@streambus/kafka':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/kafka
       '@streambus/metadata':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/metadata
       '@streambus/partitions':
         specifier: ^0.0.0
         version: link:../../kernel/partitions
       '@streambus/replication':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/replication
       '@streambus/runtime':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/runtime
       '@streambus/service':
         specifier: ^0.0.0
@@ -791,25 +791,25 @@ importers:
         specifier: ^0.0.0
         version: link:../../kernel/cluster
       '@streambus/kafka':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/kafka
       '@streambus/metadata':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/metadata
       '@streambus/replication':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/replication
       '@streambus/runtime':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/runtime
       '@streambus/schemas':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/schemas
       '@streambus/security':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/security
       '@streambus/server':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/server
       '@streambus/service':
         specifier: ^0.0.0
@@ -837,25 +837,25 @@ importers:
         specifier: ^0.0.0
         version: link:../../kernel/certificates
       '@streambus/client':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/client
       '@streambus/filter':
         specifier: ^0.0.0
         version: link:../filter
       '@streambus/kafka':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/kafka
       '@streambus/metadata':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/metadata
       '@streambus/runtime':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/runtime
       '@streambus/schemas':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/schemas
       '@streambus/security':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/security
       '@streambus/settings':
         specifier: ^0.0.0
@@ -873,7 +873,7 @@ importers:
         specifier: ^0.0.0
         version: link:../../kernel/broker-api
       '@streambus/client':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/client
       '@streambus/cluster':
         specifier: ^0.0.0
@@ -882,22 +882,22 @@ importers:
         specifier: ^0.0.0
         version: link:../filter
       '@streambus/kafka':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/kafka
       '@streambus/metadata':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/metadata
       '@streambus/runtime':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/runtime
       '@streambus/schemas':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/schemas
       '@streambus/security':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/security
       '@streambus/server':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/server
       '@streambus/settings':
         specifier: ^0.0.0
@@ -938,7 +938,7 @@ importers:
   internal/tools/filter:
     dependencies:
       '@streambus/runtime':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/runtime
 
   internal/tools/local-commands:
@@ -962,7 +962,7 @@ importers:
         specifier: ^0.0.0
         version: link:../cli
       '@streambus/client':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/client
       '@streambus/cluster':
         specifier: ^0.0.0
@@ -971,25 +971,25 @@ importers:
         specifier: ^0.0.0
         version: link:../../services/delays
       '@streambus/kafka':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/kafka
       '@streambus/logging':
         specifier: ^0.0.0
         version: link:../../kernel/logging
       '@streambus/metadata':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/metadata
       '@streambus/object-store':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/object-store
       '@streambus/partitions':
         specifier: ^0.0.0
         version: link:../../kernel/partitions
       '@streambus/runtime':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/runtime
       '@streambus/schemas':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/schemas
       '@streambus/service':
         specifier: ^0.0.0
@@ -1019,16 +1019,16 @@ importers:
         specifier: ^0.0.0
         version: link:../console
       '@streambus/metadata':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/metadata
       '@streambus/runtime':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/runtime
       '@streambus/settings':
         specifier: ^0.0.0
         version: link:../../kernel/settings
       '@streambus/transport':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/transport
       hono:
         specifier: ^5.0.3
@@ -1040,22 +1040,22 @@ importers:
         specifier: ^0.0.0
         version: link:../../kernel/broker-api
       '@streambus/client':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/client
       '@streambus/handlers':
         specifier: ^0.0.0
         version: link:../../kernel/handlers
       '@streambus/kafka':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/kafka
       '@streambus/runtime':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/runtime
       '@streambus/security':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/security
       '@streambus/server':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../../../packages/server
       '@streambus/settings':
         specifier: ^0.0.0
@@ -1108,10 +1108,10 @@ importers:
   packages/codec:
     dependencies:
       '@streambus/metadata':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../metadata
       '@streambus/raft':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../raft
       protobufjs:
         specifier: ^8.8.1
@@ -1127,7 +1127,7 @@ importers:
   packages/coordinator:
     dependencies:
       '@streambus/kafka':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../kafka
       re2js:
         specifier: ^2.10.0
@@ -1263,13 +1263,13 @@ importers:
   packages/raft-node:
     dependencies:
       '@streambus/log':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../log
       '@streambus/raft':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../raft
       '@streambus/transport':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../transport
       zod:
         specifier: ^4.6.7
@@ -1294,10 +1294,10 @@ importers:
   packages/replication:
     dependencies:
       '@streambus/kafka':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../kafka
       '@streambus/log':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../log
       zod:
         specifier: ^4.6.7
@@ -1354,10 +1354,10 @@ importers:
   packages/server:
     dependencies:
       '@streambus/kafka':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../kafka
       '@streambus/security':
-        specifier: ^0.2.0
+        specifier: ^0.3.0
         version: link:../security
       zod:
         specifier: ^4.6.7
