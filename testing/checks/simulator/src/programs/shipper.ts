@@ -99,7 +99,9 @@ export class Shipper {
     this.#see(record, value);
     const targets = client.partitions.filter(({ topic }) => !isCompacted(topic));
     const target = targets[random.below(Math.max(1, targets.length))];
-    if (!isInput({ value }) || target === undefined) return;
+    if (!isInput({ value })) return;
+    // Its metadata may be older than the first topic that is not compacted. Returning would commit the input.
+    if (target === undefined) throw new Refusal('there is no topic for results yet');
     if (random.below(100) < abortPercent) throw new Refusal('there are no stamps');
     const partition = labelOf(target);
     const name = `${transaction.name}/${partition}`;
