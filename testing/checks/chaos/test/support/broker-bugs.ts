@@ -21,11 +21,11 @@ export const brokerBugs = {
   const released`,
     },
 
-    // A restarted replica rejoins the ISR at once, so a new leader delays that. This change alone loses nothing.
+    // A restarted replica catches up at once, and would lack nothing, so its leader delays that. This change alone loses nothing.
     {
-      file: 'packages/replication/src/leader/leader-state.ts',
-      right: 'const entering = this.#followers.filter((progress)',
-      wrong: 'if (nowMs < this.#seed.nowMs + 10_000) return none;\nconst entering = this.#followers.filter((progress)',
+      file: 'packages/replication/src/follower-server/fetch-session.ts',
+      right: 'if (this.#behind.size > 0) this.#catchUp ??=',
+      wrong: 'if (this.#behind.size > 0 && Date.now() > (this.sinceMs ??= Date.now()) + 10_000) this.#catchUp ??=',
     },
   ],
   'forget-aborted': [
