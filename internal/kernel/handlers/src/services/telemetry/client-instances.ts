@@ -11,8 +11,8 @@ export type TelemetryError =
 
 interface ClientInstance {
   readonly subscription: Subscription;
-  /** The cluster's subscriptions from which its own one was computed. */
-  readonly source: unknown;
+  /** The cluster's subscriptions from which its own one was computed. Weak, because a silent client stays until the next request. */
+  readonly source: WeakRef<object>;
   lastGetMs: number;
   lastPushMs: number;
   /** The error of the client's last push. */
@@ -42,7 +42,7 @@ export class ClientInstances {
    *
    * @param source - the cluster's subscriptions; after a change the client's state is computed again
    */
-  ask(client: ClientFacts, source: unknown, nowMs: number): Subscription | TelemetryError {
+  ask(client: ClientFacts, source: object, nowMs: number): Subscription | TelemetryError {
     const instance = this.#find(client, source, nowMs);
     const isDue = nowMs - Math.max(instance.lastGetMs, instance.lastPushMs) >= instance.subscription.pushIntervalMs;
     if (isDue) instance.lastGetMs = nowMs;
@@ -58,7 +58,7 @@ export class ClientInstances {
    */
   push(
     client: ClientFacts,
-    source: unknown,
+    source: object,
     push: {
       readonly subscriptionId: number;
       readonly terminating: boolean;
@@ -72,15 +72,15 @@ export class ClientInstances {
     return error ?? instance.subscription;
   }
 
-  #find(client: ClientFacts, source: unknown, nowMs: number): ClientInstance {
+  #find(client: ClientFacts, source: object, nowMs: number): ClientInstance {
     const id = client.client_instance_id;
     const known = this.#instances.get(id);
     const instance =
-      known?.source === source && known !== undefined
+      known?.source.deref() === source && known !== undefined
         ? known
         : {
             subscription: this.#subscribe(client),
-            source,
+            source: new WeakRef(source),
             lastGetMs: Number.NEGATIVE_INFINITY,
             lastPushMs: Number.NEGATIVE_INFINITY,
             lastError: undefined,
