@@ -51,6 +51,8 @@ export async function takeCensus(isOldName: (text: string) => boolean): Promise<
   for (const [node, holder] of holders) {
     const [type, name] = [graph.typeOf(node), graph.nameOf(node)];
     if (type === 'code' || type === 'object shape' || sourceText.has(node)) continue;
+    // V8's table of strings keeps none alive, but is the shortest path to each, and would hide its owner.
+    if (type === 'synthetic' && name === '(Internalized strings)') continue;
     if (type === 'object' && diskClasses.has(name)) continue;
     const holding = holdings.get(holder) ?? { heapBytes: 0, bufferBytes: 0, names: 0 };
     holdings.set(holder, holding);

@@ -110,7 +110,7 @@ export const groupLives: Lives = {
 
   'vanishing-member': {
     async live(application, group, count) {
-      const client = application.connect({ clientId: group });
+      const client = application.connect({ clientId: group, closeRejectsHandles: false });
       const gone = Promise.withResolvers<void>();
       await untilHandled((done) => {
         const handler = (): Promise<void> => {

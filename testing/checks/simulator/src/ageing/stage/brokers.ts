@@ -39,6 +39,7 @@ const settings = {
   'sasl.enabled.mechanisms': 'PLAIN',
   'auto.create.topics.enable': false,
   'offsets.retention.minutes': 1,
+  'group.settings.on.delete': 'delete',
   'transactional.id.expiration.ms': minuteMs,
   'producer.id.expiration.ms': minuteMs,
   'log.retention.check.interval.ms': 10_000,
