@@ -140,3 +140,18 @@ it.each([1, 2, 3, 4, 5, 6])('processes each record once through handovers, withi
   expect(processed.toSorted((one, other) => one - other)).toEqual(log.map((record) => record.offset));
   expect(owners).toBeGreaterThan(5);
 });
+
+it('keeps the inherited records that it has passed when the later ones turn out to be replaced', () => {
+  const progress = new PartitionProgress();
+  progress.inherit(finished);
+  progress.startAt({ offset: 100, leaderEpoch: 4, topicId });
+  expect(progress.isInherited(100, batch)).toBe(false);
+  progress.begin(101, 4, topicId);
+  for (const offset of [101, 102]) {
+    expect(progress.isInherited(offset, batch)).toBe(true);
+    progress.pass({ offset: offset + 1, leaderEpoch: 4, topicId });
+  }
+  expect(progress.isInherited(103, { ...batch, leaderEpoch: 9 })).toBe(false);
+  progress.begin(104, 9, topicId);
+  expect(progress.checkpoint()?.finished?.ranges).toEqual([{ from: 101, to: 103 }]);
+});

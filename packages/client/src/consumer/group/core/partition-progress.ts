@@ -142,6 +142,8 @@ export class PartitionProgress {
     }
     const verdict = inherited.classify(offset, batch);
     if (verdict === 'replaced') this.#inherited = undefined;
+    // It is ahead of every step so far, and must stay in the ranges if the later inherited ones are dropped.
+    if (verdict === 'finished') this.#aheadAt = this.#sequence;
     return verdict === 'finished';
   }
 
