@@ -76,7 +76,7 @@ function belonging(cluster: Cluster): readonly number[] {
   return [...ids].filter((id) => cluster.member(id).blemishes.flipped === undefined);
 }
 
-function whyNotConverged({ cluster, workload }: ConvergenceParts): string | undefined {
+function whyNotConverged({ cluster, workload, configuration }: ConvergenceParts): string | undefined {
   const expected = belonging(cluster);
   if (expected.length === 0) return 'there is no leader';
   // A node was stopped while a change was under way that brought it back.
@@ -86,6 +86,9 @@ function whyNotConverged({ cluster, workload }: ConvergenceParts): string | unde
   if (!workload.idle) return 'clients still wait';
   const statuses = lives.map(({ node }) => node.status());
   const [first] = statuses;
+  // After a last burst, a node rightly refuses proposals until its snapshot is written. This is its maxLogBytes.
+  const full = statuses.find(({ logBytes }) => logBytes > 4 * configuration.node.snapshotAfterBytes);
+  if (full !== undefined) return `node ${full.nodeId} has ${full.logBytes} bytes without a snapshot`;
   for (const { nodeId, phase, leader, applied, lastIndex, queuedProposals, waitingReads, members } of statuses) {
     if (phase !== 'running') return `node ${nodeId} is ${phase}`;
     if (leader === 0 || leader !== first?.leader) {
