@@ -1,6 +1,5 @@
-import { queryObjects } from 'node:v8';
 import { createManualClock } from '@streambus/runtime/testing';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { defineChannel, jsonCodec } from '../api/channel.ts';
 import type { SendResult, TransportListener } from '../api/transport.ts';
 import { createMessenger } from './create-messenger.ts';
@@ -30,8 +29,6 @@ describe('a messenger', () => {
   ] as const)('keeps nothing for the nodes of calls that fail with %s', async (result, code) => {
     const { send, messenger } = createFixture();
     send.mockReturnValue(result);
-    const before = queryObjects(PeerRoutes, { format: 'count' });
-    // An error's stack refers to the routes of its call, so only the codes are kept.
     const codes = new Set<string>();
     const note = (error: MessengerError): void => void codes.add(error.code);
     for (let id = 2; id < 50; id++) {
@@ -39,8 +36,11 @@ describe('a messenger', () => {
       await messenger.write(100 + id, events, 1).catch(note);
     }
     expect([...codes]).toEqual([code]);
-    expect(queryObjects(PeerRoutes, { format: 'count' })).toBeLessThanOrEqual(before);
+    // `stop` closes all routes that are kept. A count of the heap would also depend on V8 and on other tests.
+    const close = vi.spyOn(PeerRoutes.prototype, 'close');
+    onTestFinished(() => close.mockRestore());
     messenger.stop();
+    expect(close).not.toHaveBeenCalled();
   });
 
   it('keeps the other calls to a peer when one fails', async () => {
