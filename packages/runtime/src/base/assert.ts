@@ -25,9 +25,12 @@ export class InvariantError extends Error {
  * @throws InvariantError when the condition is false
  */
 export function assert(condition: boolean, message: string | (() => string)): asserts condition {
-  if (!condition) {
-    throw new InvariantError(typeof message === 'string' ? message : message());
-  }
+  if (!condition) throwInvariantError(message);
+}
+
+/** Keeps `assert` so small that V8 inlines it even into functions that have used up their budget for inlining. */
+function throwInvariantError(message: string | (() => string)): never {
+  throw new InvariantError(typeof message === 'string' ? message : message());
 }
 
 /**
