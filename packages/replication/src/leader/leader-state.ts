@@ -229,8 +229,22 @@ export class LeaderState {
     const awaiting = eligible < inSync && this.#highWatermark < inSync ? this.#awaitEligible(inSync) : none;
     const lowest = Math.min(inSync, eligible);
     if (lowest <= this.#highWatermark) return awaiting;
+    this.#assertReplicated(lowest);
     this.#highWatermark = lowest;
     return joined([{ kind: 'raiseHighWatermark', highWatermark: lowest }], awaiting);
+  }
+
+  /** Invariants 1 to 3, checked against the metadata's own lists before any record is acknowledged. */
+  #assertReplicated(highWatermark: number): void {
+    const { isr, minInsyncReplicas } = this.registration;
+    assert(highWatermark <= this.#safeEndOffset, "the high watermark stays within the leader's durable records");
+    assert(isr.length >= minInsyncReplicas, 'the high watermark rises only while enough replicas are in sync');
+    for (const { brokerId, endOffset } of this.#followers) {
+      assert(
+        endOffset >= highWatermark || !isr.includes(brokerId),
+        'the whole ISR has what is below the high watermark',
+      );
+    }
   }
 
   #awaitEligible(endOffset: number): readonly LeaderEffect[] {

@@ -41,8 +41,12 @@ export const brokerBugs = {
     // A leader that takes for replicated what it has itself.
     {
       file: 'packages/replication/src/leader/leader-state.ts',
-      right: 'if (this.#isr.mayContain(brokerId)) inSync = Math.min(inSync, endOffset);',
-      wrong: 'if (this.#isr.mayContain(brokerId)) continue;',
+      // The assertion goes too, so that the checks of the clients have to find the bug.
+      right: `const lowest = Math.min(inSync, eligible);
+    if (lowest <= this.#highWatermark) return awaiting;
+    this.#assertReplicated(lowest);`,
+      wrong: `const lowest = Math.min(this.#safeEndOffset, eligible);
+    if (lowest <= this.#highWatermark) return awaiting;`,
     },
   ],
   'stable-offset-too-high': [

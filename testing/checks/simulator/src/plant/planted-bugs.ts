@@ -86,8 +86,12 @@ export const plantedBugs: Readonly<Record<string, PlantedBug>> = {
   'high-watermark-ahead': {
     what: 'the high watermark does not wait for followers',
     file: 'packages/replication/src/leader/leader-state.ts',
-    right: 'if (this.#isr.mayContain(brokerId)) inSync = Math.min(inSync, endOffset);',
-    wrong: 'if (this.#isr.mayContain(brokerId)) continue;',
+    // The assertion goes too, so that the checks of the clients have to find the bug.
+    right: `const lowest = Math.min(inSync, eligible);
+    if (lowest <= this.#highWatermark) return awaiting;
+    this.#assertReplicated(lowest);`,
+    wrong: `const lowest = Math.min(this.#safeEndOffset, eligible);
+    if (lowest <= this.#highWatermark) return awaiting;`,
     subject: 'brokers',
   },
   'sent-counts-as-safe': {
