@@ -10,7 +10,7 @@ import { type ReadOptions, readRecords } from './produce-input.ts';
 import { FileOrder, type ReadInput, sendPipeInOrder } from './produce-order.ts';
 import type { ImportReview } from './produce-review.ts';
 
-/** What one run of `produce` works with. */
+/** The inputs, options and state of one run of `produce`. */
 export interface ProduceRun {
   readonly inputs: readonly Input[];
   readonly options: ReadOptions;
@@ -55,7 +55,7 @@ export async function checkFiles(run: ProduceRun): Promise<CheckedFiles> {
   return { orders, lastPartition };
 }
 
-/** What was read from the inputs, and has not been passed to the sender. */
+/** Counts the input that was read, and has not been passed to the sender. */
 interface Unsent {
   records: number;
   /** Whether the lines so far end inside a record, such as an indented JSON document. */
