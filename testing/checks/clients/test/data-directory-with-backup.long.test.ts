@@ -1,7 +1,14 @@
 import { connect } from '@streambus/client';
 import { makeTemporaryDirectory } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
-import { expectQueue, expectVersion7, openSample, restoreSample, valuesOf } from './support/backup-samples.ts';
+import {
+  expectQueue,
+  expectVersion7,
+  expectVersion10,
+  openSample,
+  restoreSample,
+  valuesOf,
+} from './support/backup-samples.ts';
 
 it('version-7 opens whole: three killed brokers with journals, remote storage, schemas and delayed records', async () => {
   await using directory = await makeTemporaryDirectory();
@@ -27,4 +34,19 @@ it.for(withQueue)('the backup of %s restores whole', async (version) => {
   await using cluster = connect(broker.bootstrap);
   await expectVersion7(broker);
   await expectQueue(cluster);
+});
+
+it('version-10 opens whole, with results, progress, keys, priorities and holds of jobs', async () => {
+  await using directory = await makeTemporaryDirectory();
+  await using brokers = await openSample('version-10', directory.path);
+  await using cluster = connect(brokers.bootstrap);
+  await expectVersion10(cluster);
+  expect(await valuesOf(cluster, 'journal-only')).toEqual(['one', 'two', 'three']);
+});
+
+it('the backup of version-10 restores whole', async () => {
+  await using directory = await makeTemporaryDirectory();
+  await using broker = await restoreSample('version-10', directory.path);
+  await using cluster = connect(broker.bootstrap);
+  await expectVersion10(cluster);
 });

@@ -7,7 +7,7 @@ import { readContents } from '../../src/data-directories/contents.ts';
 import { tar } from '../../src/data-directories/samples.ts';
 import { type StoredBrokers, startStoredBrokers, streambus } from './stored-brokers.ts';
 
-type Version = 'version-7' | 'version-8' | 'version-9';
+type Version = 'version-7' | 'version-8' | 'version-9' | 'version-10';
 
 const range = (length: number, first = 0): number[] => Array.from({ length }, (_, index) => first + index);
 
@@ -18,7 +18,7 @@ export const tiered = range(4000, 1).map((number) => `${number}`.padStart(1000, 
 export const keepEverything = ['offsets.retention.minutes=100000000', 'log.retention.ms=-1'];
 
 /** Brokers start on the day of the newest sample, so that its delayed jobs and schedules never fall due. */
-const shiftMs = Date.parse('2026-12-30T21:00:00Z') - Date.now();
+const shiftMs = Date.parse('2026-12-31T21:00:00Z') - Date.now();
 const clock = { ...nodeClock, wallTimeMs: () => Date.now() + shiftMs };
 
 /** @returns the location of the sample's backup */
@@ -64,7 +64,7 @@ export async function valuesOf(cluster: Cluster, topic: string): Promise<string[
   return (await recordsOf(cluster, topic)).map(({ value }) => String(value));
 }
 
-/** Checks the contents of `version-7`, which later samples have too. */
+/** Checks the contents of `version-7`, which `version-8` and `version-9` have too. */
 export async function expectVersion7({ bootstrap, ports }: StoredBrokers): Promise<void> {
   await using cluster = connect(bootstrap);
   // Partitions have no leader at first, and a group is not listed until it has a coordinator.
@@ -132,4 +132,24 @@ export async function expectQueue(cluster: Cluster): Promise<void> {
   expect(await jobs('failed')).toMatchObject(
     [0, 4, 8, 12, 16].map((n) => ({ id: `early-${n}`, error: { message: `no mailbox ${n}` } })),
   );
+}
+
+/** Checks `version-10`: the job features of metadata level 16, and an aborted transaction. Runs its due jobs. */
+export async function expectVersion10(cluster: Cluster): Promise<void> {
+  const imports = cluster.queue('imports');
+  const ids = ['done', 'broken', 'holding', 'held', 'low', 'high'];
+  expect(await Promise.all(ids.map((id) => imports.get(id, {})))).toMatchObject([
+    { state: 'completed', key: 'acme', data: { n: 1 }, result: { rows: 7 } },
+    { state: 'failed', key: 'globex', progress: { percent: 20 }, error: { message: 'no such file' } },
+    { state: 'delayed', key: 'initech', progress: { percent: 30 }, hold: 'key' },
+    { state: 'waiting', key: 'initech' },
+    { state: 'waiting', key: 'acme', priority: 'low' },
+    { state: 'waiting', key: 'globex', priority: 'high' },
+  ]);
+  // `held` would start before `low` if the hold of its key were lost.
+  const started: string[] = [];
+  const worker = imports.work(({ id }) => void started.push(id));
+  await expect.poll(() => started).toEqual(['high', 'low']);
+  await worker.close();
+  expect(await valuesOf(cluster, 'bank')).toEqual(['committed', 'committed again']);
 }
