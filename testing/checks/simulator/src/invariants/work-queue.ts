@@ -2,6 +2,7 @@ import type { CreateInvariant } from './invariant.ts';
 
 interface RecordState {
   deliveries: number;
+  firstDeliveredAtMs: number;
   deliveredAtMs: number;
   /** The partition's lost fetches at the time of the last delivery. */
   lostFetches: number;
@@ -42,13 +43,13 @@ export const workQueue: CreateInvariant = (violated) => {
       const { records, lostFetches } = queueOf(group, partition);
       if (reportsAttempts) queueOf(group, partition).countsCrashes = true;
       for (let offset = firstOffset; offset <= lastOffset; offset++) {
-        const { deliveries = 0, end = 'none' } = records.get(offset) ?? {};
+        const { deliveries = 0, end = 'none', firstDeliveredAtMs = atMs } = records.get(offset) ?? {};
         const where = `offset ${offset} of ${partition}`;
         if (end === 'accepted') violated(`${where} is delivered again, after a member has accepted it`);
         const counted = reportsAttempts ? deliveryCount : Math.max(deliveries + 1, deliveryCount);
         if (counted > deliveryLimit)
           violated(`${where} is delivered for the ${deliveries + 1}th time, and its count is ${deliveryCount}`);
-        records.set(offset, { deliveries: counted, deliveredAtMs: atMs, lostFetches, end: 'none' });
+        records.set(offset, { deliveries: counted, firstDeliveredAtMs, deliveredAtMs: atMs, lostFetches, end: 'none' });
       }
     },
     onFetchLost(group, partition) {
@@ -66,9 +67,12 @@ export const workQueue: CreateInvariant = (violated) => {
         const withinMs = redeliveredWithinMs + (countsCrashes ? maxCrashDelayMs : 0);
         const offsets = [...records.keys()].sort((one, other) => one - other);
         for (const [at, offset] of offsets.entries()) {
-          if (at > 0 && offsets[at - 1] !== offset - 1) violated(`${where}: no record was given offset ${offset - 1}`);
-          const record = records.get(offset);
-          if (record === undefined || record.end !== 'none' || atMs - record.deliveredAtMs <= withinMs) continue;
+          const record = records.get(offset) as RecordState;
+          // A member may have fetched the missing record ahead, while another one already works on later ones.
+          const followsGap = at > 0 && offsets[at - 1] !== offset - 1;
+          if (followsGap && atMs - record.firstDeliveredAtMs > withinMs)
+            violated(`${where}: no record was given offset ${offset - 1}`);
+          if (record.end !== 'none' || atMs - record.deliveredAtMs <= withinMs) continue;
           const { deliveries } = record;
           if (deliveries + lostFetches - record.lostFetches < deliveryLimit)
             violated(`${where}: offset ${offset} was delivered ${deliveries} times, and never again`);
