@@ -15,6 +15,7 @@ const caches = {
   'LogJournal.#logs': 'the logs with entries in the journal, until it overwrites them',
   'RateLimiter.#buckets': 'idle clients, until another client with a quota arrives',
   'StoredUsers.#known': 'as many users as there were at the last check of a password',
+  'TokenSecrets.#known': 'as many tokens as there were at the last search by a secret',
   'Node.#methods': "the last request of each route, in Hono's router",
   'Node.#params': "the last request of each route, in Hono's router",
 };

@@ -29,6 +29,9 @@ interface Snapshot {
 /** The simulated disks, whose files are counted apart. */
 const diskClasses = new Set(['MemoryDirectory', 'MemoryFile']);
 
+/** Their contents count for the field that holds them, as those of a `Map` do. */
+const collectionClasses = new Set(['TreeMap']);
+
 /**
  * Collects the garbage, and attributes each object to the last private field on its shortest path from the roots.
  * Code, its source text and hidden classes are left out: they are most of the heap, and would hide a leak of the same size.
@@ -66,7 +69,7 @@ export async function takeCensus(isOldName: (text: string) => boolean): Promise<
     graph.forEachReference(node, (target, field) => {
       if (holders.has(target)) return;
       parents.set(target, node);
-      holders.set(target, field.startsWith('#') ? `${name}.${field}` : holder);
+      holders.set(target, field.startsWith('#') && !collectionClasses.has(name) ? `${name}.${field}` : holder);
     });
   }
   return holdings;
