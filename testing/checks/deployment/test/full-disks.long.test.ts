@@ -153,12 +153,17 @@ describe.skipIf(!hasProgram('prometheus') || !mayMount)('with Prometheus, and th
     await takeAllSpace(foreign);
     // The broker would restore a reserve that is removed while there is space above the floor.
     await rm(join(cluster.pathOf(1), 'reserve'), { force: true });
-    await takeAllSpace(join(cluster.pathOf(1), 'more'));
+    // If the broker has the reserve open, its space returns only later, so the disk is filled again and again.
+    let files = 0;
+    const takeTheRest = (): Promise<void> => takeAllSpace(join(cluster.pathOf(1), `more-${files++}`));
+    await takeTheRest();
     // More than the last block of the metadata's log holds.
     for (let count = 0; count < 10; count++)
       await client.admin.createTopic(`${count}`.padEnd(249, 'x'), { ...replicated, partitions: 1 });
     await vi.waitFor(async () => {
-      await client.admin.configure({ topic: 'small' }, { 'retention.ms': 86_400_000 + Date.now() });
+      await takeTheRest();
+      for (let count = 0; count < 10; count++)
+        await client.admin.configure({ topic: 'small' }, { 'retention.ms': 86_400_000 + Date.now() });
       expect((await run('cluster status')).output).toMatch(/^1 +fenced/m);
     }, waiting);
     await expectReportedFull(cluster, 1);
