@@ -68,6 +68,8 @@ export class Ledger {
   readonly usedSchemaIds = new Map<number, string>();
   /** Since when each cluster must have the schedule. */
   readonly scheduled = new Map<Site, Moment>();
+  /** A mirror was stopped with a loss while clocks differed by more than it allows for. */
+  mayRepeatRuns = false;
   /** The cluster that the applications use. */
   home: Site;
   readonly #items: ReadonlyMap<Site, ItemHistory>;

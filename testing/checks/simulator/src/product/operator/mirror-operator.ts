@@ -133,6 +133,9 @@ export class MirrorOperator {
     leave();
     this.state = 'stopped';
     stage.count(isComplete ? 'mirror stops complete' : 'mirror stops incomplete');
+    // The target distrusts runs from more than a minute ahead of its clock, because producers can forge them.
+    const skewMs = stage.maxBehindMs + stage.latestWallMs - stage.wallMs;
+    if (!isComplete && skewMs > 60_000) ledger.mayRepeatRuns = true;
     if (isComplete) await this.#requireCopied('mirror stop', [...copies.values()], began, true);
     for (const copy of copies.values()) await adoptCopy(program, copy, report, isComplete ? began : undefined);
     // Without a copied topic, the target is a new cluster: no record brings an id there.
