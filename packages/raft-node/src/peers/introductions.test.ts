@@ -1,8 +1,9 @@
 import { nodeId, noNode } from '@streambus/raft';
 import { silentLogger } from '@streambus/runtime';
+import { createMemoryDisk } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import type { Introduction } from '../messages/introduction.ts';
-import { createKnownPeersInMemory } from '../storage/known-peers.ts';
+import { createKnownPeersInMemory, openKnownPeers } from '../storage/known-peers.ts';
 import { AddressExchange } from './address-exchange.ts';
 import { Introductions } from './introductions.ts';
 
@@ -14,11 +15,11 @@ class Pair {
   readonly introduced: number[] = [];
   readonly #running = new Map<number, Introductions>();
 
-  begin(id: number, storageId: string): void {
+  begin(id: number, storageId: string, knownPeers = createKnownPeersInMemory()): Introductions {
     const self = nodeId(id);
     const introductions = new Introductions({
       storageId,
-      knownPeers: createKnownPeersInMemory(),
+      knownPeers,
       isMember: () => true,
       isRemoved: () => false,
       removedAt: () => undefined,
@@ -37,6 +38,7 @@ class Pair {
     });
     this.#running.set(id, introductions);
     introductions.onUp(nodeId(3 - id));
+    return introductions;
   }
 
   /** Whether each hears the other, and knows that it is heard. */
@@ -59,6 +61,23 @@ async function settle(pair: Pair): Promise<void> {
 }
 
 describe('introductions', () => {
+  it('accept the new storage of a peer that was removed while its first introduction was being stored', async () => {
+    const pair = new Pair();
+    const knownPeers = await openKnownPeers(createMemoryDisk(), '/peers');
+    const introductions = pair.begin(1, 'a', knownPeers);
+    const introduce = (storageId: string, marks: readonly string[]): void =>
+      introductions.receive(nodeId(2), { type: 'introduce', storageId, hasAccepted: true, marks });
+    introduce('old', ['5:mark']);
+    await knownPeers.forget(2, 7);
+    await expect.poll(() => pair.said).toEqual(['1 introduce', '1 accept']);
+    // New storage has no mark yet.
+    for (const responses of [3, 4]) {
+      introduce('new', []);
+      await expect.poll(() => pair.said.length).toBe(responses);
+    }
+    expect(pair.said.slice(2)).toEqual(['1 accept', '1 accept']);
+  });
+
   it('two nodes that start at once receive each other’s introduction', async () => {
     const pair = new Pair();
     pair.begin(1, 'a');

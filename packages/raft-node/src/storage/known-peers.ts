@@ -70,7 +70,9 @@ class KnownPeersFile implements KnownPeers {
   }
 
   remember(peer: number, storageId: string): Promise<void> {
-    return this.#write((known) => known.set(peer, storageId));
+    // A mark that was on its way to the disk at the peer's removal would make its new storage look like an older copy.
+    const unmarked = this.#known.get(peer) === storageId ? undefined : this.marks.forget(peer, undefined);
+    return this.#write((known) => known.set(peer, storageId), unmarked);
   }
 
   async forget(peer: number, removedAt?: number): Promise<void> {
@@ -93,6 +95,8 @@ class KnownPeersFile implements KnownPeers {
 
   /** Changes run one after another. */
   #write(change: (known: Map<number, string>) => void, before?: Promise<void>): Promise<void> {
+    // Its failure is thrown below, which may be several writes later.
+    before?.catch(() => {});
     return this.#writes.run(async () => {
       await before;
       const known = new Map(this.#known);
