@@ -13,6 +13,8 @@ export class Observer {
   readonly #assignments = new Map<number, Map<string, string>>();
   readonly #visible = new Map<number, { readonly offset: number; readonly generationId: number }>();
   readonly #nextOffsets = new Map<number, number>();
+  /** The last generation that each member id has joined, whether its client got the response or not. */
+  readonly #joined = new Map<string, number>();
   #lastGeneration = 0;
   readonly errors: Map<string, number> = new Map<string, number>();
   synced = 0;
@@ -31,7 +33,8 @@ export class Observer {
   /** Checks the coordinator's responses: generations grow, and each has one leader. */
   onResponse(_client: Client, response: ResponseEffect): void {
     if (response.api !== 'JoinGroup' || response.response.error !== 'NONE') return;
-    const { generationId, leader } = response.response;
+    const { generationId, leader, memberId } = response.response;
+    this.#joined.set(memberId, generationId);
     assert(generationId >= this.#lastGeneration, () => `generation ${generationId} after ${this.#lastGeneration}`);
     this.#lastGeneration = generationId;
     const identity = this.#identity(leader);
@@ -51,6 +54,8 @@ export class Observer {
       assert(api === 'JoinGroup' && client.memberId === '', who);
       return;
     }
+    // A JoinGroup of a lost connection can arrive late, and take its member into the next generation.
+    if (error === 'ILLEGAL_GENERATION' && (this.#joined.get(client.memberId) ?? -1) > client.generationId) return;
     // A rebalance goes on without a static member that is late, and a newer life of one fences an older one.
     assert(isStatic && (error === 'ILLEGAL_GENERATION' || error === 'FENCED_INSTANCE_ID'), who);
   }
