@@ -1,3 +1,4 @@
+import { BrokerError } from '@streambus/broker-api';
 import { type AcquiredRecords, type AcquireRequest, CoordinatorError, type Deliveries } from '@streambus/coordinator';
 import type { ErrorName } from '@streambus/kafka';
 import type { Topic } from '@streambus/metadata';
@@ -78,6 +79,7 @@ export interface ShareHooks {
 export function shareErrorName(thrown: unknown): ErrorName {
   reportIfProgrammingError(thrown);
   if (thrown instanceof PartitionError) return partitionErrorName(thrown);
+  if (thrown instanceof BrokerError && thrown.code === 'BROKER_STOPPING') return 'NOT_LEADER_OR_FOLLOWER';
   if (!(thrown instanceof CoordinatorError)) return 'UNKNOWN_SERVER_ERROR';
   switch (thrown.code) {
     case 'NOT_COORDINATOR':
