@@ -1,5 +1,5 @@
 import { type Api, apis, errorCodes, type MetadataResponse, type ResponseOf } from '@streambus/kafka';
-import { defer, delay, fallbackTo, formatAddress, type SocketAddress, type Timer } from '@streambus/runtime';
+import { delay, formatAddress, type SocketAddress } from '@streambus/runtime';
 import type { BrokerConnection, CallLimits, RequestFor } from '../connection/broker-connection.ts';
 import type { ClientPorts } from '../connection/ports.ts';
 import { ClientError } from '../support/errors/client-error.ts';
@@ -316,36 +316,15 @@ export class ClusterLink {
     throw new ClientError('CLIENT_UNREACHABLE', `the cluster has no broker ${broker}`, { retriable: true });
   }
 
-  /**
-   * Sends a request to any broker, and to further ones while none responds, as after a power loss. Each is asked once,
-   * because a frozen broker can look like the best choice every time: the others have been silent for just as long
-   * while their writes wait for it.
-   */
+  /** Sends a request to any broker, and to another one if the first hangs, as it does after a power loss. */
   async callAnyBroker<A extends Api>(api: A, request: RequestFor<A>): Promise<ResponseOf<A>> {
-    if (this.isClosed) throw closedError();
-    const { promise, resolve, reject } = defer<ResponseOf<A>>();
-    const asked = new Set<string>();
-    const ask = async (connection: BrokerConnection): Promise<void> => {
-      asked.add(connection.address);
-      const response = await connection.call(api, request);
-      this.#hasContact = true;
-      resolve(response);
-    };
-    const askAnother = async (): Promise<void> => {
-      const addresses = this.#knownAddresses().filter((address) => !asked.has(formatAddress(address)));
-      if (addresses.length === 0) return;
-      const connection = await this.#connectToAny(addresses);
-      if (!asked.has(connection.address)) await ask(connection);
-    };
-    const askAnotherLater = (brokersLeft: number): Timer =>
-      this.ports.clock.setTimer(noResponseMs, () => {
-        if (brokersLeft > 1) timer = askAnotherLater(brokersLeft - 1);
-        // The first attempt reports a failure.
-        askAnother().catch(fallbackTo(undefined));
-      });
-    this.#connectToAny().then(ask).catch(reject);
-    let timer = askAnotherLater(maxBrokersToQuery - 1);
-    return await promise.finally(() => timer.cancel());
+    const settled = new AbortController();
+    const first = this.call('any', api, request);
+    const second = delay(this.ports.clock, noResponseMs, settled.signal).then(() =>
+      Promise.any([first, this.call('any', api, request)]),
+    );
+    second.catch(() => {});
+    return await Promise.race([first, second]).finally(() => settled.abort());
   }
 
   /** Whether other brokers confirm that a partition does not exist. False while too few of them respond. */
@@ -375,12 +354,9 @@ export class ClusterLink {
     return await Promise.all(responses).finally(() => settled.abort());
   }
 
-  /** All brokers may have moved since the last response, so the bootstrap addresses are tried too. */
-  #knownAddresses(): SocketAddress[] {
-    return [...this.#shuffled([...this.view.brokers.values()]), ...this.#shuffled(this.#bootstrap)];
-  }
-
-  #connectToAny(all: readonly SocketAddress[] = this.#knownAddresses()): Promise<BrokerConnection> {
+  #connectToAny(): Promise<BrokerConnection> {
+    // All brokers may have moved since the last response, so the bootstrap addresses are tried too.
+    const all = [...this.#shuffled([...this.view.brokers.values()]), ...this.#shuffled(this.#bootstrap)];
     const opened = all.flatMap((address) => this.#connections.opened(address, 'requests') ?? []);
     const [first] = opened.toSorted((one, other) => one.silentMs - other.silentMs);
     const addresses = all.filter((address) => this.#connections.opened(address, 'requests') === undefined);
