@@ -1,7 +1,7 @@
-import { errorCodes, zeroUuid } from '@streambus/kafka';
+import { apis, errorCodes, zeroUuid } from '@streambus/kafka';
 import { type SocketAddress, silentLogger } from '@streambus/runtime';
 import { createManualClock, createMemoryNetwork, createSeededRandom } from '@streambus/runtime/testing';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { ClusterLink } from '../src/cluster/cluster-link.ts';
 import { readOptions } from '../src/support/options/check-options.ts';
 import { FakeCluster } from './support/fake-cluster.ts';
@@ -19,8 +19,10 @@ async function start() {
     count: 1,
   };
   const partition = { errorCode: 0, partitionIndex: 0, leaderId: 0, leaderEpoch: 0, replicaNodes: [0], isrNodes: [0] };
+  const fakes: FakeCluster[] = [];
   for (const { nodeId, port } of brokers) {
     const broker = new FakeCluster('orders', 1);
+    fakes.push(broker);
     broker.overrides.set('Metadata', () => {
       const topicId = state.next ?? state.ids[nodeId];
       state.next = undefined;
@@ -47,7 +49,7 @@ async function start() {
     await clock.until(link.follow(['orders'], false));
     return link.view.topic('orders')?.id;
   };
-  return { clock, link, state, refresh };
+  return { clock, link, state, refresh, fakes };
 }
 
 it('does not return to the old id of a recreated topic because one broker lags', async () => {
@@ -111,3 +113,22 @@ it.each(['is opening', 'waits for metadata'])('releases a reserved connection th
   link.releaseConnection(connectionId);
   expect(await clock.until(connecting)).toMatchObject({ code: 'CLIENT_CLOSED' });
 });
+
+it.for([{ hanging: [0] }, { hanging: [2] }, { hanging: [0, 1] }])(
+  'gets metadata although the brokers $hanging hang and the others are busy',
+  async ({ hanging }) => {
+    const { clock, link, fakes } = await start();
+    await clock.until(link.refresh());
+    const connections = await clock.until(Promise.all(fakes.map((_, broker) => link.connect({ broker }))));
+    for (const [broker, connection] of connections.entries()) {
+      const isHanging = hanging.includes(broker);
+      if (isHanging) fakes[broker]?.hang();
+      // As with a write that waits for the hanging follower, the healthy brokers have been silent for longer.
+      vi.spyOn(connection, 'silentMs', 'get').mockReturnValue(isHanging ? 1000 : 1010);
+    }
+    const beganMs = clock.monotonicMs();
+    await clock.until(link.callAnyBroker(apis.metadata, { topics: [] }));
+    // Simulated time: one attempt every 1.5 s, of which two go to `any` and one to each hanging broker.
+    expect(clock.monotonicMs() - beganMs).toBeLessThan(1500 * (2 + hanging.length) + 100);
+  },
+);

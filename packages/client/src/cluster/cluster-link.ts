@@ -1,5 +1,5 @@
 import { type Api, apis, errorCodes, type MetadataResponse, type ResponseOf } from '@streambus/kafka';
-import { delay, formatAddress, type SocketAddress } from '@streambus/runtime';
+import { defer, delay, fallbackTo, formatAddress, type SocketAddress } from '@streambus/runtime';
 import type { BrokerConnection, CallLimits, RequestFor } from '../connection/broker-connection.ts';
 import type { ClientPorts } from '../connection/ports.ts';
 import { ClientError } from '../support/errors/client-error.ts';
@@ -316,15 +316,33 @@ export class ClusterLink {
     throw new ClientError('CLIENT_UNREACHABLE', `the cluster has no broker ${broker}`, { retriable: true });
   }
 
-  /** Sends a request to any broker, and to another one if the first hangs, as it does after a power loss. */
+  /**
+   * Sends a request to any broker, and to further ones while none responds, as after a power loss. The request must be
+   * safe to repeat.
+   */
   async callAnyBroker<A extends Api>(api: A, request: RequestFor<A>): Promise<ResponseOf<A>> {
-    const settled = new AbortController();
-    const first = this.call('any', api, request);
-    const second = delay(this.ports.clock, noResponseMs, settled.signal).then(() =>
-      Promise.any([first, this.call('any', api, request)]),
-    );
-    second.catch(() => {});
-    return await Promise.race([first, second]).finally(() => settled.abort());
+    const { promise, resolve, reject } = defer<ResponseOf<A>>();
+    const targets = this.#furtherTargets();
+    const askNext = (): void => {
+      const { done, value: target } = targets.next();
+      if (done) return;
+      // The first attempt reports a failure.
+      this.call(target, api, request).then(resolve, fallbackTo(undefined));
+      timer = this.ports.clock.setTimer(noResponseMs, askNext);
+    };
+    this.call('any', api, request).then(resolve, reject);
+    let timer = this.ports.clock.setTimer(noResponseMs, askNext);
+    return await promise.finally(() => timer.cancel());
+  }
+
+  /**
+   * Whom to ask after a broker that does not respond. `any` also reaches the bootstrap addresses, but can be the frozen
+   * broker every time: the others have been silent for just as long while their writes wait for it.
+   */
+  *#furtherTargets(): Generator<Target, void> {
+    yield 'any';
+    if (this.view.brokers.size < 2) return;
+    for (const broker of this.#shuffled([...this.view.brokers.keys()]).slice(0, maxBrokersToQuery)) yield { broker };
   }
 
   /** Whether other brokers confirm that a partition does not exist. False while too few of them respond. */
@@ -364,10 +382,10 @@ export class ClusterLink {
     return connectToAny(addresses, this.ports.clock, (address) => this.#connections.get(address, 'requests'));
   }
 
-  #shuffled(addresses: readonly SocketAddress[]): SocketAddress[] {
+  #shuffled<T>(items: readonly T[]): T[] {
     const { random } = this.ports;
-    const left = [...addresses];
-    const shuffled: SocketAddress[] = [];
+    const left = [...items];
+    const shuffled: T[] = [];
     while (left.length > 0) shuffled.push(...left.splice(random.below(left.length), 1));
     return shuffled;
   }

@@ -84,7 +84,7 @@ export class DelaySupport {
     const what = `read ${setting} of the topic ${topic}, which delayMs and deduplicate need`;
     const resources = [{ resourceType: topicResource, resourceName: topic, configurationKeys: [setting] }];
     return link.retry(what, async () => {
-      const { results } = await link.call('any', apis.describeConfigs, { resources });
+      const { results } = await link.callAnyBroker(apis.describeConfigs, { resources });
       const { errorCode = -1, errorMessage, configs = [] } = results[0] ?? {};
       if (errorCode === 0) return { topicId, value: configs.find(({ name }) => name === setting)?.value ?? undefined };
       const error = protocolError(`cannot ${what}`, errorCode, errorMessage);

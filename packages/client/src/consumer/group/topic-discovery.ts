@@ -58,7 +58,7 @@ async function requireUnreadTopics(
 
 /** @returns whether the matches have changed */
 async function discover(link: ClusterLink, subscription: Subscription): Promise<boolean> {
-  const { topics } = await link.call('any', apis.metadata, { topics: null, allowAutoTopicCreation: false });
+  const { topics } = await link.callAnyBroker(apis.metadata, { topics: null, allowAutoTopicCreation: false });
   const existing = topics.flatMap(({ name, isInternal }) => (name === null || isInternal ? [] : [name]));
   const matched = subscription.match(existing).toSorted();
   const before = subscription.names.filter((name) => !subscription.isRequired(name));

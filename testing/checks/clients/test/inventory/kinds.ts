@@ -207,7 +207,7 @@ export const kinds: Readonly<Record<string, KindAccess>> = {
     fill: (site) =>
       withLink(site, async (link) => {
         const owner = { ownerPrincipalType: null, ownerPrincipalName: null };
-        const response = await link.callAnyBroker(apis.createDelegationToken, {
+        const response = await link.call('any', apis.createDelegationToken, {
           ...owner,
           renewers: [],
           maxLifetimeMs: -1,
