@@ -53,5 +53,6 @@ function resembles(given: string, known: string): boolean {
   let same = 0;
   while (same < shorter && a[same] === b[same]) same++;
   for (let end = 1; same < shorter && a.at(-end) === b.at(-end); end++) same++;
-  return Math.max(a.length, b.length) - same <= Math.min(2, same - 1) || [...a].sort().join() === [...b].sort().join();
+  if (Math.max(a.length, b.length) - same <= Math.min(2, same - 1)) return true;
+  return a.length === b.length && [...a].sort().join() === [...b].sort().join();
 }
