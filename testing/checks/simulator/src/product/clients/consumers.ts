@@ -42,9 +42,9 @@ export async function workInGroup(program: Program, kind: GroupKind): Promise<ne
     void leaveLater(program, kind, topic, leaving);
     const label = `${topic.name} in cluster ${topic.site.name}, for the ${kind},`;
     const handle = ({ partition, offset, key, value }: Received): void => {
-      if (topic.state === 'gone') return;
       const id = idOf(textOf(key), textOf(value));
-      seeRecord(program.ledger, topic, label, { id, partition, offset });
+      if (topic.state !== 'gone') seeRecord(program.ledger, topic, label, { id, partition, offset });
+      // Even then the group commits the record, and continues behind it after a mirror has brought the topic back.
       topic.handled[kind].add(id);
       program.stage.count('records handled by groups');
       program.note(`handles ${id}`);
