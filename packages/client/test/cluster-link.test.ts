@@ -3,6 +3,7 @@ import { type SocketAddress, silentLogger } from '@streambus/runtime';
 import { createManualClock, createMemoryNetwork, createSeededRandom } from '@streambus/runtime/testing';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { ClusterLink } from '../src/cluster/cluster-link.ts';
+import { watchBroker } from '../src/cluster/watch-broker.ts';
 import { readOptions } from '../src/support/options/check-options.ts';
 import { FakeCluster } from './support/fake-cluster.ts';
 
@@ -49,7 +50,7 @@ async function start() {
     await clock.until(link.follow(['orders'], false));
     return link.view.topic('orders')?.id;
   };
-  return { clock, link, state, refresh, fakes };
+  return { clock, link, state, refresh, fakes, brokers, partition };
 }
 
 it('does not return to the old id of a recreated topic because one broker lags', async () => {
@@ -132,3 +133,20 @@ it.for([{ hanging: [0] }, { hanging: [2] }, { hanging: [0, 1] }])(
     expect(clock.monotonicMs() - beganMs).toBeLessThan(1500 * (2 + hanging.length) + 100);
   },
 );
+
+it('leaves a hanging leader that the metadata omits before the first check of a request', async () => {
+  const { clock, link, fakes, brokers, partition } = await start();
+  await clock.until(link.follow(['orders'], false));
+  await clock.until(Promise.all([0, 1].map((broker) => link.connect({ broker }))));
+  fakes[0]?.hang();
+  const endWatch = watchBroker(link, { broker: 0, connectionId: 'requests', led: [{ topic: 'orders', partition: 0 }] });
+  const response = link.call({ broker: 0 }, apis.metadata, { topics: [] }).finally(endWatch);
+  const beganMs = clock.monotonicMs();
+  await clock.until(link.connect({ broker: 0 }));
+  brokers.shift();
+  Object.assign(partition, { leaderId: 1, leaderEpoch: 1 });
+  link.view.apply(await clock.until(link.call({ broker: 1 }, apis.metadata, { topics: [{ name: 'orders' }] })));
+  await expect(clock.until(response)).rejects.toMatchObject({ code: 'CLIENT_UNREACHABLE', retriable: true });
+  // Simulated time: the first check comes after a second, the request timeout after 30.
+  expect(clock.monotonicMs() - beganMs).toBeLessThan(2000);
+});

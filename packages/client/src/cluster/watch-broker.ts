@@ -1,4 +1,4 @@
-import { fallbackTo, type SocketAddress } from '@streambus/runtime';
+import { fallbackTo } from '@streambus/runtime';
 import type { TopicPartition } from '../records/topic-partition.ts';
 import type { ClusterLink } from './cluster-link.ts';
 import type { ConnectionId } from './connections.ts';
@@ -19,9 +19,9 @@ export interface WatchedRequest {
  * @returns a function that stops watching
  */
 export function watchBroker(link: ClusterLink, { broker, connectionId, led }: WatchedRequest): () => void {
-  let address: SocketAddress | undefined;
+  // Any metadata response may omit the address of an unreachable broker, even one before the first check.
+  let address = link.view.brokers.get(broker);
   const isReplaced = async (): Promise<boolean> => {
-    // The next metadata response may omit the address of an unreachable broker.
     address = link.view.brokers.get(broker) ?? address;
     await link.refresh().catch(fallbackTo(undefined));
     return led.some(({ topic, partition }) => (link.view.leaderOf(topic, partition)?.id ?? broker) !== broker);
