@@ -137,7 +137,7 @@ it.for([{ hanging: [0] }, { hanging: [2] }, { hanging: [0, 1] }])(
 it('leaves a hanging leader that the metadata omits before the first check of a request', async () => {
   const { clock, link, fakes, brokers, partition } = await start();
   await clock.until(link.follow(['orders'], false));
-  await clock.until(Promise.all([0, 1].map((broker) => link.connect({ broker }))));
+  await clock.until(Promise.all([0, 1].map((broker) => link.call({ broker }, apis.metadata, { topics: [] }))));
   fakes[0]?.hang();
   const endWatch = watchBroker(link, { broker: 0, connectionId: 'requests', led: [{ topic: 'orders', partition: 0 }] });
   const response = link.call({ broker: 0 }, apis.metadata, { topics: [] }).finally(endWatch);
