@@ -49,7 +49,9 @@ export const workQueue: CreateInvariant = (violated) => {
         const counted = reportsAttempts ? deliveryCount : Math.max(deliveries + 1, deliveryCount);
         if (counted > deliveryLimit)
           violated(`${where} is delivered for the ${deliveries + 1}th time, and its count is ${deliveryCount}`);
-        records.set(offset, { deliveries: counted, firstDeliveredAtMs, deliveredAtMs: atMs, lostFetches, end: 'none' });
+        // The client remembers an unconfirmed acceptance, and repeats it without its handler if it gets the record again.
+        const next = reportsAttempts && end === 'perhaps' ? end : 'none';
+        records.set(offset, { deliveries: counted, firstDeliveredAtMs, deliveredAtMs: atMs, lostFetches, end: next });
       }
     },
     onFetchLost(group, partition) {
