@@ -24,8 +24,8 @@ export async function auditRuns(program: Program): Promise<void> {
   for (const sinceMs = stage.wallMs; ; await program.sleep(1000)) {
     const reading = await insistOnReading(program, { site, name: ownTopic, topicId, partition: 0 });
     const times = reading?.visible.map(({ dueMs }) => dueMs ?? 0) ?? [];
-    const repeated = times.filter((time, at) => times.indexOf(time) < at);
-    if (repeated.length > 0 && !ledger.mayRepeatRuns)
+    const repeated = times.filter((time, at) => time > ledger.mayRepeatRunsUntilMs && times.indexOf(time) < at);
+    if (repeated.length > 0)
       throw new Violation('Each Run Is Sent Once', `${reading?.label} has the runs of ${repeated} twice`);
     // After an accepted loss, the cluster need not have the schedule.
     // After a clock was ahead, the schedule continues from the time that it showed.

@@ -68,8 +68,8 @@ export class Ledger {
   readonly usedSchemaIds = new Map<number, string>();
   /** Since when each cluster must have the schedule. */
   readonly scheduled = new Map<Site, Moment>();
-  /** A mirror was stopped with a loss while clocks differed by more than it allows for. */
-  mayRepeatRuns = false;
+  /** Runs of a schedule that were due until then may be sent twice: a standby with a slow clock has taken over with a loss. */
+  mayRepeatRunsUntilMs = Number.NEGATIVE_INFINITY;
   /** The cluster that the applications use. */
   home: Site;
   readonly #items: ReadonlyMap<Site, ItemHistory>;

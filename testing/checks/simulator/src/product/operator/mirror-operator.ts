@@ -135,7 +135,7 @@ export class MirrorOperator {
     stage.count(isComplete ? 'mirror stops complete' : 'mirror stops incomplete');
     // The target distrusts runs from more than a minute ahead of its clock, because producers can forge them.
     const skewMs = stage.maxBehindMs + stage.latestWallMs - stage.wallMs;
-    if (!isComplete && skewMs > 60_000) ledger.mayRepeatRuns = true;
+    if (!isComplete && skewMs > 60_000) ledger.mayRepeatRunsUntilMs = stage.latestWallMs;
     if (isComplete) await this.#requireCopied('mirror stop', [...copies.values()], began, true);
     for (const copy of copies.values()) await adoptCopy(program, copy, report, isComplete ? began : undefined);
     // Without a copied topic, the target is a new cluster: no record brings an id there.
