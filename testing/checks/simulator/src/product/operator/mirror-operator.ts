@@ -118,6 +118,7 @@ export class MirrorOperator {
     };
     let isComplete = false;
     let report = '';
+    let isReportLost = false;
     // A stop can go on after its command has failed.
     const stopWatching = this.#target.onMetadata(look);
     for (let isForced = chance(random, 30); look(); isForced = true) {
@@ -127,6 +128,7 @@ export class MirrorOperator {
       );
       isComplete = (exitCode === 0 && !isForced) || stdout.includes('all records were copied');
       report += stdout + stderr;
+      isReportLost ||= isForced && stderr.includes('the command may have taken effect');
       if (exitCode !== 0) await program.sleep(1000);
     }
     stopWatching();
@@ -137,7 +139,12 @@ export class MirrorOperator {
     const skewMs = stage.maxBehindMs + stage.latestWallMs - stage.wallMs;
     if (!isComplete && skewMs > 60_000) ledger.mayRepeatRunsUntilMs = stage.latestWallMs;
     if (isComplete) await this.#requireCopied('mirror stop', [...copies.values()], began, true);
-    for (const copy of copies.values()) await adoptCopy(program, copy, report, isComplete ? began : undefined);
+    // Only the broker's log then says which topics of a failback were never truncated, and so are no copies.
+    const isInDoubt = isReportLost && this.isReversed && !isComplete;
+    for (const copy of copies.values()) {
+      if (isInDoubt) await deleteTopic(program, copy);
+      else await adoptCopy(program, copy, report, isComplete ? began : undefined);
+    }
     // Without a copied topic, the target is a new cluster: no record brings an id there.
     if (ledger.of(this.#target).length === 0) ledger.usedSchemaIds.clear();
     this.#moveHome(isComplete ? began : undefined);
