@@ -95,14 +95,20 @@ async function readOnce(path: string): Promise<string | undefined> {
   const ends = await fetchEnds();
   const group = `final-${++reads}`;
   const file = createWriteStream(path);
-  const record = (line: HistoryLine): void => void file.write(`${formatLine(line)}\n`);
+  let assignments = 0;
+  const record = (line: HistoryLine): void => {
+    if (line.type === 'assigned') assignments++;
+    file.write(`${formatLine(line)}\n`);
+  };
   const whole = until(readMs, () => findUnfinished(group, ends));
   // Where the consumer has ended before, nothing waits for this.
   whole.catch(() => {});
   const hasFailed = await joinWithKafkajs({ kafka, name: group, topics, record }, group, whole);
   file.end();
   await finished(file);
-  return hasFailed ? 'the last consumer could not go on' : undefined;
+  if (hasFailed) return 'the last consumer could not go on';
+  // When its coordinator moves, it joins again and repeats its uncommitted records, which would look like duplicates.
+  return assignments > 1 ? 'the last consumer had to join again' : undefined;
 }
 
 serveCalls<ObserverFunctions>({
