@@ -11,14 +11,24 @@ export class TransactionPoolerError extends ClientError {
   }
 }
 
+/**
+ * A busy pooler can assign its sessions as one in session mode would, by chance. With two sessions and a random
+ * choice, that happens in one of 32 rounds, and in six rounds in a row once in 2^35 probes.
+ */
+const probeRounds = 6;
+
 /** Whether two connections share a server process, or one of them changes its process. It changes no session. */
 export async function shareSessions(first: Database, second: Database): Promise<boolean> {
-  const pidsOf = new Map([first, second].map((connection) => [connection, new Set<unknown>()]));
-  // Consecutive queries of one connection reveal a pooler that rotates its sessions; alternating ones, one that reuses the last.
-  for (const connection of [first, first, second, second, first, second]) {
-    const { rows } = await connection.query('select pg_backend_pid()::text as pid', []);
-    pidsOf.get(connection)?.add((rows as { pid: string }[])[0]?.pid);
+  const pidOf = new Map<Database, string | undefined>();
+  for (let round = 0; round < probeRounds; round++) {
+    // Consecutive queries of one connection reveal a pooler that rotates its sessions; alternating ones, one that reuses the last.
+    for (const connection of [first, first, second, second, first, second]) {
+      const { rows } = await connection.query('select pg_backend_pid()::text as pid', []);
+      const pid = (rows as { pid: string }[])[0]?.pid;
+      if (pid !== (pidOf.get(connection) ?? pid)) return true;
+      pidOf.set(connection, pid);
+      if (pidOf.get(first) === pidOf.get(second)) return true;
+    }
   }
-  const pids = [...pidsOf.values()].flatMap((own) => [...own]);
-  return pids.length > 2 || pids[0] === pids[1];
+  return false;
 }

@@ -2,6 +2,7 @@ import { hasPgBouncer, hasPostgres, startPgBouncer } from '@streambus-testing/ha
 import pg from 'pg';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { createOutbox } from '../src/index.ts';
+import { shareSessions } from '../src/pooler.ts';
 import { readTopic, untilRelayed, useServers } from './support/use-servers.ts';
 
 describe.skipIf(!hasPostgres() || !hasPgBouncer())('a relay behind a pooler (needs PostgreSQL and PgBouncer)', () => {
@@ -26,7 +27,7 @@ describe.skipIf(!hasPostgres() || !hasPgBouncer())('a relay behind a pooler (nee
       return relay;
     }
     const application = createPool(2);
-    return { application, errors, startRelay, send: () => outbox.send(application, table, { value: 'x' }) };
+    return { application, createPool, errors, startRelay, send: () => outbox.send(application, table, { value: 'x' }) };
   }
 
   it.each([
@@ -43,6 +44,19 @@ describe.skipIf(!hasPostgres() || !hasPgBouncer())('a relay behind a pooler (nee
     const left = `select current_setting('row_security') as security, count(*)::int as locks
       from pg_locks where locktype = 'advisory'`;
     expect((await application.query(left)).rows).toEqual([{ security: 'on', locks: 0 }]);
+  });
+
+  it('is recognized every time while other clients keep the pooler busy', async () => {
+    const settings = { pool_mode: 'transaction', server_round_robin: '1', default_pool_size: '2' };
+    const { createPool } = await setUp('busy', settings);
+    // The probes disturb each other.
+    const countMisses = async (): Promise<number> => {
+      const [first, second] = [createPool(1), createPool(1)];
+      let misses = 0;
+      for (let probe = 0; probe < 200; probe++) if (!(await shareSessions(first, second))) misses++;
+      return misses;
+    };
+    expect(await Promise.all([countMisses(), countMisses(), countMisses()])).toEqual([0, 0, 0]);
   });
 
   it('works in session mode, also with a pool of one connection', async () => {
