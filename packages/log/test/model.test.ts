@@ -358,6 +358,13 @@ const operations: Record<string, Operation> = {
       firstOffset >= range.fromOffset && firstOffset < range.endOffset;
     const thinned = run.frames.map((one) => (isIn(one) && run.random.below(2) === 0 ? emptied(one) : one));
     run.outcomes.push({ start: run.start, durable: run.durableBefore, base: run.base, frames: thinned });
+    // A power failure may still undo the truncation of a killed process, whether or not it keeps this rewrite.
+    const replacements = new Map(run.frames.map((one, index) => [one, thinned[index]]));
+    const rewritten = run.unconfirmed.map((earlier) => ({
+      ...earlier,
+      frames: earlier.frames.map((one) => replacements.get(one) ?? one),
+    }));
+    run.outcomes.push(...rewritten);
     const appended = run.random.below(4);
     await run.attempt(async () => {
       const rewrite = await run.log.rewrite(range);
@@ -373,6 +380,7 @@ const operations: Record<string, Operation> = {
       const [isReplaced] = await Promise.all([rewrite.commit(), reading]);
       expect(isReplaced).toBe(true);
       run.frames = thinned;
+      run.unconfirmed = rewritten;
     });
   },
   async findByTimestamp(run) {
@@ -489,6 +497,9 @@ const truncatedToItsCheckpoint: [number, string[]] = [
 /** Retention moves the start, and then a power failure undoes the truncation of a killed process. */
 const retainedBeforeAnUndoneTruncation = 1194654391;
 
+/** The same with a rewrite of an earlier segment. */
+const rewrittenBeforeAnUndoneTruncation = 677568853;
+
 const numRuns = Number(process.env['LOG_MODEL_RUNS'] ?? 50);
 
 describe('the log against an array', () => {
@@ -502,7 +513,7 @@ describe('the log against an array', () => {
   it('holds through a loss of power after processes were killed', async () => {
     await fc.assert(fc.asyncProperty(fc.noShrink(fc.nat()), playKills), {
       numRuns,
-      examples: [[retainedBeforeAnUndoneTruncation]],
+      examples: [[retainedBeforeAnUndoneTruncation], [rewrittenBeforeAnUndoneTruncation]],
     });
   });
 });
