@@ -79,7 +79,8 @@ class BareEndpoint implements Endpoint {
     const socket = this.#socket;
     const pieces = this.#writer.take();
     if (pieces.length > 1) socket.cork();
-    for (const piece of pieces) this.#isFull = !socket.write(piece);
+    // `tls.createServer` ignores `highWaterMark`, so its sockets return false long before the queue is full.
+    for (const piece of pieces) this.#isFull = !socket.write(piece) && socket.writableLength >= maxQueuedBytes;
     if (pieces.length > 1) socket.uncork();
   }
 }

@@ -1,5 +1,5 @@
 import { Latencies, type LatencySummary } from '../statistics.ts';
-import type { Endpoint, EndpointHandlers } from './endpoint.ts';
+import { type Endpoint, type EndpointHandlers, respondingEndpoint } from './endpoint.ts';
 import { Pump } from './pump.ts';
 
 /** What one side of a connection has done, since it began unless said otherwise. */
@@ -27,6 +27,8 @@ export class EndLoad implements EndpointHandlers {
   #receivedBytes = 0;
   /** Of the round trips in flight. Every contender responds in order. */
   #sentAtMs: number[] = [];
+  /** Requests or responses that wait for room. Dropping one would leave fewer round trips in flight. */
+  #refused: Uint8Array[] = [];
   #metricsReads = 0;
   #metricsTimer: NodeJS.Timeout | undefined;
   readonly #latencies = new Latencies();
@@ -44,19 +46,23 @@ export class EndLoad implements EndpointHandlers {
     this.#pump = work === 'stream' ? new Pump(messageBytes, () => endpoint.send(message)) : undefined;
     this.#pump?.start();
     this.#sentAtMs = [];
-    if (work === 'round-trips') for (let sent = 0; sent < inflight; sent++) this.#sendOne(endpoint);
+    this.#refused = [];
+    if (work === 'round-trips') for (let sent = 0; sent < inflight; sent++) this.#sendOne();
   }
 
   readonly onMessage = (message: Uint8Array): void => {
     this.#receivedMessages++;
     this.#receivedBytes += message.length;
-    if (this.#work === 'echo') this.#endpoint?.send(message);
-    if (this.#work !== 'round-trips' || this.#endpoint === undefined) return;
+    if (this.#work === 'echo' && this.#endpoint !== respondingEndpoint) this.#sendOrKeep(message);
+    if (this.#work !== 'round-trips') return;
     this.#latencies.add(performance.now() - (this.#sentAtMs.shift() ?? Number.NaN));
-    this.#sendOne(this.#endpoint);
+    this.#sendOne();
   };
 
-  readonly onRoom = (): void => this.#pump?.resume();
+  readonly onRoom = (): void => {
+    for (const message of this.#refused.splice(0)) this.#sendOrKeep(message);
+    this.#pump?.resume();
+  };
 
   /** Builds the connection's numbers so often; 0 ends it. */
   readMetrics(timesPerSecond: number): void {
@@ -96,9 +102,13 @@ export class EndLoad implements EndpointHandlers {
     return sample;
   }
 
-  #sendOne(endpoint: Endpoint): void {
+  #sendOne(): void {
     this.#sentAtMs.push(performance.now());
-    endpoint.send(this.#message);
+    this.#sendOrKeep(this.#message);
+  }
+
+  #sendOrKeep(message: Uint8Array): void {
+    if (!this.#attached().send(message)) this.#refused.push(message);
   }
 
   #attached(): Endpoint {

@@ -110,11 +110,6 @@ async function pinMainThread(pid: number, processor: number): Promise<void> {
 /** How long nothing may arrive before a load counts as ended. */
 const settleMs = 50;
 
-/** A window in which nothing has arrived, as on a busy machine, is extended up to this time. */
-const maxSilenceMs = 60_000;
-
-const countedSide = (work: PairLoad['work']): 0 | 1 => (work === 'round-trips' ? 0 : 1);
-
 /** Loads a pair, and measures what it does after the warm-up. */
 export async function measurePair(
   { dialler, listener }: Pair,
@@ -125,17 +120,9 @@ export async function measurePair(
   await listener.call('begin', { work: work === 'round-trips' ? 'echo' : 'idle', messageBytes });
   await dialler.call('begin', { work, messageBytes, inflight });
   await delay(warmUpMs);
-  const sample = (): Promise<Both> => Promise.all([dialler.call('sample'), listener.call('sample')]);
-  const before = await sample();
-  const counted = countedSide(work);
-  let after: Both;
-  do {
-    await delay(windowMs);
-    after = await sample();
-  } while (
-    after[counted].receivedMessages === before[counted].receivedMessages &&
-    after[counted].atMs - before[counted].atMs < maxSilenceMs
-  );
+  const before = await Promise.all([dialler.call('sample'), listener.call('sample')]);
+  await delay(windowMs);
+  const after = await Promise.all([dialler.call('sample'), listener.call('sample')]);
   await dialler.call('begin', { work: 'idle', messageBytes });
   await untilQuiet([dialler, listener]);
   return figures(work, before, after);
@@ -155,7 +142,7 @@ async function untilQuiet(sides: readonly Remote<EndFunctions>[]): Promise<void>
 type Both = readonly [dialler: EndSample, listener: EndSample];
 
 function figures(work: PairLoad['work'], before: Both, after: Both): PairFigures {
-  const counted = countedSide(work);
+  const counted = work === 'round-trips' ? 0 : 1;
   const perSecond = (side: 0 | 1, value: (sample: EndSample) => number): number =>
     ((value(after[side]) - value(before[side])) / (after[side].atMs - before[side].atMs)) * 1000;
   const messagesPerSecond = perSecond(counted, (sample) => sample.receivedMessages);
