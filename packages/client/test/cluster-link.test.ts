@@ -142,6 +142,7 @@ it('leaves a hanging leader that the metadata omits before the first check of a 
   const endWatch = watchBroker(link, { broker: 0, connectionId: 'requests', led: [{ topic: 'orders', partition: 0 }] });
   const response = link.call({ broker: 0 }, apis.metadata, { topics: [] }).finally(endWatch);
   const beganMs = clock.monotonicMs();
+  // Resolves after the call has its connection, so the request is sent while the metadata still lists the broker.
   await clock.until(link.connect({ broker: 0 }));
   brokers.shift();
   Object.assign(partition, { leaderId: 1, leaderEpoch: 1 });
