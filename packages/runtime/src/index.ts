@@ -19,7 +19,7 @@ export {
 export { directoryOf } from './arguments/directory-option.ts';
 export { omitNulls } from './arguments/omit-nulls.ts';
 export { is, type Rule, showValue } from './arguments/rules.ts';
-export { warnOnce } from './arguments/unknown-keys.ts';
+export { upgradeNotice, type WarningCode, wantsUpgradeNotices, warnOnce } from './base/warnings.ts';
 export { assert, assertNever, assertSafeCount, InvariantError, requireBytes } from './base/assert.ts';
 export type { Brand } from './base/brand.ts';
 export { type Outcome, StreamBusError, type StreamBusErrorOptions, toError } from './base/errors.ts';

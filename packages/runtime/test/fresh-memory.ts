@@ -1,5 +1,5 @@
 // Files share workers, and which of them do is chance: none may see what another has done to the memory of the process.
-import { forgetWarnings } from '../src/arguments/unknown-keys.ts';
+import { forgetWarnings } from '../src/base/warnings.ts';
 import { resetReusedMemory } from '../src/tools/reused-memory.ts';
 
 resetReusedMemory();

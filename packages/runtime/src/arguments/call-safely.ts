@@ -3,7 +3,7 @@ import { toError } from '../base/errors.ts';
 import { type Logger, silentLogger } from '../base/logger.ts';
 import { reportIfProgrammingError } from '../base/programming-errors.ts';
 import { is } from './rules.ts';
-import { warnOnce } from './unknown-keys.ts';
+import { warnOnce } from '../base/warnings.ts';
 
 const [isThenable] = is.withMethods('a promise', 'then');
 
@@ -59,6 +59,6 @@ function reportOfListener(name: string, thrown: unknown, logger: Logger): void {
 }
 
 function reportFailure(name: string, thrown: unknown, logger: Pick<Logger, 'error'> | undefined): void {
-  if (logger === undefined) warnOnce(`${name} threw: ${toError(thrown).message}`);
+  if (logger === undefined) warnOnce(`${name} threw: ${toError(thrown).message}`, 'SB_CALLBACK_THREW');
   else logger.error({ err: thrown }, `${name} threw`);
 }

@@ -1,5 +1,5 @@
 import { isJsonObject } from '../base/values.ts';
-import { warnOnce } from './unknown-keys.ts';
+import { warnOnce } from '../base/warnings.ts';
 
 /**
  * Treats options that are `null` as absent, with a warning. A `tls` of `null` stays, to be refused by the check of the
@@ -14,7 +14,7 @@ export function omitNulls<Options>(what: string, options: Options, strict: boole
   if (names.length === 0) return options;
   const copy = Object.assign(Object.create(Object.getPrototypeOf(options)), options);
   for (const name of names) {
-    warnOnce(`${name} of ${what} is null, which counts as absent; omit it, or set strict to refuse null`);
+    warnOnce(`${name} of ${what} is null, which counts as absent; omit it, or set strict to refuse null`, 'SB_NULL_OPTION');
     copy[name] = undefined;
   }
   return copy;

@@ -1,23 +1,6 @@
 import type { Logger } from '../base/logger.ts';
+import { warnOnce } from '../base/warnings.ts';
 import { is } from './rules.ts';
-
-/** Above this many different messages, earlier ones may be repeated. */
-const maxRemembered = 1000;
-const emitted = new Set<string>();
-
-/** Emits a process warning, once per message, so that a call in a loop does not flood the log. */
-export function warnOnce(message: string): void {
-  if (emitted.has(message)) return;
-  if (emitted.size >= maxRemembered) emitted.clear();
-  emitted.add(message);
-  // Browsers have no `process`.
-  globalThis.process?.emitWarning(message, 'StreamBusWarning');
-}
-
-/** For tests that share a process: each warning is emitted once more. */
-export function forgetWarnings(): void {
-  emitted.clear();
-}
 
 interface Place {
   /** The call. */
@@ -36,8 +19,8 @@ export function warnOfUnknownKeys(options: object, known: readonly string[], pla
     if (known.includes(key) || Reflect.get(options, key) === undefined) continue;
     if (isOpen && !known.some((name) => resembles(key, name) && Reflect.get(options, name) === undefined)) continue;
     const message = `${what} has no option ${prefix}${key}, and ignores it; ${hintFor(key, known, prefix)}`;
-    if (is.logger[0](logger)) (logger as Logger).warn({}, message);
-    else warnOnce(message);
+    if (is.logger[0](logger)) (logger as Logger).warn({ code: 'SB_UNKNOWN_OPTION' }, message);
+    else warnOnce(message, 'SB_UNKNOWN_OPTION');
   }
 }
 

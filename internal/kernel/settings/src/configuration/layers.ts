@@ -18,6 +18,8 @@ const otherVariables: readonly string[] = [
   'STREAMBUS_PASSWORD_FILE',
   'STREAMBUS_TLS_CA',
   'STREAMBUS_COMMAND_CONFIG',
+  'STREAMBUS_STRICT',
+  'STREAMBUS_UPGRADE_NOTICES',
   supervisedVariable,
 ];
 
