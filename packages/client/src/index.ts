@@ -15,6 +15,7 @@ export type {
   ResetPosition,
 } from './admin/groups.ts';
 export type { PartitionOffset, Position } from './admin/offsets.ts';
+export type { RetryFailedOptions } from './admin/operations/jobs.ts';
 export type { PartitionProgress } from './admin/operations/progress.ts';
 export type { Quota, QuotaEntity } from './admin/operations/quotas.ts';
 export type { NewReassignment, Reassignment } from './admin/operations/reassignments.ts';

@@ -1,7 +1,10 @@
+import { isDeepStrictEqual } from 'node:util';
 import { is, isObject, showValue } from '@streambus/runtime';
+import type { RetryFailedOptions } from '../admin/operations/jobs.ts';
 import { ClientError, invalid } from '../support/errors/client-error.ts';
 import type { ClientSettings } from '../support/options/connect-options.ts';
 import { onAbort } from '../support/options/on-abort.ts';
+import { check } from '../support/options/schemas.ts';
 import { warnOrRefuse } from '../support/options/strict.ts';
 
 type Settings = Pick<ClientSettings, 'strict'>;
@@ -29,6 +32,24 @@ export function reportExtra(settings: Settings, extra: readonly unknown[], rule:
   const ignored = withoutIteration(extra);
   for (const each of ignored) refuseKey(rule, each);
   if (ignored.some((each) => each !== undefined)) warnOrRefuse(settings, invalid(rule));
+}
+
+/** Returns the options among the arguments of `retryFailed`, and reports anything else. */
+export function retryOptionsIn(settings: Settings, extra: readonly unknown[]): RetryFailedOptions {
+  const rule =
+    'retryFailed takes no argument but { includeSuperseded }, and retries all failed jobs; for one, call retry() on the job that get(id) returns';
+  const [options, ...rest] = extra;
+  if (!isObject(options) || !('includeSuperseded' in options || isDeepStrictEqual(options, {}))) {
+    reportExtra(settings, extra, rule);
+    return {};
+  }
+  const { includeSuperseded, ...others }: RetryFailedOptions = options;
+  check('includeSuperseded of retryFailed', includeSuperseded, is.optional(is.boolean));
+  const [unknown] = namesIn(others);
+  if (unknown !== undefined)
+    throw invalid(`retryFailed has no option ${unknown}; its only option is includeSuperseded`);
+  reportExtra(settings, rest, rule);
+  return { includeSuperseded };
 }
 
 /** Removes the index or key, and the collection, that `map` and `forEach` pass to a callback after the element. */

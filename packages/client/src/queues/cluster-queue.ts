@@ -23,7 +23,7 @@ import type { StandardSchema } from '../records/topics/standard-schema.ts';
 import { type ClientError, invalid, isTopicMissing } from '../support/errors/client-error.ts';
 import { check } from '../support/options/schemas.ts';
 import { warnOrRefuse } from '../support/options/strict.ts';
-import { abortable, checkClearArguments, reportExtra, signalIn } from './call-options.ts';
+import { abortable, checkClearArguments, reportExtra, retryOptionsIn, signalIn } from './call-options.ts';
 import type { CallOrder } from './call-order.ts';
 import { JobData } from './job-data.ts';
 import { checkJobFeature, checkJobFeatures, type QueueLookup } from './job-features.ts';
@@ -275,15 +275,13 @@ export class ClusterQueue implements QueueWithResults {
   }
 
   async retryFailed(...extra: unknown[]): Promise<number> {
-    this.#reportExtra(
-      extra,
-      'retryFailed takes no argument, and retries all failed jobs; for one, call retry() on the job that get(id) returns',
-    );
-    const retry = (transport: AdminTransport) => retryAndCountSkipped(transport, this.name);
+    const options = retryOptionsIn(this.#dependencies.link.settings, extra);
+    const retry = (transport: AdminTransport) => retryAndCountSkipped(transport, this.name, options);
     const { changed, skipped } = await this.#calls.call('retry the failed jobs of', retry);
     if (skipped > 0)
       warnOnce(
-        `retryFailed has skipped failed jobs of the queue ${this.name} whose id a later job has used; failed() lists them, each with retry() and delete()`,
+        `retryFailed has skipped failed jobs of the queue ${this.name} whose id a later job has used; failed() lists them, each with retry() and delete()${options.includeSuperseded ? '' : '; includeSuperseded: true retries the last failure of each free id'}`,
+        'SB_JOBS_SKIPPED',
       );
     return changed;
   }

@@ -1,3 +1,4 @@
+import type { RetryFailedOptions } from '../admin/operations/jobs.ts';
 import type { Attempt } from '../consumer/attempt.ts';
 import type { WorkHandle } from '../handlers/consumer-handle.ts';
 import type { HandlerOptions } from '../handlers/handler-options.ts';
@@ -206,7 +207,7 @@ export interface FailedJob<Data = unknown, Progress = unknown> extends QueuedJob
   readonly state: 'failed';
   readonly failedAt: Date;
   readonly error: JobError;
-  /** Set if a later job with its id has completed or failed. `get` and `retryFailed` then skip this one. */
+  /** Set if a later job with its id has completed or failed. `get` then skips this one, and so does `retryFailed` by default. */
   readonly isSuperseded?: boolean | undefined;
   /** Makes the job wait again, with all of its attempts. `id-taken`: a newer job has its id. */
   retry(): Promise<'retried' | 'id-taken' | 'not-found'>;
@@ -344,9 +345,10 @@ export interface Queue<Input = unknown, Output = Input, Result = unknown, Progre
   failed(options?: QueueCallOptions): AsyncIterable<FailedJob<Input, Progress>>;
   failed(): AsyncIterable<FailedJob<Input, Progress>>;
   /**
-   * Retries the failed jobs, except those whose id is taken, or was used by a later job that has run to its end. Below metadata level 16, it retries the last
-   * failure of each free id. It warns once if it skips any. @returns the number of retried jobs
+   * Retries the failed jobs, except those whose id is taken, or was used by a later job that has run to its end. With
+   * `includeSuperseded`, and below metadata level 16, it retries the last failure of each free id. It warns once if it skips any. @returns the number of retried jobs
    */
+  retryFailed(options?: RetryFailedOptions): Promise<number>;
   retryFailed(): Promise<number>;
   /** Removes all jobs in a state. It refuses a further argument that may select only some. @returns their number */
   clear(state: 'waiting' | 'delayed' | 'failed' | 'completed'): Promise<number>;

@@ -128,6 +128,29 @@ it('shows the success of an id that has failed before', async () => {
   expect(await collect(reports.failed())).toMatchObject([{ data: 'old', isSuperseded: true }]);
 });
 
+it('retries the last failure of each free id with includeSuperseded', async () => {
+  const { broker, cluster } = await startJobBroker();
+  const reports = cluster.queue<string>('reports', { attempts: 1, partitions: 2 });
+  const worker = reports.work(quiet, ({ data }) => data.endsWith('ok') || Promise.reject(new Error('down')));
+  for (const data of ['a1', 'a2', 'a-ok', 'b1', 'b2', 'c1', 'c-ok', 'd1']) {
+    await reports.add(data, { id: data.charAt(0) });
+    await drain(broker, reports);
+  }
+  await worker.close();
+  await reports.add('c2', { id: 'c' });
+  for (const wrong of [{ includeSuperseded: 'no' }, { includeSuperseded: true, id: 'a' }])
+    await expect(reports.retryFailed(wrong as never)).rejects.toMatchObject({ code: 'CLIENT_INVALID' });
+  const warnings = collectWarnings();
+  const dataOf = async (state: 'waiting' | 'failed') =>
+    (await collect(reports.jobs(state))).map(({ data }) => data).sort();
+  expect(await reports.retryFailed({ includeSuperseded: true })).toBe(3);
+  expect(await dataOf('waiting')).toEqual(['a2', 'b2', 'c2', 'd1']);
+  expect(await dataOf('failed')).toEqual(['a1', 'b1', 'c1']);
+  expect(warnings).toEqual([expect.stringContaining('retryFailed has skipped')]);
+  await reports.clear('waiting');
+  expect(await reports.retryFailed({ includeSuperseded: true })).toBe(3);
+});
+
 it('retries or deletes one failed job through get', async () => {
   const { broker, cluster } = await startJobBroker();
   const reports = cluster.queue('reports', { keepMs: hourMs, attempts: 1 });

@@ -21,6 +21,7 @@ export { deleteGroup, findCoordinators, type GroupRef, type ListedGroup, listGro
 export * from './job-details.ts';
 export * from './job-keys.ts';
 export {
+  type ChangeCounts,
   type ChangeFailedJobOptions,
   cancelJob,
   cancelJobs,
@@ -35,7 +36,9 @@ export {
   listJobs,
   promoteDelayedJobs,
   promoteJob,
+  type RetryFailedOptions,
   requirePageLimit,
+  retryAndCountSkipped,
   retryFailedJobs,
   retryJob,
   type StoredJob,

@@ -84,6 +84,15 @@ export interface ChangeFailedJobOptions {
   readonly onProblem?: ((problem: ClientError) => void) | undefined;
 }
 
+/** Options of `retryFailed`. */
+export interface RetryFailedOptions {
+  /**
+   * Also retries a failed job although a later job with its id has completed, whose kept result is then removed. An id
+   * has only one unfinished job, so a call retries only the last of its failures. Default false.
+   */
+  readonly includeSuperseded?: boolean | undefined;
+}
+
 /** The fields of a request that name one job. */
 interface JobName {
   readonly id: string;
@@ -211,13 +220,46 @@ export async function promoteNamedJob(
 }
 
 /** Retries the failed jobs whose id is free, except superseded ones; of several with one id, the last. @returns their number */
-export function retryFailedJobs(transport: AdminTransport, name: string): Promise<number> {
-  return changeAll(transport, name, 'retry', 'failed');
+export async function retryFailedJobs(
+  transport: AdminTransport,
+  name: string,
+  options?: RetryFailedOptions,
+): Promise<number> {
+  return (await retryAndCountSkipped(transport, name, options)).changed;
 }
 
 /** Like {@link retryFailedJobs}, and also counts the failed jobs that it leaves. */
-export function retryAndCountSkipped(transport: AdminTransport, name: string): Promise<ChangeCounts> {
-  return changeAndCount(transport, name, 'retry', 'failed');
+export async function retryAndCountSkipped(
+  transport: AdminTransport,
+  name: string,
+  { includeSuperseded }: RetryFailedOptions = {},
+): Promise<ChangeCounts> {
+  // Brokers retry a superseded job only by its ref. These come last, so that one that fails at once is not retried twice.
+  const refs = includeSuperseded ? await findSuperseded(transport, name) : [];
+  const { changed, skipped } = await changeAndCount(transport, name, 'retry', 'failed');
+  let included = 0;
+  for (const id of refs) {
+    const { partitions, fields } = await locate(transport, name, { id });
+    for (const led of partitions) included += (await callQueue(transport, led, 'retry', fields)).changed;
+  }
+  return { changed: changed + included, skipped: Math.max(0, skipped - included) };
+}
+
+/** Returns the ref of the last failure of each id whose failures are all superseded. */
+async function findSuperseded(transport: AdminTransport, name: string): Promise<string[]> {
+  const last = new Map<string, { readonly ref: string; readonly failedMs: number }>();
+  const current = new Set<string>();
+  let cursor: string | undefined;
+  do {
+    const page = await listJobs(transport, name, { state: 'failed', limit: maxPageJobs, cursor });
+    for (const { partition, id, ref, failedMs = 0, isSuperseded } of page.jobs) {
+      const key = `${partition} ${id}`;
+      if (!isSuperseded) current.add(key);
+      else if (failedMs >= (last.get(key)?.failedMs ?? 0)) last.set(key, { ref, failedMs });
+    }
+    cursor = page.cursor;
+  } while (cursor !== undefined);
+  return [...last].flatMap(([key, { ref }]) => (current.has(key) ? [] : ref));
 }
 
 /** @returns the number of deleted jobs */
@@ -259,7 +301,11 @@ async function changeFailed(
   if (change.changed || change.superseded === undefined) return change;
   const message = `a later job has superseded the failed job ${JSON.stringify(id)} of ${name}, so its data may be outdated; its ref ${change.superseded} names it without this check`;
   if (options?.onProblem) options.onProblem(invalid(message));
-  else warnOnce(`an id has named a superseded failure of the queue ${name}; name such a job by its ref`);
+  else
+    warnOnce(
+      `an id has named a superseded failure of the queue ${name}; name such a job by its ref`,
+      'SB_SUPERSEDED_JOB',
+    );
   return await changeOne(transport, name, action, { id });
 }
 
@@ -288,7 +334,7 @@ async function changeOne(transport: AdminTransport, name: string, action: QueueA
   throw new ClientError(code, message, { cause, outcome: 'unknown', retriable, kafkaCode, kafkaMessage });
 }
 
-interface ChangeCounts {
+export interface ChangeCounts {
   changed: number;
   skipped: number;
 }
