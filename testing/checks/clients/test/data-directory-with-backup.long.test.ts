@@ -3,6 +3,7 @@ import { makeTemporaryDirectory } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
 import {
   expectQueue,
+  expectReports,
   expectVersion7,
   expectVersion10,
   openSample,
@@ -16,7 +17,7 @@ it('version-7 opens whole: three killed brokers with journals, remote storage, s
   await expectVersion7(brokers);
 });
 
-const withQueue = ['version-8', 'version-9'] as const;
+const withQueue = ['version-8', 'version-9', 'version-11'] as const;
 
 it.for(withQueue)('%s opens whole, with its queue and the records that only its journals have', async (version) => {
   await using directory = await makeTemporaryDirectory();
@@ -24,6 +25,7 @@ it.for(withQueue)('%s opens whole, with its queue and the records that only its 
   await using cluster = connect(brokers.bootstrap);
   await expectVersion7(brokers);
   await expectQueue(cluster);
+  if (version === 'version-11') await expectReports(cluster);
   expect(await valuesOf(cluster, 'journal-only')).toEqual(['one', 'two', 'three']);
 });
 
@@ -34,6 +36,7 @@ it.for(withQueue)('the backup of %s restores whole', async (version) => {
   await using cluster = connect(broker.bootstrap);
   await expectVersion7(broker);
   await expectQueue(cluster);
+  if (version === 'version-11') await expectReports(cluster);
 });
 
 it('version-10 opens whole, with results, progress, keys, priorities and holds of jobs', async () => {

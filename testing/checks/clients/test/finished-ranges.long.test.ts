@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type Cluster, connect, RetryAfter } from '@streambus/client';
-import { buildRelease, lastRelease, skipMissing, startLineProcess } from '@streambus-testing/harness';
+import { buildRelease, skipMissing, startLineProcess } from '@streambus-testing/harness';
 import { startBroker } from 'streambus/testing';
 import { expect, it } from 'vitest';
 import { hasKcat } from '../src/index.ts';
@@ -38,25 +38,22 @@ async function expectNoSkip(cluster: Cluster, { state }: Awaited<ReturnType<type
   expect(sorted(new Set([...state.done, ...other()]))).toEqual(all);
 }
 
-it.for([{}, { sessionTimeoutMs: 30_000 }])(
-  'skips nothing beside a member of the last release: %o',
-  async (options, context) => {
-    const previous = await buildRelease(lastRelease).catch((thrown: unknown) => skipMissing(context, thrown));
-    const oldClient = pathToFileURL(join(previous, '../../../../packages/client/src/index.ts')).href;
-    await using broker = await startBroker();
-    await using cluster = connect(broker.bootstrap);
-    const first = await runAhead(cluster, options);
-    const program = `const { connect } = await import(${JSON.stringify(oldClient)});
+it.for([{}, { sessionTimeoutMs: 30_000 }])('skips nothing beside a member of 0.2.0: %o', async (options, context) => {
+  const previous = await buildRelease('bebf5c6a').catch((thrown: unknown) => skipMissing(context, thrown));
+  const oldClient = pathToFileURL(join(previous, '../../../../packages/client/src/index.ts')).href;
+  await using broker = await startBroker();
+  await using cluster = connect(broker.bootstrap);
+  const first = await runAhead(cluster, options);
+  const program = `const { connect } = await import(${JSON.stringify(oldClient)});
     await connect('${broker.bootstrap}').run('orders', ${JSON.stringify({ group, ...options })}, ({ value }) => console.log(String(value)));`;
-    await using old = startLineProcess(process.execPath, [
-      '--conditions=@streambus/source',
-      '--input-type=module',
-      '-e',
-      program,
-    ]);
-    await expectNoSkip(cluster, first, () => old.lines.map(Number));
-  },
-);
+  await using old = startLineProcess(process.execPath, [
+    '--conditions=@streambus/source',
+    '--input-type=module',
+    '-e',
+    program,
+  ]);
+  await expectNoSkip(cluster, first, () => old.lines.map(Number));
+});
 
 it.skipIf(!hasKcat)('skips nothing beside a member of librdkafka (needs kcat)', async () => {
   await using broker = await startBroker();

@@ -1,10 +1,9 @@
-/** Results, progress, keys and holds beside the brokers and clients of the last release. */
+/** Results, progress, keys and holds beside the brokers and clients of 0.2.0, which has none of them. */
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { connect, RetryAfter } from '@streambus/client';
 import {
   buildRelease,
-  lastRelease,
   makeTemporaryDirectory,
   runProgram,
   runStreambus,
@@ -22,7 +21,7 @@ const unsupported = { code: 'CLIENT_UNSUPPORTED', message: expect.stringContaini
 vi.setConfig({ testTimeout: 900_000 });
 
 it('refuses the features until all brokers have them, and then survives a failover with them', async (context) => {
-  const previous = await buildRelease(lastRelease).catch((thrown: unknown) => skipMissing(context, thrown));
+  const previous = await buildRelease('bebf5c6a').catch((thrown: unknown) => skipMissing(context, thrown));
   await using directory = await makeTemporaryDirectory();
   const upgraded = new Set<number>();
   const binary = (id: number) => (upgraded.has(id) ? undefined : previous);
@@ -78,7 +77,7 @@ it('refuses the features until all brokers have them, and then survives a failov
 });
 
 it('lets an old worker obey keys and priorities, and complete jobs without results, which old clients never see', async (context) => {
-  const previous = await buildRelease(lastRelease).catch((thrown: unknown) => skipMissing(context, thrown));
+  const previous = await buildRelease('bebf5c6a').catch((thrown: unknown) => skipMissing(context, thrown));
   const oldClient = pathToFileURL(join(previous, '../../../../packages/client/src/index.ts')).href;
   const { broker, cluster } = await startJobBroker();
   const queue = cluster.queue<JobPlan>('reports', { keepMs: hourMs, key: 'all' });
@@ -112,7 +111,7 @@ it('lets an old worker obey keys and priorities, and complete jobs without resul
 });
 
 it('an old standby refuses a queue with completed jobs, serves a plain one, and has both after its upgrade', async (context) => {
-  const binary = await buildRelease(lastRelease).catch((thrown: unknown) => skipMissing(context, thrown));
+  const binary = await buildRelease('bebf5c6a').catch((thrown: unknown) => skipMissing(context, thrown));
   const { broker: source, cluster } = await startJobBroker();
   for (const queue of [cluster.queue('reports', { keepMs: hourMs }), cluster.queue('mails')]) {
     const worker = queue.work(() => 'sent');
@@ -146,7 +145,7 @@ it('an old standby refuses a queue with completed jobs, serves a plain one, and 
 });
 
 it('the mirror commands report the queues that an old standby cannot load, and an upgrade at level 15 repairs them', async (context) => {
-  const binary = await buildRelease(lastRelease).catch((thrown: unknown) => skipMissing(context, thrown));
+  const binary = await buildRelease('bebf5c6a').catch((thrown: unknown) => skipMissing(context, thrown));
   const { broker: source, cluster } = await startJobBroker();
   const queues = ['mails', 'reports', 'invoices'].map((name) => cluster.queue(name));
   for (const queue of queues) await queue.add(1, { id: 'next', delayMs: hourMs });

@@ -2,7 +2,7 @@ import { fileURLToPath } from 'node:url';
 import { checkoutRelease, makeTemporaryDirectory } from '@streambus-testing/harness';
 import { readCheckout } from './checkout.ts';
 import { covers, type Exception, readExceptions } from './exceptions.ts';
-import { findPublicTests } from './public-tests.ts';
+import { findPublicTests, isLong } from './public-tests.ts';
 import { checkedReleases, type Version } from './releases.ts';
 import { type Outcome, runStaged } from './run-staged.ts';
 import { type Installed, stage } from './stage.ts';
@@ -48,11 +48,20 @@ export async function checkRelease(version: Version, options: CheckOptions = {})
 
   await using directory = await makeTemporaryDirectory();
   stage(directory.path, release, tests, product);
-  const plan = { droppedPhrases: findDroppedPhrases(release, product), exceptions };
-  let outcomes = await runStaged(directory.path, files, plan, false);
+  // 0.3.0 always gave the notices that are opt-in now, and its tests look for them.
+  const plan = {
+    droppedPhrases: findDroppedPhrases(release, product),
+    exceptions,
+    upgradeNotices: version === '0.3.0',
+  };
+  const ordinary = files.filter((file) => !isLong(file));
+  let outcomes = [
+    ...(await runStaged(directory.path, ordinary, plan, false)),
+    ...(await runStaged(directory.path, files.filter(isLong), plan, true)),
+  ];
   // Files share processes, so a test that hangs can fail those after it. And a flaky test of a release cannot be repaired.
   const failed = new Set(outcomes.filter(({ status }) => status === 'failed').map(({ file }) => file));
-  if (confirm && failed.size > 0) {
+  if (confirm) {
     const repeated = await runStaged(directory.path, [...failed], plan, true);
     outcomes = [...outcomes.filter(({ file }) => !failed.has(file)), ...repeated];
   }

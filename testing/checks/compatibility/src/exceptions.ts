@@ -10,6 +10,8 @@ export interface Exception {
   readonly file: string;
   /** The title, or its beginning and a `*`. Without it, the whole file. */
   readonly title?: string;
+  /** `FILE > TITLE` of today's tests, which show that the nearest harmless case works. */
+  readonly harmless?: readonly string[];
 }
 
 /** The exceptions of `exceptions.txt`. */
@@ -17,17 +19,29 @@ export function readExceptions(): Exception[] {
   return parseExceptions(readFileSync(new URL('../exceptions.txt', import.meta.url), 'utf8'));
 }
 
-/** Reads paragraphs of a line `KIND: REASON` and lines `VERSION FILE > TITLE`. */
+/** Reads paragraphs of a line `KIND: REASON`, lines `harmless: FILE > TITLE` and lines `VERSION FILE > TITLE`. */
 export function parseExceptions(text: string): Exception[] {
   const paragraphs = text.replace(/^#.*\n/gm, '').split(/\n{2,}/);
   return paragraphs.flatMap((paragraph) => {
-    const [reason = '', ...tests] = paragraph.trim().split('\n');
+    const [reason = '', ...lines] = paragraph.trim().split('\n');
     if (reason === '') return [];
+    const harmless = lines.flatMap((line) => /^harmless: (.+)$/.exec(line)?.[1] ?? []);
+    const tests = lines.filter((line) => !line.startsWith('harmless: '));
     if (!kinds.some((kind) => reason.startsWith(`${kind}: `)) || tests.length === 0) {
       throw new Error(`"${reason}" must be KIND: REASON, followed by tests; the kinds are ${kinds.join(', ')}`);
     }
-    return tests.map(parseTest);
+    const exceptions = tests.map((line) => ({ ...parseTest(line), harmless }));
+    if (harmless.length === 0 && exceptions.some(({ version }) => needsHarmlessCase(reason, version))) {
+      throw new Error(`"${reason}" must be followed by harmless: FILE > TITLE, the test of its nearest harmless case`);
+    }
+    return exceptions;
   });
+}
+
+/** A guard that is removed may have prevented damage, and one that is added may refuse too much. */
+function needsHarmlessCase(reason: string, version: Version): boolean {
+  const isRecent = versions.indexOf(version) >= versions.indexOf('0.3.0');
+  return reason.startsWith('strict: ') || (isRecent && /^(wrong result|hole): /.test(reason));
 }
 
 function parseTest(line: string): Exception {

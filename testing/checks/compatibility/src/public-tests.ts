@@ -21,6 +21,14 @@ export const adapters: readonly string[] = [
 const candidates =
   /^(packages|apps|examples|internal\/(tools\/(console|test-kit)|services\/[^/]+)\/test|testing\/checks\/clients)\/.*(?<!\.long)\.test\.ts$/;
 
+/** The long tests of commands. Only these run them as processes, and so see what a signal or a pipe does to an exit code. */
+const longCandidates =
+  /^(apps\/broker\/test\/(cli-.*|restore-topic)|internal\/services\/[^/]+\/test\/.*command)\.long\.test\.ts$/;
+
+export function isLong(file: string): boolean {
+  return file.endsWith('.long.test.ts');
+}
+
 /** An import or re-export of values from a relative path, or else any other mention of a file, such as a program that a test starts. */
 const reference = /^(?:import|export) (type )?(\{[^}]*\}|\*[^']*?|\w+) from '(\.[^']+)';|'(\.{1,2}\/[^']+\.ts)'/gm;
 
@@ -73,7 +81,8 @@ export function findPublicTests(release: Checkout): PublicTests {
     return true;
   };
 
-  return { files: release.files.filter((file) => candidates.test(file) && isPublic(file)), rewritten };
+  const files = release.files.filter((file) => (candidates.test(file) || longCandidates.test(file)) && isPublic(file));
+  return { files, rewritten };
 }
 
 /** `ENTRY NAME` for each function, class and constant on the release's own list of its public names. */

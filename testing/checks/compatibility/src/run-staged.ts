@@ -40,6 +40,7 @@ export async function runStaged(
   plan: StagedPlan,
   isolate: boolean,
 ): Promise<Outcome[]> {
+  if (files.length === 0) return [];
   const [planFile, reportFile] = [join(directory, 'plan.json'), join(directory, reportName)];
   rmSync(reportFile, { force: true });
   writeFileSync(planFile, JSON.stringify(plan));
@@ -53,7 +54,12 @@ export async function runStaged(
   const { stdout, stderr } = await runProgram(process.execPath, [...vitest, ...options], {
     cwd: directory,
     // With CI set, vitest writes no snapshot files.
-    environment: { CI: 'true', TEST_SEED: '1', TEST_SET: 'ordinary' },
+    environment: {
+      CI: 'true',
+      TEST_SEED: '1',
+      TEST_SET: 'ordinary',
+      ...(plan.upgradeNotices && { STREAMBUS_UPGRADE_NOTICES: '1' }),
+    },
     timeoutMs: 7_200_000,
   });
   if (!existsSync(reportFile)) throw new Error(`vitest wrote no report: ${`${stdout}${stderr}`.slice(-4000)}`);

@@ -2,12 +2,14 @@
 import { readFileSync } from 'node:fs';
 import type * as Vitest from 'vitest';
 import { covers, type Exception } from './exceptions.ts';
+import { ignoreWarningCodes } from './ignore-warning-codes.ts';
 import { ignoreWording } from './ignore-wording.ts';
 
 /** What the workers need to know about a run. */
 export interface StagedPlan {
   readonly droppedPhrases: readonly string[];
   readonly exceptions: readonly Exception[];
+  readonly upgradeNotices?: boolean;
 }
 
 let plan: StagedPlan | undefined;
@@ -17,6 +19,7 @@ export function setUpStagedFile(vitest: typeof Vitest, planFile: string): void {
   if (plan === undefined) {
     plan = JSON.parse(readFileSync(planFile, 'utf8')) as StagedPlan;
     ignoreWording(vitest, new Set(plan.droppedPhrases));
+    ignoreWarningCodes(vitest);
   }
   const { exceptions } = plan;
   const isException = (task: Vitest.RunnerTask): boolean =>

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Checkout } from '../src/checkout.ts';
 import { covers, parseExceptions, readExceptions } from '../src/exceptions.ts';
@@ -22,9 +23,13 @@ it('a test is public if all that it reaches uses exported names', () => {
       'packages/a/test/indirect.test.ts': "import { use } from './support.ts';",
       'packages/a/test/child.test.ts': "start(new URL('./support.ts', import.meta.url));",
       'packages/a/test/slow.long.test.ts': '',
+      'apps/broker/test/cli-signals.long.test.ts': '',
     }),
   );
-  expect(files).toEqual(['entry', 'deep', 'types'].map((name) => `packages/a/test/${name}.test.ts`));
+  expect(files).toEqual([
+    ...['entry', 'deep', 'types'].map((name) => `packages/a/test/${name}.test.ts`),
+    'apps/broker/test/cli-signals.long.test.ts',
+  ]);
   expect([...rewritten]).toEqual([
     ['packages/a/test/deep.test.ts', "import { open as start, type Hidden } from './../src/index.ts';"],
   ]);
@@ -53,6 +58,26 @@ describe('exceptions', () => {
     'need a kind, a reason and a test: %j',
     (text) => expect(() => parseExceptions(text)).toThrow('must be'),
   );
+
+  it.each(['hole: why\n0.3.0 a.test.ts', 'wrong result: why\n0.3.0 a.test.ts', 'strict: why\n0.2.0 a.test.ts'])(
+    'that add or remove a guard need the test of a harmless case: %j',
+    (text) => {
+      expect(() => parseExceptions(text)).toThrow('must be followed by harmless');
+      expect(parseExceptions(`${text}\nharmless: b.test.ts > works`)).toMatchObject([
+        { harmless: ['b.test.ts > works'] },
+      ]);
+    },
+  );
+
+  it('of the list name harmless cases that exist', () => {
+    const named = new Set(readExceptions().flatMap(({ harmless = [] }) => harmless));
+    const missing = [...named].filter((test) => {
+      const [file, ...titles] = test.split(' > ');
+      const text = readFileSync(new URL(`../../../../${file}`, import.meta.url), 'utf8');
+      return titles.length === 0 || !titles.every((title) => text.includes(title));
+    });
+    expect(missing).toEqual([]);
+  });
 
   it('of the list are well formed', () => expect(readExceptions()).not.toEqual([]));
 });

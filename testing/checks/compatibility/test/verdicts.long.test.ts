@@ -15,6 +15,8 @@ it('missing member', () => expect(() => ({}).gone()).toThrow('allowed is 1'));
 it('other code in the message', () => expect(fail('TIMED_OUT')).toThrow('NOT_AUTHORIZED'));
 it('same code', () => expect(reject('new', 'A')).rejects.toMatchObject({ code: 'A', message: 'old' }));
 it('other code', () => expect(reject('new', 'B')).rejects.toMatchObject({ code: 'A', message: 'old' }));
+it('warning with a code', () => expect({ stderr: 'empty [SB_A]' }).toEqual({ stderr: 'empty' }));
+it('new warning', () => expect({ stderr: 'empty [SB_A]' }).toEqual({ stderr: '' }));
 it('excepted', fail('broken'));
 it('leaves a rejection', () => new Promise((resolve) => { reject('stray'); setImmediate(resolve); }));
 `;
@@ -33,9 +35,23 @@ it('ignores wording and exceptions, and nothing else', async () => {
     true,
   );
   const titles = (wanted: string) => outcomes.filter(({ status }) => status === wanted).map(({ title }) => title);
-  expect(titles('passed')).toEqual(['reworded error', 'reworded output', 'same code', 'leaves a rejection']);
+  expect(titles('passed')).toEqual([
+    'reworded error',
+    'reworded output',
+    'same code',
+    'warning with a code',
+    'leaves a rejection',
+  ]);
   expect(titles('skipped')).toEqual(['excepted']);
-  const failed = ['other output', 'no error', 'missing member', 'other code in the message', 'other code', ''];
+  const failed = [
+    'other output',
+    'no error',
+    'missing member',
+    'other code in the message',
+    'other code',
+    'new warning',
+    '',
+  ];
   expect(titles('failed')).toEqual(failed);
   expect(outcomes.at(-1)?.failure).toBe('uncaught: stray');
 });

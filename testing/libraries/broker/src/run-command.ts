@@ -53,7 +53,8 @@ export function startCommand(args: readonly string[], options: CommandOptions = 
   if (options.input !== undefined) stdin.end(options.input);
   const stop = new AbortController();
   const context = {
-    environment: options.environment ?? {},
+    // Libraries read this variable from the process, and so does a real command.
+    environment: { STREAMBUS_UPGRADE_NOTICES: process.env['STREAMBUS_UPGRADE_NOTICES'], ...options.environment },
     clock: nodeClock,
     disk: options.disk ?? createNodeDisk(),
     startedAtMs: Date.now(),

@@ -7,7 +7,7 @@ import { readContents } from '../../src/data-directories/contents.ts';
 import { tar } from '../../src/data-directories/samples.ts';
 import { type StoredBrokers, startStoredBrokers, streambus } from './stored-brokers.ts';
 
-type Version = 'version-7' | 'version-8' | 'version-9' | 'version-10';
+type Version = 'version-7' | 'version-8' | 'version-9' | 'version-10' | 'version-11';
 
 const range = (length: number, first = 0): number[] => Array.from({ length }, (_, index) => first + index);
 
@@ -18,7 +18,7 @@ export const tiered = range(4000, 1).map((number) => `${number}`.padStart(1000, 
 export const keepEverything = ['offsets.retention.minutes=100000000', 'log.retention.ms=-1'];
 
 /** Brokers start on the day of the newest sample, so that its delayed jobs and schedules never fall due. */
-const shiftMs = Date.parse('2026-12-31T21:00:00Z') - Date.now();
+const shiftMs = Date.parse('2027-01-01T01:00:00Z') - Date.now();
 const clock = { ...nodeClock, wallTimeMs: () => Date.now() + shiftMs };
 
 /** @returns the location of the sample's backup */
@@ -64,7 +64,7 @@ export async function valuesOf(cluster: Cluster, topic: string): Promise<string[
   return (await recordsOf(cluster, topic)).map(({ value }) => String(value));
 }
 
-/** Checks the contents of `version-7`, which `version-8` and `version-9` have too. */
+/** Checks the contents of `version-7`, which `version-8`, `version-9` and `version-11` have too. */
 export async function expectVersion7({ bootstrap, ports }: StoredBrokers): Promise<void> {
   await using cluster = connect(bootstrap);
   // Partitions have no leader at first, and a group is not listed until it has a coordinator.
@@ -106,7 +106,7 @@ export async function expectVersion7({ bootstrap, ports }: StoredBrokers): Promi
   );
 }
 
-/** Checks the job queue of `version-8` and `version-9`. */
+/** Checks the job queue of `version-8`, `version-9` and `version-11`. */
 export async function expectQueue(cluster: Cluster): Promise<void> {
   const mails = cluster.queue('mails');
   const jobs = async (state: JobState) => {
@@ -152,4 +152,16 @@ export async function expectVersion10(cluster: Cluster): Promise<void> {
   await expect.poll(() => started).toEqual(['high', 'low']);
   await worker.close();
   expect(await valuesOf(cluster, 'bank')).toEqual(['committed', 'committed again']);
+}
+
+/** Checks the queue that only `version-11` has: kept results, progress, keys and priorities. */
+export async function expectReports(cluster: Cluster): Promise<void> {
+  const reports = cluster.queue('reports');
+  const jobs = (prefix: string, count: number) =>
+    Promise.all(range(count).map((n) => reports.get(`${prefix}-${n}`, {})));
+  expect(await jobs('done', 10)).toMatchObject(range(10).map((n) => ({ state: 'completed', result: n * 2 })));
+  expect(await reports.get('half', {})).toMatchObject({ progress: { page: 7 } });
+  expect(await jobs('keyed', 6)).toMatchObject(
+    range(6).map((n) => ({ state: 'waiting', key: `tenant-${n % 2}`, priority: n % 2 === 0 ? 'low' : 'high' })),
+  );
 }
