@@ -17,9 +17,7 @@ var architectures = ['x64', 'arm64', 'arm'];
  * @returns {string | undefined}
  */
 function whyUnsupported(version, platform, architecture) {
-  var parts = version.split('.');
-  var major = Number(parts[0]);
-  if (!(major > newest) && !(Number(parts[1]) >= oldest[major])) {
+  if (!isSupportedNode(version)) {
     return 'StreamBus needs Node 22.22, 24.6, 26 or later; this is Node ' + version;
   }
   if (platforms.indexOf(platform) < 0 || architectures.indexOf(architecture) < 0) {
@@ -28,9 +26,18 @@ function whyUnsupported(version, platform, architecture) {
   return undefined;
 }
 
+/** @param {string} version */
+function isSupportedNode(version) {
+  var parts = version.split('.');
+  var major = Number(parts[0]);
+  return major > newest || Number(parts[1]) >= oldest[major];
+}
+
 exports.whyUnsupported = whyUnsupported;
 
 /** @returns {string | undefined} */
 exports.whyUnsupportedHere = function () {
-  return whyUnsupported(process.versions.node, process.platform, process.arch);
+  var problem = whyUnsupported(process.versions.node, process.platform, process.arch);
+  if (isSupportedNode(process.versions.node)) return problem;
+  return problem + '. Install one from nodejs.org, or put "npx -p node@24" before your command';
 };

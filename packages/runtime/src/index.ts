@@ -19,7 +19,6 @@ export {
 export { directoryOf } from './arguments/directory-option.ts';
 export { omitNulls } from './arguments/omit-nulls.ts';
 export { is, type Rule, showValue } from './arguments/rules.ts';
-export { upgradeNotice, type WarningCode, wantsUpgradeNotices, warnOnce } from './base/warnings.ts';
 export { assert, assertNever, assertSafeCount, InvariantError, requireBytes } from './base/assert.ts';
 export type { Brand } from './base/brand.ts';
 export { type Outcome, StreamBusError, type StreamBusErrorOptions, toError } from './base/errors.ts';
@@ -36,6 +35,7 @@ export {
 } from './base/programming-errors.ts';
 export { isDate, isError, isPromise, isUint8Array } from './base/realms.ts';
 export { isJsonObject, isObject, joinBytes, lowerBound } from './base/values.ts';
+export { upgradeNotice, type WarningCode, wantsUpgradeNotices, warnOnce } from './base/warnings.ts';
 export {
   type Counter,
   createCounter,

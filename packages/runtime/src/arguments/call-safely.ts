@@ -2,8 +2,8 @@ import { InvariantError } from '../base/assert.ts';
 import { toError } from '../base/errors.ts';
 import { type Logger, silentLogger } from '../base/logger.ts';
 import { reportIfProgrammingError } from '../base/programming-errors.ts';
-import { is } from './rules.ts';
 import { warnOnce } from '../base/warnings.ts';
+import { is } from './rules.ts';
 
 const [isThenable] = is.withMethods('a promise', 'then');
 

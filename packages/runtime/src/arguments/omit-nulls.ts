@@ -14,7 +14,10 @@ export function omitNulls<Options>(what: string, options: Options, strict: boole
   if (names.length === 0) return options;
   const copy = Object.assign(Object.create(Object.getPrototypeOf(options)), options);
   for (const name of names) {
-    warnOnce(`${name} of ${what} is null, which counts as absent; omit it, or set strict to refuse null`, 'SB_NULL_OPTION');
+    warnOnce(
+      `${name} of ${what} is null, which counts as absent; omit it, or set strict to refuse null`,
+      'SB_NULL_OPTION',
+    );
     copy[name] = undefined;
   }
   return copy;

@@ -82,13 +82,13 @@ function loadSqlite(): typeof import('node:sqlite') {
   const { emitWarning } = process;
   process.emitWarning = () => {};
   try {
-    const sqlite = process.getBuiltinModule('node:sqlite');
+    const sqlite = process.getBuiltinModule?.('node:sqlite');
     if (sqlite !== undefined) return sqlite;
   } finally {
     process.emitWarning = emitWarning;
   }
   throw new DiskError(
     'DISK_IO',
-    'this build of Node has no node:sqlite, which is needed for file locks; use one from nodejs.org',
+    `StreamBus needs Node 22.22, 24.6, 26 or later, with node:sqlite for file locks; this is Node ${process.versions.node}, which has no node:sqlite. Install one from nodejs.org, or put "npx -p node@24" before your command`,
   );
 }

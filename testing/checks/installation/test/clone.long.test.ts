@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { appendFile, mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { delimiter, dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { makeTemporaryDirectory } from '@streambus-testing/harness';
+import { freePort, makeTemporaryDirectory } from '@streambus-testing/harness';
 import { afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { install, type LocalRegistry, readmeExample, root, runIn, startLocalRegistry } from '../src/index.ts';
 
@@ -78,12 +78,36 @@ describe.skipIf(!existsSync(join(root, '.git')) || process.platform !== 'linux')
       });
     }
 
-    it("runs the README's first program right after npm start, on Node 20", async () => {
+    it("runs the README's programs for a broker right after npm start, on Node 20", async () => {
       const listeners = ['--kafka-listen', '127.0.0.1:0', '--admin-listen', 'none'];
       const address = await startInClone('scripts/start.mjs', listeners, /(?<=kafka=)\S+(?=\s)/);
-      const program = readmeExample('README.md', 'js', 'connect(').replace('localhost:9092', address);
-      await writeFile(join(clone, 'first.mjs'), program);
+      const save = (text: string, end = '') =>
+        writeFile(
+          join(clone, 'first.mjs'),
+          readmeExample('README.md', 'js', text).replace('localhost:9092', address) + end,
+        );
+      await save('connect(');
       expect(await startInClone('first.mjs', [], /^two.*\n/m)).toBe('two coffees\n');
+      await save('mails.work(');
+      expect(await startInClone('first.mjs', [], /^mail to bob.*\n/m)).toBe('mail to bob@example.com\n');
+      await save('kitchen');
+      expect(await startInClone('first.mjs', [], /^orders.*\n/m)).toMatch(/: two coffees\n$/);
+      await save('startBroker(', "console.log('the end');");
+      expect(await shellIn(clone).run(node20, 'first.mjs')).toMatch(/^Node 20.* the Node of the clone.\nthe end\n$/);
+    });
+
+    it("says on Node 20 which Node the README's programs need in a project, and how to get it", async () => {
+      const directory = await directoryFor('readme');
+      const shell = shellIn(directory, { PATH: `${dirname(node20)}${delimiter}${process.env['PATH']}` });
+      await shell.install('streambus', '@streambus/client', '@streambus/raft-node');
+      for (const text of ['connect(', 'mails.work(', 'kitchen', 'startBroker(', 'startStore(']) {
+        const program = readmeExample('README.md', 'js', text).replace(/:(7001|9092)/, `:${await freePort()}`);
+        await writeFile(join(directory, 'first.mjs'), program);
+        await expect(shell.run('node', 'first.mjs')).rejects.toThrow(
+          /needs Node 22.* this is (Node )?20.*"npx -p node@24"/,
+        );
+      }
+      expect(await shell.run('npx', '-p', 'node@24', 'node', 'first.mjs')).toContain('visits: 1');
     });
 
     it('installs a library with those it needs, which later commands of npm keep, and updates it', async () => {
