@@ -1,28 +1,122 @@
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import * as z from 'zod/mini';
 import { collectWarnings, unique } from '../../../test/support/real-cluster.ts';
 import { type JsonOptions, json } from './codecs.ts';
-import type { StandardSchema } from './standard-schema.ts';
+import type { StandardIssue, StandardSchema } from './standard-schema.ts';
 
 const encode = async (schema: StandardSchema, value: unknown, options?: JsonOptions, topic = 'orders') =>
   await json(schema, options).encode(value, { topic, part: 'value' });
 
-const unreadable = it.each([
-  [z.object({ at: z.date() }), { at: new Date(0) }],
-  [z.set(z.string()), new Set(['a'])],
-  [z.date().check(z.refine(async () => true)), new Date(0)],
-  [z.transform((date: unknown) => (date as Date).getTime()), new Date(0)],
-]);
+const decode = async (schema: StandardSchema, text: unknown) =>
+  await json(schema).decode(Buffer.from(String(text)), { topic: 'orders', part: 'value' });
 
-unreadable('with strict, refuses a value whose JSON its readers would refuse', async (schema, value) => {
-  await expect(encode(schema, value, { strict: true })).rejects.toThrow('readers would refuse its JSON');
-  await expect(encode(schema, value, { strip: true })).rejects.toThrow('readers would refuse its JSON');
+const schemaOf = (validate: StandardSchema['~standard']['validate']): StandardSchema => ({
+  '~standard': { version: 1, vendor: 'test', validate },
 });
 
-unreadable('sends a value whose JSON its readers would refuse, and warns once', async (schema, value) => {
-  const [warnings, topic] = [collectWarnings(), unique('orders')];
-  for (let left = 2; left > 0; left--) expect(await encode(schema, value, {}, topic)).toBe(JSON.stringify(value));
-  expect(warnings).toEqual([expect.stringMatching(`${topic}.+option strict`)]);
+const at = new Date(0);
+const iso = at.toJSON();
+const labeled = z.object({ at: z.date(), label: z.string() });
+const inUnion = (schema: z.ZodMiniType) => z.union([z.number(), schema]);
+
+it('sends a Date without the unknown fields beside it, and reads it back', async () => {
+  const warnings = collectWarnings();
+  for (const options of [undefined, { strip: true }]) {
+    const sent = await encode(labeled, { at, label: iso, passwordHash: 'x' }, options);
+    expect(sent).toBe(JSON.stringify({ at, label: iso }));
+    expect(await decode(labeled, sent)).toEqual({ at, label: iso });
+  }
+  expect(warnings).toEqual([]);
+});
+
+it.each<[string, StandardSchema, unknown]>([
+  ['alone', z.date(), new Date(8e15)],
+  ['with an asynchronous schema', z.date().check(z.refine(async () => true)), at],
+  ['in a dictionary of arrays', z.record(z.string(), z.array(labeled)), { a: [{ at, label: iso }] }],
+  ['beside a string in a union', inUnion(labeled), { at, label: iso }],
+  ['beside anything in a union', inUnion(z.object({ at: z.date(), more: z.unknown() })), { at, more: iso }],
+  ['in a tuple in a union', inUnion(z.tuple([z.string(), z.date()])), [iso, at]],
+  [
+    'in branches that disagree',
+    z.array(z.union([z.object({ a: z.date(), n: z.literal(1) }), z.object({ a: z.string(), b: z.date() })])),
+    [
+      { a: at, n: 1 },
+      { a: iso, b: at },
+    ],
+  ],
+  [
+    'in overlapping branches',
+    z.union([z.object({ a: z.date(), b: z.date() }), z.object({ a: z.date() })]),
+    { a: at, b: at },
+  ],
+  ['for a conversion that throws for strings', z.transform((date: unknown) => new Date((date as Date).getTime())), at],
+])('writes plain JSON for a Date %s, and reads it back', async (_, schema, value) => {
+  expect(await encode(schema, value)).toBe(JSON.stringify(value));
+  expect(await decode(schema, JSON.stringify(value))).toEqual(value);
+});
+
+it.each<[string, (issues: readonly StandardIssue[]) => readonly StandardIssue[]]>([
+  ['all issues', (issues) => issues],
+  ['only the first issue', (issues) => issues.slice(0, 1)],
+  ['no paths', () => [{ message: 'invalid' }]],
+  [
+    'paths of objects',
+    (issues) => issues.map(({ path }) => ({ message: '', path: path?.map((key) => ({ key: String(key) })) })),
+  ],
+])('needs few validations for many dates if a library reports %s', async (_, report) => {
+  const schema = z.array(z.object({ from: z.date(), label: z.string(), to: z.date() }));
+  const validate = vi.fn((input: unknown) => {
+    const { data, error } = schema.safeParse(input);
+    return error ? { issues: report(error.issues) } : { value: data };
+  });
+  const value = Array(200).fill({ from: at, label: iso, to: at });
+  expect(await decode(schemaOf(validate), JSON.stringify(value))).toEqual(value);
+  expect(validate.mock.calls.length).toBeLessThan(10);
+});
+
+it('limits the search for dates in an invalid record, and reports its real problem', async () => {
+  const validate = vi.fn(() => ({ issues: [{ message: 'never' }] }));
+  await expect(decode(schemaOf(validate), JSON.stringify(Array(200).fill(at)))).rejects.toThrow('never');
+  expect(validate).toHaveBeenCalledTimes(65);
+  await expect(decode(labeled, JSON.stringify({ at, label: 1 }))).rejects.toThrow(/^label: [^;]+$/);
+  await expect(decode(z.date(), '"2026-02-30T00:00:00.000Z"')).rejects.toThrow();
+});
+
+it('refuses a Date that older readers would refuse with strict, and one that readers would drop', async () => {
+  await expect(encode(z.date(), at, { strict: true })).rejects.toThrow('readers would refuse its JSON');
+  await expect(encode(z.union([z.object({ at: z.date() }), z.object({})]), { at })).rejects.toThrow(
+    'drop the Date at at',
+  );
+  expect(await encode(z.object({}), { at })).toBe('{}');
+});
+
+it.each<[StandardSchema, unknown]>([
+  [z.set(z.string()), new Set(['a'])],
+  [z.object({ tags: z.unknown() }), { tags: [new Map([['a', 1]])] }],
+  [z.looseObject({}), { cause: new Error('lost') }],
+  [z.unknown(), { toJSON: () => ({ pattern: /a/ }) }],
+])('refuses what JSON would empty', async (schema, value) => {
+  for (const options of [undefined, { strip: false }])
+    await expect(encode(schema, value, options)).rejects.toThrow('into {}');
+});
+
+it('sends a value whose Set is stripped, is empty or has toJSON', async () => {
+  const listed = Object.assign(new Set([1]), { toJSON: () => [1] });
+  const value = { kept: [new Set(), {}, [], listed], cache: new Set([1]) };
+  expect(await encode(z.object({ kept: z.unknown() }), value)).toBe('{"kept":[{},{},[],[1]]}');
+});
+
+it('sends a value that it cannot read only with strip: false', async () => {
+  const [warnings, schema, url] = [collectWarnings(), z.instanceof(URL), new URL('https://example.com/')];
+  await expect(encode(schema, url)).rejects.toThrow('strip: false');
+  expect(await encode(schema, url, { strip: false }, unique('links'))).toBe(JSON.stringify(url));
+  expect(warnings).toEqual([expect.stringContaining('same schema')]);
+});
+
+it('sends null without a warning if the schema allows it', async () => {
+  const warnings = collectWarnings();
+  expect(await encode(z.nullable(z.number()), null, undefined, unique('prices'))).toBe('null');
+  expect(warnings).toEqual([]);
 });
 
 it.each([
@@ -30,6 +124,8 @@ it.each([
   { strip: true, sent: '{"id":1}', warned: [] },
   { strip: false, sent: '{"id":1,"total":950}', warned: [] },
 ])('with strip: $strip, sends $sent', async ({ strip, sent, warned }) => {
+  vi.stubEnv('STREAMBUS_UPGRADE_NOTICES', '1');
+  onTestFinished(() => void vi.unstubAllEnvs());
   const [warnings, topic, schema] = [collectWarnings(), unique('orders'), z.object({ id: z.number() })];
   expect(await encode(schema, { id: 1 }, { strip }, topic)).toBe('{"id":1}');
   expect(warnings).toEqual([]);
@@ -56,6 +152,18 @@ it.each([
   [z.array(z.object({ at: z.coerce.date() })), [{ at: 0, password: 'secret' }], '[{"at":0}]'],
   [z.looseObject({ id: z._default(z.number(), 1) }), { more: 2 }, '{"more":2}'],
   [renaming, { old: 'ann' }, '{"old":"ann"}'],
+  [renaming, { old: 'ann', password: 'secret' }, '{"old":"ann"}'],
+  [z.object({ id: z._default(z.symbol(), () => Symbol()) }), { password: 'secret' }, '{}'],
+  [z.object({}), { constructor: 'secret' }, '{}'],
+  [
+    z.pipe(
+      z.object({ id: z.number() }),
+      z.transform(({ id }) => id),
+    ),
+    { id: 1, password: 'secret' },
+    '{"id":1}',
+  ],
+  [z.transform((wrapped) => ({ wrapped })), { id: 1 }, '{"id":1}'],
 ])('sends the fields that make a difference to readers', async (schema, value, expected) => {
   expect(await encode(schema, value)).toBe(expected);
 });

@@ -1,13 +1,15 @@
-import { isDeepStrictEqual } from 'node:util';
-import { defineOptions, is, isObject, warnOnce } from '@streambus/runtime';
+import { defineOptions, is, wantsUpgradeNotices, warnOnce } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import { invalid } from '../../support/errors/client-error.ts';
-import { isThenable, messageOf } from '../../support/options/callbacks.ts';
 import { check as checkValue, optional } from '../../support/options/schemas.ts';
 import type { Content } from '../outgoing-record.ts';
 import type { AnyCodec, Codec, CodecContext, InputOf, OutputOf } from './codec.ts';
 import { codecRule } from './codec.ts';
-import { describeIssues, type StandardResult, type StandardSchema, schemaRule } from './standard-schema.ts';
+import { findDroppedDate, readJson } from './json-dates.ts';
+import { type Emptied, findEmptied, remainingIn } from './json-emptied.ts';
+import { stripJson } from './json-strip.ts';
+import { andThen, catching, type Later, type Validate, type Validation } from './json-validation.ts';
+import { describeIssues, type StandardSchema, schemaRule } from './standard-schema.ts';
 
 /** Raw bytes. A string is sent as UTF-8. */
 export const bytes: Codec<Content, Buffer> = {
@@ -21,7 +23,7 @@ export const text: Codec<string> = {
     if (typeof value === 'string') return value;
     throw new TypeError(`it is ${describe(value)}; it must be a string`);
   },
-  decode: (encoded) => toBuffer(present(encoded)).toString(),
+  decode: toText,
 };
 
 /** The codec of a topic without codecs: bytes, a string, or null. */
@@ -34,15 +36,18 @@ export const raw: Codec<Content | null | undefined, Buffer | null> = {
 export interface JsonOptions {
   /**
    * Whether to omit the fields that the schema removes. With `false`, the value is sent unchanged, for readers with
-   * another schema. For a key, this decides the partition. Default: they are omitted, with one warning.
+   * another schema, even if this one cannot read its JSON. For a key, this decides the partition. Default true.
    */
   readonly strip?: boolean | undefined;
   /**
    * Whether a record's value may be the JSON text `null`, which does not delete its key. For a tombstone, use
-   * `nullable(json())`. Default: it is sent, with one warning. `false` refuses it, as `strict` does.
+   * `nullable(json())`. Default: it is sent, with one warning if there is no schema. `false` refuses it, as `strict` does.
    */
   readonly allowNull?: boolean | undefined;
-  /** Refuses a value whose JSON the schema would refuse, instead of warning. Default: `strict` of `connect`. */
+  /**
+   * Refuses every value whose plain JSON the schema would refuse. That includes a `Date` for `z.date()`, which clients
+   * up to 0.3.0 cannot read. Default: `strict` of `connect`.
+   */
   readonly strict?: boolean | undefined;
 }
 
@@ -62,8 +67,8 @@ const readJsonOptions = defineOptions<JsonOptions>(
 /**
  * JSON, checked by a schema when it is sent and when it is read. Its conversions and defaults apply when it is read.
  *
- * JSON has no dates, so reading one needs a schema such as `z.coerce.date()`. A value whose JSON the schema would refuse
- * is sent unchanged, with one warning. With `strict` or `strip: true` it is refused.
+ * A `Date` is sent as its ISO string, and is read as a `Date` where the schema refuses that string. `encode` refuses a
+ * value that this codec could not read, and one that JSON would empty, such as a `Set` or a `Map`.
  *
  * @param schema - any Standard Schema. Without one, `json<Order>()` only names the type
  * @param options - a number is ignored, because `schemas.map(json)` passes an index
@@ -76,108 +81,100 @@ export function json<Output = unknown, Input = Output>(
   if (schema === undefined)
     return {
       encode(value, context) {
-        if (value === null) checkNull(own, context);
+        if (value === null) checkNull(own, context, false);
         return stringify(value);
       },
-      decode: (encoded) => parse(encoded) as Output,
+      decode: (encoded) => JSON.parse(toText(encoded)) as Output,
     };
   checkValue('the schema of json', schema, schemaRule);
   const { validate } = schema['~standard'];
+  const tryValidate = catching(validate);
+  const wantsNotice = own.strip === undefined && wantsUpgradeNotices();
   return {
     encode(value, context) {
       // At once, because the caller may change the value when `send` has returned.
       const encoded = stringify(value);
+      const emptied = findEmptied(value, encoded);
       // JSON may lose what the schema would refuse, such as the entries of a Map.
       return andThen(validate(value), (result) => {
         if (value === null && result.issues !== undefined && context?.part === 'value')
           throw new TypeError(`${describeIssues(result.issues)}; ${tombstoneHint}`);
-        check(result);
-        if (value === null) checkNull(own, context);
-        return toSent(encoded, validate, own, context);
+        const output = check(result);
+        if (value === null) checkNull(own, context, true);
+        return andThen(toSent({ encoded, output, emptied }, tryValidate, own, context), (sent) => {
+          const lost = remainingIn(sent, emptied);
+          if (lost.length > 0) throw new TypeError(describeIssues(lost));
+          if (wantsNotice && sent !== encoded) noticeStripping(context);
+          return sent;
+        });
       });
     },
-    decode: (encoded) => andThen(validate(parse(encoded)), check),
+    decode: (encoded) => andThen(readJson(toText(encoded), tryValidate), ({ result }) => check(result)),
   };
 }
 
 const tombstoneHint = 'to delete a key, wrap the codec in nullable()';
 
 /** @param context - undefined if a JavaScript program calls `encode` itself */
-function checkNull(options: JsonOptions, context: CodecContext | undefined): void {
+function checkNull(options: JsonOptions, context: CodecContext | undefined, isInSchema: boolean): void {
   const { allowNull, strict = context?.strict } = options;
   if (allowNull === true || context?.part !== 'value') return;
   const message = `json sends null for ${context.topic} as the text null, which is not a tombstone; ${tombstoneHint}, or pass { allowNull: true } to json for the text`;
   if (strict || allowNull === false) throw new TypeError(message);
-  warnOnce(`${message} (the option strict of connect or json makes this an error)`);
+  if (!isInSchema) warnOnce(`${message} (the option strict of connect or json makes this an error)`, 'SB_JSON_NULL');
 }
 
-type Later<Result> = Result | Promise<Result>;
-type Validate = StandardSchema['~standard']['validate'];
-
-function andThen<Value, Result>(value: Later<Value>, use: (value: Value) => Later<Result>): Later<Result> {
-  return isThenable(value) ? Promise.resolve(value).then(use) : use(value);
+/** A valid value that is to be sent. */
+interface Original {
+  readonly encoded: string;
+  /** What the schema makes of the value itself, not of its JSON. */
+  readonly output: unknown;
+  readonly emptied: readonly Emptied[];
 }
 
-/**
- * Checks JSON as a reader would, and omits the fields that make no difference to it.
- *
- * @param context - undefined if a JavaScript program calls `encode` itself
- */
+/** Checks JSON as a reader would, and omits the fields that make no difference to it. */
 function toSent(
-  encoded: string,
-  validate: Validate,
+  { encoded, output, emptied }: Original,
+  validate: Validate<unknown>,
   options: JsonOptions,
   context: CodecContext | undefined,
 ): Later<string> {
   const { strip, strict = context?.strict } = options;
-  const parsed: unknown = JSON.parse(encoded);
-  return andThen(tryValidate(validate, parsed), (result) => {
-    if (result.issues !== undefined) {
-      // Without the schema's output, the fields that `strip` must omit are unknown.
-      if (strict || strip) throw new TypeError(`readers would refuse its JSON: ${describeIssues(result.issues)}`);
-      warnOnce(
-        `readers with the same schema would refuse the JSON of ${nameOf(context)}, as they do a Date for z.date() (the option strict of connect or json makes this an error)`,
-      );
-      return encoded;
-    }
-    if (strip === false || !removeUnread(parsed, result.value)) return encoded;
-    const shorter = stringify(parsed);
-    return andThen(tryValidate(validate, JSON.parse(shorter)), (again) => {
-      // A schema that renames or combines fields needs those that its output lacks.
-      if (again.issues !== undefined || !isDeepStrictEqual(again.value, result.value)) return encoded;
-      if (strip === undefined)
-        warnOnce(
-          `json(schema) omits the fields of ${nameOf(context)} that its schema lacks; pass { strip: false } to send them, or { strip: true } to omit them without this warning`,
+  return andThen(readJson(encoded, validate), ({ result, input, hasDates }) => {
+    if (result.issues === undefined) {
+      if (hasDates && strict)
+        throw new TypeError(
+          'older readers would refuse its JSON, which has a string for a Date; use a schema that converts strings, such as z.coerce.date(), or pass { strict: false } to json',
         );
-      return shorter;
-    });
+      if (strip === false) return encoded;
+      return andThen(stripJson(encoded, input, result.value, validate), (sent) => {
+        const path = sent === encoded ? undefined : findDroppedDate(input, output, result.value);
+        if (path === undefined) return sent;
+        throw new TypeError(
+          `readers would drop the Date at ${path.join('.')}; use a schema that converts strings, such as z.coerce.date(), or pass { strip: false } to json`,
+        );
+      });
+    }
+    const message = `readers would refuse its JSON: ${describeIssues([...result.issues, ...emptied])}`;
+    if (strict || emptied.length > 0) throw new TypeError(message);
+    if (strip !== false) throw new TypeError(`${message}; if they have another schema, pass { strip: false } to json`);
+    warnOnce(
+      `readers with the same schema would refuse the JSON of ${nameOf(context)} (the option strict of connect or json makes this an error)`,
+      'SB_JSON_UNREADABLE',
+    );
+    return encoded;
   });
 }
 
-/** A conversion that expects the original value may throw for its JSON. */
-function tryValidate(validate: Validate, value: unknown): Later<StandardResult<unknown>> {
-  const refuse = (thrown: unknown): StandardResult<unknown> => ({ issues: [{ message: messageOf(thrown) }] });
-  try {
-    const result = validate(value);
-    return isThenable(result) ? Promise.resolve(result).catch(refuse) : result;
-  } catch (thrown) {
-    return refuse(thrown);
-  }
+function noticeStripping(context: CodecContext | undefined): void {
+  warnOnce(
+    `json(schema) omits the fields of ${nameOf(context)} that its schema lacks; pass { strip: false } to send them, or { strip: true } to omit them without this warning`,
+    'SB_JSON_STRIP',
+  );
 }
 
 function nameOf(context: CodecContext | undefined): string {
   return context === undefined ? 'a value' : `a ${context.part} for ${context.topic}`;
-}
-
-/** Deletes the fields of parsed JSON that a schema's output lacks. @returns whether there were any */
-function removeUnread(parsed: unknown, output: unknown): boolean {
-  if (!isObject(parsed) || !isObject(output) || parsed === output) return false;
-  let hasRemoved = false;
-  for (const name in parsed) {
-    if (name in output) hasRemoved = removeUnread(Reflect.get(parsed, name), Reflect.get(output, name)) || hasRemoved;
-    else if (!Array.isArray(parsed)) hasRemoved = Reflect.deleteProperty(parsed, name);
-  }
-  return hasRemoved;
 }
 
 /** Also allows null, which is a tombstone on a compacted topic. */
@@ -189,9 +186,9 @@ export function nullable<C extends AnyCodec>(codec: C): Codec<InputOf<C> | null,
   };
 }
 
-function check<Output>(result: StandardResult<Output>): Output {
+function check<Output>(result: Validation<Output>): Output {
   if (result.issues === undefined) return result.value;
-  throw new TypeError(describeIssues(result.issues));
+  throw result.thrown ?? new TypeError(describeIssues(result.issues));
 }
 
 function stringify(value: unknown): string {
@@ -202,8 +199,8 @@ function stringify(value: unknown): string {
   return encoded;
 }
 
-function parse(encoded: Uint8Array | null): unknown {
-  return JSON.parse(toBuffer(present(encoded)).toString());
+function toText(encoded: Uint8Array | null): string {
+  return toBuffer(present(encoded)).toString();
 }
 
 function present(encoded: Uint8Array | null): Uint8Array {

@@ -1,0 +1,42 @@
+import { isObject } from '@streambus/runtime';
+import { memberOf } from './json-validation.ts';
+import type { StandardIssue } from './standard-schema.ts';
+
+export interface Emptied extends StandardIssue {
+  readonly path: readonly string[];
+}
+
+/** Finds the objects in a value, such as a Set, whose content is missing from its JSON `text`. */
+export function findEmptied(value: unknown, text: string): Emptied[] {
+  const found: Emptied[] = [];
+  if (text.includes('{}')) collect(value, [], found);
+  return found;
+}
+
+/** Leaves out those that have been stripped from `text`. */
+export function remainingIn(text: string, emptied: readonly Emptied[]): readonly Emptied[] {
+  if (emptied.length === 0) return emptied;
+  const parsed: unknown = JSON.parse(text);
+  return emptied.filter(({ path }) => path.reduce(memberOf, parsed) !== undefined);
+}
+
+function collect(given: unknown, path: string[], found: Emptied[]): void {
+  const toJson = memberOf(given, 'toJSON');
+  const value: unknown = typeof toJson === 'function' ? toJson.call(given, path.at(-1) ?? '') : given;
+  if (!isObject(value)) return;
+  const names = Object.keys(value);
+  if (names.length === 0 && hasHiddenContent(value)) {
+    const message = `JSON would turn this ${value.constructor?.name} into {}; convert it to an array or a plain object`;
+    found.push({ path: [...path], message });
+  }
+  for (const name of names) {
+    path.push(name);
+    collect(memberOf(value, name), path, found);
+    path.pop();
+  }
+}
+
+function hasHiddenContent(value: object): boolean {
+  if ((memberOf(value, 'size') ?? memberOf(value, 'length') ?? memberOf(value, 'byteLength')) === 0) return false;
+  return Symbol.iterator in value || !/ (Object|Number|Boolean)]$/.test(Object.prototype.toString.call(value));
+}
