@@ -89,14 +89,9 @@ it.each([
 ])('schemas types %j writes a required property with a default as %s', async (flags, expected, warns) => {
   const schema = '{"required":["note"],"properties":{"note":{"type":"string","default":""}}}';
   await request('POST', '/subjects/defaulted/versions', { schemaType: 'JSON', schema });
-  const { stdout, stderr } = await runCli([
-    'schemas',
-    'types',
-    'defaulted',
-    ...flags,
-    '--bootstrap',
-    test.broker.bootstrap,
-  ]);
+  const args = ['schemas', 'types', 'defaulted', ...flags, '--bootstrap', test.broker.bootstrap];
+  const { stdout, stderr } = await runCli(args, { environment: { STREAMBUS_UPGRADE_NOTICES: '1' } });
+  expect(await runCli(args)).toMatchObject({ stdout, stderr: '' });
   expect(stdout).toContain(expected);
   expect(stderr.includes('--require-defaults')).toBe(warns);
 });
@@ -242,6 +237,6 @@ it('Protobuf values of all versions have the fields of the version that the code
   await fetchedOnly.decode(old.record, place);
   const next = await add('int32 count = 1; string note = 2;', { count: 4, note: 'x' });
   expect(await next.codec.decode(old.record, place)).toEqual({ count: 3, note: '' });
-  expect(structuredClone(await old.codec.decode(next.record, place))).toEqual({ qty: 4, note: 'x' });
+  expect(await old.codec.decode(next.record, place)).toEqual({ qty: 4, note: 'x' });
   expect(await fetchedOnly.decode(next.record, place)).toEqual({ qty: 4 });
 });

@@ -1,4 +1,4 @@
-import { warnOnce } from '@streambus/runtime';
+import { upgradeNotice } from '@streambus/runtime';
 import type { TypeOptions } from '../base/schema.ts';
 import { bodyOf, listOf, literal, mapOf, TypeWriter, unionOf } from '../types/type-writer.ts';
 import type { JsonKind, JsonNode } from './model.ts';
@@ -119,8 +119,9 @@ class JsonTypes {
   #mayBeMissing({ hasDefault }: JsonNode): boolean {
     if (hasDefault !== true) return false;
     if (this.#requireDefaults === undefined) {
-      warnOnce(
+      upgradeNotice(
         'formatTypes makes a required property optional if it has a default, because older records may lack it; set requireDefaults to true to keep it required, or to false to keep this',
+        'SB_REQUIRE_DEFAULTS',
       );
     }
     return this.#requireDefaults !== true;

@@ -1,5 +1,4 @@
 import type { BinaryReader } from '@bufbuild/protobuf/wire';
-import { markAddedField } from '../base/added-fields.ts';
 import { setOwn } from '../base/json.ts';
 import { maxDepth } from '../base/limits.ts';
 import { refuseData } from '../base/schema-error.ts';
@@ -120,7 +119,6 @@ function finish(value: unknown): unknown {
   for (const field of fields) {
     const part = values.get(field);
     setOwn(record, field.name, part === undefined ? absentValue(field) : finish(part));
-    if (field.isAdded) markAddedField(record, field.name);
   }
   return fromMessage(message, record);
 }

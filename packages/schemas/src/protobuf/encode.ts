@@ -55,6 +55,11 @@ function writeMessage(message: Message, given: unknown, output: Output): void {
   if (unknown !== undefined) refuseData(`${message.fullName} has no field ${show(unknown)}`);
 }
 
+/** The quoted name of the field, if a value was refused because its message has no such field. */
+export function unknownFieldOf({ message }: Error): string | undefined {
+  return / has no field (".*)$/.exec(message)?.[1];
+}
+
 /** Null means that a field is absent, except for a `google.protobuf.Value` that no other field of its oneof excludes. */
 function isNullAValue(field: Field, record: Readonly<Record<string, unknown>>, fields: readonly Field[]): boolean {
   if (field.label === 'repeated' || field.entry !== undefined || !acceptsNull(field.type)) return false;

@@ -1,3 +1,4 @@
+import { rememberAddedField } from '../base/added-fields.ts';
 import { type Field, isMessage, Message, type ProtoEnum } from './model.ts';
 import { isConverted } from './well-known-values.ts';
 
@@ -48,7 +49,8 @@ export class VersionMerger {
       if (holder !== undefined) this.#options.onRenamed();
       const name = holder === undefined ? field.name : `${field.name}#${field.number}`;
       // In a oneof of its own, it cannot displace a field of the reader.
-      byName.set(name, { ...field, name, oneof: field.oneof && `${field.oneof}#added`, isAdded: true });
+      byName.set(name, { ...field, name, oneof: field.oneof && `${field.oneof}#added` });
+      rememberAddedField(name, reader.layout.byName.keys(), reader.layout.filled.length === 0);
     }
     return Array.from(byName.values(), (field, index) => ({ ...field, index }));
   }

@@ -49,8 +49,6 @@ export interface Field {
   /** The wire type of one value, or of one entry of a map. */
   readonly wireType: WireType;
   readonly isPacked: boolean;
-  /** In a message that is merged from two versions: whether only the writer has it. */
-  readonly isAdded?: boolean;
 }
 
 export interface ProtoEnum {

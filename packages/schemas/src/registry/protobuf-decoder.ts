@@ -1,4 +1,4 @@
-import { warnOnce } from '@streambus/runtime';
+import { upgradeNotice, warnOnce } from '@streambus/runtime';
 import type { Incompatibility } from '../base/incompatibility.ts';
 import type { Schema } from '../base/schema.ts';
 import { refuseData, SchemaError } from '../base/schema-error.ts';
@@ -34,14 +34,16 @@ export function createProtobufDecoder(
     addsFields: protobufFields !== 'fetched',
     onAdded() {
       if (protobufFields !== undefined) return;
-      warnOnce(
+      upgradeNotice(
         `fromSubject adds fields to values of ${writer.typeName} that the version it has fetched does not have; set protobufFields to 'fetched' to drop them, or to 'all' to keep them`,
+        'SB_PROTOBUF_FIELD_ADDED',
       );
     },
     onRenamed() {
       if (protobufFields !== undefined) return;
-      warnOnce(
+      upgradeNotice(
         `fromSubject reads ${writer.typeName} with the names of the version that it has fetched, and some records name a field or an enum value differently; set protobufFields to 'written' for their names, or to 'all' to keep these`,
+        'SB_PROTOBUF_FIELD_RENAMED',
       );
     },
   });
@@ -61,6 +63,7 @@ export function createProtobufDecoder(
       const value = reader.decode(bytes, { message });
       warnOnce(
         `fromSubject reads some records of ${message} with only the fields of the version that it has fetched, because another field is invalid; set protobufFields to 'written' to refuse them`,
+        'SB_PROTOBUF_FIELD_INVALID',
       );
       return value;
     }

@@ -19,11 +19,11 @@ import type { Schema } from '../base/schema.ts';
 import { SchemaError } from '../base/schema-error.ts';
 import { ProtobufSchema } from '../protobuf/protobuf-schema.ts';
 import { readFrame, type SchemaFrame, type SchemaId } from '../records/frame.ts';
-import { encodeFramed, openFrame, toDatum } from '../records/framed-record.ts';
-import { assertNoWriteTransforms } from '../records/write-rules.ts';
+import { openFrame, toDatum } from '../records/framed-record.ts';
 import { createProtobufDecoder, type FrameDecoder } from './protobuf-decoder.ts';
 import { contextPrefixOf, readRegistered } from './registered-schemas.ts';
 import { type Ask, createRegistryRequest, type Failure, type RegistryTlsOptions } from './registry-request.ts';
+import { type Registered, SubjectEncoder } from './subject-encoder.ts';
 
 export interface SubjectOptions {
   /**
@@ -39,10 +39,9 @@ export interface SubjectOptions {
    * The fields of a Protobuf record that has another version than the one that the codec has fetched.
    *
    * - `all`, the default: those of the fetched version, matched by number, and those that only the record's version
-   *   has. If the name of such a field is taken, it is `NAME#NUMBER`. The value marks these fields with enumerable
-   *   symbols, which `{ ...value }` copies. An encoder whose schema does not allow a marked field omits it, with one
-   *   warning. It refuses other unknown fields, including those of a copy without symbols, such as a `structuredClone`.
-   *   If the option is unset, adding fields causes one warning.
+   *   has. If the name of such a field is taken, it is `NAME#NUMBER`. The value, or any copy, can be sent on: an encoder
+   *   of this process whose schema lacks such a field omits it, with one warning. It recognizes the field by its name
+   *   beside another field of its message. In another process, the target subject's current version must have it.
    * - `fetched`: only those of the fetched version, as in generated classes.
    * - `written`: those of the record's version, with its names.
    */
@@ -105,6 +104,7 @@ function allowMissingRegistry(given: SubjectOptions): SubjectOptions {
   if (!isJsonObject(given) || given.registry !== undefined || given.strict === true) return given;
   warnOnce(
     'registry of fromSubject is missing, so encode and decode will fail; pass a URL, or set strict to refuse this',
+    'SB_REGISTRY_MISSING',
   );
   return { ...given, registry: [] };
 }
@@ -139,11 +139,10 @@ const isPlace: Rule = [
 
 const maxUnknownIds = 10_000;
 
-type Registered = Awaited<ReturnType<typeof readRegistered>>;
-
 /**
  * Creates a codec for keys or values from a subject's schema, which is fetched once, for the first record. Create
- * a new codec to use a later version. An Avro record of an earlier version that this one cannot read is invalid, and
+ * a new codec to use a later version; only a Protobuf value with an unknown field makes `encode` look for one.
+ * An Avro record of an earlier version that this one cannot read is invalid, and
  * one of a later version is decoded with its own schema. Protobuf records of the subject are read by field number (see
  * `protobufFields`); one whose message is unknown or has changed the type of a field is decoded with its own schema.
  *
@@ -257,19 +256,20 @@ export function fromSubject<Value = unknown>(given: SubjectOptions): SubjectCode
       return isLaterVersion(id, place).then((isLater) => (isLater ? value : Promise.reject(thrown)));
     }
   };
-  const forEncoding = new Map<string, Registered>();
+  const encoders = new Map<string, SubjectEncoder>();
   return {
     async encode(original, place) {
       // The caller may change the value once this call has returned, so it is encoded or copied before any `await`.
-      let latest = forEncoding.get(subjectOf(place));
-      const value = latest === undefined ? snapshot(original) : original;
-      if (latest === undefined) {
-        latest = await read(latestPath(place));
-        forEncoding.set(subjectOf(place), latest);
-      }
-      const { id, schema, ruleSet } = latest;
-      if (!options.ignoreRules) assertNoWriteTransforms(ruleSet);
-      return encodeFramed(schema, id, value, options.message === undefined ? {} : { message: options.message });
+      const subject = subjectOf(place);
+      const ready = encoders.get(subject);
+      if (ready !== undefined) return ready.encode(original);
+      const value = snapshot(original);
+      const path = latestPathOf(subject);
+      const fetched = await read(path);
+      const encoder =
+        encoders.get(subject) ?? new SubjectEncoder(fetched, () => readRegistered(ask, path, context), options);
+      encoders.set(subject, encoder);
+      return encoder.encode(value);
     },
     async decode(bytes, place) {
       if (bytes !== null) requireBytes(bytes, 'bytes');

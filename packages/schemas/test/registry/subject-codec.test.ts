@@ -215,6 +215,8 @@ async function withLaterVersion(fetched: string, later: string, value: unknown) 
   });
   const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
   onTestFinished(() => warn.mockRestore());
+  vi.stubEnv('STREAMBUS_UPGRADE_NOTICES', '1');
+  onTestFinished(() => void vi.unstubAllEnvs());
   const warnings = () => warn.mock.calls.filter(([message]) => String(message).includes('protobufFields'));
   return { registry, warnings, record: await fromSubject({ registry: ofProducer }).encode(value, place) };
 }
@@ -231,8 +233,10 @@ it('keeps the fields that only a later Protobuf version has, at every depth, and
   );
   const codec = fromSubject({ registry });
   const decoded = await codec.decode(record, place);
-  expect(structuredClone(decoded)).toEqual(value);
-  expect(warnings()).toEqual([[expect.stringContaining('adds fields to values of Tree'), 'StreamBusWarning']]);
+  expect(decoded).toEqual(value);
+  expect(warnings()).toEqual([
+    [expect.stringContaining('adds fields to values of Tree'), 'StreamBusWarning', 'SB_PROTOBUF_FIELD_ADDED'],
+  ]);
   const sentOn = await codec.decode(await codec.encode(decoded, place), place);
   expect(sentOn).toEqual({ count: 1, parts: [leaf], named: { a: leaf } });
   expect(warnings()).toHaveLength(2);
@@ -307,13 +311,48 @@ it.each([
   const expected = { status: 'paid', lines: [{ count: 1 }, { count: 2 }] };
   const value = await input.decode(record, place);
   // The first call encodes a snapshot, because it has to wait for the schema.
-  for (const copy of [{ ...value, status: 'paid' }, Object.assign(value, { status: 'paid' })])
+  for (const copy of [
+    { ...value, status: 'paid' },
+    Object.assign(value, { status: 'paid' }),
+    structuredClone(value),
+    JSON.parse(JSON.stringify(value)),
+  ])
     expect(await output.decode(await output.encode(copy, place), place)).toEqual(expected);
-  const unmarked = [{ ...expected, [added]: 'b' }, structuredClone(value)];
-  for (const other of unmarked) await expect(output.encode(other, place)).rejects.toThrow(added);
-  await expect(output.encode({ ...value, lines: [{ count: 1, [added]: 'a' }] }, place)).rejects.toThrow('lines');
-  expect(warnings()).toEqual([[expect.stringContaining(`"${added}"`), 'StreamBusWarning']]);
+  expect(warnings()).toEqual([
+    [expect.stringContaining(`"${added}"`), 'StreamBusWarning', 'SB_PROTOBUF_FIELD_OMITTED'],
+  ]);
   await expect(output.encode({ ...value, status: 'paid', stauts: 'paid' }, place)).rejects.toThrow('"stauts"');
+});
+
+it('adds a later Protobuf field without marks or warnings, and still refuses other unknown fields', async () => {
+  const value = { sku: 'a', shelf: 'b' };
+  const { registry, record, warnings } = await withLaterVersion(
+    'message Stock { string sku = 1; }',
+    'message Stock { string sku = 1; string shelf = 2; }',
+    value,
+  );
+  vi.unstubAllEnvs();
+  const codec = fromSubject<object>({ registry });
+  expect(Reflect.ownKeys(await codec.decode(record, place))).toEqual(['sku', 'shelf']);
+  expect(warnings()).toEqual([]);
+  await expect(codec.encode({ sku: 'a', shlef: 'b' }, place)).rejects.toThrow('"shlef"');
+  const unrelated = fromSubject({ registry: await startRegistry() });
+  await expect(unrelated.encode({ count: 1, shelf: 'b' }, place)).rejects.toThrow('"shelf"');
+});
+
+it('encodes a field that another process has decoded with the version that has it', async () => {
+  let latest = { id: 1, ...protobuf('message Box { int32 width = 1; }') };
+  const listener = vi.fn<RequestListener>((_, response) => response.end(JSON.stringify(latest)));
+  const codec = fromSubject({ registry: await listen(listener) });
+  const plain = await codec.encode({ width: 1 }, place);
+  latest = { id: 2, ...protobuf('message Box { int32 width = 1; int32 girth = 2; }') };
+  const send = async () => [...(await codec.encode({ width: 1, girth: 2 }, place))];
+  const records = [...(await Promise.all([send(), send()])), await send()];
+  expect(records).toEqual(Array(3).fill([0, 0, 0, 0, 2, 0, 8, 1, 16, 2]));
+  expect(listener).toHaveBeenCalledTimes(2);
+  expect(await codec.encode({ width: 1 }, place)).toEqual(plain);
+  listener.mockImplementation((_, response) => response.writeHead(503).end());
+  await expect(codec.encode({ girth: 2, widht: 1 }, place)).rejects.toThrow('has no field "widht"');
 });
 
 it('keeps the type of a Protobuf field whose name a later version gives to another type', async () => {
@@ -324,7 +363,7 @@ it('keeps the type of a Protobuf field whose name a later version gives to anoth
   );
   const codec = fromSubject({ registry });
   const value = await codec.decode(record, place);
-  expect(structuredClone(value)).toEqual({ code: '', 'code#2': 7 });
+  expect(value).toEqual({ code: '', 'code#2': 7 });
   expect(warnings().map(([message]) => message)).toEqual([
     expect.stringContaining('adds fields'),
     expect.stringContaining('with the names of'),
@@ -356,7 +395,7 @@ it.each([
     { total: 5, count: 7, note: 'a' },
   );
   const value = await fromSubject({ registry, ...(protobufFields && { protobufFields }) }).decode(record, place);
-  expect(structuredClone(value)).toEqual(expected);
+  expect(value).toEqual(expected);
   expect(warnings()).toHaveLength(times);
 });
 
@@ -475,7 +514,9 @@ it('warns of a missing registry, and fails only when the codec is used', async (
   const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
   onTestFinished(() => warn.mockRestore());
   const codec = fromSubject({ registry: undefined as never });
-  expect(warn.mock.calls).toEqual([[expect.stringMatching(/^registry of .* missing.* strict/), 'StreamBusWarning']]);
+  expect(warn.mock.calls).toEqual([
+    [expect.stringMatching(/^registry of .* missing.* strict/), 'StreamBusWarning', 'SB_REGISTRY_MISSING'],
+  ]);
   await expect(codec.encode({ count: 1 }, place)).rejects.toThrow('"registry" of fromSubject has no URL');
   expect(() => fromSubject({ registry: undefined as never, strict: true })).toThrow(
     'registry of fromSubject is missing',

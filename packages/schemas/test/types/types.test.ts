@@ -108,6 +108,10 @@ it.each([
   const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
   onTestFinished(() => warn.mockRestore());
   const schema = parseSchema('JSON', '{"required":["b"],"properties":{"b":{"type":"string","default":""}}}');
+  schema.formatTypes('Value');
+  expect(warn).not.toHaveBeenCalled();
+  vi.stubEnv('STREAMBUS_UPGRADE_NOTICES', '1');
+  onTestFinished(() => void vi.unstubAllEnvs());
   expect(schema.formatTypes('Value', requireDefaults === undefined ? {} : { requireDefaults })).toContain(expected);
   expect(warn.mock.calls.filter(([message]) => String(message).includes('requireDefaults'))).toHaveLength(warnings);
 });
