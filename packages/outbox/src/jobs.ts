@@ -23,7 +23,7 @@ import {
 export interface QueueDefinition<Input> extends JobRetryOptions, JobOptions, CreationOptions {
   readonly name: string;
   readonly schema?: StandardSchema<Input, unknown> | undefined;
-  /** With `workers`, `attempts` and `backoff` do not travel with the job. Default `jobs`, with a warning if they do. */
+  /** With `workers`, `attempts` and `backoff` do not travel with the job. Default `jobs`. */
   readonly retryScope?: 'jobs' | 'workers' | undefined;
 }
 
@@ -47,16 +47,15 @@ function creationOptionsOf({ partitions, replicationFactor, config }: CreationOp
     : { partitions, replicationFactor, config };
 }
 
-/** The retry options that a job takes from its queue object. */
-function inheritedBy(options: AddOptions, queue: QueueDefinition<unknown>): JobRetryOptions {
-  if (queue.retryScope === 'workers') return {};
+/** The upgrade notice for a job that takes retry options from its queue object. */
+export function noticeRetryScope(options: AddOptions, queue: QueueDefinition<unknown>): void {
   const inherits = (name: keyof JobRetryOptions): boolean => options[name] === undefined && queue[name] !== undefined;
   if (queue.retryScope === undefined && (inherits('attempts') || inherits('backoff'))) {
     warnOnce(
       `jobs that an outbox adds to ${queue.name} keep the attempts and backoff of the queue object on any worker; set retryScope of that object to 'workers' to use the worker's, or to 'jobs' to keep this`,
+      'SB_OUTBOX_RETRY_SCOPE',
     );
   }
-  return queue;
 }
 
 /** Returns the row of a job without data. */
@@ -66,7 +65,7 @@ export function toJobRow(
   options: AddOptions,
   trace?: TraceContext,
 ): NewRow {
-  const inherited = inheritedBy(options, queue);
+  const inherited: JobRetryOptions = queue.retryScope === 'workers' ? {} : queue;
   const { id = rowId, delayMs, runAt, replace, attempts = inherited.attempts, backoff = inherited.backoff } = options;
   const jobOptions = jobOptionsOf(options, queue);
   if (jobOptions.key !== undefined && (queue.partitions ?? 1) > 1)

@@ -17,9 +17,10 @@ export interface OutboxOptions {
    */
   readonly channel?: string | false | undefined;
   /**
-   * Makes concurrent calls with one `transaction` wait for each other, for a connection that takes one query at a time.
-   * Await them all before you commit. Default false: the connection queues the queries, which `pg` 8 does with a
-   * deprecation warning. If the option is unset, and a concurrent insert fails without an SQLSTATE, one warning names it.
+   * Makes concurrent calls with one `transaction` wait for each other, for an adapter whose connection takes one query at
+   * a time. Await them all before you commit. Default false: an adapter gets each query during its call, and a client
+   * of `pg` gets one at a time, but all before the application's next query. If the option is unset, and a concurrent
+   * insert fails without an SQLSTATE, one warning names it.
    */
   readonly serializeInserts?: boolean | undefined;
   /**

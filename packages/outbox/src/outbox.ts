@@ -9,12 +9,20 @@ import {
   JobData,
   withinDeadline,
 } from '@streambus/client/parts';
-import { defineOptions, is, isObject, type OptionsReader, randomUuid, showValue } from '@streambus/runtime';
+import {
+  defineOptions,
+  is,
+  isObject,
+  type OptionsReader,
+  randomUuid,
+  showValue,
+  wantsUpgradeNotices,
+} from '@streambus/runtime';
 import { nodeClock, nodeRandom } from '@streambus/runtime/node';
 import * as z from 'zod/mini';
 import type { Database, Queryable } from './database.ts';
 import { insertInOrder } from './insert-order.ts';
-import { type QueueDefinition, readQueue, toJobRow } from './jobs.ts';
+import { noticeRetryScope, type QueueDefinition, readQueue, toJobRow } from './jobs.ts';
 import { type OutboxOptions, readOutboxOptions } from './options.ts';
 import { OutboxRelay, type Relay, type RelayOptions } from './relay.ts';
 import { type NewRow, type TraceContext, toBase64, toRow } from './rows.ts';
@@ -33,8 +41,9 @@ export interface Outbox {
    * `delayMs` counts from the call, by the database's clock. Without a `timestamp`, the record has the time at which
    * the relay sent it. A row cannot store a topic's `choosePartition`, so set `partition` instead.
    *
-   * The row of an asynchronous codec is inserted later than the call, and is committed on its own if the transaction
-   * has ended by then. So if a `Promise.all` includes anything else that can reject, use `Promise.allSettled`.
+   * The row of an asynchronous codec is inserted later than the call. With a client of `pg`, the call fails if the
+   * transaction was rolled back by then. An adapter that still accepts queries, as Drizzle's does, would commit the row on
+   * its own, so use `Promise.allSettled` there if anything else can reject.
    *
    * Concurrent calls with the same `transaction` insert in the order of the calls, and one that fails waits for the
    * rest. Records without a key keep their order if they name the same `partition`. Records of a key with equal delays
@@ -119,6 +128,7 @@ export function createOutbox(options: OutboxOptions = {}): Outbox {
   const settings = readOutboxOptions(options);
   const { openTelemetry, serializeInserts } = settings;
   const table = new OutboxTable(settings);
+  const wantsNotices = wantsUpgradeNotices();
   const insert = (transaction: Queryable, createRow: CreateRow): Promise<string> =>
     insertInOrder(
       table,
@@ -144,6 +154,7 @@ export function createOutbox(options: OutboxOptions = {}): Outbox {
         checkAddOptions(addOptions);
         if (Reflect.get(addOptions, 'signal') !== undefined)
           throw invalid('add of an outbox has no option signal; roll the transaction back instead');
+        if (wantsNotices) noticeRetryScope(addOptions, definition);
         // The caller may change the options while an asynchronous schema runs.
         const row = toJobRow(id, definition, addOptions, trace);
         const json = new JobData(callbacks, definition.name, definition.schema).encode(data);

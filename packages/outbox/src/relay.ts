@@ -12,8 +12,9 @@ import {
   randomUuid,
   reportIfProgrammingError,
   toError,
+  upgradeNotice,
+  type WarningCode,
   type WithDefaults,
-  warnOnce,
 } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import type { DatabasePool } from './database.ts';
@@ -34,14 +35,14 @@ export interface RelayOptions {
   readonly cluster: RelayCluster;
   /**
    * How often an idle relay reads the table (default 100, or 1000 with a `channel`), and a standby tries the lock
-   * (1000). Without a `channel`, a row waits this long, so a value above 100 causes a warning unless `channel` is given.
+   * (1000). Without a `channel`, a row waits this long.
    * While a long transaction makes reading slow, the first row, and one that commits after a later one, can wait 5 seconds.
    */
   readonly pollIntervalMs?: number | undefined;
   /**
    * The least remaining delay with which a delayed record is sent if it has a key or a `partition`. One that arrived
    * after its due time could overtake earlier ones. With 0, records are never postponed, and may be reordered. Default
-   * 1000, with a warning at the first record that is postponed.
+   * 1000.
    */
   readonly minDelayMs?: number | undefined;
   /**
@@ -139,8 +140,9 @@ export class OutboxRelay implements Relay {
     this.#options = readOptions(options);
     const { pollIntervalMs = 0 } = this.#options;
     if (table.hasDefaultChannel && pollIntervalMs > defaultPollIntervalMs) {
-      warnOnce(
+      upgradeNotice(
         `outbox relay: commits do not wake the relay, so a row waits up to ${pollIntervalMs} ms (pollIntervalMs); give createOutbox a channel, such as the name of the table, to wake it, or channel: false to keep polling`,
+        'SB_OUTBOX_CHANNEL',
       );
     }
     this.#clock = clock;
@@ -300,15 +302,16 @@ export class OutboxRelay implements Relay {
   #report(error: Error, row?: Row): void {
     const { onError } = this.#options;
     if (onError === undefined) {
-      warn(row === undefined ? error.message : `row ${row.id} was set aside: ${error.message}`);
+      if (row === undefined) warn(error.message, 'SB_OUTBOX_RELAY_ERROR');
+      else warn(`row ${row.id} was set aside: ${error.message}`, 'SB_OUTBOX_ROW_FAILED');
       return;
     }
     // A callback that throws or rejects must not end the relay.
     const call = async (): Promise<void> => onError(error, row && { id: row.id, topic: row.topic });
-    call().catch((thrown) => warn(`onError failed: ${toError(thrown).message}`));
+    call().catch((thrown) => warn(`onError failed: ${toError(thrown).message}`, 'SB_CALLBACK_THREW'));
   }
 }
 
-function warn(message: string): void {
-  process.emitWarning(`outbox relay: ${message}`, 'StreamBusWarning');
+function warn(message: string, code: WarningCode): void {
+  process.emitWarning(`outbox relay: ${message}`, 'StreamBusWarning', code);
 }

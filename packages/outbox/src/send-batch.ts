@@ -1,6 +1,14 @@
 import type { OpenTelemetryApi } from '@streambus/client';
 import { ClientError, type OutgoingRecord } from '@streambus/client/parts';
-import { type Clock, fallbackTo, reportIfProgrammingError, toError, untilAborted, warnOnce } from '@streambus/runtime';
+import {
+  type Clock,
+  fallbackTo,
+  reportIfProgrammingError,
+  toError,
+  untilAborted,
+  wantsUpgradeNotices,
+  warnOnce,
+} from '@streambus/runtime';
 import { BatchQueues, type RelayQueue } from './batch-queues.ts';
 import { BatchTopics, type RelayAdmin } from './batch-topics.ts';
 import { toChains } from './chains.ts';
@@ -48,6 +56,7 @@ export async function sendBatch(
   const result: BatchResult = { acknowledged: [], refused: new Map(), errors: new Map() };
   const maySend = (row: Row): boolean => mayContinue() && !abort.aborted && !result.errors.has(row.topic);
 
+  const wantsNotice = minDelayMs === undefined && wantsUpgradeNotices();
   const topics = new BatchTopics(cluster.admin);
   const queues = new BatchQueues(cluster);
 
@@ -69,7 +78,9 @@ export async function sendBatch(
     if (!(await untilAborted(topics.delays(row.topic), abort)))
       return sendWith({ delayMs: Math.max(0, dueMs - clock.wallTimeMs()) });
     // The broker would count a delay from each record's arrival, so the due times of a key would lose their order.
-    const deliverAt = String(isOrdered(row) ? postpone(row, dueMs, clock.wallTimeMs(), minDelayMs) : dueMs);
+    const deliverAt = String(
+      isOrdered(row) ? postpone(row, dueMs, clock.wallTimeMs(), minDelayMs, wantsNotice) : dueMs,
+    );
     const headers = record.headers.filter(([name]) => name !== 'streambus.delay-ms');
     return sendWith({ headers: [...headers, ['streambus.deliver-at', deliverAt]] });
   }
@@ -113,11 +124,18 @@ export async function sendBatch(
   return result;
 }
 
-function postpone({ topic }: Row, dueMs: number, nowMs: number, minDelayMs: number | undefined): number {
+function postpone(
+  { topic }: Row,
+  dueMs: number,
+  nowMs: number,
+  minDelayMs: number | undefined,
+  wantsNotice: boolean,
+): number {
   const earliestMs = nowMs + (minDelayMs ?? defaultMinDelayMs);
-  if (minDelayMs === undefined && dueMs < earliestMs) {
+  if (wantsNotice && dueMs < earliestMs) {
     warnOnce(
       `outbox relay: a delayed record for ${topic} is postponed by up to ${defaultMinDelayMs} ms to keep the order of its key; set minDelayMs of the relay to 0 to send it on time, or to ${defaultMinDelayMs} to keep the order`,
+      'SB_OUTBOX_MIN_DELAY',
     );
   }
   return Math.max(dueMs, earliestMs);

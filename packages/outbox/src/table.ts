@@ -203,6 +203,11 @@ export class OutboxTable {
   }
 }
 
+export async function currentTransactionId(connection: Queryable): Promise<string | undefined> {
+  const result = await connection.query('select txid_current()::text as txid', []);
+  return (result as { rows?: { txid?: string }[] } | undefined)?.rows?.[0]?.txid;
+}
+
 async function isCommitted(connection: Queryable, txid: string): Promise<boolean> {
   const result = await connection.query('select txid_status($1::text::bigint) as status', [txid]);
   return (result as { rows: { status: string | null }[] }).rows[0]?.status === 'committed';

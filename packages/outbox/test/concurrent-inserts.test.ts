@@ -37,5 +37,7 @@ it('names serializeInserts only if it is unset and a concurrent insert fails wit
   expect(warnings).toEqual([]);
 
   expect(await sendConcurrently(undefined, busy)).toEqual([busy, busy]);
-  expect(warnings).toEqual([[expect.stringContaining('serializeInserts'), 'StreamBusWarning']]);
+  expect(warnings).toEqual([
+    [expect.stringContaining('serializeInserts'), 'StreamBusWarning', 'SB_OUTBOX_CONCURRENT_INSERT'],
+  ]);
 });

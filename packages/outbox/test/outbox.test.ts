@@ -17,6 +17,12 @@ import {
 
 type Sender = Pick<RelayCluster, 'send'>;
 
+/** `pg` warns of an application that issues a query before the earlier ones have finished. */
+function ignoreDeprecation(): void {
+  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+  onTestFinished(() => warn.mockRestore());
+}
+
 describe('invalid input', () => {
   it.each([{ table: '' }, { table: 'é'.repeat(32) }, { schema: 'a\0b' }, { channel: '' }])(
     '%j is refused',
@@ -98,6 +104,10 @@ describe('a row stores the options as the client reads them', () => {
     await using broker = await startBroker();
     await using cluster = connect(broker.bootstrap);
     const queue = cluster.queue('scoped', { attempts: 4, retryScope });
+    await storedBy((tx) => createOutbox().add(tx, queue, 1));
+    expect(warn).not.toHaveBeenCalled();
+    vi.stubEnv('STREAMBUS_UPGRADE_NOTICES', '1');
+    onTestFinished(() => void vi.unstubAllEnvs());
     const stored = await storedBy((tx) => createOutbox().add(tx, queue, 1, { id: 'a' }));
     expect(stored).toEqual({ job: { id: 'a', attempts } });
     expect(warn.mock.calls.filter(([message]) => String(message).includes('retryScope'))).toHaveLength(warnings);
@@ -505,6 +515,7 @@ describe.skipIf(!hasPostgres())('an outbox (needs PostgreSQL)', () => {
     ['commit', 3],
     ['rollback', 0],
   ])('keeps the rows of calls that are awaited after the %s in their transaction', async (end, count) => {
+    ignoreDeprecation();
     const table = `unawaited_${end}`;
     const { outbox } = await setUp(table);
     const connection = await servers.pool.connect();
@@ -517,12 +528,76 @@ describe.skipIf(!hasPostgres())('an outbox (needs PostgreSQL)', () => {
   });
 
   it.each([
+    ['in_turn', ['begin']],
+    ['in_turn_autocommit', []],
+  ])('gives a client of pg one query at a time: %s', async (table, before) => {
+    const { outbox, startRelay, relayed } = await setUp(table);
+    const connection = await servers.pool.connect();
+    onTestFinished(() => connection.release(true));
+    for (const statement of before) await connection.query(statement);
+    const original: Queryable['query'] = connection.query.bind(connection);
+    let running = 0;
+    const query: Queryable['query'] = async (text, values) => {
+      expect(++running).toBe(1);
+      const result = await original(text, values);
+      running--;
+      return result;
+    };
+    Object.assign(connection, { query });
+    const values = ['1', '2', '3', '4'];
+    await Promise.all(values.map((value) => outbox.send(connection, table, { key: 'k', value })));
+    expect(connection.query).toBe(query);
+    await connection.query('commit');
+    startRelay();
+    expect(await relayed()).toEqual(values);
+  });
+
+  it('keeps each row in its transaction if the application awaits nothing', async () => {
+    ignoreDeprecation();
+    const { outbox, startRelay, relayed } = await setUp('queued');
+    const connection = await servers.pool.connect();
+    onTestFinished(() => connection.release());
+    const send = (value: string) => outbox.send(connection, 'queued', { key: 'k', value });
+    await Promise.all(
+      ['rollback', 'commit'].flatMap((end) => [
+        connection.query('begin'),
+        send(`${end} 1`),
+        send(`${end} 2`),
+        connection.query(end),
+      ]),
+    );
+    expect(Object.hasOwn(connection, 'query')).toBe(false);
+    startRelay();
+    expect(await relayed()).toEqual(['commit 1', 'commit 2']);
+  });
+
+  it.each([
+    ['lone_inside', ['select 1'], 'commit', 'fulfilled', 1],
+    ['lone_aborted', ['rollback'], 'commit', 'rejected', 0],
+    ['lone_joined', ['commit', 'begin'], 'rollback', 'rejected', 0],
+  ])('reports whether the only row of a transaction has missed it: %s', async (table, between, end, status, count) => {
+    const { outbox } = await setUp(table);
+    const connection = await servers.pool.connect();
+    onTestFinished(() => connection.release());
+    const encoded = Promise.withResolvers<string>();
+    const slow = topic(table, { value: { ...text, encode: (_: string) => encoded.promise } });
+    await connection.query('begin');
+    const calls = Promise.allSettled([outbox.send(connection, slow, { value: 'a' })]);
+    for (const statement of between) await connection.query(statement);
+    encoded.resolve('a');
+    expect(await calls).toMatchObject([{ status }]);
+    await connection.query(end);
+    expect(await countPending(servers.pool, table)).toBe(count);
+  });
+
+  it.each([
     ['inside', ['begin'], [], 'fulfilled', 2],
     ['autocommit', [], [], 'fulfilled', 2],
     ['committed', ['begin'], ['commit'], 'fulfilled', 2],
     ['joined', ['begin'], ['commit', 'begin'], 'rejected', 1],
     ['aborted', ['begin'], ['rollback'], 'rejected', 0],
   ])('reports whether a row that waited for its codec is stored: %s', async (table, before, between, status, count) => {
+    ignoreDeprecation();
     const { outbox } = await setUp(table);
     const connection = await servers.pool.connect();
     onTestFinished(() => connection.release());
@@ -551,6 +626,10 @@ describe.skipIf(!hasPostgres())('an outbox (needs PostgreSQL)', () => {
     const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
     onTestFinished(() => warn.mockRestore());
     const outbox = createOutbox({ channel });
+    await outbox.relay({ pool: servers.pool, cluster: servers.cluster, pollIntervalMs }).close();
+    expect(warn).not.toHaveBeenCalled();
+    vi.stubEnv('STREAMBUS_UPGRADE_NOTICES', '1');
+    onTestFinished(() => void vi.unstubAllEnvs());
     for (let run = 0; run < 2; run++)
       await outbox.relay({ pool: servers.pool, cluster: servers.cluster, pollIntervalMs }).close();
     expect(warn.mock.calls.filter(([message]) => String(message).includes('channel: false'))).toHaveLength(times);
