@@ -1,4 +1,4 @@
-import { warnOnce } from '@streambus/runtime';
+import { upgradeNotice } from '@streambus/runtime';
 import { nodeClock } from '@streambus/runtime/node';
 import type { Admin, AdminConfig } from './admin/admin-types.ts';
 import { createAdmin } from './admin/create-admin.ts';
@@ -93,8 +93,9 @@ function createConsumer(dependencies: ConsumerDependencies): Consumer {
   if (heartbeatInterval >= sessionTimeout)
     throw invalid('heartbeatInterval', heartbeatInterval, `less than sessionTimeout (${sessionTimeout})`);
   if (minBytes > 1 && config.maxWaitTimeInMs === undefined)
-    warnOnce(
+    upgradeNotice(
       `minBytes holds the messages of the group ${groupId} back for up to ${maxWaitTimeInMs} ms; set minBytes to 1 to receive them at once, or maxWaitTimeInMs to choose that delay`,
+      'SB_KAFKAJS_MIN_BYTES',
     );
   session.onRequest = (apiName, id, duration) => {
     if (apiName === 'Fetch') emitFetchEvent(emitter, id ?? -1, duration);

@@ -29,6 +29,13 @@ describe('partialSends', () => {
     expect(warnings).toEqual([]);
   });
 
+  it('is not named without upgrade notices, and neither is minBytes', async () => {
+    const warnings = collectWarnings({ notices: false });
+    await send(undefined, { partition: -1 });
+    clients.kafka().consumer({ groupId: 'quiet', minBytes: 1000 });
+    expect(warnings).toEqual([]);
+  });
+
   it('is named once if it is not set', async () => {
     const [warnings, testTopic] = [collectWarnings(), await clients.broker.topic()];
     for (const fields of [tooLarge, { partition: -1 }])

@@ -1,5 +1,5 @@
 import { type GroupMember, partitionName, withinDeadline } from '@streambus/client/parts';
-import { untilAborted, warnOnce } from '@streambus/runtime';
+import { untilAborted, upgradeNotice } from '@streambus/runtime';
 import { warnOfOutage } from '../connection/outages.ts';
 import { convertError, exhausted } from '../errors/convert-error.ts';
 import { KafkaJSNonRetriableError, KafkaJSProtocolError } from '../errors/errors.ts';
@@ -210,8 +210,9 @@ export class ConsumerRun implements RunningMember {
       const message = `A handler has neither returned nor called heartbeat() for ${limitMs} ms (rebalanceTimeout), so its partitions move if the group has another member`;
       logger.error(message, { groupId: settings.groupId, topic, partition, offset });
       if (settings.heartbeatWhileStalled === undefined)
-        warnOnce(
+        upgradeNotice(
           `a slow handler of the group ${settings.groupId} stops HEARTBEAT events, and loses its partitions to any other member; set heartbeatWhileStalled of the consumer to true to keep both, or to false to omit this warning`,
+          'SB_KAFKAJS_STALLED_HANDLER',
         );
     }
     this.#isStalled = stalled !== undefined;

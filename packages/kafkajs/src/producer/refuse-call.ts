@@ -1,4 +1,4 @@
-import { warnOnce } from '@streambus/runtime';
+import { upgradeNotice } from '@streambus/runtime';
 import type { TopicMessages } from '../types/producer.ts';
 
 /** Fails a whole call because of one of its messages. @throws the error */
@@ -9,8 +9,9 @@ export function refuseCall(
 ): never {
   const count = batches.reduce((sum, { messages }) => sum + messages.length, 0);
   if (partialSends === undefined && count > 1)
-    warnOnce(
+    upgradeNotice(
       `one invalid or oversized message fails all messages of its send to ${batches[0]?.topic}; set partialSends of the producer to true to write the others, or to false to omit this warning`,
+      'SB_KAFKAJS_PARTIAL_SENDS',
     );
   throw error;
 }

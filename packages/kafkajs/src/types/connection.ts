@@ -126,7 +126,7 @@ export interface KafkaConfig {
   logCreator?: logCreator;
   /**
    * Not in kafkajs: with true, a consumer that has joined its group retries through an outage instead of emitting
-   * `CRASH`, and `connect` of a client that has connected before resolves at once. Default: both fail, with one warning.
+   * `CRASH`, and `connect` of a client that has connected before resolves at once. Default: both fail.
    */
   waitOutOutages?: boolean;
 }

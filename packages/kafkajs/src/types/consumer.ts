@@ -40,7 +40,7 @@ export interface ConsumerConfig {
   /**
    * Not in kafkajs: with true, a handler may take any time while its group does not rebalance. With false, a stalled
    * handler stops `HEARTBEAT` events, and loses its partitions if the group has another member; the consumer rejoins
-   * when it returns. Default: as false, with one warning.
+   * when it returns. Default false.
    */
   heartbeatWhileStalled?: boolean;
   /** Default 3000. */
@@ -51,7 +51,6 @@ export interface ConsumerConfig {
    * Holds messages back until this many bytes are fetched, for at most `maxWaitTimeInMs`. Default 1.
    *
    * The client applies this itself, and keeps fetching. The first message after an idle time does not wait.
-   * Without `maxWaitTimeInMs`, a value above 1 causes one warning of that delay.
    */
   minBytes?: number;
   /** The maximum total size of prefetched messages. Default 10 MiB. */

@@ -45,7 +45,7 @@ export interface ProducerConfig {
   /**
    * Not in kafkajs: with true, a message that is too large, or whose header, timestamp or partition is invalid, fails
    * alone, and the others of its call are written. With false, the call writes nothing. Either way it rejects with
-   * `failedMessages`. Default: as false, with one warning.
+   * `failedMessages`. Default false.
    */
   partialSends?: boolean;
 }

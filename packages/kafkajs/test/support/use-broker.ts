@@ -62,8 +62,10 @@ export function payloadsOf(consumer: Consumer, event: keyof Consumer['events']):
   return payloads;
 }
 
-/** Collects the messages of process warnings during a test. */
-export function collectWarnings(): string[] {
+/** Collects the messages of process warnings during a test, by default with upgrade notices. */
+export function collectWarnings({ notices = true }: { notices?: boolean } = {}): string[] {
+  vi.stubEnv('STREAMBUS_UPGRADE_NOTICES', notices ? '1' : undefined);
+  onTestFinished(() => void vi.unstubAllEnvs());
   const messages: string[] = [];
   const spy = vi.spyOn(process, 'emitWarning').mockImplementation((warning) => void messages.push(String(warning)));
   onTestFinished(() => spy.mockRestore());
