@@ -68,6 +68,11 @@ class SocketTransport implements BuiltInTransport {
   readonly #handlers: HandlerTable;
   readonly #channelNumbers: ReadonlyMap<AnyChannel, number>;
   readonly #peers = new Map<NodeId, RemotePeer>();
+  readonly #guests = new Map<NodeId, RemotePeer>();
+  /** The numbers of the channels that guests may use. */
+  #guestChannels: ReadonlySet<number> = new Set();
+  /** The part of `#handlers` that gets messages of guests. */
+  readonly #guestHandlers: HandlerTable = [];
   /** Removed peers whose connections are not closed yet. */
   readonly #leaving = new Set<Promise<void>>();
   readonly #instance: Uint8Array;
@@ -81,6 +86,7 @@ class SocketTransport implements BuiltInTransport {
   #phase: 'new' | 'starting' | 'running' | 'stopped' = 'new';
   /** The latest list of peers. */
   #wantedPeers: ReadonlyMap<NodeId, Peer> = new Map();
+  #wantedGuests: ReadonlyMap<NodeId, Peer> = new Map();
   #stopping: Promise<void> | undefined;
 
   constructor(options: ResolvedOptions, dependencies: ResolvedDependencies) {
@@ -133,7 +139,7 @@ class SocketTransport implements BuiltInTransport {
       this.#drops.stopped++;
       return 'stopped';
     }
-    const peer = this.#peers.get(to);
+    const peer = this.#recipient(to, number);
     if (peer !== undefined) return peer.send(number, channel, message);
     checkNodeId('to', to);
     this.#drops['unknown-peer']++;
@@ -144,7 +150,7 @@ class SocketTransport implements BuiltInTransport {
     const number = this.#numberOf(channel);
     checkChunks(chunks);
     if (this.#phase !== 'running') return 'stopped';
-    const peer = this.#peers.get(to);
+    const peer = this.#recipient(to, number);
     if (peer !== undefined) return peer.trySend(number, fromChunks(chunks));
     checkNodeId('to', to);
     return 'unknown-peer';
@@ -156,9 +162,9 @@ class SocketTransport implements BuiltInTransport {
     if (this.#handlers[number] !== undefined) {
       throw new TransportError('TRANSPORT_STATE', `channel '${channel.name}' has a handler already`);
     }
-    this.#handlers[number] = handler as MessageHandler<unknown>;
+    this.#setHandler(number, handler as MessageHandler<unknown>);
     return () => {
-      if (this.#handlers[number] === handler) this.#handlers[number] = undefined;
+      if (this.#handlers[number] === handler) this.#setHandler(number, undefined);
     };
   }
 
@@ -171,8 +177,9 @@ class SocketTransport implements BuiltInTransport {
     if (this.#phase !== 'running') throw new TransportError('TRANSPORT_STATE', `setPeers while ${this.#phase}`);
     const wanted = new Map(resolvePeers(peers, this.#options).map((peer) => [peer.id, peer]));
     this.#wantedPeers = wanted;
-    for (const id of [...this.#peers.keys()]) {
-      if (wanted.has(id)) continue;
+    const unwanted = [...this.#peers.keys()].filter((id) => !wanted.has(id));
+    const promoted = [...this.#guests.keys()].filter((id) => wanted.has(id));
+    for (const id of [...unwanted, ...promoted]) {
       this.#remove(id);
       // A listener may have set other peers, or stopped this transport.
       if (this.#phase !== 'running' || this.#wantedPeers !== wanted) return;
@@ -180,7 +187,28 @@ class SocketTransport implements BuiltInTransport {
     for (const [id, peer] of wanted) {
       const known = this.#peers.get(id);
       if (known !== undefined) known.addresses.replace(peer);
-      else if (id !== this.nodeId) this.#add(peer);
+      else if (id !== this.nodeId) this.#add(peer, this.#peers, this.#peerDependencies());
+    }
+  }
+
+  setGuests(guests: readonly Peer[], channels: readonly AnyChannel[]): void {
+    if (this.#phase !== 'running') throw new TransportError('TRANSPORT_STATE', `setGuests while ${this.#phase}`);
+    checkArgument('guests', guests, is.arrayOf(is.object));
+    checkArgument('channels', channels, is.arrayOf(is.object));
+    const wanted = new Map(resolvePeers(guests, this.#options).map((guest) => [guest.id, guest]));
+    this.#guestChannels = new Set(channels.map((channel) => this.#numberOf(channel)));
+    this.#wantedGuests = wanted;
+    for (const [number, handler] of this.#handlers.entries()) this.#setHandler(number, handler);
+    for (const id of this.#guests.keys()) {
+      if (!wanted.has(id)) this.#remove(id);
+      // A listener may have set other guests, or stopped this transport.
+      if (this.#phase !== 'running' || this.#wantedGuests !== wanted) return;
+    }
+    for (const [id, guest] of wanted) {
+      if (id === this.nodeId || this.#peers.has(id) || this.#wantedPeers.has(id)) continue;
+      const known = this.#guests.get(id);
+      if (known !== undefined) known.addresses.replace(guest);
+      else this.#add(guest, this.#guests, this.#guestDependencies());
     }
   }
 
@@ -223,7 +251,7 @@ class SocketTransport implements BuiltInTransport {
     this.#phase = 'stopped';
     this.#notify((listener) => listener.onStop?.());
     const delivering: Promise<void>[] = [];
-    const stopping: Promise<void>[] = [];
+    const stopping = [...this.#guests.values()].map((guest) => guest.stop('local-stop'));
     for (const peer of [...this.#peers.values()]) {
       if (peer.isAboutToDeliver) delivering.push(peer.deliverAndStop());
       else stopping.push(peer.stop('local-stop'));
@@ -235,21 +263,35 @@ class SocketTransport implements BuiltInTransport {
     await this.#links.untilAllClosed();
   }
 
-  #add(wanted: Peer): void {
-    const peer = new RemotePeer(wanted.id, new PeerAddresses(wanted), this.#options, this.#peerDependencies());
-    this.#peers.set(peer.id, peer);
+  #setHandler(channel: number, handler: MessageHandler<unknown> | undefined): void {
+    this.#handlers[channel] = handler;
+    this.#guestHandlers[channel] = this.#guestChannels.has(channel) ? handler : undefined;
+  }
+
+  #recipient(id: NodeId, channel: number): RemotePeer | undefined {
+    return this.#peers.get(id) ?? (this.#guestChannels.has(channel) ? this.#guests.get(id) : undefined);
+  }
+
+  #peerOrGuest(id: NodeId): RemotePeer | undefined {
+    return this.#peers.get(id) ?? this.#guests.get(id);
+  }
+
+  #add(wanted: Peer, to: Map<NodeId, RemotePeer>, dependencies: RemotePeerDependencies): void {
+    const peer = new RemotePeer(wanted.id, new PeerAddresses(wanted), this.#options, dependencies);
+    to.set(peer.id, peer);
     peer.start();
   }
 
   #remove(id: NodeId): void {
-    const peer = this.#peers.get(id);
+    const peer = this.#peerOrGuest(id);
     if (peer === undefined) return;
-    this.#peers.delete(id);
+    const wasPeer = this.#peers.delete(id);
+    this.#guests.delete(id);
     const left = peer.stop('removed');
     this.#leaving.add(left);
     void left.then(() => this.#leaving.delete(left));
     // A listener of `onPeerDown` may have added the peer again.
-    if (!this.#peers.has(id)) this.#notify((listener) => listener.onPeerRemoved?.(id));
+    if (wasPeer && !this.#peers.has(id)) this.#notify((listener) => listener.onPeerRemoved?.(id));
   }
 
   #notify(call: (listener: TransportListener) => unknown): void {
@@ -273,6 +315,25 @@ class SocketTransport implements BuiltInTransport {
         onConnectFailed: (id, failure) => this.#notify((listener) => listener.onConnectFailed?.(id, failure)),
         onRoom: (id, channel) => this.#notify((listener) => listener.onRoom?.(id, channel)),
         onRefused: (refusal, address) => this.#refusals.note(refusal, address, undefined),
+      },
+    };
+  }
+
+  #guestDependencies(): RemotePeerDependencies {
+    const { events, ...common } = this.#peerDependencies();
+    const ignore = (): void => {};
+    return {
+      ...common,
+      logger: this.#logger.child({ guest: true }),
+      handlers: this.#guestHandlers,
+      events: {
+        ...events,
+        onUp: ({ id }) => this.#notify((listener) => listener.onGuestUp?.(id)),
+        onDown: (id) => this.#notify((listener) => listener.onGuestDown?.(id)),
+        onGone: ignore,
+        onUnreachable: ignore,
+        onConnectFailed: ignore,
+        onRoom: ignore,
       },
     };
   }
@@ -308,7 +369,7 @@ class SocketTransport implements BuiltInTransport {
         ),
       admit: (hello, certificate) => this.#admit(hello, certificate),
       established: (link, hello) => {
-        const peer = this.#peers.get(hello.nodeId);
+        const peer = this.#peerOrGuest(hello.nodeId);
         if (peer === undefined) link.destroy();
         else peer.accepted(link, hello);
       },
@@ -337,9 +398,9 @@ class SocketTransport implements BuiltInTransport {
     const refusal = checkHello(hello, this.#options);
     if (refusal !== undefined) return { type: 'refuse', refusal };
     // While the peer is connected, the hello may be from a second process with its id.
-    const isConnected = this.#peers.get(nodeId)?.connection !== undefined;
+    const isConnected = this.#peerOrGuest(nodeId)?.connection !== undefined;
     if (!isConnected && this.#isCertified(nodeId, certificate)) this.#reportAddress(hello);
-    const peer = this.#peers.get(nodeId);
+    const peer = this.#peerOrGuest(nodeId);
     if (peer === undefined)
       return refuse('unknown-node', `node ${nodeId} is not among the peers of node ${this.nodeId}`);
     const distrusted = certificate && checkPeerCertificate(certificate, nodeId, this.#options.certificateNames(nodeId));

@@ -39,6 +39,8 @@ export function checkListener(listener: TransportListener): void {
     onUnreachable: callback,
     onRoom: callback,
     onPeerRemoved: callback,
+    onGuestUp: callback,
+    onGuestDown: callback,
     onStop: callback,
   });
 }

@@ -55,6 +55,10 @@ export interface TransportListener {
   onRoom?(id: NodeId, channel: string): void;
   /** {@link Transport.setPeers} has removed this peer. If it was connected, {@link onPeerDown} came first. */
   onPeerRemoved?(id: NodeId): void;
+  /** A guest is connected. See {@link Transport.setGuests}. */
+  onGuestUp?(id: NodeId): void;
+  /** The connection of a guest has ended. */
+  onGuestDown?(id: NodeId): void;
   /** {@link Transport.stop} was called. It is the first event of the shutdown. */
   onStop?(): void;
 }
@@ -132,6 +136,17 @@ export interface Transport extends Startable, AsyncDisposable {
    * not run
    */
   setPeers(peers: readonly Peer[]): void;
+  /**
+   * Replaces the list of guests: nodes that are connected like peers, but only for these channels. On all others, their
+   * messages are dropped and `send` returns `unknown-peer`. They are absent from `connectedPeers` and the peers of
+   * `metrics`, and their only events are `onGuestUp`, `onGuestDown` and `onPeerAddress`.
+   *
+   * A node that is a peer is ignored. A guest that {@link setPeers} lists becomes a peer with a new connection, so that
+   * both sides get `onPeerUp` when all channels work.
+   *
+   * @throws TransportError as {@link setPeers}
+   */
+  setGuests?(guests: readonly Peer[], channels: readonly AnyChannel[]): void;
   /** The connected peers, ordered by id. */
   connectedPeers(): readonly PeerUp[];
   /**

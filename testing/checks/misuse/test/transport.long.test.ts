@@ -53,6 +53,10 @@ async function meetPeer(_result: unknown, t: Trial, transport: Transport): Promi
   transport.send(2, notes, bytes);
   peer.send(1, notes, bytes);
   await delay(t.clock, 100);
+  transport.setPeers([]);
+  transport.setGuests?.([{ id: peer.nodeId, address: peer.address ?? listen }], [notes]);
+  await delay(t.clock, 100);
+  await connect(t, transport, peer);
   await peer.stop();
   await delay(t.clock, 1000);
   transport.setPeers([]);
@@ -138,6 +142,10 @@ await misuse('@streambus/transport', {
     },
     'createTransport().receive': { args: () => [notes, () => {}], use: meetPeer },
     'createTransport().subscribe': { args: () => [{}], use: meetPeer },
+    'createTransport().setGuests': async (_t, transport: Transport) => {
+      if (transport.address === undefined) await transport.start();
+      return [[{ id: 2, address: { host: '127.0.0.1', port: 4002 } }], [notes]];
+    },
     'createTransport().setPeers': async (_t, transport: Transport) => {
       if (transport.address === undefined) await transport.start();
       return [[{ id: 2, address: { host: '127.0.0.1', port: 4002 } }]];
