@@ -28,6 +28,7 @@ export function createRaftNode(options: RaftNodeOptions, dependencies: RaftNodeD
     if (settings.strict) throw invalidOptions(`${problem}; it must be at least ${minMessageBytes}`);
     warnOnce(
       `${problem}; below ${minMessageBytes}, the introduction of a Raft node or the offer of a snapshot may not fit. Set strict to refuse this`,
+      'SB_RAFT_SMALL_MESSAGES',
     );
   }
   return new Replica(settings, resolved);

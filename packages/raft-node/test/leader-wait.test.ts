@@ -68,28 +68,34 @@ it('a call that ends without a majority names the missing voters once', async ()
 });
 
 it.each([
-  [true, 'applied', 0],
-  [false, 'RAFT_NODE_LOST', 0],
-  [undefined, 'RAFT_NODE_LOST', 1],
-])('with waitsForOutcome %s, a proposal that outlasts its quorum is %s', async (waitsForOutcome, outcome, warnings) => {
-  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
-  onTestFinished(() => warn.mockRestore());
-  const options = { maxLeaderWaitMs: 1234, ...(waitsForOutcome !== undefined && { waitsForOutcome }) };
-  await using cluster = await startTestCluster(createJournal, options);
-  const leader = await cluster.leader();
-  const followers = [1, 2, 3].filter((id) => id !== leader);
-  const { node } = cluster.member(leader);
-  await cluster.clock.until(node.readBarrier());
-  const proposed = node.propose(encode('lonely')).then(
-    () => 'applied',
-    ({ code }) => code,
-  );
-  await Promise.all(followers.map((id) => cluster.kill(id)));
-  await cluster.clock.advance(10_000);
-  await cluster.restart(leader === 1 ? 2 : 1);
-  expect(await cluster.clock.until(proposed)).toBe(outcome);
-  expect(warn.mock.calls.filter(([message]) => String(message).includes('waitsForOutcome'))).toHaveLength(warnings);
-});
+  [true, 'applied', '1', 0],
+  [false, 'RAFT_NODE_LOST', '1', 0],
+  [undefined, 'RAFT_NODE_LOST', '', 0],
+  [undefined, 'RAFT_NODE_LOST', '1', 1],
+])(
+  'with waitsForOutcome %s, a proposal that outlasts its quorum is %s (notices %j)',
+  async (waitsForOutcome, outcome, notices, warnings) => {
+    vi.stubEnv('STREAMBUS_UPGRADE_NOTICES', notices);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+    onTestFinished(() => warn.mockRestore());
+    const options = { maxLeaderWaitMs: 1234, ...(waitsForOutcome !== undefined && { waitsForOutcome }) };
+    await using cluster = await startTestCluster(createJournal, options);
+    const leader = await cluster.leader();
+    const followers = [1, 2, 3].filter((id) => id !== leader);
+    const { node } = cluster.member(leader);
+    await cluster.clock.until(node.readBarrier());
+    const proposed = node.propose(encode('lonely')).then(
+      () => 'applied',
+      ({ code }) => code,
+    );
+    await Promise.all(followers.map((id) => cluster.kill(id)));
+    await cluster.clock.advance(10_000);
+    await cluster.restart(leader === 1 ? 2 : 1);
+    expect(await cluster.clock.until(proposed)).toBe(outcome);
+    expect(warn.mock.calls.filter(([message]) => String(message).includes('waitsForOutcome'))).toHaveLength(warnings);
+  },
+);
 
 it('a proposal in the log of a leader that has lost its quorum ends with an unknown outcome', async () => {
   await using cluster = await startTestCluster(createJournal);

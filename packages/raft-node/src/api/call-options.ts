@@ -11,7 +11,10 @@ export function signalOf(
   checkFields(what, options, { signal: optionalSignal });
   // The store and the messenger take `timeoutMs`. Here it would leave the call without a limit.
   if (options.signal === undefined && (is.signal[0](options) || Reflect.get(options, 'timeoutMs') !== undefined))
-    warnOnce(`${what} ignores its options, and waits without a limit; pass { signal: AbortSignal.timeout(ms) }`);
+    warnOnce(
+      `${what} ignores its options, and waits without a limit; pass { signal: AbortSignal.timeout(ms) }`,
+      'SB_RAFT_TIMEOUT_IGNORED',
+    );
   return options.signal;
 }
 

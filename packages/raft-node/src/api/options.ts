@@ -62,7 +62,7 @@ export interface RaftNodeOptions {
   readonly maxLeaderWaitMs?: number;
   /**
    * With true, a proposal that is already in a log waits for its outcome beyond `maxLeaderWaitMs`, until a leader is
-   * back or its signal aborts. Default: it fails, with a warning the first time.
+   * back or its signal aborts. Default: it fails.
    */
   readonly waitsForOutcome?: boolean;
   /**

@@ -266,7 +266,7 @@ export class CoreLoop {
       this.reads.onTick();
       if (this.#router.onTick()) this.scheduleTurn();
       this.exchange.onTick();
-      this.#parts.network?.onTick();
+      this.#parts.network?.onTick(this.#parts.raft.role === 'leader');
       this.settledMembers.onTick();
       this.waiters.onTick();
       this.removal.onTick();
@@ -553,6 +553,7 @@ function guardFounding(parts: CoreLoopDependencies): FoundingGuard {
     directory: parts.directory,
     lastIndex: () => raft.lastIndex,
     isNew: (id) => network?.isNew(id) === true,
+    isGuest: (id) => network?.isGuest(id) === true,
     term: () => raft.term,
     failures,
     logger,

@@ -49,7 +49,10 @@ export class FileWatch {
     const { storage, report, onLogLost } = this.#parts;
     try {
       const lost = await storage.checkFiles((file) =>
-        report('warn', `${file} was missing or damaged, and is written again`, { file }),
+        report('warn', `${file} was missing or damaged, and is written again`, {
+          code: 'SB_RAFT_FILE_REWRITTEN',
+          file,
+        }),
       );
       if (lost !== undefined) onLogLost(lost);
     } catch (thrown) {

@@ -50,6 +50,7 @@ export class MembershipCalls {
     for (const { type, id } of changes) {
       if (type !== 'remove' || namesMember(loop.members, nodeId(id))) continue;
       this.#dependencies.report('warn', `removing node ${id}, which is not known as a member`, {
+        code: 'SB_RAFT_REMOVE_UNKNOWN',
         id,
         members: loop.members,
       });

@@ -74,5 +74,8 @@ export function warnOfIgnoredMembers(
   const isSame = given.length === firstVoters.length && given.every((id) => firstVoters.includes(id));
   if (isSame || storage.view.lastIndex() > initialIndex) return;
   const ignored = given.length === 0 ? "whenEmpty 'join' is" : `the members ${given.join(', ')} are`;
-  report('warn', `${ignored} ignored: ${howToCorrect(place.directory, firstVoters)}`, { firstVoters });
+  report('warn', `${ignored} ignored: ${howToCorrect(place.directory, firstVoters)}`, {
+    code: 'SB_RAFT_MEMBERS_IGNORED',
+    firstVoters,
+  });
 }

@@ -129,6 +129,7 @@ export class Replica implements RaftNode {
         ...network,
         self: nodeId(settings.nodeId),
         addresses: addressExchangeOf(this),
+        electionTimeoutTicks: settings.electionTimeoutTicks,
         logger: this.#logger,
       });
     this.#membership = new MembershipCalls({
@@ -461,7 +462,10 @@ export class Replica implements RaftNode {
     if (this.#failure !== undefined || storage.snapshots.isLost !== true) return;
     await loop.saveLastSnapshot().catch((thrown: unknown) => {
       reportIfProgrammingError(thrown);
-      this.#report('error', 'cannot replace the lost snapshot', { err: toError(thrown) });
+      this.#report('error', 'cannot replace the lost snapshot', {
+        code: 'SB_RAFT_DIRECTORY_DAMAGED',
+        err: toError(thrown),
+      });
     });
   }
 
@@ -484,7 +488,8 @@ export class Replica implements RaftNode {
     );
     const { code, message, file } = lost;
     const err = new RaftNodeError(code, `${message}; ${outcome}`, { outcome: 'unknown', ...(file && { file }) });
-    if (this.#phase === 'stopped') this.#report('error', 'the Raft node cannot start again', { err });
+    if (this.#phase === 'stopped')
+      this.#report('error', 'the Raft node cannot start again', { code: 'SB_RAFT_DIRECTORY_DAMAGED', err });
     else this.#fail(err);
   }
 
@@ -493,7 +498,7 @@ export class Replica implements RaftNode {
     if (running === undefined || this.#failure !== undefined || this.#phase === 'stopped') return;
     this.#phase = 'failed';
     this.#failure = error;
-    this.#report('error', 'the Raft node failed', { err: error });
+    this.#report('error', 'the Raft node failed', { code: 'SB_RAFT_NODE_FAILED', err: error });
     // Has no effect if the loop itself has failed, because it then ignores all input.
     running.loop.resign('its storage has failed');
     running.loop.end();

@@ -21,6 +21,7 @@ export interface FoundingGuardDependencies {
   readonly lastIndex: () => number;
   /** Whether this peer is connected and knows no committed entry. */
   readonly isNew: (id: NodeId) => boolean;
+  readonly isGuest: (id: NodeId) => boolean;
   /** The current term. It is 0 until the first election. */
   readonly term: () => number;
   /** The peers that could not be connected yet. */
@@ -103,9 +104,10 @@ export class FoundingGuard {
     const { self, report } = this.#parts;
     const [its, own] = [itsFirstVoters, ownFirstVoters].map(showClusterVoters);
     const message = `node ${peer} belongs to a cluster that began with the voters ${its}, and node ${self} to one that began with ${own}`;
-    const isFounding = this.isUndecided || this.awaited.length > 0;
+    // A node that waits for its first voters founds nothing without them, so a guest has no reason to stop it.
+    const isFounding = this.isUndecided || (this.awaited.length > 0 && !this.#parts.isGuest(peer));
     if (isFounding) throw mismatch(`${message}: ${remedy}; ${alternative}${this.correction}`);
-    report('error', `${message}; they ignore each other: ${remedy}`, { peer });
+    report('error', `${message}; they ignore each other: ${remedy}`, { code: 'SB_RAFT_FOREIGN_CLUSTER', peer });
   }
 
   /**

@@ -1,3 +1,4 @@
+import { is, isJsonObject } from '@streambus/runtime';
 import type { Peer } from '@streambus/transport';
 
 /**
@@ -41,3 +42,17 @@ export type Introduction =
 export type Refusal = Extract<Introduction, { readonly type: 'refuse' }>;
 
 export type Introduce = Extract<Introduction, { readonly type: 'introduce' }>;
+
+const fieldRules = Object.entries({
+  storageId: is.string,
+  knownStorageId: is.string,
+  firstVoters: is.arrayOf(is.integer()),
+  marks: is.arrayOf(is.string),
+  removedAt: is.integer(),
+});
+
+/** Whether the fields of a received introduction have their declared types, which the JSON codec does not check. */
+export function isWellFormed(value: unknown): boolean {
+  if (!isJsonObject(value) || (value['type'] === 'introduce' && value['storageId'] === undefined)) return false;
+  return fieldRules.every(([name, [isValid]]) => value[name] === undefined || isValid(value[name]));
+}

@@ -1,5 +1,5 @@
 import { is, isJsonObject } from '@streambus/runtime';
-import type { Peer } from '@streambus/transport';
+import type { AnyChannel, Peer } from '@streambus/transport';
 
 /** Links the peer discovery of a node with its introductions, which carry addresses to and from other nodes. */
 export class AddressExchange {
@@ -13,12 +13,18 @@ export class AddressExchange {
   wasRemoved: (id: number) => boolean = () => false;
   /** Whether it was removed, and may not stay as a non-member either. Its connection only serves to tell it so. */
   isExcluded: (id: number) => boolean = () => false;
+  /** The channels that guests of the transport may use. Empty until the node runs. */
+  guestChannels: readonly AnyChannel[] = [];
+  /** The connected guests. They neither get addresses nor refer other nodes. */
+  readonly guests: Set<number> = new Set();
+  /** A node has dialed, and was not admitted as a peer. */
+  onNotAdmitted: ((peer: Peer) => void) | undefined;
   onTick: (() => void) | undefined;
   onTold: ((peers: readonly Peer[]) => void) | undefined;
 
   /** @param told - from a peer's JSON */
   receive(from: number, told: unknown): void {
-    if (Array.isArray(told) && !this.isExcluded(from)) this.onTold?.(told.filter(isPeer));
+    if (Array.isArray(told) && !this.isExcluded(from) && !this.guests.has(from)) this.onTold?.(told.filter(isPeer));
   }
 }
 

@@ -18,6 +18,7 @@ import type { RaftNode } from '../api/raft-node.ts';
 import { invalidOptions } from '../errors/errors.ts';
 import { memberIds } from '../storage/member-ids.ts';
 import { addressExchangeOf } from './address-exchange.ts';
+import { GuestList } from './guest-list.ts';
 import { parseAddress } from './parse-address.ts';
 import {
   type DiscoveryTransport,
@@ -35,9 +36,13 @@ export interface ConnectMembersOptions {
   readonly peers?: readonly PeerAddress[];
   /**
    * Whether a node may connect that is not a member, is not in `peers`, and is not connected with one of those. It
-   * is also asked about removed members. A node
-   * still needs the transport's `clusterId`, and with TLS a valid certificate. A connected node can propose entries
-   * and membership changes. Default: no, unless this node knows no other node yet.
+   * is also asked about removed members. A node still needs the transport's `clusterId`, and with TLS a valid
+   * certificate. An admitted node can propose entries and membership changes.
+   *
+   * Default: such a node is only a guest, unless this node knows no other node yet. A guest cannot propose, read or use
+   * the application's channels. But it may be a member that this node does not know yet. So it can stop a sole or new
+   * voter that it knows with another directory, and it can lead a node that has had no leader for two election
+   * timeouts. With this option there are no guests.
    */
   readonly admitsUnknown?: (node: UnknownNode) => boolean;
   /** Reads a member's address. Default: `host:port`, with an IPv6 address in brackets. */
@@ -108,29 +113,36 @@ export function connectMembers(
     }
     return Array.from(recorded, ([id, address]) => ({ id, address }));
   };
-  let hasWarned = false;
   const admits = (unknown: UnknownNode): boolean => {
     const { nodeId, members } = node.status();
     const ids = memberIds(members);
     if (unknown.isReferred || ids.some((id) => id === unknown.id)) return true;
     if (admitsUnknown !== undefined) return admitsUnknown(unknown);
     // A node that waits to be added has no other way to learn of its cluster.
-    if (ids.length === 0 && configured.every(({ id }) => id === nodeId)) return true;
-    if (hasWarned) return false;
-    hasWarned = true;
-    const message = `node ${unknown.id} may not connect, because it is not a member; add it with changeMembership, or admit it with admitsUnknown`;
-    if (logger === silentLogger) warnOnce(message);
-    else logger.warn({ peer: unknown.id }, message);
-    return false;
+    return ids.length === 0 && configured.every(({ id }) => id === nodeId);
   };
+  let hasWarned = false;
+  const onStranger = (id: number): void => {
+    if (hasWarned) return;
+    hasWarned = true;
+    const message = `node ${id} may not connect, because it is not a member; add it with changeMembership, or admit it with admitsUnknown`;
+    const code = 'SB_RAFT_UNKNOWN_NODE';
+    if (logger === silentLogger) warnOnce(message, code);
+    else logger.warn({ peer: id, code }, message);
+  };
+  const guests = new GuestList({ transport, exchange, logger, onStranger });
+  exchange.onNotAdmitted = admitsUnknown === undefined ? (peer) => guests.add(peer) : undefined;
   exchange.isExcluded = (id) => exchange.wasRemoved(id) && !admitsRemoved(admitsUnknown, id);
   const members = record(node.status().members);
   const discovery = discoverPeers(node, transport, { peers, members, admitsUnknown: admits, logger });
   const unsubscribe = node.subscribe((event) => {
-    if (event.type === 'membership') discovery.setMembers(record(event.members));
+    if (event.type !== 'membership') return;
+    discovery.setMembers(record(event.members));
+    guests.promote(memberIds(event.members));
   });
   const excludedTicks = new Map<number, number>();
   exchange.onTick = () => {
+    guests.onTick();
     if (admitsUnknown === undefined) return;
     for (const id of [...recorded.keys()]) {
       const ticks = exchange.isExcluded(id) ? (excludedTicks.get(id) ?? 0) + 1 : 0;
@@ -143,6 +155,8 @@ export function connectMembers(
   };
   return () => {
     exchange.onTick = undefined;
+    exchange.onNotAdmitted = undefined;
+    guests.clear();
     unsubscribe();
     discovery.stop();
   };

@@ -100,6 +100,18 @@ export class Introductions {
     return this.isIntroduced(id) && this.#connected.get(id)?.latest?.isNew === true;
   }
 
+  /**
+   * Whether a guest may belong to this node's cluster. A node that joins has no first voters of its own to compare, and
+   * goes by those of its peers.
+   */
+  mayBeMember(guest: NodeId): boolean {
+    if (!this.isIntroduced(guest)) return false;
+    if (this.#firstVoters.length > 0) return true;
+    const claimed = this.#connected.get(guest)?.firstVoters ?? [];
+    const { guests } = this.#parts.addresses;
+    return [...this.#connected].every(([id, { firstVoters }]) => guests.has(id) || !differ(firstVoters, claimed));
+  }
+
   onUp(id: NodeId): void {
     this.#connected.set(id, {
       acceptedHere: false,
@@ -168,7 +180,7 @@ export class Introductions {
     const referred = addresses.connected.filter(({ id }) => !addresses.isExcluded(id));
     const state = {
       ...(isNew() && { isNew: true }),
-      ...(referred.length > 0 && { addresses: referred }),
+      ...(referred.length > 0 && !addresses.guests.has(to) && { addresses: referred }),
     };
     const { own: marks } = knownPeers.marks;
     this.#parts.send(to, { type: 'introduce', storageId, hasAccepted, marks, ...firstVoters, ...state, ...kind });
@@ -282,8 +294,9 @@ export class Introductions {
     // A removed node gets no entries, so it never learns that this node was added again.
     const hasJoined = this.#parts.firstVoters.length === 0;
     if (refusal.isRemoved === true && refusal.isOlderCopy !== true && hasJoined) return;
-    // Only a peer that knows this very storage can call it an older copy.
-    const isStranger = refusal.isOlderCopy !== true && !this.#isFellowMember(by, { ...latest, ...refusal });
+    // Only a peer that knows this very storage can call it an older copy. A guest's word is not enough for that.
+    const knowsStorage = refusal.isOlderCopy === true && !this.#parts.addresses.guests.has(by);
+    const isStranger = !knowsStorage && !this.#isFellowMember(by, { ...latest, ...refusal });
     this.#parts.onRefused(by, refusal, isStranger);
   }
 
@@ -300,8 +313,7 @@ export class Introductions {
   }
 
   #isForeign(firstVoters: readonly number[]): boolean {
-    const [own, other] = [this.#firstVoters, firstVoters].map((ids) => [...ids].sort((a, b) => a - b).join());
-    return own !== '' && other !== '' && own !== other;
+    return differ(this.#firstVoters, firstVoters);
   }
 
   /** A node that joins belongs to the cluster of its first leader. Peers that it accepted before may not. */
@@ -326,4 +338,10 @@ export class Introductions {
     Object.assign(acquaintance, change);
     if (!before && acquaintance.acceptedHere && acquaintance.acceptedThere) this.#parts.onIntroduced(from);
   }
+}
+
+/** Whether two lists of first voters are both known, and name different nodes. */
+function differ(...lists: [readonly number[], readonly number[]]): boolean {
+  const [one, other] = lists.map((ids) => [...ids].sort((a, b) => a - b).join());
+  return one !== '' && other !== '' && one !== other;
 }

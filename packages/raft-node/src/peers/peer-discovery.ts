@@ -40,8 +40,9 @@ export interface PeerDiscovery {
   stop(): void;
 }
 
-/** Without `subscribe` nothing is learned from other nodes. */
-export type DiscoveryTransport = Pick<Transport, 'setPeers'> & Partial<Pick<Transport, 'subscribe'>>;
+/** Without `subscribe` nothing is learned from other nodes. Without `setGuests` a node is either admitted or refused. */
+export type DiscoveryTransport = Pick<Transport, 'setPeers'> &
+  Partial<Pick<Transport, 'subscribe' | 'connectedPeers' | 'setGuests'>>;
 
 export const peerList: Rule = is.arrayOf([isPeer, '{ id, address: { host, port } }']);
 
@@ -91,7 +92,7 @@ class Discovery implements PeerDiscovery {
   readonly #options: Required<PeerDiscoveryOptions>;
   readonly #exchange: AddressExchange;
   readonly #unsubscribe: (() => void) | undefined;
-  /** Connected peers that have announced an address. */
+  /** Connected peers whose address is known. */
   readonly #connected = new Map<number, SocketAddress>();
   readonly #up = new Set<number>();
   /** The last unusable address of each source, so that repeated announcements are logged once. */
@@ -122,6 +123,13 @@ class Discovery implements PeerDiscovery {
       },
     });
     if (options.peers.length + options.members.length > 0) this.setMembers(options.members);
+    // These have announced their addresses before the subscription.
+    for (const { id } of transport.connectedPeers?.() ?? []) {
+      this.#up.add(id);
+      const recorded = this.#book.get(id)?.recorded;
+      if (recorded !== undefined) this.#connected.set(id, recorded);
+    }
+    if (this.#connected.size > 0) this.#publish();
   }
 
   setMembers(members: readonly PeerAddress[]): void {
@@ -152,8 +160,9 @@ class Discovery implements PeerDiscovery {
   }
 
   #learn(source: Source, peer: Peer): void {
-    if (peer.id === this.#self || !(this.#book.has(peer.id) || this.#hasRoom(peer.id, source === 'told'))) return;
-    this.#set(source, peer);
+    if (peer.id === this.#self) return;
+    if (this.#book.has(peer.id) || this.#hasRoom(peer.id, source === 'told')) this.#set(source, peer);
+    else if (source === 'announced') this.#exchange.onNotAdmitted?.(peer);
   }
 
   /** Whether an unknown node is admitted. It replaces the oldest one that is not connected, if there are too many. */

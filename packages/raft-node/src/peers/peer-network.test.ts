@@ -28,7 +28,7 @@ it("reports each overflow of its own queues to Raft, and none of the application
   const [transport] = [await start(1), await start(2)];
   await clock.advance(300);
   const parts = { self: nodeId(1), transport, channels, addresses: new AddressExchange(), logger: silentLogger };
-  const network = new PeerNetwork(parts);
+  const network = new PeerNetwork({ ...parts, electionTimeoutTicks: 10 });
   onTestFinished(() => network.stop());
   const onUnreachable = vi.fn();
   network.start(

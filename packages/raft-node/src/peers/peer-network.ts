@@ -10,11 +10,12 @@ import {
 import type { Logger } from '@streambus/runtime';
 import type { AnyChannel, Channel, PeerFailure, SendResult } from '@streambus/transport';
 import type { ForwardMessage } from '../messages/forward-message.ts';
-import type { Refusal } from '../messages/introduction.ts';
+import { isWellFormed, type Refusal } from '../messages/introduction.ts';
 import { maxPayloadBytes } from '../messages/message-limits.ts';
 import { channelOf, type RaftChannels, type RaftTransport } from '../messages/raft-channels.ts';
 import type { KnownPeers } from '../storage/known-peers.ts';
 import type { AddressExchange } from './address-exchange.ts';
+import { GuestGate } from './guest-gate.ts';
 import { Introductions, type IntroductionsDependencies } from './introductions.ts';
 
 export interface PeerNetworkHandlers {
@@ -55,12 +56,14 @@ export interface PeerNetworkDependencies {
   readonly transport: RaftTransport;
   readonly channels: RaftChannels;
   readonly addresses: AddressExchange;
+  readonly electionTimeoutTicks: number;
   readonly logger: Logger;
 }
 
 /** Sends and receives the messages of a node, each on its channel. */
 export class PeerNetwork {
   readonly #parts: PeerNetworkDependencies;
+  readonly #gate: GuestGate;
   #running: Running | undefined;
   /**
    * The latest failure for each peer that was never connected. The transport reports each kind once, maybe before the
@@ -75,15 +78,20 @@ export class PeerNetwork {
   /** Registers the channels at once, so that the transport can start before or after the node. */
   constructor(parts: PeerNetworkDependencies) {
     this.#parts = parts;
+    this.#gate = new GuestGate(parts.electionTimeoutTicks);
     const { transport, channels } = parts;
     const onMessage = (from: number, message: Message): void => this.#receive(nodeId(from), message);
     this.#releases.push(
       transport.receive(channels.urgent, onMessage),
       transport.receive(channels.append, onMessage),
-      transport.receive(channels.forward, (from, message) => this.#heard(from)?.onForward(nodeId(from), message)),
-      transport.receive(channels.snapshot, (from, bytes) => this.#heard(from)?.onSnapshot(nodeId(from), bytes)),
+      transport.receive(channels.forward, (from, message) =>
+        this.#heard(from, MessageType.propose)?.onForward(nodeId(from), message),
+      ),
+      transport.receive(channels.snapshot, (from, bytes) =>
+        this.#heard(from, MessageType.snapshot)?.onSnapshot(nodeId(from), bytes),
+      ),
       transport.receive(channels.introduction, (from, introduction) => {
-        this.#running?.introductions.receive(nodeId(from), introduction);
+        if (isWellFormed(introduction)) this.#running?.introductions.receive(nodeId(from), introduction);
       }),
     );
     const connected = new Set<number>();
@@ -127,13 +135,22 @@ export class PeerNetwork {
       onForeign: (peer, itsFirstVoters, own) => handlers.onForeign(peer, itsFirstVoters, own),
       onRemoved: (index) => handlers.onRemoved(logIndex(index)),
     });
+    const onDown = (id: number): void => {
+      this.#overflowed.delete(nodeId(id));
+      introductions.onDown(nodeId(id));
+      addresses.guests.delete(id);
+      handlers.onDown(nodeId(id));
+    };
+    const onGuestUp = (id: number): void => {
+      addresses.guests.add(id);
+      introductions.onUp(nodeId(id));
+    };
+    addresses.guestChannels = [channels.introduction, channels.urgent, channels.append, channels.snapshot];
     const unsubscribe = transport.subscribe({
       onPeerUp: ({ id }) => introductions.onUp(nodeId(id)),
-      onPeerDown: (id) => {
-        this.#overflowed.delete(nodeId(id));
-        introductions.onDown(nodeId(id));
-        handlers.onDown(nodeId(id));
-      },
+      onPeerDown: onDown,
+      onGuestUp,
+      onGuestDown: onDown,
       onPeerGone: (id) => handlers.onGone(nodeId(id)),
       onUnreachable: (id, cause) => {
         // The full queue may be one of the application's. `#send` reports those of this node.
@@ -165,13 +182,19 @@ export class PeerNetwork {
     this.#running?.introductions.onMembers();
   }
 
-  onTick(): void {
+  onTick(isLeader: boolean): void {
+    this.#gate.onTick(isLeader);
     this.#running?.introductions.onTick();
   }
 
   /** Whether this node and that one have accepted each other. */
   isConnected(id: NodeId): boolean {
     return this.#running?.introductions.isIntroduced(id) === true;
+  }
+
+  /** Whether that node is connected only as a guest of the transport. See {@link GuestGate}. */
+  isGuest(id: NodeId): boolean {
+    return this.#parts.addresses.guests.has(id);
   }
 
   /** Whether that node is connected and knows no committed entry. */
@@ -208,9 +231,14 @@ export class PeerNetwork {
     queueMicrotask(() => this.#running?.handlers.onUnreachable(to));
   }
 
-  /** The handlers, if this peer is accepted. */
-  #heard(from: number): PeerNetworkHandlers | undefined {
-    return this.#running?.introductions.hears(nodeId(from)) === true ? this.#running.handlers : undefined;
+  /** The handlers, if this kind of message is accepted from this node. */
+  #heard(from: number, type: MessageType): PeerNetworkHandlers | undefined {
+    const id = nodeId(from);
+    if (this.#running?.introductions.hears(id) !== true) return undefined;
+    const { introductions, handlers } = this.#running;
+    if (this.isGuest(id)) return this.#gate.admits(type) && introductions.mayBeMember(id) ? handlers : undefined;
+    this.#gate.onPeerMessage(type);
+    return handlers;
   }
 
   #receive(from: NodeId, message: Message): void {
@@ -221,10 +249,10 @@ export class PeerNetwork {
     // Proposals and snapshots have their own channels, so the core's messages for them are never sent here.
     if (forged || message.type === MessageType.propose || message.type === MessageType.snapshot) {
       const fields = { peer: from, from: message.from, to: message.to, type: message.type };
-      logger.warn(fields, 'dropped a message that no peer sends');
+      if (!this.isGuest(from)) logger.warn(fields, 'dropped a message that no peer sends');
       return;
     }
-    this.#heard(from)?.onMessage(message);
+    this.#heard(from, message.type)?.onMessage(message);
   }
 }
 

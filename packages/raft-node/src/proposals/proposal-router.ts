@@ -1,5 +1,5 @@
 import { emptyBytes, logIndex, type NodeId, noNode, type Raft } from '@streambus/raft';
-import { type Clock, warnOnce } from '@streambus/runtime';
+import { type Clock, upgradeNotice } from '@streambus/runtime';
 import { RaftNodeError } from '../errors/errors.ts';
 import type { ForwardMessage, ForwardRequest, ForwardResponse } from '../messages/forward-message.ts';
 import type { PeerNetwork } from '../peers/peer-network.ts';
@@ -124,7 +124,9 @@ export class ProposalRouter {
 
   #reachesLeader(): boolean {
     const { raft, network } = this.#parts;
-    return raft.role === 'leader' || (raft.leader !== noNode && network?.isConnected(raft.leader) === true);
+    if (raft.role === 'leader') return true;
+    // Proposals wait until the log has shown that a guest is a member.
+    return raft.leader !== noNode && network?.isConnected(raft.leader) === true && !network.isGuest(raft.leader);
   }
 
   #abandonWithoutLeader(): void {
@@ -135,8 +137,9 @@ export class ProposalRouter {
     if (this.#leaderlessSinceMs === undefined || nowMs - this.#leaderlessSinceMs <= maxLeaderWaitMs) return;
     proposals.abandonPlaced(() => {
       if (waitsForOutcome === undefined) {
-        warnOnce(
+        upgradeNotice(
           `a Raft proposal has failed with an unknown outcome after ${maxLeaderWaitMs} ms without a leader; set waitsForOutcome to true to wait for the next leader, or to false`,
+          'SB_RAFT_WAITS_FOR_OUTCOME',
         );
       }
       const message = `the leader was lost, and no other is known after ${maxLeaderWaitMs} ms (maxLeaderWaitMs); the proposal may still be committed`;

@@ -73,6 +73,7 @@ export class SessionedStateMachine {
     if (!needsBytes && !is.bytes[0](result) && typeof result !== 'string' && !isPromise(result)) {
       warnOnce(
         'stateMachine.apply has returned a value that is not bytes, which fails the node with sessions, proposeOnce or strict',
+        'SB_RAFT_RESULT_NOT_BYTES',
       );
       return result;
     }
@@ -162,6 +163,7 @@ function capture(machine: StateMachine): StateMachineSnapshot {
     if (headBytes > maxEagerBytes || head.length === maxEagerPieces) {
       warnOnce(
         'the pieces of a large stateMachine.snapshot are read while later entries are applied; set hasImmutableSnapshots of the state machine to true if these cannot change them, or to false to copy them at once',
+        'SB_RAFT_LAZY_SNAPSHOT',
       );
       return concatenated([...head, next.value], pieces);
     }

@@ -170,7 +170,10 @@ export class Snapshotter {
     try {
       const { metadata, snapshot } = this.#parts.capture();
       if (storage.snapshots.isLost === true)
-        report('warn', 'the file snapshot was missing or damaged, and is written again', { index });
+        report('warn', 'the file snapshot was missing or damaged, and is written again', {
+          code: 'SB_RAFT_FILE_REWRITTEN',
+          index,
+        });
       const sizeBytes = await storage.saveSnapshot(metadata, snapshot, () => this.#keep());
       this.#failure = undefined;
       if (sizeBytes !== undefined) {
@@ -187,7 +190,12 @@ export class Snapshotter {
       // The log is complete without the snapshot. Every replica runs the same code, so failing would stop them all.
       const isOfMachine = err instanceof StreamBusError && err.code === 'RAFT_NODE_STATE_MACHINE_FAILED';
       if (!(err instanceof StreamBusError) || (isOfMachine && isStrict)) this.#parts.onBroken(err);
-      else report(isOfMachine ? 'error' : 'warn', 'cannot write a snapshot', { err, index });
+      else
+        report(isOfMachine ? 'error' : 'warn', 'cannot write a snapshot', {
+          code: 'SB_RAFT_SNAPSHOT_FAILED',
+          err,
+          index,
+        });
     }
   }
 }

@@ -108,7 +108,7 @@ export class InitialState {
       report(
         'warn',
         `the state machine was not in its initial state at the start, so a crash may cause entries to be applied twice: ${remedy}`,
-        {},
+        { code: 'SB_RAFT_STATE_NOT_INITIAL' },
       );
     }
     if (found === undefined || found === content.left) machine.restoreState(initial);

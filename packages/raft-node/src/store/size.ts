@@ -41,6 +41,8 @@ export class SizeWarning {
     const largest = size.tables.reduce((one, other) => (other.bytes > one.bytes ? other : one));
     const use = `the store has ${size.bytes} bytes, and the heap is limited to ${this.#heapLimitBytes}`;
     const cure = 'delete rows, or raise --max-old-space-size on every node';
-    this.#report('warn', `${use}; the largest table is "${largest.name}" with ${largest.bytes} bytes; ${cure}`, {});
+    this.#report('warn', `${use}; the largest table is "${largest.name}" with ${largest.bytes} bytes; ${cure}`, {
+      code: 'SB_STORE_LARGE',
+    });
   }
 }

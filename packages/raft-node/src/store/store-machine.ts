@@ -106,6 +106,7 @@ export class StoreMachine implements StateMachine {
     if (this.#skippedEntries++ === 0) {
       const why = 'a node with this clusterId runs another state machine';
       this.#report('error', `entry ${index} is not a transaction, and is skipped like all such entries: ${why}`, {
+        code: 'SB_STORE_FOREIGN_ENTRY',
         index,
       });
     }
