@@ -210,7 +210,10 @@ function checkPeerMessage(node: NodeState, { type, from }: Message): void {
  */
 function reportMisrouted({ id, logger }: NodeState, { from, to, type }: Message): void {
   logger.debug({ from, to, type }, 'raft ignored a message for another node');
-  warnOnce(`Raft node ${id} ignores messages for other nodes, and has received one. Check the addresses of its peers`);
+  warnOnce(
+    `Raft node ${id} ignores messages for other nodes, and has received one. Check the addresses of its peers`,
+    'SB_RAFT_WRONG_RECIPIENT',
+  );
 }
 
 /** An entry that no leader has given a position yet. */

@@ -143,7 +143,11 @@ describe('the id of a local thread', () => {
     onTestFinished(() => warn.mockRestore());
     const raft = createRaft({ id, ...timeouts }, { storage: new MemoryStorage(), random: createSeededRandom(1) });
     expect(raft.id).toBe(id);
-    expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining(`id is ${id}`), 'StreamBusWarning');
+    expect(warn).toHaveBeenCalledExactlyOnceWith(
+      expect.stringContaining(`id is ${id}`),
+      'StreamBusWarning',
+      'SB_RAFT_RESERVED_ID',
+    );
   });
 });
 

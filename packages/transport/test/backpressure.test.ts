@@ -82,26 +82,32 @@ describe.each([
 });
 
 it.each([
-  [false, 10, 0],
-  [true, 4, 0],
-  [undefined, 4, 1],
-])('with backpressure %s, a handler that waits for ten messages gets %i', async (backpressure, count, warnings) => {
-  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
-  onTestFinished(() => warn.mockRestore());
-  const batch = defineChannel({ name: 'batch', codec: bytesCodec, maxQueuedMessages: 4, backpressure });
-  const world = new SimulatedWorld([1, 2]);
-  const channels = [batch];
-  const [sender, receiver] = [world.createNode({ nodeId: 1, channels }), world.createNode({ nodeId: 2, channels })];
-  const blocked = blockedHandler();
-  receiver.transport.receive(batch, blocked.handler);
-  for (const { transport } of [sender, receiver]) await world.clock.until(transport.start());
-  for (let number = 0; number <= 10; number++) {
-    await world.clock.advance(100);
-    if (number < 10) sender.transport.send(2, batch, numbered(number));
-  }
-  expect(blocked.numbers).toHaveLength(count);
-  expect(warn.mock.calls.filter(([message]) => String(message).includes('backpressure'))).toHaveLength(warnings);
-});
+  [false, 10, '1', 0],
+  [true, 4, '1', 0],
+  [undefined, 4, '', 0],
+  [undefined, 4, '1', 1],
+])(
+  'with backpressure %s, a handler that waits for ten messages gets %i (notices %j)',
+  async (backpressure, count, notices, warnings) => {
+    vi.stubEnv('STREAMBUS_UPGRADE_NOTICES', notices);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+    onTestFinished(() => warn.mockRestore());
+    const batch = defineChannel({ name: 'batch', codec: bytesCodec, maxQueuedMessages: 4, backpressure });
+    const world = new SimulatedWorld([1, 2]);
+    const channels = [batch];
+    const [sender, receiver] = [world.createNode({ nodeId: 1, channels }), world.createNode({ nodeId: 2, channels })];
+    const blocked = blockedHandler();
+    receiver.transport.receive(batch, blocked.handler);
+    for (const { transport } of [sender, receiver]) await world.clock.until(transport.start());
+    for (let number = 0; number <= 10; number++) {
+      await world.clock.advance(100);
+      if (number < 10) sender.transport.send(2, batch, numbered(number));
+    }
+    expect(blocked.numbers).toHaveLength(count);
+    expect(warn.mock.calls.filter(([message]) => String(message).includes('backpressure'))).toHaveLength(warnings);
+  },
+);
 
 describe('a slow handler with a peer of version 0.1.0', () => {
   async function connectOldPeer() {

@@ -94,7 +94,7 @@ export interface LogOptions extends LogSettings {
   readonly readOnly?: boolean;
   /**
    * With `readOnly`: whether opening fails with `LOG_NOT_FOUND` if the directory is missing or has only other files.
-   * With false the log is then empty, for a reader that may start before its writer. Default: it fails, with a warning.
+   * With false the log is then empty, for a reader that may start before its writer. Default: it fails.
    */
   readonly mustExist?: boolean;
   /** Refuses an option or a dependency that is `null`. Default false: it counts as absent, with a warning. */

@@ -216,7 +216,7 @@ export interface DiskLog extends Log {
 }
 
 export interface DestroyOptions {
-  /** Also removes all other files and directories in the log's directory. Default: they stay, with a warning. */
+  /** Also removes all other files and directories in the log's directory. Default: they stay. */
   readonly recursive?: boolean;
 }
 

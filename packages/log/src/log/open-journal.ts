@@ -49,7 +49,7 @@ export interface JournalOptions {
   /**
    * Whether opening fails if the last journal cannot be written back to a log, so that the next attempt finds it.
    * With false its files are set aside, and `recovery.failedLogs` counts the logs that lack their latest frames.
-   * Default: it fails, with a warning the first time.
+   * Default: it fails.
    */
   readonly strict?: boolean;
   /**

@@ -75,8 +75,9 @@ function withJournalPath(options: ResolvedOptions, { resources, logger }: LogDep
   const directory = pathBelowRoot(root, options.directory);
   if (directory !== undefined) return directory === options.directory ? options : { ...options, directory };
   const message = `the log in ${options.directory} does not use the journal, because it is not below its root ${root}`;
-  if (logger === undefined) process.emitWarning(message, 'StreamBusWarning');
-  else logger.warn({ folder: options.directory, root }, message);
+  const code = 'SB_LOG_OUTSIDE_JOURNAL';
+  if (logger === undefined) process.emitWarning(message, 'StreamBusWarning', code);
+  else logger.warn({ folder: options.directory, root, code }, message);
   return options;
 }
 

@@ -1,4 +1,4 @@
-import { DiskError, warnOnce } from '@streambus/runtime';
+import { DiskError, upgradeNotice } from '@streambus/runtime';
 import { LogError } from '../context/errors.ts';
 import type { LogContext } from '../context/log-context.ts';
 import type { ResolvedOptions } from '../context/log-options.ts';
@@ -63,8 +63,9 @@ async function requireLog({ disk, directory }: LogContext, { mustExist }: Resolv
   const entries = (await disk.stat(directory))?.kind === 'directory' ? await disk.list(directory) : undefined;
   if (entries?.length === 0 || entries?.some(({ name }) => isOwn(name))) return;
   if (mustExist === undefined)
-    warnOnce(
+    upgradeNotice(
       `openLog with readOnly fails because ${directory} has no log; set mustExist to false for an empty log, or to true`,
+      'SB_LOG_MUST_EXIST',
     );
   const why = entries === undefined ? 'there is no such directory' : 'it has only other files';
   throw new LogError('LOG_NOT_FOUND', `there is no log in ${directory}: ${why}`);

@@ -1,4 +1,4 @@
-import { type Disk, type DiskLock, isWindows, parentDirectory, warnOnce } from '@streambus/runtime';
+import { type Disk, type DiskLock, isWindows, parentDirectory, upgradeNotice } from '@streambus/runtime';
 import { isLogFileName, lockFileName } from '../context/log-files.ts';
 
 const lockFileNames = [lockFileName, `${lockFileName}.db`];
@@ -20,8 +20,9 @@ export async function removeLog(
     if (lock !== undefined) await removeLock(disk, directory, lock);
     if ((await disk.list(directory)).length > 0) {
       if (recursive === undefined) {
-        warnOnce(
+        upgradeNotice(
           `destroy has left other files in a log's directory below ${parentDirectory(directory)}; set recursive to true to remove them, or to false to keep them`,
+          'SB_LOG_FILES_LEFT',
         );
       }
       return disk.syncDirectory(directory);

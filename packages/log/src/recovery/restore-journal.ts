@@ -1,4 +1,4 @@
-import { type Clock, type Disk, DiskError, type Logger, mapLimited, toError, warnOnce } from '@streambus/runtime';
+import { type Clock, type Disk, DiskError, type Logger, mapLimited, toError, upgradeNotice } from '@streambus/runtime';
 import { LogError } from '../context/errors.ts';
 import { syncName } from '../context/sync-name.ts';
 import { isLogName, parseJournalFileName, removeJournalFiles } from '../journal/journal-files.ts';
@@ -118,8 +118,9 @@ export async function restoreJournal(
   const failedLogs = failed.length;
   if (strict !== false && failedLogs > 0) {
     if (strict === undefined)
-      warnOnce(
+      upgradeNotice(
         `openJournal fails because a log cannot be written; set strict to false to set the journal in ${directory} aside and continue without its records, or to true`,
+        'SB_JOURNAL_STRICT',
       );
     const others = failedLogs > 1 ? ` and ${failedLogs - 1} more logs` : '';
     const message = `cannot write the latest records from the journal to ${failed[0]}${others}. Repair that and start again, or move ${directory} away to continue without those records`;

@@ -34,6 +34,7 @@ function failToRead(storage: Storage, index: LogIndex, error: unknown): never {
     warnOnce(
       `a Raft storage threw ${error.code} for an entry between its firstIndex() and lastIndex(). ` +
         'The node cannot send or apply that entry until the storage returns it',
+      'SB_RAFT_STORAGE_THREW',
     );
   }
   throw error;

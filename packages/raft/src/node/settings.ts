@@ -85,6 +85,7 @@ export function warnOfThreadId(subject: string, id: NodeId): void {
   warnOnce(
     `${subject} is ${id}, which names a local thread; it should be below ${localApplyThread}. ` +
       'With asyncStorageWrites, messages to this node cannot be told from work for that thread',
+    'SB_RAFT_RESERVED_ID',
   );
 }
 

@@ -1,4 +1,4 @@
-import { warnOnce } from '@streambus/runtime';
+import { type WarningCode, warnOnce } from '@streambus/runtime';
 import type { InitialState, Storage } from '../api/storage.ts';
 import type { LogWindow } from '../log/log-window.ts';
 import { isSameMembership, type Membership, toMembership } from '../membership/membership.ts';
@@ -30,11 +30,13 @@ export function appliedAtStart(storage: Storage, settings: Settings, { snapshotI
       settings,
       `entries ${applied + 1} to ${compacted} are skipped, because the log is compacted. ` +
         'Restore a state that includes them, and pass its index as the option applied',
+      'SB_RAFT_ENTRIES_SKIPPED',
     );
   } else if (isDefault && applied > compacted) {
     warnOnce(
       `createRaft: entries ${compacted + 1} to ${applied} are not returned again, because the snapshot covers them. ` +
         'Pass the option applied to say where the state machine starts',
+      'SB_RAFT_STARTS_AFTER_SNAPSHOT',
     );
   }
   return maxIndex(applied, compacted);
@@ -72,10 +74,17 @@ export function membershipAtStart(
   const remedy = 'Pass the last result of applyConfChange as the option confState';
   // A storage that keeps a membership of its own may be right, because an application can cancel a change.
   if (confState !== snapshot.confState || snapshot.index + 1 < log.firstIndex) {
-    warnOrRefuse(settings, `${finding}, but the node starts with that of the snapshot. ${remedy}`);
+    warnOrRefuse(
+      settings,
+      `${finding}, but the node starts with that of the snapshot. ${remedy}`,
+      'SB_RAFT_MEMBERSHIP_SKIPPED',
+    );
     return stored;
   }
-  warnOnce(`createRaft: ${finding}, so the node starts with those changes applied. ${remedy}`);
+  warnOnce(
+    `createRaft: ${finding}, so the node starts with those changes applied. ${remedy}`,
+    'SB_RAFT_MEMBERSHIP_REPLAYED',
+  );
   return replayed;
 }
 
@@ -98,7 +107,7 @@ function storedSnapshot(storage: Storage): SnapshotMetadata | undefined {
   }
 }
 
-function warnOrRefuse({ strict }: Settings, problem: string): void {
+function warnOrRefuse({ strict }: Settings, problem: string, code: WarningCode): void {
   if (strict) throw new RaftError('RAFT_OPTIONS_INVALID', `createRaft: ${problem}`);
-  warnOnce(`createRaft: ${problem}. The option strict refuses such a start`);
+  warnOnce(`createRaft: ${problem}. The option strict refuses such a start`, code);
 }

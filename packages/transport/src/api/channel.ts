@@ -69,8 +69,7 @@ export interface ChannelOptions<Message> {
   readonly reusesMemory?: boolean;
   /**
    * Whether the sender is paused while the handler has too many unfinished messages (see `MessageHandler`). Set it to
-   * false if a handler waits for later messages of its channel; their memory is then not limited. Default: it is paused,
-   * with a warning the first time.
+   * false if a handler waits for later messages of its channel; their memory is then not limited. Default: it is paused.
    */
   readonly backpressure?: boolean | undefined;
 }

@@ -1,4 +1,4 @@
-import { warnOnce } from '@streambus/runtime';
+import { upgradeNotice } from '@streambus/runtime';
 import type { AnyChannel } from '../api/channel.ts';
 import { frameHeaderBytes } from '../wire/frame.ts';
 
@@ -8,6 +8,7 @@ export class UnfinishedMessages {
   readonly #onChange: () => void;
   #messages = 0;
   #bytes = 0;
+  #wasPaused = false;
 
   /** @param onChange - called when {@link isFull} has changed */
   constructor(channel: AnyChannel, onChange: () => void) {
@@ -39,9 +40,11 @@ export class UnfinishedMessages {
     this.#messages += messages;
     this.#bytes += bytes;
     if (this.isFull === wasFull) return;
-    if (this.isFull && this.#channel.backpressure === undefined) {
-      warnOnce(
+    if (this.isFull && this.#channel.backpressure === undefined && !this.#wasPaused) {
+      this.#wasPaused = true;
+      upgradeNotice(
         `channel '${this.#channel.name}' is paused until its handler has finished some messages; set backpressure of the channel to false if the handler waits for later messages, or else to true`,
+        'SB_BACKPRESSURE',
       );
     }
     this.#onChange();

@@ -187,13 +187,15 @@ export class Responder {
       return;
     }
     const err = toError(thrown);
-    const fields = { peer: this.#route.peer, request: this.#definition.name, err };
+    const code = 'SB_REQUEST_HANDLER_FAILED';
+    const fields = { peer: this.#route.peer, request: this.#definition.name, err, code };
     const { logger } = this.#dependencies;
     const description = describe(err);
     logger.warn(fields, 'cannot handle a request of another node');
     if (logger === silentLogger && !this.#definition.exposesErrors)
       warnOnce(
         `request '${this.#definition.name}' has failed: ${description.message}; pass a logger to see every error`,
+        code,
       );
     this.#reject(request, { type, ...description });
   }
