@@ -28,11 +28,21 @@ export class Broker implements RunningBroker {
     config: BrokerConfig,
     ports: BrokerPorts,
     observer: BrokerObserver = {},
-    { keepsAllRecords = false, isSupervised = false }: Pick<RunBrokerOptions, 'isSupervised' | 'keepsAllRecords'> = {},
+    {
+      keepsAllRecords = false,
+      isSupervised = false,
+      fileSummary,
+    }: Pick<RunBrokerOptions, 'fileSummary' | 'isSupervised' | 'keepsAllRecords'> = {},
   ) {
     const onFatal = (error: Error): void => this.#fail(error);
     const stopping = this.#stopping.signal;
-    this.#foundation = createFoundation(config, ports, { stopping, onFatal, keepsAllRecords, isSupervised });
+    this.#foundation = createFoundation(config, ports, {
+      stopping,
+      onFatal,
+      keepsAllRecords,
+      isSupervised,
+      fileSummary,
+    });
     this.#observer = observer;
   }
 

@@ -13,6 +13,7 @@ import {
   createBrokerLoggers,
   createLiveConfig,
   createLogLevels,
+  type FileSummary,
   type LiveConfig,
   type LogLevels,
 } from '@streambus/settings';
@@ -43,12 +44,13 @@ export interface Foundation {
   /** See `RunBrokerOptions`. */
   readonly keepsAllRecords: boolean;
   readonly isSupervised: boolean;
+  readonly fileSummary: FileSummary | undefined;
 }
 
 export function createFoundation(
   config: BrokerConfig,
   ports: BrokerPorts,
-  given: Pick<Foundation, 'isSupervised' | 'keepsAllRecords' | 'onFatal' | 'stopping'>,
+  given: Pick<Foundation, 'fileSummary' | 'isSupervised' | 'keepsAllRecords' | 'onFatal' | 'stopping'>,
 ): Foundation {
   const { clock, network } = ports;
   const closers = new Closers();

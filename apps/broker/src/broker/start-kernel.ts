@@ -53,7 +53,7 @@ export async function startKernel(
   closers.add(() => elections.stop());
   const lostBrokers = followLostBrokers(store, clock);
   closers.add(() => lostBrokers.stop());
-  const brokerConfigs = createBrokerConfigs(config, listeners.clients.address);
+  const brokerConfigs = createBrokerConfigs(config, listeners.clients.address, foundation.fileSummary?.nearMisses);
   reportSettings(config, brokerConfigs.effective(store.state, false), ports.logger);
   const topicConfigs = createTopicConfigs(live.config, brokerConfigs.topicDefaults);
   const dataDir = {

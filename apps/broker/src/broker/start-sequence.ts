@@ -13,7 +13,7 @@ import { observeBroker, observeReplicas, watchProgrammingErrors } from '@streamb
 import { registry } from '@streambus/registry/service';
 import { RequestRouter } from '@streambus/server';
 import { ServiceHost } from '@streambus/service';
-import { clientListenersOf, memoryBudgetsOf } from '@streambus/settings';
+import { clientListenersOf, memoryBudgetsOf, protectionsOf } from '@streambus/settings';
 import { bindListeners, type Listeners } from './bind-listeners.ts';
 import { createRoutes } from './create-routes.ts';
 import type { Foundation } from './foundation.ts';
@@ -90,7 +90,8 @@ async function acquireResources(foundation: Foundation) {
   const findCluster = clusterFinder(config, ports, stopping, waitStatus, security);
   // Cluster discovery may take long, so the listeners are bound first to let health checks report on it.
   const early = findCluster && (await bindListeners(foundation));
-  const wanted = { nodeId, clusterId, newClusterId: peers && clusterIdOf(peers), findCluster };
+  const start = { protections: protectionsOf(config), retention: foundation.fileSummary?.retention ?? {} };
+  const wanted = { nodeId, clusterId, newClusterId: peers && clusterIdOf(peers), findCluster, start };
   const dataDirectory = await openDataDirectory(dataDir, wanted, ports);
   closers.add(() => dataDirectory.release());
   return { dataDirectory, security, listeners: early ?? (await bindListeners(foundation)) };

@@ -32,6 +32,8 @@ it.each([
       expect((await cluster.admin.config({ group })).get(limit)?.value).toBe(value);
     }
     const logged = warnings.filter(([, message]) => String(message).includes('group.settings.on.delete'));
-    expect(logged.map(([fields]) => fields)).toEqual(Array(count).fill({ group: 'a', settings: { [limit]: '2' } }));
+    expect(logged.map(([fields]) => fields)).toEqual(
+      Array(count).fill({ code: 'SB_GROUP_SETTINGS_DELETED', group: 'a', settings: { [limit]: '2' } }),
+    );
   },
 );

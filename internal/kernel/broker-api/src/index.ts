@@ -57,5 +57,6 @@ export {
 } from './disk-messages.ts';
 export { BrokerError, type BrokerErrorCode, brokerErrorCodes } from './errors.ts';
 export { type BrokerListeners, compareListeners, type ListenerDifference, refuseListeners } from './listeners.ts';
+export { type BrokerNearMiss, collectNearMisses, describeNearMiss, nearMissesKey } from './near-misses.ts';
 export { callPeer, commonVersion, dispatchToPeerHandlers, type PeerHandler } from './rpc/peer-handlers.ts';
 export { PeerRpc } from './rpc/peer-rpc.ts';

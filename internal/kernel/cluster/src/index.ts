@@ -15,7 +15,12 @@ export { ProgressMonitor, progressHandler } from './controller/progress-monitor.
 export { type ControllerHandler, notController, RequestForwarder } from './controller/request-forwarder.ts';
 export { SessionMonitor } from './controller/session-monitor.ts';
 export { whileMetadataLeader } from './controller/while-metadata-leader.ts';
-export { type DataDirectory, openDataDirectory, unfinishedRestoreName } from './data-directory/data-directory.ts';
+export {
+  type DataDirectory,
+  openDataDirectory,
+  type StartRecord,
+  unfinishedRestoreName,
+} from './data-directory/data-directory.ts';
 export { readFreeSpace } from './data-directory/free-space.ts';
 export { quorumIdOf } from './data-directory/recoveries.ts';
 export { listenerDifference, listenerNames } from './diagnostics/client-listeners.ts';

@@ -5,6 +5,7 @@
  * @packageDocumentation
  */
 
+export { type FileSummary, summarizeFile } from './broker/file-summary.ts';
 export { limits } from './broker/limits.ts';
 export type { BrokerPorts } from './broker/ports.ts';
 export { registryUrlOf } from './broker/registry-url.ts';
@@ -13,10 +14,11 @@ export { adminLoginOf } from './configuration/admin-login.ts';
 export { hasAuthorizer, principalsIn, superUsersOf } from './configuration/authorizer.ts';
 export { ConfigError, type ConfigErrorCode, type ConfigProblem, configErrorCodes } from './configuration/errors.ts';
 export { tlsOfAdmin, tlsWithPeers } from './configuration/inner-tls.ts';
-export { assignmentsLayer, environmentLayer, supervisedVariable } from './configuration/layers.ts';
+export { assignmentsLayer, environmentLayer, fileSummaryVariable, supervisedVariable } from './configuration/layers.ts';
 export { type ClientListener, clientListenersOf, peerAdvertiseOf, peerListenOf } from './configuration/listeners.ts';
 export { deduplicationLimitOf, type MemoryBudgets, memoryBudgetsOf, roomInBudget } from './configuration/memory.ts';
 export { developerCommandPreset, developerPreset, type Preset } from './configuration/presets.ts';
+export { aclProtection, findLostProtections, protectionsOf } from './configuration/protections.ts';
 export {
   type ConfigEntry,
   type ConfigLayer,

@@ -236,7 +236,7 @@ export class DelayService {
     const { clock, logger } = this.#dependencies;
     if (clock.monotonicMs() - this.#warnedAtMs < warnEveryMs) return;
     this.#warnedAtMs = clock.monotonicMs();
-    logger.warn({ topic, reason }, 'a header of a record has no effect');
+    logger.warn({ code: 'SB_HEADER_WITHOUT_EFFECT', topic, reason }, 'a header of a record has no effect');
   }
 
   get #processorNow(): RecordProcessor {

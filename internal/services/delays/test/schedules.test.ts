@@ -1,6 +1,6 @@
 import { resumeSendingMissed, scheduleActions } from '@streambus/broker-api';
 import { decodeMessage, delaysTopicName, encodeMessage, encodeRecordBatch, errorCodes } from '@streambus/kafka';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { manageSchedulesApi } from '../src/manage-schedules.ts';
 import { QueueLog } from '../src/queue/queue-log.ts';
 import { scheduleValue } from '../src/records/schemas.ts';
@@ -62,22 +62,28 @@ describe('the options for missed runs', () => {
   });
 
   it.each([
-    [true, 2, 1],
-    [false, 0, 0],
-  ])('schedules.send.latest.missed=%s sends %i runs after two outages', async (sendsLatestMissed, runs, warnings) => {
-    const world = await createWorld(1, 1, { rules: { sendsLatestMissed } });
-    const { clock } = world;
-    await clock.advance(100);
-    const midnightMs = Math.ceil(clock.wallTimeMs() / (24 * hourMs)) * 24 * hourMs;
-    await ask(world, 'create', { cron: '@daily', sendsMissed: false });
-    for (const hours of [50, 100]) {
-      clock.setWallTime(midnightMs + hours * hourMs);
-      await clock.advance(2 * minuteMs);
-    }
-    expect(await timesOf(world)).toHaveLength(runs);
-    expect(warningsWith(world, 'schedules.send.latest.missed')).toBe(warnings);
-    await clock.until(world.close());
-  });
+    [true, 2, 0, ''],
+    [true, 2, 1, '1'],
+    [false, 0, 0, '1'],
+  ])(
+    'schedules.send.latest.missed=%s sends %i runs after two outages, with %i notices',
+    async (sendsLatestMissed, runs, warnings, notices) => {
+      vi.stubEnv('STREAMBUS_UPGRADE_NOTICES', notices);
+      onTestFinished(() => void vi.unstubAllEnvs());
+      const world = await createWorld(1, 1, { rules: { sendsLatestMissed } });
+      const { clock } = world;
+      await clock.advance(100);
+      const midnightMs = Math.ceil(clock.wallTimeMs() / (24 * hourMs)) * 24 * hourMs;
+      await ask(world, 'create', { cron: '@daily', sendsMissed: false });
+      for (const hours of [50, 100]) {
+        clock.setWallTime(midnightMs + hours * hourMs);
+        await clock.advance(2 * minuteMs);
+      }
+      expect(await timesOf(world)).toHaveLength(runs);
+      expect(warningsWith(world, 'schedules.send.latest.missed')).toBe(warnings);
+      await clock.until(world.close());
+    },
+  );
 
   it.each([
     [true, 2, 1],

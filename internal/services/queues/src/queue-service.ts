@@ -191,7 +191,8 @@ export class QueueService {
     if (!this.#context.config.schedulesExceedQueueLimits && !hasCapacity(loaded.log.state.table, 1, 1, limits)) {
       const message =
         'schedules, delayed records and dead letters wait for a full queue; schedules.exceed.queue.limits=true adds them anyway';
-      if (!this.#hasWarnedOfWaiting) this.#context.logger.warn({ queue: partition.topic }, message);
+      if (!this.#hasWarnedOfWaiting)
+        this.#context.logger.warn({ code: 'SB_FULL_QUEUE_WAITS', queue: partition.topic }, message);
       this.#hasWarnedOfWaiting = true;
       return 'POLICY_VIOLATION';
     }
@@ -331,7 +332,7 @@ export class QueueService {
     if (before > 0) return;
     const message =
       'completed jobs are deleted before their keepMs ends; raise streambus.queue.completed.max.jobs, streambus.queue.completed.max.bytes or job.index.bytes, or lower keepMs';
-    this.#context.logger.warn({ queue }, message);
+    this.#context.logger.warn({ code: 'SB_COMPLETED_JOBS_EVICTED', queue }, message);
   }
 
   #outcomesOf(name: string): Outcomes {

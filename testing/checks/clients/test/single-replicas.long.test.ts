@@ -23,7 +23,7 @@ it('warns of a queue with one replica until it has more, and changes no status',
 
   const risks = [expect.stringMatching(/one replica.*\(mails-0\).*reassign --replicas 3/)];
   await expect.poll(health, waitOptions).toEqual([200, { status: 'healthy', problems: [], risks }]);
-  expect(await run('status')).toMatch(/one replica.*: mails\n/);
+  expect(await run('status')).toMatch(/one replica.*: mails \[SB_SINGLE_REPLICA\]\n/);
   expect(JSON.parse(await run('status', '--json')).singleReplicaTopics).toEqual(['mails']);
 
   await run('reassign', '--replicas', '3', '--wait');

@@ -44,7 +44,7 @@ export async function createFirstAdministrator(
   }
   if (user === undefined) {
     logger.warn(
-      {},
+      { code: 'SB_NO_USERS' },
       'no client can authenticate, because the cluster has no users: set admin.user and admin.password.file',
     );
     return;
@@ -65,7 +65,7 @@ export async function createFirstAdministrator(
     await store.changeScramCredentials({ set, remove: [] }, { signal });
     if (resets)
       logger.warn(
-        { user },
+        { code: 'SB_PASSWORD_RESET', user },
         'set the password of the administrator; remove admin.password.reset, or each start does so',
       );
     else logger.info({ user }, 'created the first administrator');
@@ -89,7 +89,7 @@ async function warnIfIgnored(
   for (const credential of credentials) if (await matchesPassword(password, credential)) return;
   const found = credentials.length === 0 ? `the cluster has users, but not ${user}` : `${user} has another password`;
   logger.warn(
-    { user, file: path },
+    { code: 'SB_PASSWORD_FILE_IGNORED', user, file: path },
     `admin.password.file is ignored: ${found}; to apply it, start one broker once with admin.password.reset=true`,
   );
 }

@@ -33,7 +33,12 @@ export function warnOfSingleReplicaAcks(
     for (const topic of topicsCreated) {
       if (!isLone(state, topic)) continue;
       logger.warn(
-        { topic: topic.name, replicas: topic.partitions[0]?.replicas.length, [minInsyncKey]: 1 },
+        {
+          code: 'SB_MIN_INSYNC_ONE',
+          topic: topic.name,
+          replicas: topic.partitions[0]?.replicas.length,
+          [minInsyncKey]: 1,
+        },
         `a single replica may acknowledge records of topic ${topic.name}, which are lost with it: set ${minInsyncKey}=2`,
       );
     }

@@ -35,6 +35,16 @@ export interface DirectoryIdentity {
   readonly peers: readonly PeerAddress[];
   /** Entries of the setting `peers` whose brokers have moved since. Absent if there are none. */
   readonly outdatedPeers?: readonly PeerAddress[];
+  /** Versions up to 0.3.0 remove this field when they start, so it is never outdated after a rollback. */
+  readonly lastStart?: StartRecord;
+}
+
+/** The settings of a start that an emptied configuration file must not undo. */
+export interface StartRecord {
+  /** The names of its security features. */
+  readonly protections: readonly string[];
+  /** The retention settings of its file. */
+  readonly retention: Readonly<Record<string, string>>;
 }
 
 /** The identity to write into a new data directory. */
@@ -46,6 +56,8 @@ export interface WantedIdentity {
   readonly newClusterId: string | undefined;
   /** Finds the cluster to join. Called only for a new directory. */
   readonly findCluster?: (() => Promise<FoundCluster>) | undefined;
+  /** Saved with the incarnation, also in an existing directory. A start that fails earlier has served no client. */
+  readonly start?: StartRecord;
 }
 
 /** A running cluster. */
@@ -137,7 +149,10 @@ export async function openDataDirectory(
       },
       savePeers: (peers, outdatedPeers = []) => update({ peers, outdatedPeers }),
       async saveIncarnation(incarnation) {
-        await update({ incarnations: [...(identity.incarnations ?? []), incarnation].slice(-keptIncarnations) });
+        await update({
+          incarnations: [...(identity.incarnations ?? []), incarnation].slice(-keptIncarnations),
+          ...(wanted.start && { lastStart: wanted.start }),
+        });
       },
       freeBytes: () => disk.freeBytes(path),
       release: () => lock.release(),
@@ -221,6 +236,7 @@ function parse(text: string): DirectoryIdentity | undefined {
       knowsReplicas,
       peers,
       outdatedPeers,
+      lastStart,
     } = value as Record<string, unknown>;
     if (version !== formatVersion && version !== recoveredFormatVersion) return undefined;
     if (!isTexts(recoveries) || !recoveries.every(isRecoveryId)) return undefined;
@@ -236,10 +252,16 @@ function parse(text: string): DirectoryIdentity | undefined {
       knowsReplicas: knowsReplicas === true,
       peers: parsePeers(peers),
       ...(outdatedPeers !== undefined && { outdatedPeers: parsePeers(outdatedPeers) }),
+      ...(isStartRecord(lastStart) && { lastStart }),
     };
   } catch {
     return undefined;
   }
+}
+
+function isStartRecord(value: unknown): value is StartRecord {
+  const { protections, retention } = (value ?? {}) as Record<string, unknown>;
+  return isTexts(protections) && retention instanceof Object && isTexts(Object.values(retention));
 }
 
 function parsePeers(value: unknown): readonly PeerAddress[] {

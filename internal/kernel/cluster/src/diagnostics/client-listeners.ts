@@ -24,7 +24,8 @@ export function warnOfListeners(store: Pick<MetadataStore, 'subscribe'>, logger:
   return store.subscribe(({ brokersChanged, brokersRemoved }, state) => {
     if (brokersChanged.length + brokersRemoved.length === 0) return;
     const why = listenerDifference(state)?.message;
-    if (why !== undefined && why !== logged) logger.warn({ why }, 'the brokers have different listeners');
+    if (why !== undefined && why !== logged)
+      logger.warn({ code: 'SB_LISTENERS_DIFFER', why }, 'the brokers have different listeners');
     logged = why;
   });
 }

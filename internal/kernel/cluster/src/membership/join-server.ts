@@ -140,7 +140,10 @@ export class JoinServer {
     const lacking = missingFeature(state, supportedFeatures) ?? (requiresListeners ? why : undefined);
     if (lacking !== undefined) return refused(lacking);
     if (why !== undefined)
-      logger.warn({ brokerId, why }, 'a new broker lacks a listener; join.strict.listeners=true refuses such brokers');
+      logger.warn(
+        { code: 'SB_LISTENERS_DIFFER', brokerId, why },
+        'a new broker lacks a listener; join.strict.listeners=true refuses such brokers',
+      );
     await store.registerBroker(
       {
         brokerId,

@@ -2,6 +2,8 @@ import { createMetadataLogStateMachine } from '@streambus/codec';
 import { createMetadataStateMachine } from '@streambus/metadata';
 import { type ReplayedDirectory, replayDirectory } from '@streambus/raft-node/internal';
 import { type Clock, type Disk, type Random, readWholeFile, replaceFile, silentLogger } from '@streambus/runtime';
+import { readIdentity } from '../data-directory/data-directory.ts';
+import { raftDirectoryOf } from '../data-directory/recoveries.ts';
 import type { SurvivingMetadata } from './recovered-metadata.ts';
 
 export interface StoredMetadata extends SurvivingMetadata, ReplayedDirectory {}
@@ -34,6 +36,19 @@ export async function readMetadata(
     return { ...replayed, committed, latest: machine.state };
   } finally {
     await disk.remove(copy);
+  }
+}
+
+/** Counts the ACLs in the data directory of a stopped broker. @throws DiskError `DISK_LOCKED` if it runs */
+export async function countStoredAcls(path: string, ports: Parameters<typeof readMetadata>[1]): Promise<number> {
+  const lock = await ports.disk.lock(`${path}/lock`);
+  try {
+    const identity = await readIdentity(ports.disk, path);
+    const directory = raftDirectoryOf(path, identity?.recoveries ?? []);
+    if (identity?.formed !== true || (await ports.disk.stat(directory)) === undefined) return 0;
+    return (await readMetadata(directory, ports)).latest.accessRules.size;
+  } finally {
+    await lock.release();
   }
 }
 

@@ -25,6 +25,8 @@ import { readMetadata, type StoredMetadata } from './read-metadata.ts';
 import { type FilesProblem, recoveredMetadata, type Survivor } from './recovered-metadata.ts';
 import { createRecoveryReport, type RecoveryReport } from './recovery-report.ts';
 
+export { countStoredAcls } from './read-metadata.ts';
+
 export type { PartitionCondition } from './recovered-metadata.ts';
 export type { RecoveryReport, TopicReport } from './recovery-report.ts';
 

@@ -35,7 +35,7 @@ export function warnWithoutPermissions({
   if (!authorizer.isEnabled || config.allowEveryoneIfNoAclFound) return;
   if (superUsersOf(config).size > 0 || store.state.accessRules.size > 0) return;
   logger.warn(
-    {},
+    { code: 'SB_NO_PERMISSIONS' },
     'all requests are denied, because there are no ACLs and no super users: set admin.user or super.users',
   );
 }

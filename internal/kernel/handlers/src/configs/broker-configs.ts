@@ -1,3 +1,4 @@
+import { nearMissesKey } from '@streambus/broker-api';
 import type { DescribeConfigsRequest } from '@streambus/kafka';
 import {
   backupIdentitySetting,
@@ -32,6 +33,17 @@ export const describeBrokerConfigs: DescribeResource = ({ config, brokerConfigs:
     return refused(resource, 'INVALID_REQUEST', `broker ${name} must be queried directly; this is ${config.nodeId}`);
   // Tools that reconcile settings would delete any setting that they do not know.
   const configs = own.effective(store.state, name === '').filter((each) => each.name !== backupIdentitySetting);
+  if (name !== '' && resource.configurationKeys?.includes(nearMissesKey)) {
+    const values = [{ name: nearMissesKey, value: JSON.stringify(own.nearMisses), source: 'staticBroker' }] as const;
+    configs.push({
+      name: nearMissesKey,
+      values,
+      type: 'string',
+      documentation: '',
+      isDynamic: false,
+      isImplied: false,
+    });
+  }
   return described(
     resource,
     configs.filter((each) => isWanted(resource, each.name)).map((each) => brokerConfig(each, request)),
@@ -161,8 +173,15 @@ function warnWithoutEffect({ brokerConfigs: own, logger }: ConfigServices, chang
   const set = changes.filter(({ operation }) => operation !== 'delete').map(({ key }) => key);
   for (const key of own.newWithoutEffect(set)) {
     if (isConfigKey(key.replace(/^listener\.name\.[^.]+\./, '')))
-      logger.warn({ setting: key }, `setting ${key} is stored and has no effect: start the broker with it`);
-    else logger.warn({ setting: key }, `setting ${key} of brokers is stored and has no effect in StreamBus`);
+      logger.warn(
+        { code: 'SB_STATIC_SETTING', setting: key },
+        `setting ${key} is stored and has no effect: start the broker with it`,
+      );
+    else
+      logger.warn(
+        { code: 'SB_SETTING_WITHOUT_EFFECT', setting: key },
+        `setting ${key} of brokers is stored and has no effect in StreamBus`,
+      );
   }
 }
 

@@ -81,7 +81,7 @@ export const alterTopicConfigs: AlterResource = async (services, { resourceName:
   const settings = remoteSettingsAtRisk(changes, present ?? new Map());
   if (settings.length > 0) {
     services.logger.warn(
-      { topic: name, settings, mirror: present?.get('mirror.name') },
+      { code: 'SB_MIRRORED_SETTING', topic: name, settings, mirror: present?.get('mirror.name') },
       'the mirror undoes this change if the source topic has remote storage; change it in the source cluster',
     );
   }
@@ -98,7 +98,10 @@ export function warnWithoutEffect(
   set: Iterable<readonly [string, string]>,
 ): void {
   for (const key of topicConfigs.newWithoutEffect(set)) {
-    logger.warn({ topic, setting: key }, `setting ${key} is stored and has no effect in StreamBus`);
+    logger.warn(
+      { code: 'SB_SETTING_WITHOUT_EFFECT', topic, setting: key },
+      `setting ${key} is stored and has no effect in StreamBus`,
+    );
   }
 }
 

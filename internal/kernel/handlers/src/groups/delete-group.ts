@@ -28,7 +28,7 @@ export async function deleteGroup(
     if (config.groupSettingsOnDelete === 'warn' && !warned.has(store)) {
       warned.add(store);
       logger.warn(
-        { group: name, settings: Object.fromEntries(settings) },
+        { code: 'SB_GROUP_SETTINGS_DELETED', group: name, settings: Object.fromEntries(settings) },
         'the settings of a group were deleted with it; set group.settings.on.delete to keep or delete',
       );
     }

@@ -28,7 +28,7 @@ export class IgnoredDelays {
     if (this.#warned.has(topic) || this.#warned.size >= maxTopics) return;
     this.#warned.add(topic);
     logger.warn(
-      { topic },
+      { code: 'SB_DELAY_IGNORED', topic },
       'a record has a delay or deduplication header, which its topic ignores without streambus.delay.enable=true',
     );
   }

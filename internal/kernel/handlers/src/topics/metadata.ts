@@ -160,7 +160,7 @@ function reportMissing({ logger }: Services, names: readonly string[], context: 
     const command = `streambus topics create ${topic} --bootstrap ${advertisedAddress.host}:${advertisedAddress.port}`;
     const message =
       'a client asks for a topic that does not exist, and auto.create.topics.enable is off; "command" creates it';
-    logger.warn({ client, clientId, topic, command }, message);
+    logger.warn({ code: 'SB_TOPIC_NOT_CREATED', client, clientId, topic, command }, message);
   }
 }
 

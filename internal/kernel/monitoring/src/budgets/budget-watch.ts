@@ -23,7 +23,7 @@ export class BudgetWatch {
     this.#logged.set(name, reached);
     const state = reached === thresholds.full ? 'a budget is full' : 'a budget is nearly full';
     this.#logger.warn(
-      { budget: name, used, limit, unit, largestUser: largestUser()?.name },
+      { code: 'SB_BUDGET_NEARLY_FULL', budget: name, used, limit, unit, largestUser: largestUser()?.name },
       `${state}: ${name} is at ${Math.round(100 * share)} % of its limit; ${remedy}`,
     );
   }

@@ -29,7 +29,7 @@ export class UnknownFiles {
     const foreign = entries.filter((entry) => !isOwn(entry)).map(({ name }) => name);
     if (foreign.length > 0) {
       this.#logger.warn(
-        { folder: directory, names: foreign.slice(0, maxNames), count: foreign.length },
+        { code: 'SB_FOREIGN_FILES', folder: directory, names: foreign.slice(0, maxNames), count: foreign.length },
         'ignoring files that this broker did not write; remove them if nothing else needs them',
       );
     }

@@ -1,5 +1,6 @@
 import type { Clock, Disk, Logger, Network, Random, SocketAddress } from '@streambus/runtime';
 import type { LogLevels } from '../logging/log-levels.ts';
+import type { FileSummary } from './file-summary.ts';
 
 /** A broker that clients can produce to. */
 export interface RunningBroker extends AsyncDisposable {
@@ -35,6 +36,8 @@ export interface RunBrokerOptions {
   readonly keepsAllRecords?: boolean;
   /** The admin listener is on loopback behind a supervisor, which handles TLS and authentication. Default false. */
   readonly isSupervised?: boolean;
+  /** Default: the settings are not from a file. */
+  readonly fileSummary?: FileSummary | undefined;
   /** Aborts a start, such as one that waits for other brokers. */
   readonly signal?: AbortSignal;
 }

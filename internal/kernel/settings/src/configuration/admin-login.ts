@@ -12,7 +12,7 @@ export function adminLoginOf(config: BrokerConfig): BrokerConfig['adminLogin'] {
 }
 
 /** Whether Kafka clients can connect without SASL or a client certificate, at least from this machine. */
-function hasOpenListener(config: BrokerConfig): boolean {
+export function hasOpenListener(config: BrokerConfig): boolean {
   return clientListenersOf(config).some(
     (listener) => !listener.protocol.startsWith('SASL_') && tlsOfListener(config, listener)?.clientAuth !== 'required',
   );

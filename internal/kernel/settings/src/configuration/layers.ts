@@ -9,6 +9,9 @@ const prefix = 'STREAMBUS_';
 /** Set by the supervisor of `processes=N` for its children. No setting says this, because it relaxes the admin listener. */
 export const supervisedVariable = 'STREAMBUS_SUPERVISED';
 
+/** Passes a `FileSummary`, as JSON, to brokers in child processes. */
+export const fileSummaryVariable = 'STREAMBUS_FILE_SUMMARY';
+
 /** Variables of the command line that are not settings. */
 const otherVariables: readonly string[] = [
   'STREAMBUS_CONFIG',
@@ -21,6 +24,7 @@ const otherVariables: readonly string[] = [
   'STREAMBUS_STRICT',
   'STREAMBUS_UPGRADE_NOTICES',
   supervisedVariable,
+  fileSummaryVariable,
 ];
 
 /**

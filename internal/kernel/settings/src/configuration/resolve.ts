@@ -13,6 +13,8 @@ import { findConflicts } from './conflicts.ts';
 import { ConfigError, type ConfigProblem } from './errors.ts';
 import { ForeignValue } from './foreign-value.ts';
 import { memoryDefaults } from './memory.ts';
+import type { NearMiss } from './near-miss.ts';
+import { type LikelyValue, safeguardedKeys, saferValue } from './safeguards.ts';
 import type { SettingsNote } from './settings-note.ts';
 import { unknownKeyHint } from './unknown-key.ts';
 
@@ -32,6 +34,10 @@ export interface ConfigLayer {
   readonly notes?: readonly SettingsNote[];
   /** Likely mistakes that are errors with `config.strict`. Otherwise they are only among the notes. */
   readonly strictProblems?: readonly ConfigProblem[];
+  /** The settings that unknown keys probably stand for. */
+  readonly likelyKeys?: ReadonlyMap<string, string>;
+  /** They apply only as far as they prevent a loss of data. */
+  readonly likelyValues?: readonly LikelyValue[];
 }
 
 /** A setting in effect. */
@@ -51,6 +57,11 @@ export interface EffectiveConfig {
   readonly entries: readonly ConfigEntry[];
   /** Notes about settings of a file that have no effect. */
   readonly notes: readonly SettingsNote[];
+  readonly nearMisses: readonly NearMiss[];
+  /** Those of the file that no variable or flag overrides. */
+  readonly likelyValues: readonly LikelyValue[];
+  /** The name of the file, if it sets nothing. */
+  readonly emptyFile: string | undefined;
 }
 
 /** The value of a setting from its highest-priority source. */
@@ -78,12 +89,7 @@ export function resolveConfig(layers: readonly ConfigLayer[], machineBytes?: num
       else problems.push(unknownKey(layer, name));
     }
   }
-  for (const [key, { layer, value }] of chosen) {
-    const condition = value instanceof ForeignValue ? value.condition : undefined;
-    if (!condition?.unless.some((each) => chosen.has(each))) continue;
-    if (condition.otherwise === undefined) chosen.delete(key);
-    else chosen.set(key, { layer, value: condition.otherwise });
-  }
+  applyConditions(chosen);
 
   const values: Partial<Record<keyof BrokerConfig, unknown>> = {};
   const entries = configKeys.map((key): ConfigEntry => {
@@ -107,12 +113,61 @@ export function resolveConfig(layers: readonly ConfigLayer[], machineBytes?: num
     values[propertyOf(key)] = value;
     entries[configKeys.indexOf(key)] = { key, value: String(value), source: 'default', from: 'default' };
   }
+  const file = layers.find(({ kind }) => kind === 'file');
+  const likelyValues =
+    file?.likelyValues?.filter(({ key }) => strength(chosen.get(key)?.layer ?? file) <= strength(file)) ?? [];
+  const safeguards = applySafeguards(values, entries, likelyValues);
   const ofListeners = chosenForListeners.size === 0 ? {} : { listenerSettings };
   const config = Object.freeze({ ...values, ...ofListeners } as BrokerConfig);
   refuse(findConflicts(config).map((problem) => withForeignNames(problem, chosen)));
   entriesOf.set(config, entries);
   const notes = layers.flatMap((layer) => layer.notes ?? []);
-  return { config, entries, notes: notes.filter(({ unless }) => unless === undefined || !chosen.has(unless)) };
+  return {
+    config,
+    entries,
+    notes: notes.filter(({ unless }) => unless === undefined || !chosen.has(unless)),
+    nearMisses: Array.from(file?.likelyKeys ?? [], ([name, likelyKey]) => ({
+      name,
+      likelyKey,
+      safeguard: safeguards.get(name) ?? null,
+    })),
+    likelyValues,
+    emptyFile: Object.keys(file?.values ?? {}).length === 0 ? file?.name : undefined,
+  };
+}
+
+/** Some values of a Kafka file apply only while no source sets certain other keys. */
+function applyConditions(chosen: Map<ConfigKey, Choice>): void {
+  for (const [key, { layer, value }] of chosen) {
+    const condition = value instanceof ForeignValue ? value.condition : undefined;
+    if (!condition?.unless.some((each) => chosen.has(each))) continue;
+    if (condition.otherwise === undefined) chosen.delete(key);
+    else chosen.set(key, { layer, value: condition.otherwise });
+  }
+}
+
+/**
+ * Changes the values and entries with which the broker would lose data that the likely values keep.
+ *
+ * @returns each change as `key=value`, by the origin of the likely value
+ */
+function applySafeguards(
+  values: Partial<Record<keyof BrokerConfig, unknown>>,
+  entries: ConfigEntry[],
+  likelyValues: readonly LikelyValue[],
+): ReadonlyMap<string, string> {
+  const changes = new Map<string, string>();
+  for (const key of safeguardedKeys) {
+    for (const { origin, text } of likelyValues.filter((each) => each.key === key)) {
+      const safer = saferValue(values as BrokerConfig, key, parseSetting(key, text));
+      const value = shownText(key, safer);
+      if (value === shownText(key, values[propertyOf(key)])) continue;
+      values[propertyOf(key)] = safer;
+      entries[configKeys.indexOf(key)] = { key, value, source: 'file', from: `safeguard for ${origin}` };
+      changes.set(origin, `${key}=${value}`);
+    }
+  }
+  return changes;
 }
 
 /** @param name - the key, or its per-listener variant */

@@ -8,6 +8,7 @@ import {
   topicConfigs,
 } from '@streambus/metadata';
 import type { SocketAddress } from '@streambus/runtime';
+import type { NearMiss } from '../configuration/near-miss.ts';
 import { originsOf } from '../configuration/resolve.ts';
 import type { BrokerConfig } from '../registry/broker-config.ts';
 import { type ConfigKey, propertyOf } from '../registry/config-key.ts';
@@ -44,6 +45,7 @@ export interface BrokerConfigEntry {
 export interface BrokerConfigs {
   /** The configured defaults of topic settings, by the names of broker settings. */
   readonly topicDefaults: ConfigValues;
+  readonly nearMisses: readonly NearMiss[];
   /**
    * All settings in effect.
    *
@@ -74,7 +76,11 @@ const impliedKey = 'min.insync.replicas';
  *
  * @param listener - the address for clients
  */
-export function createBrokerConfigs(config: BrokerConfig, listener: SocketAddress = config.kafkaListen): BrokerConfigs {
+export function createBrokerConfigs(
+  config: BrokerConfig,
+  listener: SocketAddress = config.kafkaListen,
+  nearMisses: readonly NearMiss[] = [],
+): BrokerConfigs {
   const started = new Map<string, string>(configKeys.map((key) => [key, shownText(key, config[propertyOf(key)])]));
   const topicDefaults = new Map(
     [...started].filter(([key, value]) => {
@@ -94,6 +100,7 @@ export function createBrokerConfigs(config: BrokerConfig, listener: SocketAddres
   const named = new Set<string>();
   return {
     topicDefaults,
+    nearMisses,
     isDynamic,
     newWithoutEffect(names) {
       const first = names.filter((name) => !named.has(name) && !hasEffect(name));

@@ -31,7 +31,12 @@ export function reportSettings(config: BrokerConfig, settings: readonly BrokerCo
     const command = `streambus cluster settings --unset ${name}${scope}`;
     const level = configured === undefined || configured.value === value ? 'info' : 'warn';
     logger[level](
-      { setting: name, value, configured: configured?.value },
+      {
+        ...(level === 'warn' && { code: 'SB_SETTING_OVERRIDDEN' }),
+        setting: name,
+        value,
+        configured: configured?.value,
+      },
       `${name} is ${value}${instead ?? ''}, because it was changed at runtime; to undo the change, run "${command}"`,
     );
   }

@@ -8,6 +8,8 @@ export function parseProperties(text: string): ReadonlyMap<string, string> {
   const properties = new Map<string, string>();
   for (const line of joinLines(text)) {
     const [, key = '', value = ''] = /^((?:\\.|[^\\=:\s])*)\s*[=:]?\s*(.*)$/su.exec(line) ?? [];
+    // The entries are in the order of the lines that count.
+    properties.delete(resolveEscapes(key));
     properties.set(resolveEscapes(key), resolveEscapes(value));
   }
   return properties;

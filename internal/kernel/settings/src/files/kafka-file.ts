@@ -1,6 +1,5 @@
 import { ForeignValue } from '../configuration/foreign-value.ts';
 import { type ConfigKey, variableOf } from '../registry/config-key.ts';
-import { parseProperties } from './java-properties.ts';
 
 /**
  * A `server.properties` file during translation. Each step consumes the settings that it knows; the settings left over
@@ -18,9 +17,9 @@ export class KafkaFile {
   /** Settings of StreamBus. */
   readonly values: Record<string, ForeignValue> = {};
 
-  constructor(content: string) {
+  constructor(properties: ReadonlyMap<string, string>) {
     // Kafka trims values too. Files generated from templates have keys without a value, which count as unset.
-    const given = [...parseProperties(content)].map(([name, value]) => [name, value.trim()] as const);
+    const given = [...properties].map(([name, value]) => [name, value.trim()] as const);
     this.names = given.map(([name]) => name);
     this.#properties = new Map(given.filter(([, value]) => value !== ''));
     this.#providers = this.readList('config.providers');

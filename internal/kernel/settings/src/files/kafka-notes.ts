@@ -22,19 +22,17 @@ export function explainFile(
   file: KafkaFile,
   { hasAuthentication }: TranslatedListeners,
   misspelled: readonly MisspelledKey[],
+  likelyKeys: ReadonlyMap<string, string>,
 ): readonly SettingsNote[] {
   const notes = new Map<string, string[]>();
   const unknown: SettingsNote[] = [];
   for (const name of file.rest) {
     if (file.read(name)?.toLowerCase() === alreadySo[name]) continue;
     const reason = reasonOf(name);
-    const hint = misspelled.find((key) => key.name === name)?.hint;
-    if (hint !== undefined)
-      unknown.push({
-        names: [name],
-        reason: `${unknownReason}, and refused with config.strict=true${hint}`,
-        isUnknown: true,
-      });
+    const refused = misspelled.find((key) => key.name === name);
+    const hint = likelyKeys.has(name) ? `; did you mean ${likelyKeys.get(name)}?` : refused?.hint;
+    const strictness = refused === undefined ? '' : ', and refused with config.strict=true';
+    if (hint !== undefined) unknown.push({ names: [name], reason: unknownReason + strictness + hint, isUnknown: true });
     else if (reason !== undefined) notes.set(reason, [...(notes.get(reason) ?? []), name]);
     else unknown.push({ names: [name], reason: `${unknownReason}${didYouMean(name, configKeys)}`, isUnknown: true });
   }

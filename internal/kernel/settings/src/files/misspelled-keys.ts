@@ -28,6 +28,8 @@ const protections = [
 /** A key that is no setting, and looks like a mistake. */
 export interface MisspelledKey {
   readonly name: string;
+  /** The setting that it resembles, if any. */
+  readonly similar: string | undefined;
   /** The end of a message, such as `; did you mean node.id?`. */
   readonly hint: string;
   /** Whether ignoring it could leave the broker open. */
@@ -54,11 +56,12 @@ export function findMisspelledKeys(file: KafkaFile): readonly MisspelledKey[] {
     if (isProperty)
       return meant === undefined
         ? []
-        : [{ name, hint: `; did you mean ${prefix}${meant}?`, isSecurity: protects(meant) }];
+        : [{ name, similar: prefix + meant, hint: `; did you mean ${prefix}${meant}?`, isSecurity: protects(meant) }];
     const hint = didYouMean(key, known) || '; allowed: lines such as node.id=1, or a JSON object';
+    const similar = known.includes(base) ? key : meant && prefix + meant;
     // A word alone, such as `tls`, may be a line of nested YAML.
-    const isSetting = meant !== undefined || known.includes(base) || securityWords.includes(base);
-    return [{ name, hint, isSecurity: isSetting && protects(meant ?? base) }];
+    const isSetting = similar !== undefined || securityWords.includes(base);
+    return [{ name, similar, hint, isSecurity: isSetting && protects(meant ?? base) }];
   });
 }
 

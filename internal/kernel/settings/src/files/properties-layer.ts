@@ -1,10 +1,13 @@
 import { brokerConfigs } from '@streambus/metadata';
 import { ConfigError, type ConfigProblem } from '../configuration/errors.ts';
 import type { ConfigLayer } from '../configuration/resolve.ts';
+import type { LikelyValue } from '../configuration/safeguards.ts';
 import { parseListenerKey } from '../registry/listener-keys.ts';
 import { factsOfKey, isConfigKey, replacementOf } from '../registry/settings.ts';
+import { type Correction, correct } from './corrections.ts';
+import { parseProperties } from './java-properties.ts';
 import { KafkaFile } from './kafka-file.ts';
-import { adviseLoneBroker, translateListeners } from './kafka-listeners.ts';
+import { adviseLoneBroker, type TranslatedListeners, translateListeners } from './kafka-listeners.ts';
 import { explainFile } from './kafka-notes.ts';
 import { translateQuorum } from './kafka-quorum.ts';
 import { findMisspelledKeys, type MisspelledKey } from './misspelled-keys.ts';
@@ -22,8 +25,37 @@ export function isPropertiesFile(path: string, content: string): boolean {
  * @throws ConfigError for a misspelled security key, or if the file is for a process that StreamBus does not have
  */
 export function propertiesLayer(path: string, content: string): ConfigLayer {
-  const file = new KafkaFile(content.replace(/^\uFEFF/, ''));
+  const properties = parseProperties(content.replace(/^\uFEFF/, ''));
+  const file = new KafkaFile(properties);
   refuseUnknownTasks(path, file);
+  const listeners = translate(file);
+  const misspelled = findMisspelledKeys(file);
+  const toProblem = ({ name, hint }: MisspelledKey): ConfigProblem => ({
+    code: 'CONFIG_UNKNOWN_KEY',
+    message: `${name} (in the file ${path}) is not a configuration key${hint}`,
+  });
+  const [first, ...others] = misspelled.map(toProblem);
+  if (first !== undefined && misspelled.some(({ isSecurity }) => isSecurity)) throw new ConfigError(first, ...others);
+  const corrections = new Map<string, Correction>();
+  for (const name of file.rest) {
+    const correction = correct(name, file.read(name) ?? '', misspelled.find((key) => key.name === name)?.similar);
+    if (correction !== undefined) corrections.set(name, correction);
+  }
+  const likelyKeys = new Map(Array.from(corrections, ([name, correction]) => [name, correction.name]));
+  const likelyValues = [...corrections].flatMap(([name, correction]) =>
+    translateCorrected(properties, name, correction),
+  );
+  const notes = explainFile(file, listeners, misspelled, likelyKeys);
+  const layer = { kind: 'file', name: path, values: file.values, likelyKeys, likelyValues } as const;
+  if (content.trim() !== '') return { ...layer, notes, strictProblems: misspelled.map(toProblem) };
+  return {
+    ...layer,
+    notes: [{ names: [path], reason: 'is empty, which config.strict=true refuses', isUnknown: true }, ...notes],
+    strictProblems: [{ code: 'CONFIG_BAD_FILE', message: `the configuration file ${path} is empty` }],
+  };
+}
+
+function translate(file: KafkaFile): TranslatedListeners {
   // StreamBus's own settings are unambiguous, whereas Kafka's have to be interpreted.
   translateAlike(
     file,
@@ -36,21 +68,21 @@ export function propertiesLayer(path: string, content: string): ConfigLayer {
   translateClasses(file);
   translateTimestamps(file);
   translateAlike(file, file.rest);
-  const misspelled = findMisspelledKeys(file);
-  const toProblem = ({ name, hint }: MisspelledKey): ConfigProblem => ({
-    code: 'CONFIG_UNKNOWN_KEY',
-    message: `${name} (in the file ${path}) is not a configuration key${hint}`,
-  });
-  const [first, ...others] = misspelled.map(toProblem);
-  if (first !== undefined && misspelled.some(({ isSecurity }) => isSecurity)) throw new ConfigError(first, ...others);
-  const notes = explainFile(file, listeners, misspelled);
-  const layer = { kind: 'file', name: path, values: file.values } as const;
-  if (content.trim() !== '') return { ...layer, notes, strictProblems: misspelled.map(toProblem) };
-  return {
-    ...layer,
-    notes: [{ names: [path], reason: 'is empty, which config.strict=true refuses', isUnknown: true }, ...notes],
-    strictProblems: [{ code: 'CONFIG_BAD_FILE', message: `the configuration file ${path} is empty` }],
-  };
+  return listeners;
+}
+
+/** The values that a line would set if it were correct: none if a later line or a setting of a lower rank overrides it. */
+function translateCorrected(
+  properties: ReadonlyMap<string, string>,
+  origin: string,
+  { name, value }: Correction,
+): readonly LikelyValue[] {
+  const file = new KafkaFile(new Map(Array.from(properties, (line) => (line[0] === origin ? [name, value] : line))));
+  if (file.read(name) !== value) return [];
+  translate(file);
+  return Object.entries(file.values).flatMap(([key, { name: from, value: text = '' }]) =>
+    from === name && isConfigKey(key) ? [{ origin, key, text }] : [],
+  );
 }
 
 /** Settings that Kafka and StreamBus both have, but with different values. */

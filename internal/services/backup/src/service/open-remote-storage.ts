@@ -85,7 +85,10 @@ function warnOncePerTopic(logger: Logger): (topic: string) => void {
   const warned = new Set<string>();
   return (topic) => {
     if (!warned.has(topic))
-      logger.warn({ topic }, 'consumers cannot read old records: the remote storage is turned off on this broker');
+      logger.warn(
+        { code: 'SB_REMOTE_STORAGE_OFF', topic },
+        'consumers cannot read old records: the remote storage is turned off on this broker',
+      );
     warned.add(topic);
   };
 }

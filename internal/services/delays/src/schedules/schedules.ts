@@ -17,6 +17,8 @@ import {
   reportIfProgrammingError,
   SerialQueue,
   type Timer,
+  type WarningCode,
+  wantsUpgradeNotices,
 } from '@streambus/runtime';
 import {
   detachedOffset,
@@ -200,7 +202,7 @@ export class Schedules {
       });
       if (!drops || !schedule.sendsMissed) return change;
       logger.warn(
-        { schedule: name, fromMs: schedule.nextMs, continuesAtMs: nextMs },
+        { code: 'SB_SEND_MISSED', schedule: name, fromMs: schedule.nextMs, continuesAtMs: nextMs },
         'dropped the runs of a paused schedule; "streambus schedules resume --send-missed" sends such runs',
       );
       return { ...change, message: `the runs from ${new Date(schedule.nextMs).toISOString()} until now were dropped` };
@@ -355,6 +357,7 @@ export class Schedules {
     this.#warnOnce(
       name,
       'a schedule has used up the produce quota of its owner; schedules.quota.enable=false exempts schedules',
+      'SB_SCHEDULE_QUOTA',
     );
   }
 
@@ -365,17 +368,19 @@ export class Schedules {
     const punctualMs = times.next(fromMs);
     if (!this.#dependencies.scheduleRules.sendsLatestMissed || (punctualMs !== undefined && punctualMs <= nowMs))
       return punctualMs;
-    this.#warnOnce(
-      name,
-      'a schedule that skips missed runs sends the latest one; schedules.send.latest.missed=false drops it',
-    );
+    if (wantsUpgradeNotices())
+      this.#warnOnce(
+        name,
+        'a schedule that skips missed runs sends the latest one; schedules.send.latest.missed=false drops it',
+        'SB_LATEST_MISSED_RUN',
+      );
     return latestTime(times, nextMs, nowMs);
   }
 
-  #warnOnce(schedule: string, message: string): void {
+  #warnOnce(schedule: string, message: string, code: WarningCode): void {
     if (this.#warned.has(message)) return;
     this.#warned.add(message);
-    this.#dependencies.logger.warn({ schedule }, message);
+    this.#dependencies.logger.warn({ code, schedule }, message);
   }
 
   async #fireTimes(name: string, { schedule, times }: Running): Promise<readonly Firing[]> {

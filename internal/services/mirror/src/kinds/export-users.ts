@@ -41,7 +41,10 @@ export function respondWithUsers(
   if (!principalsIn(config.scramExportUsers).includes(principal) && !isAdministrator) {
     // The response has no message, and an older mirror asks only for ClusterAction.
     if (!warned.has(context))
-      logger.warn({ principal }, 'a mirror may not copy users: add its user to scram.export.users');
+      logger.warn(
+        { code: 'SB_USERS_NOT_EXPORTED', principal },
+        'a mirror may not copy users: add its user to scram.export.users',
+      );
     warned.add(context);
     return denied;
   }

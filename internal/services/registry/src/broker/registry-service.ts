@@ -27,7 +27,8 @@ export class RegistryService {
     this.#context = context;
     context.onStop(
       context.store.subscribe((delta, state) => {
-        for (const topic of findIdleContentChecks(state, delta)) context.logger.warn({ topic }, idleContentCheck);
+        for (const topic of findIdleContentChecks(state, delta))
+          context.logger.warn({ code: 'SB_IDLE_CONTENT_CHECK', topic }, idleContentCheck);
       }),
     );
     context.onStop(async () => {

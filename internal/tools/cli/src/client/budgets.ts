@@ -1,4 +1,5 @@
 import { describeBudgets } from '@streambus/broker-api';
+import { formatStatusWarning } from '../output/status-warning.ts';
 import type { BrokerDescription } from './described-cluster.ts';
 import { ignoreRefusal } from './known-brokers.ts';
 import type { CommandTransport } from './transport.ts';
@@ -41,7 +42,10 @@ export function formatBudgets(budgets: readonly BudgetDescription[]): string {
   const lines = budgets.flatMap(({ broker, name, used, limit, largestUser, remedy }) => {
     if (used === null) return [];
     const user = largestUser === null ? '' : `, and the largest user is ${largestUser}`;
-    return `warning: the budget ${name} of broker ${broker} is at ${Math.round((100 * used) / limit)} % of its limit${user}: ${remedy}\n`;
+    return formatStatusWarning(
+      `the budget ${name} of broker ${broker} is at ${Math.round((100 * used) / limit)} % of its limit${user}: ${remedy}`,
+      'SB_BUDGET_NEARLY_FULL',
+    );
   });
   return lines.join('');
 }

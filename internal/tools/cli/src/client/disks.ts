@@ -10,6 +10,7 @@ import {
 } from '@streambus/broker-api';
 import { manualPage } from '@streambus/runtime';
 import { CliError } from '../base/errors.ts';
+import { formatStatusWarning } from '../output/status-warning.ts';
 import type { BrokerDescription } from './described-cluster.ts';
 import { ignoreRefusal } from './known-brokers.ts';
 import type { CommandTransport } from './transport.ts';
@@ -57,13 +58,19 @@ export async function readDisks(
 /** One line for each disk that is full, or soon will be. */
 export function formatDiskProblems(disks: readonly DiskDescription[]): string {
   return disks
-    .map(({ problem, isFull }) => (problem === null ? '' : `${isFull ? '' : 'warning: '}${problem}\n`))
+    .map(({ problem, isFull }) => {
+      if (problem === null) return '';
+      return isFull ? `${problem}\n` : formatStatusWarning(problem, 'SB_DISK_NEARLY_FULL');
+    })
     .join('');
 }
 
 export function formatUnknownDisks(unknown: readonly number[]): string {
   if (unknown.length === 0) return '';
-  return `warning: the free disk space of broker ${unknown.join(', ')} is unknown: the disk or the broker does not respond, or it runs an earlier version\n`;
+  return formatStatusWarning(
+    `the free disk space of broker ${unknown.join(', ')} is unknown: the disk or the broker does not respond, or it runs an earlier version`,
+    'SB_DISK_UNKNOWN',
+  );
 }
 
 /** @throws CliError if a broker refuses records */

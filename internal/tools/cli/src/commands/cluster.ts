@@ -11,10 +11,12 @@ import { readConnection } from '../client/connection.ts';
 import type { ClusterDescription } from '../client/described-cluster.ts';
 import { formatDiskProblems, formatUnknownDisks, readDisks, requireDiskSpace } from '../client/disks.ts';
 import { readListeners } from '../client/known-brokers.ts';
+import { formatNearMisses, readNearMisses } from '../client/near-misses.ts';
 import { alterReassignments, planMoves } from '../client/reassignment.ts';
 import { type CommandTransport, createTransport, describeMissingController } from '../client/transport.ts';
 import { brokerIdOption } from '../options/options.ts';
 import { printResult } from '../output/result.ts';
+import { formatStatusWarning } from '../output/status-warning.ts';
 import { formatTable } from '../output/table.ts';
 import { defineBalance } from './cluster/balance.ts';
 import { requireHealthy } from './cluster/check-health.ts';
@@ -69,12 +71,21 @@ function defineStatus(command: Command, context: CliContext): void {
     const listenerProblem = compareListeners(await readListeners(transport))?.message ?? null;
     const text =
       formatCluster(cluster) + formatSingleReplicas(cluster) + (listenerProblem === null ? '' : `${listenerProblem}\n`);
-    const { budgets, unknown: unknownBudgets } = await findTightBudgets(transport, cluster.brokers);
+    // Together, so that a silent broker delays the status only once.
+    const [{ budgets, unknown: unknownBudgets }, misspelledSettings] = await Promise.all([
+      findTightBudgets(transport, cluster.brokers),
+      readNearMisses(transport, cluster.brokers),
+    ]);
     const { disks, unknown: unknownDisks } = await readDisks(transport, cluster.brokers);
-    const status = { ...cluster, listenerProblem, budgets, disks };
+    const status = { ...cluster, listenerProblem, budgets, disks, misspelledSettings };
     // Without any report, the cluster may be of an earlier version, or Apache Kafka.
     const diskProblems = formatDiskProblems(disks) + formatUnknownDisks(disks.length === 0 ? [] : unknownDisks);
-    printResult(context, options, status, text + diskProblems + formatBudgets(budgets));
+    printResult(
+      context,
+      options,
+      status,
+      text + diskProblems + formatBudgets(budgets) + formatNearMisses(misspelledSettings ?? []),
+    );
     if (cluster.waitsFor !== null) {
       // Without a reason, an election is running.
       const recover = `\nonly if a majority of the voters is lost for good, use "streambus cluster recover": ${manualPage('guides/lost-majority')}`;
@@ -190,8 +201,8 @@ function formatSingleReplicas({ brokers, singleReplicaTopics: topics }: ClusterD
   const machines = new Set(brokers.map(({ id, machine }) => machine ?? id)).size;
   if (machines < 2 || topics.length === 0) return '';
   const rest = topics.length > shownTopics ? ` and ${topics.length - shownTopics} more` : '';
-  return `warning: topics and queues with one replica are unavailable while their broker is down: ${topics.slice(0, shownTopics).join(', ')}${rest}
-"streambus cluster reassign --replicas ${Math.min(machines, 3)}" adds replicas, and default.replication.factor sets them for new topics.\n`;
+  const problem = `topics and queues with one replica are unavailable while their broker is down: ${topics.slice(0, shownTopics).join(', ')}${rest}`;
+  return `${formatStatusWarning(problem, 'SB_SINGLE_REPLICA')}"streambus cluster reassign --replicas ${Math.min(machines, 3)}" adds replicas, and default.replication.factor sets them for new topics.\n`;
 }
 
 const shownReplicas = 20;

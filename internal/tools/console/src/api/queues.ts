@@ -22,7 +22,7 @@ import {
   setQueuePaused,
   setQueueRateLimit,
 } from '@streambus/client/admin';
-import { type Clock, fallbackTo, type Logger } from '@streambus/runtime';
+import { type Clock, fallbackTo, type Logger, wantsUpgradeNotices } from '@streambus/runtime';
 import { type ClusterClient, withTimeout } from '../cluster/cluster-client.ts';
 import { ConsoleError, failAs, requireAll } from '../http/console-error.ts';
 import type { ConsoleApp } from '../http/environment.ts';
@@ -206,10 +206,17 @@ function addJobList(app: ConsoleApp, logger: Logger): void {
       : listJobs(cluster, queue, { state, limit, cursor: after });
     const page = await listing.catch(failFor(queue, 'Read'));
     const hasSeveral = page.jobs.length > 1 || page.cursor !== undefined;
-    if (sorted === 'failed' && order === undefined && search === '' && hasSeveral && !hasWarned) {
+    if (
+      sorted === 'failed' &&
+      order === undefined &&
+      search === '' &&
+      hasSeveral &&
+      !hasWarned &&
+      wantsUpgradeNotices()
+    ) {
       hasWarned = true;
       logger.warn(
-        { path: context.req.path },
+        { code: 'SB_JOB_ORDER', path: context.req.path },
         'a request for failed jobs names no order, and gets the newest first; add order=newest or order=log',
       );
     }
@@ -242,7 +249,8 @@ function addJobRoutes(app: ConsoleApp, logger: Logger): void {
     serve(app, route, async ({ context, name }) => {
       const [queue, id] = [name('queue'), name('id')];
       const needed = permission === 'Write' && id.startsWith('@') ? 'Write and Read' : permission;
-      const onProblem = ({ message }: Error): void => logger.warn({ path: context.req.path }, message);
+      const onProblem = ({ message }: Error): void =>
+        logger.warn({ code: 'SB_SUPERSEDED_JOB', path: context.req.path }, message);
       const result = await change(context.var.cluster, queue, id, { onProblem }).catch(failFor(queue, needed));
       if (result === 'not-found') throw noJob(queue, states, id);
       if (result === 'active')

@@ -2,7 +2,7 @@ import { apis } from '@streambus/kafka';
 import type { ClusterClient } from '../cluster/cluster-client.ts';
 
 /** Codes of operations in Kafka's protocol (KIP-430). */
-const operations = { create: 5, describe: 8 } as const;
+const operations = { create: 5, describe: 8, describeConfigs: 10 } as const;
 
 /** Whether a user has a permission on the cluster. */
 export async function hasClusterPermission(

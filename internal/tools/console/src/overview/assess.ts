@@ -9,6 +9,7 @@ import {
 } from './assess-cluster.ts';
 import { assessBudgets } from './budgets.ts';
 import { counted, Findings, minutes, named } from './findings.ts';
+import { assessNearMisses } from './near-misses.ts';
 import type { Facts } from './read-facts.ts';
 import { maxLagRecords, type Uncommitted } from './read-uncommitted.ts';
 
@@ -40,6 +41,7 @@ function assessCluster(findings: Findings, facts: Facts): Pick<Overview, 'broker
   assessReplicas(findings, cluster, topics);
   assessDisks(findings, cluster);
   assessBudgets(findings, cluster.budgets);
+  assessNearMisses(findings, cluster.nearMisses);
   const backup = assessBackup(findings, cluster);
   assessMirrors(findings, cluster.mirrors);
   return {

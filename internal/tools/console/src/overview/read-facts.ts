@@ -1,3 +1,4 @@
+import type { BrokerNearMiss } from '@streambus/broker-api';
 import { type DiskReport, describeBackup, describeKnownBrokers } from '@streambus/broker-api';
 import { describeQueue, type QueueDescription } from '@streambus/client/admin';
 import { apis, isInternalTopic } from '@streambus/kafka';
@@ -10,6 +11,7 @@ import type { BrokerHealth, MirrorHealth } from '../schemas/overview.ts';
 import { readBudgets, type TightBudget } from './budgets.ts';
 import type { LocalBroker, PartitionCounts } from './local-broker.ts';
 import type { MirrorStatus } from './mirror-status.ts';
+import { readNearMisses } from './near-misses.ts';
 import { type GroupStates, readGroupStates, readTopicStates, type TopicState } from './read-activity.ts';
 import { readUncommitted, type Uncommitted } from './read-uncommitted.ts';
 
@@ -41,6 +43,7 @@ export interface ClusterFacts {
   readonly machines: number;
   readonly mirrors: readonly MirrorHealth[] | undefined;
   readonly budgets: readonly TightBudget[];
+  readonly nearMisses?: readonly BrokerNearMiss[];
 }
 
 export interface FactSources {
@@ -110,12 +113,13 @@ async function readCluster({ cluster, local, mirrors }: FactSources): Promise<Cl
     return { id, status, disk: hasNoSize ? null : disk, isInMemory: hasNoSize && local.isInMemory, backup };
   };
   const running = known.brokers.filter(isRunning).map(({ brokerId }) => brokerId);
-  const [diskReports, brokers, mirrored, budgets] = await Promise.all([
+  const [diskReports, brokers, mirrored, budgets, nearMisses] = await Promise.all([
     readDiskReports(cluster),
     Promise.all(known.brokers.toSorted((one, other) => one.brokerId - other.brokerId).map(readBroker)),
     // A request would load the mirror service.
     local.hasMirrors() ? mirrors.read(cluster).catch(fallbackTo(undefined)) : [],
     readBudgets(cluster, running),
+    readNearMisses(cluster, running),
   ]);
   return {
     brokerId: cluster.brokerId,
@@ -129,6 +133,7 @@ async function readCluster({ cluster, local, mirrors }: FactSources): Promise<Cl
     machines: new Set(known.brokers.map(({ machine }) => machine)).size,
     mirrors: mirrored,
     budgets,
+    nearMisses,
   };
 }
 

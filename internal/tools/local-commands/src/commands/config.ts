@@ -10,7 +10,8 @@ import {
 } from '@streambus/cli';
 import { type ConfigEntry, developerCommandPreset } from '@streambus/settings';
 import type { Command } from 'commander';
-import { addConfigOptions, configHelp, formatNotes, readEffectiveConfig } from '../serve/config-options.ts';
+import { formatNotes } from '../serve/config-notes.ts';
+import { addConfigOptions, configHelp, readEffectiveConfig } from '../serve/config-options.ts';
 
 const examples = `
 Dynamic settings ("streambus cluster settings") override all of these.
@@ -39,8 +40,9 @@ export function define(command: Command, context: CliContext): void {
   command.addHelpText('after', `${configHelp}\n${examples}`);
   command.action(async (options: ConfigCommandOptions) => {
     const preset = options.dev === true ? { name: 'dev', values: developerCommandPreset } : undefined;
-    const { config, entries, notes } = await readEffectiveConfig(options, context, preset);
-    context.stderr.write(formatNotes(notes));
+    const effective = await readEffectiveConfig(options, context, preset);
+    const { config, entries } = effective;
+    context.stderr.write(formatNotes(effective));
     const changed = options.bootstrap === undefined ? [] : await readChangedSettings(config.nodeId, options, context);
     const inForce = entries.map((entry) => withChange(entry, changed));
     const byKey = inForce.map(({ key, value, source, from }) => [key, { value, source, from }]);

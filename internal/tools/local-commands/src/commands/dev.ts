@@ -3,11 +3,14 @@ import { type ConfigKey, developerCommandPreset } from '@streambus/settings';
 import { maxLocalBrokers } from '@streambus/supervisor';
 import type { Command } from 'commander';
 import type { LocalContext } from '../base/context.ts';
-import { addConfigOptions, configHelp, readEffectiveConfig, reportNotes } from '../serve/config-options.ts';
+import { reportNotes } from '../serve/config-notes.ts';
+import { addConfigOptions, configHelp, readEffectiveConfig, subdirectoryOf } from '../serve/config-options.ts';
 import { createDevMessages } from '../serve/dev-messages.ts';
+import { withFileSummary } from '../serve/file-summary.ts';
 import { refuseKafkaDirectory } from '../serve/kafka-directory.ts';
 import { serveConfigured } from '../serve/serve-configured.ts';
 import { readStoredData } from '../serve/stored-data.ts';
+import { refuseUnsafeStart } from '../serve/unsafe-start.ts';
 
 const examples = `
 Examples:
@@ -36,6 +39,8 @@ export function define(command: Command, context: LocalContext): void {
     const { config, entries } = effective;
     reportNotes(effective, context);
     await refuseKafkaDirectory(config, context);
+    await refuseUnsafeStart(effective, context, subdirectoryOf(options, config));
+    const serving = withFileSummary(context, effective);
     const brokers = Number(options['brokers']);
     const stored = await readStoredData(context.disk, config.dataDir);
     const messages = createDevMessages(config, brokers, stored, context);
@@ -43,10 +48,10 @@ export function define(command: Command, context: LocalContext): void {
     if (brokers > 1 && config.processes > 1) {
       throw new CliError('CLI_USAGE', `processes is ${config.processes}; allowed with --brokers ${brokers}: 1`);
     }
-    if (brokers === 1) return serveConfigured(config, context, messages);
+    if (brokers === 1) return serveConfigured(config, serving, messages);
     const { serveCluster } = await import('../serve/serve-cluster.ts');
     const isChosen = (wanted: ConfigKey): boolean =>
       entries.some(({ key, source }) => key === wanted && source !== 'default' && source !== 'preset');
-    await serveCluster(config, { brokers, stored: stored.cluster, isChosen, messages }, context);
+    await serveCluster(config, { brokers, stored: stored.cluster, isChosen, messages }, serving);
   });
 }

@@ -1,3 +1,4 @@
+import { describeNearMiss } from '@streambus/broker-api';
 import {
   addBootstrapAliases,
   addSecurityOptions,
@@ -13,6 +14,7 @@ import {
   type BrokerConfig,
   clientListenersOf,
   developerCommandPreset,
+  type EffectiveConfig,
   formatSocketAddress,
   isWildcard,
 } from '@streambus/settings';
@@ -24,10 +26,12 @@ import { checkLimits } from '../doctor/check-limits.ts';
 import { checkListeners } from '../doctor/check-listeners.ts';
 import { checkNames, resolveName } from '../doctor/check-names.ts';
 import { checkPorts } from '../doctor/check-ports.ts';
-import { type Finding, ok } from '../doctor/finding.ts';
+import { type Finding, ok, warning } from '../doctor/finding.ts';
 import { readMachineFacts } from '../doctor/machine-facts.ts';
 import { brokersOf, configFilesIn } from '../serve/config-directory.ts';
-import { addConfigOptions, formatNotes, readEffectiveConfig } from '../serve/config-options.ts';
+import { formatNotes } from '../serve/config-notes.ts';
+import { addConfigOptions, readEffectiveConfig } from '../serve/config-options.ts';
+import { refuseUnsafeStart } from '../serve/unsafe-start.ts';
 
 const help = `
 Run it with the options of "streambus start", before the first start or beside a
@@ -93,23 +97,28 @@ async function examine(
   context: CliContext,
 ): Promise<readonly Finding[]> {
   const { disk, clock } = context;
-  let config: BrokerConfig;
+  let effective: EffectiveConfig;
   try {
     const preset = options.dev === true ? { name: 'dev', values: developerCommandPreset } : undefined;
-    const effective = await readEffectiveConfig(given, context, preset);
-    ({ config } = effective);
-    context.stderr.write(formatNotes(effective.notes));
+    effective = await readEffectiveConfig(given, context, preset);
+    context.stderr.write(formatNotes(effective));
+    await refuseUnsafeStart(effective, context);
   } catch (thrown) {
     // Each line has a problem and what is allowed.
     const lines = toError(thrown).message.split('\n');
     return lines.map((line) => ({ check: 'configuration', status: 'problem', message: line }));
   }
+  const { config, nearMisses } = effective;
+  const broker = idForOutside(config.nodeId);
   const network = createNodeNetwork();
   const { findings: ports, isRunning, brokerPid } = await checkPorts(config, { disk, clock, network });
   const facts = await readMachineFacts(await existingDirectory(disk, config.dataDir), brokerPid, clock);
   const bootstrap = options.bootstrap ?? (isRunning ? ownAddress(config) : undefined);
   return [
-    ok('configuration', `broker ${idForOutside(config.nodeId)}, data in ${config.dataDir}`),
+    ok('configuration', `broker ${broker}, data in ${config.dataDir}`),
+    ...nearMisses.map((each) =>
+      warning('configuration', describeNearMiss({ broker, ...each }), 'correct or remove the line'),
+    ),
     ...(config.storage === 'memory' ? [] : await checkDisk(config, facts, { disk, clock })),
     ...checkLimits(config, facts, memoryLimitBytes()),
     await checkClock(bootstrap, isRunning ? config.nodeId : undefined, options, context),

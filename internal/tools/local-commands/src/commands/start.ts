@@ -1,9 +1,12 @@
 import type { Command } from 'commander';
 import type { LocalContext } from '../base/context.ts';
 import { brokersOf, configFilesIn } from '../serve/config-directory.ts';
-import { addConfigOptions, configHelp, readEffectiveConfig, reportNotes } from '../serve/config-options.ts';
+import { reportNotes } from '../serve/config-notes.ts';
+import { addConfigOptions, configHelp, readEffectiveConfig } from '../serve/config-options.ts';
+import { withFileSummary } from '../serve/file-summary.ts';
 import { refuseKafkaDirectory } from '../serve/kafka-directory.ts';
 import { serveConfigured } from '../serve/serve-configured.ts';
+import { refuseUnsafeStart } from '../serve/unsafe-start.ts';
 
 const examples = `
 Examples:
@@ -31,7 +34,8 @@ export function define(command: Command, context: LocalContext): void {
     reportNotes(effective, context);
     if (others.length === 0) {
       await refuseKafkaDirectory(config, context);
-      return serveConfigured(config, context);
+      await refuseUnsafeStart(effective, context);
+      return serveConfigured(config, withFileSummary(context, effective));
     }
     const { serveBrokers } = await import('../serve/serve-brokers.ts');
     const brokers = await brokersOf([String(file), ...others.map(String)], options, context);

@@ -10,13 +10,13 @@ import {
   environmentLayer,
   factsOfKey,
   flagOf,
+  isConfigKey,
   type Preset,
   propertyOf,
   resolveConfig,
 } from '@streambus/settings';
 import { type Command, Help, Option } from 'commander';
-
-const message = 'settings of Apache Kafka that are not used, or work differently';
+import { readIdentity } from './stored-data.ts';
 
 const namesInputFile = /\.(?:(?:key|trust)store\.location|password\.file|key\.file)$/;
 
@@ -85,11 +85,31 @@ export async function readEffectiveConfig(
   if (typeof path === 'string' && path !== '') {
     // Loaded lazily: the tables of Kafka's settings are large, and most brokers have no file.
     layers.push(await (await import('./config-files.ts')).readConfigFile(context, path));
+  } else if (options['config'] === '') {
+    // An unset shell variable loses the settings just as an emptied file does.
+    layers.push({ kind: 'file', name: '""', values: {} });
   }
   const effective = resolveConfig(layers, memoryLimitBytes());
   const files = effective.entries.filter(({ key, source }) => source !== 'default' && namesInputFile.test(key));
   if (files.length > 0) await (await import('./config-files.ts')).refusePipes(context, files);
-  return effective;
+  const { config, emptyFile } = effective;
+  if (emptyFile === undefined || config.storage === 'memory') return effective;
+  // With the default retention, a file that was emptied by accident would delete records.
+  const identity = await readIdentity(context.disk, config.dataDir + subdirectoryOf(options, config));
+  const likelyValues = Object.entries(identity?.lastStart?.retention ?? {}).flatMap(([key, text]) =>
+    isConfigKey(key) ? [{ origin: 'the empty file, from the last start', key, text }] : [],
+  );
+  return resolveConfig(
+    layers.map((layer) =>
+      layer.kind === 'file' ? { ...layer, likelyValues: [...(layer.likelyValues ?? []), ...likelyValues] } : layer,
+    ),
+    memoryLimitBytes(),
+  );
+}
+
+/** The path of the first broker's data within `data.dir`: with `dev --brokers`, each broker has a subdirectory. */
+export function subdirectoryOf(options: Readonly<Record<string, unknown>>, { nodeId }: BrokerConfig): string {
+  return Number(options['brokers']) > 1 ? `/broker-${nodeId}` : '';
 }
 
 /** Commander names an option as the configuration names a property. */
@@ -100,25 +120,4 @@ function flagsLayer(options: Readonly<Record<string, unknown>>): ConfigLayer {
     if (value !== undefined) values[key] = value;
   }
   return { kind: 'flag', values };
-}
-
-/** Reports once how Kafka's settings were handled: as text on a terminal, and as a log line otherwise. */
-export function reportNotes(
-  { config, notes }: Pick<EffectiveConfig, 'notes'> & { readonly config: Pick<BrokerConfig, 'logFormat' | 'logLevel'> },
-  { stderr, clock }: Pick<CliContext, 'stderr' | 'clock'>,
-): void {
-  const isTerminal = stderr.isTTY === true;
-  const hasUnknown = notes.some(({ isUnknown }) => isUnknown);
-  // The log level hides neither what may be a mistake, nor the notes on a terminal.
-  if (notes.length === 0 || !(hasUnknown || isTerminal || ['debug', 'info'].includes(config.logLevel))) return;
-  const isText = config.logFormat === 'pretty' || (config.logFormat === 'auto' && isTerminal);
-  const settings = Object.fromEntries(notes.flatMap(({ names, reason }) => names.map((name) => [name, reason])));
-  const line = { level: hasUnknown ? 'warn' : 'info', time: clock.wallTimeMs(), settings, msg: message };
-  stderr.write(isText ? formatNotes(notes) : `${JSON.stringify(line)}\n`);
-}
-
-/** The notes as text for a terminal. */
-export function formatNotes(notes: EffectiveConfig['notes']): string {
-  const lines = notes.map(({ names, reason }) => `  ${names.join(', ')}\n      ${reason}\n`);
-  return notes.length === 0 ? '' : `${message}:\n${lines.join('')}`;
 }

@@ -15,6 +15,7 @@ import { removedLine } from '@streambus/supervisor';
 import { isSupervised, type LocalContext } from '../base/context.ts';
 import { consoleField, consoleUrlOf } from './console-url.ts';
 import type { DevMessages } from './dev-messages.ts';
+import { fileSummaryIn } from './file-summary.ts';
 import { LogOutput } from './log-output.ts';
 import { explainStartFailure } from './start-failure.ts';
 
@@ -101,6 +102,7 @@ async function start(
     logger: log.all,
     logLevels: log.levels,
     signal: stop,
+    fileSummary: fileSummaryIn(context),
     isSupervised: isSupervised(context),
     // A process of a machine also serves clients that connected to the machine's common address.
     network: isSupervised(context) ? withConnectionsOfMachine(network, config) : network,

@@ -1,3 +1,4 @@
+import type { StartRecord } from '@streambus/cluster';
 import { type Disk, readWholeFile, reportIfProgrammingError } from '@streambus/runtime';
 
 /** The data that `streambus dev` has left in a directory, for a single broker and, in subdirectories, for a cluster. */
@@ -42,14 +43,15 @@ export async function readStoredData(disk: Disk, directory: string): Promise<Sto
 interface Identity {
   readonly clusterId: string;
   readonly formed: boolean;
+  readonly lastStart: Partial<StartRecord> | undefined;
 }
 
 /** Reads which cluster a data directory belongs to; undefined if it is none, or damaged. */
 export async function readIdentity(disk: Disk, directory: string): Promise<Identity | undefined> {
   try {
     const text = new TextDecoder().decode(await readWholeFile(disk, `${directory}/broker.json`));
-    const { clusterId, formed } = JSON.parse(text);
-    return typeof clusterId === 'string' ? { clusterId, formed: formed === true } : undefined;
+    const { clusterId, formed, lastStart } = JSON.parse(text);
+    return typeof clusterId === 'string' ? { clusterId, formed: formed === true, lastStart } : undefined;
   } catch {
     return undefined;
   }

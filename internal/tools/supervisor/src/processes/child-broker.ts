@@ -2,7 +2,7 @@ import { type ChildProcess, type StdioOptions, spawn } from 'node:child_process'
 import { BrokerError } from '@streambus/broker-api';
 import { type Clock, defer, isWindows } from '@streambus/runtime';
 import { createSignalSender } from '@streambus/runtime/node';
-import { supervisedVariable } from '@streambus/settings';
+import { fileSummaryVariable, supervisedVariable } from '@streambus/settings';
 import type { Reaper } from './reaper.ts';
 
 /** Young-generation collections take an eighth of the CPU time of a start. A larger initial size makes them rarer. */
@@ -167,5 +167,8 @@ function forEachLine(child: ChildProcess, onLine: (line: string) => void): void 
 }
 
 function withoutSettings(environment: Environment): Environment {
-  return Object.fromEntries(Object.entries(environment).filter(([name]) => !name.startsWith('STREAMBUS_')));
+  const inherited = [fileSummaryVariable, 'STREAMBUS_UPGRADE_NOTICES'];
+  return Object.fromEntries(
+    Object.entries(environment).filter(([name]) => !name.startsWith('STREAMBUS_') || inherited.includes(name)),
+  );
 }

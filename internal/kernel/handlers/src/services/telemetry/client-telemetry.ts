@@ -48,7 +48,7 @@ export class ClientTelemetry {
     this.#instances = new ClientInstances((client) =>
       subscriptionOf(dependencies.subscriptions(), client, (pattern) =>
         logger.warn(
-          { pattern },
+          { code: 'SB_METRICS_PATTERN', pattern },
           'a client metrics subscription matches no client: its pattern takes too long to evaluate',
         ),
       ),

@@ -1,0 +1,60 @@
+import type { CliContext } from '@streambus/cli';
+import type { WarningCode } from '@streambus/runtime';
+import type { EffectiveConfig } from '@streambus/settings';
+
+const message = 'settings of Apache Kafka that are not used, or work differently';
+
+interface ShownNote {
+  readonly names: readonly string[];
+  readonly reason: string;
+  /** Present if the note is about a possible mistake. */
+  readonly code?: WarningCode;
+}
+
+/** Reports once how Kafka's settings were handled: as text on a terminal, and as a log line for each code otherwise. */
+export function reportNotes(effective: EffectiveConfig, { stderr, clock }: Pick<CliContext, 'stderr' | 'clock'>): void {
+  const { logFormat, logLevel } = effective.config;
+  const notes = notesOf(effective);
+  const isTerminal = stderr.isTTY === true;
+  const hasWarning = notes.some(({ code }) => code !== undefined);
+  // The log level hides neither what may be a mistake, nor the notes on a terminal.
+  if (notes.length === 0 || !(hasWarning || isTerminal || ['debug', 'info'].includes(logLevel))) return;
+  if (logFormat === 'pretty' || (logFormat === 'auto' && isTerminal)) {
+    stderr.write(formatNotes(effective));
+    return;
+  }
+  // The first line also has the notes without a code.
+  const firstCode = notes.find(({ code }) => code !== undefined)?.code;
+  for (const [code, group] of Map.groupBy(notes, (note) => note.code ?? firstCode)) {
+    const settings = Object.fromEntries(group.flatMap(({ names, reason }) => names.map((name) => [name, reason])));
+    const line = { level: hasWarning ? 'warn' : 'info', time: clock.wallTimeMs(), code, settings, msg: message };
+    stderr.write(`${JSON.stringify(line)}\n`);
+  }
+}
+
+/** The notes as text for a terminal. */
+export function formatNotes(effective: EffectiveConfig): string {
+  const lines = notesOf(effective).map(
+    ({ names, reason, code }) => `  ${names.join(', ')}\n      ${reason}${code === undefined ? '' : ` [${code}]`}\n`,
+  );
+  return lines.length === 0 ? '' : `${message}:\n${lines.join('')}`;
+}
+
+function notesOf({ notes, nearMisses, emptyFile, entries }: EffectiveConfig): readonly ShownNote[] {
+  const shown = notes.map(({ names, reason, isUnknown }): ShownNote => {
+    if (!isUnknown) return { names, reason };
+    const nearMiss = nearMisses.find(({ name }) => name === names[0]);
+    if (nearMiss === undefined)
+      return { names, reason, code: names[0] === emptyFile ? 'SB_EMPTY_SETTINGS' : 'SB_UNKNOWN_SETTING' };
+    const effect =
+      nearMiss.safeguard === null ? '' : ` The broker uses "${nearMiss.safeguard}" so that no data is lost`;
+    return { names, reason: reason + effect, code: 'SB_MISSPELLED_SETTING' };
+  });
+  if (emptyFile === undefined) return shown;
+  for (const { key, value, source } of entries) {
+    if (source !== 'file' || nearMisses.some(({ safeguard }) => safeguard === `${key}=${value}`)) continue;
+    const reason = `is "${value}", so that the empty file deletes nothing that the last start kept`;
+    shown.push({ names: [key], reason, code: 'SB_EMPTY_SETTINGS' });
+  }
+  return shown;
+}
